@@ -23,17 +23,50 @@ if get_option('fuzz').enabled()
   add_project_link_arguments(fuzz_args, language: 'c')
 endif
 
+# Asserts are always on, also in a parent project that turns its own off.
+if get_option('b_ndebug') != 'false'
+  add_project_arguments('-UNDEBUG', language: 'c')
+endif
+if host_machine.system() == 'darwin'
+  add_project_arguments('-D_DARWIN_C_SOURCE', language: 'c')
+endif
+
+# For the code that goes into libmuster. Its names can be exported. It is machine code even in a
+# build with link-time optimisation: libmuster.a must suit any compiler, and the simulator must
+# test the very instructions of the core that the daemon runs.
+library_args = ['-fvisibility=default', '-fno-lto']
+if host_machine.system() != 'darwin'
+  library_args += cc.get_supported_arguments('-fno-semantic-interposition')
+endif
+
+# A parent project gets the library, and the programs only if it asks for them.
+standalone = not meson.is_subproject()
+with_live = (get_option('live').enabled() or
+  get_option('live').auto() and standalone and host_machine.system() == 'linux')
+
 subdir('core')
 subdir('config')
 subdir('trace')
 subdir('sim')
-subdir('live')
+if with_live
+  subdir('live')
+else
+  live_dep = dependency('', required: false)
+  uv_dep = (standalone and get_option('live').auto() ?
+    dependency('libuv', version: '>=1.41', required: false) : live_dep)
+endif
 subdir('serve')
 subdir('viewer')
 subdir('reports')
 subdir('tools')
-subdir('examples')
-subdir('bench')
-if get_option('legacy_wire') # the tests try that wire, too
-  subdir('tests')
+if not standalone
+  subdir_done()
+endif
+subdir('packaging')
+if get_option('tests')
+  subdir('examples')
+  subdir('bench')
+  if get_option('legacy_wire') # the tests try that wire, too
+    subdir('tests')
+  endif
 endif

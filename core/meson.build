@@ -14,5 +14,5 @@ subdir('recovery')
 subdir('work')
 core_lib = static_library('muster-core', core_sources,
   include_directories: root_inc,
-  c_args: ['-include', meson.current_source_dir() / 'banned.h'])
+  c_args: [library_args, '-include', 'core/banned.h'])
 core_dep = declare_dependency(link_with: core_lib, include_directories: root_inc)

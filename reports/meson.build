@@ -1,9 +1,5 @@
 # Writers of what a suite came to: for people, for CI, for programs.
-# zlib becomes a part of libmuster.a, so that who links that need not name it.
-zlib_dep = cc.find_library('z', static: true, has_headers: 'zlib.h', required: false)
-if not zlib_dep.found()
-  error('libz.a, which packs reports, is missing: apt-get install zlib1g-dev')
-endif
+zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c', 'story/sentences.c',
   'story/spans.c', 'story/story_lines.c', 'story/tell.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,
@@ -13,7 +9,7 @@ reports_lib = static_library('muster-reports', html_frame_source, story_source,
   'idle_entries.c',
   'json_report.c', 'json_text.c', 'junit.c', 'number_totals.c', 'numbers_table.c',
   'readable.c', 'run_json.c', 'shown_path.c', 'sign_test.c', 'terminal.c'),
-  include_directories: root_inc,
+  include_directories: root_inc, c_args: library_args,
   dependencies: [sim_dep, xxhash_dep, jansson_dep, zlib_dep])
 reports_dep = declare_dependency(link_with: reports_lib, include_directories: root_inc,
   dependencies: [sim_dep, xxhash_dep, zlib_dep])

@@ -28,6 +28,7 @@ muster_lib = static_library('muster-tool', stock_source,
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
     'muster/watchdog.c'),
+  c_args: library_args,
   include_directories: root_inc, dependencies: [sim_dep, reports_dep, jansson_dep])
 # Only our own program serves the fake Redis: who links the library needs no libuv.
 main_files = files('muster/main.c')
@@ -39,21 +40,31 @@ endif
 # What `muster schema` prints is made of the loaders' tables; a test looks at it.
 schema_dep = declare_dependency(link_with: muster_lib,
   dependencies: [sim_dep, reports_dep, jansson_dep])
-muster_exe = executable('muster', main_files, install: true, include_directories: root_inc,
+muster_exe = executable('muster', main_files, install: standalone, build_by_default: standalone,
+  include_directories: root_inc,
   link_with: muster_lib, c_args: main_args, dependencies: [sim_dep, reports_dep, serve_dep])
-foreach kind : ['scenario', 'config']
-  custom_target('schema-' + kind, output: kind + '.json', capture: true, install: true,
-    command: [muster_exe, 'schema', kind], install_dir: get_option('datadir') / 'muster/schema')
-endforeach
+meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.
-muster_archive = custom_target('muster-library', output: 'libmuster.a', install: true,
-  install_dir: get_option('libdir'),
-  command: [find_program('library.sh'), '@OUTPUT@', '@INPUT@'],
-  input: [muster_lib, reports_lib, sim_lib, trace_lib, config_lib, core_lib])
+library_parts = [muster_lib, reports_lib, sim_lib, trace_lib, config_lib, core_lib]
+library_deps = [yaml_dep, lua_dep, jansson_dep, cc.find_library('m', required: false)]
+zlib_archive = ''
+if get_option('bundle_zlib').allowed()
+  zlib_archive = run_command(cc.cmd_array(), '-print-file-name=libz.a', check: false).stdout()
+  zlib_archive = zlib_archive.strip()
+endif
+bundles_zlib = import('fs').is_absolute(zlib_archive)
+if get_option('bundle_zlib').enabled() and not bundles_zlib
+  error('the compiler finds no libz.a: install it, or configure with -Dbundle_zlib=disabled')
+endif
+objcopy = host_machine.system() == 'darwin' ? '' : find_program('objcopy')
+muster_archive = custom_target('muster-library', output: 'libmuster.a', input: library_parts,
+  install: standalone, install_dir: get_option('libdir'),
+  command: [find_program('library.sh'), '@OUTPUT@', find_program('ar'), objcopy, cc.cmd_array(),
+    '--', '@INPUT@', bundles_zlib ? zlib_archive : []])
 muster_dep = declare_dependency(link_with: muster_archive, include_directories: root_inc,
-  dependencies: [yaml_dep, lua_dep, jansson_dep])
-test('library-names', find_program('library-names'), args: muster_archive, suite: 'style')
+  dependencies: [library_deps, bundles_zlib ? [] : zlib_dep])
+meson.override_dependency('muster', muster_dep)
 
 # The daemon, and what makes any command a target that fences.
 if live_dep.found()

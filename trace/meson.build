@@ -4,7 +4,7 @@ xxhash_dep = dependency('libxxhash').partial_dependency(compile_args: true, incl
 trace_lib = static_library('muster-trace',
   files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'words.c', 'write.c'),
   include_directories: root_inc,
-  c_args: ['-include', meson.project_source_root() / 'core' / 'banned.h', '-DMUSTER_BANNED_SIM'],
+  c_args: [library_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])
 trace_dep = declare_dependency(link_with: trace_lib, include_directories: root_inc,
   dependencies: config_dep)

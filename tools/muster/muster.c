@@ -36,7 +36,7 @@ static void print_help(void)
         printf("  %-*s  ", NAME_WIDTH, muster_command_at(i)->name);
         muster_options_wrap(muster_command_at(i)->summary, NAME_WIDTH + 4);
     }
-    printf("\n'muster help COMMAND' describes a command\n\n"
+    printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them\n\n"
            "exit: 0 passed, 1 a safety property was violated, 2 an expectation was not met,\n"
            "      3 not deterministic or a trace diverged, 64 usage, 65 invalid input,\n"
            "      70 internal error, 74 input or output failed, 130 interrupted\n");
@@ -72,6 +72,14 @@ static int help(int argc, char **argv)
 {
     if (argc < 3) {
         print_help();
+        return 0;
+    }
+    if (strcmp(argv[2], "--all") == 0) { /* the manual page is made of this */
+        print_help();
+        for (size_t i = 0; muster_command_at(i); i++) {
+            putchar('\n');
+            muster_options_help(muster_command_at(i));
+        }
         return 0;
     }
     const struct muster_command *c = find_command(argv[2]);

@@ -1,0 +1,147 @@
+# SPDX-License-Identifier: Apache-2.0
+# What `meson install` puts beside the programs and libmuster.a. docs/installing.md lists it.
+fs = import('fs')
+datadir = get_option('datadir')
+docdir = datadir / 'doc' / 'muster'
+
+# ---- the library ----
+
+# The headers that programs include, and those that these include in turn.
+public_headers = [
+  'config/diagnostics.h',
+  'config/document.h',
+  'config/process.h',
+  'config/yaml/memory.h',
+  'core/base/field.h',
+  'core/base/text.h',
+  'core/config.h',
+  'core/coordinator/coordinator.h',
+  'core/coordinator/interface.h',
+  'core/coordinator/work_choose.h',
+  'core/flat.h',
+  'core/health/health.h',
+  'core/node.h',
+  'core/node/node.h',
+  'core/notes.h',
+  'core/orchestrator/interface.h',
+  'core/port.h',
+  'core/random.h',
+  'core/records/cluster_memory.h',
+  'core/records/ledger.h',
+  'core/records/member_settings.h',
+  'core/records/pause.h',
+  'core/records/records.h',
+  'core/recovery/orchestrator.h',
+  'core/types.h',
+  'core/work/work_choose.h',
+  'sim/arena.h',
+  'sim/fault_kinds.h',
+  'sim/numbers.h',
+  'sim/process.h',
+  'sim/scenario.h',
+  'sim/verb.h',
+  'sim/world.h',
+  'trace/record.h',
+]
+foreach header : public_headers
+  install_headers('..' / header, subdir: 'muster' / fs.parent(header))
+endforeach
+
+# Programs fill in structs of the headers, and until 1.0 a minor version may change these.
+version_parts = meson.project_version().split('.')
+abi_version = version_parts[0] == '0' ? '0.' + version_parts[1] : version_parts[0]
+if host_machine.system() == 'darwin'
+  export_args = ['-Wl,-exported_symbol,_muster_*']
+  shared_name = 'libmuster.' + abi_version + '.dylib'
+else
+  export_args = ['-Wl,--version-script=' + meson.current_source_dir() / 'libmuster.map']
+  export_args += cc.get_supported_link_arguments('-Wl,-Bsymbolic-functions')
+  shared_name = 'libmuster.so.' + abi_version
+endif
+# A sanitizer of clang leaves its names to the program; -Ddefault_library=static suits -static.
+with_shared = (get_option('default_library') != 'static' and get_option('b_staticpic') and
+  not get_option('fuzz').enabled())
+if with_shared
+  muster_shared = shared_library('muster', link_whole: library_parts,
+    dependencies: [library_deps, zlib_dep], link_args: export_args, link_depends: 'libmuster.map',
+    override_options: ['b_lundef=' + (get_option('b_sanitize') == 'none').to_string()],
+    version: meson.project_version(), soversion: abi_version, install: true)
+endif
+
+archive_needs = [yaml_dep.name(), lua_dep.name(), jansson_dep.name()]
+archive_needs += bundles_zlib ? [] : ['zlib']
+import('pkgconfig').generate(name: 'muster', subdirs: 'muster',
+  description: 'Deterministic simulator for software that must have one leader',
+  libraries: ['-L${libdir}', '-lmuster', with_shared ? [] : '-lm'], libraries_private: '-lm',
+  requires: with_shared ? [] : archive_needs, requires_private: archive_needs,
+  install_dir: get_option('libdir') / 'pkgconfig')
+
+# CMake finds the prefix by the place of this file, so that an installed tree can be moved.
+cmake_dir = get_option('libdir') / 'cmake' / 'muster'
+cmake_prefix = '${CMAKE_CURRENT_LIST_DIR}'
+foreach folder : cmake_dir.split('/')
+  cmake_prefix = fs.is_absolute(cmake_dir) ? get_option('prefix') : cmake_prefix / '..'
+endforeach
+cmake_values = {
+  'PREFIX': cmake_prefix,
+  'VERSION': meson.project_version(),
+  'ABI_VERSION': abi_version,
+  'SHARED_NAME': with_shared ? shared_name : '',
+  'ARCHIVE_NEEDS': ' '.join(archive_needs),
+  'BINDIR': get_option('bindir'),
+  'LIBDIR': get_option('libdir'),
+  'INCLUDEDIR': get_option('includedir'),
+}
+foreach name : ['muster-config.cmake', 'muster-config-version.cmake']
+  configure_file(input: 'cmake' / name + '.in', output: name, configuration: cmake_values,
+    install_dir: cmake_dir)
+endforeach
+
+# ---- scenarios, examples, pages ----
+
+install_subdir('../scenarios', install_dir: datadir / 'muster')
+install_subdir('../examples', install_dir: datadir / 'muster',
+  exclude_files: ['meson.build', 'raft/meson.build'])
+install_subdir('../docs', install_dir: docdir)
+install_data('../README.md', '../CHANGELOG.md', '../LICENSE', install_dir: docdir)
+
+# ---- what the programs print: manual pages, completion, schemas ----
+
+if not meson.can_run_host_binaries()
+  message('the programs cannot run here: no manual pages, completion or schemas; ' +
+    'name an exe_wrapper in the cross file to get them')
+  subdir_done()
+endif
+
+# For each program its section of the manual, and the line that `man -k` shows.
+manual_pages = [[muster_exe, '1', 'test software that must have one leader in a simulated world']]
+if live_dep.found()
+  manual_pages += [
+    [musterd_exe, '8', 'elect a leader and run recovery actions'],
+    [fence_exe, '1', 'run a command at most once, and never for a former leader'],
+  ]
+endif
+help_to_man = find_program('help-to-man')
+foreach page : manual_pages
+  name = page[0].name()
+  help = custom_target(output: name + '.help', capture: true,
+    command: [page[0], name == 'muster' ? ['help', '--all'] : '--help'])
+  custom_target(output: name + '.' + page[1], input: help, capture: true,
+    command: [help_to_man, name, page[1], meson.project_version(), page[2], '@INPUT@'],
+    install: true, install_dir: get_option('mandir') / 'man' + page[1])
+endforeach
+
+foreach shell, path : {
+  'bash': 'bash-completion/completions/muster',
+  'zsh': 'zsh/site-functions/_muster',
+  'fish': 'fish/vendor_completions.d/muster.fish',
+}
+  custom_target('completion-' + shell, output: fs.name(path), capture: true,
+    command: [muster_exe, 'completion', shell], install: true,
+    install_dir: datadir / fs.parent(path))
+endforeach
+
+foreach kind : ['scenario', 'config']
+  custom_target('schema-' + kind, output: kind + '.json', capture: true, install: true,
+    command: [muster_exe, 'schema', kind], install_dir: datadir / 'muster' / 'schema')
+endforeach
