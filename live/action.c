@@ -281,6 +281,13 @@ static void end_without_grace(struct run *run)
 
 /* ---- starting ---- */
 
+void muster_live_executor_configure(struct muster_live_executor *x,
+                                    const struct muster_live_executor_config *config)
+{
+    assert(config->count <= MUSTER_LIVE_ACTIONS_MAX);
+    x->config = *config;
+}
+
 const struct muster_live_command *muster_live_command_for(
     const struct muster_live_executor_config *config, const char *action)
 {

@@ -65,6 +65,9 @@ struct muster_live_executor;
 struct muster_live_executor *muster_live_executor_new(
     uv_loop_t *loop, const struct muster_live_executor_config *config,
     const struct muster_live_sink *sink);
+/* Use these commands for the actions that start from now on. Copies as above. */
+void muster_live_executor_configure(struct muster_live_executor *x,
+                                    const struct muster_live_executor_config *config);
 /* Start an action. e: an ACTION effect, whose data is a flat array of action, subject, reason and,
  * optionally, parameters and metadata. */
 void muster_live_executor_begin(struct muster_live_executor *x, const struct muster_effect *e);

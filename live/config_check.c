@@ -4,6 +4,7 @@
 #include "live/daemon.h"
 #include "live/disk.h"
 #include "live/health_file.h"
+#include "live/program_path.h"
 #include "live/store_check.h"
 
 #include <stdio.h>
@@ -101,23 +102,6 @@ static void print_store_result(void *cookie, enum muster_check_result result, co
     c->good = c->good && result != MUSTER_CHECK_WRONG;
 }
 
-/* True if a program can be started. name: a path, or a name to look up in PATH. */
-static bool is_program(const char *name)
-{
-    const char *path = getenv("PATH");
-    char one[4096];
-    if (strchr(name, '/'))
-        return access(name, X_OK) == 0;
-    while (path && *path) {
-        size_t size = strcspn(path, ":");
-        int n = snprintf(one, sizeof one, "%.*s/%s", (int)size, path, name);
-        if (n < (int)sizeof one && access(one, X_OK) == 0)
-            return true;
-        path += size + (path[size] == ':');
-    }
-    return false;
-}
-
 static void check_actions(struct check *c, const struct muster_live_config *config)
 {
     const struct muster_recovery_config *r = &config->core.recovery;
@@ -128,8 +112,8 @@ static void check_actions(struct check *c, const struct muster_live_config *conf
             print_result(c, !r->enabled || !r->action[i].enabled, "action", r->action[i].name,
                          "no command under 'actions', and no 'default'");
         else
-            print_result(c, is_program(command->argument[0]), "action", r->action[i].name,
-                         command->argument[0]);
+            print_result(c, muster_live_is_program(command->argument[0]), "action",
+                         r->action[i].name, command->argument[0]);
     }
 }
 

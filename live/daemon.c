@@ -8,6 +8,7 @@
 #include "live/log.h"
 #include "live/operator_fifo.h"
 #include "live/recorder.h"
+#include "live/reload.h"
 
 #include <assert.h>
 #include <signal.h>
@@ -18,14 +19,14 @@
 #define EXIT_AT_ONCE 1 /* a second signal ended it before it had released the lease */
 
 struct daemon {
-    const struct muster_live_config *config;
+    const struct muster_live_config *config; /* of the start; `reload` has the newest */
     uv_loop_t loop;
-    uv_signal_t term, interrupt, hangup;
+    uv_signal_t term, interrupt, hangup, reopen;
     struct muster_live_host *host;
     struct muster_live_tell *tell; /* null: the FIFO cannot be used */
     struct muster_live_log log;
     struct muster_live_recorder *recorder; /* null: not recording */
-    const char *actions[MUSTER_ACTIONS_MAX];
+    struct muster_live_reload *reload;     /* null: the member has not started */
     bool asked, stopped;
 };
 
@@ -73,12 +74,34 @@ static void on_signal(uv_signal_t *handle, int number)
     muster_live_host_command(d->host, MUSTER_VERB_SHUTDOWN, "");
 }
 
-/* A closed terminal or a request to reload is no reason to stop leading. */
 static void on_hangup(uv_signal_t *handle, int number)
 {
+    struct daemon *d = handle->data;
+    char result[MUSTER_RELOAD_TEXT_MAX]; /* the log has it, too */
     (void)number;
-    say(handle->data, MUSTER_LIVE_WARNING, "hangup_ignored",
-        "the file is read at start only; restart to read it anew");
+    (void)muster_live_reload_run(d->reload, result);
+}
+
+/* Open the log file, or open it again after it was renamed. If that fails, the log stays where it
+ * is, and says so. */
+static bool open_log_file(struct daemon *d, const char *path)
+{
+    char why[TEXT_MAX];
+    const int fd = path[0] ? muster_live_log_open_file(path, why, sizeof why) : -1;
+    if (fd >= 0)
+        muster_live_log_use_file(&d->log, fd);
+    else if (path[0])
+        say(d, MUSTER_LIVE_ERROR, "log_unusable", why);
+    return fd >= 0 || !path[0];
+}
+
+static void on_reopen(uv_signal_t *handle, int number)
+{
+    struct daemon *d = handle->data;
+    const char *path = muster_live_reload_config(d->reload)->log_file;
+    (void)number;
+    if (path[0] && open_log_file(d, path))
+        say(d, MUSTER_LIVE_INFO, "log_reopened", path);
 }
 
 static void on_operator_command(void *cookie, uint64_t verb, const char *text)
@@ -98,15 +121,8 @@ static void init_daemon(struct daemon *d, const struct muster_live_config *c, in
 {
     memset(d, 0, sizeof *d);
     d->config = c;
-    for (uint32_t i = 0; i < c->core.recovery.action_count; i++)
-        d->actions[i] = c->core.recovery.action[i].name;
-    d->log = (struct muster_live_log){.fd = muster_live_log_open(log_fd),
-                                      .level = c->log_level,
-                                      .node = c->place.names[c->place.index],
-                                      .words = {.members = c->place.names,
-                                                .member_count = c->place.count,
-                                                .actions = d->actions,
-                                                .action_count = c->core.recovery.action_count}};
+    muster_live_log_init(&d->log, log_fd, c->log_level, &c->place);
+    muster_live_log_name_things(&d->log, &c->core);
     int error = uv_loop_init(&d->loop);
     assert(error == 0);
     (void)error;
@@ -165,12 +181,14 @@ static void watch_signal(struct daemon *d, uv_signal_t *handle, uv_signal_cb see
 static void close_all(struct daemon *d)
 {
     muster_live_fifo_close(d->tell);
+    muster_live_reload_close(d->reload);
     if (d->host)
         muster_live_host_close(d->host, on_host_closed, d);
     if (d->term.data) {
         uv_close((uv_handle_t *)&d->term, NULL);
         uv_close((uv_handle_t *)&d->interrupt, NULL);
         uv_close((uv_handle_t *)&d->hangup, NULL);
+        uv_close((uv_handle_t *)&d->reopen, NULL);
     }
     uv_run(&d->loop, UV_RUN_DEFAULT);
     int error = uv_loop_close(&d->loop);
@@ -178,6 +196,7 @@ static void close_all(struct daemon *d)
     (void)error;
     if (d->recorder)
         muster_live_recorder_close(d->recorder);
+    muster_live_log_use_file(&d->log, -1);
 }
 
 int muster_daemon_run(const struct muster_live_config *config, int log_fd)
@@ -185,10 +204,13 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
     struct daemon d;
     init_daemon(&d, config, log_fd);
     int code = MUSTER_DAEMON_IO;
-    if (open_all(&d)) {
+    if (open_log_file(&d, config->log_file) && open_all(&d)) {
+        const struct muster_live_reload_parts parts = {config, d.host, d.recorder, &d.log};
+        d.reload = muster_live_reload_new(&d.loop, &parts);
         watch_signal(&d, &d.term, on_signal, SIGTERM);
         watch_signal(&d, &d.interrupt, on_signal, SIGINT);
         watch_signal(&d, &d.hangup, on_hangup, SIGHUP);
+        watch_signal(&d, &d.reopen, on_reopen, SIGUSR1);
         say(&d, MUSTER_LIVE_INFO, "starting", "musterd " MUSTER_VERSION);
         muster_live_host_start(d.host);
         const struct muster_live_fifo_sink sink = {on_operator_command, say, &d};

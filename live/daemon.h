@@ -10,8 +10,10 @@
 #define MUSTER_DAEMON_IO       74
 
 /* Run until the member has stopped. SIGTERM and SIGINT make it drain and release the lease; a
- * second signal ends it at once. log_fd: where the JSON log goes. Returns an exit code: 0 after an
- * orderly stop; MUSTER_DAEMON_IO, after a line in the log, if the state folder cannot be used. */
+ * second signal ends it at once. SIGHUP reloads the config (live/reload.h), SIGUSR1 opens the log
+ * file again. log_fd: where the JSON log goes without a file. Returns an exit code: 0 after an
+ * orderly stop; MUSTER_DAEMON_IO, after a line in the log, if the state folder, the recording or
+ * the log file cannot be used. */
 int muster_daemon_run(const struct muster_live_config *config, int log_fd);
 
 /* Check that everything the config names can be used: the state folder, Redis, the health file, the

@@ -6,6 +6,7 @@
 #include "config/node/electorate_fields.h"
 #include "config/node/include.h"
 #include "config/node/member_names.h"
+#include "config/process.h"
 #include "config/yaml/memory.h"
 #include "live/store_fields.h"
 
@@ -191,6 +192,7 @@ static void load_log(struct loader *l, const struct muster_doc *root)
     if (node)
         muster_doc_word(node, muster_log_levels, &level, l->d);
     l->c->log_level = (enum muster_live_level)level;
+    load_path(l, muster_field_value(log, "file"), l->c->log_file);
 }
 
 /* Read a number of bytes with its unit: 256MiB. */
@@ -232,6 +234,37 @@ static void load_recording(struct loader *l, const struct muster_doc *root)
 
 /* ---- the whole file ---- */
 
+/* The order of a mapping's keys does not count; that of a list's entries does. */
+static uint64_t digest_of(const struct muster_doc *node)
+{
+    struct muster_digest d = {.hash = node->kind};
+    uint64_t entries = 0;
+    if (node->key)
+        muster_digest_bytes(&d, node->key, strlen(node->key));
+    if (node->text)
+        muster_digest_bytes(&d, node->text, strlen(node->text));
+    for (const struct muster_doc *one = node->first; one; one = one->next) {
+        if (node->kind == MUSTER_NODE_MAPPING)
+            entries += digest_of(one);
+        else
+            muster_digest_word(&d, digest_of(one));
+    }
+    muster_digest_word(&d, entries);
+    return d.hash | 1;
+}
+
+static void keep_keys(struct muster_live_config *c, const struct muster_doc *root)
+{
+    const struct muster_live_key **last = &c->keys;
+    for (const struct muster_doc *one = root->first; one; one = one->next) {
+        struct muster_live_key *key = muster_memory_take(c->memory, sizeof *key);
+        key->name = muster_memory_copy(c->memory, one->key, strlen(one->key));
+        key->digest = digest_of(one);
+        *last = key;
+        last = &key->next;
+    }
+}
+
 static void load_all(struct loader *l, const struct muster_doc *root, bool local)
 {
     struct muster_live_config *c = l->c;
@@ -254,6 +287,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
             "/var/lib/muster/n1");
     load_path(l, node, c->state);
     load_recording(l, root);
+    keep_keys(c, root);
     c->actions.node = c->place.index < c->place.count ? c->names[c->place.index] : "";
 }
 
@@ -267,6 +301,8 @@ int muster_live_config_load(struct muster_live_config *c, const char *path, bool
     c->memory = calloc(1, sizeof *c->memory);
     if (!c->memory)
         muster_memory_short();
+    c->path = muster_memory_copy(c->memory, path, strlen(path));
+    c->forced_local = local;
     const char *slash = strrchr(path, '/');
     struct loader l = {c, d, ""};
     if (slash)

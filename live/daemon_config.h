@@ -17,7 +17,7 @@
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
- *   log: {level: info}             # debug, info, warning, error
+ *   log: {level: info, file: /var/log/muster/n1.log}   # default: standard output
  *   lease_ttl: 15s                 # and every other key of a scenario's cluster.config
  *   include: [policies.yaml]       # merged beneath this file (config/node/include.h)
  *
@@ -39,6 +39,13 @@
 #define MUSTER_RECORDING_MOST  (UINT64_C(64) << 30)
 #define MUSTER_RECORDING_USUAL (UINT64_C(256) << 20)
 
+/* A key at the top of the file, with a digest of its value: a reload finds by it what has changed. */
+struct muster_live_key {
+    const struct muster_live_key *next;
+    const char *name;
+    uint64_t digest; /* never 0 */
+};
+
 /* Do not move or copy it once it is loaded: it contains pointers to itself. */
 struct muster_live_config {
     union {
@@ -50,11 +57,15 @@ struct muster_live_config {
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
     enum muster_live_level log_level;
+    char log_file[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     char state[MUSTER_LIVE_PATH_MAX + 1];
     char health[MUSTER_LIVE_PATH_MAX + 1];
     char recording[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     uint64_t recording_max;                   /* bytes of all its parts */
     const char *names[MUSTER_MEMBERS_MAX];
+    const char *path;  /* of the file, and … */
+    bool forced_local; /* … the argument `local` that it was loaded with */
+    const struct muster_live_key *keys;
     struct muster_memory *memory; /* owns the strings above */
 };
 

@@ -41,6 +41,7 @@ struct muster_live_health {
     muster_dur active_for; /* 0: the process does not handle anomalies … */
     bool told_so;          /* … and a warning about that was logged */
     struct muster_live_told told;
+    char next_path[MUSTER_HEALTH_PATH_MAX + 1]; /* becomes `path` when a reading begins */
 
     /* Used by libuv's thread while it reads. */
     char path[MUSTER_HEALTH_PATH_MAX + 1];
@@ -254,6 +255,7 @@ static void read_next(struct muster_live_health *h)
         return;
     h->reading = h->wanted = true;
     h->work.data = h;
+    memcpy(h->path, h->next_path, sizeof h->path);
     int error = uv_queue_work(h->loop, &h->work, read_health, on_read);
     assert(error == 0); /* fails only without a function to call */
     (void)error;
@@ -282,13 +284,18 @@ static void on_read(uv_work_t *work, int status)
 
 /* ---- the port ---- */
 
+void muster_live_health_set_path(struct muster_live_health *h, const char *path)
+{
+    size_t length = strlen(path);
+    assert(length <= MUSTER_HEALTH_PATH_MAX);
+    memcpy(h->next_path, path, length + 1);
+}
+
 struct muster_live_health *muster_live_health_new(uv_loop_t *loop, const char *path,
                                                   const struct muster_live_sink *sink)
 {
     struct muster_live_health *h = live_alloc(sizeof *h);
-    size_t length = strlen(path);
-    assert(length <= MUSTER_HEALTH_PATH_MAX);
-    memcpy(h->path, path, length + 1);
+    muster_live_health_set_path(h, path);
     h->sink = *sink;
     h->loop = loop;
     (void)uv_timer_init(loop, &h->timer);

@@ -32,6 +32,8 @@ struct muster_live_health;
 /* path: at most MUSTER_HEALTH_PATH_MAX bytes; the file need not exist yet. Never null. */
 struct muster_live_health *muster_live_health_new(uv_loop_t *loop, const char *path,
                                                   const struct muster_live_sink *sink);
+/* Use another path from the next reading on. */
+void muster_live_health_set_path(struct muster_live_health *h, const char *path);
 /* Report anomalies to the process from now on. active_for: how long the process considers an
  * anomaly active after a report; not 0. */
 void muster_live_health_tell(struct muster_live_health *h, muster_dur active_for);

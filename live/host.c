@@ -196,12 +196,10 @@ static void on_timer(uv_poll_t *timer, int status, int events)
     if (read(h->timer_fd, &expirations, sizeof expirations) < 0 || h->closing)
         return; /* the timer was set anew meanwhile */
     h->armed = MUSTER_NEVER;
-    if (h->o.process->deadline(h->self) <= muster_live_clock()) {
-        struct muster_input in = {.kind = MUSTER_IN_TIMER};
-        deliver(h, &in);
-    } else {
+    if (h->o.process->deadline(h->self) <= muster_live_clock())
+        muster_live_host_wake(h);
+    else
         set_timer(h);
-    }
 }
 
 /* ---- inputs ---- */
@@ -265,6 +263,79 @@ void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const c
     deliver(h, &in);
 }
 
+void muster_live_host_wake(struct muster_live_host *h)
+{
+    struct muster_input in = {.kind = MUSTER_IN_TIMER};
+    deliver(h, &in);
+}
+
+/* ---- another config ---- */
+
+/* A process before its START. The caller frees it. */
+static void *create_process(const struct muster_live_host *h, const void *config)
+{
+    const size_t size = (h->o.process->size(config, &h->o.place) + 15) / 16 * 16;
+    void *self = aligned_alloc(16, size);
+    if (!self)
+        die("process");
+    memset(self, 0, size);
+    h->o.process->init(self, config, &h->o.place);
+    return self;
+}
+
+/* Give a new process the state of the running one. False: it is of no use. */
+static bool hand_state_on(struct muster_live_host *h, void *self)
+{
+    char wrong[64];
+    struct muster_text t = muster_text_in(NULL, 0);
+    muster_live_host_state(h, &t); /* only to measure it */
+    char *room = malloc(t.length + 1);
+    if (!room)
+        die("state");
+    t = muster_text_in(room, t.length + 1);
+    muster_live_host_state(h, &t);
+    const bool is_read = t.length > 0 && !h->o.process->read_state(self, muster_text_written(&t),
+                                                                   wrong, sizeof wrong);
+    free(room);
+    return is_read;
+}
+
+bool muster_live_host_reconfigure(struct muster_live_host *h, const void *config,
+                                  void (*adapt)(void *self, const void *before), const void *before)
+{
+    assert(h->started && !h->inside);
+    if (h->stopped)
+        return false;
+    void *self = create_process(h, config);
+    if (!hand_state_on(h, self)) {
+        free(self);
+        return false;
+    }
+    if (adapt)
+        adapt(self, before);
+    free(h->self);
+    h->self = self;
+    return true;
+}
+
+void muster_live_host_configure_ports(struct muster_live_host *h,
+                                      const struct muster_live_host_options *ports)
+{
+    if (h->store)
+        muster_live_store_configure(h->store, ports->store);
+    if (h->health)
+        muster_live_health_set_path(h->health, ports->health);
+    if (h->health && ports->anomalies > 0)
+        muster_live_health_tell(h->health, ports->anomalies);
+    if (h->executor)
+        muster_live_executor_configure(h->executor, ports->actions);
+}
+
+const void *muster_live_host_self(const struct muster_live_host *h)
+{
+    return h->self;
+}
+
 /* ---- life ---- */
 
 static void create_handles(struct muster_live_host *h)
@@ -312,13 +383,10 @@ struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
             return NULL;
         }
     }
-    size_t own = (options->process->size(options->config, &h->o.place) + 15) / 16 * 16;
-    h->self = aligned_alloc(16, own);
+    h->self = create_process(h, options->config);
     h->out = calloc(1, sizeof *h->out);
-    if (!h->self || !h->out)
+    if (!h->out)
         die("process");
-    memset(h->self, 0, own);
-    options->process->init(h->self, options->config, &h->o.place);
     create_handles(h);
     create_ports(h);
     return h;

@@ -51,6 +51,23 @@ void muster_live_host_start(struct muster_live_host *h);
 /* Give the process an operator's command. verb: enum muster_verb. */
 void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const char *text);
 
+/* Give the process a TIMER input now, whatever its deadline is. */
+void muster_live_host_wake(struct muster_live_host *h);
+
+/* Replace the process by one with another config, which goes on from the state of the old one
+ * (config/process.h) once `adapt` (may be null) has been called with it and `before`. Call it between two
+ * inputs, then muster_live_host_wake. False: the process has stopped or cannot hand its state on,
+ * and stays as it is. */
+bool muster_live_host_reconfigure(struct muster_live_host *h, const void *config,
+                                  void (*adapt)(void *self, const void *before),
+                                  const void *before);
+/* Give the ports that the host has other configs: store (the same server), health, anomalies and
+ * actions of *ports. Effects under way go on. */
+void muster_live_host_configure_ports(struct muster_live_host *h,
+                                      const struct muster_live_host_options *ports);
+/* The memory of the process, to be read between two inputs. A reconfiguration moves it. */
+const void *muster_live_host_self(const struct muster_live_host *h);
+
 /* The disk, for additional lines in the history; null if the host has none. */
 struct muster_live_disk *muster_live_host_disk(struct muster_live_host *h);
 /* Append the state of the process (config/process.h). Call it between two inputs, or when `record`

@@ -15,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#define FILE_MODE 0640
 #define TEXT_MAX  2560 /* bytes before escaping: room for the tail of a command's output */
 #define LINE_MAX_ (MUSTER_LINE_ESCAPED * TEXT_MAX + 2048)
 
@@ -54,7 +55,9 @@ static char *begin_line(const struct muster_live_log *log, char *at, enum muster
     return put_word(at, "event", event);
 }
 
-int muster_live_log_open(int fd)
+/* A descriptor on which a write never blocks. For a pipe or terminal this is a new one, open until
+ * the process ends; else, or if that fails, fd itself. */
+static int without_blocking(int fd)
 {
     char path[32];
     snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
@@ -62,6 +65,40 @@ int muster_live_log_open(int fd)
     bool waits = fstat(fd, &st) == 0 && (S_ISCHR(st.st_mode) || S_ISFIFO(st.st_mode));
     int own = waits ? open(path, O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC) : -1;
     return own >= 0 ? own : fd;
+}
+
+void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_level level,
+                          const struct muster_place *place)
+{
+    *log = (struct muster_live_log){.level = level,
+                                    .node = place->names[place->index],
+                                    .words = {.members = place->names,
+                                              .member_count = place->count,
+                                              .actions = log->actions}};
+    log->fd = log->standard = without_blocking(fd);
+}
+
+void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config)
+{
+    log->words.action_count = config->recovery.action_count;
+    for (uint32_t i = 0; i < config->recovery.action_count; i++)
+        log->actions[i] = config->recovery.action[i].name;
+}
+
+int muster_live_log_open_file(const char *path, char *why, size_t size)
+{
+    const int flags = O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_NOCTTY | O_CLOEXEC;
+    const int fd = open(path, flags, FILE_MODE);
+    if (fd < 0)
+        snprintf(why, size, "cannot open the log file '%s': %s", path, strerror(errno));
+    return fd;
+}
+
+void muster_live_log_use_file(struct muster_live_log *log, int fd)
+{
+    if (log->fd != log->standard)
+        close(log->fd);
+    log->fd = fd >= 0 ? fd : log->standard;
 }
 
 /* Write as much as fits without blocking. Returns the number of bytes, or -1. If the pipe has room
@@ -103,6 +140,24 @@ void muster_live_log_say(struct muster_live_log *log, enum muster_live_level lev
     if (text[0])
         at = put_word(at, "text", text);
     end_line(log, line, at);
+}
+
+bool muster_live_log_set_level(struct muster_live_log *log, const char *name)
+{
+    for (size_t i = 0; i < sizeof levels / sizeof *levels; i++) {
+        if (strcmp(name, levels[i]) != 0)
+            continue;
+        log->level = MUSTER_LIVE_INFO;
+        muster_live_log_say(log, MUSTER_LIVE_INFO, "log_level", name);
+        log->level = (enum muster_live_level)i;
+        return true;
+    }
+    return false;
+}
+
+const char *muster_live_log_level(const struct muster_live_log *log)
+{
+    return levels[log->level];
 }
 
 /* Write a time in seconds with its exact fraction: "12.345s". */

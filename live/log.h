@@ -9,21 +9,41 @@
 #ifndef MUSTER_LIVE_LOG_H
 #define MUSTER_LIVE_LOG_H
 
+#include "core/config.h"
 #include "live/clock.h"
 #include "live/ports.h"
 #include "trace/words.h"
 
+/* Do not move it: it points into itself. */
 struct muster_live_log {
-    int fd;
+    int fd;                       /* the log file, else `standard` */
+    int standard;                 /* for the log without a file */
     bool cut;                     /* only the beginning of the last line could be written */
     enum muster_live_level level; /* events below this level are not written */
     const char *node;
+    const char *actions[MUSTER_ACTIONS_MAX];
     struct muster_words words;
 };
 
-/* Open a descriptor for the log on which a write never blocks. For a pipe or terminal this is a new
- * descriptor, open until the process ends; else, or if that fails, fd itself. */
-int muster_live_log_open(int fd);
+/* Begin a log on a descriptor, which stays open. A write to a pipe or a terminal never blocks.
+ * place outlives the log. */
+void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_level level,
+                          const struct muster_place *place);
+/* Take the names of actions from this config, which stays valid until the next call. */
+void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config);
+
+/* Change the level by its name: "debug", "info", "warning" or "error". It lasts until the next
+ * reload, and the log says so (log_level) at any level. False: there is no such level. */
+bool muster_live_log_set_level(struct muster_live_log *log, const char *name);
+/* The name of the present level. */
+const char *muster_live_log_level(const struct muster_live_log *log);
+
+/* Open a file to append to, and create it if it is missing. Returns the descriptor, or -1 with a
+ * sentence in `why`. */
+int muster_live_log_open_file(const char *path, char *why, size_t size);
+/* Close the log file, if there is one, and go on in this one, which the log owns then. -1: go on
+ * without a file. */
+void muster_live_log_use_file(struct muster_live_log *log, int fd);
 
 /* Log a message of a port or of the daemon itself. text may be empty. */
 void muster_live_log_say(struct muster_live_log *log, enum muster_live_level level,

@@ -29,6 +29,7 @@ struct muster_live_recorder {
     uint64_t number, cause, hash;       /* of this segment: the last record, the last input */
     struct muster_record lead;          /* of a leader: as the record `state` tells it */
     bool began;                         /* the process has had its START */
+    bool reconfigured;                  /* the next input begins a segment */
     bool broken;                        /* an operator was told that nothing is recorded … */
     muster_time again;                  /* … and then a new segment is tried */
     muster_time last, clock;            /* of the last record; the clock of the last input */
@@ -149,7 +150,7 @@ static void append_state(struct muster_live_recorder *r, const struct muster_rec
 static void begin_segment(struct muster_live_recorder *r, const struct muster_record *next)
 {
     muster_segments_begin(r->segments, !r->worthless);
-    r->worthless = false;
+    r->worthless = r->reconfigured = false;
     r->number = r->cause = 0;
     r->hash = MUSTER_HASH_START;
     r->writer = open_writer(r);
@@ -202,6 +203,9 @@ static void settle(struct muster_live_recorder *r, const struct muster_record *n
         error = muster_segments_error(r->segments, &idle);
     if (r->writer && error) {
         give_up(r, error);
+    } else if (r->writer && r->reconfigured) {
+        end_segment(r);
+        begin_segment(r, next);
     } else if (r->writer && r->broken && idle) {
         r->broken = false;
         r->o.say(r->o.cookie, MUSTER_LIVE_INFO, "recording_resumed", "");
@@ -243,6 +247,13 @@ struct muster_live_recorder *muster_live_recorder_open(const struct muster_recor
     snprintf(text, size, "cannot make the recording '%s': %s", o->path, strerror(error));
     muster_live_recorder_close(r);
     return NULL;
+}
+
+void muster_live_recorder_reconfigure(struct muster_live_recorder *r,
+                                      const struct muster_config *config)
+{
+    r->o.config = config;
+    r->reconfigured = true;
 }
 
 static void follow_lead(struct muster_live_recorder *r, const struct muster_record *record)

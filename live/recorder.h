@@ -36,6 +36,9 @@ struct muster_recorder_options {
  * no reason. */
 struct muster_live_recorder *muster_live_recorder_open(const struct muster_recorder_options *o,
                                                        char *text, size_t size);
+/* The member has another config from its next input on: begin a new segment with that. */
+void muster_live_recorder_reconfigure(struct muster_live_recorder *r,
+                                      const struct muster_config *config);
 /* Add a record. */
 void muster_live_recorder_add(struct muster_live_recorder *r, const struct muster_record *record);
 /* Write the last line, and close the file. Waits a second for the disk at most. */

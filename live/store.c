@@ -10,6 +10,7 @@
 
 #include <assert.h>
 #include <signal.h>
+#include <string.h>
 
 static void on_idle(uv_idle_t *idle)
 {
@@ -67,6 +68,31 @@ struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
     if (sigaction(SIGPIPE, NULL, &handling) == 0 && handling.sa_handler == SIG_DFL)
         signal(SIGPIPE, SIG_IGN);
     return s;
+}
+
+static bool are_same_places(const struct muster_store_place *a, const struct muster_store_place *b)
+{
+    for (uint32_t i = 0; i < MUSTER_STORE_PLACES_MAX; i++)
+        if (strcmp(a[i].host, b[i].host) != 0 || a[i].port != b[i].port)
+            return false;
+    return true;
+}
+
+bool muster_live_store_is_same_server(const struct muster_live_store_config *a,
+                                      const struct muster_live_store_config *b)
+{
+    return are_same_places(a->place, b->place) && strcmp(a->path, b->path) == 0 &&
+           are_same_places(a->sentinel.place, b->sentinel.place) &&
+           strcmp(a->sentinel.master, b->sentinel.master) == 0 && a->database == b->database;
+}
+
+void muster_live_store_configure(struct muster_live_store *s,
+                                 const struct muster_live_store_config *config)
+{
+    assert(muster_live_store_is_same_server(&s->config, config));
+    s->config = *config;
+    if (s->sentinel)
+        store_sentinel_configure(s);
 }
 
 void muster_live_store_request(struct muster_live_store *s, uint64_t tag, struct muster_bytes argv,

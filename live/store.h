@@ -81,6 +81,13 @@ struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
                                                 const struct muster_live_store_config *config,
                                                 const struct muster_live_sink *sink);
 
+/* True if two configs lead to the same Redis and database, whatever their logins are. */
+bool muster_live_store_is_same_server(const struct muster_live_store_config *a,
+                                      const struct muster_live_store_config *b);
+/* Log in by another config of the same server from the next connection on. */
+void muster_live_store_configure(struct muster_live_store *s,
+                                 const struct muster_live_store_config *config);
+
 /* Start a request, which ends in a REPLY input with this tag. argv: a flat array of at least one
  * bulk; anything else is REFUSED. timeout: ns; 0: a subscription. A subscription that Redis does
  * not confirm within MUSTER_SUBSCRIPTION_CONFIRM_MAX ends like a request; if Redis answers

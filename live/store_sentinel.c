@@ -79,23 +79,37 @@ static void on_say(void *host, enum muster_live_level level, const char *event, 
         q->of->sink.say(q->of->sink.host, level, event, longer);
 }
 
-void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *answer)
+/* The config of the connection to the Sentinels. The caller wipes it. */
+static void fill_config(struct muster_live_store_config *config, const struct muster_live_store *s)
 {
     const struct muster_live_sentinel_config *f = &s->config.sentinel;
-    struct store_sentinel *q = live_alloc(sizeof *q);
-    const struct muster_live_sink sink = {q, on_input, on_say};
-    struct muster_live_store_config *config = live_alloc(sizeof *config);
+    memset(config, 0, sizeof *config);
     memcpy(config->place, f->place, sizeof f->place);
     config->places = f->places;
     memcpy(config->user, f->user, sizeof f->user);
     memcpy(config->password, f->password, sizeof f->password);
+}
+
+void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *answer)
+{
+    struct store_sentinel *q = live_alloc(sizeof *q);
+    const struct muster_live_sink sink = {q, on_input, on_say};
+    struct muster_live_store_config config;
+    fill_config(&config, s);
     q->of = s;
     q->answer = answer;
-    q->store = muster_live_store_new(s->loop, config, &sink);
-    explicit_bzero(config, sizeof *config);
-    free(config);
+    q->store = muster_live_store_new(s->loop, &config, &sink);
+    explicit_bzero(&config, sizeof config);
     s->sentinel = q;
     s->handles++;
+}
+
+void store_sentinel_configure(struct muster_live_store *s)
+{
+    struct muster_live_store_config config;
+    fill_config(&config, s);
+    muster_live_store_configure(s->sentinel->store, &config);
+    explicit_bzero(&config, sizeof config);
 }
 
 void store_sentinel_ask(struct muster_live_store *s)

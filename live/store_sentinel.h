@@ -24,4 +24,7 @@ void store_sentinel_ask(struct muster_live_store *s);
 /* Close it, and release the store's handle when it has closed. */
 void store_sentinel_close(struct muster_live_store *s);
 
+/* Use the login of the Sentinels in s->config from the next question on. */
+void store_sentinel_configure(struct muster_live_store *s);
+
 #endif

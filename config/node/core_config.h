@@ -19,5 +19,9 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
  * it is secret. */
 #define MUSTER_CORE_CONFIG_TEXT_MAX (384 * 1024)
 void muster_core_config_write(const struct muster_config *c, struct muster_text *t);
+/* The same with the actions of `before` first, in their order. One that c lacks is disabled. */
+void muster_core_config_write_after(const struct muster_config *c,
+                                    const struct muster_recovery_config *before,
+                                    struct muster_text *t);
 
 #endif

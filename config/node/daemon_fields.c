@@ -37,6 +37,8 @@ static const struct muster_field health_fields[] = {
 static const struct muster_field log_fields[] = {
     FIELD("level", WORD, "less severe lines are left out", .words = muster_log_levels,
           .otherwise = "`info`"),
+    FIELD("file", TEXT, "lines are appended to it; SIGUSR1 opens it again",
+          .otherwise = "standard output"),
     {0},
 };
 

@@ -18,6 +18,7 @@ config_sources += files(
   'params.c',
   'phases.c',
   'policies.c',
+  'reload_rules.c',
   'retry_fields.c',
   'time_advice.c',
   'zones.c',

@@ -38,6 +38,13 @@ void orders_init(struct muster_enhanced_recovery *e)
     apply(e);
 }
 
+void orders_adapt(struct muster_enhanced_recovery *e, bool dry_run_before)
+{
+    if (e->cfg->dry_run != dry_run_before)
+        e->dry_run_by_config = e->cfg->dry_run;
+    apply(e);
+}
+
 /* " besides=LAUNCH …" */
 static void add_besides(const struct muster_enhanced_recovery *e, struct muster_text *t)
 {

@@ -12,6 +12,9 @@ static inline bool orders_are_read(const struct muster_enhanced_recovery *e)
 {
     return e->orders_file.read;
 }
+/* The config has been replaced: apply its restrictions, and its dry_run_mode if that is not
+ * `dry_run_before`. */
+void orders_adapt(struct muster_enhanced_recovery *e, bool dry_run_before);
 
 /* ---- an operator's orders; each is noted, or its refusal ---- */
 

@@ -13,6 +13,9 @@
 void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
                   struct muster_bytes text);
 
+/* The index of the policy for a type of anomaly; MUSTER_POLICIES_MAX: there is none. */
+uint32_t chain_find_policy(const struct muster_enhanced_config *cfg, struct muster_bytes type);
+
 /* ---- chain.c ---- */
 
 /* Take the steps, and try the answers again, that are due. */

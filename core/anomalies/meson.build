@@ -8,6 +8,7 @@ core_sources += files(
   'condition_compile.c',
   'condition_token.c',
   'condition_write.c',
+  'enhanced_adapt.c',
   'enhanced_config.c',
   'enhanced_recovery.c',
   'phase.c',

@@ -11,7 +11,7 @@
 
 /* ---- places ---- */
 
-static uint32_t find_policy(const struct muster_enhanced_config *cfg, struct muster_bytes type)
+uint32_t chain_find_policy(const struct muster_enhanced_config *cfg, struct muster_bytes type)
 {
     uint32_t other = MUSTER_POLICIES_MAX;
     for (uint32_t i = 0; i < cfg->policy_count; i++) {
@@ -94,7 +94,7 @@ static struct muster_anomaly *place_of(struct muster_enhanced_recovery *e, struc
         drop(e, t, place);
     memset(place, 0, sizeof *place);
     memcpy(place->name, type.at, type.size);
-    place->policy = find_policy(e->cfg, type);
+    place->policy = chain_find_policy(e->cfg, type);
     place->type = muster_anomaly_type_find(&e->cfg->types, type);
     reset(place, t->now);
     return place;

@@ -128,6 +128,9 @@ struct muster_coordinator_kind {
     /* Adds all that it keeps in memory (core/base/layout.h). Null: recordings of the member cannot
      * begin in the middle. */
     void (*state)(void *self, struct muster_state *s);
+    /* True while other members wait by the times of this one's lease (core/node/reconfigure.h).
+     * May be null: they never do. */
+    bool (*has_lease)(const void *self);
 };
 
 extern const struct muster_coordinator_kind muster_coordinator_redis, muster_coordinator_local,

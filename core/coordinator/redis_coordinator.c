@@ -496,6 +496,12 @@ static void describe(const void *self, struct muster_text *t)
     muster_bulk_describe(&c->bulk, t);
 }
 
+static bool has_lease(const void *self)
+{
+    const struct muster_redis_coordinator *c = self;
+    return !muster_lease_is_released(&c->lease);
+}
+
 const struct muster_coordinator_kind muster_coordinator_redis = {
     .name = "redis",
     .size = size,
@@ -519,4 +525,5 @@ const struct muster_coordinator_kind muster_coordinator_redis = {
     .decision = decision,
     .describe = describe,
     .state = muster_redis_state,
+    .has_lease = has_lease,
 };

@@ -11,6 +11,7 @@ core_sources += files(
   'intents_under_way.c',
   'ledger_contents.c',
   'limits.c',
+  'recovery_adapt.c',
   'rules.c',
   'recovery_layouts.c',
 )

@@ -380,6 +380,8 @@ static void play(struct muster_world *w)
             w->running[r->process] = true;
             w->config[r->process] = w->moment[i].config;
             show(w, &restart);
+        } else if (r->kind == MUSTER_EVENT_STATE) { /* a part that a reload may have begun */
+            w->config[r->process] = w->moment[i].config;
         } else if (r->kind == MUSTER_EVENT_CRASH || r->kind == NOTE(STOPPED)) {
             w->running[r->process] = false;
         }

@@ -27,3 +27,5 @@ test('two-databases', find_program('two-databases'), suite: 'live', timeout: 240
   is_parallel: false, args: live_cluster)
 test('lease-changes', find_program('lease-changes'), suite: 'live', timeout: 240,
   is_parallel: false, args: [live_cluster, '--count', '2'])
+test('reload', find_program('reload'), suite: 'live', timeout: 240, is_parallel: false,
+  args: [live_cluster, muster_exe, '--count', '2'])

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """One daemon by itself, what it says, and a config with short times."""
+import atexit
 import json
 import os
+import signal
 import subprocess
 import time
 
@@ -24,14 +26,34 @@ cooldowns: {circuit_restart: 500ms}
 class Daemon:
     """One daemon, its lines, what it used."""
 
-    def __init__(self, musterd, folder, config, *options):
-        path = os.path.join(folder, 'musterd.yaml')
-        with open(path, 'w', encoding='utf-8') as file:
-            file.write(config)
+    def __init__(self, musterd, folder, config, *options, env=None):
+        self.folder, self.path = folder, os.path.join(folder, 'musterd.yaml')
+        self.write(config)
         self.log = open(os.path.join(folder, 'log'), 'w+', encoding='utf-8')
         self.errors = open(os.path.join(folder, 'errors'), 'w+', encoding='utf-8')
-        self.process = subprocess.Popen([musterd, '--config', path, *options], stdout=self.log,
-                                        stderr=self.errors)
+        self.process = subprocess.Popen([musterd, '--config', self.path, *options], env=env,
+                                        stdout=self.log, stderr=self.errors)
+        atexit.register(self.process.kill)  # if the test ends by an exception
+
+    def write(self, config):
+        with open(self.path, 'w', encoding='utf-8') as file:
+            file.write(config)
+
+    def reload(self, config=None, within=15):
+        """SIGHUP, with a new file if one is given; returns the line with the result."""
+        def results():
+            return [e for e in self.lines() if e['event'] in ('reloaded', 'reload_refused')]
+        if config is not None:
+            self.write(config)
+        before, end = len(results()), time.monotonic() + within
+        self.process.send_signal(signal.SIGHUP)
+        while len(results()) == before and time.monotonic() < end:
+            time.sleep(0.02)
+        return results()[before]
+
+    def tell(self, line):
+        with open(os.path.join(self.folder, 'state/tell'), 'w', encoding='utf-8') as fifo:
+            fifo.write(line + '\n')
 
     def cpu(self):
         with open(f'/proc/{self.process.pid}/stat', encoding='utf-8') as file:
@@ -39,8 +61,9 @@ class Daemon:
         return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
 
     def lines(self):
-        self.log.seek(0)
-        return [json.loads(line) for line in self.log.read().splitlines()]
+        # Not through self.log: to seek there would move the daemon's place in the file, too.
+        with open(self.log.name, encoding='utf-8') as file:
+            return [json.loads(line) for line in file if line.endswith('\n')]
 
     def said(self, event, text=''):
         return any(e['event'] == event and text in e.get('text', '') for e in self.lines())

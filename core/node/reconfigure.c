@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A running member goes on with another config: see reconfigure.h. */
+#include "core/node/reconfigure.h"
+
+#include "core/anomalies/enhanced_adapt.h"
+#include "core/node/node_state.h"
+#include "core/recovery/recovery_adapt.h"
+
+#include <assert.h>
+
+bool muster_node_has_lease(const struct muster_node *n)
+{
+    assert(n->started);
+    return n->kind->has_lease && n->kind->has_lease(n->coordinator);
+}
+
+void muster_node_adapt(struct muster_node *n, const struct muster_config *before)
+{
+    assert(n->started);
+    assert((n->cfg.enhanced != NULL) == (before->enhanced != NULL));
+    if (n->cfg.enhanced)
+        muster_enhanced_recovery_adapt(n->orchestrator, &n->cfg, before, n->now);
+    else
+        muster_basic_recovery_adapt(n->orchestrator, &before->recovery, n->now);
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Whether a program that a config names can be started. */
+#ifndef MUSTER_LIVE_PROGRAM_PATH_H
+#define MUSTER_LIVE_PROGRAM_PATH_H
+
+#include <stdbool.h>
+
+/* name: a path, or a name to look up in PATH. */
+bool muster_live_is_program(const char *name);
+
+#endif

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the daemon's config file again, and lets the running member go on with it.
+ *
+ * A reload is all or nothing. The file is loaded as at the start and compared with the running
+ * config (config/node/reload_rules.h), and the files and programs that it names are tried. Only
+ * then does anything change. A leader stays the leader. It keeps the times of its lease until its
+ * leadership has ended, and takes the new ones then.
+ *
+ * Messages for the log:
+ *   reloaded        info     the keys that have changed
+ *   reload_refused  error    every reason, with file, line and column where it has them
+ *   config_warning  warning  a warning about a file that was taken
+ */
+#ifndef MUSTER_LIVE_RELOAD_H
+#define MUSTER_LIVE_RELOAD_H
+
+#include "live/daemon_config.h"
+#include "live/host.h"
+#include "live/log.h"
+#include "live/recorder.h"
+
+#define MUSTER_RELOAD_TEXT_MAX 2048 /* bytes of a result, with the final 0 */
+
+struct muster_live_reload;
+
+/* The parts of a daemon that a reload changes. All must outlive the reload. */
+struct muster_live_reload_parts {
+    const struct muster_live_config *config; /* of the start; it is never changed or freed */
+    struct muster_live_host *host;
+    struct muster_live_recorder *recorder; /* may be null */
+    struct muster_live_log *log;
+};
+
+/* Never null. */
+struct muster_live_reload *muster_live_reload_new(uv_loop_t *loop,
+                                                  const struct muster_live_reload_parts *parts);
+
+/* Reload, and log the result. Call it from the loop, after the host's start, and not while the
+ * member handles an input. True: the member has the new config, and `text` says what has changed.
+ * False: nothing has changed, and `text` says why. */
+bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOAD_TEXT_MAX]);
+
+/* The newest config that was taken. It is valid until the next reload. */
+const struct muster_live_config *muster_live_reload_config(const struct muster_live_reload *r);
+
+/* Stop, and free it from the loop. Close the host and the recorder, too, before the loop goes on:
+ * they point into the newest config. r may be null. */
+void muster_live_reload_close(struct muster_live_reload *r);
+
+#endif
