@@ -39,7 +39,7 @@
 #define MUSTER_RECORDING_MOST  (UINT64_C(64) << 30)
 #define MUSTER_RECORDING_USUAL (UINT64_C(256) << 20)
 
-/* A key at the top of the file, with a digest of its value: a reload finds by it what has changed. */
+/* A key at the top of the file, with a digest by which a reload sees that its value differs. */
 struct muster_live_key {
     const struct muster_live_key *next;
     const char *name;

@@ -55,9 +55,9 @@ void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const c
 void muster_live_host_wake(struct muster_live_host *h);
 
 /* Replace the process by one with another config, which goes on from the state of the old one
- * (config/process.h) once `adapt` (may be null) has been called with it and `before`. Call it between two
- * inputs, then muster_live_host_wake. False: the process has stopped or cannot hand its state on,
- * and stays as it is. */
+ * (config/process.h) once `adapt` (may be null) has been called with it and `before`. Call it
+ * between two inputs, then muster_live_host_wake. False: the process has stopped or cannot hand its
+ * state on, and stays as it is. */
 bool muster_live_host_reconfigure(struct muster_live_host *h, const void *config,
                                   void (*adapt)(void *self, const void *before),
                                   const void *before);
