@@ -125,7 +125,9 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
     check_state(&c, config);
     check_health(&c, config);
     check_actions(&c, config);
-    if (!config->core.local)
+    if (!muster_live_store_check_files(&config->store, c.text, sizeof c.text))
+        print_result(&c, false, "store", c.text, "");
+    else if (!config->core.local)
         muster_store_check(config, &c.loop, print_store_result, &c);
     uv_run(&c.loop, UV_RUN_NOWAIT);
     (void)uv_loop_close(&c.loop);

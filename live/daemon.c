@@ -6,6 +6,7 @@
 #include "live/history_notes.h"
 #include "live/host.h"
 #include "live/log.h"
+#include "live/notify.h"
 #include "live/operator_fifo.h"
 #include "live/recorder.h"
 #include "live/reload.h"
@@ -26,6 +27,7 @@ struct daemon {
     struct muster_live_tell *tell; /* null: the FIFO cannot be used */
     struct muster_live_log log;
     struct muster_live_recorder *recorder; /* null: not recording */
+    struct muster_live_notify *notify;     /* null: there is no service manager */
     struct muster_live_reload *reload;     /* null: the member has not started */
     bool asked, stopped;
 };
@@ -41,6 +43,7 @@ static void record(void *cookie, const struct muster_record *r)
     struct daemon *d = cookie;
     struct muster_live_history_line line;
     muster_live_log_record(&d->log, r);
+    muster_live_notify_record(d->notify, r);
     if (d->recorder)
         muster_live_recorder_add(d->recorder, r);
     if (muster_live_history_note_line(r, &d->log.words, muster_live_wall(), &line))
@@ -126,6 +129,7 @@ static void init_daemon(struct daemon *d, const struct muster_live_config *c, in
     int error = uv_loop_init(&d->loop);
     assert(error == 0);
     (void)error;
+    d->notify = muster_live_notify_open(&d->loop);
     signal(SIGPIPE, SIG_IGN);
     signal(SIGXFSZ, SIG_IGN); /* a file that may not grow is a disk that refuses a write */
 }
@@ -149,6 +153,10 @@ static bool open_all(struct daemon *d)
                                                .say = say,
                                                .stopped = on_stopped,
                                                .cookie = d};
+    if (!muster_live_store_check_files(&c->store, text, sizeof text)) {
+        say(d, MUSTER_LIVE_ERROR, "store_secret_unusable", text);
+        return false;
+    }
     /* Open the host first: it locks the state folder, so that we never rename the recording of
      * another running daemon. */
     d->host = muster_live_host_new(&d->loop, &options, text, sizeof text);
@@ -182,6 +190,7 @@ static void close_all(struct daemon *d)
 {
     muster_live_fifo_close(d->tell);
     muster_live_reload_close(d->reload);
+    muster_live_notify_close(d->notify);
     if (d->host)
         muster_live_host_close(d->host, on_host_closed, d);
     if (d->term.data) {
@@ -205,7 +214,8 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
     init_daemon(&d, config, log_fd);
     int code = MUSTER_DAEMON_IO;
     if (open_log_file(&d, config->log_file) && open_all(&d)) {
-        const struct muster_live_reload_parts parts = {config, d.host, d.recorder, &d.log};
+        const struct muster_live_reload_parts parts = {config, d.host, d.recorder, &d.log,
+                                                       d.notify};
         d.reload = muster_live_reload_new(&d.loop, &parts);
         watch_signal(&d, &d.term, on_signal, SIGTERM);
         watch_signal(&d, &d.interrupt, on_signal, SIGINT);
@@ -215,6 +225,7 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
         muster_live_host_start(d.host);
         const struct muster_live_fifo_sink sink = {on_operator_command, say, &d};
         d.tell = muster_live_fifo_open(&d.loop, config->state, &sink);
+        muster_live_notify_ready(d.notify);
         uv_run(&d.loop, UV_RUN_DEFAULT);
         code = d.stopped ? 0 : EXIT_AT_ONCE;
     }

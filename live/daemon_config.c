@@ -8,6 +8,7 @@
 #include "config/node/member_names.h"
 #include "config/process.h"
 #include "config/yaml/memory.h"
+#include "live/config_path.h"
 #include "live/store_fields.h"
 
 #include <stdio.h>
@@ -25,15 +26,7 @@ struct loader {
 /* Read a path. A relative path starts at the folder of the file. */
 static void load_path(struct loader *l, const struct muster_doc *node, char *path)
 {
-    char text[MUSTER_LIVE_PATH_MAX + 1];
-    if (!node || muster_doc_text(node, text, sizeof text, l->d) != 0)
-        return;
-    const char *folder = text[0] == '/' ? "" : l->folder;
-    if (strlen(folder) + strlen(text) > MUSTER_LIVE_PATH_MAX) {
-        muster_refuse(l->d, node->mark, "the path is longer than %d bytes", MUSTER_LIVE_PATH_MAX);
-        return;
-    }
-    snprintf(path, MUSTER_LIVE_PATH_MAX + 1, "%s%s", folder, text);
+    muster_live_path_load(node, l->folder, path, MUSTER_LIVE_PATH_MAX + 1, l->d);
 }
 
 /* ---- members and voters ---- */
@@ -92,7 +85,6 @@ static void load_voters(struct loader *l, const struct muster_doc *root)
 
 static void load_store(struct loader *l, const struct muster_doc *root)
 {
-    char path[MUSTER_LIVE_PATH_MAX + 1] = "";
     const struct muster_doc *store = muster_field_part(muster_daemon_fields, root, "store", l->d);
     if (l->c->core.local)
         return;
@@ -101,8 +93,7 @@ static void load_store(struct loader *l, const struct muster_doc *root)
                       "'store' is missing: where Redis is, such as store: {host: 127.0.0.1}");
         return;
     }
-    load_path(l, muster_doc_get(store, "path"), path);
-    muster_store_fields_load(&l->c->store, store, path, l->d);
+    muster_store_fields_load(&l->c->store, store, l->folder, l->d);
 }
 
 static void load_health(struct loader *l, const struct muster_doc *root)

@@ -4,8 +4,9 @@ live_dep = dependency('', required: false)
 uv_dep = dependency('libuv', version: '>=1.41', required: get_option('live'))
 hiredis_dep = dependency('hiredis', required: get_option('live'))
 sqlite_dep = dependency('sqlite3', required: get_option('live'))
-if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found())
-  message('libuv, hiredis or sqlite3 is not installed: no musterd')
+openssl_dep = dependency('openssl', version: '>=1.1.1', required: get_option('live'))
+if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openssl_dep.found())
+  message('libuv, hiredis, sqlite3 or openssl is not installed: no musterd')
   subdir_done()
 endif
 
@@ -23,6 +24,7 @@ live_sources = files(
   'action_seal.c',
   'clock.c',
   'config_check.c',
+  'config_path.c',
   'daemon.c',
   'daemon_config.c',
   'disk.c',
@@ -36,6 +38,7 @@ live_sources = files(
   'history_table.c',
   'host.c',
   'log.c',
+  'notify.c',
   'operator_fifo.c',
   'program_path.c',
   'recorder.c',
@@ -50,11 +53,13 @@ live_sources = files(
   'store_fields.c',
   'store_reply.c',
   'store_request.c',
+  'store_secrets.c',
   'store_sentinel.c',
   'store_session.c',
+  'store_tls.c',
 )
 live_lib = static_library('muster-live', live_sources,
   include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep])
 live_dep = declare_dependency(link_with: live_lib, include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep])

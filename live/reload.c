@@ -122,8 +122,11 @@ static void check(const struct muster_live_reload *r, struct muster_live_config 
                   struct muster_diagnostics *d)
 {
     const struct muster_live_config *last = muster_live_reload_config(r);
+    char why[sizeof d->at[0].text];
     check_daemon_keys(next, last, d);
     check_programs(next, last, d);
+    if (!muster_live_store_check_files(&next->store, why, sizeof why))
+        muster_refuse(d, nowhere, "%s", why);
     if (muster_reload_keep_actions(&next->node, &last->core, d) == 0)
         (void)muster_reload_check(&next->core, &last->core, last->place.count, d);
 }
@@ -260,6 +263,7 @@ bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOA
     struct muster_live_config *next = live_alloc(sizeof *next);
     struct muster_diagnostics *d = live_alloc(sizeof *d);
     struct muster_sources sources = {0};
+    muster_live_notify_reloading(r->parts.notify);
     if (muster_live_config_load(next, first->path, first->forced_local, &sources, d) == 0)
         check(r, next, d);
     const int log_fd = open_log_file(next, d);
@@ -275,6 +279,7 @@ bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOA
         if (log_fd >= 0)
             close(log_fd);
     }
+    muster_live_notify_reloaded(r->parts.notify, is_taken);
     muster_sources_free(&sources);
     free(d);
     return is_taken;

@@ -17,6 +17,7 @@
 #include "live/daemon_config.h"
 #include "live/host.h"
 #include "live/log.h"
+#include "live/notify.h"
 #include "live/recorder.h"
 
 #define MUSTER_RELOAD_TEXT_MAX 2048 /* bytes of a result, with the final 0 */
@@ -29,6 +30,7 @@ struct muster_live_reload_parts {
     struct muster_live_host *host;
     struct muster_live_recorder *recorder; /* may be null */
     struct muster_live_log *log;
+    struct muster_live_notify *notify; /* may be null */
 };
 
 /* Never null. */

@@ -90,7 +90,13 @@ void muster_live_store_configure(struct muster_live_store *s,
                                  const struct muster_live_store_config *config)
 {
     assert(muster_live_store_is_same_server(&s->config, config));
+    const bool has_same_file =
+        config->password_file[0] && strcmp(config->password_file, s->config.password_file) == 0;
+    char password[sizeof config->password]; /* serves while that file cannot be read */
+    memcpy(password, has_same_file ? s->config.password : config->password, sizeof password);
     s->config = *config;
+    memcpy(s->config.password, password, sizeof password);
+    explicit_bzero(password, sizeof password);
     if (s->sentinel)
         store_sentinel_configure(s);
 }

@@ -24,6 +24,9 @@
  * else the next request opens one. If the last attempt began too recently, the request
  * is REFUSED.
  *
+ * With TLS the handshake is one more step. Each new connection reads the password file, and the
+ * files of TLS if they have changed.
+ *
  * hiredis writes the commands and parses the replies; libuv has the sockets, timers and name
  * lookups. The async API of hiredis is not used: version 0.14 fails an assertion on an unexpected
  * reply, does not limit the size of replies, resolves names inside connect, and has no deadlines.
@@ -34,6 +37,7 @@
  *   store_refused       warning  the address and why it cannot be reached; once for each address of
  *                                the config until a connection succeeds
  *   store_auth_refused  error    the answer to AUTH or SELECT; once for each new text
+ *   store_secret_unusable  warning  a file of the login that cannot be used any more, and why
  * No message contains the password.
  */
 #ifndef MUSTER_LIVE_STORE_H
@@ -42,6 +46,7 @@
 #include "live/ports.h"
 
 #define MUSTER_STORE_TEXT_MAX     255
+#define MUSTER_STORE_FILE_MAX     1023 /* bytes of the path of a file */
 #define MUSTER_STORE_PLACES_MAX   8
 #define MUSTER_STORE_REQUESTS_MAX 32        /* at a time; the next one is REFUSED */
 #define MUSTER_STORE_REPLY_MAX    (1 << 20) /* bytes of a flat reply; a longer one is UNKNOWN */
@@ -52,12 +57,23 @@ struct muster_store_place {
     uint16_t port;
 };
 
+/* Files in PEM. An empty text is not used. */
+struct muster_store_tls_config {
+    bool on;
+    char ca_file[MUSTER_STORE_FILE_MAX + 1];   /* empty: the CAs of the system */
+    char cert_file[MUSTER_STORE_FILE_MAX + 1]; /* this member's certificate, then its chain */
+    char key_file[MUSTER_STORE_FILE_MAX + 1];
+    char server_name[MUSTER_STORE_TEXT_MAX + 1]; /* empty: the host that is connected to */
+};
+
 struct muster_live_sentinel_config {
     char master[MUSTER_STORE_TEXT_MAX + 1]; /* the primary's name there; empty: no Sentinels */
     struct muster_store_place place[MUSTER_STORE_PLACES_MAX];
     uint32_t places;
     char user[MUSTER_STORE_TEXT_MAX + 1]; /* login of the Sentinels, as below */
     char password[MUSTER_STORE_TEXT_MAX + 1];
+    char password_file[MUSTER_STORE_FILE_MAX + 1];
+    struct muster_store_tls_config tls;
 };
 
 /* Where Redis is: one of `places` is the primary, or it listens on the Unix socket `path`, or
@@ -67,9 +83,11 @@ struct muster_live_store_config {
     uint32_t places;                      /* number of entries in `place` */
     char path[MUSTER_STORE_TEXT_MAX + 1]; /* empty: not used */
     struct muster_live_sentinel_config sentinel;
-    char user[MUSTER_STORE_TEXT_MAX + 1];     /* empty: AUTH with the password alone */
-    char password[MUSTER_STORE_TEXT_MAX + 1]; /* empty: no AUTH */
-    uint32_t database;                        /* SELECT, when not 0 */
+    char user[MUSTER_STORE_TEXT_MAX + 1];          /* empty: AUTH with the password alone */
+    char password[MUSTER_STORE_TEXT_MAX + 1];      /* empty: no AUTH */
+    char password_file[MUSTER_STORE_FILE_MAX + 1]; /* has the password; empty: not used */
+    struct muster_store_tls_config tls;
+    uint32_t database; /* SELECT, when not 0 */
 };
 
 struct muster_live_store;
@@ -81,6 +99,10 @@ struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
                                                 const struct muster_live_store_config *config,
                                                 const struct muster_live_sink *sink);
 
+/* Try the password files and the files of TLS, those for the Sentinels, too. False, with a sentence
+ * in `why`: one cannot be used. */
+bool muster_live_store_check_files(const struct muster_live_store_config *config, char *why,
+                                   size_t size);
 /* True if two configs lead to the same Redis and database, whatever their logins are. */
 bool muster_live_store_is_same_server(const struct muster_live_store_config *a,
                                       const struct muster_live_store_config *b);

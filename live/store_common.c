@@ -2,6 +2,8 @@
 /* Inputs to the process, and the store's handles. */
 #include "live/store_common.h"
 
+#include "live/store_tls.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -39,6 +41,7 @@ void store_release(struct muster_live_store *s)
     assert(s->closed && !s->connections && s->requests == 0);
     void (*closed)(void *cookie) = s->closed;
     void *cookie = s->cookie;
+    store_tls_context_free(s->tls);
     explicit_bzero(&s->config, sizeof s->config);
     free(s);
     closed(cookie);

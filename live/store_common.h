@@ -7,11 +7,13 @@
  *   store.c             the port (live/store.h): requests, timers, closing
  *   store_address.c     finds the addresses of the host and connects to them in turn
  *   store_sentinel.c    asks Sentinels for the primary, over a store of its own
- *   store_session.c     a connected socket: AUTH, SELECT, HELLO, commands out, replies in
+ *   store_session.c     a connected socket: handshake, AUTH, SELECT, HELLO, requests, replies
+ *   store_secrets.c     the password file and the files of TLS, read anew when they change
  *   store_connection.c  one socket and its requests: opened, expired, replaced, lost
  *   store_request.c     requests: allocated, queued, ended
  *   store_reply.c       RESP, from and to flat values (core/flat.h)
  *   store_common.c      inputs to the process, handles
+ *   store_tls.c         TLS, from and to bytes
  *
  * Everything runs on the thread of the loop.
  */
@@ -25,9 +27,10 @@
 #define TEXT_MAX      256 /* an error line; a longer one is cut */
 #define PLACE_MAX     384 /* a host, a port, an address; or a path */
 
-struct store_connection; /* live/store_connection.h */
-struct store_request;    /* live/store_request.h */
-struct store_sentinel;   /* live/store_sentinel.h */
+struct store_connection;  /* live/store_connection.h */
+struct store_request;     /* live/store_request.h */
+struct store_sentinel;    /* live/store_sentinel.h */
+struct store_tls_context; /* live/store_tls.h */
 
 /* A queue, which owns its requests. */
 struct store_requests {
@@ -50,6 +53,7 @@ struct store_place {
 struct muster_live_store {
     uv_loop_t *loop;
     struct muster_live_store_config config;
+    struct store_tls_context *tls; /* null: no connection has needed one yet */
     struct muster_live_sink sink;
     uv_timer_t timer; /* set for the earliest `due` of all requests and connections */
     muster_time wake; /* when the timer fires; MUSTER_NEVER: it is not set */

@@ -56,6 +56,7 @@ static void on_closed(uv_handle_t *handle)
         at = &(*at)->next;
     *at = c->next;
     redisReaderFree(c->reader);
+    store_tls_free(c->tls);
     free(c);
     store_release(s);
 }
@@ -229,7 +230,10 @@ static void give_up_step(struct store_connection *c)
 {
     struct muster_live_store *s = c->store;
     s->hung = true;
-    keep_reason(c, "no connection within the timeout");
+    keep_reason(
+        c, c->state == STORE_HANDSHAKE
+               ? "TLS: no handshake within the timeout; does the server speak TLS on this port?"
+               : "no connection within the timeout");
     say_refused(s);
     if (c->addresses_left > 0 || c->places_left > 0)
         try_next_address(c);

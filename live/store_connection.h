@@ -12,6 +12,7 @@
 
 #include "core/flat.h"
 #include "live/store_request.h"
+#include "live/store_tls.h"
 
 #include <hiredis/hiredis.h>
 
@@ -20,6 +21,7 @@ enum store_connection_state {
     STORE_ASKING,     /* a Sentinel was asked for the address */
     STORE_RESOLVING,  /* the name is being resolved */
     STORE_CONNECTING, /* to one address */
+    STORE_HANDSHAKE,  /* of TLS */
     STORE_SETUP,      /* AUTH, SELECT and HELLO have been sent */
     STORE_READY,      /* requests are sent as they come */
     STORE_CLOSED,     /* not used any more; freed when its handle has closed */
@@ -50,6 +52,7 @@ struct store_connection {
         uv_tcp_t tcp;
         uv_pipe_t pipe;
     } handle;
+    struct store_tls *tls; /* null: the connection is not encrypted */
     redisReader *reader;
     struct muster_flat_writer reply; /* the reply being read, written into room */
     uint8_t room[MUSTER_STORE_REPLY_MAX];
@@ -60,8 +63,8 @@ struct store_connection {
 struct store_connection *store_connection_new(struct muster_live_store *s, bool subscription,
                                               muster_dur patience);
 
-/* A step begins: to resolve the name, to connect, to log in, or to wait for an answer that is
- * late. */
+/* A step begins: to resolve the name, to connect, the handshake of TLS, to log in, or to wait for
+ * an answer that is late. */
 void store_connection_step(struct store_connection *c);
 
 /* End the requests that are due by `now` (lease clock), and the step under way if it is due. An

@@ -5,6 +5,7 @@
 #include "config/node/daemon_fields.h"
 #include "config/yaml/fields.h"
 #include "core/base/text.h"
+#include "live/config_path.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -62,21 +63,64 @@ static uint32_t load_addresses(struct muster_store_place place[MUSTER_STORE_PLAC
     return count;
 }
 
-/* Read user and password. An empty text, as from an unset variable, counts as missing. */
-static void load_login(const struct muster_doc *mapping, char *user, char *password,
+/* The value of a key. An empty text, as from an unset variable, counts as missing. */
+static const struct muster_doc *given(const struct muster_doc *mapping, const char *key)
+{
+    const struct muster_doc *node = muster_doc_get(mapping, key);
+    return node && (!node->text || node->text[0]) ? node : NULL;
+}
+
+static void load_file(const struct muster_doc *mapping, const char *key, const char *folder,
+                      char path[MUSTER_STORE_FILE_MAX + 1], struct muster_diagnostics *d)
+{
+    muster_live_path_load(given(mapping, key), folder, path, MUSTER_STORE_FILE_MAX + 1, d);
+}
+
+struct login {
+    char *user, *password, *password_file;
+};
+
+static void load_login(struct login to, const struct muster_doc *mapping, const char *folder,
                        struct muster_diagnostics *d)
 {
-    const struct muster_doc *node;
-    if ((node = muster_doc_get(mapping, "user")) && node->text && node->text[0])
-        muster_doc_text(node, user, MUSTER_STORE_TEXT_MAX + 1, d);
-    if ((node = muster_doc_get(mapping, "password")) && node->text && node->text[0])
-        muster_doc_text(node, password, MUSTER_STORE_TEXT_MAX + 1, d);
-    if (user[0] && !password[0])
+    const struct muster_doc *user = given(mapping, "user"), *password = given(mapping, "password");
+    const struct muster_doc *file = given(mapping, "password_file");
+    if (user)
+        muster_doc_text(user, to.user, MUSTER_STORE_TEXT_MAX + 1, d);
+    if (password)
+        muster_doc_text(password, to.password, MUSTER_STORE_TEXT_MAX + 1, d);
+    load_file(mapping, "password_file", folder, to.password_file, d);
+    if (password && file)
+        muster_refuse(d, file->key_mark, "there is a 'password' and a 'password_file'; keep one");
+    if (user && !to.password[0] && !file)
         muster_refuse(d, mapping->mark, "there is a 'user' and no 'password'");
 }
 
+/* Read the key `tls` of a mapping. Without that key *tls stays as it is. */
+static void load_tls(struct muster_store_tls_config *tls, const struct muster_doc *mapping,
+                     const char *folder, struct muster_diagnostics *d)
+{
+    const struct muster_doc *node = muster_doc_get(mapping, "tls");
+    if (!node)
+        return;
+    *tls = (struct muster_store_tls_config){.on = true};
+    if (node->kind == MUSTER_NODE_SCALAR) { /* an empty one is an error: it must not mean "off" */
+        muster_doc_boolean(node, &tls->on, d);
+        return;
+    }
+    if (!muster_field_part(muster_redis_fields, mapping, "tls", d))
+        return;
+    load_file(node, "ca_file", folder, tls->ca_file, d);
+    load_file(node, "cert_file", folder, tls->cert_file, d);
+    load_file(node, "key_file", folder, tls->key_file, d);
+    if (given(node, "server_name"))
+        muster_doc_text(given(node, "server_name"), tls->server_name, sizeof tls->server_name, d);
+    if (!given(node, "cert_file") != !given(node, "key_file"))
+        muster_refuse(d, node->mark, "a client certificate needs both 'cert_file' and 'key_file'");
+}
+
 static void load_sentinel(struct muster_live_sentinel_config *s, const struct muster_doc *node,
-                          struct muster_diagnostics *d)
+                          const char *folder, struct muster_diagnostics *d)
 {
     const struct muster_doc *master = muster_doc_get(node, "master"),
                             *addresses = muster_doc_get(node, "addresses");
@@ -87,11 +131,12 @@ static void load_sentinel(struct muster_live_sentinel_config *s, const struct mu
     if (!master || !addresses)
         muster_refuse(d, node->mark,
                       "'sentinel' needs 'master', the name of the primary there, and 'addresses'");
-    load_login(node, s->user, s->password, d);
+    load_login((struct login){s->user, s->password, s->password_file}, node, folder, d);
+    load_tls(&s->tls, node, folder, d);
 }
 
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
-                              const char *path, struct muster_diagnostics *d)
+                              const char *folder, struct muster_diagnostics *d)
 {
     const struct muster_doc *host = muster_doc_get(store, "host"),
                             *port = muster_doc_get(store, "port"),
@@ -107,11 +152,14 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
     s->place[0].port = (uint16_t)number;
     if (addresses)
         s->places = load_addresses(s->place, addresses, REDIS_PORT, d);
-    if (strlen(path) > MUSTER_STORE_TEXT_MAX)
-        muster_refuse(d, store->mark, "the path is longer than %d bytes", MUSTER_STORE_TEXT_MAX);
-    (void)snprintf(s->path, sizeof s->path, "%.*s", MUSTER_STORE_TEXT_MAX, path);
-    if (muster_field_part(muster_redis_fields, store, "sentinel", d))
-        load_sentinel(&s->sentinel, sentinel, d);
+    muster_live_path_load(muster_doc_get(store, "path"), folder, s->path, sizeof s->path, d);
+    load_tls(&s->tls, store, folder, d);
+    if (s->tls.on && s->path[0])
+        muster_refuse(d, store->mark, "Redis has no TLS on a Unix socket; remove 'tls' or 'path'");
+    if (muster_field_part(muster_redis_fields, store, "sentinel", d)) {
+        s->sentinel.tls = s->tls;
+        load_sentinel(&s->sentinel, sentinel, folder, d);
+    }
     if (!!host + !!muster_doc_get(store, "path") + !!addresses + !!sentinel != 1)
         muster_refuse(
             d, store->mark,
@@ -121,7 +169,7 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
         muster_refuse(d, port->mark,
                       "'port' belongs to a 'host'; an address has its own, as in a:%llu",
                       (unsigned long long)number);
-    load_login(store, s->user, s->password, d);
+    load_login((struct login){s->user, s->password, s->password_file}, store, folder, d);
     if (database)
         muster_doc_integer(database, 0, UINT16_MAX, &selected, d);
     s->database = (uint32_t)selected;

@@ -5,7 +5,8 @@
  *   {path: /run/redis.sock}
  *   {addresses: [redis-1:6379, redis-2, "[::1]:7000"]}      # one of them is the primary
  *   {sentinel: {master: mymaster, addresses: [s1, s2, s3], user: u, password: p}}
- * Exactly one of the four; user, password and database of Redis itself stand beside it.
+ * Exactly one of the four; user, password or password_file, tls and database of Redis itself stand
+ * beside it. The Sentinels have the same `tls` unless they have their own.
  */
 #ifndef MUSTER_LIVE_STORE_FIELDS_H
 #define MUSTER_LIVE_STORE_FIELDS_H
@@ -13,9 +14,9 @@
 #include "config/document.h"
 #include "live/store.h"
 
-/* Read the mapping `store`. path: the absolute value of its key `path`, or "". Reports every error;
- * *s is then only partly filled. */
+/* Read the mapping `store`. folder: where relative paths start (live/config_path.h). Reports every
+ * error; *s is then only partly filled. */
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
-                              const char *path, struct muster_diagnostics *d);
+                              const char *folder, struct muster_diagnostics *d);
 
 #endif

@@ -88,6 +88,8 @@ static void fill_config(struct muster_live_store_config *config, const struct mu
     config->places = f->places;
     memcpy(config->user, f->user, sizeof f->user);
     memcpy(config->password, f->password, sizeof f->password);
+    memcpy(config->password_file, f->password_file, sizeof f->password_file);
+    config->tls = f->tls;
 }
 
 void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *answer)

@@ -5,6 +5,7 @@
 #include "core/coordinator/subscription.h"
 #include "live/memory_or_exit.h"
 #include "live/store_reply.h"
+#include "live/store_secrets.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -24,14 +25,14 @@
 
 struct sending {
     uv_write_t write;
-    char *command;
+    char *bytes;
 };
 
 static void on_sent(uv_write_t *write, int status)
 {
     struct store_connection *c = write->data;
     struct sending *sending = (struct sending *)write;
-    free(sending->command);
+    free(sending->bytes);
     free(sending);
     /* If the server has closed the connection, read the rest first: it may contain the reason. */
     bool read = status == UV_EPIPE || status == UV_ECONNRESET;
@@ -39,16 +40,40 @@ static void on_sent(uv_write_t *write, int status)
         store_connection_lose(c, uv_strerror(status));
 }
 
-/* Send a command, and free it afterwards. */
-static void send_command(struct store_connection *c, char *command, size_t size)
+/* Write to the socket, and free the bytes afterwards. */
+static void send_bytes(struct store_connection *c, char *bytes, size_t size)
 {
     struct sending *sending = live_alloc(sizeof *sending);
-    uv_buf_t buffer = uv_buf_init(command, (unsigned)size);
-    sending->command = command;
+    uv_buf_t buffer = uv_buf_init(bytes, (unsigned)size);
+    sending->bytes = bytes;
     sending->write.data = c;
     int status = uv_write(&sending->write, &c->handle.stream, &buffer, 1, on_sent);
     if (status != 0)
         on_sent(&sending->write, status);
+}
+
+static void send_tls_output(struct store_connection *c)
+{
+    size_t size;
+    char *bytes = c->state == STORE_CLOSED ? NULL : store_tls_output(c->tls, &size);
+    if (bytes)
+        send_bytes(c, bytes, size);
+}
+
+/* Send a command, and free it afterwards. */
+static void send_command(struct store_connection *c, char *command, size_t size)
+{
+    char why[STORE_TLS_WHY_MAX];
+    if (!c->tls) {
+        send_bytes(c, command, size);
+        return;
+    }
+    const bool is_encrypted = store_tls_write(c->tls, command, size, why);
+    free(command);
+    if (is_encrypted)
+        send_tls_output(c);
+    else
+        store_connection_lose(c, why);
 }
 
 /* A subscription keeps its command, to send it again. */
@@ -233,22 +258,28 @@ static void handle_answers(struct store_connection *c)
         store_connection_lose(c, "a reply too long");
 }
 
-static void on_alloc(uv_handle_t *handle, size_t size, uv_buf_t *buffer)
+static void handle_plain_bytes(struct store_connection *c, const char *bytes, size_t size)
 {
-    struct muster_live_store *s = ((struct store_connection *)handle->data)->store;
-    (void)size;
-    *buffer = uv_buf_init(s->chunk, sizeof s->chunk);
-}
-
-static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
-{
-    struct store_connection *c = stream->data;
-    if (size < 0)
-        store_connection_lose(c, size == UV_EOF ? "closed by the store" : uv_strerror((int)size));
-    else if (redisReaderFeed(c->reader, buffer->base, (size_t)size) != REDIS_OK)
+    if (redisReaderFeed(c->reader, bytes, size) != REDIS_OK)
         store_connection_lose(c, c->reader->errstr);
     else
         handle_answers(c);
+}
+
+/* Decrypt all that has come. The store's buffer is free again: TLS has copied it. */
+static void handle_tls_bytes(struct store_connection *c)
+{
+    char why[STORE_TLS_WHY_MAX], *room = c->store->chunk;
+    int size = 1;
+    while (size > 0 && c->state != STORE_CLOSED) {
+        size = store_tls_read(c->tls, room, sizeof c->store->chunk, why);
+        if (size > 0)
+            handle_plain_bytes(c, room, (size_t)size);
+    }
+    if (size < 0)
+        store_connection_lose(c, why);
+    else
+        send_tls_output(c); /* the server may have asked for new keys */
 }
 
 /* ---- the beginning ---- */
@@ -274,23 +305,16 @@ static void send_setup(struct store_connection *c, int count, const char **argum
     send_command(c, live_need(size > 0 ? command : NULL), (size_t)size);
 }
 
-void store_session_begin(struct store_connection *c)
+static void log_in(struct store_connection *c)
 {
     const struct muster_live_store_config *f = &c->store->config;
     const char *auth[] = {"AUTH", f->user, f->password}, *auth_default[] = {"AUTH", f->password};
     char number[16];
     const char *select[] = {"SELECT", number},
                *hello[] = {"HELLO", "2"}; /* any user may run HELLO */
-    assert(c->state == STORE_CONNECTING && c->setup == 0);
+    assert(c->setup == 0);
     c->state = STORE_SETUP;
     store_connection_step(c);
-    if (!f->path[0])
-        set_up_socket(c);
-    int status = uv_read_start(&c->handle.stream, on_alloc, on_read);
-    if (status != 0) {
-        store_connection_lose(c, uv_strerror(status));
-        return;
-    }
     (void)snprintf(number, sizeof number, "%" PRIu32, f->database);
     if (f->password[0])
         send_setup(c, f->user[0] ? 3 : 2, f->user[0] ? auth : auth_default);
@@ -298,4 +322,82 @@ void store_session_begin(struct store_connection *c)
         send_setup(c, 2, select);
     if (c->state == STORE_SETUP)
         send_setup(c, 2, hello);
+}
+
+static void shake_hands(struct store_connection *c)
+{
+    char why[STORE_TLS_WHY_MAX];
+    const int result = store_tls_handshake(c->tls, why);
+    send_tls_output(c); /* after a failure this tells the server why */
+    if (result < 0 && c->state == STORE_HANDSHAKE)
+        store_connection_lose(c, why);
+    else if (result > 0 && c->state == STORE_HANDSHAKE)
+        log_in(c);
+}
+
+static void begin_handshake(struct store_connection *c)
+{
+    const struct muster_live_store *s = c->store;
+    const char *name = s->config.tls.server_name;
+    char why[STORE_TLS_WHY_MAX];
+    c->tls = store_tls_new(s->tls, name[0] ? name : s->place[c->place].name.host, why);
+    if (!c->tls) {
+        store_connection_lose(c, why);
+        return;
+    }
+    c->state = STORE_HANDSHAKE;
+    store_connection_step(c);
+    shake_hands(c);
+}
+
+static void on_alloc(uv_handle_t *handle, size_t size, uv_buf_t *buffer)
+{
+    struct muster_live_store *s = ((struct store_connection *)handle->data)->store;
+    (void)size;
+    *buffer = uv_buf_init(s->chunk, sizeof s->chunk);
+}
+
+/* A port for TLS closes a plain connection without a word. */
+static void lose_socket(struct store_connection *c, int error)
+{
+    char why[TEXT_MAX];
+    const bool may_want_tls = c->state == STORE_SETUP && !c->tls && !c->store->config.path[0];
+    (void)snprintf(why, sizeof why, "%s%s",
+                   error == UV_EOF ? "closed by the store" : uv_strerror(error),
+                   may_want_tls ? "; if this port speaks TLS, set 'tls'" : "");
+    store_connection_lose(c, why);
+}
+
+static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
+{
+    struct store_connection *c = stream->data;
+    if (size < 0) {
+        lose_socket(c, (int)size);
+    } else if (!c->tls) {
+        handle_plain_bytes(c, buffer->base, (size_t)size);
+    } else {
+        store_tls_input(c->tls, buffer->base, (size_t)size);
+        if (c->state == STORE_HANDSHAKE)
+            shake_hands(c);
+        if (c->state == STORE_SETUP || c->state == STORE_READY)
+            handle_tls_bytes(c);
+    }
+}
+
+void store_session_begin(struct store_connection *c)
+{
+    const struct muster_live_store_config *f = &c->store->config;
+    char why[TEXT_MAX];
+    assert(c->state == STORE_CONNECTING);
+    if (!f->path[0])
+        set_up_socket(c);
+    int status = uv_read_start(&c->handle.stream, on_alloc, on_read);
+    if (status != 0)
+        store_connection_lose(c, uv_strerror(status));
+    else if (!store_secrets_refresh(c->store, why))
+        store_connection_lose(c, why);
+    else if (f->tls.on)
+        begin_handshake(c);
+    else
+        log_in(c);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The protocol on a connected socket: AUTH, SELECT and HELLO first, then requests out and replies
- * in. An error loses the connection (store_connection_lose). */
+/* The protocol on a connected socket: first the handshake of TLS, if the config asks for it, and
+ * AUTH, SELECT and HELLO; then requests out and replies in. An error loses the connection
+ * (store_connection_lose). */
 #ifndef MUSTER_LIVE_STORE_SESSION_H
 #define MUSTER_LIVE_STORE_SESSION_H
 

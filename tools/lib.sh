@@ -8,9 +8,10 @@ root=$(dirname -- "$tools")
 # shellcheck disable=SC2034 # all are for the scripts that source this
 BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansson-dev \
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
-esbuild"
+esbuild libssl-dev"
 # shellcheck disable=SC2034
-TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark"
+TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark \
+openssl systemd logrotate strace"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-14-dev"
 # shellcheck disable=SC2034

@@ -6,12 +6,27 @@
 
 const char *const muster_log_levels[] = {"debug", "info", "warning", "error", NULL};
 
+const struct muster_field muster_tls_fields[] = {
+    FIELD("ca_file", TEXT, "the CAs that may have signed the server's certificate, in PEM",
+          .otherwise = "those of the system"),
+    FIELD("cert_file", TEXT,
+          "this member's certificate and its chain, for a server that wants one"),
+    FIELD("key_file", TEXT, "its private key, without a passphrase"),
+    FIELD("server_name", TEXT, "the name that the server's certificate must have",
+          .otherwise = "the host that is connected to"),
+    {0},
+};
+
 static const struct muster_field sentinel_fields[] = {
     FIELD("master", TEXT, "the name of the primary there", .required = true),
     FIELD("addresses", TEXT, "`sentinel-1:26379`", .form = MUSTER_FIELD_LIST, .required = true,
           .least = 1, .most = 8),
     FIELD("user", SCALAR, "of the Sentinels"),
     FIELD("password", SCALAR, "of the Sentinels"),
+    FIELD("password_file", TEXT, "has that password instead"),
+    FIELD("tls", BOOLEAN, "to the Sentinels", .otherwise = "as to Redis"),
+    FIELD("tls", MAPPING, "the same, with files of their own", .fields = muster_tls_fields,
+          .example = "{ca_file: ca.pem}"),
     {0},
 };
 
@@ -25,6 +40,11 @@ const struct muster_field muster_redis_fields[] = {
           .example = "{master: mymaster, addresses: [sentinel-1]}"),
     FIELD("user", SCALAR, "of Redis; needs a password"),
     FIELD("password", SCALAR, "of Redis"),
+    FIELD("password_file", TEXT, "has the password instead; it is read for each new connection"),
+    FIELD("tls", BOOLEAN, "encrypt, and verify the server by the CAs of the system",
+          .otherwise = "`false`"),
+    FIELD("tls", MAPPING, "the same, with files of your own", .fields = muster_tls_fields,
+          .example = "{ca_file: ca.pem}"),
     FIELD("database", NUMBER, "of Redis", .most = UINT16_MAX, .otherwise = "0"),
     {0},
 };

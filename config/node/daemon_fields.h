@@ -7,6 +7,7 @@
 
 extern const struct muster_field muster_daemon_fields[];
 extern const struct muster_field muster_redis_fields[]; /* its `store` */
+extern const struct muster_field muster_tls_fields[];   /* `tls` in that */
 extern const struct muster_field
     muster_electorate_fields[];                           /* its `electorate`, also a scenario's */
 extern const struct muster_field muster_include_fields[]; /* of every config */

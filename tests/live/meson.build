@@ -29,3 +29,5 @@ test('lease-changes', find_program('lease-changes'), suite: 'live', timeout: 240
   is_parallel: false, args: [live_cluster, '--count', '2'])
 test('reload', find_program('reload'), suite: 'live', timeout: 240, is_parallel: false,
   args: [live_cluster, muster_exe, '--count', '2'])
+test('tls', find_program('tls'), suite: 'live', timeout: 240, args: musterd_exe)
+test('service', find_program('service'), suite: 'live', timeout: 240, args: musterd_exe)
