@@ -102,8 +102,10 @@ static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn
     uint32_t healthy = 0;
     if (!e->cfg->intents.bounded)
         return;
-    for (uint32_t i = 0; i < sight->count; i++)
-        healthy += failed_of(e, sight, i) == 0; /* a member of which nothing is known is not */
+    for (uint32_t i = 0; i < sight->count; i++) {
+        bool known = i == e->base.place->index || !sight->member[i].maybe_old;
+        healthy += known && failed_of(e, sight, i) == 0;
+    }
     if (e->heard_from == 0)
         e->heard_from = muster_time_add(t->now, e->vote_ttl);
     /* A member that has just started, or was cut off from the store, has not heard the others yet.

@@ -74,6 +74,7 @@ struct muster_member_view {
     bool draining;
     uint32_t score; /* ppm */
     uint64_t life;  /* lower half of its incarnation */
+    bool maybe_old; /* its record may be from before an outage, and have come late */
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

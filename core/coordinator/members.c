@@ -6,7 +6,6 @@
 
 #define SUSPECT_HEARTBEATS 2
 #define FRESH_HEARTBEATS   3
-#define ADVANCES_TO_LIVE   2
 
 void muster_members_init(struct muster_members *m, const struct muster_config *cfg,
                          struct muster_member *member, uint32_t count)
@@ -37,7 +36,7 @@ void muster_members_update(struct muster_members *m, muster_time now, uint32_t i
         return;
     x->advanced = now;
     x->advanced_after = m->polled;
-    if (x->advances < ADVANCES_TO_LIVE)
+    if (x->advances < MUSTER_MEMBER_ADVANCES)
         x->advances++;
 }
 
@@ -71,16 +70,18 @@ static enum muster_liveness liveness_now(const struct muster_members *m, muster_
         return MUSTER_MEMBER_GONE;
     if (age > (SUSPECT_HEARTBEATS + 1) * m->cfg->heartbeat_every)
         return x->liveness == MUSTER_MEMBER_GONE ? MUSTER_MEMBER_GONE : MUSTER_MEMBER_SUSPECT;
-    return x->advances >= ADVANCES_TO_LIVE ? MUSTER_MEMBER_LIVE : x->liveness;
+    return x->advances >= MUSTER_MEMBER_ADVANCES ? MUSTER_MEMBER_LIVE : x->liveness;
 }
 
-/* While the store was unreachable we could not see heartbeats. Do not count that time as
- * silence. */
+/* While the store was unreachable we could not see heartbeats. Do not count that time as silence. A
+ * record that advances now may still be one that the network has held back. */
 static void discount_outage(struct muster_members *m, muster_time now, muster_dur outage)
 {
-    for (uint32_t i = 0; i < m->count; i++)
+    for (uint32_t i = 0; i < m->count; i++) {
+        m->at[i].advances = 0;
         if (m->at[i].liveness == MUSTER_MEMBER_LIVE || m->at[i].liveness == MUSTER_MEMBER_SUSPECT)
             m->at[i].advanced = muster_time_min(now, muster_time_add(m->at[i].advanced, outage));
+    }
 }
 
 void muster_members_polled(struct muster_members *m, muster_time now, muster_time asked,
@@ -92,7 +93,7 @@ void muster_members_polled(struct muster_members *m, muster_time now, muster_tim
         [MUSTER_MEMBER_GONE] = MUSTER_NOTE_MEMBER_GONE,
     };
     muster_dur outage = muster_time_since(asked, m->polled);
-    if (outage > m->cfg->poll_every + SUSPECT_HEARTBEATS * m->cfg->heartbeat_every)
+    if (m->polled > 0 && outage > m->cfg->poll_every + SUSPECT_HEARTBEATS * m->cfg->heartbeat_every)
         discount_outage(m, now, outage);
     m->polled = asked;
     for (uint32_t i = 0; i < m->count && most > 0; i++) {

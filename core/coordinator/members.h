@@ -10,6 +10,8 @@
 #include "core/port.h"
 #include "core/records/records.h"
 
+#define MUSTER_MEMBER_ADVANCES 2 /* in a row prove that a member is live */
+
 enum muster_liveness {
     MUSTER_MEMBER_UNSEEN,
     MUSTER_MEMBER_LIVE,
@@ -20,7 +22,7 @@ enum muster_liveness {
 struct muster_member {
     enum muster_liveness liveness;
     bool present;                       /* the last poll showed a valid record */
-    uint32_t advances;                  /* in a row, since the member was last suspect; at most 2 */
+    uint32_t advances;                  /* in a row, since it was suspect or the store away */
     muster_time advanced;               /* own clock, when a poll last showed an advance */
     muster_time advanced_after;         /* sending of the poll before that one; 0: unknown */
     struct muster_member_record record; /* the last valid one */

@@ -2,7 +2,7 @@
 version: 1
 name: storm-in-outage
 defends: no action starts in a storm
-seeds: 1..20
+seeds: 1..200
 duration: 300s
 cluster: {nodes: 5, voters: 3, config: {orchestrator: enhanced, poll_interval: 5s, blast_radius: {}}}
 targets: {modes: {runs: safe_mode}}
