@@ -63,7 +63,8 @@
     X(STORE_STALE_ADDRESS, "store_stale_address")                                                  \
     X(DISK_DUMP, "disk_dump")                                                                      \
     X(DISK_RESTORE, "disk_restore")                                                                \
-    X(DISK_READ_ONLY, "disk_read_only")
+    X(DISK_READ_ONLY, "disk_read_only")                                                            \
+    X(RESET_SILENT, "reset_silent")
 
 enum muster_fault {
 #define X(id, name) MUSTER_FAULT_##id,

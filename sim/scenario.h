@@ -179,6 +179,12 @@ enum muster_verb_kind {
 #define MUSTER_HEALTH_TEXT_MAX 512
 
 enum muster_target_result { MUSTER_TARGET_SUCCESS, MUSTER_TARGET_FAIL, MUSTER_TARGET_HANG };
+/* For which commands a target is busy while it runs one for a leader. */
+enum muster_target_busy {
+    MUSTER_BUSY_NEVER,
+    MUSTER_BUSY_FOR_OTHER_LEADERS,
+    MUSTER_BUSY_ALWAYS,
+};
 struct muster_target_config {
     char name[MUSTER_NAME_MAX + 1];
     char runs[MUSTER_NAME_MAX + 1]; /* the action that this target serves; `default`: all others */
@@ -186,6 +192,7 @@ struct muster_target_config {
     muster_dur takes;          /* how long an action takes; HANG: for ever, or until `for` ends */
     uint32_t heals;            /* member that a success makes healthy; MUSTER_ANY: none */
     bool fences, deduplicates; /* default true */
+    enum muster_target_busy busy;
 };
 
 /* A command for a process. */
@@ -241,6 +248,8 @@ struct muster_entry {
         };
         struct {
             struct muster_endpoint_ref endpoint;
+            uint32_t connection; /* 0 all, 1 the subscription */
+            bool silent;         /* neither end is told */
         } reset;
         struct {
             enum muster_clock_which which;

@@ -67,7 +67,7 @@
       "packets from one endpoint to the other stop (data: names)")                                 \
     X(HEAL, "heal", heal, (from, to), "packets from one endpoint to the other flow again")         \
     X(LINK, "link", link, (from, to, latency_min, latency_max), "a link's behaviour changed")      \
-    X(RESET, "reset", reset, (endpoint), "a connection of the process was reset")                  \
+    X(RESET, "reset", reset, (endpoint, silent), "a connection of the process was reset")          \
     X(LOST, "lost", lost, (to), "a datagram was lost")                                             \
     X(DUPLICATED, "duplicated", duplicated, (to), "a datagram was duplicated")                     \
     X(EXECUTED, "executed", executed, (instance, client), "the store executed a command")          \
@@ -107,7 +107,9 @@
     X(CUT, "cut", cut, (bytes), "the trace ends here although the run went on: it is too long")    \
     X(STATE, "state", state, (epoch, HEX(attempt), until, clock),                                  \
       "a recording begins in the life of a process, which leads if there is an epoch (data: its "  \
-      "whole state)")
+      "whole state)")                                                                              \
+    X(TARGET_BUSY, "target_busy", target_busy, (intent, epoch, running, target),                   \
+      "an effect or a seal begins to wait at a target that runs an action of epoch `running`")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \

@@ -212,7 +212,7 @@ static void add_record(struct capture *c, const struct muster_record *r)
         send_reply(c, r);
     else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_PUSH)
         send_push(c, r);
-    else if (r->kind == MUSTER_EVENT_RESET || r->kind == MUSTER_EVENT_CRASH)
+    else if ((r->kind == MUSTER_EVENT_RESET && !r->reset.silent) || r->kind == MUSTER_EVENT_CRASH)
         close_connections(c, r, r->kind == MUSTER_EVENT_RESET);
 }
 

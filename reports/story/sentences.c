@@ -55,6 +55,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(TARGET_ENDED) = {MUSTER_DETAIL, "the target has ended the action of {p}: {result}"},
     WORLD(TARGET_REFUSED) = {MUSTER_HEADLINE, "the target refuses {p}: it knows a newer leader"},
     WORLD(TARGET_REPEATED) = {MUSTER_DETAIL, "the target knows this action of {p}: nothing to do"},
+    WORLD(TARGET_BUSY) = {MUSTER_NOTABLE, "{p} waits for the target, which still runs an action"},
     WORLD(EXECUTOR_DROPPED) = {MUSTER_NOTABLE, "the executor drops an action of {p}: too late"},
     WORLD(EXECUTOR_STARTED) = {MUSTER_TRAFFIC, "the executor sends the action of {p}"},
     WORLD(DISK_DONE) = {MUSTER_TRAFFIC, "the disk of {p} has ended an operation"},

@@ -39,6 +39,7 @@ static const struct {
     {MUSTER_EVENT_TARGET_REPEATED, "target_repeated"},
     {MUSTER_EVENT_TARGET_SEALED, "target_sealed"},
     {MUSTER_EVENT_EXECUTOR_DROPPED, "executor_dropped"},
+    {MUSTER_EVENT_TARGET_BUSY, "target_busy"},
 };
 #define TOLD (sizeof told / sizeof told[0])
 _Static_assert(RULE_TARGETS + TOLD <= MUSTER_COVERED_RULES, "rules fit");

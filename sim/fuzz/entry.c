@@ -169,15 +169,15 @@ static int write_health(const struct muster_plan_frame *f, struct muster_random 
 static int write_target(uint32_t fault, const struct muster_plan *p, struct muster_random *r,
                         char *text, size_t size)
 {
-    static const char *const careless[] = {"fences: false", "deduplicates: false",
-                                           "fences: false, deduplicates: false", NULL};
+    static const char *const careless[] = {", fences: false", ", deduplicates: false",
+                                           ", fences: false, deduplicates: false", NULL};
+    static const char *const busy[] = {"", "", ", busy: always", ", busy: never", NULL};
     char room[24];
-    muster_dur takes = draw_length(r, MUSTER_MILLISECOND, 4 * p->pace);
+    muster_dur takes = draw_length(r, MUSTER_MILLISECOND, 12 * p->pace); /* beyond a failover */
     const char *result = draw_word(r, words_of(MUSTER_DO_TARGET, "result"));
     bool unfenced = fault == MUSTER_FAULT_TARGET_UNFENCED;
-    return snprintf(text, size, "target: %s, result: %s, takes: %s%s%s", p->target, result,
-                    write_length(takes, room), unfenced ? ", " : "",
-                    unfenced ? draw_word(r, careless) : "");
+    return snprintf(text, size, "target: %s, result: %s, takes: %s%s", p->target, result,
+                    write_length(takes, room), draw_word(r, unfenced ? careless : busy));
 }
 
 static int write_store(uint32_t fault, const struct muster_plan *p,
@@ -286,6 +286,9 @@ static int write_order(struct muster_plan_entry *e, const struct muster_plan *p,
         e->count = 1 + number % 5;
         return snprintf(text, size, "work: {id: w%u, action: cache_purge, idempotent: %s}, on: %s",
                         number, odd ? "true" : "false", who);
+    case MUSTER_FAULT_RESET_SILENT:
+        return snprintf(text, size, "reset: %s, silent: true%s", who,
+                        odd ? ", connection: subscription" : "");
     default:
         return snprintf(text, size, "%s: %s", muster_fault_names[e->fault], who);
     }

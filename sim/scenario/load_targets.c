@@ -5,6 +5,7 @@
 #include <string.h>
 
 static const char *const results[] = {"success", "fail", "hang", NULL};
+static const char *const busy[] = {"never", "for_other_leaders", "always", NULL};
 
 #define TARGET_FIELDS                                                                              \
     FIELD("runs", TEXT, "the action that it carries out; `default`: every other"),                 \
@@ -15,7 +16,12 @@ static const char *const results[] = {"success", "fail", "hang", NULL};
         FIELD("fences", BOOLEAN, "it refuses what comes from an earlier epoch",                    \
               INTO(muster_target_config, fences), .usual = true),                                  \
         FIELD("deduplicates", BOOLEAN, "it does the same attempt once",                            \
-              INTO(muster_target_config, deduplicates), .usual = true)
+              INTO(muster_target_config, deduplicates), .usual = true),                            \
+        FIELD("busy", WORD,                                                                        \
+              "while it runs a leader's action, other actions and seals wait, "                    \
+              "as for the lock of `muster-fence`",                                                 \
+              INTO(muster_target_config, busy), .words = busy,                                     \
+              .otherwise = "`for_other_leaders` with `process: muster`, else `never`")
 
 const struct muster_field muster_target_fields[] = {TARGET_FIELDS, {0}};
 
@@ -90,6 +96,14 @@ static bool is_name_free(struct loader *l, const struct muster_doc *one)
     return !is_taken;
 }
 
+static struct muster_target_config usual_target(const struct muster_scenario *s)
+{
+    struct muster_target_config t = {.takes = 100 * MUSTER_MILLISECOND, .heals = MUSTER_ANY};
+    muster_fields_default(muster_target_fields, &t);
+    t.busy = own_config(s) ? MUSTER_BUSY_FOR_OTHER_LEADERS : MUSTER_BUSY_NEVER;
+    return t;
+}
+
 void load_targets(struct loader *l, const struct muster_doc *root)
 {
     static const struct muster_field_tables keys = {{muster_targets_fields}};
@@ -106,8 +120,7 @@ void load_targets(struct loader *l, const struct muster_doc *root)
             continue;
         muster_fields_check(&keys, one, l->d);
         struct muster_target_config *t = &l->s->target[l->s->target_count];
-        *t = (struct muster_target_config){.takes = 100 * MUSTER_MILLISECOND, .heals = MUSTER_ANY};
-        muster_fields_default(muster_target_fields, t);
+        *t = usual_target(l->s);
         memcpy(t->name, one->key, strlen(one->key) + 1);
         if (!muster_field_value(one, "runs"))
             COMPLAIN(l, one->mark, "target '%s' needs 'runs', the action that it carries out",

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* link, reset: how a link behaves, and connections that break. */
 #include "sim/verbs/verb_helpers.h"
+#include "sim/world/store_client.h"
 
 #include <string.h>
 
@@ -193,9 +194,19 @@ const struct muster_timeline_verb muster_verb_link = {
 
 /* ---- reset ---- */
 
+static const char *const connections[] = {"all", "subscription", NULL};
+
 static const struct muster_field reset_fields[] = {
     FIELD("endpoint", TEXT, "only connections to the `store` last, and can break",
           .otherwise = "`store`"),
+    FIELD("connection", WORD,
+          "the `subscription` has one of its own, and may break alone; one for commands takes it "
+          "along",
+          INTO(muster_entry, reset.connection), .words = connections),
+    FIELD("silent", BOOLEAN,
+          "neither end is told, as when a firewall forgets the connection: nothing gets through "
+          "any more, and each end has to find out by itself",
+          INTO(muster_entry, reset.silent)),
     {0},
 };
 
@@ -203,6 +214,7 @@ static uint32_t read_reset(struct loader *l, const struct muster_doc *node,
                            const struct muster_doc *value, struct muster_entry *e)
 {
     const struct muster_doc *endpoint = muster_field_value(node, "endpoint");
+    muster_fields_load(reset_fields, node, e, l->d);
     e->reset.endpoint = (struct muster_endpoint_ref){MUSTER_AT_STORE, MUSTER_ANY};
     if (endpoint && muster_doc_expect(endpoint, MUSTER_NODE_SCALAR, "'store'", l->d) == 0 &&
         strcmp(endpoint->text, "store") != 0)
@@ -214,23 +226,33 @@ static uint32_t read_reset(struct loader *l, const struct muster_doc *node,
 
 static uint32_t reset(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    if (e->reset.endpoint.kind != MUSTER_AT_STORE || !w->process[p].running)
+    const struct process *x = &w->process[p];
+    if (e->reset.endpoint.kind != MUSTER_AT_STORE || !x->running)
         return p;
-    world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, endpoint_of_store(w, w->process[p].instance), 0,
-              0, 0, NULL);
-    for (uint32_t i = 0; i < w->scenario->store.masters; i++) {
-        if (w->process[p].to[i].open)
-            entry_acted(w, entry_number(w, e));
-        process_disconnect(w, p, i, w->now, w->numbers);
+    world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, endpoint_of_store(w, x->instance),
+              e->reset.silent, 0, 0, NULL);
+    for (uint32_t i = e->reset.connection == 0 ? 0 : SUBSCRIPTION; i < CONNECTIONS_MAX; i++) {
+        if (x->to[i].step == CONNECTION_CLOSED)
+            continue;
+        entry_acted(w, entry_number(w, e));
+        if (e->reset.silent)
+            store_silence(w, p, i);
+        else
+            store_disconnect(w, p, i, w->now, w->numbers);
     }
     return p;
+}
+
+static enum muster_fault reset_fault(const struct muster_entry *e)
+{
+    return e->reset.silent ? MUSTER_FAULT_RESET_SILENT : MUSTER_FAULT_RESET;
 }
 
 const struct muster_timeline_verb muster_verb_reset = {
     .field = FIELD("reset", WHO, "its connections break"),
     .fields = reset_fields,
     .read = read_reset,
-    .fault = MUSTER_FAULT_RESET,
+    .fault_of = reset_fault,
     .act = reset,
     .idle = "no connection was open",
 };

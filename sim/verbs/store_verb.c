@@ -2,6 +2,7 @@
 /* store: crash, failover, loss, errors, and how the store comes back. */
 #include "sim/redis/keyspace.h"
 #include "sim/verbs/verb_helpers.h"
+#include "sim/world/store_client.h"
 
 #include <stdio.h>
 
@@ -137,8 +138,8 @@ static bool disconnect_all(struct muster_world *w, uint32_t instance)
             continue;
         world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, endpoint_of_store(w, instance), 0, 0, 0,
                   NULL);
-        any |= x->to[master].open;
-        process_disconnect(w, p, master, w->now + MUSTER_MILLISECOND, w->numbers);
+        any |= x->to[master].step != CONNECTION_CLOSED;
+        store_disconnect(w, p, master, w->now + MUSTER_MILLISECOND, w->numbers);
     }
     return any;
 }
@@ -275,7 +276,7 @@ static bool failover(struct muster_world *w, const struct muster_entry *e)
         if (stays)
             continue;
         if (w->process[p].running)
-            process_disconnect(w, p, 0, w->now + MUSTER_MILLISECOND, w->numbers);
+            store_disconnect(w, p, 0, w->now + MUSTER_MILLISECOND, w->numbers);
         w->process[p].instance = next;
     }
     resync(w);
@@ -324,7 +325,7 @@ static bool rejoin(struct muster_world *w)
         if (w->process[p].instance == st->master)
             continue;
         if (w->process[p].running)
-            process_disconnect(w, p, 0, w->now + MUSTER_MILLISECOND, w->numbers);
+            store_disconnect(w, p, 0, w->now + MUSTER_MILLISECOND, w->numbers);
         w->process[p].instance = st->master;
     }
     resync(w);

@@ -5,6 +5,11 @@
 #include "sim/world/network.h"
 #include "sim/world/world_inside.h"
 
+/* When Linux sends a lost packet of a stream again for the first time. */
+#define RESEND        (200 * MUSTER_MILLISECOND)
+#define CONNECT_AGAIN MUSTER_SECOND
+#define RESEND_MAX    (120 * MUSTER_SECOND) /* the longest pause between two tries */
+
 /* Find the endpoints that a reference means. `store` means all instances of Redis. */
 static uint32_t find_endpoints(const struct muster_world *w, struct muster_endpoint_ref r,
                                uint32_t found[STORES_MAX])
@@ -163,14 +168,13 @@ bool network_create(struct muster_world *w)
     w->blocked = muster_arena_take(w->arena, (size_t)n * n * sizeof *w->blocked);
     w->link = muster_arena_take(w->arena, (size_t)n * n * sizeof *w->link);
     w->held = muster_arena_take(w->arena, (size_t)n * n * sizeof *w->held);
-    w->opens = muster_arena_take(w->arena, (size_t)n * n * sizeof *w->opens);
     w->traffic = muster_arena_take(w->arena, (size_t)n * n * sizeof *w->traffic);
-    if (!w->blocked || !w->link || !w->held || !w->opens || !w->traffic)
+    if (!w->blocked || !w->link || !w->held || !w->traffic)
         return false;
     for (uint32_t from = 0; from < n; from++)
         for (uint32_t to = 0; to < n; to++) {
             w->link[way(w, from, to)] = default_link(w, from, to);
-            w->held[way(w, from, to)] = (struct event_list){NO_SLOT, NO_SLOT};
+            w->held[way(w, from, to)].packets = (struct event_list){NO_SLOT, NO_SLOT};
         }
     for (uint32_t i = 0; i < w->scenario->link_count; i++)
         network_link(w, &w->scenario->links[i], 0);
@@ -179,13 +183,21 @@ bool network_create(struct muster_world *w)
 
 bool network_holds(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot)
 {
-    uint32_t i = way(w, from, to);
-    if (w->now < w->opens[i])
-        world_push(w, w->opens[i], MUSTER_CLASS_DELIVERY, slot);
-    else if (network_blocked(w, from, to))
-        list_add(w, &w->held[i], slot);
-    else
+    struct held_packets *h = &w->held[way(w, from, to)];
+    const struct event *e = world_at(w, slot);
+    const uint32_t connection = e->to == SUBSCRIPTION ? 0 : e->connection;
+    if (w->now < h->opens && connection <= h->connection) {
+        world_push(w, h->opens, MUSTER_CLASS_DELIVERY, slot);
+        return true;
+    }
+    if (!network_blocked(w, from, to))
         return false;
+    if (h->packets.first == NO_SLOT || connection > h->connection) {
+        h->connection = connection;
+        h->since = w->now;
+        h->connects = e->type == EV_CONNECT;
+    }
+    list_add(w, &h->packets, slot);
     return true;
 }
 
@@ -194,6 +206,37 @@ void network_block(struct muster_world *w, uint32_t from, uint32_t to)
     if (w->blocked[way(w, from, to)]++ == 0)
         w->blocked_ways++;
     world_say(w, MUSTER_EVENT_PARTITION, MUSTER_NOBODY, from, to, 0, 0, NULL);
+}
+
+/* How long after now TCP sends a packet again that it has sent `waited` ago: the pauses between its
+ * tries double. */
+static muster_dur next_try(muster_dur waited, muster_dur pause)
+{
+    muster_dur at = pause;
+    while (at < waited) {
+        pause = 2 * pause < RESEND_MAX ? 2 * pause : RESEND_MAX;
+        at += pause;
+    }
+    return at - waited;
+}
+
+/* Let the packets that were held back arrive. A real path may hold them, too, so that they need not
+ * be sent again: they come at once, or up to the time of the next try. */
+static void release_held(struct muster_world *w, uint32_t from, uint32_t to)
+{
+    struct held_packets *h = &w->held[way(w, from, to)];
+    struct muster_random r = muster_random_named(w->seed, "heal", w->numbers);
+    if (h->opens <= w->now) { /* else packets held back earlier have not arrived yet */
+        h->opens = w->now + network_draw(w, from, to, 0, &r);
+        if (h->connection > 0 && h->packets.first != NO_SLOT)
+            h->opens += muster_random_below(&r, next_try(w->now - h->since,
+                                                         h->connects ? CONNECT_AGAIN : RESEND) +
+                                                    1);
+    }
+    w->calm_since = muster_time_max(w->calm_since, h->opens);
+    for (uint32_t slot = list_take(w, &h->packets); slot != NO_SLOT;
+         slot = list_take(w, &h->packets))
+        world_push(w, h->opens, MUSTER_CLASS_DELIVERY, slot);
 }
 
 void network_unblock(struct muster_world *w, uint32_t from, uint32_t to, bool all)
@@ -206,13 +249,7 @@ void network_unblock(struct muster_world *w, uint32_t from, uint32_t to, bool al
         return;
     w->blocked_ways--;
     world_say(w, MUSTER_EVENT_HEAL, MUSTER_NOBODY, from, to, 0, 0, NULL);
-    struct muster_random r = muster_random_named(w->seed, "heal", w->numbers);
-    if (w->opens[i] <= w->now) /* else packets held back earlier have not arrived yet */
-        w->opens[i] = w->now + network_draw(w, from, to, 0, &r);
-    w->calm_since = muster_time_max(w->calm_since, w->opens[i]);
-    for (uint32_t slot = list_take(w, &w->held[i]); slot != NO_SLOT;
-         slot = list_take(w, &w->held[i]))
-        world_push(w, w->opens[i], MUSTER_CLASS_DELIVERY, slot);
+    release_held(w, from, to);
 }
 
 static void schedule_datagram(struct muster_world *w, uint32_t p, uint32_t to,

@@ -5,6 +5,7 @@
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
+#include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
 static bool is_alive(const struct process *x)
@@ -27,11 +28,13 @@ static uint32_t request_begin(struct muster_world *w, uint32_t p, const struct m
     x->request_mask |= UINT32_C(1) << i;
     q->generation++;
     q->endpoint = (uint8_t)e->request.endpoint;
-    q->master = (uint8_t)e->request.master;
+    q->over = false;
+    q->connection = 0;
     q->tag = e->tag;
     q->message = message;
+    q->timeout = e->request.timeout;
     q->due = MUSTER_NEVER;
-    if (e->request.timeout > 0)
+    if (q->timeout > 0)
         q->due = muster_time_add(muster_clock_read(&x->lease, w->now), e->request.timeout);
     return i;
 }
@@ -72,58 +75,24 @@ struct event *process_reply(struct muster_world *w, uint32_t p, uint32_t request
     return e;
 }
 
-/* Close a connection. Requests that were sent over it arrive all the same. */
-static void close_connection(struct muster_world *w, uint32_t p, uint32_t master)
-{
-    struct connection *c = &w->process[p].to[master];
-    store_forget(w, p, master);
-    c->number++;
-    c->arrives = muster_time_max(c->arrives, c->sent_until);
-    c->sent_until = c->received_until = 0;
-}
-
-muster_time process_sent(const struct process *x)
-{
-    muster_time t = 0;
-    for (uint32_t i = 0; i < MUSTER_MASTERS_MAX; i++)
-        t = muster_time_max(t, muster_time_max(x->to[i].arrives, x->to[i].sent_until));
-    return t;
-}
-
-void process_disconnect(struct muster_world *w, uint32_t p, uint32_t master, muster_time t,
-                        uint64_t cause)
-{
-    struct process *x = &w->process[p];
-    store_connection_ended(w, p, master);
-    close_connection(w, p, master);
-    for (uint32_t left = x->request_mask; left != 0; left &= left - 1) {
-        uint32_t i = (uint32_t)__builtin_ctz(left);
-        if (x->request[i].endpoint == MUSTER_ENDPOINT_STORE && x->request[i].master == master)
-            process_reply(w, p, i, x->request[i].generation, t, MUSTER_STATUS_UNKNOWN,
-                          (struct muster_bytes){0}, cause);
-    }
-}
-
-/* End the requests that have timed out, as UNKNOWN. A timeout closes the connection to Redis. */
+/* End the requests that have timed out. */
 static bool time_out_requests(struct muster_world *w, uint32_t p, muster_time clock)
 {
     struct process *x = &w->process[p];
-    bool any = false, late[MUSTER_MASTERS_MAX] = {false};
+    bool any = false;
     for (uint32_t left = x->request_mask; left != 0; left &= left - 1) {
-        struct request *q = &x->request[__builtin_ctz(left)];
+        const uint32_t i = (uint32_t)__builtin_ctz(left);
+        struct request *q = &x->request[i];
         if (q->due > clock)
             continue;
         q->due = MUSTER_NEVER;
         any = true;
         if (q->endpoint == MUSTER_ENDPOINT_STORE)
-            late[q->master] = true;
+            store_time_out(w, p, i);
         else
-            process_reply(w, p, (uint32_t)__builtin_ctz(left), q->generation, w->now,
-                          MUSTER_STATUS_UNKNOWN, (struct muster_bytes){0}, 0);
+            process_reply(w, p, i, q->generation, w->now, MUSTER_STATUS_UNKNOWN,
+                          (struct muster_bytes){0}, 0);
     }
-    for (uint32_t i = 0; i < MUSTER_MASTERS_MAX; i++)
-        if (late[i])
-            process_disconnect(w, p, i, w->now, 0);
     return any;
 }
 
@@ -286,6 +255,7 @@ void process_arm(struct muster_world *w, uint32_t p)
     muster_time next = w->scenario->process->deadline(x->self);
     for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
         next = muster_time_min(next, x->request[__builtin_ctz(left)].due);
+    next = muster_time_min(next, x->connection_due);
     if (x->run_mask)
         next = muster_time_min(next, action_due(x));
     muster_time t = muster_clock_when(&x->lease, next);
@@ -313,6 +283,10 @@ bool process_wake(struct muster_world *w, uint32_t p, uint64_t sequence)
         return false;
     muster_time clock = muster_clock_read(&x->lease, w->now);
     bool did = time_out_requests(w, p, clock);
+    if (x->connection_due <= clock) {
+        store_client_expire(w, p, clock);
+        did = true;
+    }
     if (x->run_mask && action_due(x) <= clock) {
         action_timeouts(w, p);
         did = true;
@@ -328,10 +302,8 @@ bool process_wake(struct muster_world *w, uint32_t p, uint64_t sequence)
 
 /* True if the process does not wait for an input any more, such as a late reply or a message of a
  * lost subscription. */
-static bool is_stale(struct process *x, const struct event *e)
+static bool is_stale(const struct process *x, const struct event *e)
 {
-    if (e->incarnation != x->incarnation || !is_alive(x))
-        return true;
     if (e->kind == MUSTER_IN_REPLY || e->kind == MUSTER_IN_PUSH)
         return !request_waits(x, e->other, e->generation);
     if (e->kind == MUSTER_IN_ACTION)
@@ -347,6 +319,25 @@ static void release_backlog(struct muster_world *w, struct process *x)
         world_push(w, w->now, MUSTER_CLASS_DELIVERY, slot);
 }
 
+bool process_puts_off(struct muster_world *w, uint32_t slot)
+{
+    struct event *e = world_at(w, slot);
+    struct process *x = &w->process[e->process];
+    if (!e->late && (x->slow > 0 || x->slow_until > w->now)) {
+        e->late = true; /* delay it only once; later inputs must not overtake it */
+        entry_acted(w, x->slowed_by);
+        x->slow_until = muster_time_max(w->now + x->slow, x->slow_until);
+        world_push(w, x->slow_until, MUSTER_CLASS_DELIVERY, slot);
+        return true;
+    }
+    if (x->paused || (!x->begun && e->kind != MUSTER_IN_START)) { /* START must come first */
+        e->late = true; /* delayed already; later inputs must not overtake it */
+        list_add(w, &x->backlog, slot);
+        return true;
+    }
+    return false;
+}
+
 void process_event(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
@@ -354,25 +345,22 @@ void process_event(struct muster_world *w, uint32_t slot)
     struct process *x = &w->process[p];
     if (e->type == EV_DISK && e->incarnation == x->incarnation && x->running)
         disk_end(w, e);
-    if (is_stale(x, e)) {
+    const bool alive = e->incarnation == x->incarnation && is_alive(x);
+    const bool stale = !alive || is_stale(x, e);
+    if (stale && !(alive && store_answers_late(w, e))) {
         world_release(w, slot);
         return;
     }
     if (e->from > 0 && network_holds(w, e->from - 1, p, slot))
         return;
-    if (!e->late && (x->slow > 0 || x->slow_until > w->now)) {
-        e->late = true; /* delay it only once; later inputs must not overtake it */
-        entry_acted(w, x->slowed_by);
-        x->slow_until = muster_time_max(w->now + x->slow, x->slow_until);
-        world_push(w, x->slow_until, MUSTER_CLASS_DELIVERY, slot);
+    if (process_puts_off(w, slot))
+        return;
+    if (stale) {
+        store_answered_late(w, e);
+        world_release(w, slot);
         return;
     }
     const bool starts = e->kind == MUSTER_IN_START;
-    if (x->paused || (!x->begun && !starts)) { /* START must come first */
-        e->late = true; /* delayed already; later inputs must not overtake it */
-        list_add(w, &x->backlog, slot);
-        return;
-    }
     if (e->kind == MUSTER_IN_REPLY) {
         x->request_mask &= ~(UINT32_C(1) << e->other);
         store_answered(w, e);
@@ -485,12 +473,11 @@ static void drop_backlog(struct muster_world *w, struct process *x)
 void process_retire(struct muster_world *w, uint32_t p)
 {
     struct process *x = &w->process[p];
-    for (uint32_t i = 0; i < w->scenario->store.masters; i++)
-        close_connection(w, p, i);
+    store_client_stop(w, p);
     w->paused -= x->paused;
     x->running = x->paused = false;
     x->request_mask = 0;
-    w->calm_since = muster_time_max(w->calm_since, process_sent(x));
+    w->calm_since = muster_time_max(w->calm_since, store_client_sent(x));
     x->slow_until = 0;
     x->wake = MUSTER_NEVER;
     x->claim.leads = false;

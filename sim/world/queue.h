@@ -28,6 +28,11 @@ enum muster_class {
 #define MUSTER_QUEUE_TIMER (UINT32_C(1) << 23)
 #define MUSTER_QUEUE_SLOTS (UINT32_C(1) << MUSTER_QUEUE_SLOT_BITS)
 
+/* A list of events, by their slots. */
+struct event_list {
+    uint32_t first, last;
+};
+
 struct muster_queue_entry {
     muster_time time;
     uint64_t order; /* class : sequence : slot */

@@ -18,12 +18,14 @@ static enum source source_of(const struct event *e)
         return ENTRY;
     case EV_DATAGRAM:
         return MESSAGE;
+    case EV_CONNECT:
     case EV_COMMAND:
         return REQUEST;
     case EV_DISK:
         return DISK;
     case EV_EXECUTE:
     case EV_TARGET:
+    case EV_TARGET_WAIT:
     case EV_TARGET_END:
         return ACTION;
     case EV_INPUT:

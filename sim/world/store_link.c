@@ -5,6 +5,7 @@
 #include "sim/world/entry_effects.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
+#include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
 #define LUA_MEMORY     (80 * 1024)  /* 22 KiB for the state, the rest for scripts and garbage */
@@ -94,12 +95,10 @@ uint64_t store_wall_ms(const struct muster_world *w)
     return muster_clock_read(&w->store.clock, w->now) / MUSTER_MILLISECOND;
 }
 
-void store_forget(struct muster_world *w, uint32_t p, uint32_t master)
+void store_forget(struct muster_world *w, uint32_t p, uint32_t connection)
 {
-    const uint32_t instance = w->scenario->store.masters > 1 ? master : w->process[p].instance;
-    struct muster_redis *redis = w->store.at[instance].redis;
-    muster_redis_forget(redis, p);
-    muster_redis_forget(redis, w->process_capacity + p);
+    const uint32_t client = connection == SUBSCRIPTION ? w->process_capacity + p : p;
+    muster_redis_forget(w->store.at[w->process[p].to[connection].instance].redis, client);
 }
 
 /* ---- replication ---- */
@@ -180,18 +179,22 @@ static void deliver_pushes(struct muster_world *w, uint32_t instance, struct mus
         assert(!error && v.type == MUSTER_FLAT_INTEGER);
         message.size -= r.left.size;
         uint32_t p = (uint32_t)v.integer - w->process_capacity;
-        if (p >= w->process_count || w->process[p].instance != instance)
+        if (p >= w->process_count)
             continue;
         struct process *x = &w->process[p];
+        struct connection *c = &x->to[SUBSCRIPTION];
+        if (c->step != CONNECTION_READY || c->instance != instance || c->silent)
+            continue;
         uint32_t from = endpoint_of_store(w, instance);
         muster_time t = w->now + network_latency(w, from, p, message.size, &x->from_store);
-        struct connection *c = &x->to[store_master_of(w, instance)];
         c->received_until = muster_time_max(t, c->received_until);
         uint32_t i = x->subscription;
         struct event *e = process_input(w, p, c->received_until, MUSTER_IN_PUSH, 0, cause);
         e->other = (uint16_t)i;
         e->generation = x->subscription_generation;
         e->from = from + 1;
+        e->to = SUBSCRIPTION;
+        e->connection = c->number;
         e->tag = x->request[i].tag;
         world_data(w, e, message);
     }
@@ -202,8 +205,8 @@ static void deliver_reply(struct muster_world *w, const struct event *e, struct 
 {
     uint32_t p = e->process, instance = e->other;
     struct process *x = &w->process[p];
-    struct connection *c = &x->to[store_master_of(w, instance)];
-    if (e->generation != c->number)
+    struct connection *c = &x->to[e->to];
+    if (e->connection != c->number || c->silent)
         return; /* the connection is gone, but the command was executed */
     uint32_t from = endpoint_of_store(w, instance);
     muster_time t = w->now + network_latency(w, from, p, reply.size, &x->from_store);
@@ -211,14 +214,23 @@ static void deliver_reply(struct muster_world *w, const struct event *e, struct 
         c->lose_reply = false;
         entry_acted(w, c->lose_by);
         world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, from, 0, 0, 0, NULL);
-        process_disconnect(w, p, store_master_of(w, instance), t, cause);
+        store_disconnect(w, p, store_master_of(w, instance), t, cause);
         return;
     }
     c->received_until = muster_time_max(t, c->received_until);
-    struct event *r = process_reply(w, p, (uint32_t)e->arg[0], (uint32_t)e->arg[1],
-                                    c->received_until, MUSTER_STATUS_OK, reply, cause);
-    if (r)
-        r->from = from + 1;
+    const uint32_t request = (uint32_t)e->arg[0], generation = (uint32_t)e->arg[1];
+    struct event *r =
+        process_reply(w, p, request, generation, c->received_until, MUSTER_STATUS_OK, reply, cause);
+    if (!r && c->late > 0) { /* nobody waits for it, but the connection does */
+        r = process_input(w, p, c->received_until, MUSTER_IN_REPLY, 0, cause);
+        r->other = (uint16_t)request;
+        r->generation = generation;
+    }
+    if (!r)
+        return;
+    r->from = from + 1;
+    r->to = e->to;
+    r->connection = c->number;
 }
 
 static void execute(struct muster_world *w, const struct event *e, struct muster_redis_out *out)
@@ -271,16 +283,12 @@ static void record_expired(struct muster_world *w, uint32_t instance, struct mus
  * connection. */
 static muster_time queue_command(struct muster_world *w, const struct event *e)
 {
-    struct connection *c = &w->process[e->process].to[store_master_of(w, e->other)];
+    struct connection *c = &w->process[e->process].to[e->to];
     muster_time at = w->now + w->store.slow;
     if (w->store.slow > 0)
         entry_acted(w, w->store.slowed_by);
-    if (e->arg[2]) /* a subscription has a separate connection */
-        return at;
-    if (e->generation == c->queued_number)
-        at = muster_time_max(at, c->queued_until);
-    c->queued_number = e->generation;
-    c->queued_until = at;
+    if (e->connection == c->number)
+        c->queued_until = at = muster_time_max(at, c->queued_until);
     return at;
 }
 
@@ -289,19 +297,11 @@ void store_command(struct muster_world *w, uint32_t slot)
     struct event *e = world_at(w, slot);
     struct process *x = &w->process[e->process];
     struct store *st = &w->store;
-    bool current = e->generation == x->to[store_master_of(w, e->other)].number;
+    const bool lost = e->connection != x->to[e->to].number;
     uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_store(w, e->other);
     if (network_holds(w, from, to, slot))
         return;
-    if (!st->at[e->other].up || (e->arg[2] && !current) || store_turns_away(w, e)) {
-        if (!st->at[e->other].up)
-            entry_acted(w, st->at[e->other].down_by);
-        if (current) {
-            store_connection_ended(w, e->process, store_master_of(w, e->other));
-            process_reply(w, e->process, (uint32_t)e->arg[0], (uint32_t)e->arg[1],
-                          w->now + 500 * MUSTER_MICROSECOND, MUSTER_STATUS_REFUSED,
-                          (struct muster_bytes){0}, e->cause);
-        }
+    if (!st->at[e->other].up || (e->arg[2] && lost)) {
         world_release(w, slot);
         return;
     }

@@ -5,6 +5,9 @@
  * the lease clock again before it starts an action (R14). A target compares the epoch of an action
  * with the highest one it knows, and recognizes repeated ones by intent and attempt. An action that
  * has left the executor arrives even if the sender cancels it: only the target can stop it.
+ *
+ * A target may be busy, as the lock of muster-fence makes it: while it runs an action of a leader,
+ * other actions and seals wait. An action that is still waiting at its not_after ends as FENCED.
  */
 #include "core/base/text.h"
 #include "core/node/seal.h"
@@ -17,9 +20,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SEEN      (sizeof((struct target *)0)->seen / sizeof((struct target *)0)->seen[0])
-#define ITEMS_MAX (UINT32_C(1) << 17)
-#define PROBES    16
+#define SEEN       (sizeof((struct target *)0)->seen / sizeof((struct target *)0)->seen[0])
+#define ITEMS_MAX  (UINT32_C(1) << 17)
+#define PROBES     16
+#define LOOK_EVERY (50 * MUSTER_MILLISECOND) /* whether a target is still busy */
+#define OVERDUE    (5 * MUSTER_SECOND) /* after its timeout muster-fence ends a command by itself */
 
 /* Create the table of work items: twice as many entries as the timeline can submit. An entry with
  * `whenever` counts SEEN times. */
@@ -176,6 +181,8 @@ static void send_to_target(struct muster_world *w, uint32_t p, uint32_t i, uint6
     e->arg[0] = run->epoch;
     e->arg[1] = run->attempt;
     e->arg[2] = i;
+    e->action.not_after = muster_clock_when(&x->lease, run->not_after);
+    e->action.timeout = run->timeout;
     muster_dur d = network_latency(w, endpoint_of_process(w, p), endpoint_of_target(w, run->target),
                                    0, &x->executor);
     world_push(w, w->now + d, MUSTER_CLASS_DELIVERY, slot);
@@ -285,6 +292,68 @@ static void remember_effect(struct muster_world *w, struct target *t, const stru
     t->seen_next = (t->seen_next + 1) % SEEN;
 }
 
+/* Note at the sender's run, if that still waits, how far its event at the target is. */
+static void follow_run(struct muster_world *w, uint32_t slot, enum run_state state)
+{
+    const struct event *e = world_at(w, slot);
+    struct process *x = &w->process[e->process];
+    uint32_t i = (uint32_t)e->arg[2];
+    if (e->incarnation != x->incarnation || !action_waits(x, i, e->generation) ||
+        x->run[i].state == RUN_DONE)
+        return;
+    x->run[i].state = (uint8_t)state;
+    x->run[i].end_slot = slot;
+}
+
+/* ---- busy targets ---- */
+
+/* True if an effect or a seal takes the lock of its target. A local action does not: it runs on the
+ * machine of its member. */
+static bool needs_lock(const struct target *t, const struct event *e)
+{
+    return t->config.fences && t->config.busy != MUSTER_BUSY_NEVER && e->arg[0] != 0;
+}
+
+static bool is_busy_for(const struct target *t, const struct event *e)
+{
+    return needs_lock(t, e) && t->running > 0 &&
+           (t->config.busy == MUSTER_BUSY_ALWAYS || t->running_epoch != e->arg[0]);
+}
+
+static void release_lock(struct muster_world *w, struct event *e)
+{
+    w->target[e->other].running -= e->action.keeps_busy;
+    e->action.keeps_busy = false;
+}
+
+static void wait_for_lock(struct muster_world *w, uint32_t slot)
+{
+    struct event *e = world_at(w, slot);
+    if (e->type == EV_TARGET) {
+        struct muster_record r = {.kind = MUSTER_EVENT_TARGET_BUSY,
+                                  .process = e->process,
+                                  .message = e->message,
+                                  .cause = e->cause,
+                                  .arg = {e->tag, e->arg[0], w->target[e->other].running_epoch,
+                                          e->other}};
+        e->cause = world_emit(w, &r);
+        e->type = EV_TARGET_WAIT;
+        follow_run(w, slot, RUN_QUEUED);
+    }
+    world_push(w, w->now + LOOK_EVERY, MUSTER_CLASS_DELIVERY, slot);
+}
+
+/* True if an effect or a seal waits no longer: its executor has killed it, or it is too late. */
+static bool gives_up(struct muster_world *w, const struct event *e)
+{
+    const bool too_late = e->arg[1] != 0 && w->now > e->action.not_after;
+    if (too_late)
+        send_result(w, e, MUSTER_RESULT_FENCED, 0, e->cause);
+    return too_late || e->late;
+}
+
+/* ---- at the target ---- */
+
 /* The target accepts an effect and starts it. */
 static void accept_effect(struct muster_world *w, uint32_t slot, struct muster_record *r)
 {
@@ -295,23 +364,34 @@ static void accept_effect(struct muster_world *w, uint32_t slot, struct muster_r
     r->kind = MUSTER_EVENT_TARGET_STARTED;
     e->cause = world_emit(w, r);
     e->type = EV_TARGET_END;
-    struct process *x = &w->process[e->process];
-    uint32_t i = (uint32_t)e->arg[2];
-    if (e->incarnation == x->incarnation && action_waits(x, i, e->generation) &&
-        x->run[i].state == RUN_SENT) {
-        x->run[i].state = RUN_RUNNING;
-        x->run[i].end_slot = slot;
+    follow_run(w, slot, RUN_RUNNING);
+    muster_dur takes = t->config.takes;
+    if (needs_lock(t, e)) {
+        const muster_dur longest = muster_time_add(e->action.timeout, OVERDUE);
+        e->action.keeps_busy = true;
+        e->action.overdue = takes > longest;
+        takes = muster_time_min(takes, longest);
+        t->running++;
+        t->running_epoch = e->arg[0];
     }
-    world_push(w, muster_time_add(w->now, t->config.takes), MUSTER_CLASS_DELIVERY, slot);
+    world_push(w, muster_time_add(w->now, takes), MUSTER_CLASS_DELIVERY, slot);
 }
 
 void action_arrive(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
     uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_target(w, e->other);
-    if (network_holds(w, from, to, slot))
+    if (e->type == EV_TARGET && network_holds(w, from, to, slot))
         return;
+    if (e->type == EV_TARGET_WAIT && gives_up(w, e)) {
+        world_release(w, slot);
+        return;
+    }
     entry_acted(w, w->target[e->other].changed_by);
+    if (is_busy_for(&w->target[e->other], e)) {
+        wait_for_lock(w, slot);
+        return;
+    }
     if (e->arg[1] == 0) {
         handle_seal(w, e);
         world_release(w, slot);
@@ -346,16 +426,19 @@ void action_end(struct muster_world *w, uint32_t slot)
     struct event *e = world_at(w, slot);
     struct target *t = &w->target[e->other];
     entry_acted(w, t->changed_by);
+    release_lock(w, e);
     if (!e->late) { /* late: the action was killed */
-        bool failed = t->config.result == MUSTER_TARGET_FAIL;
-        enum muster_result result = failed ? MUSTER_RESULT_FAILED : MUSTER_RESULT_SUCCESS;
+        enum muster_result result = e->action.overdue ? MUSTER_RESULT_TIMED_OUT
+                                    : t->config.result == MUSTER_TARGET_FAIL
+                                        ? MUSTER_RESULT_FAILED
+                                        : MUSTER_RESULT_SUCCESS;
         struct muster_record r = {.kind = MUSTER_EVENT_TARGET_ENDED,
                                   .process = e->process,
                                   .message = e->message,
                                   .cause = e->cause,
                                   .arg = {e->tag, result, e->arg[1], e->other}};
         uint64_t number = world_emit(w, &r);
-        if (!failed && t->config.heals != MUSTER_ANY)
+        if (result == MUSTER_RESULT_SUCCESS && t->config.heals != MUSTER_ANY)
             health_set(w, t->config.heals, HEALTHY_TEXT);
         send_result(w, e, result, t->highest, number);
     }
@@ -371,8 +454,11 @@ static void stop_run(struct muster_world *w, uint32_t p, uint32_t i, enum muster
         !network_blocked(w, endpoint_of_process(w, p), endpoint_of_target(w, run->target));
     if (run->state == RUN_RUNNING && reachable) {
         world_at(w, run->end_slot)->late = true;
+        release_lock(w, world_at(w, run->end_slot));
         world_say(w, MUSTER_EVENT_TARGET_ENDED, (uint16_t)p, run->intent, result, run->attempt,
                   run->target, NULL);
+    } else if (run->state == RUN_QUEUED && reachable) {
+        world_at(w, run->end_slot)->late = true;
     } else if (run->state != RUN_WAITING) {
         result = MUSTER_RESULT_UNKNOWN;
     }

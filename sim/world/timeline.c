@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
+#include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -95,8 +96,8 @@ static muster_time calm_from(const struct muster_world *w)
         const struct process *x = &w->process[p];
         muster_time inside = muster_time_max(x->slow_until, x->disk_free);
         from = muster_time_max(from, inside);
-        from = muster_time_max(from, process_sent(x));
-        for (uint32_t i = 0; i < MUSTER_MASTERS_MAX; i++)
+        from = muster_time_max(from, store_client_sent(x));
+        for (uint32_t i = 0; i < CONNECTIONS_MAX; i++)
             from = muster_time_max(from, x->to[i].received_until);
     }
     return from;

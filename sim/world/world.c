@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
 #include "sim/world/network.h"
 #include "sim/world/run_limits.h"
+#include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -371,6 +372,9 @@ static void dispatch(struct muster_world *w, uint32_t slot)
     case EV_DISK:
         process_event(w, slot);
         return;
+    case EV_CONNECT:
+        store_connect(w, slot);
+        return;
     case EV_COMMAND:
         store_command(w, slot);
         return;
@@ -384,6 +388,7 @@ static void dispatch(struct muster_world *w, uint32_t slot)
         action_execute(w, slot);
         return;
     case EV_TARGET:
+    case EV_TARGET_WAIT:
         action_arrive(w, slot);
         return;
     case EV_TARGET_END:

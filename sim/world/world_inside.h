@@ -4,10 +4,10 @@
 #ifndef MUSTER_SIM_WORLD_WORLD_INSIDE_H
 #define MUSTER_SIM_WORLD_WORLD_INSIDE_H
 
-#include "core/coordinator/reconnect.h"
 #include "sim/redis/redis.h"
 #include "sim/world.h"
 #include "sim/world/ask_property.h"
+#include "sim/world/connection.h"
 #include "sim/world/counting.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
@@ -31,19 +31,21 @@
 /* The types of events. */
 enum event_type {
     EV_FREE = 0,
-    EV_INPUT,      /* an input is delivered to a process */
-    EV_COMMAND,    /* a request arrives at Redis */
-    EV_REPLICATE,  /* a part of the replication stream arrives at a replica or the AOF */
-    EV_DATAGRAM,   /* a datagram arrives, unless a partition drops it */
-    EV_DISK,       /* a disk operation ends */
-    EV_EXECUTE,    /* the executor is about to start an action */
-    EV_TARGET,     /* an action arrives at its target */
-    EV_TARGET_END, /* a target has finished an action */
-    EV_ENTRY,      /* a timeline entry fires */
-    EV_ENTRY_END,  /* the `for` of a timeline entry ends */
-    EV_HEALTH,     /* a health source changes */
-    EV_START,      /* a member starts for the first time, later than at 0 */
-    EV_EXPECT,     /* expectations are checked */
+    EV_INPUT,       /* an input is delivered to a process */
+    EV_CONNECT,     /* a step towards a connection to Redis */
+    EV_COMMAND,     /* a request arrives at Redis */
+    EV_REPLICATE,   /* a part of the replication stream arrives at a replica or the AOF */
+    EV_DATAGRAM,    /* a datagram arrives, unless a partition drops it */
+    EV_DISK,        /* a disk operation ends */
+    EV_EXECUTE,     /* the executor is about to start an action */
+    EV_TARGET,      /* an action arrives at its target */
+    EV_TARGET_WAIT, /* an action looks again whether its target is busy */
+    EV_TARGET_END,  /* a target has finished an action */
+    EV_ENTRY,       /* a timeline entry fires */
+    EV_ENTRY_END,   /* the `for` of a timeline entry ends */
+    EV_HEALTH,      /* a health source changes */
+    EV_START,       /* a member starts for the first time, later than at 0 */
+    EV_EXPECT,      /* expectations are checked */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -55,8 +57,9 @@ struct event {
     uint16_t other;   /* the other party: instance of Redis, target, index of a request … */
     uint16_t status;
     uint16_t kind;        /* EV_INPUT: enum muster_input_kind */
+    uint8_t to;           /* index of the process's connection to Redis that carries it … */
     uint32_t incarnation; /* of the process, when the event was created */
-    uint32_t generation;  /* of the connection, request or run */
+    uint32_t generation;  /* of the request or run */
     uint32_t from;        /* EV_INPUT over a link: 1 + the sending endpoint; else 0 */
     uint32_t next;        /* next event of a list */
     uint32_t size;
@@ -64,10 +67,13 @@ struct event {
     uint64_t message, cause;
     uint8_t *data;
     uint64_t arg[4];
-};
-
-struct event_list {
-    uint32_t first, last;
+    uint32_t connection; /* … and that connection's number; 0: none carries it */
+    struct {
+        bool keeps_busy;       /* it counts among the `running` of its target */
+        bool overdue;          /* the target ends it, because it has outlived its timeout */
+        muster_time not_after; /* true time */
+        muster_dur timeout;
+    } action; /* EV_TARGET and the events that it becomes */
 };
 
 /* Events and buffers for reuse. Sizes of buffers are powers of two from 64 bytes to 64 KiB. */
@@ -82,17 +88,21 @@ struct pool {
 
 /* A request that a process waits for. */
 struct request {
-    uint8_t endpoint, master;
+    uint8_t endpoint;
+    uint8_t to;          /* index of the connection to Redis that it is for */
+    bool over;           /* it has ended; the process will learn that at this or a later instant */
     uint32_t generation; /* changes when the entry is reused */
     uint64_t tag, message;
-    muster_time due;     /* on the process's lease clock; MUSTER_NEVER: a subscription */
-    uint32_t connection; /* number of the connection to Redis that it was sent over */
+    muster_dur timeout;  /* 0: a subscription */
+    muster_time due;     /* on the process's lease clock; MUSTER_NEVER: none */
+    uint32_t connection; /* number of the connection that it was sent over; 0: it was not sent */
 };
 
 /* An action of a process, at its executor or target. */
 enum run_state {
     RUN_WAITING, /* the executor has not checked it yet */
     RUN_SENT,    /* sent to the target */
+    RUN_QUEUED,  /* it waits at a busy target */
     RUN_RUNNING, /* the target executes it */
     RUN_DONE,    /* ended; the result is on its way to the process */
 };
@@ -100,7 +110,7 @@ struct run {
     uint8_t state;
     uint16_t target;
     uint32_t generation;
-    uint32_t end_slot; /* RUNNING: the event that ends it */
+    uint32_t end_slot; /* QUEUED, RUNNING: its event at the target */
     uint64_t intent, attempt, epoch, message;
     muster_time not_after, due; /* lease clock */
     muster_dur timeout;
@@ -114,24 +124,6 @@ struct claim {
     uint64_t epoch, since; /* since: number of the record that said so */
     bool has_lease;        /* false: it leads until it says otherwise */
     muster_time until;     /* on its lease clock */
-};
-
-/* A connection of a process to Redis. */
-struct connection {
-    uint32_t number;                        /* number of earlier connections */
-    muster_time sent_until, received_until; /* keep the order within the stream */
-    muster_time arrives; /* everything sent over earlier connections has arrived by then */
-    /* A slow Redis has commands of this connection queued until then. */
-    muster_time queued_until;
-    uint32_t queued_number;
-    bool lose_reply;
-    uint32_t lose_by;       /* number of the entry that wants it */
-    bool open;              /* a request was sent over it */
-    bool greeted;           /* its server is known to be a primary */
-    uint32_t in_vain;       /* connections lost since Redis last accepted a write */
-    muster_time began;      /* true time */
-    muster_time connect_at; /* true time: earliest start of the next connection */
-    struct muster_reconnect reconnect;
 };
 
 struct process {
@@ -164,7 +156,8 @@ struct process {
     struct muster_observed observed;
     uint32_t instance; /* the instance of Redis that it uses; with several masters it uses all */
     bool stays;        /* it stays with that instance after a failover (`stay`) */
-    struct connection to[MUSTER_MASTERS_MAX];       /* by master; usually only the first is used */
+    struct connection to[CONNECTIONS_MAX]; /* by master, usually only the first; SUBSCRIPTION */
+    muster_time connection_due;            /* the earliest `due` of them */
     uint32_t subscription, subscription_generation; /* the request that subscribed */
     struct request request[REQUESTS_MAX];
     uint32_t request_mask; /* a bit for each used entry */
@@ -212,6 +205,8 @@ struct target {
     } seen[64];
     uint32_t seen_next;
     uint32_t accepted;
+    uint32_t running;       /* actions that keep it busy … */
+    uint64_t running_epoch; /* … and the epoch of the last one */
 };
 
 /* The highest number of a work item that a target has accepted. */
@@ -247,6 +242,16 @@ struct traffic {
     uint32_t changed_by; /* number of the entry that changed the link last; 0: none */
 };
 
+/* Packets that a partition holds back. TCP sends them again after pauses that double, so they
+ * arrive some time after the partition has ended. */
+struct held_packets {
+    struct event_list packets;
+    uint32_t connection; /* the newest for commands that has a packet among them … */
+    muster_time since;   /* … when its first one was stopped … */
+    bool connects;       /* … and whether that one asks for the connection */
+    muster_time opens;   /* when they arrive; later packets of these connections wait for them */
+};
+
 struct use {
     const struct muster_property *property;
     void *self;
@@ -267,6 +272,7 @@ struct muster_world {
     uint64_t seed;
     muster_time now;
     uint64_t hash, numbers, messages, events, instant_events, second_events;
+    uint32_t connections;    /* to Redis, so far */
     muster_time second_ends; /* when `second_events` begin anew */
     bool near_limits;
     uint32_t sources[MUSTER_SOURCES]; /* events near a limit */
@@ -283,9 +289,8 @@ struct muster_world {
     uint32_t endpoints; /* number of endpoints; the tables below have endpoints² entries */
     uint16_t *blocked;  /* [from * endpoints + to]: number of partitions that block it */
     struct muster_link_config *link; /* by the same index */
-    struct event_list *held;         /* same index: packets held back by a partition */
-    muster_time *opens;      /* same index: when these arrive; later packets wait for them */
-    struct traffic *traffic; /* same index */
+    struct held_packets *held;       /* by the same index */
+    struct traffic *traffic;         /* same index */
     struct store store;
     struct target *target;
     uint32_t target_count; /* the scenario's targets and the default one */
@@ -377,36 +382,21 @@ struct event *process_input(struct muster_world *w, uint32_t p, muster_time t, u
 struct event *process_reply(struct muster_world *w, uint32_t p, uint32_t request,
                             uint32_t generation, muster_time t, enum muster_status status,
                             struct muster_bytes data, uint64_t cause);
-/* A connection to a master is lost: all its requests end as UNKNOWN at time t. */
-void process_disconnect(struct muster_world *w, uint32_t p, uint32_t master, muster_time t,
-                        uint64_t cause);
-/* The time when everything sent over any connection has arrived. */
-muster_time process_sent(const struct process *x);
+/* True if the process cannot take an event yet, because it is slow, paused or not started. The
+ * event comes again. */
+bool process_puts_off(struct muster_world *w, uint32_t slot);
 
 /* store_link.c */
 bool store_create(struct muster_world *w);
 uint64_t store_wall_ms(const struct muster_world *w);
 void store_command(struct muster_world *w, uint32_t slot);
 void store_replicate(struct muster_world *w, uint32_t slot);
-void store_forget(struct muster_world *w, uint32_t p, uint32_t master);
+/* Forget what a connection of a process has left at its server, such as a subscription. */
+void store_forget(struct muster_world *w, uint32_t p, uint32_t connection);
 /* Send the changes of one command at instance `from` to its replicas and to the AOF, in one piece:
  * a replica never shows half of a script. */
 void store_stream(struct muster_world *w, uint32_t from, struct muster_bytes stream,
                   uint64_t cause);
-
-/* store_client.c */
-/* Reset the connections of a process that starts. */
-void store_client_start(struct muster_world *w, uint32_t p, uint64_t seed);
-void store_request(struct muster_world *w, uint32_t p, uint32_t request,
-                   const struct muster_effect *e, uint64_t cause);
-/* True if the first request of a connection has reached a replica. The process asks for the role
- * first, and does not send the request to a replica. */
-bool store_turns_away(struct muster_world *w, const struct event *e);
-/* A connection of the process was lost or refused. */
-void store_connection_ended(struct muster_world *w, uint32_t p, uint32_t master);
-/* Check a reply before it is delivered: if it shows that the server has become a replica, the
- * process disconnects. */
-void store_answered(struct muster_world *w, const struct event *e);
 
 /* targets.c */
 bool target_create(struct muster_world *w);

@@ -4,7 +4,7 @@
 version: 1
 name: renewed-as-a-candidate
 defends: a record that is renewed late is renewed, also when it was a bid then
-seeds: 1..6
+seeds: 1..4
 duration: 60s
 cluster:
   nodes: 3

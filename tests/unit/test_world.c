@@ -189,7 +189,8 @@ TEST(a_sink_does_not_change_the_hash)
 }
 
 struct order {
-    uint64_t last[3]; /* message of each process that the store has executed last */
+    uint64_t last[3];      /* message of each process that the store has executed last */
+    uint64_t subscribe[3]; /* message that subscribes: it has a connection of its own */
     uint64_t executed;
 };
 
@@ -198,7 +199,9 @@ static void watch_order(void *cookie, const struct muster_world *w, const struct
     struct order *o = cookie;
     (void)w;
     assert_int_not_equal(r->kind, MUSTER_EVENT_RESET); /* else there are two connections */
-    if (r->kind != MUSTER_EVENT_EXECUTED)
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST && r->out_request.timeout == 0)
+        o->subscribe[r->process] = r->message;
+    if (r->kind != MUSTER_EVENT_EXECUTED || r->message == o->subscribe[r->process])
         return;
     assert_true(r->message > o->last[r->process]);
     o->last[r->process] = r->message;
