@@ -12,6 +12,10 @@
 
 #include <stdio.h>
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* A position in a source file; line and column count from 1, 0 means unknown. */
 struct muster_mark {
     const struct muster_source *source; /* may be null: then there is no position */
@@ -92,5 +96,9 @@ const char *muster_suggest(const char *word, const char *const *candidates);
 #define MUSTER_SUGGEST_TEXT_MAX 150
 const char *muster_suggest_text(const char *word, const char *const *candidates,
                                 char room[MUSTER_SUGGEST_TEXT_MAX]);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -11,6 +11,10 @@
 
 #include "config/diagnostics.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 enum muster_node_kind { MUSTER_NODE_SCALAR, MUSTER_NODE_SEQUENCE, MUSTER_NODE_MAPPING };
 
 /* One node. Of a mapping, the children are its values, each with its key. */
@@ -87,5 +91,9 @@ int muster_doc_text(const struct muster_doc *node, char *text, size_t size,
  * nested deeper than 8 levels; what: "parameters". */
 int muster_doc_json(const struct muster_doc *node, const char *what, char *text, size_t size,
                     struct muster_diagnostics *d);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

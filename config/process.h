@@ -8,6 +8,10 @@
 #include "core/config.h"
 #include "core/port.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* Words of a process's state in a canonical form: relative times, no pointers, no padding, no
  * counters that only ever grow. Two processes with the same words behave alike from here on. */
 struct muster_digest {
@@ -60,5 +64,9 @@ struct muster_process {
 /* A member of a muster cluster (core/node/node.h); its config is struct muster_node_config,
  * which begins with a struct muster_config. */
 extern const struct muster_process muster_process_node;
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

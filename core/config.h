@@ -6,6 +6,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_NAME_MAX       31  /* bytes of a name, without the final 0 */
 #define MUSTER_VOTERS_MAX     15  /* configured voters */
 #define MUSTER_MEMBERS_MAX    64  /* members of one cluster */
@@ -159,5 +163,9 @@ uint32_t muster_config_votes_needed(uint32_t voters, uint32_t threshold_ppm);
  * Null: there is no (further) complaint. Call it with skip = 0, 1, … to get all of them. */
 const char *muster_config_check(const struct muster_config *c, uint32_t skip, char *text,
                                 size_t size);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -14,6 +14,10 @@
 #include <assert.h>
 #include <string.h>
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 enum muster_flat_type {
     MUSTER_FLAT_BULK = '$',
     MUSTER_FLAT_STATUS = '+',
@@ -36,7 +40,7 @@ struct muster_flat_writer {
 
 static inline struct muster_flat_writer muster_flat_writer_in(void *room, size_t size)
 {
-    return (struct muster_flat_writer){.at = room, .size = size};
+    return (struct muster_flat_writer){(uint8_t *)room, size, 0, false};
 }
 void muster_flat_array(struct muster_flat_writer *w, uint32_t count);
 
@@ -123,8 +127,7 @@ static inline int muster_flat_next(struct muster_flat_reader *r, struct muster_f
     size_t size = muster_flat_u32(at + 1);
     if (size > r->left.size - MUSTER_FLAT_HEAD)
         return MUSTER_E_CORRUPT;
-    *value = (struct muster_flat_value){.type = MUSTER_FLAT_BULK,
-                                        .bytes = {at + MUSTER_FLAT_HEAD, size}};
+    *value = (struct muster_flat_value){MUSTER_FLAT_BULK, 0, 0, {at + MUSTER_FLAT_HEAD, size}};
     r->left.at += MUSTER_FLAT_HEAD + size;
     r->left.size -= MUSTER_FLAT_HEAD + size;
     return 0;
@@ -149,5 +152,9 @@ static inline bool muster_flat_is_text(const struct muster_flat_value *v)
 {
     return v->type == MUSTER_FLAT_BULK || v->type == MUSTER_FLAT_STATUS;
 }
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

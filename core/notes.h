@@ -6,6 +6,10 @@
 
 #include <stdint.h>
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* A row: identifier, name, its integers (at most four), what happened. HEX: prints as hexadecimal;
  * NONE: has no integers. Of a record (trace/record.h) `r->leader_lost.reason` is one of them. The
  * names and the order are part of the trace format: append, never insert or rename. */
@@ -47,7 +51,8 @@
     X(MEMBER_LIVE, member_live, (member), "a member's sequence advances")                          \
     X(MEMBER_SUSPECT, member_suspect, (member), "two heartbeats were missed")                      \
     X(MEMBER_GONE, member_gone, (member), "no advance for a vote's lifetime")                      \
-    X(HEALTH, health, (score, class, failed, circuit), "health was sampled and has changed")       \
+    X(HEALTH, health, (score, MUSTER_CLASS, failed, circuit),                                      \
+      "health was sampled and has changed")                                                        \
     X(FALLBACK, fallback, (mode, from, cause), "the fallback mode changed, with its reason")       \
     X(ACTION_STARTED, action_started, (intent, epoch, action, subject),                            \
       "an action was handed out")                                                                  \
@@ -58,7 +63,9 @@
     X(HISTORY_DURABLE, history_durable, (intent, records),                                         \
       "the disk acknowledged this history record")                                                 \
     X(DRAINING, draining, (NONE), "takes no more work and lets what runs end")                     \
-    X(STOPPED, stopped, (NONE), "shut down: nothing more comes from this process")                 \
+    X(STOPPED, stopped, (restart_after),                                                           \
+      "shut down: nothing more comes from this process (text: why); in the simulator it starts "   \
+      "again after so many ns, unless that is 0")                                                  \
     X(TWO_VOTERS, two_voters, (NONE), "two voters tolerate no loss")                               \
     X(ANOMALY, anomaly, (decision, severity, confidence, recurrence),                              \
       "an anomaly was reported, and what was decided (text: its type, and why)")                   \
@@ -253,5 +260,9 @@ enum muster_reaction {
 #undef X
         MUSTER_REACTION_COUNT
 };
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

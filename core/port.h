@@ -14,6 +14,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* Receivers of a REQUEST. SEND addresses members by index. */
 enum muster_endpoint {
     MUSTER_ENDPOINT_STORE = 0,  /* Redis command as argument vector (flat.h) -> flat reply */
@@ -226,7 +230,23 @@ void muster_effects_note(struct muster_effects *out, uint16_t note, const uint64
                          const char *text);
 /* The same with the integers one by one; those left out are 0. At least one stands there. */
 #define muster_put_note(out, note, ...) muster_put_note_text(out, note, NULL, __VA_ARGS__)
+#ifdef __cplusplus
+#define muster_put_note_text(out, note, text, ...)                                                 \
+    muster_put_note_integers(out, (uint16_t)(note), text, __VA_ARGS__)
+/* C++ has no compound literals. */
+inline void muster_put_note_integers(struct muster_effects *out, uint16_t note, const char *text,
+                                     uint64_t a, uint64_t b = 0, uint64_t c = 0, uint64_t d = 0)
+{
+    const uint64_t arg[4] = {a, b, c, d};
+    muster_effects_note(out, note, arg, text);
+}
+#else
 #define muster_put_note_text(out, note, text, ...)                                                 \
     muster_effects_note(out, (uint16_t)(note), (const uint64_t[4]){__VA_ARGS__}, text)
+#endif
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -7,6 +7,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* The name of a struct's member `class`, which is a keyword of C++: there it is `class_`. */
+#ifdef __cplusplus
+#define MUSTER_CLASS class_
+#else
+#define MUSTER_CLASS class
+#endif
+
 /* A point in time, in nanoseconds. The name or comment says which clock it belongs to. `now` is the
  * process's own lease clock (CLOCK_BOOTTIME in production), never a wall clock. */
 typedef uint64_t muster_time;

@@ -11,6 +11,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_arena {
     uint8_t *base;
     size_t size;     /* mapped */
@@ -37,5 +41,9 @@ void *muster_arena_reserve(struct muster_arena *a, size_t size);
  * uninitialized memory makes two runs differ. muster_arena_take zeroes memory all the same; only
  * after poison 0 it need not. */
 void muster_arena_reset(struct muster_arena *a, uint8_t poison);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

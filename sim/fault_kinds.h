@@ -4,7 +4,12 @@
 #ifndef MUSTER_SIM_FAULT_KINDS_H
 #define MUSTER_SIM_FAULT_KINDS_H
 
+#include <assert.h>
 #include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
 
 #define MUSTER_FAULTS(X)                                                                           \
     X(NONE, "none")                                                                                \
@@ -72,7 +77,7 @@ enum muster_fault {
 #undef X
         MUSTER_FAULT_COUNT
 };
-_Static_assert(MUSTER_FAULT_COUNT < 64, "a set of faults is a word");
+static_assert(MUSTER_FAULT_COUNT < 64, "a set of faults is a word");
 
 #define MUSTER_FAULT_BIT(id) (UINT64_C(1) << MUSTER_FAULT_##id)
 #define MUSTER_FAULTS_ALL    ((UINT64_C(1) << MUSTER_FAULT_COUNT) - 1)
@@ -83,5 +88,9 @@ extern const char *const muster_fault_names[MUSTER_FAULT_COUNT + 1];
 struct muster_entry;
 /* The kind of a timeline entry. */
 enum muster_fault muster_fault_of(const struct muster_entry *e);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

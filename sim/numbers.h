@@ -11,6 +11,10 @@
 
 #include "config/process.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* A row: identifier, name, whether it is a time in ns, label in tables, definition. */
 #define MUSTER_NUMBERS(X)                                                                          \
     X(FIRST_LEADER, "first_leader", true, "until the first leader",                                \
@@ -61,5 +65,9 @@ struct muster_number_type {
 /* The type of a number. own: the process's counter_names, may be null. False: it has none. */
 bool muster_number_describe(uint32_t number, const char *const *own,
                             struct muster_number_type *ret_type);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -7,6 +7,10 @@
 #include "config/process.h"
 #include "trace/record.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_world;
 
 enum muster_property_class {
@@ -48,7 +52,7 @@ struct muster_property {
     const char *name;
     const char *rule;    /* the rule, one sentence */
     const char *explain; /* for `muster explain`: the reason, its source, what a violation means */
-    enum muster_property_class class;
+    enum muster_property_class MUSTER_CLASS; /* write `.class` in C, `.class_` in C++ */
     uint32_t assumes;      /* MUSTER_ASSUME_* */
     bool by_default;       /* judged in every scenario, not only if named */
     const uint16_t *kinds; /* kinds of records it needs, ends with 0; null: all */
@@ -138,5 +142,9 @@ extern const struct muster_registry muster_registry_builtin;
 /* Run the command line of `muster`. registry: your own tables, added to the built-in ones; may be
  * null. Returns the exit code. */
 int muster_main(int argc, char **argv, const struct muster_registry *registry);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -11,6 +11,10 @@
 #include "sim/numbers.h"
 #include "sim/process.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_PROCESSES_MAX (MUSTER_MEMBERS_MAX + 8) /* members and twins */
 #define MUSTER_TARGETS_MAX   16
 #define MUSTER_JUDGED_MAX    128 /* properties of one scenario; a multiple of 64 */
@@ -340,6 +344,14 @@ struct muster_property_use {
 };
 
 #define MUSTER_CONFIGS_MAX 4 /* configs that a member may be restarted with, besides the first */
+
+/* A value in `fuzz: {config: …}` that is drawn: an item of a list, or from a range. */
+struct muster_fuzz_choice {
+    const struct muster_doc *node; /* the list or the range */
+    uint64_t low, high;            /* of a list: indexes */
+    bool is_duration;
+};
+
 /* Limits for the changes that `muster fuzz` makes to a scenario: its section `fuzz`, or the
  * defaults. */
 struct muster_fuzz_bounds {
@@ -350,6 +362,10 @@ struct muster_fuzz_bounds {
     muster_dur shortest, longest; /* how long a fault lasts */
     muster_time until;            /* the end of the last fault; 0: as late as liveness allows */
     bool surroundings;            /* also change network, clocks, disks and assumptions */
+    /* Keys of the process's config that are drawn; null: none. */
+    const struct muster_doc *config;
+    const struct muster_fuzz_choice *choices; /* the lists and ranges in it */
+    uint32_t choice_count;
 };
 
 /* The electorate that a member is started with. */
@@ -388,6 +404,7 @@ struct muster_scenario {
         int32_t drift_ppm;
     } store;
     struct muster_latency disk;               /* the time of a sync */
+    uint32_t file_kib;                        /* the most that a file of a disk can hold */
     const struct muster_health_point *health; /* ordered by time */
     uint32_t health_count;
     struct muster_target_config target[MUSTER_TARGETS_MAX];
@@ -454,5 +471,9 @@ uint32_t muster_scenario_breaks(const struct muster_scenario *s);
 
 /* Add warnings, such as a fault that affects no traffic or an entry that can never fire. */
 void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnostics *d);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -9,6 +9,10 @@
 #include "core/base/field.h"
 #include "sim/scenario.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct loader;      /* sim/scenario/scenario_inside.h */
 struct entry_state; /* sim/world/world_inside.h */
 struct muster_world;
@@ -69,5 +73,9 @@ extern const struct muster_field muster_entry_fields[];
 
 /* By enum muster_verb_kind; ends with null. */
 extern const struct muster_timeline_verb *const muster_verbs[MUSTER_VERB_COUNT + 1];
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -11,6 +11,10 @@
 #include "sim/numbers.h"
 #include "sim/scenario.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 enum muster_outcome_code { /* The result of a run. The values are exit codes of the program. */
                            MUSTER_RUN_PASSED = 0,
                            MUSTER_RUN_SAFETY = 1,
@@ -129,5 +133,9 @@ bool muster_world_look(const struct muster_arena *a, struct muster_world_moment 
 uint64_t muster_world_hash(const struct muster_world *w);
 uint64_t muster_world_seed(const struct muster_world *w);
 const struct muster_scenario *muster_world_scenario(const struct muster_world *w);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

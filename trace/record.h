@@ -16,6 +16,10 @@
 #include "core/notes.h"
 #include "core/port.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_EVENT_INPUT  0
 #define MUSTER_EVENT_EFFECT 16
 #define MUSTER_EVENT_WORLD  32
@@ -188,5 +192,9 @@ const char *const *muster_event_names(void);
 uint64_t muster_record_hash(uint64_t hash, const struct muster_record *r);
 
 #define MUSTER_HASH_START UINT64_C(0x6d7573746572)
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

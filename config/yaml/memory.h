@@ -5,6 +5,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_chunk;
 
 /* Empty when zeroed. */
@@ -13,7 +17,7 @@ struct muster_memory {
 };
 
 /* Say that memory is short and end the program (exit 70). */
-_Noreturn void muster_memory_short(void);
+void muster_memory_short(void) __attribute__((noreturn));
 /* malloc that is never null, for a library that cannot tell when memory was short. */
 void *muster_memory_need(size_t size);
 
@@ -25,5 +29,9 @@ char *muster_memory_copy(struct muster_memory *m, const char *text, size_t size)
 /* Let `from` live and end with *m; *from is empty afterwards. */
 void muster_memory_join(struct muster_memory *m, struct muster_memory *from);
 void muster_memory_free(struct muster_memory *m);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

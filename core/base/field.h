@@ -10,6 +10,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 enum muster_field_type {
     MUSTER_FIELD_BOOLEAN,
     MUSTER_FIELD_NUMBER,
@@ -78,5 +82,9 @@ uint64_t muster_field_most(const struct muster_field *f);
 
 /* Set every member to its `usual`, those of mappings, too. */
 void muster_fields_default(const struct muster_field *fields, void *to);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

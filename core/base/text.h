@@ -12,6 +12,10 @@
 #include <assert.h>
 #include <string.h>
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_text {
     char *at;    /* memory of the caller; ends with a 0, unless size is 0 */
     size_t size; /* of the memory, with the final 0 */
@@ -100,5 +104,9 @@ bool muster_text_take_u64(struct muster_bytes *rest, uint64_t most, uint64_t *re
 /* Take the text up to the separator off *rest, and the separator. False: there is no separator, and
  * *ret_head is the whole text. */
 bool muster_text_split(struct muster_bytes *rest, char separator, struct muster_bytes *ret_head);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

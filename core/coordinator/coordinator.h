@@ -18,6 +18,10 @@
 #include "core/records/ledger.h"
 #include "core/records/member_settings.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* The low byte of a tag says which part owns the effect: 1 … MUSTER_TAG_NODE - 1 the coordinator,
  * from MUSTER_TAG_NODE on the node and work. Intents and the history are recognised by the kind of
  * input. */
@@ -136,5 +140,9 @@ struct muster_coordinator_kind {
 
 extern const struct muster_coordinator_kind muster_coordinator_redis, muster_coordinator_local,
     muster_coordinator_astra, muster_coordinator_bridge;
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

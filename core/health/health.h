@@ -17,6 +17,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 enum muster_system_status {
     MUSTER_SYSTEM_UNKNOWN,
     MUSTER_SYSTEM_HEALTHY,
@@ -77,5 +81,9 @@ enum muster_health_class muster_health_classify(uint32_t score_ppm);
 
 const char *muster_circuit_text(uint64_t state);
 const char *muster_mode_text(uint64_t mode);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -11,6 +11,10 @@
 #include "core/recovery/orchestrator.h"
 #include "core/work/work_choose.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_node;
 
 /* The parts of a node. Null: the part that the config asks for. Tables outlive the node. */
@@ -58,5 +62,9 @@ void muster_node_write_state(struct muster_node *n, struct muster_text *t);
  * use. room: for that word. */
 const char *muster_node_read_state(struct muster_node *n, struct muster_bytes text, char *room,
                                    size_t size);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

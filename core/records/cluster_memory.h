@@ -16,6 +16,10 @@
 #include "core/base/text.h"
 #include "core/config.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* Stands for an unknown disk: the member may have voted in version 0.1.0, which remembers no
  * disks. */
 #define MUSTER_DISK_UNKNOWN UINT64_MAX
@@ -52,5 +56,9 @@ bool muster_old_lease_told(struct muster_old_lease *old, struct muster_old_lease
 /* Add a measurement. It narrows the bounds. If it contradicts them it widens them, because the
  * clock of Redis was set or that lease_ttl was changed. Returns true if the bounds have changed. */
 bool muster_old_lease_measured(struct muster_old_lease *old, struct muster_old_lease seen);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

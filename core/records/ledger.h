@@ -21,6 +21,10 @@
 #include "core/base/text.h"
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* Number of the file; voter_state.h has the others. */
 #define MUSTER_LEDGER_FILE  3
 #define MUSTER_LEDGER_PLACE 4096 /* bytes of each of its two places */
@@ -65,5 +69,9 @@ int muster_ledger_decode(struct muster_ledger *l, uint64_t cluster, struct muste
 void muster_ledger_write(const struct muster_ledger *l, struct muster_text *t);
 /* Parse a value. MUSTER_E_INVALID: it is no ledger; *l is unchanged. */
 int muster_ledger_parse(struct muster_ledger *l, struct muster_bytes value);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -17,6 +17,10 @@
 #include "core/records/cluster_memory.h"
 #include "core/records/records.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_SETTINGS_MAX 1280 /* bytes of a record, with the final 0 */
 
 /* A leader that cannot act asks the voters whether they could (coordinator/stuck_leader.h). */
@@ -50,5 +54,9 @@ bool muster_member_settings_equal(const struct muster_member_settings *a,
 /* MUSTER_E_INVALID: the text is no such record, and *s is zeroed. */
 int muster_member_settings_parse(struct muster_member_settings *s, const struct muster_place *place,
                                  struct muster_bytes text);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -14,6 +14,10 @@
 
 #include "core/types.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_pause {
     uint64_t epoch; /* of the leader that ordered it; 0: recovery was never paused */
     uint64_t count; /* of this leader's orders; odd: paused */
@@ -36,5 +40,9 @@ static inline struct muster_pause muster_pause_next(struct muster_pause last, ui
     uint64_t next = last.epoch == epoch ? last.count + 1 : 1;
     return (struct muster_pause){epoch, (next & 1) == on ? next : next + 1};
 }
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -20,6 +20,10 @@
 #include "core/records/ledger.h"
 #include "core/records/pause.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_RECORD_MAX 344 /* bytes of any record, with the final 0 */
 #define MUSTER_KEY_MAX    96
 
@@ -149,5 +153,9 @@ const char *muster_script_sha1(enum muster_script script);
 void muster_key(struct muster_text *t, const char *cluster, const char *name);
 void muster_key_of_member(struct muster_text *t, const char *cluster, const char *kind,
                           const char *id);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

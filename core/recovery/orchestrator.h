@@ -14,6 +14,10 @@
 #include "core/health/health.h"
 #include "core/port.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* The rights that this member has now. */
 struct muster_authority {
     bool leads;    /* it has a valid lease until not_after */
@@ -115,5 +119,9 @@ struct muster_orchestrator_kind {
 
 extern const struct muster_orchestrator_kind muster_orchestrator_recovery,
     muster_orchestrator_enhanced;
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -12,6 +12,10 @@
 
 #include "core/config.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 /* A member that may get the item: live, healthy, not shutting down. */
 struct muster_work_candidate {
     const char *name;
@@ -29,5 +33,9 @@ extern const struct muster_work_strategy muster_work_rendezvous;
 
 /* -log2(u / 2^64) in units of 2^-24, at least 1; u 0 counts as 1. For tests. */
 uint64_t muster_work_neglog2(uint64_t u);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif
