@@ -407,6 +407,8 @@ struct muster_told tell_record(struct teller *t, const struct muster_record *r)
         append_own_note(t, &text, r);
     } else if (s->text) {
         append_sentence(t, &text, r, s->text);
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)
+            append_sentence(t, &text, r, " by itself: {data}");
     } else if (!append_traffic(t, &text, r)) {
         muster_text_add(&text, " ");
         muster_text_add(&text, muster_event_type(r->kind)->name);

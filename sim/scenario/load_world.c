@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a world is made of: links, clocks, store, disks. */
 #include "sim/scenario/scenario_inside.h"
+#include "sim/world/virtual_disk.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -65,10 +66,14 @@ const struct muster_field muster_store_fields[] = {
     {0},
 };
 
+#define FILE_KIB (MUSTER_DISK_FILE_MAX / 1024)
+
 const struct muster_field muster_disk_fields[] = {
     FIELD("sync", RANGE, "how long a sync takes", .otherwise = "1ms..3ms", .example = "1ms..3ms"),
     FIELD("tail", MAPPING, "syncs that take longer", INTO(muster_scenario, disk),
           .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),
+    FIELD("file_kib", NUMBER, "KiB that a file can hold; a run that writes more is stopped",
+          INTO(muster_scenario, file_kib), .usual = FILE_KIB, .least = FILE_KIB, .most = 4096),
     {0},
 };
 
@@ -268,6 +273,7 @@ void load_store(struct loader *l, const struct muster_doc *root)
 
 void load_disk(struct loader *l, const struct muster_doc *root)
 {
+    l->s->file_kib = FILE_KIB;
     l->s->disk.min = MUSTER_MILLISECOND;
     l->s->disk.max = 3 * MUSTER_MILLISECOND;
     const struct muster_doc *disk = muster_field_part(muster_scenario_fields, root, "disk", l->d);

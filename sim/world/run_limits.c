@@ -211,8 +211,10 @@ void world_full(struct muster_world *w, enum world_limit limit, uint32_t process
         break;
     case MUSTER_FULL_FILE:
         snprintf(text, sizeof text,
-                 "%s writes more than 64 KiB to file %" PRIu64 "; a simulated disk takes no more",
-                 name, number);
+                 "%s writes more than %" PRIu32 " KiB to file %" PRIu64
+                 "; a simulated disk takes no more, unless you raise 'disk: {file_kib: %" PRIu32
+                 "}'",
+                 name, w->scenario->file_kib, number, w->scenario->file_kib);
         break;
     case MUSTER_FULL_REQUESTS:
         snprintf(text, sizeof text, "%s has more than %" PRIu64 " requests under way", name,

@@ -45,9 +45,14 @@ static void make_room(const struct muster_disk *d, struct muster_disk_file *f)
         f->room = f->needed;
 }
 
+static uint32_t file_max(const struct muster_disk *d)
+{
+    return d->file_max > 0 ? d->file_max : MUSTER_DISK_FILE_MAX;
+}
+
 void muster_disk_reserve(struct muster_disk *d, uint32_t file, uint32_t size)
 {
-    assert(file < MUSTER_DISK_FILES && size <= MUSTER_DISK_FILE_MAX);
+    assert(file < MUSTER_DISK_FILES && size <= file_max(d));
     d->file[file].needed = size;
     make_room(d, &d->file[file]);
 }
@@ -60,7 +65,7 @@ enum muster_status muster_disk_write(struct muster_disk *d, struct muster_arena 
     offset = offset == MUSTER_DISK_END ? f->cached_size : muster_time_add(offset, f->cut);
     if (d->read_only)
         return MUSTER_STATUS_IOERROR;
-    if (data.size > MUSTER_DISK_FILE_MAX || offset > MUSTER_DISK_FILE_MAX - data.size)
+    if (data.size > file_max(d) || offset > file_max(d) - data.size)
         return MUSTER_STATUS_NOSPACE;
     uint32_t low = (uint32_t)offset, high = low + (uint32_t)data.size;
     make_room(d, f);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The virtual disk of one process: MUSTER_DISK_FILES files of up to 64 KiB. It survives crashes of
- * the process.
+/* The virtual disk of one process: MUSTER_DISK_FILES files of a limited size. It survives crashes
+ * of the process.
  *
  * A write changes the page cache, a sync makes it durable. After a crash the durable data is left;
  * with a torn disk also nothing, all or a random part of the rest. A cut at the beginning of a file
@@ -17,7 +17,7 @@
 #include "sim/arena.h"
 #include "sim/world/named_random.h"
 
-#define MUSTER_DISK_FILE_MAX 65536
+#define MUSTER_DISK_FILE_MAX 65536 /* bytes of a file, unless the scenario says otherwise */
 
 struct muster_disk_file {
     uint8_t *cached, *durable; /* `capacity` bytes each, from the arena */
@@ -31,10 +31,11 @@ struct muster_disk_file {
 
 struct muster_disk {
     struct muster_disk_file file[MUSTER_DISK_FILES];
-    bool full;       /* writes beyond the end of a file and its room fail with NOSPACE */
-    bool read_only;  /* writes fail with IOERROR */
-    bool error;      /* syncs fail with IOERROR */
-    muster_dur slow; /* added to the time of every operation */
+    uint32_t file_max; /* bytes that a file can have; 0: MUSTER_DISK_FILE_MAX */
+    bool full;         /* writes beyond the end of a file and its room fail with NOSPACE */
+    bool read_only;    /* writes fail with IOERROR */
+    bool error;        /* syncs fail with IOERROR */
+    muster_dur slow;   /* added to the time of every operation */
 };
 
 /* The data that is left after a crash. KEPT: synced data. TORN: synced data and a part of the rest.

@@ -44,6 +44,15 @@ uint32_t list_take(struct muster_world *w, struct event_list *l)
 
 /* ---- records, checks ---- */
 
+/* Start a process later, unless the timeline has started it by then. */
+static void schedule_start(struct muster_world *w, uint32_t p, muster_time at)
+{
+    uint32_t slot = world_event(w, EV_START, MUSTER_NOBODY);
+    world_at(w, slot)->tag = p;
+    world_at(w, slot)->incarnation = w->process[p].incarnation;
+    world_push(w, at, MUSTER_CLASS_FAULT, slot);
+}
+
 /* Keep what a process says about itself, for selectors. */
 static void update_claim(struct muster_world *w, const struct muster_record *r)
 {
@@ -68,6 +77,8 @@ static void update_claim(struct muster_world *w, const struct muster_record *r)
         break;
     case MUSTER_NOTE_STOPPED:
         w->process[r->process].stopped = true;
+        if (r->stopped.restart_after > 0)
+            schedule_start(w, r->process, muster_time_add(w->now, r->stopped.restart_after));
         break;
     default:
         break;
@@ -246,6 +257,7 @@ static bool create_process(struct muster_world *w, uint32_t p, uint32_t member)
     x->backlog = (struct event_list){NO_SLOT, NO_SLOT};
     x->circuit_open_since = MUSTER_NEVER;
     x->health = HEALTHY_TEXT;
+    x->disk.file_max = s->file_kib * 1024;
     snprintf(x->name, sizeof x->name, "%s%.*s", s->names[member],
              p < s->members ? 0 : (int)(p - s->members + 1), "''''");
     clocks_create(w, x);
@@ -307,9 +319,7 @@ static void start_members(struct muster_world *w)
             start_member(w, p);
             continue;
         }
-        uint32_t slot = world_event(w, EV_START, MUSTER_NOBODY);
-        world_at(w, slot)->tag = p;
-        world_push(w, at, MUSTER_CLASS_FAULT, slot);
+        schedule_start(w, p, at);
     }
 }
 
@@ -404,7 +414,10 @@ static void dispatch(struct muster_world *w, uint32_t slot)
         health_set(w, (uint32_t)e->arg[0], w->scenario->health[e->tag].text);
         break;
     case EV_START:
-        start_member(w, (uint32_t)e->tag);
+        if (e->incarnation == 0)
+            start_member(w, (uint32_t)e->tag);
+        else if (e->incarnation == w->process[e->tag].incarnation)
+            process_start(w, (uint32_t)e->tag); /* no fault: liveness must hold in spite of it */
         break;
     case EV_EXPECT:
         expect_on_time(w);

@@ -44,7 +44,7 @@ enum event_type {
     EV_ENTRY,       /* a timeline entry fires */
     EV_ENTRY_END,   /* the `for` of a timeline entry ends */
     EV_HEALTH,      /* a health source changes */
-    EV_START,       /* a member starts for the first time, later than at 0 */
+    EV_START,       /* a member starts for the first time, later than at 0, or after its exit */
     EV_EXPECT,      /* expectations are checked */
 };
 
