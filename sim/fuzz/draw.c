@@ -72,11 +72,14 @@ void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struc
     append(&o, "}");
 }
 
-void draw_disk(struct muster_plan *p, struct muster_random *r)
+void draw_disk(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
 {
     unsigned most = (unsigned)draw_wide(r, 100, p->pace / 60 / MUSTER_MICROSECOND);
     struct line o = {p->disk, sizeof p->disk, 0};
-    append(&o, "disk: {sync: %uus..%uus}", most / (1 + below(r, 4)), most);
+    append(&o, "disk: {sync: %uus..%uus", most / (1 + below(r, 4)), most);
+    if (f->file_kib > 0)
+        append(&o, ", file_kib: %u", (unsigned)f->file_kib);
+    append(&o, "}");
 }
 
 /* ---- a cluster ---- */
@@ -209,7 +212,7 @@ static void draw_surroundings(struct muster_plan *p, const struct muster_plan_fr
 {
     draw_network(p, r);
     draw_clocks(p, f, r);
-    draw_disk(p, r);
+    draw_disk(p, f, r);
 }
 
 /* ---- the plan ---- */
@@ -241,6 +244,7 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
         draw_assumptions(p, r);
     if (plan_has_own_surroundings(f))
         draw_surroundings(p, f, r);
+    draw_config(p, f, r);
     struct muster_plan_frame aimed = *f;
     draw_victim(&aimed, r);
     for (uint32_t kinds = 1 + below(r, 8); kinds > 0; kinds--)

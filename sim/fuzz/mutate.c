@@ -76,6 +76,8 @@ static void change_conditions(struct muster_plan *p, const struct muster_plan_fr
                               struct muster_random *r)
 {
     uint64_t which = muster_random_below(r, 3);
+    if (which == 0)
+        draw_config(p, f, r);
     if (!plan_has_own_surroundings(f))
         return; /* the scenario gives them */
     if (which == 0)
@@ -83,7 +85,7 @@ static void change_conditions(struct muster_plan *p, const struct muster_plan_fr
     else if (which == 1)
         draw_clocks(p, f, r);
     else
-        draw_disk(p, r);
+        draw_disk(p, f, r);
 }
 
 /* Change one entry. It stays as it is if no new one can be drawn. */

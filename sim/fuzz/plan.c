@@ -73,7 +73,7 @@ static void put_scalar(struct muster_text *t, const struct muster_doc *node)
     muster_text_add(t, "\"");
 }
 
-static void put_node(struct muster_text *t, const struct muster_doc *node)
+void plan_put_node(struct muster_text *t, const struct muster_doc *node)
 {
     if (node->kind == MUSTER_NODE_SCALAR) {
         put_scalar(t, node);
@@ -86,7 +86,7 @@ static void put_node(struct muster_text *t, const struct muster_doc *node)
             muster_text_add(t, child->key);
             muster_text_add(t, ": ");
         }
-        put_node(t, child);
+        plan_put_node(t, child);
         if (child->next)
             muster_text_add(t, ", ");
     }
@@ -107,7 +107,7 @@ static bool read_part(const struct muster_doc *node, char *part)
     struct muster_text t = muster_text_in(part, MUSTER_PLAN_PART_MAX);
     muster_text_add(&t, node->key);
     muster_text_add(&t, ": ");
-    put_node(&t, node);
+    plan_put_node(&t, node);
     return !muster_text_is_cut(&t);
 }
 
@@ -128,7 +128,7 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
         }
         muster_text_add(&t, node->key);
         muster_text_add(&t, ": ");
-        put_node(&t, node);
+        plan_put_node(&t, node);
         muster_text_add(&t, "\n");
     }
     return fits && !muster_text_is_cut(&t);
@@ -161,7 +161,7 @@ static bool read_what(struct muster_plan_entry *e, const struct muster_doc *node
             muster_text_add(&t, ", ");
         muster_text_add(&t, child->key);
         muster_text_add(&t, ": ");
-        put_node(&t, child);
+        plan_put_node(&t, child);
     }
     return !muster_text_is_cut(&t);
 }
@@ -341,6 +341,8 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     memcpy(f->names, s->names, s->members * sizeof f->names[0]);
     for (uint32_t i = 0; i < s->entry_count; i++)
         f->items += s->timeline[i].verb == MUSTER_DO_WORK ? s->timeline[i].count : 0;
+    f->cluster = muster_doc_get(s->root, "cluster");
+    f->file_kib = muster_doc_get(muster_doc_get(s->root, "disk"), "file_kib") ? s->file_kib : 0;
     memset(base, 0, sizeof *base);
     read_shape(base, f, s);
     *problem = "it is too large for the fuzzer, or has more than 48 entries";

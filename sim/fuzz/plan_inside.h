@@ -47,11 +47,16 @@ enum entry_kind entry_kind(uint32_t fault);
 /* draw.c: draw the conditions of a cluster, if no scenario gives them. */
 void draw_network(struct muster_plan *p, struct muster_random *r);
 void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
-void draw_disk(struct muster_plan *p, struct muster_random *r);
+void draw_disk(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 static inline bool plan_has_own_surroundings(const struct muster_plan_frame *f)
 {
     return !f->base || f->bounds.surroundings;
 }
+
+/* drawn_config.c: draw the keys of `fuzz: {config: …}`. Draws nothing if the frame has none. */
+void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
+/* plan.c: append a document as YAML, in one line. */
+void plan_put_node(struct muster_text *t, const struct muster_doc *node);
 
 /* repair_plan.c: move all entries into their bounds, and sort them. */
 void plan_repair(struct muster_plan *p);

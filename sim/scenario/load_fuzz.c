@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The section `fuzz:`: within what bounds `muster fuzz` may hurt a scenario. */
+#include "sim/scenario/config_choices.h"
 #include "sim/scenario/scenario_inside.h"
 
 #include <string.h>
@@ -21,6 +22,9 @@ const struct muster_field muster_fuzz_fields[] = {
           .least = 1, .otherwise = "as late as liveness can still be judged"),
     FIELD("surroundings", BOOLEAN, "network, clocks, disk and assumptions are drawn, too",
           INTO(muster_fuzz_bounds, surroundings)),
+    FIELD("config", ANY,
+          "keys of `cluster.config` that are drawn, each from a range or a list of values",
+          .example = "{election: 100ms..1s, pre_vote: [true, false]}"),
     {0},
 };
 
@@ -108,6 +112,7 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
         load_faults(l, fuzz, "often", &b->often);
         b->faults |= b->often;
         load_nodes(l, fuzz);
+        load_config_choices(l, root, muster_field_value(fuzz, "config"));
         take_range(l, fuzz, "count", false, &low, &high);
         take_range(l, fuzz, "length", true, &b->shortest, &b->longest);
         if (b->until > l->s->duration)

@@ -4,6 +4,7 @@ sim_sources += files(
   'action_names.c',
   'broken_assumptions.c',
   'change_config.c',
+  'config_choices.c',
   'load.c',
   'load_config.c',
   'load_electorate.c',

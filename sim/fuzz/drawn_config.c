@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Draws the keys of the process's config that a scenario names in `fuzz: {config: …}`. */
+#include "sim/fuzz/plan_inside.h"
+
+#include "config/yaml/document_edit.h"
+#include "sim/scenario/config_choices.h"
+
+#include <string.h>
+
+#define ENDS_ONE_IN 8 /* each end of a range is drawn so often: bugs live there */
+
+/* Keep two significant digits, so that findings are easy to read. */
+static uint64_t round_down(uint64_t value)
+{
+    uint64_t unit = 1;
+    while (value / unit >= 100)
+        unit *= 10;
+    return value / unit * unit;
+}
+
+static uint64_t draw_choice(const struct muster_fuzz_choice *c, struct muster_random *r)
+{
+    if (c->node->kind == MUSTER_NODE_SEQUENCE)
+        return muster_random_between(r, c->low, c->high);
+    const uint64_t end = muster_random_below(r, ENDS_ONE_IN);
+    if (end < 2 || c->low == c->high)
+        return end == 0 ? c->low : c->high;
+    /* From 0 on, most orders of magnitude of a duration would be fractions of a millisecond. */
+    const uint64_t least = c->low > 0 ? c->low : c->high / 1000 + 1;
+    const uint64_t value = draw_wide(r, least, c->high);
+    return c->is_duration && round_down(value) >= c->low ? round_down(value) : value;
+}
+
+/* Replace the line `cluster: …` of the plan. It stays if the new one does not fit. */
+static void replace_cluster(struct muster_plan *p, const struct muster_doc *cluster)
+{
+    static const char key[] = "cluster: ";
+    char head[sizeof p->head];
+    const char *line = p->head;
+    while (*line && strncmp(line, key, sizeof key - 1) != 0)
+        line += strcspn(line, "\n") + 1;
+    assert(*line);
+    struct muster_text t = muster_text_in(head, sizeof head);
+    muster_text_add_bytes(&t, (struct muster_bytes){(const uint8_t *)p->head,
+                                                    (size_t)(line - p->head)});
+    muster_text_add(&t, key);
+    plan_put_node(&t, cluster);
+    muster_text_add(&t, line + strcspn(line, "\n"));
+    if (!muster_text_is_cut(&t))
+        memcpy(p->head, head, t.length + 1);
+}
+
+void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
+{
+    struct muster_memory m = {0};
+    uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
+    if (f->bounds.choice_count == 0)
+        return;
+    for (uint32_t i = 0; i < f->bounds.choice_count; i++)
+        value[i] = draw_choice(&f->bounds.choices[i], r);
+    struct muster_doc *cluster = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    for (const struct muster_doc *one = f->cluster->first; one; one = one->next)
+        if (strcmp(one->key, "config") != 0)
+            muster_doc_append(cluster, one->key, one, &m);
+    muster_doc_append(cluster, "config", muster_config_chosen(&f->bounds, f->cluster, value, &m),
+                      &m);
+    replace_cluster(p, cluster);
+    muster_memory_free(&m);
+}

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads which keys of a config the fuzzer draws, and makes the config for drawn values. */
+#include "sim/scenario/config_choices.h"
+#include "sim/scenario/scenario_inside.h"
+
+#include "config/node/include.h"
+#include "config/yaml/document_edit.h"
+
+#include <string.h>
+
+static const struct muster_doc *chosen_value(const struct muster_fuzz_choice *c, uint64_t value,
+                                             struct muster_memory *m)
+{
+    if (c->node->kind == MUSTER_NODE_SEQUENCE) {
+        const struct muster_doc *item = c->node->first;
+        for (uint64_t i = 0; i < value; i++)
+            item = item->next;
+        return item;
+    }
+    char room[48];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    if (c->is_duration)
+        muster_text_add_duration(&text, value);
+    else
+        muster_text_add_u64(&text, value);
+    struct muster_doc *scalar = muster_doc_scalar(room, false, m);
+    scalar->mark = c->node->mark;
+    return scalar;
+}
+
+const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b,
+                                              const struct muster_doc *cluster,
+                                              const uint64_t *value, struct muster_memory *m)
+{
+    struct muster_doc_edit edits[MUSTER_FUZZ_CHOICES_MAX];
+    struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
+    const struct muster_doc *given = muster_field_value(cluster, "config");
+    for (uint32_t i = 0; i < b->choice_count; i++)
+        edits[i] =
+            (struct muster_doc_edit){b->choices[i].node, chosen_value(&b->choices[i], value[i], m)};
+    const struct muster_doc *drawn = muster_doc_copy(b->config, edits, b->choice_count, m);
+    return given ? muster_doc_merge(given, drawn, NULL, m, unheard) : drawn;
+}
+
+/* ---- reading ---- */
+
+static void load_range(struct loader *l, const struct muster_doc *node,
+                       struct muster_fuzz_choice *c)
+{
+    struct muster_doc low, high;
+    (void)split_range(l, node, &low, &high);
+    c->is_duration = high.text[strspn(high.text, "0123456789")] != 0;
+    if (c->is_duration)
+        (void)load_times(l, node, TIME_MAX, &c->low, &c->high);
+    else if (muster_doc_integer(&low, 0, MUSTER_INTEGER_MAX, &c->low, l->d) == 0 &&
+             muster_doc_integer(&high, 0, MUSTER_INTEGER_MAX, &c->high, l->d) == 0 &&
+             c->low > c->high)
+        COMPLAIN(l, node->mark, "'%.60s' ends before it begins", node->text);
+}
+
+static void find_choices(struct loader *l, const struct muster_doc *mapping,
+                         struct muster_fuzz_choice *choices)
+{
+    uint32_t *count = &l->s->fuzz.choice_count;
+    for (const struct muster_doc *node = mapping->first; node; node = node->next) {
+        const bool is_range = node->text && !node->quoted && strstr(node->text, "..");
+        if (node->kind == MUSTER_NODE_MAPPING) {
+            find_choices(l, node, choices);
+        } else if (!is_range && node->children == 0) {
+            COMPLAIN(l, node->mark,
+                     "expected a range such as 100ms..1s, or a list such as [true, false]");
+        } else if (*count == MUSTER_FUZZ_CHOICES_MAX) {
+            COMPLAIN(l, node->key_mark, "more than %d keys to draw", MUSTER_FUZZ_CHOICES_MAX);
+        } else {
+            struct muster_fuzz_choice *c = &choices[(*count)++];
+            *c = (struct muster_fuzz_choice){.node = node};
+            if (is_range)
+                load_range(l, node, c);
+            else
+                c->high = node->children - 1;
+        }
+    }
+}
+
+/* Let the process load the config with the first value of every choice, then with the second, and
+ * so on. A range has two: its ends. False if there is no further round. */
+static bool try_round(struct loader *l, const struct muster_doc *cluster, uint64_t round)
+{
+    const struct muster_fuzz_bounds *b = &l->s->fuzz;
+    const struct muster_process *process = l->s->process;
+    const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
+    uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
+    bool more = false;
+    for (uint32_t i = 0; i < b->choice_count; i++) {
+        const struct muster_fuzz_choice *c = &b->choices[i];
+        const bool is_list = c->node->kind == MUSTER_NODE_SEQUENCE;
+        value[i] = round == 0 ? c->low : is_list && round < c->high ? round : c->high;
+        more = more || value[i] < c->high;
+    }
+    const struct muster_doc *config = muster_config_chosen(b, cluster, value, &l->memory);
+    if (strcmp(process->name, "muster") == 0)
+        config = muster_config_include(config, &reading);
+    const uint32_t errors = l->d->errors;
+    void *scratch = muster_memory_take(&l->memory, process->config_size + 1);
+    if (process->config_load(scratch, config, l->d) != 0 && l->d->errors == errors)
+        COMPLAIN(l, b->config->mark, "process '%s' refuses a config with these values",
+                 process->name);
+    return more;
+}
+
+void load_config_choices(struct loader *l, const struct muster_doc *root,
+                         const struct muster_doc *config)
+{
+    struct muster_fuzz_bounds *b = &l->s->fuzz;
+    if (!config || !l->s->process ||
+        muster_doc_expect(config, MUSTER_NODE_MAPPING, "a mapping such as {election: 100ms..1s}",
+                          l->d) != 0)
+        return;
+    struct muster_fuzz_choice *choices =
+        muster_memory_take(&l->memory, MUSTER_FUZZ_CHOICES_MAX * sizeof *choices);
+    b->config = config;
+    b->choices = choices;
+    find_choices(l, config, choices);
+    if (!l->s->process->config_load)
+        COMPLAIN(l, config->mark, "process '%s' has no config", l->s->process->name);
+    if (!muster_field_value(root, "cluster"))
+        COMPLAIN(l, config->mark, "whose config? give the scenario 'cluster: {nodes: 3}'");
+    bool more = true;
+    for (uint64_t round = 0; more && l->d->errors == 0; round++)
+        more = try_round(l, muster_doc_get(root, "cluster"), round);
+}
