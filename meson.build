@@ -48,6 +48,7 @@ subdir('core')
 subdir('config')
 subdir('trace')
 subdir('sim')
+subdir('wrap')
 if with_live
   subdir('live')
 else

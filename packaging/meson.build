@@ -42,6 +42,8 @@ public_headers = [
   'sim/verb.h',
   'sim/world.h',
   'trace/record.h',
+  'wrap/raft_properties.h',
+  'wrap/wrap.h',
 ]
 foreach header : public_headers
   install_headers('..' / header, subdir: 'muster' / fs.parent(header))

@@ -29,7 +29,7 @@ muster_lib = static_library('muster-tool', stock_source,
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
     'muster/watchdog.c'),
   c_args: library_args,
-  include_directories: root_inc, dependencies: [sim_dep, reports_dep, jansson_dep])
+  include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep])
 # Only our own program serves the fake Redis: who links the library needs no libuv.
 main_files = files('muster/main.c')
 main_args = []
@@ -46,7 +46,7 @@ muster_exe = executable('muster', main_files, install: standalone, build_by_defa
 meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.
-library_parts = [muster_lib, reports_lib, sim_lib, trace_lib, config_lib, core_lib]
+library_parts = [muster_lib, reports_lib, wrap_lib, sim_lib, trace_lib, config_lib, core_lib]
 library_deps = [yaml_dep, lua_dep, jansson_dep, cc.find_library('m', required: false)]
 zlib_archive = ''
 if get_option('bundle_zlib').allowed()
