@@ -1,7 +1,7 @@
 # The command line as a library, for programs with processes of their own, and ours.
 stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'changed-authority',
-  'detector', 'electorate', 'far-candidate', 'forgetful-store', 'forgotten-lease', 'founding',
-  'handover', 'joining-voter', 'leaving-voter',
+  'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store', 'forgotten-lease',
+  'founding', 'handover', 'joining-voter', 'leaving-voter',
   'limits', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders', 'phases',
   'policies', 'replaced-voter', 'several-at-once', 'smaller-electorate', 'trusted-lease',
   'trusted-operator', 'trusted-store', 'twin', 'upgrade', 'votes', 'wider-drift',

@@ -7,7 +7,7 @@ tags: [store, network]
 duration: 60s
 timeline:
   - {at: 25s..28s, reset: all, silent: true}
-  - {at: 35s, crash: leader}
+  - {at: 35s, crash: leader, optional: true}
 expect:
   - {during: [20s, 34s], leader: any}
   - {by: 57s, after: 35s, leader: any}

@@ -230,7 +230,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(store_spared) X(reconnects_paced) X(steps_down_in_time) X(effect_epoch) X(no_late_effect) \
     X(no_stale_effect) X(sealed_first) X(effect_once) X(decided_with_quorum) X(decision_agreed) \
     X(pause_kept) X(pause_held) X(freeze_kept) X(bridge_has_lock) X(handover_kept) X(history_held) \
-    X(stuck_leader_leaves) \
+    X(stuck_leader_leaves) X(store_reached) X(one_leader_at_target) \
     X(cooldown_kept) X(block_is_real) X(one_terminal_record) X(concurrency_kept) \
     X(phase_restrictions_kept) \
     X(limits_kept) X(blast_radius_kept) X(dry_run_runs_nothing) X(orders_found) \

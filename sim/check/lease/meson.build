@@ -16,6 +16,7 @@ sim_sources += files(
   'new_state_above.c',
   'no_late_effect.c',
   'no_stale_effect.c',
+  'one_leader_at_target.c',
   'one_leader.c',
   'one_leader_per_epoch.c',
   'one_valid_lease.c',

@@ -5,6 +5,7 @@ sim_sources += files(
   'members_listed.c',
   'memory_bounded.c',
   'reconnects_paced.c',
+  'store_reached.c',
   'store_spared.c',
   'twin_refuses.c',
   'twins_part.c',
