@@ -2,7 +2,8 @@
 stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'changed-authority',
   'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store', 'forgotten-lease',
   'founding', 'handover', 'joining-voter', 'leaving-voter',
-  'limits', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders', 'phases',
+  'limits', 'long-actions', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders',
+  'phases',
   'policies', 'replaced-voter', 'several-at-once', 'smaller-electorate', 'trusted-lease',
   'trusted-operator', 'trusted-store', 'twin', 'upgrade', 'votes', 'wider-drift',
   'without-vote', 'work', 'work-load', 'zones']

@@ -6,7 +6,7 @@ defends: a member that is far from Redis gets a new connection, and keeps its le
 tags: [store, network]
 duration: 85s
 timeline:
-  - {at: 24s, for: 42s, store: slow, latency: 520ms}
+  - {at: 24s, for: 42s, link: all-store, latency: 260ms}
   - {at: 36s..39s, store: reset}
 expect:
   - {during: [20s, 85s], leaderless: {longest: 0s}}

@@ -1,0 +1,26 @@
+# Actions that take longer than a failover, with a short cooldown: the next leader finds its target busy.
+version: 1
+name: stock-long-actions
+defends: what muster fuzz starts from holds without faults
+duration: 90s
+tags: [stock]
+lenient: true
+cluster:
+  process: muster
+  nodes: ${NODES:3}
+  config:
+    lease_ttl: 4s
+    poll_interval: 1s
+    cooldowns: {safe_mode: 1s}
+    recovery_actions: {safe_mode: {timeout: 12s}}
+health:
+  n1: [{at: 4s, failed_components: 2}]
+  n2: [{at: 4s, failed_components: 2}]
+  n3: [{at: 4s, failed_components: 2}]
+targets:
+  modes: {runs: safe_mode, takes: 9s}
+fuzz:
+  surroundings: true
+  length: 100ms..20s
+  faults: [crash, stop, pause, partition, link, reset_silent, store_crash, target, step_down, switchover]
+eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]
