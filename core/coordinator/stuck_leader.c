@@ -165,6 +165,16 @@ static void ask_voters(struct muster_redis_coordinator *c, muster_time now,
     c->settings.publish = true;
 }
 
+/* A voter may reach a target only because it asked later: the target was busy, or cut off from all.
+ * So the leader asks its targets once more. True when that is done. */
+static bool has_asked_again(struct muster_redis_coordinator *c)
+{
+    struct muster_stuck_leader *s = &c->stuck;
+    if (muster_question_equal(s->question, s->asks))
+        s->question = next_question(c);
+    return muster_question_equal(c->self.asked, s->question);
+}
+
 static void stop_asking(struct muster_redis_coordinator *c)
 {
     c->settings.publish |= c->stuck.asks.epoch > 0;
@@ -200,6 +210,8 @@ void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
         return;
     uint32_t successor = find_successor(c, now);
     if (successor < c->place->voters) {
+        if (!has_dead_disk(c, now) && !has_asked_again(c))
+            return;
         report(c, now, successor, out);
         operator_hand_over(c, successor);
     } else if (s->asks.epoch == 0 ||

@@ -10,7 +10,8 @@
  *   voters     read the question. Each one writes its state to its own disk once more, asks the
  *              targets, and publishes an answer when both have ended: the targets that it does not
  *              reach. One whose disk refuses the write does not answer
- *   leader     hands over, by name, as for an operator's switchover (operator_commands.h)
+ *   leader     asks its targets once more, as one may have been busy or cut off only until now.
+ *              Then it hands over, by name, as for an operator's switchover (operator_commands.h)
  *
  * It hands over only if a majority of the voters has answered, so that the successor gets its
  * promises. Where the store is the authority it needs none. And the successor must be able to do

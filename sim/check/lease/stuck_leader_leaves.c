@@ -74,10 +74,11 @@ static bool could_be_relieved(const struct muster_world *w, const struct muster_
 }
 
 /* It notices for a renew_deadline that it cannot act, and asks the others, who read that with a
- * heartbeat each. A question that nobody could answer well is asked again after two lease_ttl. */
+ * heartbeat each. A question that nobody could answer well is asked again after two lease_ttl. At
+ * last it asks its targets once more. */
 static muster_dur longest_stay(const struct muster_config *c)
 {
-    return muster_check_with_drift(c, c->renew_deadline + 2 * c->lease_ttl + 3 * c->renew_every +
+    return muster_check_with_drift(c, c->renew_deadline + 2 * c->lease_ttl + 4 * c->renew_every +
                                           2 * c->heartbeat_every + 4 * c->poll_every);
 }
 
