@@ -257,8 +257,9 @@ void store_silence(struct muster_world *w, uint32_t p, uint32_t connection)
     if (connection != SUBSCRIPTION || c->step != CONNECTION_READY)
         return; /* requests or the step under way will take too long */
     /* A subscription that hears nothing for a while asks for a confirmation. */
-    muster_time heard = muster_clock_read(&x->lease, muster_time_max(c->began, c->received_until));
-    set_due(x, c, heard + MUSTER_SUBSCRIPTION_QUIET_MAX + MUSTER_SUBSCRIPTION_CONFIRM_MAX);
+    muster_time heard = muster_time_max(c->began, c->received_until);
+    muster_dur asks_in = muster_time_since(heard + MUSTER_SUBSCRIPTION_QUIET_MAX, w->now);
+    set_due(x, c, muster_clock_read(&x->lease, w->now) + asks_in + MUSTER_SUBSCRIPTION_CONFIRM_MAX);
     process_arm(w, p);
 }
 
