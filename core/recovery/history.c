@@ -169,8 +169,10 @@ void muster_history_save(struct muster_history *h, const struct muster_recovery_
     uint64_t number = next_waiting(h);
     bool due = number < h->next || now >= h->trim_at;
     h->batches += due;
+    /* A disk that takes lines but fails to sync them grows with every try, so try with one. */
+    const uint32_t most = h->batch_failed ? 1 : MUSTER_HISTORY_BATCH;
     h->batch_failed = false;
-    for (; number < h->next && h->batch_count < MUSTER_HISTORY_BATCH; number = next_waiting(h)) {
+    for (; number < h->next && h->batch_count < most; number = next_waiting(h)) {
         const struct muster_history_record *record = muster_history_at(h, number);
         char room[MUSTER_HISTORY_LINE_MAX];
         struct muster_text line = muster_text_in(room, sizeof room);
@@ -193,7 +195,7 @@ static void give_back(struct muster_history *h)
     for (uint32_t i = 0; i < h->batch_count; i++)
         h->unsaved += h->batch_number[i] < muster_history_oldest(h);
     h->looked = h->batch_number[0];
-    h->torn = true;
+    h->torn = h->batch_failed = true;
     h->batch_count = 0;
 }
 

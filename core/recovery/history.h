@@ -5,7 +5,8 @@
  * A record with an intent is terminal: the only end of that intent. It is appended to a file as a
  * line of text and synced, and the note HISTORY_DURABLE says when the disk has acknowledged it. One
  * batch of lines is written at a time. A batch that failed is written again by the next
- * muster_history_save, so a line can be in the file twice: readers compare the intents. A line is
+ * muster_history_save, which begins with one line alone. So a line can be in the file twice:
+ * readers compare the intents. A line is
  *   intent=N action=NAME subject=NAME result=NAME epoch=N attempts=N began=N ended=N
  *   reason="TEXT" check=HEX
  * with blanks between, times in ns of the member's lease clock, and a 32-bit FNV-1a of everything

@@ -166,16 +166,17 @@ TEST_AFTER(set_up, a_failed_append_or_sync_is_written_again)
     assert_int_equal(out.count, 0);
     assert_false(muster_history_saved(&history));
     save();
-    assert_batch(2, &append, &sync);
+    assert_batch(1, &append, &sync); /* one line tries the disk */
     assert_int_equal(out.at[0].data.at[0], '\n');
-    assert_int_equal(out.at[1].data.at[0], 'i');
     ends(append, MUSTER_STATUS_OK);
     ends(sync, MUSTER_STATUS_IOERROR);
     assert_int_equal(out.count, 0);
     save();
-    assert_batch(2, &append, &sync);
+    assert_batch(1, &append, &sync);
     ends(sync, MUSTER_STATUS_OK);
-    assert_int_equal(out.count, 2);
+    assert_int_equal(history.durable, 1);
+    assert_int_equal(out.at[1].data.at[0], 'i'); /* the rest follows at once */
+    ends(out.at[out.count - 1].tag, MUSTER_STATUS_OK);
     assert_int_equal(history.durable, 2);
     assert_int_equal(history.unsaved, 0);
 }
