@@ -12,10 +12,21 @@
 
 /* ---- replies ---- */
 
-/* The value that hiredis takes for the reply: not null, unless the room was too small. */
-static void *written(struct muster_flat_writer *reply)
+#if HIREDIS_MAJOR >= 1
+typedef size_t array_count;
+#else
+typedef int array_count;
+#endif
+
+/* The value that hiredis takes for the reply: not null, unless the room was too small, or the
+ * value is of RESP3. A member never asks for RESP3, and hiredis 0.14 refuses it by itself. */
+static void *written(const redisReadTask *task)
 {
-    return reply->full ? NULL : reply;
+    struct muster_flat_writer *reply = task->privdata;
+    bool is_resp2 = task->type == REDIS_REPLY_STRING || task->type == REDIS_REPLY_ARRAY ||
+                    task->type == REDIS_REPLY_INTEGER || task->type == REDIS_REPLY_STATUS ||
+                    task->type == REDIS_REPLY_ERROR;
+    return is_resp2 && !reply->full ? reply : NULL;
 }
 
 static void *put_string(const redisReadTask *task, char *text, size_t size)
@@ -25,35 +36,50 @@ static void *put_string(const redisReadTask *task, char *text, size_t size)
                                  : task->type == REDIS_REPLY_STATUS ? MUSTER_FLAT_STATUS
                                                                     : MUSTER_FLAT_BULK;
     muster_flat_bytes(reply, type, text, size);
-    return written(reply);
+    return written(task);
 }
 
 static void *put_integer(const redisReadTask *task, long long value)
 {
     struct muster_flat_writer *reply = task->privdata;
     muster_flat_integer(reply, value);
-    return written(reply);
+    return written(task);
 }
 
 static void *put_nil(const redisReadTask *task)
 {
     struct muster_flat_writer *reply = task->privdata;
     muster_flat_nil(reply);
-    return written(reply);
+    return written(task);
 }
 
-static void *put_array(const redisReadTask *task, int count)
+static void *put_array(const redisReadTask *task, array_count count)
 {
     struct muster_flat_writer *reply = task->privdata;
     uint32_t depth = 1;
     for (const redisReadTask *t = task->parent; t; t = t->parent)
         depth++;
-    assert(count >= 0);
+    assert((uint64_t)count <= UINT32_MAX); /* the limit of hiredis */
     muster_flat_array(reply, (uint32_t)count);
     if (count > 0 && depth == MUSTER_STORE_NESTING_MAX)
         reply->full = true;
-    return written(reply);
+    return written(task);
 }
+
+#if HIREDIS_MAJOR >= 1
+/* Without these two, hiredis would skip such a value and report success. */
+static void *refuse_double(const redisReadTask *task, double value, char *text, size_t size)
+{
+    (void)value, (void)text, (void)size;
+    return written(task);
+}
+
+static void *refuse_bool(const redisReadTask *task, int value)
+{
+    (void)value;
+    return written(task);
+}
+#endif
 
 static void forget(void *reply)
 {
@@ -68,10 +94,23 @@ redisReader *store_reply_reader(struct muster_flat_writer *reply)
         .createInteger = put_integer,
         .createNil = put_nil,
         .freeObject = forget,
+#if HIREDIS_MAJOR >= 1
+        .createDouble = refuse_double,
+        .createBool = refuse_bool,
+#endif
     };
     redisReader *reader = live_need(redisReaderCreateWithFunctions(&functions));
     reader->privdata = reply;
     return reader;
+}
+
+const char *store_reply_error(const redisReader *reader)
+{
+    const struct muster_flat_writer *reply = reader->privdata;
+    if (reply->full)
+        return "a reply too long or nested too deep";
+    /* hiredis takes every refusal of a value for a lack of memory. */
+    return reader->err == REDIS_ERR_OOM ? "Protocol error, a reply in RESP3" : reader->errstr;
 }
 
 enum store_push store_reply_push(struct muster_bytes flat)

@@ -13,6 +13,9 @@
  * MUSTER_STORE_NESTING_MAX, is a reader error with reply->full set. */
 redisReader *store_reply_reader(struct muster_flat_writer *reply);
 
+/* Why redisReaderGetReply has failed. Valid as long as the reader. */
+const char *store_reply_error(const redisReader *reader);
+
 /* Encode a flat argument vector in RESP. The caller frees the result. Null if argv is not a flat
  * array of at least one bulk. */
 char *store_reply_command(struct muster_bytes argv, size_t *ret_size);

@@ -243,8 +243,7 @@ static void handle_answers(struct store_connection *c)
     while (c->state != STORE_CLOSED) {
         void *reply;
         if (redisReaderGetReply(c->reader, &reply) != REDIS_OK) {
-            store_connection_lose(c, c->reply.full ? "a reply too long or nested too deep"
-                                                   : reader->errstr);
+            store_connection_lose(c, store_reply_error(reader));
             return;
         }
         if (!reply)

@@ -141,6 +141,11 @@ TEST_IN(set_up, malformed_reply_loses_the_connection)
     ANSWER("*-7\r\n", "UNKNOWN");
     ANSWER("*99999999999999999999\r\n", "UNKNOWN");
     ANSWER("%1\r\n+a\r\n+b\r\n", "UNKNOWN"); /* RESP3 */
+    ANSWER("_\r\n", "UNKNOWN");
+    ANSWER(",1.5\r\n", "UNKNOWN");
+    ANSWER("#t\r\n", "UNKNOWN");
+    ANSWER("*1\r\n~1\r\n:1\r\n", "UNKNOWN");
+    ANSWER("=5\r\ntxt:a\r\n", "UNKNOWN");
     ANSWER("*2\r\n:1\r\n?\r\n", "UNKNOWN");
 }
 
