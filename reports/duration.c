@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Sums, verdicts and times, for all reports. */
+#include "core/base/little_endian.h"
 #include "reports/report.h"
 
 #include <stdio.h>
@@ -9,8 +10,6 @@
 #define XXH_INLINE_ALL
 #endif
 #include <xxhash.h>
-
-#include <endian.h>
 
 int muster_report_graver(int a, int b)
 {
@@ -62,7 +61,7 @@ void muster_report_sum(const struct muster_report_scenario *s, struct muster_rep
             total->not_run++;
             continue;
         }
-        const uint64_t word = htole64(r->hash);
+        const uint64_t word = muster_word_little(r->hash);
         total->hash = XXH3_64bits_withSeed(&word, sizeof word, total->hash);
         total->runs++;
         total->failed += r->code != MUSTER_REPORT_PASSED;

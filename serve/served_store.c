@@ -49,7 +49,11 @@ static bool open_writer(struct muster_flat_writer *w)
 static uint64_t monotonic_ns(void)
 {
     struct timespec t;
+#ifdef CLOCK_BOOTTIME
     clock_gettime(CLOCK_BOOTTIME, &t);
+#else
+    clock_gettime(CLOCK_MONOTONIC, &t); /* on macOS this one goes on while the machine sleeps */
+#endif
     return (uint64_t)t.tv_sec * 1000000000 + (uint64_t)t.tv_nsec;
 }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table of events, built from the X-macros, and the run hash. */
 #include "trace/record.h"
+#include "core/base/little_endian.h"
 
 #include <assert.h>
-#include <endian.h>
 #include <string.h>
 
 #ifndef XXH_INLINE_ALL
@@ -79,18 +79,18 @@ const char *const *muster_event_names(void)
 uint64_t muster_record_hash(uint64_t hash, const struct muster_record *r)
 {
     const uint64_t word[] = {
-        htole64(r->number),
-        htole64(r->time),
-        htole64(r->clock),
-        htole64(r->wall),
-        htole64(r->message),
-        htole64(r->cause),
-        htole64(r->tag),
-        htole64(r->arg[0]),
-        htole64(r->arg[1]),
-        htole64(r->arg[2]),
-        htole64(r->arg[3]),
-        htole64(r->kind | (uint64_t)r->process << 16 | (uint64_t)r->status << 32),
+        muster_word_little(r->number),
+        muster_word_little(r->time),
+        muster_word_little(r->clock),
+        muster_word_little(r->wall),
+        muster_word_little(r->message),
+        muster_word_little(r->cause),
+        muster_word_little(r->tag),
+        muster_word_little(r->arg[0]),
+        muster_word_little(r->arg[1]),
+        muster_word_little(r->arg[2]),
+        muster_word_little(r->arg[3]),
+        muster_word_little(r->kind | (uint64_t)r->process << 16 | (uint64_t)r->status << 32),
     };
     hash = XXH3_64bits_withSeed(word, sizeof word, hash);
     return r->data.size > 0 ? XXH3_64bits_withSeed(r->data.at, r->data.size, hash) : hash;

@@ -19,4 +19,10 @@ static inline uint64_t muster_word_get(const uint8_t at[static 8])
            (uint64_t)at[7] << 56;
 }
 
+/* The word whose bytes in memory are those of `word` in little-endian order. */
+static inline uint64_t muster_word_little(uint64_t word)
+{
+    return __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__ ? word : __builtin_bswap64(word);
+}
+
 #endif

@@ -4,6 +4,7 @@
 #include "tools/muster/jobs.h"
 #include "reports/report.h"
 #include "tools/muster/options.h"
+#include "tools/muster/temporary_file.h"
 #include "tools/muster/watchdog.h"
 
 #include <assert.h>
@@ -14,17 +15,19 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/signalfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
-#define DEFAULT_MAX 16
+#define DEFAULT_MAX     16
+#define SIGNAL_CHECK_MS 50 /* the parent looks for SIGINT and SIGTERM at least so often */
 
 struct worker {
     pid_t pid; /* 0: none */
     int down, up;
-    int said;                      /* a file in memory with its standard error */
+    int said;                      /* a temporary file with its standard error */
     struct muster_jobs_range left; /* the part of its range without results */
     bool busy;
     bool again; /* an earlier worker was killed at the next seed */
@@ -36,7 +39,6 @@ struct pool {
     const struct muster_jobs *jobs;
     struct worker *worker;
     size_t next; /* index of the next range */
-    int signals;
     pid_t parent;
     sigset_t before;
 };
@@ -109,9 +111,12 @@ static _Noreturn void run_ranges(const struct muster_jobs *j, int down, int up)
 
 static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, int up)
 {
-    prctl(PR_SET_PDEATHSIG, SIGKILL); /* end with the parent … */
+    /* End with the parent. Without prctl a worker ends when it cannot write its next result. */
+#ifdef __linux__
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+#endif
     if (getppid() != p->parent)
-        exit(MUSTER_EXIT_INTERNAL); /* … which may have ended already */
+        exit(MUSTER_EXIT_INTERNAL); /* the parent has ended already */
     for (uint32_t i = 0; i < p->jobs->workers; i++) {
         if (&p->worker[i] == w || !p->worker[i].pid)
             continue;
@@ -119,7 +124,6 @@ static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, 
         close(p->worker[i].up);
         close(p->worker[i].said);
     }
-    close(p->signals);
     dup2(w->said, STDERR_FILENO);
     /* Ctrl-C reaches the whole process group, but only the parent reacts. */
     signal(SIGINT, SIG_IGN);
@@ -130,17 +134,26 @@ static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, 
 
 /* ---- in the parent ---- */
 
+static bool open_pipe(int ends[static 2])
+{
+    if (pipe(ends) != 0)
+        return false;
+    fcntl(ends[0], F_SETFD, FD_CLOEXEC);
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC);
+    return true;
+}
+
 static bool start_worker(struct pool *p, struct worker *w)
 {
     int down[2], up[2];
-    if (pipe2(down, O_CLOEXEC) != 0)
+    if (!open_pipe(down))
         return false;
-    if (pipe2(up, O_CLOEXEC) != 0) {
+    if (!open_pipe(up)) {
         close(down[0]);
         close(down[1]);
         return false;
     }
-    w->said = memfd_create("stderr", MFD_CLOEXEC);
+    w->said = muster_temporary_file_unnamed();
     fflush(stdout); /* else the child prints buffered output again */
     fflush(stderr);
     w->pid = w->said < 0 ? -1 : fork();
@@ -327,19 +340,35 @@ static int keep_busy(struct pool *p)
     return busy == 0 && p->next < p->jobs->count ? -1 : busy;
 }
 
+/* Take SIGINT and SIGTERM, which are blocked, if they are pending. True if one was. */
+static bool take_signals(void)
+{
+    static const int numbers[] = {SIGINT, SIGTERM};
+    bool taken = false;
+    sigset_t pending, one;
+    sigpending(&pending);
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+        int number;
+        sigemptyset(&one);
+        sigaddset(&one, numbers[i]);
+        if (sigismember(&pending, numbers[i]) == 1)
+            taken |= sigwait(&one, &number) == 0;
+    }
+    return taken;
+}
+
 static enum muster_jobs_end run_loop(struct pool *p)
 {
-    struct pollfd fd[MUSTER_JOBS_MAX + 1];
+    struct pollfd fd[MUSTER_JOBS_MAX];
     for (;;) {
         int busy = keep_busy(p);
         if (busy <= 0)
             return busy == 0 ? MUSTER_JOBS_DONE : MUSTER_JOBS_FAILED;
         for (uint32_t i = 0; i < p->jobs->workers; i++)
             fd[i] = (struct pollfd){p->worker[i].busy ? p->worker[i].up : -1, POLLIN, 0};
-        fd[p->jobs->workers] = (struct pollfd){p->signals, POLLIN, 0};
-        if (poll(fd, p->jobs->workers + 1, -1) < 0 && errno != EINTR)
+        if (poll(fd, p->jobs->workers, SIGNAL_CHECK_MS) < 0 && errno != EINTR)
             return MUSTER_JOBS_FAILED;
-        if (fd[p->jobs->workers].revents)
+        if (take_signals())
             return MUSTER_JOBS_INTERRUPTED;
         for (uint32_t i = 0; i < p->jobs->workers; i++)
             if (fd[i].revents && !receive(p, &p->worker[i]))
@@ -374,21 +403,16 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
     sigaddset(&caught, SIGTERM);
     sigprocmask(SIG_BLOCK, &caught, &p.before);
     void (*pipes)(int) = signal(SIGPIPE, SIG_IGN);
-    p.signals = signalfd(-1, &caught, SFD_CLOEXEC | SFD_NONBLOCK);
     p.worker = calloc(j->workers, sizeof *p.worker);
     enum muster_jobs_end end = MUSTER_JOBS_FAILED;
-    if (p.signals >= 0 && p.worker)
+    if (p.worker)
         end = run_loop(&p);
     if (end == MUSTER_JOBS_FAILED)
         muster_options_say("cannot keep workers running: %s", strerror(errno));
     if (p.worker)
         stop_workers(&p);
-    struct signalfd_siginfo info;
-    while (p.signals >= 0 && read(p.signals, &info, sizeof info) > 0)
-        if (end == MUSTER_JOBS_DONE)
-            end = MUSTER_JOBS_INTERRUPTED; /* a signal came while the workers exited */
-    if (p.signals >= 0)
-        close(p.signals);
+    if (take_signals() && end == MUSTER_JOBS_DONE)
+        end = MUSTER_JOBS_INTERRUPTED; /* a signal came while the workers exited */
     free(p.worker);
     signal(SIGPIPE, pipes);
     sigprocmask(SIG_SETMASK, &p.before, NULL);

@@ -2,12 +2,12 @@
 /* Repeats a run in a child process, to write its trace and to draw its story. */
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/run_scenario.h"
+#include "tools/muster/temporary_file.h"
 #include "tools/muster/watchdog.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -83,12 +83,11 @@ static char *draw_story(const char *path, const struct muster_story_look *look)
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
                         const struct muster_story_look *look)
 {
-    char path[64], *story = NULL;
-    int memory = trace ? -1 : memfd_create("trace", MFD_CLOEXEC);
-    if (!trace && (!look || memory < 0))
+    char *story = NULL;
+    struct muster_temporary_file file;
+    if (!trace && (!look || !muster_temporary_file_open(&file)))
         return NULL;
-    snprintf(path, sizeof path, "/proc/self/fd/%d", memory);
-    struct repetition x = {.scenario = s, .trace = trace ? trace : path, .in_memory = !trace};
+    struct repetition x = {.scenario = s, .trace = trace ? trace : file.path, .in_memory = !trace};
     fflush(stdout);
     fflush(stderr);
     pid_t pid = fork();
@@ -98,7 +97,7 @@ char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const ch
         continue;
     if (look)
         story = draw_story(x.trace, look);
-    if (memory >= 0)
-        close(memory);
+    if (!trace)
+        muster_temporary_file_close(&file);
     return story;
 }

@@ -4,14 +4,13 @@
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/report_file.h"
+#include "tools/muster/temporary_file.h"
 
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 #define CAUSES_MAX  12          /* of one scenario that are told apart; others count for the last */
 #define FAILED_SIZE (24U << 20) /* no more failures are added to a report of this size … */
@@ -36,21 +35,19 @@ static uint64_t seeds_of(const struct muster_report_scenario *s)
 /* Repeat a run, and add its trace to the report. Returns its number there; -1: it left no trace. */
 static int64_t add_run(struct html_suite *x, uint32_t scenario, uint64_t seed)
 {
-    char path[64];
+    struct muster_temporary_file file;
     int64_t number = -1;
     struct muster_report_failure ignored = {0};
     struct muster_diagnostics *d = calloc(1, sizeof *d);
-    int memory = memfd_create("trace", MFD_CLOEXEC);
-    if (memory >= 0 && d) {
-        snprintf(path, sizeof path, "/proc/self/fd/%d", memory);
-        muster_failure_repeat(&ignored, seed, x->suite->at[scenario].scenario, path, NULL);
-        struct muster_trace *t = muster_trace_read(path, d);
+    if (d && muster_temporary_file_open(&file)) {
+        muster_failure_repeat(&ignored, seed, x->suite->at[scenario].scenario, file.path, NULL);
+        struct muster_trace *t = muster_trace_read(file.path, d);
         char *command = muster_failure_command(&x->request[scenario], seed, false);
         if (t && t->count > 0)
             number = muster_report_file_add(x->file, t, command, x->report, scenario);
         muster_trace_free(t);
         free(command);
-        close(memory);
+        muster_temporary_file_close(&file);
     }
     free((void *)(uintptr_t)ignored.trace);
     free(d);

@@ -7,7 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/syscall.h>
 #include <unistd.h>
+
+#ifndef CLOSE_RANGE_CLOEXEC
+#define CLOSE_RANGE_CLOEXEC (1u << 2)
+#endif
 
 #define EXIT_USAGE   64
 #define EXIT_INVALID 65
@@ -85,8 +90,8 @@ static void tidy_descriptors(void)
     while (fd >= 0 && fd <= STDERR_FILENO);
     if (fd >= 0)
         close(fd);
-    (void)close_range(STDERR_FILENO + 1, ~0u,
-                      CLOSE_RANGE_CLOEXEC); /* older kernels cannot do this */
+    /* musl has no function for this call, and older kernels refuse it. */
+    (void)syscall(SYS_close_range, STDERR_FILENO + 1, ~0u, CLOSE_RANGE_CLOEXEC);
 }
 
 /* Unblock all signals, which our parent may have blocked: else commands never end and the daemon
