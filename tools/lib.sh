@@ -11,9 +11,9 @@ libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-de
 esbuild libssl-dev"
 # shellcheck disable=SC2034
 TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark \
-openssl systemd logrotate strace"
+openssl systemd logrotate strace g++ cmake mandoc"
 # shellcheck disable=SC2034
-FUZZ_PACKAGES="clang libclang-rt-14-dev"
+FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
 TIDY_PACKAGES="clang-tidy cppcheck"
 UNAVAILABLE=69 # exit code if a package cannot be installed
@@ -23,7 +23,7 @@ say() {
 }
 
 jobs() {
-    nproc 2>/dev/null || echo 2
+    nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2
 }
 
 # Print those of the given packages that are not installed, separated by blanks.
@@ -73,31 +73,33 @@ packages_need() {
     rm -f "$log"
 }
 
-# While a process runs, show at a terminal how far it is: the last "[12/400]" in its log.
+# While a process runs, show how far it is: the last "[12/400]" in its log. A terminal gets one line
+# that changes, a file or a pipe a new line every 15 s.
 show_progress() {
-    while [ -t 2 ] && kill -0 "$1" 2>/dev/null; do
-        step=$(tail -c 4096 "$2" | grep -o '^\[[0-9]*/[0-9]*\]' | tail -n 1) || step=
-        printf '\r\033[Kbuilding %s' "$step" >&2
+    ticks=0
+    while kill -0 "$1" 2>/dev/null; do
+        ticks=$((ticks + 1))
+        if [ -t 2 ] || [ $((ticks % 75)) -eq 0 ]; then
+            step=$(tail -c 4096 "$2" | grep -o '^\[[0-9]*/[0-9]*\]' | tail -n 1) || step=
+            if [ -t 2 ]; then
+                printf '\r\033[Kbuilding %s' "$step" >&2
+            else
+                say "building $step"
+            fi
+        fi
         sleep 0.2
     done
     [ ! -t 2 ] || printf '\r\033[K' >&2
 }
 
-# Configure a build folder, if it is new, and build it, or only $targets in it. It prints the output
-# only if the build fails: build_tree FOLDER [meson options…]
-build_tree() {
-    folder=$1
-    shift
+# Run a step of a build. Its output is shown only if it fails, but for the compiler's warnings.
+build_step() {
     log=$(mktemp)
-    # shellcheck disable=SC2086 # a list of names without blanks
-    {
-        { [ -f "$folder/build.ninja" ] || meson setup "$folder" "$root" "$@"; } &&
-            ninja -C "$folder" ${targets-}
-    } >"$log" 2>&1 </dev/null &
+    "$@" >"$log" 2>&1 </dev/null &
     show_progress $! "$log"
     if wait $!; then
-        # Show warnings of the compiler even if the build succeeds.
         grep -A4 'warning:' "$log" >&2 || :
+        steps=$(grep -c '^\[[0-9]*/[0-9]*\]' "$log") || :
         rm -f "$log"
     else
         cat "$log" >&2
@@ -105,4 +107,20 @@ build_tree() {
         say "could not build $folder"
         exit 70
     fi
+}
+
+# Configure a build folder, if it is new, and build it, or only $targets in it. It says nothing if
+# there is nothing to do: build_tree FOLDER [meson options…]
+build_tree() {
+    folder=$1
+    shift
+    began=$(date +%s)
+    if [ ! -f "$folder/build.ninja" ]; then
+        say "configuring $folder"
+        build_step meson setup "$folder" "$root" "$@"
+        say "building on $(jobs) processors; the first build takes some minutes"
+    fi
+    # shellcheck disable=SC2086 # a list of names without blanks
+    build_step ninja -C "$folder" ${targets-}
+    [ "$steps" -eq 0 ] || say "built in $(($(date +%s) - began)) s"
 }
