@@ -3,48 +3,11 @@
 fs = import('fs')
 datadir = get_option('datadir')
 docdir = datadir / 'doc' / 'muster'
+installed_targets = [muster_archive] # for the test that installs them
 
 # ---- the library ----
 
-# The headers that programs include, and those that these include in turn.
-public_headers = [
-  'config/diagnostics.h',
-  'config/document.h',
-  'config/process.h',
-  'config/yaml/memory.h',
-  'core/base/field.h',
-  'core/base/text.h',
-  'core/config.h',
-  'core/coordinator/coordinator.h',
-  'core/coordinator/interface.h',
-  'core/coordinator/work_choose.h',
-  'core/flat.h',
-  'core/health/health.h',
-  'core/node.h',
-  'core/node/node.h',
-  'core/notes.h',
-  'core/orchestrator/interface.h',
-  'core/port.h',
-  'core/random.h',
-  'core/records/cluster_memory.h',
-  'core/records/ledger.h',
-  'core/records/member_settings.h',
-  'core/records/pause.h',
-  'core/records/records.h',
-  'core/recovery/orchestrator.h',
-  'core/types.h',
-  'core/work/work_choose.h',
-  'sim/arena.h',
-  'sim/fault_kinds.h',
-  'sim/numbers.h',
-  'sim/process.h',
-  'sim/scenario.h',
-  'sim/verb.h',
-  'sim/world.h',
-  'trace/record.h',
-  'wrap/raft_properties.h',
-  'wrap/wrap.h',
-]
+public_headers = run_command('public-headers', check: true).stdout().split()
 foreach header : public_headers
   install_headers('..' / header, subdir: 'muster' / fs.parent(header))
 endforeach
@@ -64,7 +27,7 @@ endif
 with_shared = (get_option('default_library') != 'static' and get_option('b_staticpic') and
   not get_option('fuzz').enabled())
 if with_shared
-  muster_shared = shared_library('muster', link_whole: library_parts,
+  installed_targets += shared_library('muster', link_whole: library_parts,
     dependencies: [library_deps, zlib_dep], link_args: export_args, link_depends: 'libmuster.map',
     override_options: ['b_lundef=' + (get_option('b_sanitize') == 'none').to_string()],
     version: meson.project_version(), soversion: abi_version, install: true)
@@ -107,6 +70,20 @@ install_subdir('../examples', install_dir: datadir / 'muster',
 install_subdir('../docs', install_dir: docdir)
 install_data('../README.md', '../CHANGELOG.md', '../LICENSE', install_dir: docdir)
 
+# ---- the service ----
+
+if live_dep.found()
+  bindir = get_option('prefix') / get_option('bindir')
+  configure_file(input: 'musterd.service', output: 'musterd.service', capture: true,
+    command: ['sed', 's|=/usr/bin/muster|=' + bindir / 'muster|', '@INPUT@'],
+    install_dir: 'lib/systemd/system')
+  install_data('muster.sysusers', install_dir: 'lib/sysusers.d', rename: 'muster.conf')
+  install_data('muster.tmpfiles', install_dir: 'lib/tmpfiles.d', rename: 'muster.conf')
+  install_data('muster.logrotate', install_dir: get_option('sysconfdir') / 'logrotate.d',
+    rename: 'muster')
+  install_data('musterd-actions.conf', install_dir: docdir)
+endif
+
 # ---- what the programs print: manual pages, completion, schemas ----
 
 if not meson.can_run_host_binaries()
@@ -128,7 +105,7 @@ foreach page : manual_pages
   name = page[0].name()
   help = custom_target(output: name + '.help', capture: true,
     command: [page[0], name == 'muster' ? ['help', '--all'] : '--help'])
-  custom_target(output: name + '.' + page[1], input: help, capture: true,
+  installed_targets += custom_target(output: name + '.' + page[1], input: help, capture: true,
     command: [help_to_man, name, page[1], meson.project_version(), page[2], '@INPUT@'],
     install: true, install_dir: get_option('mandir') / 'man' + page[1])
 endforeach
@@ -138,12 +115,13 @@ foreach shell, path : {
   'zsh': 'zsh/site-functions/_muster',
   'fish': 'fish/vendor_completions.d/muster.fish',
 }
-  custom_target('completion-' + shell, output: fs.name(path), capture: true,
+  installed_targets += custom_target('completion-' + shell, output: fs.name(path), capture: true,
     command: [muster_exe, 'completion', shell], install: true,
     install_dir: datadir / fs.parent(path))
 endforeach
 
 foreach kind : ['scenario', 'config']
-  custom_target('schema-' + kind, output: kind + '.json', capture: true, install: true,
-    command: [muster_exe, 'schema', kind], install_dir: datadir / 'muster' / 'schema')
+  installed_targets += custom_target('schema-' + kind, output: kind + '.json', capture: true,
+    command: [muster_exe, 'schema', kind], install: true,
+    install_dir: datadir / 'muster' / 'schema')
 endforeach

@@ -1,3 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 test('library-names', find_program('../../tools/library-names'), args: muster_archive,
   suite: 'style')
+
+# Its programs are built by the plain `cc` of this machine.
+if (with_shared and get_option('b_sanitize') == 'none' and not get_option('b_coverage') and
+    not meson.is_cross_build())
+  test('installed-files', find_program('test-installed-files'), args: meson.project_build_root(),
+    depends: installed_targets, suite: 'install', timeout: 240)
+endif
