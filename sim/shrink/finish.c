@@ -174,7 +174,7 @@ static void put_heading(const struct search *s, struct head *h, struct muster_me
 struct remarks {
     const struct search *search;
     const struct muster_doc *timeline;
-    char text[48 + HIT_SIZE];
+    char text[48 + sizeof ", " + HIT_SIZE];
 };
 
 /* Whether an entry names a role instead of a member. */

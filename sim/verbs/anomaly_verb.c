@@ -55,7 +55,7 @@ static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
                              const struct muster_doc *value, struct muster_entry *e)
 {
     struct facts f = {MUSTER_ANY, MUSTER_ANY, MUSTER_ANY, false};
-    char facts[FACTS_MAX + 1] = "", text[FACTS_MAX + 1];
+    char facts[FACTS_MAX + 1] = "", text[FACTS_MAX + sizeof " type=" + 1];
     take_subjects(l, node, "on", MUSTER_SELECT_LEADER, &e->who);
     if (e->count > ANOMALIES_MAX)
         COMPLAIN(l, node->mark, "more than %d reports by one entry", ANOMALIES_MAX);
@@ -76,7 +76,7 @@ static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
         snprintf(text, sizeof text, "%s type=%s", facts, e->order.type);
     else
         snprintf(text, sizeof text, "type=%s%s", e->order.type, facts);
-    e->order.text = muster_memory_copy(&l->memory, text, strlen(text));
+    e->order.text = muster_memory_copy(&l->memory, text, strnlen(text, FACTS_MAX));
     e->order.more = take_metadata(l, muster_field_part(report_fields, value, "metadata", l->d));
     return 1;
 }
