@@ -83,6 +83,18 @@ enum muster_bootstrap {
     MUSTER_BOOTSTRAP_ALL = 3,      /* when all voters are present; of five voters four */
 };
 
+/* The user's programs (duty/duty.h). The host knows their commands. */
+struct muster_duty_config {
+    bool has_program;        /* `while_leading` */
+    bool has_on_change;      /* `on_change` */
+    bool stops_on_exit;      /* the member shuts down when the program ends by itself */
+    muster_dur stop_timeout; /* from TERM to KILL */
+    muster_dur on_change_timeout;
+    uint32_t max_restarts;    /* in a row; then the member hands over */
+    muster_dur restart_pause; /* before the first of them */
+    muster_dur reset_after;   /* a run of this length ends the row */
+};
+
 struct muster_enhanced_config;
 
 /* The name of each in files, its default and its limits: base/config_fields.c. */
@@ -124,6 +136,7 @@ struct muster_config {
     muster_dur work_timeout;    /* for each run, from its start at the target */
     muster_dur work_remembered; /* how long the id of an ended item is not run again; 0: it is */
     struct muster_recovery_config recovery;
+    struct muster_duty_config duty;
 };
 
 /* The place of a process in its cluster. The caller owns the names, which outlive the process. The
@@ -142,12 +155,13 @@ struct muster_place {
     uint64_t leaving;
 };
 
-/* Set all defaults. jitter, confirm_timeout and margin become 0; muster_config_finish derives
- * them. */
+/* Set all defaults. jitter, confirm_timeout, margin and stop_timeout become 0; muster_config_finish
+ * derives them. */
 void muster_config_defaults(struct muster_config *c);
 
-/* Derive jitter, confirm_timeout and margin where they are 0. With the legacy wire, set lease_ttl,
- * renew_every, vote_ttl and health_ttl to its times, and renew_deadline to lease_ttl - margin. */
+/* Derive jitter, confirm_timeout, margin and stop_timeout where they are 0. With the legacy wire,
+ * set lease_ttl, renew_every, vote_ttl and health_ttl to its times, and renew_deadline to
+ * lease_ttl - margin. */
 void muster_config_finish(struct muster_config *c);
 
 /* True if the store alone decides who leads, with this number of configured voters. */
@@ -155,6 +169,10 @@ bool muster_config_trusts_store(const struct muster_config *c, uint32_t voters);
 
 /* The smallest safe margin (R6): ceil(2 rho ttl / (1 + rho)) + 2 ms + stop_time. */
 muster_dur muster_config_margin_min(muster_dur lease_ttl, uint32_t drift_ppm, muster_dur stop_time);
+
+/* The end of each lease that is kept for stopping the program of `while_leading`: stop_timeout, as
+ * given or derived; 0 without a program. */
+muster_dur muster_config_stop_reserve(const struct muster_config *c);
 
 /* Votes needed for a decision: min(n, floor(threshold * n) + 1). */
 uint32_t muster_config_votes_needed(uint32_t voters, uint32_t threshold_ppm);

@@ -77,7 +77,8 @@ extern "C" {
     X(STORM, storm, (storm, healthy, needed),                                                      \
       "the blast radius blocks, or is free again (enum muster_storm)")                             \
     X(HANDOVER, handover, (epoch, HEX(attempt), planned),                                          \
-      "an operator ends this leadership (planned: drains first; text: who is to follow)")          \
+      "an operator or a failing program ends this leadership (planned: drains first; text: who "   \
+      "is to follow)")                                                                             \
     X(HANDOVER_REFUSED, handover_refused, (reason),                                                \
       "leadership stays where it is (enum muster_refusal; text: who was to follow)")               \
     X(PAUSE_ASKED, pause_asked, (on, epoch, count),                                                \
@@ -160,7 +161,20 @@ extern "C" {
     X(LOCAL_COOLDOWNS_LOST, local_cooldowns_lost, (NONE),                                          \
       "the file with the cooldowns of local actions is damaged: they may run again at once")       \
     X(STUCK, stuck, (epoch, hands_over, successor),                                                \
-      "this leader cannot act (text: why, and whether another member takes over)")
+      "this leader cannot act (text: why, and whether another member takes over)")                 \
+    X(PROGRAM_STARTED, program_started, (epoch, run),                                              \
+      "the program of while_leading was handed to its guard")                                      \
+    X(PROGRAM_STOPPING, program_stopping, (epoch, reason),                                         \
+      "the program is to get TERM, then KILL (enum muster_stop_reason)")                           \
+    X(PROGRAM_ENDED, program_ended, (epoch, end, code),                                            \
+      "all processes of the program are gone (enum muster_program_end; code: as in a shell)")      \
+    X(PROGRAM_FAILED, program_failed, (epoch, failures, delay, gives_up),                          \
+      "the program ended by itself: it starts again after the delay, unless the member gives up "  \
+      "and another one can take over")                                                             \
+    X(ROLE_CHANGED, role_changed, (leads, epoch),                                                  \
+      "on_change is to be told of a new role or leader (text: the leader, if known)")              \
+    X(ON_CHANGE_FAILED, on_change_failed, (end, code),                                             \
+      "on_change failed or was killed (enum muster_program_end); it is not called again for this")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */
@@ -200,13 +214,21 @@ enum muster_note {
     X(ORIGIN_LOCK, "the origin's lock is held no more")                                            \
     X(STALLED, "stalls all the time, and could begin nothing")                                     \
     X(GAVE_UP, "gave up")                                                                          \
-    X(STUCK, "could not act, and another member can")
+    X(STUCK, "could not act, and another member can")                                              \
+    X(PROGRAM, "its program kept failing")
 
 enum muster_lost {
 #define X(name, text) MUSTER_LOST_##name,
     MUSTER_LOST(X)
 #undef X
         MUSTER_LOST_COUNT
+};
+
+/* Why the program of `while_leading` is stopped, in PROGRAM_STOPPING. */
+enum muster_stop_reason {
+    MUSTER_STOP_LEADER_LOST,
+    MUSTER_STOP_SHUTDOWN,
+    MUSTER_STOP_HANDOVER,
 };
 
 /* Why an operator's command about the leadership was refused, in HANDOVER_REFUSED and

@@ -77,6 +77,15 @@ enum muster_input_kind {
     MUSTER_IN_DISK,    /* end of DISK; data: the bytes of a READ */
     MUSTER_IN_ACTION,  /* end of ACTION */
     MUSTER_IN_COMMAND, /* an operator's command; data: its parameters as text */
+    MUSTER_IN_PROGRAM, /* end of a PROGRAM that starts or tells: the user's program has ended */
+};
+
+/* How a program of the user ended. The order is part of the trace format. */
+enum muster_program_end {
+    MUSTER_END_EXITED,  /* by itself, or it could not be executed (code 126 or 127) */
+    MUSTER_END_STOPPED, /* after TERM */
+    MUSTER_END_KILLED,  /* by KILL: its time was over */
+    MUSTER_END_SKIPPED, /* it never ran: the time for TERM came first */
 };
 
 /* The commands of an operator. */
@@ -140,6 +149,10 @@ struct muster_input {
         struct {
             uint64_t verb; /* enum muster_verb */
         } command;
+        struct {
+            uint64_t end;  /* enum muster_program_end */
+            uint64_t code; /* as in a shell: the exit code, or 128 + the signal */
+        } program;
     };
     /* Owned by the caller, valid during the call. Of START: names the boot of the machine. Times of
      * the lease clock on disk count only under the same name. Empty is a name, too. */
@@ -153,6 +166,7 @@ enum muster_effect_kind {
     MUSTER_OUT_ACTION,      /* start an action; ends in ACTION, exactly once */
     MUSTER_OUT_CANCEL, /* cancel the action `tag`, which ends as CANCELLED or with its own result */
     MUSTER_OUT_NOTE,   /* report an event (notes.h) for the trace, the properties and the log */
+    MUSTER_OUT_PROGRAM, /* run a program of the user, or change until when it may run */
 };
 
 enum muster_disk_operation {
@@ -166,6 +180,18 @@ enum muster_disk_operation {
     /* For the history alone (recovery/history.h): removes old lines with the next successful SYNC,
      * or keeps them. */
     MUSTER_DISK_TRIM,
+};
+
+/* A guard runs the program of `while_leading`. It outlives the process, and keeps to the last
+ * limits that it got: TERM at term_at, KILL at kill_at. If the process dies, the guard stops the
+ * program at once. It starts no program while that of a former life runs. */
+enum muster_program_operation {
+    MUSTER_PROGRAM_START = 1, /* ends in PROGRAM, exactly once, when all its processes are gone */
+    MUSTER_PROGRAM_EXTEND,    /* later limits for the run `tag`; without effect after TERM */
+    MUSTER_PROGRAM_STOP,      /* earlier limits for the run `tag` */
+    /* Run `on_change`, until kill_at; data: the leader's name, if known. Ends in PROGRAM. */
+    MUSTER_PROGRAM_TELL_LEADER,
+    MUSTER_PROGRAM_TELL_FOLLOWER,
 };
 
 struct muster_effect {
@@ -199,6 +225,11 @@ struct muster_effect {
             uint64_t not_after; /* lease clock; an executor that gets the action later drops it */
             uint64_t timeout;   /* ns from the start at the target */
         } action;
+        struct {
+            uint64_t operation;        /* enum muster_program_operation */
+            uint64_t epoch;            /* fencing token */
+            uint64_t term_at, kill_at; /* lease clock */
+        } program;
     };
     struct muster_bytes data; /* in `room` of the effects, or constant; valid until the next call */
 };

@@ -43,7 +43,9 @@ extern "C" {
     X(DISK, "in.disk", in_disk, (operation, file), MUSTER_DATA_BYTES, "a disk operation ended")    \
     X(ACTION, "in.action", in_action, (result, attempt, epoch), MUSTER_DATA_TEXT,                  \
       "an action ended")                                                                           \
-    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator's verb")
+    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator's verb")           \
+    X(PROGRAM, "in.program", in_program, (end, code), MUSTER_DATA_NONE,                            \
+      "a program of the user ended")
 #define MUSTER_EFFECT_TABLE(X, HEX, NONE)                                                          \
     X(REQUEST, "out.request", out_request, (endpoint, timeout, master), MUSTER_DATA_FLAT,          \
       "asks an endpoint")                                                                          \
@@ -52,7 +54,9 @@ extern "C" {
       "begins a disk operation")                                                                   \
     X(ACTION, "out.action", out_action, (epoch, attempt, not_after, timeout), MUSTER_DATA_FLAT,    \
       "hands an action to the executor")                                                           \
-    X(CANCEL, "out.cancel", out_cancel, (NONE), MUSTER_DATA_NONE, "gives a running action up")
+    X(CANCEL, "out.cancel", out_cancel, (NONE), MUSTER_DATA_NONE, "gives a running action up")     \
+    X(PROGRAM, "out.program", out_program, (operation, epoch, term_at, kill_at), MUSTER_DATA_TEXT, \
+      "runs a program of the user, or changes until when it may run")
 
 /* The world's own events, likewise. Append rows, never reorder them: traces contain the numbers. */
 #define MUSTER_WORLD_TABLE(X, HEX, NONE)                                                           \
@@ -113,7 +117,12 @@ extern "C" {
       "a recording begins in the life of a process, which leads if there is an epoch (data: its "  \
       "whole state)")                                                                              \
     X(TARGET_BUSY, "target_busy", target_busy, (intent, epoch, running, target),                   \
-      "an effect or a seal begins to wait at a target that runs an action of epoch `running`")
+      "an effect or a seal begins to wait at a target that runs an action of epoch `running`")     \
+    X(PROGRAM_UP, "program_up", program_up, (epoch),                                               \
+      "a guard started the program of while_leading")                                              \
+    X(PROGRAM_TERM, "program_term", program_term, (epoch), "a guard sent TERM to its program")     \
+    X(PROGRAM_DOWN, "program_down", program_down, (epoch, end, code),                              \
+      "the program of while_leading is gone (enum muster_program_end)")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \

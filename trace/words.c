@@ -19,8 +19,9 @@ static bool is_one_of(const char *word, const char *const *words)
 
 bool muster_word_is_time(const char *argument)
 {
-    static const char *const names[] = {"until", "not_after", "clock",       "timeout",     "late",
-                                        "delay", "step",      "latency_min", "latency_max", NULL};
+    static const char *const names[] = {"until",       "not_after", "clock",   "timeout",
+                                        "late",        "delay",     "step",    "latency_min",
+                                        "latency_max", "term_at",   "kill_at", NULL};
     return is_one_of(argument, names);
 }
 
@@ -59,6 +60,10 @@ static const char *const init_refusal_words[] = {MUSTER_INIT_REFUSALS(X)};
 static const char *const outcome_words[] = {"none", "decided", "no_quorum", "split_brain"};
 static const char *const class_words[] = {"failed", "degraded", "healthy"};
 static const char *const clock_words[] = {"lease", "wall", "store"};
+static const char *const end_words[] = {"exited", "stopped", "killed", "skipped"};
+static const char *const stop_words[] = {"leader_lost", "shutdown", "handover"};
+static const char *const program_words[] = {NULL,   "start",       "extend",
+                                            "stop", "tell_leader", "tell_follower"};
 
 /* The word at an index of a list; null if the list is shorter. */
 #define WORD(list, value) ((value) < sizeof(list) / sizeof *(list) ? (list)[value] : NULL)
@@ -95,6 +100,12 @@ const char *muster_word_of(const struct muster_record *r, const char *argument, 
         return WORD(refusal_words, value);
     if (note == MUSTER_NOTE_VOTER_INIT_REFUSED && strcmp(argument, "reason") == 0)
         return WORD(init_refusal_words, value);
+    if (note == MUSTER_NOTE_PROGRAM_STOPPING && strcmp(argument, "reason") == 0)
+        return WORD(stop_words, value);
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM && strcmp(argument, "operation") == 0)
+        return WORD(program_words, value);
+    if (strcmp(argument, "end") == 0)
+        return WORD(end_words, value);
     if (note == MUSTER_NOTE_FALLBACK && strcmp(argument, "cause") == 0)
         return muster_fallback_cause_text(value);
     if (note == MUSTER_NOTE_CONSENSUS && strcmp(argument, "outcome") == 0)

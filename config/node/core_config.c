@@ -3,6 +3,7 @@
 #include "config/node/core_config.h"
 
 #include "config/node/action_fields.h"
+#include "config/node/duty_config.h"
 #include "config/node/time_advice.h"
 #include "config/yaml/fields.h"
 #include "core/base/config_fields.h"
@@ -168,7 +169,7 @@ static void check(const struct muster_config *c, const struct muster_config *sai
 int muster_core_config_load(struct muster_config *c, const struct muster_doc *mapping,
                             const struct muster_field_tables *keys, struct muster_diagnostics *d)
 {
-    static const struct muster_field_tables own = {{muster_config_fields}};
+    static const struct muster_field_tables own = {{muster_config_fields, muster_duty_fields}};
     uint32_t errors = d->errors;
     muster_config_defaults(c);
     if (mapping && muster_doc_is_null(mapping))
@@ -182,6 +183,7 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
         load_cluster(c, muster_field_value(mapping, "cluster"), d);
         load_actions(&c->recovery, mapping, d);
         load_cooldowns(&c->recovery, mapping, d);
+        muster_duty_config_load(c, mapping, d);
         warn_of_wire(c, mapping, d);
     }
     const struct muster_config said = *c;

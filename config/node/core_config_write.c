@@ -2,6 +2,7 @@
 /* struct muster_config as YAML, exact: every length in ns, every share in ppm. */
 #include "config/node/core_config.h"
 
+#include "config/node/duty_config.h"
 #include "config/node/enhanced_parts.h"
 #include "core/base/config_fields.h"
 #include "core/recovery/action_names.h"
@@ -55,6 +56,7 @@ void muster_core_config_write_after(const struct muster_config *c,
     muster_text_add(t, c->cluster);
     muster_text_add(t, "'");
     muster_fields_write(muster_config_fields, c, t);
+    muster_duty_config_write(c, t);
     write_actions(t, c, before);
     if (c->enhanced)
         write_enhanced(t, c);

@@ -6,6 +6,7 @@ config_sources += files(
   'core_config.c',
   'core_config_write.c',
   'daemon_fields.c',
+  'duty_config.c',
   'electorate_fields.c',
   'enhanced_fields.c',
   'enhanced_write.c',

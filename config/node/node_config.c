@@ -14,8 +14,8 @@
 /* Every key of a member's config, and, last, those of a caller. */
 static struct muster_field_tables all_keys(const struct muster_field *others)
 {
-    return (struct muster_field_tables){
-        {muster_config_fields, muster_enhanced_fields, muster_attempt_fields, others}};
+    return (struct muster_field_tables){{muster_config_fields, muster_duty_fields,
+                                         muster_enhanced_fields, muster_attempt_fields, others}};
 }
 
 /* ---- advanced, blast_radius ---- */

@@ -147,6 +147,8 @@ bool muster_reload_keep_lease_times(struct muster_config *next, const struct mus
         any = any || differs(f, next, running);
         muster_field_set(f, next, muster_field_get(f, running));
     }
+    any = any || next->duty.stop_timeout != running->duty.stop_timeout;
+    next->duty.stop_timeout = running->duty.stop_timeout;
     return any;
 }
 
@@ -208,6 +210,8 @@ int muster_reload_check(const struct muster_config *next, const struct muster_co
     const uint32_t errors = d->errors;
     check_fields(next, running, members, d);
     check_scopes(&next->recovery, &running->recovery, d);
+    check_switch(next->duty.has_program, running->duty.has_program, "while_leading", d);
+    check_switch(next->duty.has_on_change, running->duty.has_on_change, "on_change", d);
     if ((next->enhanced != NULL) != (running->enhanced != NULL)) {
         muster_reload_refuse(d, "orchestrator");
         return MUSTER_E_INVALID;

@@ -25,6 +25,7 @@ static const struct ordered_time {
     {"confirm_timeout", 0, 0, offsetof(struct muster_config, confirm_timeout)},
     {"margin", 0, 0, offsetof(struct muster_config, margin)},
     {"stop_time", 0, 100 * MUSTER_MILLISECOND, offsetof(struct muster_config, stop_time)},
+    {"stop_timeout", 0, 0, offsetof(struct muster_config, duty.stop_timeout)},
 };
 #define TIMES (sizeof times / sizeof times[0])
 

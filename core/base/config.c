@@ -9,7 +9,8 @@
 #include <string.h>
 
 /* The part of R6's margin that covers the granularity of timers and clocks. */
-#define MARGIN_SLACK (2 * MUSTER_MILLISECOND)
+#define MARGIN_SLACK       (2 * MUSTER_MILLISECOND)
+#define USUAL_STOP_TIMEOUT (5 * MUSTER_SECOND)
 
 static void default_action(struct muster_recovery_config *r, const char *name,
                            enum muster_scope scope, muster_dur timeout)
@@ -29,10 +30,21 @@ void muster_config_defaults(struct muster_config *c)
     memset(c, 0, sizeof *c);
     memcpy(c->cluster, "muster", sizeof "muster");
     muster_fields_default(muster_config_fields, c);
+    muster_fields_default(muster_duty_fields, c);
     default_action(r, "circuit_restart", MUSTER_SCOPE_LOCAL, 30 * MUSTER_SECOND);
     default_action(r, "cache_purge", MUSTER_SCOPE_LOCAL, 60 * MUSTER_SECOND);
     default_action(r, "safe_mode", MUSTER_SCOPE_CLUSTER, 10 * MUSTER_SECOND);
     assert(r->action_count == MUSTER_ACTION_SAFE_MODE + 1);
+}
+
+muster_dur muster_config_stop_reserve(const struct muster_config *c)
+{
+    if (!c->duty.has_program)
+        return 0;
+    if (c->duty.stop_timeout > 0)
+        return c->duty.stop_timeout;
+    const muster_dur third = c->lease_ttl / 3;
+    return muster_time_min(USUAL_STOP_TIMEOUT, third - third % MUSTER_MILLISECOND);
 }
 
 void muster_config_finish(struct muster_config *c)
@@ -52,6 +64,7 @@ void muster_config_finish(struct muster_config *c)
         c->margin = muster_config_margin_min(c->lease_ttl, c->max_clock_drift_ppm, c->stop_time);
     if (astra)
         c->renew_deadline = muster_time_since(c->lease_ttl, c->margin);
+    c->duty.stop_timeout = muster_config_stop_reserve(c);
 }
 
 bool muster_config_trusts_store(const struct muster_config *c, uint32_t voters)
@@ -168,7 +181,8 @@ static void check_lease(struct check *k, const struct muster_config *c)
         muster_config_margin_min(c->lease_ttl, c->max_clock_drift_ppm, c->stop_time);
     muster_dur tries =
         muster_time_add(muster_time_add(c->renew_every, c->renew_every), c->request_timeout);
-    muster_dur usable = muster_time_since(c->lease_ttl, c->margin);
+    muster_dur reserve = muster_config_stop_reserve(c);
+    muster_dur usable = muster_time_since(c->lease_ttl, muster_time_add(c->margin, reserve));
     if (complains(k, c->confirm_timeout == 0, "confirm_timeout"))
         tell_duration(k, "above", 0, NULL, 0);
     if (complains(k, c->margin < margin_min, "margin"))
@@ -183,7 +197,23 @@ static void check_lease(struct check *k, const struct muster_config *c)
     if (complains(k, c->renew_deadline <= tries, "renew_deadline"))
         tell_duration(k, "above", tries, "2 x renew_every + request_timeout", c->renew_deadline);
     if (complains(k, c->renew_deadline >= usable, "renew_deadline"))
-        tell_duration(k, "below", usable, "lease_ttl - margin", c->renew_deadline);
+        tell_duration(k, "below", usable,
+                      reserve > 0 ? "lease_ttl - margin - stop_timeout" : "lease_ttl - margin",
+                      c->renew_deadline);
+}
+
+/* A member of the legacy wire takes a free lock at once, whatever still runs elsewhere. */
+static void check_duty(struct check *k, const struct muster_config *c)
+{
+    const char *key = c->duty.has_program ? "while_leading" : "on_change";
+    if (!c->duty.has_program && !c->duty.has_on_change)
+        return;
+    check_limits(k, muster_duty_fields, c, NULL, NULL);
+    if (!complains(k, c->wire != MUSTER_WIRE_NATIVE && !c->local, key))
+        return;
+    muster_text_add(&k->text, "'");
+    muster_text_add(&k->text, key);
+    muster_text_add(&k->text, "' needs 'wire: native': finish the change from the legacy wire");
 }
 
 static bool name_is_taken(const struct muster_recovery_config *r, uint32_t action)
@@ -218,6 +248,7 @@ const char *muster_config_check(const struct muster_config *c, uint32_t skip, ch
     k.text = muster_text_in(text, size);
     check_limits(&k, muster_config_fields, c, NULL, NULL);
     check_lease(&k, c);
+    check_duty(&k, c);
 #if !MUSTER_LEGACY_WIRE
     if (complains(&k, c->wire != MUSTER_WIRE_NATIVE && !c->local, "coordinator"))
         muster_text_add(&k.text, "'wire' must be native: this muster was built without the legacy "

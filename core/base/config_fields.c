@@ -12,6 +12,7 @@ static const char *const bootstraps[] = {"false", "true", "all", NULL};
 static const char *const releases[] = {"this", "0.1.0", NULL};
 static const char *const store_lost[] = {"local_only", "freeze", NULL};
 static const char *const scopes[] = {"local", "cluster", NULL};
+static const char *const on_exits[] = {"restart", "stop", NULL};
 
 static const struct muster_field coordinator_fields[] = {
     FIELD("type", WORD, "`local`: the member is its own cluster, without Redis",
@@ -127,5 +128,32 @@ const struct muster_field muster_config_fields[] = {
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME,
           .example = "{safe_mode: 300s}"),
     FIELD("logging", IDLE, "has no effect"),
+    {0},
+};
+
+static const struct muster_field restart_fields[] = {
+    FIELD("max", NUMBER, "restarts in a row; then the member hands over",
+          INTO(muster_config, duty.max_restarts), .usual = 3),
+    FIELD("pause", TIME, "before the first restart; it doubles, up to a minute",
+          INTO(muster_config, duty.restart_pause), .usual = MUSTER_SECOND,
+          .least = MUSTER_MILLISECOND),
+    FIELD("reset_after", TIME, "a run of this length ends the row",
+          INTO(muster_config, duty.reset_after), .usual = 60 * MUSTER_SECOND, .least = 1),
+    {0},
+};
+
+const struct muster_field muster_duty_fields[] = {
+    FIELD("while_leading", SCALAR, "program and arguments: runs on the member that leads",
+          .form = MUSTER_FIELD_LIST, .least = 1, .example = "[/usr/local/bin/scheduler]"),
+    FIELD("stop_timeout", TIME, "from TERM to KILL; it is taken off the lease",
+          INTO(muster_config, duty.stop_timeout), .otherwise = "5s, at most `lease_ttl` / 3"),
+    FIELD("on_exit", WORD, "when the program ends by itself; `stop`: the member shuts down",
+          INTO(muster_config, duty.stops_on_exit), .words = on_exits),
+    FIELD("restarts", MAPPING, "how a program that has ended is started again",
+          WITHIN(muster_config), .fields = restart_fields, .example = "{max: 3, pause: 1s}"),
+    FIELD("on_change", SCALAR, "program and arguments: is told of each new role and leader",
+          .form = MUSTER_FIELD_LIST, .least = 1, .example = "[/usr/local/bin/announce]"),
+    FIELD("on_change_timeout", TIME, "`on_change` is killed after this",
+          INTO(muster_config, duty.on_change_timeout), .usual = 10 * MUSTER_SECOND, .least = 1),
     {0},
 };

@@ -6,6 +6,7 @@
 #include "core/base/field.h"
 
 extern const struct muster_field muster_config_fields[]; /* of struct muster_config */
+extern const struct muster_field muster_duty_fields[];   /* likewise */
 extern const struct muster_field muster_action_fields[]; /* of struct muster_action_config */
 
 /* Regular expressions of the names of actions and types of anomalies. */

@@ -50,7 +50,8 @@ void muster_lease_times_follow(struct muster_config *c, uint32_t given)
     muster_dur margin = c->margin > 0
                             ? c->margin
                             : muster_config_margin_min(ttl, c->max_clock_drift_ppm, c->stop_time);
-    muster_dur usable = muster_time_since(ttl, margin);
+    muster_dur usable =
+        muster_time_since(ttl, muster_time_add(margin, muster_config_stop_reserve(c)));
     muster_dur renew_least = muster_time_max(2, 4 * c->jitter); /* half of it is a poll_every */
     if (given & MUSTER_TIME_POLL_EVERY)
         renew_least = muster_time_max(renew_least, 2 * c->poll_every);

@@ -88,6 +88,13 @@ struct muster_agreement {
     enum muster_fallback_mode mode;
 };
 
+/* A leadership that lasts, as far as this member knows. */
+struct muster_leadership {
+    uint64_t epoch;     /* 0: none is known */
+    const char *leader; /* its name, valid until the next input; "": none is known */
+    muster_time until;  /* of the own lease, also while nothing may start; 0: another's */
+};
+
 struct muster_state; /* core/base/layout.h */
 
 struct muster_coordinator_kind {
@@ -136,6 +143,14 @@ struct muster_coordinator_kind {
     /* True while other members wait by the times of this one's lease (core/node/reconfigure.h).
      * May be null: they never do. */
     bool (*has_lease)(const void *self);
+    /* For `while_leading` and `on_change` (duty/duty.h). Null: only the own leadership is known,
+     * from the standing. */
+    struct muster_leadership (*leadership)(const void *self);
+    /* While `kept` is true, no other member may lead before the last own lease has ended, even if
+     * this member has stepped down. Null only where no other member can lead. */
+    void (*keep_lease)(void *self, bool kept);
+    /* The program keeps failing: begin to hand over, if another member can lead. May be null. */
+    void (*give_up)(void *self, muster_time now, struct muster_effects *out);
 };
 
 extern const struct muster_coordinator_kind muster_coordinator_redis, muster_coordinator_local,

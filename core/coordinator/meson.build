@@ -3,6 +3,7 @@
 core_sources += files(
   'bulk_traffic.c',
   'coordinator_layouts.c',
+  'known_leader.c',
   'ledger_replication.c',
   'local_coordinator.c',
   'members.c',

@@ -49,6 +49,20 @@ void operator_hand_over(struct muster_redis_coordinator *c, uint32_t successor)
     begin_handover(c, successor, MUSTER_LOST_STUCK);
 }
 
+void operator_give_up(void *self, muster_time now, struct muster_effects *out)
+{
+    struct muster_redis_coordinator *c = self;
+    enum muster_refusal refusal;
+    assert(c->lease.state == MUSTER_LEASE_LEADING); /* else the program was told to stop */
+    for (uint32_t i = 1; i < c->place->voters && !c->yielding; i++) {
+        const uint32_t next = (c->place->index + i) % c->place->voters;
+        if (!operator_can_follow(c, now, next, &refusal))
+            continue;
+        begin_handover(c, next, MUSTER_LOST_PROGRAM);
+        accept(c, true, c->place->names[next], out);
+    }
+}
+
 static void switch_over(struct muster_redis_coordinator *c, muster_time now,
                         struct muster_bytes name, struct muster_effects *out)
 {

@@ -21,6 +21,9 @@
 /* Functions for the table of a coordinator (coordinator.h). */
 bool operator_command(void *self, const struct muster_input *in, struct muster_effects *out);
 void operator_yield(void *self, muster_time now, struct muster_effects *out);
+/* Hands over as for a switchover, to the next voter in the list that can follow. So each of them
+ * gets its turn with a program that fails on the others. */
+void operator_give_up(void *self, muster_time now, struct muster_effects *out);
 
 /* True if the member can lead at once; false: *ret_refusal says why not. */
 bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time now, uint32_t index,

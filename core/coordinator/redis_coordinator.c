@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The Redis coordinator: the life of a member, and when it sends which request. */
 #include "core/coordinator/coordinator_layouts.h"
+#include "core/coordinator/known_leader.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/operator_commands.h"
 #include "core/coordinator/poll_reply.h"
@@ -389,6 +390,12 @@ static void drain(void *self)
         c->lease.publish = true; /* the leader then assigns no work to this member */
 }
 
+static void keep_lease(void *self, bool kept)
+{
+    struct muster_redis_coordinator *c = self;
+    c->lease.is_kept = kept;
+}
+
 static struct muster_standing standing(const void *self, muster_time now)
 {
     const struct muster_redis_coordinator *c = self;
@@ -527,4 +534,7 @@ const struct muster_coordinator_kind muster_coordinator_redis = {
     .describe = describe,
     .state = muster_redis_state,
     .has_lease = has_lease,
+    .leadership = known_leader,
+    .keep_lease = keep_lease,
+    .give_up = operator_give_up,
 };

@@ -77,6 +77,11 @@ void muster_lease_heard(struct muster_lease *l, muster_time now, uint64_t epoch,
 
 /* ---- time ---- */
 
+static muster_time release_due(const struct muster_lease *l)
+{
+    return l->is_kept ? MUSTER_NEVER : l->record.release_at;
+}
+
 void muster_lease_tick(struct muster_lease *l, muster_time now, struct muster_effects *out)
 {
     lease_end_when_due(l, now, out);
@@ -84,7 +89,7 @@ void muster_lease_tick(struct muster_lease *l, muster_time now, struct muster_ef
         lease_write_news(l);
     if (l->script.running)
         return;
-    if (now >= l->record.release_at) {
+    if (now >= release_due(l)) {
         l->record.release_at = MUSTER_NEVER;
         if (l->record.is_known) /* else the next poll shows what there is to release */
             lease_want_script(l, MUSTER_LEASE_RELEASE);
@@ -120,5 +125,5 @@ muster_time muster_lease_deadline(const struct muster_lease *l)
         t = muster_time_min(t, l->leader.renew_at);
     if (!l->lock.wanted)
         t = muster_time_min(t, l->candidate.campaign_at);
-    return muster_time_min(t, l->record.release_at);
+    return muster_time_min(t, release_due(l));
 }

@@ -135,6 +135,7 @@ struct muster_lease {
     bool active;   /* it has joined: it may promise, echo and campaign */
     bool draining; /* it is shutting down: it neither campaigns nor waits for a majority */
     bool is_stuck; /* its disk takes no ledger: it campaigns after the others */
+    bool is_kept;  /* the program of `while_leading` may still run: no record is released (R17) */
     bool publish;  /* wish: write the own member record */
     bool wake;     /* wish: tell the others to read the store */
     struct {       /* what the other members' settings say (coordinator/settings_exchange.h) */

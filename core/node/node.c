@@ -4,70 +4,10 @@
 #include "core/node/node_state.h"
 
 #include "core/flat.h"
+#include "core/node/node_duty.h"
 #include "core/notes.h"
 
 #include <assert.h>
-
-static const struct muster_coordinator_kind *coordinator_of(const struct muster_config *cfg,
-                                                            const struct muster_parts *parts)
-{
-    if (parts && parts->coordinator)
-        return parts->coordinator;
-    if (cfg->local)
-        return &muster_coordinator_local;
-    if (MUSTER_LEGACY_WIRE && cfg->wire == MUSTER_WIRE_ASTRA)
-        return &muster_coordinator_astra;
-    if (MUSTER_LEGACY_WIRE && cfg->wire == MUSTER_WIRE_BRIDGE)
-        return &muster_coordinator_bridge;
-    return &muster_coordinator_redis;
-}
-
-static const struct muster_orchestrator_kind *orchestrator_of(const struct muster_config *cfg,
-                                                              const struct muster_parts *parts)
-{
-    if (parts && parts->orchestrator)
-        return parts->orchestrator;
-    return cfg->enhanced ? &muster_orchestrator_enhanced : &muster_orchestrator_recovery;
-}
-
-static size_t aligned(size_t size)
-{
-    return (size + 15) & ~(size_t)15;
-}
-
-size_t muster_node_size(const struct muster_config *cfg, const struct muster_place *place,
-                        const struct muster_parts *parts)
-{
-    return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
-           aligned(coordinator_of(cfg, parts)->size(place)) +
-           (cfg->work_items > 0 ? muster_work_size(cfg) : 0);
-}
-
-void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
-                      const struct muster_place *place, const struct muster_parts *parts)
-{
-    char text[8];
-    assert(muster_config_check(cfg, 0, text, sizeof text) == NULL);
-    n->cfg = *cfg;
-    n->place = *place;
-    n->kind = coordinator_of(cfg, parts);
-    n->self.failed = MUSTER_COUNT_UNKNOWN;
-    n->promised_deadline = n->sample_at = n->drain_by = MUSTER_NEVER;
-    muster_health_unknown(&n->health);
-    muster_seal_init(&n->seal, &n->cfg, &n->place);
-    muster_local_ledger_init(&n->local_ledger, cfg->renew_every);
-    muster_probe_init(&n->probe, &n->cfg, &n->place);
-    n->plan = orchestrator_of(cfg, parts);
-    n->orchestrator = n->block;
-    n->coordinator = n->block + aligned(n->plan->size(&n->cfg, &n->place));
-    n->kind->init(n->coordinator, &n->cfg, &n->place);
-    if (cfg->work_items == 0)
-        return;
-    n->work = (void *)((unsigned char *)n->coordinator + aligned(n->kind->size(&n->place)));
-    muster_work_init(n->work, &n->cfg, &n->place,
-                     parts && parts->work_strategy ? parts->work_strategy
-                                                   : &muster_work_rendezvous);
-}
 
 /* The coordinator, for a call that may change its standing. */
 static void *touch(struct muster_node *n)
@@ -262,19 +202,24 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
     n->sample_at = muster_time_max(n->sample_at, n->local_ledger.awaited_until);
 }
 
+static void shut_down(struct muster_node *n, struct muster_effects *out)
+{
+    n->draining = true;
+    n->kind->drain(touch(n));
+    n->drain_by = MUSTER_NEVER;
+    muster_put_note(out, MUSTER_NOTE_DRAINING, 0);
+    struct muster_authority a = authority(n);
+    struct muster_turn t = turn_of(n, &a, out);
+    n->plan->drain(n->orchestrator, &t);
+    if (n->work)
+        muster_work_drain(n->work, n->now);
+}
+
 static void command(struct muster_node *n, const struct muster_input *in,
                     struct muster_effects *out)
 {
     if (in->command.verb == MUSTER_VERB_SHUTDOWN && !n->draining) {
-        n->draining = true;
-        n->kind->drain(touch(n));
-        n->drain_by = MUSTER_NEVER;
-        muster_put_note(out, MUSTER_NOTE_DRAINING, 0);
-        struct muster_authority a = authority(n);
-        struct muster_turn t = turn_of(n, &a, out);
-        n->plan->drain(n->orchestrator, &t);
-        if (n->work)
-            muster_work_drain(n->work, n->now);
+        shut_down(n, out);
     } else if (in->command.verb == MUSTER_VERB_WORK && n->work) {
         work(n, in, out);
     } else if (in->command.verb == MUSTER_VERB_WORK) {
@@ -368,6 +313,41 @@ static void disk(struct muster_node *n, const struct muster_input *in, struct mu
         n->kind->handle(touch(n), in, out);
 }
 
+/* Pass an input to the part that takes it. */
+static void take_input(struct muster_node *n, const struct muster_input *in,
+                       struct muster_effects *out)
+{
+    switch ((enum muster_input_kind)in->kind) {
+    case MUSTER_IN_START:
+        start(n, in, out);
+        break;
+    case MUSTER_IN_REPLY:
+        reply(n, in, out);
+        break;
+    case MUSTER_IN_PUSH:
+        n->kind->handle(touch(n), in, out);
+        if (n->work)
+            muster_work_push(n->work, n->now, in->data);
+        break;
+    case MUSTER_IN_DISK:
+        disk(n, in, out);
+        break;
+    case MUSTER_IN_ACTION:
+        ended(n, in, out);
+        break;
+    case MUSTER_IN_COMMAND:
+        command(n, in, out);
+        break;
+    case MUSTER_IN_PROGRAM:
+        if (node_duty_ended(n, in, out) && !n->draining)
+            shut_down(n, out);
+        break;
+    case MUSTER_IN_TIMER:
+    case MUSTER_IN_MESSAGE: /* members communicate through the store */
+        break;
+    }
+}
+
 /* ---- after each input ---- */
 
 static void apply_decision(struct muster_node *n, struct muster_effects *out)
@@ -453,10 +433,10 @@ static void ask_targets(struct muster_node *n, struct muster_effects *out)
         n->kind->vote(touch(n), &n->self);
 }
 
-/* Finish a switchover as soon as no cluster action runs. */
+/* Finish a switchover as soon as neither a cluster action nor the program runs. */
 static void yield(struct muster_node *n, struct muster_effects *out)
 {
-    if (standing(n)->yielding && n->plan->idle(n->orchestrator))
+    if (standing(n)->yielding && n->plan->idle(n->orchestrator) && !muster_duty_may_run(&n->duty))
         n->kind->yield(touch(n), n->now, out);
 }
 
@@ -467,7 +447,7 @@ static void leave(struct muster_node *n, struct muster_effects *out)
     if (!n->draining)
         return;
     bool idle = n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
-    if (!standing(n)->leaving && idle) {
+    if (!standing(n)->leaving && idle && !muster_duty_may_run(&n->duty)) {
         if (n->drain_by == MUSTER_NEVER)
             n->drain_by = muster_time_add(n->now, n->cfg.renew_deadline);
         bool saved = n->plan->saved(n->orchestrator) && (!n->work || muster_work_saved(n->work)) &&
@@ -478,7 +458,11 @@ static void leave(struct muster_node *n, struct muster_effects *out)
             n->kind->advance(touch(n), n->now, out);
         }
     }
-    if (standing(n)->left) {
+}
+
+static void stop_when_done(struct muster_node *n, struct muster_effects *out)
+{
+    if (n->draining && standing(n)->left && muster_duty_has_told_all(&n->duty)) {
         n->stopped = true;
         muster_put_note(out, MUSTER_NOTE_STOPPED, 0);
     }
@@ -506,6 +490,7 @@ static muster_time next_deadline(struct muster_node *n)
     t = muster_time_min(t, muster_seal_deadline(&n->seal));
     t = muster_time_min(t, muster_local_ledger_deadline(&n->local_ledger, local_version(n)));
     t = muster_time_min(t, muster_seal_deadline(&n->probe.seal));
+    t = muster_time_min(t, muster_duty_deadline(&n->duty));
     if (n->plan->deadline)
         t = muster_time_min(t, n->plan->deadline(n->orchestrator));
     if (n->work)
@@ -526,31 +511,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     n->inside = true;
     notice_stall(n, in, out);
     muster_store_errors_check(&n->store_errors, in, out);
-    switch ((enum muster_input_kind)in->kind) {
-    case MUSTER_IN_START:
-        start(n, in, out);
-        break;
-    case MUSTER_IN_REPLY:
-        reply(n, in, out);
-        break;
-    case MUSTER_IN_PUSH:
-        n->kind->handle(touch(n), in, out);
-        if (n->work)
-            muster_work_push(n->work, n->now, in->data);
-        break;
-    case MUSTER_IN_DISK:
-        disk(n, in, out);
-        break;
-    case MUSTER_IN_ACTION:
-        ended(n, in, out);
-        break;
-    case MUSTER_IN_COMMAND:
-        command(n, in, out);
-        break;
-    case MUSTER_IN_TIMER:
-    case MUSTER_IN_MESSAGE: /* members communicate through the store */
-        break;
-    }
+    take_input(n, in, out);
     if (n->now >= n->sample_at && !standing(n)->refused)
         sample(n, out);
     apply_decision(n, out);
@@ -571,6 +532,9 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     if (n->work)
         work(n, NULL, out);
     leave(n, out);
+    if (node_has_duty(n))
+        node_duty_advance(n, standing(n), out);
+    stop_when_done(n, out);
     /* This input may have made a sample more urgent. */
     n->sample_at = muster_time_min(n->sample_at, wanted_at(n));
     n->promised_deadline = next_deadline(n);

@@ -7,6 +7,7 @@
 #define MUSTER_CORE_NODE_NODE_H
 
 #include "core/coordinator/coordinator.h"
+#include "core/duty/duty.h"
 #include "core/port.h"
 #include "core/recovery/orchestrator.h"
 #include "core/work/work_choose.h"
@@ -52,6 +53,10 @@ muster_time muster_node_deadline(const struct muster_node *n);
 /* Write "life=active lease=leading epoch=3 …", for people and for expectations in scenarios.
  * Returns the length like snprintf. */
 int muster_node_describe(const struct muster_node *n, char *text, size_t size);
+
+/* The program of `while_leading`: whether it runs (muster_program_state_text), under which epoch,
+ * since when, and how often it has failed. Null: the member has none. The node owns it. */
+const struct muster_leader_program *muster_node_program(const struct muster_node *n);
 
 /* Append the whole state as text, in a form that later versions read (core/base/layout.h); nothing
  * if a part from outside does not tell its state. The node has had its START, and stays as it is.

@@ -6,6 +6,7 @@
 #include "core/base/base_layouts.h"
 #include "core/coordinator/coordinator_layouts.h"
 #include "core/health/health_layouts.h"
+#include "core/node/node_duty.h"
 #include "core/records/records_layouts.h"
 
 #include <assert.h>
@@ -39,11 +40,11 @@ static const struct muster_layout muster_probe_layout =
     MUSTER_LAYOUT(struct muster_probe, PART(struct muster_probe, seal, muster_seal_layout),
                   PART(struct muster_probe, question, muster_question_layout));
 
-/* `block` is a part of its own. */
+/* `block` and `duty` are parts of their own. */
 static const struct muster_layout muster_node_layout =
     MUSTER_LAYOUT(struct muster_node,
                   LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
-                           inside, coordinator, orchestrator, work),
+                           inside, coordinator, orchestrator, work, duty),
                   KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
                        sampled, inherited, drain_by, started, led, draining, stopped, cycle_due),
                   PART(struct muster_node, health, muster_health_layout),
@@ -64,6 +65,8 @@ static bool list_parts(struct muster_node *n, struct muster_state *s)
     n->plan->state(n->orchestrator, s);
     if (n->work)
         muster_work_state(n->work, s);
+    if (node_has_duty(n))
+        muster_duty_state(&n->duty, s);
     return true;
 }
 
@@ -90,6 +93,7 @@ int muster_node_describe(const struct muster_node *n, char *text, size_t size)
     n->kind->describe(n->coordinator, &t);
     if (n->work)
         muster_work_describe(n->work, &t);
+    muster_duty_describe(&n->duty, &t);
     if (n->started) { /* there is no orchestrator before START */
         muster_text_add(&t, " ");
         n->plan->describe(n->orchestrator, &t);

@@ -28,6 +28,7 @@ struct muster_node {
     struct muster_seal seal;
     struct muster_local_ledger local_ledger;
     struct muster_probe probe;
+    struct muster_duty duty;
     uint64_t inherited; /* the epoch for which the orchestrator has the ledger of former leaders */
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */

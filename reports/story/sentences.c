@@ -144,6 +144,17 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(NEWCOMER_WAITS) = {MUSTER_NOTABLE, "{p} has no vote yet: {data}"},
     NOTE(VOTER_ADMITTED) = {MUSTER_NOTABLE, "{p} has a vote from now on"},
     NOTE(FOREIGN_CLUSTER) = {MUSTER_HEADLINE, "{p} finds another cluster of its name: {data}"},
+    IN(PROGRAM) = {MUSTER_TRAFFIC, "{p} hears that a program has ended"},
+    OUT(PROGRAM) = {MUSTER_TRAFFIC, "{p} gives an order for a program: {operation}"},
+    WORLD(PROGRAM_UP) = {MUSTER_HEADLINE, "the program runs on {p}"},
+    WORLD(PROGRAM_TERM) = {MUSTER_NOTABLE, "the program on {p} gets TERM"},
+    WORLD(PROGRAM_DOWN) = {MUSTER_HEADLINE, "the program on {p} is gone: {end}"},
+    NOTE(PROGRAM_STARTED) = {MUSTER_DETAIL, "{p} starts the program"},
+    NOTE(PROGRAM_STOPPING) = {MUSTER_DETAIL, "{p} stops the program: {reason}"},
+    NOTE(PROGRAM_ENDED) = {MUSTER_DETAIL, "{p} knows that the program has ended"},
+    NOTE(PROGRAM_FAILED) = {MUSTER_NOTABLE, "{p} counts failure {failures} of the program"},
+    NOTE(ROLE_CHANGED) = {MUSTER_DETAIL, "{p} tells on_change of a new role or leader"},
+    NOTE(ON_CHANGE_FAILED) = {MUSTER_NOTABLE, "on_change has failed on {p}"},
 };
 
 static const char *const results[MUSTER_RESULT_COUNT] = {
@@ -183,6 +194,7 @@ static const char *const reasons_lost[MUSTER_LOST_COUNT] = {
     [MUSTER_LOST_STALLED] = "it stands still too often to act",
     [MUSTER_LOST_GAVE_UP] = "it gave up",
     [MUSTER_LOST_STUCK] = "it cannot act, and another member can",
+    [MUSTER_LOST_PROGRAM] = "its program keeps failing",
 };
 
 enum muster_weight muster_story_weight(uint16_t kind)

@@ -69,6 +69,7 @@ unit_tests = {
   'document': config_dep,
   'document_hostile': config_dep,
   'core_config': config_dep,
+  'duty_config': config_dep,
   'document_write': sim_dep,
   'shrink': sim_dep,
   'shrink_configs': sim_dep,
@@ -159,7 +160,8 @@ scripted_node_dep = declare_dependency(sources: files('../lib/scripted_node.c'),
 foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'node_store',
     'node_leave', 'node_local', 'node_operator', 'node_parts', 'node_pause', 'node_seal',
     'node_frozen', 'node_work', 'node_astra', 'node_bridge', 'node_ledger', 'node_fuzz',
-    'node_twin', 'node_voter', 'node_neighbours', 'node_local_ledger', 'node_stuck']
+    'node_twin', 'node_voter', 'node_neighbours', 'node_local_ledger', 'node_stuck',
+    'node_duty']
   program = executable('test_' + name, 'test_' + name + '.c',
     dependencies: [scripted_node_dep, cmocka_dep])
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())

@@ -15,6 +15,7 @@ const struct muster_schema_part *muster_schema_config_parts(void)
     static struct muster_node_config c;
     static const struct muster_schema_part parts[] = {
         {"Every member", muster_config_fields, &c.core},
+        {"Your program where the leader is", muster_duty_fields, &c.core},
         {"The enhanced orchestrator", muster_enhanced_fields, &c.enhanced},
         {"How actions are tried again", muster_attempt_fields, &c.enhanced.intents},
         {"Several files", muster_include_fields, NULL},

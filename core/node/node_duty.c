@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The duty within a member: see node_duty.h. */
+#include "core/node/node_duty.h"
+
+/* A released lease lets another member lead at once, so the program must have ended first. */
+static void keep_lease_for_program(struct muster_node *n)
+{
+    if (n->kind->keep_lease)
+        n->kind->keep_lease(n->coordinator, muster_duty_may_run(&n->duty));
+}
+
+bool node_duty_ended(struct muster_node *n, const struct muster_input *in,
+                     struct muster_effects *out)
+{
+    const enum muster_duty_wish wish = muster_duty_ended(&n->duty, in, out);
+    keep_lease_for_program(n);
+    if (wish == MUSTER_DUTY_HAND_OVER && n->kind->give_up)
+        n->kind->give_up(n->coordinator, n->now, out);
+    n->standing_known = false;
+    return wish == MUSTER_DUTY_SHUT_DOWN;
+}
+
+static struct muster_leadership leadership(const struct muster_node *n,
+                                           const struct muster_standing *s)
+{
+    if (n->kind->leadership)
+        return n->kind->leadership(n->coordinator);
+    return (struct muster_leadership){s->epoch, s->epoch > 0 ? n->place.names[n->place.index] : "",
+                                      s->until};
+}
+
+void node_duty_advance(struct muster_node *n, const struct muster_standing *s,
+                       struct muster_effects *out)
+{
+    const struct muster_leadership known = leadership(n, s);
+    const struct muster_duty_view view = {.now = n->now,
+                                          .epoch = known.epoch,
+                                          .leader = known.leader,
+                                          .is_own = s->leadership_lasts && known.epoch > 0,
+                                          .until = known.until,
+                                          .may_start = s->leads,
+                                          .yielding = s->yielding,
+                                          .draining = n->draining};
+    muster_duty_advance(&n->duty, &view, out);
+    keep_lease_for_program(n);
+}
+
+const struct muster_leader_program *muster_node_program(const struct muster_node *n)
+{
+    return n->cfg.duty.has_program ? &n->duty.program : NULL;
+}

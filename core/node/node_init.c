@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parts of a member: which ones its config asks for, their memory, and their first state. */
+#include "core/node/node_state.h"
+
+#include <assert.h>
+
+static const struct muster_coordinator_kind *coordinator_of(const struct muster_config *cfg,
+                                                            const struct muster_parts *parts)
+{
+    if (parts && parts->coordinator)
+        return parts->coordinator;
+    if (cfg->local)
+        return &muster_coordinator_local;
+    if (MUSTER_LEGACY_WIRE && cfg->wire == MUSTER_WIRE_ASTRA)
+        return &muster_coordinator_astra;
+    if (MUSTER_LEGACY_WIRE && cfg->wire == MUSTER_WIRE_BRIDGE)
+        return &muster_coordinator_bridge;
+    return &muster_coordinator_redis;
+}
+
+static const struct muster_orchestrator_kind *orchestrator_of(const struct muster_config *cfg,
+                                                              const struct muster_parts *parts)
+{
+    if (parts && parts->orchestrator)
+        return parts->orchestrator;
+    return cfg->enhanced ? &muster_orchestrator_enhanced : &muster_orchestrator_recovery;
+}
+
+static size_t aligned(size_t size)
+{
+    return (size + 15) & ~(size_t)15;
+}
+
+size_t muster_node_size(const struct muster_config *cfg, const struct muster_place *place,
+                        const struct muster_parts *parts)
+{
+    return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
+           aligned(coordinator_of(cfg, parts)->size(place)) +
+           (cfg->work_items > 0 ? muster_work_size(cfg) : 0);
+}
+
+void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
+                      const struct muster_place *place, const struct muster_parts *parts)
+{
+    char text[8];
+    assert(muster_config_check(cfg, 0, text, sizeof text) == NULL);
+    n->cfg = *cfg;
+    n->place = *place;
+    n->kind = coordinator_of(cfg, parts);
+    n->self.failed = MUSTER_COUNT_UNKNOWN;
+    n->promised_deadline = n->sample_at = n->drain_by = MUSTER_NEVER;
+    muster_health_unknown(&n->health);
+    muster_seal_init(&n->seal, &n->cfg, &n->place);
+    muster_local_ledger_init(&n->local_ledger, cfg->renew_every);
+    muster_probe_init(&n->probe, &n->cfg, &n->place);
+    muster_duty_init(&n->duty, &n->cfg.duty);
+    n->plan = orchestrator_of(cfg, parts);
+    n->orchestrator = n->block;
+    n->coordinator = n->block + aligned(n->plan->size(&n->cfg, &n->place));
+    n->kind->init(n->coordinator, &n->cfg, &n->place);
+    if (cfg->work_items == 0)
+        return;
+    n->work = (void *)((unsigned char *)n->coordinator + aligned(n->kind->size(&n->place)));
+    muster_work_init(n->work, &n->cfg, &n->place,
+                     parts && parts->work_strategy ? parts->work_strategy
+                                                   : &muster_work_rendezvous);
+}
