@@ -69,7 +69,8 @@ extern "C" {
     X(DISK_DUMP, "disk_dump")                                                                      \
     X(DISK_RESTORE, "disk_restore")                                                                \
     X(DISK_READ_ONLY, "disk_read_only")                                                            \
-    X(RESET_SILENT, "reset_silent")
+    X(RESET_SILENT, "reset_silent")                                                                \
+    X(PROGRAM, "program")
 
 enum muster_fault {
 #define X(id, name) MUSTER_FAULT_##id,

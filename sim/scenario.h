@@ -170,7 +170,8 @@ enum muster_disk_fault {
     X(PAUSE_RECOVERY, pause_recovery)                                                              \
     X(VOTER_INIT, voter_init)                                                                      \
     X(WORK, work)                                                                                  \
-    X(NAME, name)
+    X(NAME, name)                                                                                  \
+    X(PROGRAM, program)
 
 enum muster_verb_kind {
 #define X(id, name) MUSTER_DO_##id,
@@ -181,6 +182,17 @@ enum muster_verb_kind {
 
 /* The size of a health text (core/health/health.h). */
 #define MUSTER_HEALTH_TEXT_MAX 512
+
+/* How the programs of `while_leading` and `on_change` behave on a machine. */
+struct muster_program_way {
+    muster_dur exits_after; /* MUSTER_NEVER: it runs until it is stopped */
+    uint32_t code;
+    muster_dur stops_in, on_change_takes; /* MUSTER_NEVER: drawn each time */
+};
+#define MUSTER_PROGRAM_WAY_USUAL                                                                   \
+    {                                                                                              \
+        MUSTER_NEVER, 1, MUSTER_NEVER, MUSTER_NEVER                                                \
+    }
 
 enum muster_target_result { MUSTER_TARGET_SUCCESS, MUSTER_TARGET_FAIL, MUSTER_TARGET_HANG };
 /* For which commands a target is busy while it runs one for a leader. */
@@ -282,6 +294,7 @@ struct muster_entry {
             enum muster_disk_fault fault;
             muster_dur latency;
         } disk;
+        struct muster_program_way program;
         struct muster_order order; /* for every verb that is a command to a process */
         struct {
             struct muster_selection to; /* the first process is the successor */

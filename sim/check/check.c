@@ -72,6 +72,12 @@ bool muster_to_enhanced(const struct muster_world *w, uint32_t process)
     return c && c->enhanced;
 }
 
+bool muster_to_duty(const struct muster_world *w, uint32_t process)
+{
+    const struct muster_config *c = find_config(w, process);
+    return c && (c->duty.has_program || c->duty.has_on_change);
+}
+
 uint32_t muster_check_values(struct muster_bytes data, struct muster_flat_value *ret, uint32_t max)
 {
     uint32_t n = 0;

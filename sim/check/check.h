@@ -45,6 +45,7 @@
 #define ON_EACH_INPUT(record)                                                                      \
     {INPUT(START), record}, {INPUT(TIMER), record}, {INPUT(REPLY), record}, {INPUT(PUSH), record}, \
         {INPUT(MESSAGE), record}, {INPUT(DISK), record}, {INPUT(ACTION), record},                  \
+        {INPUT(PROGRAM), record},                                                                  \
     {                                                                                              \
         INPUT(COMMAND), record                                                                     \
     }
@@ -87,12 +88,13 @@ const struct muster_config *muster_check_config(const struct muster_world *w);
 const struct muster_config *muster_check_config_of(const struct muster_world *w, uint32_t process);
 
 /* Whom a property applies to (muster_property.applies): members of muster; those of a cluster with
- * others; of these, those that speak the native wire; those with the enhanced orchestrator.
- * MUSTER_NOBODY asks for what the scenario's config says. */
+ * others; of these, those that speak the native wire; those with the enhanced orchestrator; those
+ * with `while_leading` or `on_change`. MUSTER_NOBODY asks for what the scenario's config says. */
 bool muster_to_members(const struct muster_world *w, uint32_t process);
 bool muster_to_clustered(const struct muster_world *w, uint32_t process);
 bool muster_to_native_wire(const struct muster_world *w, uint32_t process);
 bool muster_to_enhanced(const struct muster_world *w, uint32_t process);
+bool muster_to_duty(const struct muster_world *w, uint32_t process);
 
 /* The cluster of a process: 0, or its own number where each is a cluster of its own. A property
  * keeps what it knows of a cluster in the state of the process with that number. */
@@ -236,7 +238,8 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(limits_kept) X(blast_radius_kept) X(dry_run_runs_nothing) X(orders_found) \
     X(recurrence_counted) X(dry_run_ends) X(local_not_paused) X(orders_stand_twice) \
     X(phase_answers) X(attempts_wait) X(success_verified) X(lease_cancels) X(metadata_passed_on) \
-    X(history_kept) X(work_once) X(work_for_the_healthy) X(refused_work_void) X(memory_bounded)
+    X(history_kept) X(work_once) X(work_for_the_healthy) X(refused_work_void) X(memory_bounded) \
+    X(one_program) X(program_within_lease) X(program_restarted) X(roles_told)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

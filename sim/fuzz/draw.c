@@ -182,7 +182,7 @@ static void draw_conditions(struct muster_plan *p, const struct muster_plan_fram
                                          .old = change && change->old,
                                          .changes = change,
                                      });
-    p->possible &= ~MUSTER_FAULT_BIT(ACKNOWLEDGE);
+    p->possible &= ~(MUSTER_FAULT_BIT(ACKNOWLEDGE) | MUSTER_FAULT_BIT(PROGRAM));
     if (below(r, 3) != 0)
         p->possible &= ~MUSTER_FAULT_BIT(WORK);
     if (below(r, 4) != 0)

@@ -224,6 +224,18 @@ static int write_disk(uint32_t fault, const struct muster_plan *p,
                     write_length(draw_length(r, MUSTER_MILLISECOND, 2 * p->pace), room), who);
 }
 
+static int write_program(const struct muster_plan *p, const struct muster_plan_frame *f,
+                         struct muster_random *r, char *text, size_t size)
+{
+    static const char *const keys[] = {"exits_after", "exits_after", "stops_in", "on_change_takes",
+                                       NULL};
+    char room[24];
+    const char *who = draw_who(f, r);
+    const char *key = draw_word(r, keys);
+    return snprintf(text, size, "program: %s, %s: %s", who, key,
+                    write_length(draw_length(r, MUSTER_MILLISECOND, 4 * p->pace), room));
+}
+
 /* Report an anomaly. Sometimes a burst of many reports of one type. */
 static int write_anomaly(struct muster_plan_entry *e, const struct muster_plan *p, const char *who,
                          struct muster_random *r)
@@ -339,6 +351,9 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
         break;
     case MUSTER_FAULT_HEALTH:
         n = write_health(f, r, e->what, size);
+        break;
+    case MUSTER_FAULT_PROGRAM:
+        n = write_program(p, f, r, e->what, size);
         break;
     case MUSTER_FAULT_TARGET:
     case MUSTER_FAULT_TARGET_UNFENCED:

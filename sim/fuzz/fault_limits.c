@@ -88,6 +88,8 @@ uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan
         set &= ~MUSTER_FAULT_BIT(ANOMALY); /* there is no type that a policy handles */
     if (config && config->work_items == 0)
         set &= ~MUSTER_FAULT_BIT(WORK);
+    if (!config || !(config->duty.has_program || config->duty.has_on_change))
+        set &= ~MUSTER_FAULT_BIT(PROGRAM);
     return set;
 }
 

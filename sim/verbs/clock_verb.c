@@ -85,6 +85,7 @@ static uint32_t change_clock(struct muster_world *w, uint32_t p, const struct mu
     struct process *x = &w->process[p];
     change(w, e->clock.which == MUSTER_CLOCK_LEASE ? &x->lease : &x->wall, (uint16_t)p, e);
     process_arm(w, p);
+    programs_arm(w, p);
     return p;
 }
 
@@ -96,6 +97,7 @@ static void end_drift(struct muster_world *w, uint32_t p, const struct muster_en
     muster_clock_change(e->clock.which == MUSTER_CLOCK_LEASE ? &x->lease : &x->wall, w->now, 0,
                         w->scenario->clock[x->member].drift_ppm);
     process_arm(w, p);
+    programs_arm(w, p);
 }
 
 static void end_clock(struct muster_world *w, const struct muster_entry *e,

@@ -15,6 +15,7 @@ sim_sources += files(
   'numbers.c',
   'observed.c',
   'processes.c',
+  'programs.c',
   'query.c',
   'selectors.c',
   'store_client.c',

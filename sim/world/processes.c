@@ -208,6 +208,9 @@ static void carry_out(struct muster_world *w, uint32_t p, const struct muster_ef
     case MUSTER_OUT_CANCEL:
         action_cancel(w, p, e->tag, number);
         break;
+    case MUSTER_OUT_PROGRAM:
+        programs_order(w, p, e, r.message, number);
+        break;
     case MUSTER_OUT_NOTE:
         break;
     }
@@ -494,6 +497,7 @@ void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash ho
     x->power_cuts += how != MUSTER_DISK_CACHED;
     muster_disk_crash(&x->disk, how, &x->disks);
     world_say(w, MUSTER_EVENT_CRASH, (uint16_t)p, how, 0, 0, 0, NULL);
+    programs_orphan(w, p, how != MUSTER_DISK_CACHED);
 }
 
 void process_pause(struct muster_world *w, uint32_t p)

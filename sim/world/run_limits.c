@@ -38,6 +38,7 @@ static enum source source_of(const struct event *e)
     case EV_REPLICATE:
     case EV_HEALTH:
     case EV_START:
+    case EV_GUARD:
     case EV_EXPECT:
         break;
     }

@@ -419,6 +419,9 @@ static void dispatch(struct muster_world *w, uint32_t slot)
         else if (e->incarnation == w->process[e->tag].incarnation)
             process_start(w, (uint32_t)e->tag); /* no fault: liveness must hold in spite of it */
         break;
+    case EV_GUARD:
+        programs_wake(w, e->process);
+        break;
     case EV_EXPECT:
         expect_on_time(w);
         break;

@@ -11,6 +11,7 @@
 #include "sim/world/counting.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
+#include "sim/world/programs.h"
 #include "sim/world/queue.h"
 #include "sim/world/virtual_clock.h"
 #include "sim/world/virtual_disk.h"
@@ -46,6 +47,7 @@ enum event_type {
     EV_HEALTH,      /* a health source changes */
     EV_START,       /* a member starts for the first time, later than at 0, or after its exit */
     EV_EXPECT,      /* expectations are checked */
+    EV_GUARD,       /* a program or its guard has something to do (programs.h) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -163,6 +165,7 @@ struct process {
     uint32_t request_mask; /* a bit for each used entry */
     struct run run[RUNS_MAX];
     uint32_t run_mask;
+    struct programs programs;
     struct muster_random links, to_store, from_store, disks, executor;
     uint32_t recent[MUSTER_SOURCES]; /* events near a limit (run_limits.h) */
     /* health source */

@@ -74,7 +74,8 @@ HANDLER(on_lost, struct process, p)
     uint64_t runs = muster_check_any(&p->runs);
     end_handover(w);
     if ((r->leader_lost.reason != MUSTER_LOST_SWITCHOVER &&
-         r->leader_lost.reason != MUSTER_LOST_STUCK) ||
+         r->leader_lost.reason != MUSTER_LOST_STUCK &&
+         r->leader_lost.reason != MUSTER_LOST_PROGRAM) ||
         p->successor == MUSTER_NOBODY)
         return;
     JUDGE(w, r, runs == 0, "gave epoch " U64 " up to %s while its intent " U64 " was still running",

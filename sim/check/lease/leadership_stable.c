@@ -32,7 +32,7 @@ HANDLER(on_lost, void, none)
         return;
     JUDGE(w, r,
           reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_STEP_DOWN ||
-              reason == MUSTER_LOST_SWITCHOVER,
+              reason == MUSTER_LOST_SWITCHOVER || reason == MUSTER_LOST_PROGRAM,
           "lost epoch " U64 " (%s) " SECONDS " after the last fault", r->leader_lost.epoch,
           reason < MUSTER_LOST_COUNT ? reasons[reason] : "?",
           SECONDS_OF(r->time - muster_world_calm_since(w)));
@@ -49,7 +49,7 @@ static const struct muster_on on[] = {{NOTE(LEADER_LOST), on_lost}, {0}};
 const struct muster_property muster_check_leadership_stable = {
     .name = "leadership_stable",
     .rule = "once faults and what they left behind are over, a leader loses the leadership only by "
-            "a shutdown or on an operator's word",
+            "a shutdown, on an operator's word, or because its program keeps failing",
     .explain =
         "At every change of the leader no cluster action runs for a while. In quiet times there is "
         "no reason for one: renewals are repeated several times within a lease (renew_every "
