@@ -3,6 +3,7 @@
 #include "core/flat.h"
 #include "live/daemon.h"
 #include "live/disk.h"
+#include "live/duty_commands.h"
 #include "live/health_file.h"
 #include "live/program_path.h"
 #include "live/store_check.h"
@@ -117,14 +118,26 @@ static void check_actions(struct check *c, const struct muster_live_config *conf
     }
 }
 
+static void check_duty(struct check *c, const struct muster_live_duty_config *duty)
+{
+    char text[512] = "";
+    char *const *command = duty->program ? duty->program : duty->on_change;
+    if (command)
+        print_result(c, muster_live_duty_can_run(duty, text, sizeof text), "program", command[0],
+                     text);
+}
+
 int muster_daemon_check(const struct muster_live_config *config, FILE *out)
 {
     struct check c = {.out = out, .good = true};
     if (uv_loop_init(&c.loop) != 0)
         return MUSTER_DAEMON_INTERNAL;
     check_state(&c, config);
-    check_health(&c, config);
-    check_actions(&c, config);
+    if (config->health[0])
+        check_health(&c, config);
+    if (config->health[0] || config->actions.count > 0)
+        check_actions(&c, config);
+    check_duty(&c, &config->duty);
     if (!muster_live_store_check_files(&config->store, c.text, sizeof c.text))
         print_result(&c, false, "store", c.text, "");
     else if (!config->core.local)

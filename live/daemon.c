@@ -3,8 +3,10 @@
 #include "live/daemon.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "live/duty_commands.h"
 #include "live/history_notes.h"
 #include "live/host.h"
+#include "live/lead_result.h"
 #include "live/log.h"
 #include "live/notify.h"
 #include "live/operator_fifo.h"
@@ -29,6 +31,8 @@ struct daemon {
     struct muster_live_recorder *recorder; /* null: not recording */
     struct muster_live_notify *notify;     /* null: there is no service manager */
     struct muster_live_reload *reload;     /* null: the member has not started */
+    struct muster_lead_result lead_result;
+    int signal; /* that asked for the shutdown; 0: none */
     bool asked, stopped;
 };
 
@@ -44,6 +48,7 @@ static void record(void *cookie, const struct muster_record *r)
     struct muster_live_history_line line;
     muster_live_log_record(&d->log, r);
     muster_live_notify_record(d->notify, r);
+    muster_lead_result_see(&d->lead_result, r);
     if (d->recorder)
         muster_live_recorder_add(d->recorder, r);
     if (muster_live_history_note_line(r, &d->log.words, muster_live_wall(), &line))
@@ -73,6 +78,7 @@ static void on_signal(uv_signal_t *handle, int number)
         return;
     }
     d->asked = true;
+    d->signal = number;
     say(d, MUSTER_LIVE_INFO, "stopping", strsignal(number));
     muster_live_host_command(d->host, MUSTER_VERB_SHUTDOWN, "");
 }
@@ -144,17 +150,22 @@ static bool open_all(struct daemon *d)
                                                .bootstrap = c->bootstrap,
                                                .store = c->core.local ? NULL : &c->store,
                                                .state = c->state,
-                                               .health = c->health,
+                                               .health = c->health[0] ? c->health : NULL,
                                                .anomalies = c->core.enhanced
                                                                 ? c->core.enhanced->active_for
                                                                 : 0,
                                                .actions = &c->actions,
+                                               .duty = &c->duty,
                                                .record = record,
                                                .say = say,
                                                .stopped = on_stopped,
                                                .cookie = d};
     if (!muster_live_store_check_files(&c->store, text, sizeof text)) {
         say(d, MUSTER_LIVE_ERROR, "store_secret_unusable", text);
+        return false;
+    }
+    if (!muster_live_duty_can_run(&c->duty, text, sizeof text)) {
+        say(d, MUSTER_LIVE_ERROR, "program_unusable", text);
         return false;
     }
     /* Open the host first: it locks the state folder, so that we never rename the recording of
@@ -228,6 +239,8 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
         muster_live_notify_ready(d.notify);
         uv_run(&d.loop, UV_RUN_DEFAULT);
         code = d.stopped ? 0 : EXIT_AT_ONCE;
+        if (d.stopped && config->lead_program)
+            code = muster_lead_result_code(&d.lead_result, d.signal);
     }
     close_all(&d);
     return code;

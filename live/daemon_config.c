@@ -9,6 +9,7 @@
 #include "config/process.h"
 #include "config/yaml/memory.h"
 #include "live/config_path.h"
+#include "live/duty_commands.h"
 #include "live/store_fields.h"
 
 #include <stdio.h>
@@ -99,6 +100,8 @@ static void load_store(struct loader *l, const struct muster_doc *root)
 static void load_health(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
+    if (!health && (muster_doc_get(root, "while_leading") || muster_doc_get(root, "on_change")))
+        return;
     if (!health) {
         muster_refuse(
             l->d, root->mark,
@@ -173,6 +176,23 @@ static void load_actions(struct loader *l, const struct muster_doc *root)
         memcpy(command->name, one->key, strlen(one->key) + 1);
         load_command(l, one, command);
     }
+}
+
+static void load_duty(struct loader *l, const struct muster_doc *root)
+{
+    struct muster_live_config *c = l->c;
+    c->duty = (struct muster_live_duty_config){.program = c->lead_program,
+                                               .node = c->actions.node,
+                                               .cluster = c->core.cluster,
+                                               .state = c->state,
+                                               .stop_timeout = c->core.duty.stop_timeout,
+                                               .has_terminal = c->lead_program != NULL};
+    if (c->core.duty.has_program && !c->lead_program)
+        c->duty.program =
+            muster_live_duty_command(muster_doc_get(root, "while_leading"), l->folder, c->memory);
+    if (c->core.duty.has_on_change)
+        c->duty.on_change =
+            muster_live_duty_command(muster_doc_get(root, "on_change"), l->folder, c->memory);
 }
 
 static void load_log(struct loader *l, const struct muster_doc *root)
@@ -259,6 +279,8 @@ static void keep_keys(struct muster_live_config *c, const struct muster_doc *roo
 static void load_all(struct loader *l, const struct muster_doc *root, bool local)
 {
     struct muster_live_config *c = l->c;
+    if (c->lead_program)
+        root = muster_live_duty_for_lead(root, c->lead_program, c->memory);
     muster_node_config_load(&c->node, root, muster_daemon_fields, l->d);
     c->core.local = c->core.local || local;
     load_members(l, root);
@@ -280,10 +302,18 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_recording(l, root);
     keep_keys(c, root);
     c->actions.node = c->place.index < c->place.count ? c->names[c->place.index] : "";
+    load_duty(l, root);
 }
 
 int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
                             struct muster_sources *sources, struct muster_diagnostics *d)
+{
+    return muster_live_config_load_lead(c, path, local, NULL, sources, d);
+}
+
+int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
+                                 char *const *program, struct muster_sources *sources,
+                                 struct muster_diagnostics *d)
 {
     uint32_t errors = d->errors;
     struct muster_document doc = {0};
@@ -294,6 +324,7 @@ int muster_live_config_load(struct muster_live_config *c, const char *path, bool
         muster_memory_short();
     c->path = muster_memory_copy(c->memory, path, strlen(path));
     c->forced_local = local;
+    c->lead_program = program;
     const char *slash = strrchr(path, '/');
     struct loader l = {c, d, ""};
     if (slash)

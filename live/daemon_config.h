@@ -15,6 +15,7 @@
  *          # or a path, several addresses, Sentinels: live/store_fields.h
  *   health: {file: /run/muster/health.json}
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
+ *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/while-leading.md
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
  *   log: {level: info, file: /var/log/muster/n1.log}   # default: standard output
@@ -30,6 +31,7 @@
 
 #include "config/node/node_config.h"
 #include "live/action.h"
+#include "live/duty_port.h"
 #include "live/store.h"
 
 #define MUSTER_LIVE_PATH_MAX 1023
@@ -56,15 +58,17 @@ struct muster_live_config {
     bool bootstrap;
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
+    struct muster_live_duty_config duty;
     enum muster_live_level log_level;
     char log_file[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     char state[MUSTER_LIVE_PATH_MAX + 1];
-    char health[MUSTER_LIVE_PATH_MAX + 1];
+    char health[MUSTER_LIVE_PATH_MAX + 1];    /* empty: none, for a member with a duty */
     char recording[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     uint64_t recording_max;                   /* bytes of all its parts */
     const char *names[MUSTER_MEMBERS_MAX];
-    const char *path;  /* of the file, and … */
-    bool forced_local; /* … the argument `local` that it was loaded with */
+    const char *path;          /* of the file, and … */
+    bool forced_local;         /* … the argument `local` that it was loaded with */
+    char *const *lead_program; /* of the command line of muster-lead; else null */
     const struct muster_live_key *keys;
     struct muster_memory *memory; /* owns the strings above */
 };
@@ -74,6 +78,11 @@ struct muster_live_config {
  * *c in either case. */
 int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
                             struct muster_sources *sources, struct muster_diagnostics *d);
+/* The same for muster-lead (live/duty_commands.h). program: ends with null, and outlives *c; null:
+ * as for musterd. */
+int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
+                                 char *const *program, struct muster_sources *sources,
+                                 struct muster_diagnostics *d);
 void muster_live_config_free(struct muster_live_config *c);
 
 #endif

@@ -24,6 +24,7 @@ struct muster_live_host {
     struct muster_live_disk *disk;
     struct muster_live_health *health;
     struct muster_live_executor *executor;
+    struct muster_live_duty *duty;
     bool started, inside, stopped, closing;
     muster_time last_now;
     uint64_t records, messages;
@@ -162,6 +163,10 @@ static void carry_out(struct muster_live_host *h, const struct muster_effect *e)
     case MUSTER_OUT_CANCEL:
         if (h->executor)
             muster_live_executor_cancel(h->executor, e->tag);
+        break;
+    case MUSTER_OUT_PROGRAM:
+        assert(h->duty);
+        muster_live_duty_begin(h->duty, e);
         break;
     case MUSTER_OUT_SEND: /* a datagram may be lost */
     case MUSTER_OUT_NOTE:
@@ -329,6 +334,8 @@ void muster_live_host_configure_ports(struct muster_live_host *h,
         muster_live_health_tell(h->health, ports->anomalies);
     if (h->executor)
         muster_live_executor_configure(h->executor, ports->actions);
+    if (h->duty)
+        muster_live_duty_configure(h->duty, ports->duty);
 }
 
 const void *muster_live_host_self(const struct muster_live_host *h)
@@ -361,6 +368,8 @@ static void create_ports(struct muster_live_host *h)
         muster_live_health_tell(h->health, h->o.anomalies);
     if (h->o.actions)
         h->executor = muster_live_executor_new(h->loop, h->o.actions, &sink);
+    if (h->o.duty)
+        h->duty = muster_live_duty_new(h->loop, h->o.duty, &sink);
 }
 
 struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
@@ -434,7 +443,8 @@ void muster_live_host_close(struct muster_live_host *h, void (*closed)(void *coo
     h->closing = true;
     h->closed = closed;
     h->closed_cookie = cookie;
-    h->open = 2u + (h->store != NULL) + (h->health != NULL) + (h->executor != NULL);
+    h->open =
+        2u + (h->store != NULL) + (h->health != NULL) + (h->executor != NULL) + (h->duty != NULL);
     uv_close((uv_handle_t *)&h->timer, on_timer_closed);
     uv_close((uv_handle_t *)&h->later, on_later_closed);
     if (h->store)
@@ -443,6 +453,8 @@ void muster_live_host_close(struct muster_live_host *h, void (*closed)(void *coo
         muster_live_health_close(h->health, on_part_closed, h);
     if (h->executor)
         muster_live_executor_close(h->executor, on_part_closed, h);
+    if (h->duty)
+        muster_live_duty_close(h->duty, on_part_closed, h);
     if (h->disk)
         muster_live_disk_close(h->disk);
 }

@@ -15,6 +15,7 @@
 #include "live/action.h"
 #include "live/clock.h"
 #include "live/disk.h"
+#include "live/duty_port.h"
 #include "live/store.h"
 #include "trace/record.h"
 
@@ -32,6 +33,7 @@ struct muster_live_host_options {
     const char *health;
     muster_dur anomalies; /* 0: the process handles none; else active_for of live/health_file.h */
     const struct muster_live_executor_config *actions;
+    const struct muster_live_duty_config *duty; /* needed if the process runs programs */
     /* Called for each record, before its effects are carried out; may be null. */
     void (*record)(void *cookie, const struct muster_record *r);
     /* Called with the ports' messages for the log; may be null. */

@@ -217,6 +217,8 @@ static enum muster_live_level level_of(uint16_t note)
     case MUSTER_NOTE_LEADER_LOST:
     case MUSTER_NOTE_STALLED:
     case MUSTER_NOTE_LOCAL_COOLDOWNS_LOST:
+    case MUSTER_NOTE_PROGRAM_FAILED:
+    case MUSTER_NOTE_ON_CHANGE_FAILED:
     case MUSTER_NOTE_STUCK:
     case MUSTER_NOTE_STORE_ERROR:
     case MUSTER_NOTE_STORE_LOST:

@@ -6,6 +6,7 @@
 #include "config/node/reload_rules.h"
 #include "config/yaml/fields.h"
 #include "core/node/reconfigure.h"
+#include "live/duty_commands.h"
 #include "live/memory_or_exit.h"
 #include "live/program_path.h"
 
@@ -97,6 +98,8 @@ static void check_daemon_keys(const struct muster_live_config *next,
         if (!may_change && has_changed(next, last, f->key))
             muster_reload_refuse(d, f->key);
     }
+    if (!next->health[0] != !last->health[0])
+        muster_reload_refuse(d, "health");
     if (!muster_live_store_is_same_server(&next->store, &last->store))
         muster_refuse(d, nowhere,
                       "the address and the database under 'store' cannot change in a running "
@@ -116,6 +119,10 @@ static void check_programs(const struct muster_live_config *next,
             muster_refuse(d, nowhere, "action '%s': '%.150s' is no program that can be started",
                           command->name, program);
     }
+    char text[MUSTER_RELOAD_TEXT_MAX];
+    if ((has_changed(next, last, "while_leading") || has_changed(next, last, "on_change")) &&
+        !muster_live_duty_can_run(&next->duty, text, sizeof text))
+        muster_refuse(d, nowhere, "%.250s", text);
 }
 
 static void check(const struct muster_live_reload *r, struct muster_live_config *next,
@@ -158,12 +165,15 @@ static void configure_ports(const struct muster_live_reload *r)
     const struct muster_live_config *c = muster_live_reload_config(r);
     struct muster_live_executor_config actions = c->actions;
     actions.stop_time = r->running.stop_time;
+    struct muster_live_duty_config duty = c->duty;
+    duty.stop_timeout = r->running.duty.stop_timeout;
     const struct muster_live_host_options ports = {.store = &c->store,
                                                    .health = c->health,
                                                    .anomalies = c->core.enhanced
                                                                     ? c->core.enhanced->active_for
                                                                     : 0,
-                                                   .actions = &actions};
+                                                   .actions = &actions,
+                                                   .duty = &duty};
     muster_live_host_configure_ports(r->parts.host, &ports);
 }
 
@@ -264,7 +274,8 @@ bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOA
     struct muster_diagnostics *d = live_alloc(sizeof *d);
     struct muster_sources sources = {0};
     muster_live_notify_reloading(r->parts.notify);
-    if (muster_live_config_load(next, first->path, first->forced_local, &sources, d) == 0)
+    if (muster_live_config_load_lead(next, first->path, first->forced_local, first->lead_program,
+                                     &sources, d) == 0)
         check(r, next, d);
     const int log_fd = open_log_file(next, d);
     add_errors(&result, d);

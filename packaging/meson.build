@@ -98,6 +98,8 @@ if live_dep.found()
   manual_pages += [
     [musterd_exe, '8', 'elect a leader and run recovery actions'],
     [fence_exe, '1', 'run a command at most once, and never for a former leader'],
+    [lead_exe, '1', 'run a program while this member leads'],
+    [guard_exe, '8', 'end the program of a leader before its lease ends'],
   ]
 endif
 help_to_man = find_program('help-to-man')

@@ -3,7 +3,7 @@ stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'changed-autho
   'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store', 'forgotten-lease',
   'founding', 'handover', 'joining-voter', 'leaving-voter',
   'limits', 'long-actions', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders',
-  'phases',
+  'phases', 'program',
   'policies', 'replaced-voter', 'several-at-once', 'smaller-electorate', 'trusted-lease',
   'trusted-operator', 'trusted-store', 'twin', 'upgrade', 'votes', 'wider-drift',
   'without-vote', 'work', 'work-load', 'zones']
@@ -71,5 +71,8 @@ meson.override_dependency('muster', muster_dep)
 if live_dep.found()
   musterd_exe = executable('musterd', 'musterd/main.c', dependencies: live_dep, install: true)
   fence_exe = executable('muster-fence', files('fence/command.c', 'fence/main.c'),
+    dependencies: fence_dep, install: true)
+  lead_exe = executable('muster-lead', 'lead/main.c', dependencies: live_dep, install: true)
+  guard_exe = executable('muster-guard', files('guard/main.c', 'guard/process_tree.c'),
     dependencies: fence_dep, install: true)
 endif

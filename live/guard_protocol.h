@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a member and the guard of its program (tools/guard) say to each other.
+ *
+ * The member runs `muster-guard LOCK PROGRAM [ARGUMENT…]` with a SOCK_SEQPACKET socket as
+ * descriptor MUSTER_GUARD_FD, in which the first limits wait already. Each packet is one of the
+ * structs below. After an upgrade a running member starts the new guard, so they never change. */
+#ifndef MUSTER_LIVE_GUARD_PROTOCOL_H
+#define MUSTER_LIVE_GUARD_PROTOCOL_H
+
+#include "core/port.h"
+
+#define MUSTER_GUARD_NAME "muster-guard"
+#define MUSTER_GUARD_FD   3
+
+/* Exit codes as in a shell. */
+#define MUSTER_CODE_CANNOT_RUN 126
+#define MUSTER_CODE_NOT_FOUND  127
+#define MUSTER_CODE_SIGNAL     128 /* + its number */
+
+/* From the member. The times are of CLOCK_BOOTTIME. Limits replace the former ones until the guard
+ * has begun to stop the program; from then on they can only bring KILL forward. */
+struct muster_guard_limits {
+    muster_time term_at, kill_at;
+    muster_dur stop_timeout; /* from TERM to KILL, when the guard stops the program by itself */
+};
+
+/* From the guard: once when the program has started, and once when all its processes are gone. */
+struct muster_guard_report {
+    uint32_t has_ended;
+    int32_t pid;   /* of the program, and of its process group; 0: it never started */
+    uint32_t end;  /* enum muster_program_end */
+    uint32_t code; /* of the program's first process */
+};
+
+#endif
