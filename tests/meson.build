@@ -37,6 +37,7 @@ if live_dep.found()
 endif
 
 if is_variable('muster_exe')
+  subdir('reloading')
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 600, is_parallel: false)
   # What a script can call, in scripts that check it themselves.

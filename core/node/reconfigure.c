@@ -22,4 +22,8 @@ void muster_node_adapt(struct muster_node *n, const struct muster_config *before
         muster_enhanced_recovery_adapt(n->orchestrator, &n->cfg, before, n->now);
     else
         muster_basic_recovery_adapt(n->orchestrator, &before->recovery, n->now);
+    /* Let the next input take the sample: a deadline in the past would look like a stall. */
+    const muster_time wanted = n->plan->sample_at(n->orchestrator);
+    n->sample_at =
+        muster_time_min(n->sample_at, muster_time_max(wanted, n->local_ledger.awaited_until));
 }
