@@ -135,6 +135,7 @@ static void init_daemon(struct daemon *d, const struct muster_live_config *c, in
     int error = uv_loop_init(&d->loop);
     assert(error == 0);
     (void)error;
+    muster_live_log_limit_repeats(&d->log, &d->loop);
     d->notify = muster_live_notify_open(&d->loop);
     signal(SIGPIPE, SIG_IGN);
     signal(SIGXFSZ, SIG_IGN); /* a file that may not grow is a disk that refuses a write */
@@ -202,6 +203,7 @@ static void close_all(struct daemon *d)
     muster_live_fifo_close(d->tell);
     muster_live_reload_close(d->reload);
     muster_live_notify_close(d->notify);
+    muster_live_log_stop_limiting(&d->log);
     if (d->host)
         muster_live_host_close(d->host, on_host_closed, d);
     if (d->term.data) {

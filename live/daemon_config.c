@@ -89,6 +89,10 @@ static void load_store(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *store = muster_field_part(muster_daemon_fields, root, "store", l->d);
     if (l->c->core.local)
         return;
+    if (!muster_doc_get(root, "store") && muster_doc_get(root, "redis")) {
+        muster_store_fields_load_legacy(&l->c->store, muster_doc_get(root, "redis"), l->d);
+        return;
+    }
     if (!store) {
         muster_refuse(l->d, root->mark,
                       "'store' is missing: where Redis is, such as store: {host: 127.0.0.1}");

@@ -2,7 +2,9 @@
 /* The daemon's log. */
 #include "live/log.h"
 
+#include "core/base/text.h"
 #include "core/coordinator/reply_errors.h"
+#include "live/log_words.h"
 #include "trace/line.h"
 
 #include <errno.h>
@@ -80,6 +82,7 @@ void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_
 
 void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config)
 {
+    log->config = config;
     log->words.action_count = config->recovery.action_count;
     for (uint32_t i = 0; i < config->recovery.action_count; i++)
         log->actions[i] = config->recovery.action[i].name;
@@ -112,10 +115,15 @@ static ssize_t write_some(int fd, const char *at, size_t size)
     return poll(&room, 1, 0) == 1 ? write(fd, at, size < PIPE_BUF ? size : PIPE_BUF) : -1;
 }
 
-/* End the line and write it. If nobody reads the pipe or terminal, the line is lost: a log that
- * cannot be written is no reason to stop leading. */
-static void end_line(struct muster_live_log *log, const char *line, char *at)
+/* End a line and write it. If nobody reads the pipe or terminal, the line is lost: a log that
+ * cannot be written is no reason to stop leading. repeated: 0 for a line that was not held. */
+static void write_line(void *cookie, const char *fields, uint64_t repeated)
 {
+    struct muster_live_log *log = cookie;
+    char line[LINE_MAX_ + 64];
+    char *at = muster_line_put(line, fields);
+    if (repeated > 0)
+        at = muster_line_number(put_key(at, "repeated"), repeated);
     *at++ = '}';
     *at++ = '\n';
     if (log->cut && write_some(log->fd, "\n", 1) != 1)
@@ -130,6 +138,51 @@ static void end_line(struct muster_live_log *log, const char *line, char *at)
     }
 }
 
+static void set_timer(struct muster_live_log *log);
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct muster_live_log *log = timer->data;
+    muster_log_repeats_flush(&log->repeats, muster_live_clock());
+    set_timer(log);
+}
+
+static void set_timer(struct muster_live_log *log)
+{
+    const muster_time due = muster_log_repeats_deadline(&log->repeats);
+    const muster_dur left = muster_time_since(due, muster_live_clock());
+    if (due != MUSTER_NEVER)
+        uv_timer_start(&log->timer, on_timer, left / MUSTER_MILLISECOND + 1, 0);
+}
+
+void muster_live_log_limit_repeats(struct muster_live_log *log, uv_loop_t *loop)
+{
+    log->repeats = (struct muster_log_repeats){.write = write_line, .cookie = log};
+    uv_timer_init(loop, &log->timer);
+    log->timer.data = log;
+    log->limits = true;
+}
+
+void muster_live_log_stop_limiting(struct muster_live_log *log)
+{
+    muster_log_repeats_flush(&log->repeats, MUSTER_NEVER);
+    uv_close((uv_handle_t *)&log->timer, NULL);
+    log->limits = false;
+}
+
+/* Write the line that reaches up to `at`, unless it repeats a trouble. At debug none is held. */
+static void end_line(struct muster_live_log *log, const char *line, char *at, const char *event,
+                     struct muster_bytes text)
+{
+    *at = '\0';
+    if (!log->limits || log->level == MUSTER_LIVE_DEBUG) {
+        write_line(log, line, 0);
+        return;
+    }
+    muster_log_repeats_add(&log->repeats, muster_live_clock(), event, text, line);
+    set_timer(log);
+}
+
 void muster_live_log_say(struct muster_live_log *log, enum muster_live_level level,
                          const char *event, const char *text)
 {
@@ -139,7 +192,7 @@ void muster_live_log_say(struct muster_live_log *log, enum muster_live_level lev
     char *at = begin_line(log, line, level, event);
     if (text[0])
         at = put_word(at, "text", text);
-    end_line(log, line, at);
+    end_line(log, line, at, event, muster_text_bytes(text));
 }
 
 bool muster_live_log_set_level(struct muster_live_log *log, const char *name)
@@ -180,7 +233,7 @@ static char *put_argument(const struct muster_live_log *log, char *at,
 {
     char name[32];
     muster_line_argument(type, i, name, sizeof name);
-    const char *word = muster_word_of(r, name, r->arg[i], &log->words);
+    const char *word = muster_log_word_of(r, name, r->arg[i], &log->words);
     bool hex = strchr(type->arg[i], ':') != NULL;
     if (word)
         return put_word(at, name, word);
@@ -194,42 +247,11 @@ static char *put_argument(const struct muster_live_log *log, char *at,
         snprintf(text, sizeof text, "0x%llx", (unsigned long long)r->arg[i]);
         return put_word(at, name, text);
     }
-    return muster_line_number(put_key(at, name), r->arg[i]);
-}
-
-/* The log level of a note. Notes of routine work are debug messages. */
-static enum muster_live_level level_of(uint16_t note)
-{
-    switch (note) {
-    case MUSTER_NOTE_LEASE_EXTENDED:
-    case MUSTER_NOTE_CONSENSUS:
-    case MUSTER_NOTE_WORK_ASSIGNED:
-    case MUSTER_NOTE_WORK_GRANTED:
-    case MUSTER_NOTE_HISTORY_DURABLE:
-        return MUSTER_LIVE_DEBUG;
-    case MUSTER_NOTE_DUPLICATE_ID:
-    case MUSTER_NOTE_BOOTSTRAP_REFUSED:
-    case MUSTER_NOTE_VOTER_UNFIT:
-    case MUSTER_NOTE_ORDERS_LOST:
-    case MUSTER_NOTE_FOREIGN_CLUSTER:
-        return MUSTER_LIVE_ERROR;
-    case MUSTER_NOTE_PROMISE_FAILED:
-    case MUSTER_NOTE_LEADER_LOST:
-    case MUSTER_NOTE_STALLED:
-    case MUSTER_NOTE_LOCAL_COOLDOWNS_LOST:
-    case MUSTER_NOTE_PROGRAM_FAILED:
-    case MUSTER_NOTE_ON_CHANGE_FAILED:
-    case MUSTER_NOTE_STUCK:
-    case MUSTER_NOTE_STORE_ERROR:
-    case MUSTER_NOTE_STORE_LOST:
-    case MUSTER_NOTE_WORK_REFUSED:
-    case MUSTER_NOTE_WORK_ALERT:
-    case MUSTER_NOTE_SETTING_DIFFERS:
-    case MUSTER_NOTE_NEWCOMER_WAITS:
-        return MUSTER_LIVE_WARNING;
-    default:
-        return MUSTER_LIVE_INFO;
-    }
+    at = muster_line_number(put_key(at, name), r->arg[i]);
+    word = muster_log_name_of(r, name, r->arg[i], &log->words, log->config);
+    char key[sizeof name + sizeof "_name"];
+    snprintf(key, sizeof key, "%s_name", name);
+    return word ? put_word(at, key, word) : at;
 }
 
 void muster_live_log_record(struct muster_live_log *log, const struct muster_record *r)
@@ -238,7 +260,7 @@ void muster_live_log_record(struct muster_live_log *log, const struct muster_rec
     const struct muster_event_type *type = muster_event_type(r->kind);
     bool note = r->kind >= MUSTER_EVENT_NOTE;
     uint16_t which = note ? (uint16_t)(r->kind - MUSTER_EVENT_NOTE) : 0;
-    enum muster_live_level level = note ? level_of(which) : MUSTER_LIVE_DEBUG;
+    enum muster_live_level level = muster_log_level_of(r);
     if (level < log->level)
         return;
     char *at = begin_line(log, line, level, type->name);
@@ -249,5 +271,5 @@ void muster_live_log_record(struct muster_live_log *log, const struct muster_rec
         at = put_text(at, "text", r->data.at, r->data.size);
     if (note && which == MUSTER_NOTE_STORE_ERROR && muster_reply_error_advice(r->data)[0])
         at = put_word(at, "advice", muster_reply_error_advice(r->data));
-    end_line(log, line, at);
+    end_line(log, line, at, type->name, r->data);
 }

@@ -4,13 +4,16 @@
  *   {"time":"2026-11-25T10:20:31.123Z","level":"info","node":"n1","event":"leader_elected",
  *    "epoch":3,"attempt":"0x1f","until":"4512.3s","until_in":"14.8s","text":…}
  * A note of the process is logged under its name in core/notes.h. Numbers that have a name are
- * printed as words. Times are on the lease clock; `until_in` counts from now.
+ * printed as words, or have the word beside them (live/log_words.h). A line that was held has
+ * `repeated`: how often it came since it was last written.
+ * Times are on the lease clock; `until_in` counts from now.
  */
 #ifndef MUSTER_LIVE_LOG_H
 #define MUSTER_LIVE_LOG_H
 
 #include "core/config.h"
 #include "live/clock.h"
+#include "live/log_repeats.h"
 #include "live/ports.h"
 #include "trace/words.h"
 
@@ -23,14 +26,23 @@ struct muster_live_log {
     const char *node;
     const char *actions[MUSTER_ACTIONS_MAX];
     struct muster_words words;
+    const struct muster_config *config; /* for the names of phases; may be null */
+    bool limits;                        /* repeated lines are held, and `timer` writes them later */
+    struct muster_log_repeats repeats;
+    uv_timer_t timer;
 };
 
 /* Begin a log on a descriptor, which stays open. A write to a pipe or a terminal never blocks.
  * place outlives the log. */
 void muster_live_log_init(struct muster_live_log *log, int fd, enum muster_live_level level,
                           const struct muster_place *place);
-/* Take the names of actions from this config, which stays valid until the next call. */
+/* Take the names of actions and phases from this config, which stays valid until the next call. */
 void muster_live_log_name_things(struct muster_live_log *log, const struct muster_config *config);
+
+/* From now on write a lasting trouble once a minute at most (live/log_repeats.h) … */
+void muster_live_log_limit_repeats(struct muster_live_log *log, uv_loop_t *loop);
+/* … until this call, which writes what is held. The loop must run once more afterwards. */
+void muster_live_log_stop_limiting(struct muster_live_log *log);
 
 /* Change the level by its name: "debug", "info", "warning" or "error". It lasts until the next
  * reload, and the log says so (log_level) at any level. False: there is no such level. */

@@ -42,6 +42,8 @@ live_sources = files(
   'inherited.c',
   'lead_result.c',
   'log.c',
+  'log_repeats.c',
+  'log_words.c',
   'notify.c',
   'operator_fifo.c',
   'program_path.c',

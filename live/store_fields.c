@@ -174,3 +174,37 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
         muster_doc_integer(database, 0, UINT16_MAX, &selected, d);
     s->database = (uint32_t)selected;
 }
+
+void muster_store_fields_load_legacy(struct muster_live_store_config *s,
+                                     const struct muster_doc *redis, struct muster_diagnostics *d)
+{
+    static const char *const keys[] = {"host", "port", "password", "db", "url", NULL};
+    const struct muster_doc *host = given(redis, "host"), *port = given(redis, "port"),
+                            *password = given(redis, "password"), *db = given(redis, "db"),
+                            *url = given(redis, "url");
+    uint64_t number = REDIS_PORT, selected = 0;
+    char meant[MUSTER_STORE_TEXT_MAX + 32];
+    muster_doc_keys(redis, keys, d);
+    if (!host) {
+        muster_refuse(d, redis->mark, "'redis' has no 'host'; write store: {host: 127.0.0.1}");
+        return;
+    }
+    muster_doc_text(host, s->place[0].host, sizeof s->place[0].host, d);
+    if (port)
+        muster_doc_integer(port, 1, UINT16_MAX, &number, d);
+    if (password)
+        muster_doc_text(password, s->password, sizeof s->password, d);
+    if (db)
+        muster_doc_integer(db, 0, UINT16_MAX, &selected, d);
+    s->places = 1;
+    s->place[0].port = (uint16_t)number;
+    s->database = (uint32_t)selected;
+    /* A url may ask for TLS or for another server. To pass over that would be a surprise. */
+    (void)snprintf(meant, sizeof meant, "redis://%s:%u/%u", s->place[0].host,
+                   (unsigned)s->place[0].port, (unsigned)s->database);
+    if (url && (!url->text || strcmp(url->text, meant) != 0))
+        muster_refuse(d, url->key_mark,
+                      "'url' is not read, and is not %.100s as the other keys say; remove it, or "
+                      "write 'store'",
+                      meant);
+}

@@ -19,4 +19,9 @@
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
                               const char *folder, struct muster_diagnostics *d);
 
+/* Read the mapping `redis` of the AstraGuard package in place of `store`: host, port, password, db,
+ * and a url that says the same. */
+void muster_store_fields_load_legacy(struct muster_live_store_config *s,
+                                     const struct muster_doc *redis, struct muster_diagnostics *d);
+
 #endif

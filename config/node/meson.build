@@ -11,6 +11,7 @@ config_sources += files(
   'enhanced_fields.c',
   'enhanced_write.c',
   'include.c',
+  'legacy_keys.c',
   'member_names.c',
   'merge.c',
   'named_actions.c',

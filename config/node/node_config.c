@@ -6,6 +6,7 @@
 #include "config/node/action_fields.h"
 #include "config/node/enhanced_fields.h"
 #include "config/node/enhanced_parts.h"
+#include "config/node/legacy_keys.h"
 #include "core/base/config_fields.h"
 
 #include <inttypes.h>
@@ -188,6 +189,7 @@ int muster_node_config_load(struct muster_node_config *c, const struct muster_do
     (void)muster_core_config_load(&c->core, mapping, &keys, d);
     if (!mapping || mapping->kind != MUSTER_NODE_MAPPING)
         return d->errors == errors ? 0 : MUSTER_E_INVALID;
+    muster_legacy_keys_explain(mapping, d);
     struct choice chosen = choose(&e, mapping);
     if (chosen.enhanced)
         load_enhanced(&e, mapping, &chosen);

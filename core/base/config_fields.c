@@ -128,6 +128,8 @@ const struct muster_field muster_config_fields[] = {
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME,
           .example = "{safe_mode: 300s}"),
     FIELD("logging", IDLE, "has no effect"),
+    FIELD("services", IDLE, "has no effect"),
+    FIELD("redis", ANY, "the AstraGuard package's name for `store` of musterd"),
     {0},
 };
 

@@ -36,3 +36,4 @@ test('while-leading', find_program('while-leading'), suite: 'live', timeout: 240
   is_parallel: false, depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
 test('never-twice', find_program('never-twice'), suite: 'live', timeout: 300, is_parallel: false,
   depends: guard_exe, args: [musterd_exe, muster_exe, live_writer])
+test('log-lines', find_program('log-lines'), suite: 'live', timeout: 240, args: musterd_exe)

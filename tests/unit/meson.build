@@ -58,6 +58,7 @@ unit_tests = {
   'lease': core_dep,
   'lease_rests': core_dep,
   'electorate': config_dep,
+  'reload_rules': config_dep,
   'work_choose': core_dep,
   'work_record': core_dep,
   'work_submitter': core_dep,
@@ -167,6 +168,10 @@ foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'nod
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())
 endforeach
 
+test('node_reconfigure', executable('test_node_reconfigure', 'test_node_reconfigure.c',
+    '../lib/next_config.c', dependencies: [scripted_node_dep, config_dep, cmocka_dep]),
+  suite: 'unit', timeout: 120)
+
 # The ports of a real machine, on loops of their own.
 if live_dep.found()
   live_tests = {
@@ -176,6 +181,7 @@ if live_dep.found()
     'live_action_stop': live_dep,
     'live_daemon_config': live_dep,
     'live_recorder': live_dep,
+    'log_repeats': live_dep,
   }
   foreach name, dependency : live_tests
     program = executable('test_' + name, 'test_' + name + '.c',

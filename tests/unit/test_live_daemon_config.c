@@ -194,18 +194,18 @@ TEST(member_that_is_none_is_refused)
 }
 
 #define BUT_STORE "node: n1\nmembers: [n1]\nstate: s\nhealth: {file: h}\nstore: "
-#define STORE_REFUSES(text, ...)                                                                   \
+#define STORE_STORE_REFUSES(text, ...)                                                             \
     refuses(BUT_STORE text "\n", (const char *const[]){__VA_ARGS__, NULL})
 
 TEST(store_is_in_one_place)
 {
     static const char either[] =
         "the store has either a 'host', 'addresses', a 'sentinel' or a 'path' of a Unix socket";
-    STORE_REFUSES("{host: r, path: /run/r.sock}", either);
-    STORE_REFUSES("{host: r, addresses: [r]}", either);
-    STORE_REFUSES("{port: 70000}", "'70000' is out of range; expected 1..65535", either);
-    STORE_REFUSES("{addresses: [r], port: 7000}",
-                  "'port' belongs to a 'host'; an address has its own, as in a:7000");
+    STORE_STORE_REFUSES("{host: r, path: /run/r.sock}", either);
+    STORE_STORE_REFUSES("{host: r, addresses: [r]}", either);
+    STORE_STORE_REFUSES("{port: 70000}", "'70000' is out of range; expected 1..65535", either);
+    STORE_STORE_REFUSES("{addresses: [r], port: 7000}",
+                        "'port' belongs to a 'host'; an address has its own, as in a:7000");
     load(BUT_STORE "{path: /run/r.sock, port: 7000}\n"); /* without effect */
     assert_int_equal(f.error, 0);
     assert_string_equal(f.c.store.path, "/run/r.sock");
@@ -228,16 +228,16 @@ TEST(store_has_several_addresses)
         assert_int_equal(f.c.store.place[i].port, expected[i].port);
     }
     drop();
-    STORE_REFUSES("{addresses: ['r:', 'r:x', 'r:70000', '[::1]7', ':1', '[]:1']}",
-                  "'r:' is no address, such as redis-1:6379",
-                  "'r:x' is no address, such as redis-1:6379",
-                  "'r:70000' is no address, such as redis-1:6379",
-                  "'[::1]7' is no address, such as redis-1:6379",
-                  "':1' is no address, such as redis-1:6379",
-                  "'[]:1' is no address, such as redis-1:6379");
-    STORE_REFUSES("{addresses: []}", "a list of addresses needs one");
-    STORE_REFUSES("{addresses: [a, b, c, d, e, f, g, h, i]}", "more than 8 addresses");
-    STORE_REFUSES("{addresses: r1}", "expected a list such as [redis-1, redis-2], not 'r1'");
+    STORE_STORE_REFUSES("{addresses: ['r:', 'r:x', 'r:70000', '[::1]7', ':1', '[]:1']}",
+                        "'r:' is no address, such as redis-1:6379",
+                        "'r:x' is no address, such as redis-1:6379",
+                        "'r:70000' is no address, such as redis-1:6379",
+                        "'[::1]7' is no address, such as redis-1:6379",
+                        "':1' is no address, such as redis-1:6379",
+                        "'[]:1' is no address, such as redis-1:6379");
+    STORE_STORE_REFUSES("{addresses: []}", "a list of addresses needs one");
+    STORE_STORE_REFUSES("{addresses: [a, b, c, d, e, f, g, h, i]}", "more than 8 addresses");
+    STORE_STORE_REFUSES("{addresses: r1}", "expected a list such as [redis-1, redis-2], not 'r1'");
 }
 
 TEST(store_is_where_sentinels_say)
@@ -254,13 +254,14 @@ TEST(store_is_where_sentinels_say)
     assert_string_equal(s->password, "hidden");
     assert_string_equal(f.c.store.password, "p");
     drop();
-    STORE_REFUSES("{sentinel: {master: m}}",
-                  "'sentinel' needs 'master', the name of the primary there, and 'addresses'");
-    STORE_REFUSES("{sentinel: {master: m, addresses: [s], user: u}}",
-                  "there is a 'user' and no 'password'");
-    STORE_REFUSES("{sentinel: {mastr: m, addresses: [s]}}",
-                  "unknown key 'mastr', did you mean 'master'?",
-                  "'sentinel' needs 'master', the name of the primary there, and 'addresses'");
+    STORE_STORE_REFUSES(
+        "{sentinel: {master: m}}",
+        "'sentinel' needs 'master', the name of the primary there, and 'addresses'");
+    STORE_STORE_REFUSES("{sentinel: {master: m, addresses: [s], user: u}}",
+                        "there is a 'user' and no 'password'");
+    STORE_STORE_REFUSES(
+        "{sentinel: {mastr: m, addresses: [s]}}", "unknown key 'mastr', did you mean 'master'?",
+        "'sentinel' needs 'master', the name of the primary there, and 'addresses'");
 }
 
 TEST(unsafe_timing_is_refused_here_too)
@@ -377,4 +378,35 @@ TEST(list_or_empty_file_is_no_config)
     load("");
     assert_int_equal(f.error, MUSTER_E_INVALID);
     drop();
+}
+
+#define REFUSES(text, ...) refuses(text, (const char *const[]){__VA_ARGS__, NULL})
+#define WITHOUT_STORE      "node: n1\nmembers: [n1]\nstate: state\nhealth: {file: h.json}\n"
+#define REDIS_NOTE                                                                                 \
+    "musterd reads 'redis' as 'store', in which 'db' is called 'database', and there is no 'url'"
+
+TEST(the_legacy_key_redis_stands_for_a_store_that_is_missing)
+{
+    load(WITHOUT_STORE "redis: {host: r, port: 7, password: '', db: 3, url: 'redis://r:7/3'}");
+    assert_int_equal(f.error, 0);
+    assert_string_equal(f.c.store.place[0].host, "r");
+    assert_int_equal(f.c.store.place[0].port, 7);
+    assert_int_equal(f.c.core.database, 3);
+    assert_string_equal(f.d.at[0].text, REDIS_NOTE);
+    drop();
+    load(GOOD "redis: {host: r}");
+    assert_string_equal(f.c.store.place[0].host, "::1");
+    assert_string_equal(f.d.at[0].text, "'redis' has no effect beside 'store'");
+    drop();
+}
+
+TEST(what_the_legacy_key_redis_cannot_say_is_refused)
+{
+    REFUSES(WITHOUT_STORE "redis: {host: r, url: 'rediss://r:6379/0'}", REDIS_NOTE,
+            "'url' is not read, and is not redis://r:6379/0 as the other keys say; remove it, or "
+            "write 'store'");
+    REFUSES(WITHOUT_STORE "redis: {host: r, ssl: true}", REDIS_NOTE,
+            "unknown key 'ssl'; expected one of host, port, password, db, url");
+    REFUSES(WITHOUT_STORE "redis: redis://r", REDIS_NOTE,
+            "'redis' has no 'host'; write store: {host: 127.0.0.1}");
 }

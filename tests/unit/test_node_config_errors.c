@@ -326,6 +326,8 @@ TEST(keys_without_meaning_are_noted_once_each)
           " threshold_multiplier: 1}}\n"
           "global: {log_all_decisions: true}\n",
           "1:1: note: 'logging' has no effect here", "2:32: note: 'description' has no effect here",
+          "1:11: note: in place of 'logging.level': musterd has log: {level: debug}, info, warning "
+          "or error",
           "4:10: note: 'log_all_decisions' has no effect here",
           "3:30: note: 'threshold_multiplier' has no effect here");
 }
