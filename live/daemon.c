@@ -196,6 +196,10 @@ static void watch_signal(struct daemon *d, uv_signal_t *handle, uv_signal_cb see
     uv_signal_init(&d->loop, handle);
     handle->data = d;
     uv_signal_start(handle, seen, number);
+    sigset_t one; /* the program may have blocked it until now */
+    sigemptyset(&one);
+    sigaddset(&one, number);
+    pthread_sigmask(SIG_UNBLOCK, &one, NULL);
 }
 
 static void close_all(struct daemon *d)

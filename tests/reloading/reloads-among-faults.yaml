@@ -1,5 +1,5 @@
-# Leases of 3 s, 15 s and 40 s follow each other, while the leader stands still, is cut off or
-# killed, and Redis forgets the leader record.
+# Leases of 8 s, 15 s and 40 s follow each other, while the leader stands still, is cut off or
+# killed, and Redis forgets the leader record. Until the first fault the leader stays.
 version: 1
 name: reloads-among-faults
 defends: R5, a voter waits for the lease that it has backed, whatever it reloads
@@ -11,8 +11,8 @@ cluster:
   config:
     one_of:
       - {bootstrap: true, lease_ttl: 15s}
-      - {bootstrap: true, lease_ttl: 3s, heartbeat_every: 2s, vote_ttl: 15s}
-      - {bootstrap: true, lease_ttl: 40s, renew_deadline: 39s, max_clock_drift_ppm: 2000}
+      - {bootstrap: true, lease_ttl: 8s, heartbeat_every: 2s, vote_ttl: 15s}
+      - {bootstrap: true, lease_ttl: 40s, renew_deadline: 39s, poll_every: 1500ms, max_clock_drift_ppm: 2000}
 timeline:
   - {at: 100s, pause: leader, for: 30s, optional: true}
   - {at: 101s, store: evict, key: leader, optional: true}

@@ -3,6 +3,7 @@
 #include "live/daemon.h"
 #include "live/inherited.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -72,10 +73,21 @@ static int run(const struct arguments *a)
     return code;
 }
 
+/* SIGHUP and SIGUSR1 would end the daemon while it starts. Let them wait for its loop. */
+static void hold_signals(void)
+{
+    sigset_t waiting;
+    sigemptyset(&waiting);
+    sigaddset(&waiting, SIGHUP);
+    sigaddset(&waiting, SIGUSR1);
+    sigprocmask(SIG_BLOCK, &waiting, NULL);
+}
+
 int main(int argc, char **argv)
 {
     struct arguments a = {0};
     muster_live_tidy_inherited();
+    hold_signals();
     if (argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0)) {
         fputs(usage, stdout);
         return 0;
