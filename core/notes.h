@@ -166,14 +166,14 @@ extern "C" {
       "the program of while_leading was handed to its guard")                                      \
     X(PROGRAM_STOPPING, program_stopping, (epoch, reason),                                         \
       "the program is to get TERM, then KILL (enum muster_stop_reason)")                           \
-    X(PROGRAM_ENDED, program_ended, (epoch, end, code),                                            \
+    X(PROGRAM_ENDED, program_ended, (epoch, how, code),                                            \
       "all processes of the program are gone (enum muster_program_end; code: as in a shell)")      \
     X(PROGRAM_FAILED, program_failed, (epoch, failures, delay, gives_up),                          \
       "the program ended by itself: it starts again after the delay, unless the member gives up "  \
       "and another one can take over")                                                             \
     X(ROLE_CHANGED, role_changed, (leads, epoch),                                                  \
       "on_change is to be told of a new role or leader (text: the leader, if known)")              \
-    X(ON_CHANGE_FAILED, on_change_failed, (end, code),                                             \
+    X(ON_CHANGE_FAILED, on_change_failed, (how, code),                                             \
       "on_change failed or was killed (enum muster_program_end); it is not called again for this")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer

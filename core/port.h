@@ -150,7 +150,7 @@ struct muster_input {
             uint64_t verb; /* enum muster_verb */
         } command;
         struct {
-            uint64_t end;  /* enum muster_program_end */
+            uint64_t how;  /* enum muster_program_end */
             uint64_t code; /* as in a shell: the exit code, or 128 + the signal */
         } program;
     };

@@ -96,7 +96,7 @@ static void end_child(struct child *c)
 {
     const struct muster_live_sink sink = c->port->sink;
     struct muster_input in = {.kind = MUSTER_IN_PROGRAM, .tag = c->tag};
-    in.program.end = c->report.end;
+    in.program.how = c->report.end;
     in.program.code = c->report.code;
     close_child(c);
     sink.input(sink.host, &in);

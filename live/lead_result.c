@@ -9,7 +9,7 @@ void muster_lead_result_see(struct muster_lead_result *result, const struct must
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_DRAINING) {
         result->draining = true;
     } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_PROGRAM_ENDED) {
-        result->has_code = r->program_ended.end != MUSTER_END_SKIPPED;
+        result->has_code = r->program_ended.how != MUSTER_END_SKIPPED;
         result->code = (int)r->program_ended.code;
     } else if (r->kind < MUSTER_EVENT_EFFECT && !result->draining) {
         result->has_code = false; /* a further input: the member has gone on after that run */

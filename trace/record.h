@@ -44,7 +44,7 @@ extern "C" {
     X(ACTION, "in.action", in_action, (result, attempt, epoch), MUSTER_DATA_TEXT,                  \
       "an action ended")                                                                           \
     X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator's verb")           \
-    X(PROGRAM, "in.program", in_program, (end, code), MUSTER_DATA_NONE,                            \
+    X(PROGRAM, "in.program", in_program, (how, code), MUSTER_DATA_NONE,                            \
       "a program of the user ended")
 #define MUSTER_EFFECT_TABLE(X, HEX, NONE)                                                          \
     X(REQUEST, "out.request", out_request, (endpoint, timeout, master), MUSTER_DATA_FLAT,          \
@@ -121,7 +121,7 @@ extern "C" {
     X(PROGRAM_UP, "program_up", program_up, (epoch),                                               \
       "a guard started the program of while_leading")                                              \
     X(PROGRAM_TERM, "program_term", program_term, (epoch), "a guard sent TERM to its program")     \
-    X(PROGRAM_DOWN, "program_down", program_down, (epoch, end, code),                              \
+    X(PROGRAM_DOWN, "program_down", program_down, (epoch, how, code),                              \
       "the program of while_leading is gone (enum muster_program_end)")
 
 /* The same table as texts, as MUSTER_NOTES. */

@@ -104,7 +104,7 @@ const char *muster_word_of(const struct muster_record *r, const char *argument, 
         return WORD(stop_words, value);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM && strcmp(argument, "operation") == 0)
         return WORD(program_words, value);
-    if (strcmp(argument, "end") == 0)
+    if (strcmp(argument, "how") == 0)
         return WORD(end_words, value);
     if (note == MUSTER_NOTE_FALLBACK && strcmp(argument, "cause") == 0)
         return muster_fallback_cause_text(value);

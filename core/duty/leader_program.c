@@ -103,11 +103,11 @@ enum muster_duty_wish leader_program_ended(struct muster_duty *d, const struct m
     struct muster_leader_program *p = &d->program;
     const bool was_wanted = p->state == MUSTER_PROGRAM_RUNNING;
     p->state = MUSTER_PROGRAM_IDLE;
-    muster_put_note(out, MUSTER_NOTE_PROGRAM_ENDED, p->epoch, in->program.end, in->program.code);
+    muster_put_note(out, MUSTER_NOTE_PROGRAM_ENDED, p->epoch, in->program.how, in->program.code);
     if (muster_time_since(in->now, p->started_at) >= d->cfg->reset_after)
         p->failures = 0;
     /* The guard ends a healthy program, too, when the member stands still. That is no failure. */
-    if (in->program.end != MUSTER_END_EXITED)
+    if (in->program.how != MUSTER_END_EXITED)
         return MUSTER_DUTY_GO_ON;
     if (d->cfg->stops_on_exit)
         return MUSTER_DUTY_SHUT_DOWN;

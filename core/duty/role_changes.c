@@ -60,6 +60,6 @@ void role_changes_ended(struct muster_duty *d, const struct muster_input *in,
                         struct muster_effects *out)
 {
     d->changes.is_called = false;
-    if (in->program.end != MUSTER_END_EXITED || in->program.code != 0)
-        muster_put_note(out, MUSTER_NOTE_ON_CHANGE_FAILED, in->program.end, in->program.code);
+    if (in->program.how != MUSTER_END_EXITED || in->program.code != 0)
+        muster_put_note(out, MUSTER_NOTE_ON_CHANGE_FAILED, in->program.how, in->program.code);
 }

@@ -28,7 +28,7 @@ static const struct muster_effect *order(enum muster_program_operation operation
 static void end(uint64_t tag, enum muster_program_end how, uint64_t code)
 {
     struct muster_input in = {.kind = MUSTER_IN_PROGRAM, .tag = tag};
-    in.program.end = how;
+    in.program.how = how;
     in.program.code = code;
     node_input(n, &in);
 }

@@ -65,7 +65,7 @@ HANDLER(on_ended, struct leader, l)
     l->may_hand_over |= l->was_stopped;
     if (r->clock - l->started_at >= c->reset_after)
         l->failures = 0;
-    if (l->was_stopped || r->in_program.end != MUSTER_END_EXITED)
+    if (l->was_stopped || r->in_program.how != MUSTER_END_EXITED)
         return;
     l->failures++;
     l->restart_at = r->clock + pause_after(c, l->failures);

@@ -69,7 +69,7 @@ static void judge_lease(struct muster_world *w, uint32_t process, const struct r
 HANDLER(on_down, struct run, run)
 {
     const muster_dur had = run->term_at > 0 ? muster_time_since(clock_of(w, r), run->term_at) : 0;
-    const bool by_guard = r->program_down.end == MUSTER_END_KILLED && r->program_down.code != 0;
+    const bool by_guard = r->program_down.how == MUSTER_END_KILLED && r->program_down.code != 0;
     judge_lease(w, r->process, run);
     JUDGE(w, r, !by_guard || had + ROUNDING >= run->stop_timeout,
           "kills the program " SECONDS " after TERM, and its stop_timeout is " SECONDS,
