@@ -112,6 +112,8 @@ static uint32_t strike(struct muster_world *w, uint32_t p, const struct muster_e
 
 static void repair(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
+    if (e->disk.fault == MUSTER_DISK_FAULT_SLOW) /* operations that have begun stay slow */
+        w->calm_since = muster_time_max(w->calm_since, w->process[p].disk_free);
     if (!is_copy(e))
         set_disk(w, p, MUSTER_DISK_FAULT_GOOD, 0, 0);
 }
