@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The properties of Raft: figure 3 of the paper, what a restart must keep, and progress. They use
- * only public headers, so this file can be copied and changed. */
+ * only public headers, so this file can be copied and changed. Election safety is built in, as
+ * `one_leader_per_epoch`. */
 #include "wrap/raft_properties.h"
 
 #include "sim/world.h"
@@ -9,7 +10,7 @@
 #include <string.h>
 
 #define NOTE(note) (uint16_t)(MUSTER_EVENT_NOTE + (note))
-#define WINDOW     2048                 /* the newest indexes and terms that are compared */
+#define WINDOW     2048                 /* the newest indexes that are compared */
 #define PATIENCE   (10 * MUSTER_SECOND) /* without faults, to elect a leader and to catch up */
 #define ASSUMES    (MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE)
 
@@ -136,38 +137,6 @@ static void follow_commit(void *own, struct muster_world *w, const struct muster
         h->last = i;
     }
 }
-
-/* ---- election safety ---- */
-
-struct winner {
-    uint64_t term;
-    uint32_t process;
-};
-
-static void check_election(void *own, struct muster_world *w, const struct muster_record *r)
-{
-    const uint64_t term = r->leader_elected.epoch;
-    struct winner *winner = (struct winner *)own + term % WINDOW;
-    muster_judged(w);
-    if (term > 0 && winner->term == term && winner->process != r->process)
-        muster_violated(w, "%s and %s both lead in term %" PRIu64,
-                        muster_world_name(w, winner->process), muster_world_name(w, r->process),
-                        term);
-    *winner = (struct winner){term, r->process};
-}
-
-static const struct muster_property election_safety = {
-    .name = "raft_election_safety",
-    .rule = "at most one member leads in a term",
-    .explain = "A member votes once in a term, and two majorities share a member. Two leaders of "
-               "one term would give different entries the same index and term.",
-    .class = MUSTER_SAFETY,
-    .assumes = ASSUMES,
-    .by_default = true,
-    .on = (const struct muster_on[]){{NOTE(MUSTER_NOTE_LEADER_ELECTED), check_election}, {0}},
-    .shared = WINDOW * sizeof(struct winner),
-    .applies = is_wrapped,
-};
 
 /* ---- term and vote are kept ---- */
 
@@ -484,7 +453,7 @@ static void check_progress(void *self, struct muster_world *w)
         leader = p->leads && (!leader || p->due > leader->due) ? p : leader;
     }
     if (!is_wrapped(w, 0) || running <= muster_world_members(w) / 2 ||
-        muster_world_now(w) - muster_world_calm_since(w) < PATIENCE)
+        muster_time_since(muster_world_now(w), muster_world_calm_since(w)) < PATIENCE)
         return;
     muster_judged(w);
     if (!leader)
@@ -522,6 +491,6 @@ static const struct muster_property progress = {
 };
 
 const struct muster_property *const muster_raft_properties[] = {
-    &election_safety,      &vote_kept,       &log_matching, &log_kept, &leader_completeness,
-    &state_machine_safety, &commit_is_final, &progress,     NULL,
+    &vote_kept,       &log_matching, &log_kept, &leader_completeness, &state_machine_safety,
+    &commit_is_final, &progress,     NULL,
 };

@@ -82,10 +82,12 @@ void muster_wrap_sync_then(uint32_t file, void (*callback)(void *arg), void *arg
     start_background_sync(file);
 }
 
-void wrap_files_read(void)
+/* One read at a time, so that a disk that is slow for a moment delays only one. */
+void wrap_files_read(const struct wrap_member *m)
 {
-    for (uint32_t file = 0; file < MUSTER_DISK_FILES; file++)
-        enqueue_operation(MUSTER_DISK_READ, file, 0, (struct muster_bytes){0}, 0);
+    const uint32_t file = MUSTER_DISK_FILES - m->unread;
+    if (m->unread > 0)
+        enqueue_operation(MUSTER_DISK_READ, file, m->file[file].size, (struct muster_bytes){0}, 0);
 }
 
 static void on_failure(struct wrap_member *m, const struct muster_input *in)
@@ -107,10 +109,8 @@ void wrap_files_on_disk(struct wrap_member *m, const struct muster_input *in)
         on_failure(m, in);
     } else if (in->disk.operation == MUSTER_DISK_READ) {
         write_copy(f, f->size, in->data);
-        if (in->data.size == MUSTER_DISK_READ_MAX)
-            enqueue_operation(MUSTER_DISK_READ, file, f->size, (struct muster_bytes){0}, 0);
-        else
-            m->unread--;
+        m->unread -= in->data.size < MUSTER_DISK_READ_MAX;
+        wrap_files_read(m);
     } else if (in->tag == WRAP_BLOCKING) {
         m->blocked = false;
     } else if (in->disk.operation == MUSTER_DISK_SYNC && !m->exiting) {

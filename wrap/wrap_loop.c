@@ -223,7 +223,7 @@ void wrap_handle(void *self, const struct muster_input *in, struct muster_effect
     if (in->kind == MUSTER_IN_START) {
         m->random.state = in->start.seed;
         m->message_id = in->start.incarnation_low;
-        wrap_files_read();
+        wrap_files_read(m);
     } else if (in->kind == MUSTER_IN_DISK) {
         wrap_files_on_disk(m, in);
     } else if (in->kind != MUSTER_IN_TIMER && !m->exiting) {

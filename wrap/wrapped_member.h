@@ -107,7 +107,7 @@ void wrap_queue_free(struct wrap_queue *q);
 void wrap_timer_fire(struct wrap_member *m);
 
 /* wrap_files.c */
-void wrap_files_read(void);
+void wrap_files_read(const struct wrap_member *m); /* begin the next read, if one is left */
 void wrap_files_on_disk(struct wrap_member *m, const struct muster_input *in);
 
 /* wrap_messages.c: give a datagram to the library, if it is a whole message or completes one. */

@@ -386,7 +386,10 @@ static void on_note(struct scan *f, const struct muster_record *r)
         end_lead(f, r->process, r->time, r->number - 1);
         break;
     case MUSTER_NOTE_STOPPED:
-        on_gone(f, r, "stopped");
+        on_gone(f, r,
+                r->data.size > 0
+                    ? tell(f->t, "stopped: %.*s", (int)r->data.size, (const char *)r->data.at)
+                    : "stopped");
         break;
     case MUSTER_NOTE_HEALTH:
         on_health(f, r);

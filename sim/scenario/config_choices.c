@@ -15,7 +15,10 @@ static const struct muster_doc *chosen_value(const struct muster_fuzz_choice *c,
         const struct muster_doc *item = c->node->first;
         for (uint64_t i = 0; i < value; i++)
             item = item->next;
-        return item;
+        struct muster_doc *copy = muster_memory_take(m, sizeof *copy);
+        *copy = *item;
+        copy->key_mark = c->node->key_mark; /* for complaints about the key */
+        return copy;
     }
     char room[48];
     struct muster_text text = muster_text_in(room, sizeof room);
@@ -25,6 +28,7 @@ static const struct muster_doc *chosen_value(const struct muster_fuzz_choice *c,
         muster_text_add_u64(&text, value);
     struct muster_doc *scalar = muster_doc_scalar(room, false, m);
     scalar->mark = c->node->mark;
+    scalar->key_mark = c->node->key_mark;
     return scalar;
 }
 
