@@ -55,10 +55,7 @@ const struct muster_doc *shrink_strip(struct search *s, struct muster_memory *m)
     const struct muster_doc *expect = muster_doc_get(s->best.root, "expect");
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     for (const struct muster_doc *one = s->best.root->first; one; one = one->next) {
-        bool gone = false;
-        for (const char *const *key = not_run; *key; key++)
-            gone = gone || strcmp(one->key, *key) == 0;
-        if (!gone)
+        if (!shrink_is_one_of(one->key, not_run))
             muster_doc_append(root, one->key, one, m);
     }
     if (p && !p->by_default)
@@ -165,8 +162,9 @@ static void put_heading(const struct search *s, struct head *h, struct muster_me
              s->request->seed, (unsigned)n->nodes_before, (unsigned)n->nodes,
              (unsigned)n->entries_before, (unsigned)n->entries);
     h->whole = true;
-    put_line(h, "Again: %s run %s --seed %" PRIu64, muster_path_name(program), output,
-             s->best.try.seed);
+    const char *quote = s->request->output && strchr(output, ' ') ? "'" : "";
+    put_line(h, "Again: %s run %s%s%s --seed %" PRIu64, muster_path_name(program), quote, output,
+             quote, s->best.try.seed);
 }
 
 /* ---- comments on entries ---- */
@@ -290,17 +288,27 @@ static const struct muster_doc *sort_keys(const struct muster_doc *mapping,
     return all;
 }
 
-/* Sort the keys of the result as people write them. The result does not name a property that is
- * judged by default: without the bug, a run might never put that property to the test, and fail
- * because of this. */
+/* Without the bug the run is another one: an entry may find no leader or wait for its event in
+ * vain, and a named property may never be put to the test. That must not fail the scenario. */
+static bool needs_leniency(const struct muster_doc *root)
+{
+    return shrink_timeline_of(root) || muster_doc_get(root, "always") ||
+           muster_doc_get(root, "eventually");
+}
+
+/* Give the result a name and its seed, and sort its keys as people write them. None of this changes
+ * the run, so it needs no try, for which there may be no time left. */
 static const struct muster_doc *sort_result(const struct search *s, struct muster_memory *m)
 {
-    static const char *const order[] = {"cluster",    "network",  "clocks",  "store",
-                                        "disk",       "health",   "targets", "assumptions",
-                                        "events_max", "timeline", "expect",  NULL};
+    static const char *const order[] = {"duration",    "cluster",    "network",  "clocks",
+                                        "store",       "disk",       "health",   "targets",
+                                        "assumptions", "events_max", "timeline", "expect",
+                                        NULL};
     static const char *const of_cluster[] = {"process",    "nodes", "voters",
                                              "electorate", "next",  NULL};
-    const struct muster_doc *best = s->best.root;
+    static const char *const replaced[] = {"version", "name", "defends", "seeds",
+                                           "lenient", "tags", "fuzz",    NULL};
+    const struct muster_doc *best = sort_keys(s->best.root, order, m);
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     char seed[24];
     snprintf(seed, sizeof seed, "%" PRIu64, s->best.try.seed);
@@ -308,17 +316,13 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
     append_text(root, "name", make_name(s, m), m);
     append_text(root, "defends", make_defends(s, m), m);
     append_text(root, "seeds", seed, m);
-    muster_doc_append(root, "duration", muster_doc_get(best, "duration"), m);
-    for (const char *const *key = order; *key; key++) {
-        const struct muster_doc *one = muster_doc_get(best, *key);
-        if (one && strcmp(*key, "cluster") == 0)
-            one = sort_keys(one, of_cluster, m);
-        if (one)
-            muster_doc_append(root, *key, one, m);
+    if (needs_leniency(best))
+        append_text(root, "lenient", "true", m);
+    for (const struct muster_doc *one = best->first; one; one = one->next) {
+        const bool is_cluster = strcmp(one->key, "cluster") == 0;
+        if (!shrink_is_one_of(one->key, replaced))
+            muster_doc_append(root, one->key, is_cluster ? sort_keys(one, of_cluster, m) : one, m);
     }
-    const struct muster_property *p = find_property(s);
-    if (p && !p->by_default)
-        append_property(s, root, m);
     return root;
 }
 
@@ -369,14 +373,9 @@ static void write_result(struct search *s, struct muster_memory *m,
 
 void shrink_finish(struct search *s, struct muster_memory *m, struct muster_shrink_result *ret)
 {
-    struct muster_memory own = {0};
-    const uint64_t accepted = s->stats.accepted;
-    shrink_offer_root(s, sort_result(s, &own), s->best.try.seed);
-    (void)shrink_take_first(s); /* without success, the order stays */
-    s->stats.accepted = accepted;
+    s->best.root = sort_result(s, &s->best.memory);
     const bool names_line = strstr(s->outcome.text, MUSTER_SHRINK_PATH ":");
     write_result(s, m, ret);
     for (uint32_t i = 0; names_line && i < 3 && correct_line(s, ret); i++)
         write_result(s, m, ret); /* a longer heading moves the line again */
-    muster_memory_free(&own);
 }

@@ -36,11 +36,19 @@ static bool is_old_at_odds(const struct muster_scenario *s)
     return false;
 }
 
+static bool is_own(const struct muster_scenario *s)
+{
+    return strcmp(s->process->name, "muster") == 0;
+}
+
 static uint32_t limits_of(const struct muster_scenario *s)
 {
     uint32_t limits = 0;
-    if (strcmp(s->process->name, "muster") != 0)
-        return 0;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].verb == MUSTER_DO_LINK && s->timeline[i].lasts == 0)
+            limits |= MUSTER_SHRINK_LINKS;
+    if (!is_own(s))
+        return limits;
     if (s->assumptions & muster_scenario_breaks(s) & MUSTER_ASSUME_DRIFT)
         limits |= MUSTER_SHRINK_DRIFTS;
     uint32_t trusting = 0;
@@ -52,9 +60,6 @@ static uint32_t limits_of(const struct muster_scenario *s)
         limits |= MUSTER_SHRINK_ALONE;
     if (is_old_at_odds(s))
         limits |= MUSTER_SHRINK_OLD;
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (s->timeline[i].verb == MUSTER_DO_LINK && s->timeline[i].lasts == 0)
-            limits |= MUSTER_SHRINK_LINKS;
     return limits;
 }
 
@@ -168,6 +173,9 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         o->down += !muster_world_running(w, p);
     snprintf(o->property, sizeof o->property, "%s", v.property ? v.property : "");
     snprintf(o->text, sizeof o->text, "%s", v.text);
+    o->at_end = !is_own(s) && v.code == MUSTER_RUN_UNMET && v.failed_at == s->duration &&
+                strcmp(o->property, "expect") != 0;
+    o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && strcmp(o->property, "expect") == 0)
         o->expectation = find_expectation(s, v.mark);
     if (v.mark.source && strcmp(o->property, "expect") == 0)

@@ -21,6 +21,12 @@ static bool same_way(const struct goal *goal, const struct muster_shrink_outcome
     return strcmp(o->way, goal->way) == 0 && ((o->limits ^ goal->limits) & deciders) == 0;
 }
 
+/* Whether the cluster has had as good a chance to recover as in the first run. */
+static bool ends_as_calm(const struct goal *goal, const struct muster_shrink_outcome *o)
+{
+    return o->quiet >= goal->quiet && o->down * goal->members <= goal->down * o->members;
+}
+
 static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
 {
     const struct goal *goal = cookie;
@@ -28,6 +34,8 @@ static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
         strcmp(o->property, goal->property) != 0 || o->warnings > goal->warnings)
         return false;
     if (goal->code == MUSTER_RUN_UNMET && o->changes < goal->changes)
+        return false;
+    if (goal->at_end && !ends_as_calm(goal, o))
         return false;
     if (goal->expectation && (o->down > goal->down || o->cut > goal->cut || !same_way(goal, o)))
         return false;
@@ -130,11 +138,11 @@ static uint32_t run_batch(struct search *s, struct muster_shrink_outcome *o)
     return found < count ? index[found] : s->count;
 }
 
-/* The expectation fails, in any way; it is the only one that is left. */
-static bool is_same_expectation(const void *goal, const struct muster_shrink_outcome *o)
+/* The property fails, in any way. Of expectations, only the one that failed is left. */
+static bool is_same_property(const void *cookie, const struct muster_shrink_outcome *o)
 {
-    (void)goal;
-    return o->loaded && strcmp(o->property, "expect") == 0;
+    const struct goal *goal = cookie;
+    return o->loaded && !o->never_judged && strcmp(o->property, goal->property) == 0;
 }
 
 /* Whether a scenario fails as wanted without its timeline, too: then no fault is the reason. */
@@ -148,12 +156,13 @@ static bool fails_without_faults(struct search *s, const struct candidate *c)
     const struct muster_doc *root = muster_doc_copy(c->root, &edit, edit.at ? 1 : 0, &m);
     struct muster_shrink_try try = c->try;
     try.text = muster_document_write(root, &style, &m, &try.size);
-    bool fails = ops->run(ops->cookie, &try, 1, is_same_expectation, NULL, &o, &s->stats.runs) == 0;
+    bool fails =
+        ops->run(ops->cookie, &try, 1, is_same_property, &s->goal, &o, &s->stats.runs) == 0;
     muster_memory_free(&m);
     return fails;
 }
 
-/* The same as run_batch, but an expectation must not fail for want of what it rests on. */
+/* The same as run_batch, but what needed a fault to fail must still need one. */
 static uint32_t run_checked(struct search *s, struct muster_shrink_outcome *o)
 {
     uint32_t found = run_batch(s, o);
@@ -207,6 +216,13 @@ const struct muster_doc *shrink_timeline_of(const struct muster_doc *root)
 {
     const struct muster_doc *timeline = muster_doc_get(root, "timeline");
     return timeline && timeline->kind == MUSTER_NODE_SEQUENCE ? timeline : NULL;
+}
+
+bool shrink_is_one_of(const char *key, const char *const *keys)
+{
+    while (*keys && strcmp(*keys, key) != 0)
+        keys++;
+    return *keys != NULL;
 }
 
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value)
@@ -280,11 +296,15 @@ static bool set_goal(struct search *s)
     goal->expectation = strcmp(o->property, "expect") == 0;
     goal->down = o->down;
     goal->cut = o->cut;
+    goal->at_end = o->at_end;
+    goal->quiet = o->quiet;
+    goal->members = o->members;
     goal->changes = o->changes;
     memcpy(goal->way, o->way, sizeof goal->way);
     if (strcmp(o->property, "events_max") != 0)
         goal->events_max = 4 * o->events + EVENTS_LEAST;
-    if (strcmp(o->property, "no_crash") == 0 && strstr(o->text, "Assertion"))
+    const bool says_why = strstr(o->text, "Assertion") || strstr(o->text, "(Aborted): ");
+    if (strcmp(o->property, "no_crash") == 0 && says_why)
         memcpy(goal->crash, o->signature, sizeof goal->crash);
     return true;
 }
@@ -338,7 +358,8 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         /* With several expectations, the search goes on only if the failed one still fails alone.
          */
         bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
-        s->goal.needs_fault = s->goal.expectation && more && !fails_without_faults(s, &s->best);
+        s->goal.needs_fault =
+            (s->goal.expectation || s->goal.at_end) && more && !fails_without_faults(s, &s->best);
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
             more = round_of_steps(s);
         s->stats.complete = !s->over;

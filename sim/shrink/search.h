@@ -20,6 +20,10 @@
  * - `muster lint` may not have more warnings than before;
  * - for liveness properties, a restart with the next electorate and a voter_init must stay, because
  *   operators finish what they begin;
+ * - for liveness of another process than muster's, whose properties may take a calm end for
+ *   granted, the end stays calm for as long, no larger share of the members is down, and without
+ *   any entry of the timeline the property must hold, if it did in the first scenario;
+ * - a key that gives the members more memory or larger files must stay;
  * - for expectations, no more processes may be down or cut off than in the first run, the same must
  *   be seen instead ("the leader is n2" does not become "there is no leader"), the same decides who
  *   leads, the voters or Redis, and without any entry of the timeline the expectation must hold, if
@@ -55,8 +59,10 @@ struct muster_shrink_outcome {
     int32_t code;      /* enum muster_outcome_code; 0 passed */
     uint64_t events;
     uint32_t members;
-    uint32_t down, cut;   /* processes that are down, and partitions, at the end */
-    uint32_t changes;     /* restarts with the next electorate, and voter_inits */
+    uint32_t down, cut; /* processes that are down, and partitions, at the end */
+    bool at_end;        /* a property of liveness of another process failed at the end of the run */
+    muster_dur quiet;   /* from the end of the last fault to the end of the run */
+    uint32_t changes;   /* restarts with the next electorate, and voter_inits */
     uint32_t expectation; /* index of the expectation that failed */
     char way[80];         /* what was seen instead, without names and numbers */
     char property[64], text[512];

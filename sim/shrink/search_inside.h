@@ -18,11 +18,14 @@ struct goal {
     uint32_t warnings;   /* at most so many; those of the best scenario */
     uint64_t events_max; /* limit for a try */
     bool expectation;
-    uint32_t down, cut;                /* for an expectation: at most so many */
-    char way[80];                      /* for an expectation: what must be seen instead */
-    bool needs_fault;                  /* for an expectation: it holds without a timeline */
-    uint32_t changes;                  /* for liveness: at least so many */
-    char crash[MUSTER_SIGNATURE_SIZE]; /* for an assert: its signature; else empty */
+    uint32_t down, cut; /* for an expectation: at most so many */
+    char way[80];       /* for an expectation: what must be seen instead */
+    bool needs_fault;   /* for an expectation, and with `at_end`: it holds without a timeline */
+    bool at_end;        /* liveness of another process than muster's, judged at the end … */
+    muster_dur quiet;   /* … after at least so long without a fault … */
+    uint32_t members;   /* … and with no larger share of the members down than `down` of these */
+    uint32_t changes;   /* for liveness: at least so many */
+    char crash[MUSTER_SIGNATURE_SIZE]; /* of an assert, or an abort with a message; else empty */
 };
 
 /* A scenario to try. */
@@ -90,6 +93,7 @@ const struct muster_doc *shrink_rename_in(const struct muster_doc *node, const s
 
 /* Functions for several steps. */
 const struct muster_doc *shrink_timeline_of(const struct muster_doc *root); /* or null */
+bool shrink_is_one_of(const char *key, const char *const *keys); /* keys: ends with null */
 /* Read a duration such as "1.5s". False if it is not one. */
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value);
 const char *shrink_write_duration(muster_dur value, struct muster_memory *m);

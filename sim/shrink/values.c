@@ -29,6 +29,17 @@ static bool is_process(const struct muster_doc *node)
            !(node->text && strcmp(node->text, "muster") == 0); /* the default */
 }
 
+/* True for a key that gives the members more room, and for a section with one. The failing run may
+ * end before it needs the room; without the bug it goes on. */
+static bool gives_room(const struct muster_doc *node)
+{
+    static const char *const keys[] = {"file_kib", "memory_kib", NULL};
+    bool gives = node->key && shrink_is_one_of(node->key, keys);
+    for (const struct muster_doc *child = node->first; child && !gives; child = child->next)
+        gives = gives_room(child);
+    return gives;
+}
+
 static void collect(struct walk *w, const struct muster_doc *node)
 {
     for (const struct muster_doc *child = node->first; child && !is_electorate(node);
@@ -42,15 +53,6 @@ static void collect(struct walk *w, const struct muster_doc *node)
     }
 }
 
-static bool is_one_of(const char *key, const char *const *keys)
-{
-    for (; *keys; keys++) {
-        if (strcmp(key, *keys) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* Collect the nodes that steps may remove or simplify. The named properties and expectations must
  * stay, because they fail. Another step removes entries. */
 static void collect_removable(struct walk *w, const struct muster_doc *root)
@@ -61,7 +63,7 @@ static void collect_removable(struct walk *w, const struct muster_doc *root)
     for (const struct muster_doc *child = root->first; child; child = child->next) {
         bool whole = (strcmp(child->key, "timeline") != 0 || !child->first) &&
                      strcmp(child->key, "cluster") != 0 && strcmp(child->key, "duration") != 0;
-        if (is_one_of(child->key, kept))
+        if (shrink_is_one_of(child->key, kept))
             continue;
         if (whole && w->count < NODES)
             w->node[w->count++] = child;
@@ -88,7 +90,7 @@ bool shrink_fewer_keys(struct search *s)
         uint32_t index[AHEAD] = {0}, offered = 0, next = at;
         for (; next < w->count && offered < AHEAD; next++) {
             const struct muster_doc_edit gone = {w->node[next], NULL};
-            if (w->node[next] == nodes)
+            if (w->node[next] == nodes || gives_room(w->node[next]))
                 continue;
             index[offered++] = next;
             shrink_offer(s, &gone, 1, s->best.try.seed);
@@ -127,7 +129,7 @@ bool shrink_fewer_keys_by_other_seeds(struct search *s)
                 node = node->next;
             if (!node)
                 break;
-            bool gone = remove_by_other_seeds(s, node);
+            bool gone = !gives_room(node) && remove_by_other_seeds(s, node);
             took = took || gone;
             at += !gone;
         }
