@@ -28,6 +28,7 @@ muster_lib = static_library('muster-tool', stock_source,
     'muster/run_scenario.c', 'muster/schema.c', 'muster/schema_json.c', 'muster/schema_page.c',
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
+    'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/outside_state.c',
     'muster/temporary_file.c', 'muster/watchdog.c'),
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep])

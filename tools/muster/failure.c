@@ -28,6 +28,14 @@ static void print_quoted(FILE *out, const char *word)
     fputc('\'', out);
 }
 
+void muster_failure_print_run(FILE *out, const char *program, const char *path)
+{
+    print_quoted(out, program);
+    bool file = path[0] == '-' && !muster_input_is(path);
+    fputs(file ? " run ./" : " run ", out);
+    print_quoted(out, path);
+}
+
 char *muster_failure_command(const struct muster_failure_request *request, uint64_t seed,
                              bool check)
 {
@@ -36,10 +44,7 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
     FILE *out = open_memstream(&text, &size);
     if (!out)
         return NULL;
-    print_quoted(out, request->program);
-    bool file = request->path[0] == '-' && !muster_input_is(request->path);
-    fputs(file ? " run ./" : " run ", out);
-    print_quoted(out, request->path);
+    muster_failure_print_run(out, request->program, request->path);
     fprintf(out, " --seed %" PRIu64, seed);
     if (request->max_events)
         fprintf(out, " --max-events %" PRIu64, request->max_events);

@@ -30,4 +30,7 @@ void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
                            const struct muster_story_look *look);
 void muster_failure_free(struct muster_report_failure *f);
 
+/* Print "PROGRAM run PATH", with quotes where a shell needs them. */
+void muster_failure_print_run(FILE *out, const char *program, const char *path);
+
 #endif

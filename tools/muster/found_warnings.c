@@ -5,6 +5,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/script/script.h"
 #include "tools/muster/jobs.h"
+#include "tools/muster/outside_state.h"
 #include "tools/muster/suite.h"
 
 #include <inttypes.h>
@@ -190,6 +191,21 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
     }
 }
 
+/* ---- state outside of the block ---- */
+
+static void add_outside_state(struct muster_suite_entry *e)
+{
+    struct muster_outside_state found;
+    const struct muster_mark whole = {e->scenario->sources.first, 0, 0};
+    char line[80];
+    snprintf(line, sizeof line, "process: %s", e->scenario->process->name);
+    muster_outside_state_find(e->scenario, &found);
+    if (found.statics[0])
+        muster_warnings_put(&e->warnings, whole, found.statics, line);
+    if (found.heap[0])
+        muster_warnings_put(&e->warnings, whole, found.heap, line);
+}
+
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
                             struct muster_report_scenario *s)
 {
@@ -199,6 +215,8 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
     if (e->scenario)
         add_mistakes(e, s);
+    if (e->scenario && total.runs > 0)
+        add_outside_state(e);
     s->warnings = e->warnings.at;
     s->warning_count = e->warnings.count;
 }

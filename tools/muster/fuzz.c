@@ -4,7 +4,9 @@
 #include "tools/muster/fuzz.h"
 #include "reports/coverage_report.h"
 #include "reports/report.h"
+#include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/outside_state.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -138,6 +140,7 @@ static void add_failure(struct muster_fuzz *x, uint32_t i)
     x->finding_count++;
     x->ways++;
     memcpy(f->signature, signature, sizeof signature);
+    memcpy(f->difference, result->difference, sizeof f->difference);
     snprintf(f->property, sizeof f->property, "%s", result->property);
     if (f->tried)
         x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, f));
@@ -227,11 +230,16 @@ static void save_next(struct muster_fuzz *x)
     x->noted = muster_runner_now();
 }
 
+static bool has_first_failure(const struct muster_fuzz *x)
+{
+    return x->request.stops_at_first && x->failed > 0;
+}
+
 /* Merge results in the order of the inputs, whichever worker was faster. Inputs after the first one
  * without a result do not count: they are created again. */
 void muster_fuzz_merge(struct muster_fuzz *x)
 {
-    while (x->merged < x->count && x->done[x->merged])
+    while (x->merged < x->count && x->done[x->merged] && !has_first_failure(x))
         merge_input(x, x->merged++);
     if (x->merged > 0 && muster_runner_now() - x->noted >= NOTED_EVERY)
         save_next(x);
@@ -242,6 +250,11 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
     enum muster_jobs_end end = muster_fuzz_run(x);
     if (end == MUSTER_JOBS_INTERRUPTED)
         interrupted = 1; /* write findings without shrinking them */
+    for (uint32_t i = x->merged; has_first_failure(x) && i < x->count; i++) {
+        /* Later inputs do not count: how many of them ran depends on the workers. */
+        x->runs -= x->done[i];
+        x->simulated -= x->done[i] ? x->results[i].simulated : 0;
+    }
     save_next(x);
     shrink_findings(x);
     return end == MUSTER_JOBS_DONE && interrupted ? MUSTER_JOBS_INTERRUPTED : end;
@@ -252,7 +265,7 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
 /* Run the inputs and findings of earlier campaigns once, before anything else. */
 static enum muster_jobs_end run_files(struct muster_fuzz *x, const struct muster_paths *paths)
 {
-    for (size_t i = 0; i < paths->count;) {
+    for (size_t i = 0; i < paths->count && !has_first_failure(x);) {
         clear_round(x);
         for (; i < paths->count && x->count < MUSTER_FUZZ_ROUND; i++)
             muster_fuzz_load_input(x, paths->at[i]);
@@ -270,10 +283,11 @@ static enum muster_jobs_end run_files(struct muster_fuzz *x, const struct muster
     return MUSTER_JOBS_DONE;
 }
 
-/* Never true while the inputs from files run: the campaign builds on them. */
-bool muster_fuzz_is_time_up(const struct muster_fuzz *x)
+/* Time is never up while the inputs from files run: the campaign builds on them. */
+bool muster_fuzz_is_over(const struct muster_fuzz *x)
 {
-    return x->draws && x->request.time > 0 && muster_runner_now() - x->started >= x->request.time;
+    return has_first_failure(x) ||
+           (x->draws && x->request.time > 0 && muster_runner_now() - x->started >= x->request.time);
 }
 
 static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
@@ -282,7 +296,7 @@ static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
     x->runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->draws = true;
-    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_time_up(x) && make_round(x))
+    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
         end = run_round(x);
     return end;
 }
@@ -307,14 +321,30 @@ static void print_counted(const struct muster_fuzz *x, uint32_t first)
     printf("%u more %s of %s, not written\n", (unsigned)ways, ways == 1 ? "way" : "ways", property);
 }
 
+static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    printf("%-24s  %6" PRIu64 " times  ", f->property, f->count);
+    if (f->unrepeatable) {
+        printf("not repeatable: %s\n    it fails like this only after other runs in the same "
+               "process: the code under test\n    keeps state outside of its block, such as a "
+               "static variable\n",
+               f->path);
+        return;
+    }
+    muster_failure_print_run(stdout, x->program, f->path);
+    puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
+    for (const char *line = f->difference; *line;) {
+        const size_t length = strcspn(line, "\n");
+        printf("    %.*s\n", (int)length, line);
+        line += length + (line[length] != 0);
+    }
+}
+
 static void print_findings(const struct muster_fuzz *x)
 {
-    for (uint32_t i = 0; i < x->finding_count; i++) {
-        const struct muster_fuzz_finding *f = &x->findings[i];
-        if (f->path[0])
-            printf("%-24s  %6" PRIu64 " times  %s run %s%s\n", f->property, f->count, x->program,
-                   f->path, f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
-    }
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (x->findings[i].path[0])
+            print_finding(x, &x->findings[i]);
     for (uint32_t i = 0; i < x->finding_count; i++)
         if (is_only_counted(&x->findings[i]))
             print_counted(x, i);
@@ -403,6 +433,20 @@ static int prepare_outputs(struct muster_fuzz *x)
     return code;
 }
 
+/* Findings may not be repeatable with such state, so say it before the work. One scenario is
+ * enough: a program wraps one library. */
+static void warn_of_outside_state(const struct muster_fuzz *x)
+{
+    struct muster_outside_state found;
+    if (x->suite.count == 0)
+        return;
+    muster_outside_state_find(x->suite.at[0].scenario, &found);
+    if (found.statics[0])
+        muster_options_say("warning: %s", found.statics);
+    if (found.heap[0])
+        muster_options_say("warning: %s", found.heap);
+}
+
 static int start_campaign(struct muster_fuzz *x)
 {
     const struct muster_suite_request request = {.registry = x->registry};
@@ -415,6 +459,7 @@ static int start_campaign(struct muster_fuzz *x)
     int code = x->suite.code ? x->suite.code : muster_fuzz_make_frames(x);
     if (code || (code = prepare_outputs(x)))
         return code;
+    warn_of_outside_state(x);
     uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
     x->next = next > x->request.first ? next : x->request.first;
     x->started = muster_runner_now();

@@ -23,6 +23,7 @@
 #define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
 #define MUSTER_FUZZ_CORPUS_MAX   4096 /* plans kept in memory */
 #define MUSTER_FUZZ_FINDINGS_MAX 512
+#define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
 #define MUSTER_FUZZ_JUDGED_MAX   512  /* named properties in all scenarios together */
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
 
@@ -39,6 +40,7 @@ struct muster_fuzz_request {
     uint32_t nodes, jobs;
     const char *stock; /* names of stock configs, with commas; null: all */
     bool quiet;
+    bool stops_at_first; /* the first failure ends the campaign */
 };
 
 /* A number for a property, made from its name. Pointers do not work here, because every load of a
@@ -72,7 +74,9 @@ struct muster_fuzz_finding {
     uint64_t count;
     int32_t code;
     char property[64];
-    char path[288]; /* empty: the finding is only counted */
+    char path[288];    /* empty: the finding is only counted */
+    bool unrepeatable; /* the file does not fail like this when it is run alone */
+    char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
 };
 
 struct muster_fuzz {
@@ -138,7 +142,8 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
 /* fuzz.c: merge the results that are complete, and write them at once, so that a killed campaign
  * loses little. */
 void muster_fuzz_merge(struct muster_fuzz *x);
-bool muster_fuzz_is_time_up(const struct muster_fuzz *x);
+/* True if time is up, or if the one failure that was asked for is found. */
+bool muster_fuzz_is_over(const struct muster_fuzz *x);
 
 /* fuzz_files.c. Errors are printed on standard error; functions that return int return an exit
  * code.
@@ -157,6 +162,10 @@ void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
  * *memory. False if the scenario should stay as it is. */
 bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
                         struct muster_memory *memory, struct muster_shrink_result *result);
+/* fuzz_confirm.c: whether `muster run` of a scenario with this text fails as the finding did. True
+ * also if that could not be tried. */
+bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                         const char *text);
 /* fuzz_files.c: use a file as the next input of the round: as a plan, or as it stands if it matches
  * no frame. A file that cannot be used is counted. */
 void muster_fuzz_load_input(struct muster_fuzz *x, const char *path);

@@ -213,6 +213,11 @@ static void write_comment(char *text, size_t size, const struct muster_run_resul
     for (char *c = why; *c; c++)
         *c = (unsigned char)*c < ' ' ? ' ' : *c;
     snprintf(text, size, "# Found by muster fuzz: %s\n# %s\n", result->property, why);
+    for (const char *line = result->difference; *line;) {
+        const size_t used = strlen(text), length = strcspn(line, "\n");
+        snprintf(text + used, size - used, "# %.*s\n", (int)length, line);
+        line += length + (line[length] != 0);
+    }
 }
 
 /* Shrink the text of a failing plan. False if it should stay as it is. */
@@ -275,8 +280,8 @@ static void name_finding(const struct muster_fuzz *x, const struct muster_fuzz_f
     char more[16] = "";
     if (n > 1)
         snprintf(more, sizeof more, "-%u", (unsigned)n);
-    snprintf(path, sizeof f->path, "%.200s/%.32s-%" PRIu64 "%s.yaml", x->request.out, f->property,
-             x->plans[f->input].seed, more);
+    snprintf(path, sizeof f->path, "%.*s/%.32s-%" PRIu64 "%s.yaml", MUSTER_FUZZ_FOLDER_MAX,
+             x->request.out, f->property, x->plans[f->input].seed, more);
 }
 
 /* Read a finding without the line that contains its own path. Null if it cannot be read. */
@@ -316,7 +321,7 @@ static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuz
 int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
-    char comment[1024] = "";
+    char comment[1024 + MUSTER_DIFFERENCE_SIZE] = "";
     if (!x->request.out)
         return 0;
     const char *text = muster_fuzz_text_of(x, f->input, room);
@@ -355,12 +360,15 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     copy.seed = seed;
     if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
         memcpy(f->shrunk, f->signature, sizeof f->shrunk); /* an earlier campaign has shrunk it */
-    } else if (!too_long && shrink_plan(x, text, seed, f, &memory, &small)) {
+    } else if (!too_long && shrink_plan(x, text, seed, f, &memory, &small) &&
+               (*x->stop || muster_fuzz_confirm(x, f, small.text))) {
         text = small.text;
         memcpy(f->shrunk, small.outcome.signature, sizeof f->shrunk);
         copy.seed = small.seed;
         copy.failed_record = UINT64_MAX; /* the number belonged to the run before shrinking */
-    }                                    /* else keep the draft */
+    } else if (!too_long && !*x->stop) { /* keep the draft */
+        f->unrepeatable = !muster_fuzz_confirm(x, f, text);
+    }
     f->same = f->shrunk[0] ? find_same(x, f) : 0;
     if (f->same)
         muster_fuzz_drop_draft(f);
@@ -368,7 +376,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         error = write_file(f->path, "", text);
     if (!f->same && error == 0) {
         reuse_earlier_finding(x, f);
-        if (!too_long && !*x->stop)
+        if (!too_long && !*x->stop && !f->unrepeatable)
             write_trace(x, f, text, &copy);
     }
     muster_memory_free(&memory);

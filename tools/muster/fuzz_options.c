@@ -16,6 +16,7 @@ enum {
     OPT_SEEDS,
     OPT_RUNS,
     OPT_TIME,
+    OPT_FIRST,
     OPT_JOBS,
     OPT_CORPUS,
     OPT_OUT,
@@ -33,6 +34,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_SEEDS] = {"--seeds", "A..B", "these inputs, both included [1.., or where --corpus ended]"},
     [OPT_RUNS] = {"--runs", "N", "number of inputs to run"},
     [OPT_TIME] = {"--time", "T", "how long to run, such as 10m [60s, unless --seeds or --runs]"},
+    [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
     [OPT_JOBS] = {"--jobs", "N", "worker processes; findings do not depend on it [processors]",
                   "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR",
@@ -115,6 +117,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     if (i == OPT_COVERAGE)
         r->coverage = value;
     r->quiet |= i == OPT_QUIET;
+    r->stops_at_first |= i == OPT_FIRST;
     return 0;
 }
 
@@ -132,6 +135,9 @@ static int check_request(const struct muster_options *o, struct muster_fuzz_requ
     }
     if (r->corpus && r->out && strcmp(r->corpus, r->out) == 0)
         return muster_options_usage(o, "'--corpus' and '-o' must be different folders");
+    if (strlen(r->out) > MUSTER_FUZZ_FOLDER_MAX)
+        return muster_options_usage(o, "the path after '-o' can have %d bytes",
+                                    MUSTER_FUZZ_FOLDER_MAX);
     if (runs && r->runs == 0) { /* run only the inputs of --corpus and --merge */
         r->first = 1;
         r->last = 0;

@@ -10,10 +10,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define POISON_FIRST   0 /* the cheapest, for most runs are carried out once */
-#define POISON_SECOND  0x5a
-#define CHECKED_EVERY  64                        /* every 64th input is run twice */
-#define RANGE          4                         /* inputs handed to a worker at a time … */
+#define POISON_FIRST   0  /* the cheapest, for most runs are carried out once */
+#define CHECKED_EVERY  64 /* every 64th input is run twice */
+#define RANGE          4  /* inputs handed to a worker at a time … */
 #define SLOW           (50 * MUSTER_MILLISECOND) /* … unless each takes so long */
 #define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
 
@@ -22,13 +21,16 @@
 struct watch {
     struct muster_coverage_watch coverage;
     struct muster_signature signature;
+    struct muster_run_log *log; /* null: the input is run once */
 };
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct watch *x = cookie;
+    if (x->log)
+        muster_run_log_keep(x->log, w, r);
     if (r->kind < MUSTER_EVENT_WORLD)
-        return; /* most records are inputs and effects, which neither of the two needs */
+        return; /* most records are inputs and effects, which the others do not need */
     muster_coverage_record(&x->coverage, w, r);
     muster_signature_record(&x->signature, r);
 }
@@ -38,22 +40,6 @@ static bool open_worker(void *cookie)
     struct muster_fuzz *x = cookie;
     signal(SIGTERM, SIG_DFL); /* remove the parent's handler */
     return muster_runner_open(&x->runner);
-}
-
-/* Run the same input in memory filled with other bytes. The result must not change. */
-static void run_again(struct muster_fuzz *x, const struct muster_scenario *s, uint64_t seed,
-                      struct muster_fuzz_told *told, struct muster_run_result *result)
-{
-    struct muster_verdict v;
-    muster_arena_reset(&x->runner.second, POISON_SECOND);
-    if (!muster_runner_once(&x->runner.second, s, seed, NULL, NULL, &v) || v.hash == result->hash)
-        return;
-    char text[160];
-    snprintf(text, sizeof text, "two runs give two hashes, %016" PRIx64 " and %016" PRIx64,
-             result->hash, v.hash);
-    muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism", text);
-    snprintf(told->signature, sizeof told->signature, "determinism");
-    result->timed = false;
 }
 
 static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *s,
@@ -74,6 +60,8 @@ static void run_scenario(struct muster_fuzz *x, const struct muster_scenario *s,
     watch.coverage.seen = x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
+    watch.log = seed % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
+    muster_run_log_begin(&x->runner.log, 1);
     muster_arena_reset(&x->runner.first, POISON_FIRST);
     bool ran = muster_runner_once(&x->runner.first, s, seed, on_record, &watch, &v);
     told->fresh_count = watch.coverage.fresh_count;
@@ -87,8 +75,10 @@ static void run_scenario(struct muster_fuzz *x, const struct muster_scenario *s,
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&watch.signature, s, result->property, result->text,
                                told->signature);
-    if (seed % CHECKED_EVERY == 1)
-        run_again(x, s, seed, told, result);
+    if (watch.log)
+        muster_runner_repeat(&x->runner, s, seed, result);
+    if (result->difference[0])
+        snprintf(told->signature, sizeof told->signature, "determinism");
 }
 
 static void run_input(void *cookie, uint64_t index, struct muster_run_result *result)
@@ -112,11 +102,11 @@ static void run_input(void *cookie, uint64_t index, struct muster_run_result *re
 
 /* ---- in the parent ---- */
 
-/* False when time is up: the next campaign creates the rest of the round again. */
+/* False when the campaign is over: the next campaign creates the rest of the round again. */
 static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
 {
     (void)range;
-    return !muster_fuzz_is_time_up(cookie);
+    return !muster_fuzz_is_over(cookie);
 }
 
 static void show_progress(struct muster_fuzz *x)

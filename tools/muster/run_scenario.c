@@ -94,94 +94,42 @@ static bool run_once(struct muster_arena *a, uint8_t poison, const struct muster
     return false;
 }
 
-/* ---- the first difference between two runs ---- */
+/* ---- a second run ---- */
 
-struct comparison {
-    uint64_t *hash; /* the run hash after each record of the first run */
-    size_t count, capacity;
-    size_t seen; /* number of records in the second run */
-    uint64_t chain;
-    uint64_t number; /* number of the first record that differs; 0: none so far */
-    char line[1024];
-};
-
-static void keep_hash(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static bool run_second(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                       struct muster_verdict *verdict, struct muster_run_result *result)
 {
-    struct comparison *c = cookie;
-    (void)w;
-    if (c->count == c->capacity) {
-        size_t larger = c->capacity ? 2 * c->capacity : 65536;
-        uint64_t *moved = realloc(c->hash, larger * sizeof *moved);
-        if (!moved)
-            return; /* the second run then seems longer */
-        c->hash = moved;
-        c->capacity = larger;
-    }
-    c->chain = muster_record_hash(c->chain, r);
-    c->hash[c->count++] = c->chain;
+    if (!run_once(&r->second, POISON_SECOND, s, seed, muster_run_log_compare, &r->log, verdict,
+                  result))
+        return false;
+    muster_run_log_end(&r->log, s);
+    return true;
 }
 
-static void keep_line(struct comparison *c, const struct muster_world *w,
-                      const struct muster_record *r)
+/* The log holds only a part of a long run. Repeat both runs for each further part. */
+static void find_difference(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                            struct muster_run_result *result)
 {
-    const char *name = r->process == MUSTER_NOBODY ? NULL : muster_world_name(w, r->process);
-    muster_trace_line(c->line, sizeof c->line, r, name,
-                      muster_world_scenario(w)->process->note_names);
-}
-
-static void find_difference(void *cookie, const struct muster_world *w,
-                            const struct muster_record *r)
-{
-    struct comparison *c = cookie;
-    size_t i = c->seen++;
-    c->chain = muster_record_hash(c->chain, r);
-    if (c->number || (i < c->count && c->hash[i] == c->chain))
-        return;
-    c->number = i + 1;
-    keep_line(c, w, r);
-}
-
-static void keep_same_line(void *cookie, const struct muster_world *w,
-                           const struct muster_record *r)
-{
-    struct comparison *c = cookie;
-    if (++c->seen == c->number)
-        keep_line(c, w, r);
-}
-
-static void explain_difference(struct muster_runner *r, const struct muster_scenario *s,
-                               uint64_t seed, struct muster_run_result *result)
-{
-    struct comparison c = {.chain = MUSTER_HASH_START};
+    struct muster_run_log *log = &r->log;
     struct muster_verdict v;
-    char second[1024];
-    if (!run_once(&r->first, POISON_FIRST, s, seed, keep_hash, &c, &v, result))
-        return;
-    c.chain = MUSTER_HASH_START;
-    if (run_once(&r->second, POISON_SECOND, s, seed, find_difference, &c, &v, result)) {
-        bool shorter = !c.number && c.seen < c.count;
-        if (shorter)
-            c.number = c.seen + 1;
-        snprintf(second, sizeof second, "%s", c.number && !shorter ? c.line : "(it has ended)");
-        c.seen = 0;
-        snprintf(c.line, sizeof c.line, "(it has ended)");
-        if (!c.number)
-            snprintf(result->difference, sizeof result->difference,
-                     "the difference did not occur again when both runs were repeated\n");
-        else if (run_once(&r->first, POISON_FIRST, s, seed, keep_same_line, &c, &v, result))
-            snprintf(result->difference, sizeof result->difference, "first:  %s\nsecond: %s\n",
-                     c.line, second);
+    while (!log->difference[0] && log->full && log->count > 0) {
+        muster_run_log_begin(log, log->first + log->count);
+        if (!run_once(&r->first, POISON_FIRST, s, seed, muster_run_log_keep, log, &v, result) ||
+            !run_second(r, s, seed, &v, result))
+            return;
     }
-    free(c.hash);
+    snprintf(result->difference, sizeof result->difference, "%s",
+             log->difference[0] ? log->difference
+                                : "the difference did not occur again when both runs were "
+                                  "repeated\n");
 }
 
-static void run_again(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
-                      struct muster_run_result *result)
+void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                          struct muster_run_result *result)
 {
     struct muster_verdict again;
     char text[256];
-    if (!run_once(&r->second, POISON_SECOND, s, seed, NULL, NULL, &again, result) ||
-        again.hash == result->hash)
+    if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
         return;
     snprintf(text, sizeof text,
              "%s, seed %" PRIu64 ": two runs give two hashes, %016" PRIx64 " and %016" PRIx64,
@@ -189,7 +137,7 @@ static void run_again(struct muster_runner *r, const struct muster_scenario *s, 
     muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism", text);
     result->timed = false;
     result->file[0] = 0;
-    explain_difference(r, s, seed, result);
+    find_difference(r, s, seed, result);
 }
 
 /* ---- the run ---- */
@@ -198,6 +146,7 @@ static void run_again(struct muster_runner *r, const struct muster_scenario *s, 
 struct audience {
     struct muster_trace_writer *writer; /* may be null */
     struct muster_coverage_watch watch; /* unused unless `seen` is set */
+    struct muster_run_log *log;         /* may be null */
 };
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
@@ -207,6 +156,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_trace_record(x->writer, w, r);
     if (x->watch.seen)
         muster_coverage_record(&x->watch, w, r);
+    if (x->log)
+        muster_run_log_keep(x->log, w, r);
 }
 
 static void close_trace(struct muster_trace_writer *writer, const char *path,
@@ -231,6 +182,8 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     struct audience audience;
     memset(&audience, 0, sizeof audience);
     audience.watch.seen = r->coverage;
+    audience.log = r->check_all || seed % CHECKED_EVERY == 1 ? &r->log : NULL;
+    muster_run_log_begin(&r->log, 1);
     memset(result, 0, sizeof *result);
     result->scenario = scenario;
     result->seed = seed;
@@ -241,7 +194,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         return;
     }
     muster_time before = muster_runner_now();
-    bool heard = trace || r->coverage;
+    bool heard = trace || r->coverage || audience.log;
     bool ran =
         run_once(&r->first, POISON_FIRST, s, seed, heard ? on_record : NULL, &audience, &v, result);
     if (ran)
@@ -251,6 +204,6 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     if (trace)
         close_trace(audience.writer, trace, &v, result);
     result->wall = muster_runner_now() - before;
-    if (ran && (r->check_all || seed % CHECKED_EVERY == 1))
-        run_again(r, s, seed, result);
+    if (ran && audience.log)
+        muster_runner_repeat(r, s, seed, result);
 }

@@ -5,6 +5,7 @@
 
 #include "sim/coverage/coverage.h"
 #include "sim/trace/trace.h"
+#include "tools/muster/divergence.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */
 struct muster_run_result {
@@ -23,8 +24,8 @@ struct muster_run_result {
     char property[64];
     char text[512];
     char file[256];
-    char trace[512];       /* path of the trace, if one was written */
-    char difference[2200]; /* both records where two runs of one seed differ */
+    char trace[512];                         /* path of the trace, if one was written */
+    char difference[MUSTER_DIFFERENCE_SIZE]; /* both records where two runs of one seed differ */
 };
 
 /* Record a failure. The more serious of two codes is kept, the last property and text. */
@@ -40,6 +41,7 @@ struct muster_runner {
     bool check_all;                    /* run every seed twice, not only every 20th */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     uint8_t *deeds;                    /* receives those of the timeline's entries; may be null */
+    struct muster_run_log log;         /* of a first run that is to be compared with a second */
 };
 
 /* Map the arenas. False if there is not enough memory. */
@@ -52,6 +54,11 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
 /* Run a seed once in an empty arena, without comparison. False if the arena is too small. */
 bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
                         muster_record_sink sink, void *cookie, struct muster_verdict *verdict);
+
+/* Run a seed a second time, in other memory. r->log has the records of the first run, *result its
+ * verdict. If the two differ, the result becomes a failure that shows where. */
+void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                          struct muster_run_result *result);
 
 /* The machine's monotonic clock in ns, for measuring speed. */
 muster_time muster_runner_now(void);

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the first record in which two runs of one seed differ, and shows it from both runs.
+ *
+ * The records of the first run are kept while it happens. Repeating it later would not do: state
+ * that makes two runs differ, such as a static variable, makes a third run differ from both. */
+#ifndef MUSTER_TOOLS_DIVERGENCE_H
+#define MUSTER_TOOLS_DIVERGENCE_H
+
+#include "sim/world.h"
+
+#define MUSTER_DIFFERENCE_SIZE 2200
+
+/* Empty when zeroed. The memory is kept from one comparison to the next. */
+struct muster_run_log {
+    uint8_t *bytes; /* records, each followed by its data */
+    size_t used, capacity;
+    uint64_t first, count; /* number of the first record that is kept, and how many are */
+    bool full;             /* the first run had later records, which are not kept */
+    size_t compared;       /* bytes that the second run has been compared with */
+    char difference[MUSTER_DIFFERENCE_SIZE]; /* lines for a report; empty: none was found */
+};
+
+/* Begin a comparison at the record with this number, 1 or more. */
+void muster_run_log_begin(struct muster_run_log *log, uint64_t first);
+/* Sinks whose cookie is the log: for the first run, and for the second. */
+void muster_run_log_keep(void *log, const struct muster_world *w, const struct muster_record *r);
+void muster_run_log_compare(void *log, const struct muster_world *w, const struct muster_record *r);
+/* The second run has ended. That is the difference if the first one went on. */
+void muster_run_log_end(struct muster_run_log *log, const struct muster_scenario *s);
+
+#endif
