@@ -14,6 +14,7 @@ test('layouts', find_program('style/check-layouts'), args: [meson.project_source
 test('style-selftest', find_program('style/selftest'), suite: 'style')
 
 subdir('conformance')
+subdir('wrap')
 subdir('install')
 
 fs = import('fs')

@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: Apache-2.0
+# Debian's libraft, wrapped (docs/wrapping-a-library.md). Its next version has another interface.
+libraft_dep = dependency('raft', version: ['>=0.15', '<0.16'], required: false)
+if libraft_dep.found()
+  libraft_exe = executable('libraft', 'libraft.c', dependencies: [muster_dep, libraft_dep],
+    c_args: '-Wno-unused-parameter') # of the library's callbacks
+endif
