@@ -10,7 +10,7 @@ BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansso
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
 esbuild libssl-dev"
 # shellcheck disable=SC2034
-TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark \
+TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark libraft-dev \
 openssl systemd logrotate strace g++ cmake mandoc"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"

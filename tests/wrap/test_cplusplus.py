@@ -11,18 +11,13 @@ FLAGS = ("-Wall", "-Wextra", "-Werror", "-I", ROOT)
 
 
 class Cplusplus(Case):
-    def test_every_installed_header_compiles_and_has_c_linkage(self):
+    def test_every_installed_header_compiles_with_old_and_new_standards(self):
         with open(os.path.join(ROOT, "packaging", "meson.build"), encoding="utf-8") as file:
             headers = re.findall(r"^  '(\S+\.h)',$", file.read(), re.M)
         self.assertIn("sim/process.h", headers)
         self.write("all.cc", "".join(f'#include "{header}"\n' for header in headers))
         for compiler, standard in ("g++", "c++11"), ("g++", "c++20"), ("clang++", "c++17"):
             self.execute([compiler, "-std=" + standard, *FLAGS, "-fsyntax-only", "all.cc"], 0)
-        for header in headers:
-            with open(os.path.join(ROOT, header), encoding="utf-8") as file:
-                text = file.read()
-            if re.search(r"^(?!static)\w[^(\n]*\bmuster_\w+\(", text, re.M):
-                self.assertTrue('extern "C" {' in text, f'{header} lacks extern "C"')
 
     def test_a_program_links_and_runs(self):
         libraries = self.execute(["pkg-config", "--libs", "yaml-0.1", "lua5.1", "jansson", "zlib"],

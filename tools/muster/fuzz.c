@@ -375,7 +375,7 @@ static void print_summary(struct muster_fuzz *x, enum muster_jobs_end end)
     if (x->progress)
         fputs("\r\033[K", stderr);
     print_findings(x);
-    if (x->runs > 0)
+    if (x->runs > 0 && !has_first_failure(x))
         print_unjudged(x);
     if (x->request.quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
         return;
