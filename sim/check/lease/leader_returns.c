@@ -3,6 +3,7 @@
 #include "core/lease/electorate.h"
 #include "core/lease/voter_state.h"
 #include "sim/check/check.h"
+#include "sim/world.h"
 
 #define ROUND_TRIPS 12 /* that a renewal has time for, each with a sync */
 
@@ -10,6 +11,10 @@ struct process {
     bool unfit;  /* it has said that it has no voter's state */
     bool stated; /* its disk has held one … */
     bool closed; /* … which version 0.1.0 cannot read, as a longer lease may rest on it */
+};
+
+struct state {
+    muster_dur set_back; /* the steps back of the store's clock, where version 0.1.0 takes part */
 };
 
 /* ---- who can vote ---- */
@@ -113,7 +118,8 @@ static void judge_failover(struct muster_world *w, uint32_t elected)
     muster_time now = muster_world_now(w);
     if (!c || !muster_check_agrees(w))
         return;
-    muster_dur bound = muster_check_failover_bound(c);
+    muster_dur bound =
+        muster_check_failover_bound(c) + ((const struct state *)muster_shared(w))->set_back;
     muster_time from = muster_time_max(muster_world_calm_since(w), electable_since(w, c));
     if (muster_time_add(from, bound) > now)
         return;
@@ -149,19 +155,29 @@ HANDLER(on_crash, struct process, p)
         p->stated = p->closed = false;
 }
 
+/* A record of version 0.1.0 does not tell the length of its lease. Members that have not measured
+ * it wait until the store lets the record expire. */
+HANDLER(on_clock, void, own)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    const int64_t step = (int64_t)r->clock_changed.step;
+    bool has_old = false;
+    for (uint32_t i = 0; i < s->config_count; i++)
+        has_old |= ((const struct muster_config *)s->configs[i])->release_0_1;
+    if (has_old && r->clock_changed.which == MUSTER_CLOCK_STORE && step < 0)
+        ((struct state *)muster_shared(w))->set_back += (muster_dur)-step;
+}
+
 static void end(void *self, struct muster_world *w)
 {
     judge_failover(w, MUSTER_NOBODY);
 }
 
 static const struct muster_on on[] = {
-    {EVENT(DURABLE), on_durable},
-    {EVENT(CRASH), on_crash},
-    {NOTE(LEADER_ELECTED), on_elected},
-    {NOTE(VOTER_UNFIT), on_unfit},
-    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
-    {NOTE(NEWCOMER_WAITS), on_unfit},
-    {0},
+    {EVENT(DURABLE), on_durable},     {EVENT(CRASH), on_crash},
+    {EVENT(CLOCK), on_clock},         {NOTE(LEADER_ELECTED), on_elected},
+    {NOTE(VOTER_UNFIT), on_unfit},    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
+    {NOTE(NEWCOMER_WAITS), on_unfit}, {0},
 };
 
 const struct muster_property muster_check_leader_returns = {
@@ -182,6 +198,7 @@ const struct muster_property muster_check_leader_returns = {
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .applies = muster_to_members,
+    .shared = sizeof(struct state),
     .per_process = sizeof(struct process),
     .on = on,
     .end = end,
