@@ -197,6 +197,8 @@ static void load_duty(struct loader *l, const struct muster_doc *root)
     if (c->core.duty.has_on_change)
         c->duty.on_change =
             muster_live_duty_command(muster_doc_get(root, "on_change"), l->folder, c->memory);
+    if ((c->duty.program || c->duty.on_change) && c->actions.count == 0)
+        c->core.seal_targets = false; /* there are no targets, and each seal would log an error */
 }
 
 static void load_log(struct loader *l, const struct muster_doc *root)
