@@ -29,7 +29,6 @@ struct child {
     int socket;       /* to the guard; -1: none */
     uint32_t handles; /* that are not closed yet */
     bool has_process, is_polled;
-    muster_time kill_at;
     struct muster_guard_report report; /* the guard's last one; without a guard, the port's own */
 };
 
@@ -131,7 +130,6 @@ static struct child *new_child(struct muster_live_duty *d, const struct muster_e
     c->port = d;
     c->tag = e->tag;
     c->socket = -1;
-    c->kill_at = e->program.kill_at;
     uv_timer_init(d->loop, &c->timer);
     c->timer.data = c;
     d->parts++;
@@ -219,7 +217,7 @@ static void on_guard_end(uv_process_t *process, int64_t exit_code, int signal)
         /* The kernel has killed the group, unless the program closed what it had inherited. */
         if (c->report.pid > 1)
             kill(-c->report.pid, SIGKILL);
-        c->report.end = muster_live_clock() >= c->kill_at ? MUSTER_END_KILLED : MUSTER_END_EXITED;
+        c->report.end = MUSTER_END_EXITED;
         c->report.code = shell_code(exit_code, signal);
         c->port->sink.say(c->port->sink.host, MUSTER_LIVE_ERROR, "program_error",
                           MUSTER_GUARD_NAME " has died, and the program with it");
@@ -233,8 +231,6 @@ static void send_limits(struct child *c, const struct muster_effect *e)
 {
     const struct muster_guard_limits limits = {e->program.term_at, e->program.kill_at,
                                                c->port->config.stop_timeout};
-    if (muster_live_clock() < c->kill_at) /* else the guard has acted on the old limits */
-        c->kill_at = limits.kill_at;
     if (c->socket >= 0)
         (void)send(c->socket, &limits, sizeof limits, MSG_DONTWAIT | MSG_NOSIGNAL);
 }

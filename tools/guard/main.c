@@ -6,12 +6,13 @@
  *   the member stands still   no later limits come: TERM and KILL at the last ones
  *   the member dies           the socket closes: TERM at once, KILL after stop_timeout
  *   the guard dies            the kernel kills the program's group (process_tree.h)
- *   the guard stands still    a timer of the kernel kills the guard, just after the time for KILL
+ *   the guard stands still    its timer sends SIGCONT, so a stopped guard goes on in time
  */
 #include "live/clock.h"
 #include "live/guard_protocol.h"
 #include "tools/guard/process_tree.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -22,13 +23,11 @@
 #include <sys/file.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
-#include <sys/timerfd.h>
 #include <time.h>
 #include <unistd.h>
 
 #define EXIT_USAGE 64
 #define RETRY      (20 * MUSTER_MILLISECOND) /* between two tries for the lock, or two KILLs */
-#define SELF_KILL  (20 * MUSTER_MILLISECOND) /* after kill_at; well within the usual stop_time */
 
 static const char usage[] =
     "usage: " MUSTER_GUARD_NAME " LOCK PROGRAM [ARGUMENT...]\n\n"
@@ -39,8 +38,7 @@ struct guard {
     struct muster_guard_limits limits;
     int member;       /* the socket; -1: the member has closed it */
     int signals;      /* a signalfd */
-    int timer;        /* a timerfd */
-    timer_t watchdog; /* kills the guard */
+    timer_t timer;    /* sends SIGCONT */
     bool is_stopping; /* the limits can only come sooner */
     bool sent_term;
     enum muster_program_end end;
@@ -91,39 +89,24 @@ static void read_signals(struct guard *g)
 {
     struct signalfd_siginfo info;
     while (read(g->signals, &info, sizeof info) == (ssize_t)sizeof info)
-        if (info.ssi_signo != SIGCHLD)
+        if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
             stop_now(g);
 }
 
 /* ---- time ---- */
 
-/* MUSTER_NEVER stops a timer. */
-static struct itimerspec once_at(muster_time at)
-{
-    struct itimerspec t = {0};
-    if (at != MUSTER_NEVER) {
-        t.it_value.tv_sec = (time_t)(at / MUSTER_SECOND);
-        t.it_value.tv_nsec = at > 0 ? (long)(at % MUSTER_SECOND) : 1;
-    }
-    return t;
-}
-
-static void set_watchdog(const struct guard *g, muster_time at)
-{
-    const struct itimerspec t = once_at(at);
-    if (timer_settime(g->watchdog, TIMER_ABSTIME, &t, NULL) != 0)
-        die("timer_settime");
-}
-
-/* Sleep until then, or until the member or a signal has something to say. */
+/* Sleep until then, or until the member or a signal has something to say. The timer repeats, in
+ * case the guard is stopped again before it has acted. */
 static void wait_until(struct guard *g, muster_time at)
 {
-    const struct itimerspec t = once_at(at);
+    const struct itimerspec t = {.it_value = {(time_t)(at / MUSTER_SECOND),
+                                              (long)(at % MUSTER_SECOND)},
+                                 .it_interval = {0, RETRY}};
     struct pollfd watched[] = {{.fd = g->member, .events = POLLIN},
-                               {.fd = g->signals, .events = POLLIN},
-                               {.fd = g->timer, .events = POLLIN}};
-    if (timerfd_settime(g->timer, TFD_TIMER_ABSTIME, &t, NULL) != 0)
-        die("timerfd_settime");
+                               {.fd = g->signals, .events = POLLIN}};
+    assert(at > 0); /* 0 would stop the timer */
+    if (timer_settime(g->timer, TIMER_ABSTIME, &t, NULL) != 0)
+        die("timer_settime");
     if (poll(watched, sizeof watched / sizeof *watched, -1) < 0 && errno != EINTR)
         die("poll");
     read_limits(g);
@@ -165,11 +148,9 @@ static muster_time enforce_limits(struct guard *g)
     if (now >= g->limits.kill_at) {
         stop_by(g, now);
         process_tree_signal(&g->tree, SIGKILL);
-        set_watchdog(g, MUSTER_NEVER);
         g->end = g->tree.has_ended ? g->end : MUSTER_END_KILLED;
         return now + RETRY;
     }
-    set_watchdog(g, muster_time_add(g->limits.kill_at, SELF_KILL));
     if (now >= g->limits.term_at && !g->sent_term) {
         stop_by(g, g->limits.kill_at);
         process_tree_signal(&g->tree, SIGTERM);
@@ -182,7 +163,6 @@ static muster_time enforce_limits(struct guard *g)
 
 static void run_program(struct guard *g, char *const *argument)
 {
-    set_watchdog(g, muster_time_add(g->limits.kill_at, SELF_KILL));
     if (!process_tree_start(&g->tree, argument))
         die("cannot create a process");
     g->end = MUSTER_END_EXITED;
@@ -193,19 +173,19 @@ static void run_program(struct guard *g, char *const *argument)
 
 static void open_guard(struct guard *g)
 {
-    struct sigevent kill_guard = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGKILL};
+    struct sigevent go_on = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGCONT};
     sigset_t taken;
     sigemptyset(&taken);
     sigaddset(&taken, SIGCHLD);
+    sigaddset(&taken, SIGCONT);
     sigaddset(&taken, SIGTERM);
     sigaddset(&taken, SIGINT);
     *g = (struct guard){.member = MUSTER_GUARD_FD, .end = MUSTER_END_SKIPPED};
     g->signals = signalfd(-1, &taken, SFD_CLOEXEC | SFD_NONBLOCK);
-    g->timer = timerfd_create(CLOCK_BOOTTIME, TFD_CLOEXEC);
     sigaddset(&taken, SIGHUP); /* these two are meant for the member */
     sigaddset(&taken, SIGUSR1);
-    if (g->signals < 0 || g->timer < 0 || sigprocmask(SIG_SETMASK, &taken, NULL) != 0 ||
-        timer_create(CLOCK_BOOTTIME, &kill_guard, &g->watchdog) != 0)
+    if (g->signals < 0 || sigprocmask(SIG_SETMASK, &taken, NULL) != 0 ||
+        timer_create(CLOCK_BOOTTIME, &go_on, &g->timer) != 0)
         die("cannot watch time and signals");
 }
 

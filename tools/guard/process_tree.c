@@ -61,51 +61,33 @@ bool process_tree_start(struct process_tree *tree, char *const *argument)
 
 /* ---- signalling ---- */
 
-/* The parent of a process; 0: it is gone. */
-static pid_t parent_of(pid_t pid)
+/* True if the caller has a child with this number, or in this group. Reaps none. */
+static bool is_child(idtype_t type, pid_t number)
 {
-    char path[32], stat[256];
-    (void)snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return 0;
-    const ssize_t size = read(fd, stat, sizeof stat - 1);
-    close(fd);
-    stat[size > 0 ? size : 0] = 0;
-    const char *name_end = strrchr(stat, ')'); /* "pid (name) S parent …" */
-    if (!name_end || strlen(name_end) < sizeof ") S ")
-        return 0;
-    return (pid_t)strtol(name_end + strlen(") S "), NULL, 10);
+    siginfo_t info;
+    return waitid(type, (id_t)number, &info, WEXITED | WNOHANG | WNOWAIT) == 0;
 }
 
-/* Signal the children outside of the group. True if a child is inside of it. */
-static bool signal_strays(pid_t group, int signal)
+/* Signal the children outside of the group. */
+static void signal_strays(pid_t group, int signal)
 {
-    bool group_lives = false;
     DIR *proc = opendir("/proc");
     if (!proc)
-        return true;
+        return;
     for (const struct dirent *entry = readdir(proc); entry; entry = readdir(proc)) {
         const pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
-        if (pid <= 0 || parent_of(pid) != getpid())
-            continue;
-        if (getpgid(pid) == group)
-            group_lives = true;
-        else
+        if (pid > 0 && is_child(P_PID, pid) && getpgid(pid) != group)
             kill(pid, signal);
     }
     closedir(proc);
-    return group_lives;
 }
 
-/* The number of a group that has no process any more may be another's by now. So once the first
- * process is reaped, look for a member before the group gets a signal. */
+/* The number of a group without a child of the caller may be another's by now. */
 void process_tree_signal(const struct process_tree *tree, int signal)
 {
-    if (!tree->has_ended)
+    if (is_child(P_PGID, tree->first))
         kill(-tree->first, signal);
-    if (signal_strays(tree->first, signal) && tree->has_ended)
-        kill(-tree->first, signal);
+    signal_strays(tree->first, signal);
 }
 
 /* ---- reaping ---- */
