@@ -83,7 +83,7 @@ show_progress() {
             step=$(tail -c 4096 "$2" | grep -o '^\[[0-9]*/[0-9]*\]' | tail -n 1) || step=
             if [ -t 2 ]; then
                 printf '\r\033[Kbuilding %s' "$step" >&2
-            else
+            elif [ -n "$step" ]; then
                 say "building $step"
             fi
         fi
