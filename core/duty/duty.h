@@ -17,6 +17,10 @@
 #include "core/config.h"
 #include "core/port.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_ROLE_CHANGES_MAX  8 /* changes that wait for `on_change`; then the oldest is lost */
 #define MUSTER_RESTART_PAUSE_MAX (60 * MUSTER_SECOND) /* a pause doubles up to this */
 
@@ -112,5 +116,9 @@ void muster_duty_describe(const struct muster_duty *d, struct muster_text *t);
 struct muster_state; /* core/base/layout.h */
 /* Add all that the duty keeps in memory. */
 void muster_duty_state(struct muster_duty *d, struct muster_state *s);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif
