@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The Redis coordinator: the life of a member, and when it sends which request. */
 #include "core/coordinator/coordinator_layouts.h"
+#include "core/coordinator/coordinator_view.h"
 #include "core/coordinator/known_leader.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/operator_commands.h"
@@ -509,6 +510,19 @@ static bool has_lease(const void *self)
     const struct muster_redis_coordinator *c = self;
     return !muster_lease_is_released(&c->lease);
 }
+
+static const struct muster_members *member_records(const void *self)
+{
+    const struct muster_redis_coordinator *c = self;
+    return &c->members;
+}
+
+static void votes(const void *self, muster_time now, struct muster_vote *ret_votes)
+{
+    (void)collect_votes(self, now, ret_votes);
+}
+
+const struct muster_coordinator_view muster_view_of_redis = {member_records, votes};
 
 const struct muster_coordinator_kind muster_coordinator_redis = {
     .name = "redis",

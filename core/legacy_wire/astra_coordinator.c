@@ -11,6 +11,7 @@
  * or successors, so these commands are refused. */
 #include "core/base/base_layouts.h"
 #include "core/coordinator/coordinator_layouts.h"
+#include "core/coordinator/coordinator_view.h"
 #include "core/coordinator/votes.h"
 #include "core/lease/electorate.h"
 #include "core/lease/voter_init.h"
@@ -416,6 +417,19 @@ static void state(void *self, struct muster_state *s)
     muster_state_add(s, "astra", &muster_astra_layout, a, 1);
     muster_state_add(s, "member", &muster_member_layout, a->member, a->place->count);
 }
+
+static const struct muster_members *member_records(const void *self)
+{
+    const struct astra *a = self;
+    return &a->members;
+}
+
+static void votes(const void *self, muster_time now, struct muster_vote *ret_votes)
+{
+    (void)collect_votes(self, now, ret_votes);
+}
+
+const struct muster_coordinator_view muster_view_of_astra = {member_records, votes};
 
 const struct muster_coordinator_kind muster_coordinator_astra = {
     .name = "redis",

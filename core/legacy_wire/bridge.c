@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The coordinator for both wires: see bridge_state.h. */
+#include "core/coordinator/coordinator_view.h"
 #include "core/legacy_wire/bridge_state.h"
 
 #include "core/legacy_wire/astra_layouts.h"
@@ -338,6 +339,26 @@ static void describe(const void *self, struct muster_text *t)
                                            : " wire=bridge lock=no");
 }
 
+static struct muster_leadership leadership(const void *self)
+{
+    const struct muster_bridge *b = self;
+    return native_kind->leadership(b->native);
+}
+
+static const struct muster_members *member_records(const void *self)
+{
+    const struct muster_bridge *b = self;
+    return muster_view_of_redis.members(b->native);
+}
+
+static void votes(const void *self, muster_time now, struct muster_vote *ret_votes)
+{
+    const struct muster_bridge *b = self;
+    muster_view_of_redis.votes(b->native, now, ret_votes);
+}
+
+const struct muster_coordinator_view muster_view_of_bridge = {member_records, votes};
+
 const struct muster_coordinator_kind muster_coordinator_bridge = {
     .name = "redis",
     .size = size,
@@ -361,4 +382,5 @@ const struct muster_coordinator_kind muster_coordinator_bridge = {
     .decision = decision,
     .describe = describe,
     .state = muster_bridge_state,
+    .leadership = leadership,
 };

@@ -33,9 +33,9 @@ static bool has_ledger(const struct muster_node *n)
     return n->cfg.hold_history && n->kind->store_ledger && n->plan->account;
 }
 
-static struct muster_authority authority(struct muster_node *n)
+static inline struct muster_authority authority_with(const struct muster_node *n,
+                                                     const struct muster_standing s)
 {
-    const struct muster_standing s = *standing(n);
     bool waits = has_ledger(n);
     bool leads =
         s.leads && muster_seal_is_over(&n->seal, s.epoch) && (!waits || n->inherited == s.epoch);
@@ -54,6 +54,17 @@ static struct muster_authority authority(struct muster_node *n)
                                      .held = s.ledger_stored,
                                      .epoch = s.epoch,
                                      .not_after = s.until};
+}
+
+static struct muster_authority authority(struct muster_node *n)
+{
+    return authority_with(n, *standing(n));
+}
+
+struct muster_authority muster_node_authority(const struct muster_node *n,
+                                              const struct muster_standing *s)
+{
+    return authority_with(n, *s);
 }
 
 /* The arguments of a call into the orchestrator. */

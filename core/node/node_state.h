@@ -40,4 +40,8 @@ struct muster_node {
     _Alignas(16) unsigned char block[];
 };
 
+/* The rights that the orchestrator has with this standing. */
+struct muster_authority muster_node_authority(const struct muster_node *n,
+                                              const struct muster_standing *s);
+
 #endif

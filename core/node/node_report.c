@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A member's knowledge at one instant: see node_report.h. */
+#include "core/node/node_report.h"
+
+#include "core/anomalies/enhanced_state.h"
+#include "core/lease/electorate.h"
+#include "core/node/node_state.h"
+
+#include <assert.h>
+
+_Static_assert(MUSTER_PHASES_MAX <= MUSTER_REPORT_PHASES_MAX, "a report names every phase");
+
+static void copy_name(char to[MUSTER_NAME_MAX + 1], const char *name)
+{
+    struct muster_text t = muster_text_in(to, MUSTER_NAME_MAX + 1);
+    muster_text_add(&t, name);
+}
+
+/* ---- the cluster ---- */
+
+/* Null: the member is alone, or its coordinator comes from outside. */
+static const struct muster_coordinator_view *view_of(const struct muster_node *n)
+{
+    if (MUSTER_LEGACY_WIRE && n->kind == &muster_coordinator_astra)
+        return &muster_view_of_astra;
+    if (MUSTER_LEGACY_WIRE && n->kind == &muster_coordinator_bridge)
+        return &muster_view_of_bridge;
+    return n->kind == &muster_coordinator_redis ? &muster_view_of_redis : NULL;
+}
+
+static void report_leadership(const struct muster_node *n, struct muster_node_report *r)
+{
+    const struct muster_standing *s = &r->standing;
+    struct muster_leadership known = {s->epoch, n->place.names[n->place.index], s->until};
+    if (n->kind->leadership)
+        known = n->kind->leadership(n->coordinator);
+    /* The own lease may have run out since the last input. Without the store, what this member
+     * knows of another leader is old. */
+    const bool lasts = s->leadership_lasts ? r->now < known.until : !r->store_is_lost;
+    if (known.epoch == 0 || !lasts)
+        return;
+    r->epoch = known.epoch;
+    r->lease_until = known.until;
+    copy_name(r->leader, known.leader);
+}
+
+static void report_self(const struct muster_node *n, const struct muster_node_report *r,
+                        struct muster_member_report *m)
+{
+    m->liveness = MUSTER_MEMBER_LIVE;
+    m->heard_at = r->now;
+    m->state = n->draining           ? MUSTER_MEMBER_DRAINING
+               : !r->standing.joined ? MUSTER_MEMBER_JOINING
+               : r->standing.unfit   ? MUSTER_MEMBER_UNFIT
+                                     : MUSTER_MEMBER_ACTIVE;
+    m->is_fresh = true;
+    m->score_ppm = n->self.score;
+    m->failed_components = n->self.failed;
+}
+
+static void report_other(const struct muster_node *n, const struct muster_node_report *r,
+                         uint32_t index, struct muster_member_report *m)
+{
+    const struct muster_member_view view = n->kind->member(n->coordinator, r->now, index);
+    m->is_fresh = view.fresh;
+    m->score_ppm = view.score;
+    m->failed_components = view.failed_components;
+    if (!view_of(n))
+        return;
+    const struct muster_member *known = &view_of(n)->members(n->coordinator)->at[index];
+    m->liveness = r->store_is_lost ? MUSTER_MEMBER_UNSEEN : known->liveness;
+    m->heard_at = known->advanced;
+    m->state = known->record.state;
+}
+
+/* A voter that was away during an election must wait before it promises (R5). */
+static bool owes_promise(const struct muster_node *n, const struct muster_node_report *r,
+                         uint32_t index)
+{
+    if (!view_of(n) || r->epoch == 0 || strcmp(r->leader, n->place.names[index]) == 0 ||
+        muster_electorate_trusts_store(&n->place, &n->cfg))
+        return false;
+    return view_of(n)->members(n->coordinator)->at[index].record.promise.epoch < r->epoch;
+}
+
+static void report_members(const struct muster_node *n, struct muster_node_report *r)
+{
+    r->index = n->place.index;
+    r->member_count = n->place.count;
+    for (uint32_t i = 0; i < n->place.count; i++) {
+        struct muster_member_report *m = &r->members[i];
+        copy_name(m->name, n->place.names[i]);
+        m->is_voter = muster_electorate_has(&n->place, MUSTER_ELECTORATE_NOW, i);
+        r->voter_count += m->is_voter;
+        m->owes_promise = m->is_voter && owes_promise(n, r, i);
+        if (i == n->place.index)
+            report_self(n, r, m);
+        else
+            report_other(n, r, i, m);
+    }
+}
+
+/* ---- recovery ---- */
+
+static void report_action(const struct muster_intents *intents, const struct muster_turn *t,
+                          uint32_t action, struct muster_action_report *a)
+{
+    copy_name(a->name, intents->cfg->action[action].name);
+    a->scope = intents->cfg->action[action].scope;
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        a->under_way +=
+            intents->run[i].state != MUSTER_RUN_NONE && intents->run[i].record.action == action;
+    a->why_not = muster_intents_ask(intents, t, action, intents->place->index);
+    a->remedy = muster_rules_remedy(t->authority, &intents->restrictions, a->why_not.result);
+    a->has_breaker = intents->options.breaks;
+    a->breaker = intents->breaker[action];
+    if (a->has_breaker)
+        muster_breaker_tick(&a->breaker, t->now);
+}
+
+static void report_phases(const struct muster_enhanced_recovery *e,
+                          struct muster_recovery_report *r)
+{
+    r->is_enhanced = true;
+    r->phase = e->phase.current;
+    r->phase_count = e->cfg->phases.phase_count;
+    for (uint32_t i = 0; i < r->phase_count; i++)
+        copy_name(r->phases[i], e->cfg->phases.phase[i].name);
+}
+
+static void report_recovery(const struct muster_node *n, struct muster_node_report *report)
+{
+    struct muster_recovery_report *r = &report->recovery;
+    if (n->plan == &muster_orchestrator_enhanced)
+        report_phases(n->orchestrator, r);
+    else if (n->plan != &muster_orchestrator_recovery)
+        return;
+    const struct muster_basic_recovery *basic = n->orchestrator; /* the enhanced one begins so */
+    const struct muster_authority authority = muster_node_authority(n, &report->standing);
+    const struct muster_turn turn = {.now = report->now, .authority = &authority};
+    r->dry_run = basic->intents.restrictions.dry_run;
+    r->hands_orders_on = authority.leads && authority.holds;
+    r->mode = basic->fallback.mode;
+    r->storm = basic->intents.blast.storm;
+    r->action_count = basic->cfg->action_count;
+    for (uint32_t i = 0; i < r->action_count; i++)
+        report_action(&basic->intents, &turn, i, &r->actions[i]);
+}
+
+void muster_node_report(const struct muster_node *n, muster_time now, struct muster_node_report *r)
+{
+    assert(n->started && !n->inside);
+    assert(now >= n->now);
+    memset(r, 0, sizeof *r);
+    r->now = now;
+    copy_name(r->cluster, n->cfg.cluster);
+    r->renew_every = n->cfg.renew_every;
+    r->standing = n->kind->standing(n->coordinator, now);
+    r->is_draining = n->draining;
+    r->has_store = !n->cfg.local;
+    r->store_is_lost = r->standing.refusal == MUSTER_RESULT_SKIPPED_STORE_LOST;
+    r->health = n->health;
+    r->has_program = n->cfg.duty.has_program;
+    r->program = n->duty.program;
+    report_leadership(n, r);
+    report_members(n, r);
+    muster_node_report_votes(n, view_of(n), now, &r->votes);
+    report_recovery(n, r);
+}
+
+const struct muster_member_report *muster_report_member(const struct muster_node_report *r,
+                                                        const char *name)
+{
+    for (uint32_t i = 0; i < r->member_count; i++)
+        if (strcmp(r->members[i].name, name) == 0)
+            return &r->members[i];
+    return NULL;
+}

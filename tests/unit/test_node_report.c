@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The report of a member, for operators. */
+#include "core/node/node_report.h"
+#include "tests/lib/node_fixture.h"
+
+static struct muster_node_report report;
+
+static const struct muster_node_report *report_at(muster_time now)
+{
+    muster_node_report(n->node, now, &report);
+    return &report;
+}
+
+TEST_IN(settled, a_leader_reports_its_lease_and_the_votes)
+{
+    const struct muster_node_report *r = report_at(n->now);
+    assert_string_equal(r->leader, "n1");
+    assert_int_equal(r->epoch, 1);
+    assert_in_range(r->lease_until, n->now + S(10), n->now + S(15));
+    assert_int_equal(r->voter_count, 3);
+    assert_int_equal(r->votes.voting, 3);
+    assert_int_equal(muster_report_member(r, "n3")->liveness, MUSTER_MEMBER_LIVE);
+    assert_null(muster_report_member(r, "n4"));
+}
+
+TEST_IN(settled, a_lease_that_has_run_out_since_the_last_input_is_not_reported)
+{
+    const muster_time until = report_at(n->now)->lease_until;
+    assert_int_equal(report_at(until - 1)->epoch, 1);
+    assert_int_equal(report_at(until)->epoch, 0);
+    assert_int_equal(report.lease_until, 0);
+    assert_string_equal(report.leader, "");
+}
+
+TEST_IN(following, a_follower_without_the_store_reports_no_leader_and_no_live_peer)
+{
+    assert_string_equal(report_at(n->now)->leader, "n2");
+    assert_int_equal(report.lease_until, 0);
+    assert_int_equal(report.recovery.actions[MUSTER_ACTION_SAFE_MODE].why_not.result,
+                     MUSTER_RESULT_SKIPPED_NOT_LEADER);
+    assert_true(report_at(n->now + S(11))->store_is_lost);
+    assert_string_equal(report.leader, "");
+    assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_UNSEEN);
+}
+
+TEST_IN(set_up, a_voter_that_has_not_promised_the_leadership_owes_it)
+{
+    n->peer[2].votes = false;
+    node_start(n, true);
+    node_wait(n, S(20));
+    assert_string_equal(report_at(n->now)->leader, "n1");
+    assert_false(report.members[0].owes_promise);
+    assert_false(report.members[1].owes_promise);
+    assert_true(report.members[2].owes_promise);
+}
+
+TEST_IN(set_up, a_member_reports_its_own_life)
+{
+    node_start(n, false);
+    assert_int_equal(report_at(n->now)->members[0].state, MUSTER_MEMBER_JOINING);
+    node_wait(n, S(17));
+    assert_int_equal(report_at(n->now)->members[0].state, MUSTER_MEMBER_UNFIT);
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    assert_int_equal(report_at(n->now)->members[0].state, MUSTER_MEMBER_DRAINING);
+}
+
+TEST_IN(set_up, the_bridge_reports_as_the_native_wire_does)
+{
+    n->config.wire = MUSTER_WIRE_BRIDGE;
+    node_start(n, true);
+    node_wait(n, S(30));
+    assert_string_equal(report_at(n->now)->leader, "n1");
+    assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_LIVE);
+    assert_true(report.votes.of[1].counts);
+}
+
+TEST_IN(set_up, the_legacy_wire_reports_the_own_leadership)
+{
+    n->config.wire = MUSTER_WIRE_ASTRA;
+    node_start(n, true);
+    node_wait(n, S(30));
+    assert_string_equal(report_at(n->now)->leader, "n1");
+    assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_LIVE);
+    assert_true(report.votes.of[0].counts);
+}
+
+TEST_IN(set_up, an_orchestrator_from_outside_is_not_looked_into)
+{
+    static struct muster_orchestrator_kind outside;
+    outside = muster_orchestrator_recovery;
+    n->parts.orchestrator = &outside;
+    node_start(n, true);
+    assert_int_equal(report_at(n->now)->recovery.action_count, 0);
+    assert_int_equal(report.member_count, 3);
+}
