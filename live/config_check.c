@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks that everything the daemon's config names can be used (`musterd --check`). */
 #include "core/flat.h"
+#include "live/admin/token_file.h"
 #include "live/daemon.h"
 #include "live/disk.h"
 #include "live/duty_commands.h"
@@ -127,6 +128,15 @@ static void check_duty(struct check *c, const struct muster_live_duty_config *du
                      text);
 }
 
+static void check_api(struct check *c, const struct muster_admin_config *api)
+{
+    char text[MUSTER_ADMIN_PATH_MAX + 128] = "";
+    struct muster_token token;
+    if (api->is_enabled && api->token_file[0])
+        print_result(c, muster_token_read(&token, api->token_file, text, sizeof text), "token",
+                     api->token_file, text);
+}
+
 int muster_daemon_check(const struct muster_live_config *config, FILE *out)
 {
     struct check c = {.out = out, .good = true};
@@ -138,6 +148,7 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
     if (config->health[0] || config->actions.count > 0)
         check_actions(&c, config);
     check_duty(&c, &config->duty);
+    check_api(&c, &config->api);
     if (!muster_live_store_check_files(&config->store, c.text, sizeof c.text))
         print_result(&c, false, "store", c.text, "");
     else if (!config->core.local)

@@ -3,6 +3,7 @@
 #include "live/daemon.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "live/admin/admin_api.h"
 #include "live/duty_commands.h"
 #include "live/history_notes.h"
 #include "live/host.h"
@@ -31,6 +32,7 @@ struct daemon {
     struct muster_live_recorder *recorder; /* null: not recording */
     struct muster_live_notify *notify;     /* null: there is no service manager */
     struct muster_live_reload *reload;     /* null: the member has not started */
+    struct muster_admin *admin;            /* null: there is no API */
     struct muster_lead_result lead_result;
     int signal; /* that asked for the shutdown; 0: none */
     bool asked, stopped;
@@ -49,6 +51,7 @@ static void record(void *cookie, const struct muster_record *r)
     muster_live_log_record(&d->log, r);
     muster_live_notify_record(d->notify, r);
     muster_lead_result_see(&d->lead_result, r);
+    muster_admin_record(d->admin, r);
     if (d->recorder)
         muster_live_recorder_add(d->recorder, r);
     if (muster_live_history_note_line(r, &d->log.words, muster_live_wall(), &line))
@@ -191,6 +194,16 @@ static bool open_all(struct daemon *d)
     return d->recorder != NULL;
 }
 
+/* Open what an operator controls the member by: the reload and the API. */
+static bool open_controls(struct daemon *d)
+{
+    const struct muster_live_reload_parts parts = {d->config, d->host, d->recorder, &d->log,
+                                                   d->notify};
+    d->reload = muster_live_reload_new(&d->loop, &parts);
+    const struct muster_admin_parts shown = {d->config, d->host, d->reload, &d->log};
+    return muster_admin_open(&d->loop, &shown, &d->admin);
+}
+
 static void watch_signal(struct daemon *d, uv_signal_t *handle, uv_signal_cb seen, int number)
 {
     uv_signal_init(&d->loop, handle);
@@ -204,6 +217,7 @@ static void watch_signal(struct daemon *d, uv_signal_t *handle, uv_signal_cb see
 
 static void close_all(struct daemon *d)
 {
+    muster_admin_close(d->admin);
     muster_live_fifo_close(d->tell);
     muster_live_reload_close(d->reload);
     muster_live_notify_close(d->notify);
@@ -230,10 +244,7 @@ int muster_daemon_run(const struct muster_live_config *config, int log_fd)
     struct daemon d;
     init_daemon(&d, config, log_fd);
     int code = MUSTER_DAEMON_IO;
-    if (open_log_file(&d, config->log_file) && open_all(&d)) {
-        const struct muster_live_reload_parts parts = {config, d.host, d.recorder, &d.log,
-                                                       d.notify};
-        d.reload = muster_live_reload_new(&d.loop, &parts);
+    if (open_log_file(&d, config->log_file) && open_all(&d) && open_controls(&d)) {
         watch_signal(&d, &d.term, on_signal, SIGTERM);
         watch_signal(&d, &d.interrupt, on_signal, SIGINT);
         watch_signal(&d, &d.hangup, on_hangup, SIGHUP);

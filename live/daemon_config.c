@@ -212,6 +212,15 @@ static void load_log(struct loader *l, const struct muster_doc *root)
     load_path(l, muster_field_value(log, "file"), l->c->log_file);
 }
 
+static void load_api(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_doc *api = muster_field_part(muster_daemon_fields, root, "api", l->d);
+    _Static_assert(MUSTER_ADMIN_PATH_MAX == MUSTER_LIVE_PATH_MAX, "load_path fills them");
+    load_path(l, muster_field_value(api, "socket"), l->c->api.socket);
+    load_path(l, muster_field_value(api, "token_file"), l->c->api.token_file);
+    muster_admin_config_load(&l->c->api, api, l->d);
+}
+
 /* Read a number of bytes with its unit: 256MiB. */
 static void load_size(struct loader *l, const struct muster_doc *node, uint64_t *size)
 {
@@ -296,6 +305,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_health(l, root);
     load_actions(l, root);
     load_log(l, root);
+    load_api(l, root);
     c->core.database = c->store.database;
     c->bootstrap = c->core.bootstrap > MUSTER_BOOTSTRAP_NO;
     const struct muster_doc *node = muster_doc_get(root, "state");

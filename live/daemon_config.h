@@ -19,6 +19,7 @@
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
  *   log: {level: info, file: /var/log/muster/n1.log}   # default: standard output
+ *   api: {listen: 127.0.0.1:8008}  # live/admin/admin_config.h
  *   lease_ttl: 15s                 # and every other key of a scenario's cluster.config
  *   include: [policies.yaml]       # merged beneath this file (config/node/include.h)
  *
@@ -31,6 +32,7 @@
 
 #include "config/node/node_config.h"
 #include "live/action.h"
+#include "live/admin/admin_config.h"
 #include "live/duty_port.h"
 #include "live/store.h"
 
@@ -59,6 +61,7 @@ struct muster_live_config {
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
     struct muster_live_duty_config duty;
+    struct muster_admin_config api;
     enum muster_live_level log_level;
     char log_file[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     char state[MUSTER_LIVE_PATH_MAX + 1];

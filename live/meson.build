@@ -5,8 +5,10 @@ uv_dep = dependency('libuv', version: '>=1.41', required: get_option('live'))
 hiredis_dep = dependency('hiredis', required: get_option('live'))
 sqlite_dep = dependency('sqlite3', required: get_option('live'))
 openssl_dep = dependency('openssl', version: '>=1.1.1', required: get_option('live'))
-if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openssl_dep.found())
-  message('libuv, hiredis, sqlite3 or openssl is not installed: no musterd')
+http_dep = dependency('libmicrohttpd', version: '>=0.9.74', required: get_option('live'))
+if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openssl_dep.found() and
+    http_dep.found())
+  message('libuv, hiredis, sqlite3, openssl or libmicrohttpd is not installed: no musterd')
   subdir_done()
 endif
 
@@ -64,8 +66,9 @@ live_sources = files(
   'store_session.c',
   'store_tls.c',
 )
+subdir('admin')
 live_lib = static_library('muster-live', live_sources,
   include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep])
 live_dep = declare_dependency(link_with: live_lib, include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep])

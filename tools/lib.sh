@@ -8,10 +8,11 @@ root=$(dirname -- "$tools")
 # shellcheck disable=SC2034 # all are for the scripts that source this
 BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansson-dev \
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
-esbuild libssl-dev"
+esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev"
 # shellcheck disable=SC2034
 TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark libraft-dev \
-openssl systemd logrotate strace g++ cmake mandoc"
+openssl systemd logrotate strace g++ cmake mandoc \
+python3-yaml python3-jsonschema"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034

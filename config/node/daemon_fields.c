@@ -62,6 +62,18 @@ static const struct muster_field log_fields[] = {
     {0},
 };
 
+static const struct muster_field api_fields[] = {
+    FIELD("enabled", BOOLEAN, "false: no socket and no port", .otherwise = "true"),
+    FIELD("socket", TEXT, "path of the Unix socket", .otherwise = "`api.sock` in the state folder"),
+    FIELD("listen", TEXT, "an address and a port as well: `127.0.0.1:8008`", .otherwise = "none"),
+    FIELD("token_file", TEXT, "has the token for that port; needed unless it is on loopback"),
+    FIELD("request_timeout", TIME, "to send a request, and to read its answer",
+          .least = 100 * MUSTER_MILLISECOND, .most = 3600 * MUSTER_SECOND, .otherwise = "10s"),
+    FIELD("idle_timeout", TIME, "of a connection without a request",
+          .least = 100 * MUSTER_MILLISECOND, .most = 3600 * MUSTER_SECOND, .otherwise = "90s"),
+    {0},
+};
+
 static const struct muster_field recording_fields[] = {
     FIELD("path", TEXT, "the newest part; older ones are `PATH.1`, `PATH.2`, …", .required = true),
     FIELD("max_size", TEXT, "of all parts together, in KiB, MiB or GiB",
@@ -96,6 +108,8 @@ const struct muster_field muster_daemon_fields[] = {
     FIELD("recording", MAPPING, "the same, with a size that it keeps to",
           .fields = recording_fields, .example = "{path: n1.jsonl, max_size: 256MiB}"),
     FIELD("log", MAPPING, "what is logged", .fields = log_fields, .example = "{level: info}"),
+    FIELD("api", MAPPING, "where the admin API and the metrics are served", .fields = api_fields,
+          .example = "{listen: '127.0.0.1:8008'}"),
     {0},
 };
 

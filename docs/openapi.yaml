@@ -1,0 +1,499 @@
+openapi: 3.1.0
+info:
+  title: musterd admin API
+  version: "1"
+  description: >-
+    Shows what one member of a muster cluster knows, and gives it commands. Later versions may add
+    paths and fields; they keep those that are here. admin-api.md is the manual.
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+servers:
+  - url: http://127.0.0.1:8008
+    description: "With `api: {listen: 127.0.0.1:8008}`. The Unix socket serves the same paths."
+security:
+  - token: []
+  - {}
+
+paths:
+  /livez:
+    get:
+      operationId: livez
+      summary: 200 while the member's loop runs
+      security: []
+      responses:
+        "200": {$ref: "#/components/responses/Probe"}
+        "503": {$ref: "#/components/responses/Probe"}
+  /readyz:
+    get:
+      operationId: readyz
+      summary: 200 if the member takes its full part in the cluster
+      security: []
+      responses:
+        "200": {$ref: "#/components/responses/Probe"}
+        "503": {$ref: "#/components/responses/Probe"}
+  /leader:
+    get:
+      operationId: leader
+      summary: 200 on the member that leads, 503 on all others
+      security: []
+      responses:
+        "200": {$ref: "#/components/responses/Probe"}
+        "503": {$ref: "#/components/responses/Probe"}
+  /status:
+    get:
+      operationId: status
+      summary: This member in detail
+      responses:
+        "200":
+          description: The answer
+          content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /members:
+    get:
+      operationId: members
+      summary: All members, as this one sees them
+      responses:
+        "200":
+          description: The answer
+          content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /consensus:
+    get:
+      operationId: consensus
+      summary: The votes on circuit and fallback mode
+      responses:
+        "200":
+          description: The answer
+          content: {application/json: {schema: {$ref: "#/components/schemas/Consensus"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /why-not:
+    get:
+      operationId: whyNot
+      summary: Why this member does not lead, and what would stop each action now
+      responses:
+        "200":
+          description: The answer
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhyNot"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /history:
+    get:
+      operationId: history
+      summary: Rows of this member's history, the newest first
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 50}}
+        - name: before
+          in: query
+          description: Only rows with a lower id. Give the last id of a page to get the next one.
+          schema: {type: integer, minimum: 1}
+        - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode]}}
+        - {name: action, in: query, schema: {type: string, maxLength: 31}}
+      responses:
+        "200":
+          description: The answer
+          content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /metrics:
+    get:
+      operationId: metrics
+      summary: Metrics in the text format of Prometheus
+      responses:
+        "200":
+          description: monitoring.md lists them
+          content: {text/plain: {schema: {type: string}}}
+        default: {$ref: "#/components/responses/Error"}
+
+  /switchover:
+    post:
+      operationId: switchover
+      summary: The leader lets its actions end and hands over; done when the successor leads
+      description: Without `to` the healthiest live voter follows.
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                to: {$ref: "#/components/schemas/Name"}
+      responses: &outcomes
+        "200": {$ref: "#/components/responses/Done"}
+        "202": {$ref: "#/components/responses/Pending"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "502": {$ref: "#/components/responses/Failed"}
+        default: {$ref: "#/components/responses/Error"}
+  /step-down:
+    post:
+      operationId: stepDown
+      summary: The leader gives up its leadership at once
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      responses: *outcomes
+  /pause:
+    post:
+      operationId: pause
+      summary: No cluster action starts any more, whoever leads; done when a majority has stored it
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Text"}
+      responses: *outcomes
+  /resume:
+    post:
+      operationId: resume
+      summary: Ends the pause; done when a majority has stored it
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      responses: *outcomes
+  /trigger:
+    post:
+      operationId: trigger
+      summary: Runs an action unless a rule stops it; done when it has succeeded
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [action]
+              properties:
+                action: {$ref: "#/components/schemas/Name"}
+                reason: {$ref: "#/components/schemas/Text"}
+      responses: *outcomes
+  /anomaly:
+    post:
+      operationId: anomaly
+      summary: Reports an anomaly; done when the member has decided on it
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [type]
+              properties:
+                type: {$ref: "#/components/schemas/Name"}
+                severity: {$ref: "#/components/schemas/Share"}
+                confidence: {$ref: "#/components/schemas/Share"}
+                recurrence: {type: integer, minimum: 0}
+                metadata: {type: object, description: At most 255 bytes without blanks}
+      responses: *outcomes
+  /work:
+    post:
+      operationId: work
+      summary: Submits a work item; done when it is in the journal
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id, action]
+              properties:
+                id: {$ref: "#/components/schemas/Name"}
+                action: {$ref: "#/components/schemas/Name"}
+                idempotent: {type: boolean, default: false}
+                parameters: {$ref: "#/components/schemas/Text"}
+      responses: *outcomes
+  /phase:
+    post:
+      operationId: phase
+      summary: Enters a mission phase; done when it is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {$ref: "#/components/schemas/Name"}
+      responses: *outcomes
+  /dry-run:
+    post:
+      operationId: dryRun
+      summary: Begins or ends a dry run; done when it is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [enabled]
+              properties:
+                enabled: {type: boolean}
+      responses: *outcomes
+  /acknowledge:
+    post:
+      operationId: acknowledge
+      summary: Ends the block of a storm on this member
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      responses: *outcomes
+  /voter-init:
+    post:
+      operationId: voterInit
+      summary: Lets a voter that has lost its disk vote again; done when its new state is stored
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [floor]
+              properties:
+                floor: {type: integer, minimum: 0, description: Above every epoch that a target knows}
+      responses: *outcomes
+  /reload:
+    post:
+      operationId: reload
+      summary: Reads the config file again, and takes all of it or nothing
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      responses: *outcomes
+  /log-level:
+    post:
+      operationId: logLevel
+      summary: Sets the log level until the next reload
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [level]
+              properties:
+                level: {enum: [debug, info, warning, error]}
+      responses: *outcomes
+
+components:
+  securitySchemes:
+    token:
+      type: http
+      scheme: bearer
+      description: The word in `token_file`. Needed on a port if the config names that file.
+  parameters:
+    Wait:
+      name: wait
+      in: query
+      description: Seconds to wait for the outcome; then the answer is 202.
+      schema: {type: integer, minimum: 0, maximum: 300, default: 30}
+  responses:
+    Probe:
+      description: Yes or no, with the reason; a daemon that is stopping may answer with an error
+      content:
+        application/json:
+          schema:
+            oneOf: [{$ref: "#/components/schemas/Probe"}, {$ref: "#/components/schemas/Error"}]
+    Done:
+      description: The command has had its effect
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Pending:
+      description: The member has taken the command, and goes on with it
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Refused:
+      description: Nothing has changed
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Failed:
+      description: The member has begun the command, and it did not end well
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Error:
+      description: 400, 401, 403, 404, 405, 413, 429 or 503
+      content: {application/json: {schema: {$ref: "#/components/schemas/Error"}}}
+  schemas:
+    Name: {type: string, pattern: '^[!#-\[\]-~]{1,31}$'}
+    Text: {type: string, maxLength: 255, description: At most 255 bytes without control characters}
+    Share: {type: number, minimum: 0, maximum: 1}
+    Role: {enum: [leader, follower]}
+    Circuit: {enum: [CLOSED, HALF_OPEN, OPEN, UNKNOWN]}
+    Mode: {enum: [PRIMARY, HEURISTIC, SAFE, UNKNOWN]}
+    Error:
+      type: object
+      required: [error, message]
+      properties:
+        error:
+          enum: [invalid, unauthorized, forbidden, not_found, wrong_method, too_large, busy,
+                 stopping, history_unreadable]
+        message: {type: string}
+    Outcome:
+      type: object
+      required: [command, member, outcome, message, intent]
+      properties:
+        command: {type: string}
+        member: {type: string}
+        outcome: {enum: [done, pending, refused, failed]}
+        message: {type: string}
+        intent: {type: [integer, "null"], description: "Of a triggered action, as in the history"}
+    Probe:
+      type: object
+      required: [ok, member, reason]
+      properties:
+        ok: {type: boolean}
+        member: {type: string}
+        reason: {type: [string, "null"], description: "Why not"}
+        leader: {type: [string, "null"], description: "Only of /leader"}
+        epoch: {type: [integer, "null"], description: "Only of /leader"}
+    Health:
+      description: Null without a health file, or without a recent heartbeat
+      type: [object, "null"]
+      required: [class, score, failed_components]
+      properties:
+        class: {enum: [healthy, degraded, failed]}
+        score: {$ref: "#/components/schemas/Share"}
+        failed_components: {type: [integer, "null"]}
+    Status:
+      type: object
+      required: [cluster, member, leader, epoch, role, leader_seconds, lease_seconds, ready,
+                 not_ready, voters, voters_live, store, health, program, recovery, log_level,
+                 version, uptime_seconds]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: "The member that answers"}
+        leader: {type: [string, "null"], description: "Null if this member knows none"}
+        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        role: {$ref: "#/components/schemas/Role"}
+        leader_seconds: {type: [number, "null"], description: "Since this member has known the leader"}
+        lease_seconds: {type: [number, "null"], description: "What is left of its own lease"}
+        ready: {type: boolean}
+        not_ready: {type: [string, "null"], description: "Why not"}
+        voters: {type: integer}
+        voters_live: {type: integer}
+        store: {enum: [up, lost, none]}
+        health: {$ref: "#/components/schemas/Health"}
+        program:
+          description: That of `while_leading`; null without one
+          type: [object, "null"]
+          required: [state, epoch, running_seconds, starts, failures]
+          properties:
+            state: {enum: [idle, running, stopping, restarting]}
+            epoch: {type: [integer, "null"]}
+            running_seconds: {type: [number, "null"]}
+            starts: {type: integer, description: "Since the daemon started"}
+            failures: {type: integer, description: "In a row"}
+        recovery:
+          type: object
+          required: [orchestrator, paused, dry_run, phase, mode, storm, running]
+          properties:
+            orchestrator: {enum: [basic, enhanced]}
+            paused: {type: boolean}
+            dry_run: {type: boolean}
+            phase: {type: [string, "null"]}
+            mode: {$ref: "#/components/schemas/Mode"}
+            storm: {enum: [none, "on", over, acknowledged]}
+            running: {type: array, items: {type: string}}
+        log_level: {enum: [debug, info, warning, error]}
+        version: {type: string}
+        uptime_seconds: {type: number}
+    Members:
+      type: object
+      required: [cluster, member, leader, epoch, members]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: "The member that answers"}
+        leader: {type: [string, "null"], description: "Null if this member knows none"}
+        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        members:
+          type: array
+          items:
+            type: object
+            required: [name, role, state, voter, silent_seconds, health]
+            properties:
+              name: {type: string}
+              role: {$ref: "#/components/schemas/Role"}
+              state: {enum: [live, joining, unfit, draining, suspect, gone, unknown]}
+              voter: {type: boolean}
+              silent_seconds: {type: [number, "null"], description: "Since its last heartbeat"}
+              health: {$ref: "#/components/schemas/Health"}
+    Consensus:
+      type: object
+      required: [cluster, member, leader, epoch, outcome, circuit, mode, voting, needed, agreement,
+                 votes, applied]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: "The member that answers"}
+        leader: {type: [string, "null"], description: "Null if this member knows none"}
+        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        outcome: {enum: [decided, no_quorum, split_brain]}
+        circuit: {$ref: "#/components/schemas/Circuit"}
+        mode: {$ref: "#/components/schemas/Mode"}
+        voting: {type: integer, description: "Recent votes"}
+        needed: {type: integer}
+        agreement: {$ref: "#/components/schemas/Share"}
+        votes:
+          type: array
+          items:
+            type: object
+            required: [name, counts, circuit, mode]
+            properties:
+              name: {type: string}
+              counts: {type: boolean}
+              circuit: {$ref: "#/components/schemas/Circuit"}
+              mode: {$ref: "#/components/schemas/Mode"}
+        applied:
+          description: The leader's decision that this member has applied last
+          type: [object, "null"]
+          required: [circuit, mode, epoch, sequence, age_seconds]
+          properties:
+            circuit: {$ref: "#/components/schemas/Circuit"}
+            mode: {$ref: "#/components/schemas/Mode"}
+            epoch: {type: [integer, "null"]}
+            sequence: {type: integer}
+            age_seconds: {type: number}
+    WhyNot:
+      type: object
+      required: [cluster, member, leader, epoch, not_leading, actions]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: "The member that answers"}
+        leader: {type: [string, "null"], description: "Null if this member knows none"}
+        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        not_leading: {type: [string, "null"], description: "Null on the leader"}
+        actions:
+          type: array
+          items:
+            type: object
+            required: [name, scope, running, blocked_by, cleared_by, clears_in_seconds]
+            properties:
+              name: {type: string}
+              scope: {enum: [local, cluster]}
+              running: {type: boolean}
+              blocked_by: {type: [string, "null"], description: "A rule, such as skipped_cooldown"}
+              cleared_by: {type: [string, "null"]}
+              clears_in_seconds: {type: [number, "null"]}
+    History:
+      type: object
+      required: [member, history]
+      properties:
+        member: {type: string}
+        history:
+          type: array
+          items:
+            type: object
+            required: [id, time, kind, action, subject, result, reason, epoch, intent, attempts,
+                       seconds]
+            properties:
+              id: {type: integer}
+              time: {type: string, format: date-time}
+              kind: {enum: [started, ended, skipped, leader, mode]}
+              action: {type: [string, "null"]}
+              subject: {type: [string, "null"], description: "The member that it was for"}
+              result: {type: [string, "null"]}
+              reason: {type: [string, "null"]}
+              epoch: {type: [integer, "null"]}
+              intent: {type: [integer, "null"]}
+              attempts: {type: [integer, "null"]}
+              seconds: {type: [number, "null"], description: "How long an ended action took"}

@@ -1,0 +1,361 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The admin API on the member's thread: see admin_api.h. */
+#include "live/admin/admin_api.h"
+
+#include "config/node/daemon_fields.h"
+#include "live/admin/admin_snapshot.h"
+#include "live/admin/admin_sockets.h"
+#include "live/admin/command_outcome.h"
+#include "live/admin/history_query.h"
+#include "live/admin/http_server.h"
+#include "live/admin/socket_path.h"
+#include "live/admin/token_file.h"
+#include "live/memory_or_exit.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#define COMMANDS_MAX 32 /* that wait for their outcome */
+#define QUERIES_MAX  16 /* of the history that are read in one go */
+#define TEXT_MAX     1400
+
+struct muster_admin {
+    struct muster_admin_parts parts;
+    struct admin_server *server;
+    char socket[MUSTER_LIVE_PATH_MAX + sizeof "/" MUSTER_ADMIN_SOCKET_NAME]; /* empty: none */
+    struct admin_queue inbox;
+    uv_async_t wake;
+    uv_check_t after_inputs;
+    uv_timer_t timer; /* wakes the loop when a command has waited for long enough */
+    uint32_t open_handles;
+    bool is_closing;
+
+    struct admin_snapshot now; /* as of the last turn of the loop */
+
+    struct admin_request *new_commands; /* the member has not got them yet */
+    struct admin_command commands[COMMANDS_MAX];
+
+    struct admin_request *queries;    /* of /history, which wait … */
+    struct admin_request *being_read; /* … for these to be read; null: none is */
+    uv_work_t reading;
+};
+
+static void update(struct muster_admin *a)
+{
+    muster_node_report(muster_live_host_self(a->parts.host), muster_live_clock(), &a->now.report);
+    admin_count_changes(&a->now.counters, &a->now.report);
+    a->now.has_health = muster_live_reload_config(a->parts.reload)->health[0] != 0;
+    a->now.log_level = muster_live_log_level(a->parts.log);
+}
+
+/* ---- questions ---- */
+
+/* All questions that have waited together share one snapshot. */
+static void answer_questions(struct muster_admin *a, struct admin_request *questions)
+{
+    struct admin_request *r;
+    if (!questions)
+        return;
+    update(a);
+    struct admin_snapshot *snapshot = live_need(malloc(sizeof *snapshot));
+    memcpy(snapshot, &a->now, sizeof *snapshot);
+    atomic_init(&snapshot->references, 1);
+    while ((r = admin_list_take(&questions))) {
+        (void)atomic_fetch_add(&snapshot->references, 1);
+        r->snapshot = snapshot;
+        admin_server_answer(a->server, r);
+    }
+    admin_snapshot_release(snapshot);
+}
+
+/* ---- the history ---- */
+
+static void stop_server(struct muster_admin *a);
+static void start_query(struct muster_admin *a);
+
+static void run_query(uv_work_t *work)
+{
+    const struct muster_admin *a = work->data;
+    const struct muster_live_config *c = a->parts.config;
+    admin_history_query(a->being_read, c->state, c->place.names[c->place.index]);
+}
+
+static void on_query_done(uv_work_t *work, int status)
+{
+    struct muster_admin *a = work->data;
+    (void)status;
+    while (a->being_read)
+        admin_server_answer(a->server, admin_list_take(&a->being_read));
+    if (a->is_closing)
+        stop_server(a);
+    else
+        start_query(a);
+}
+
+/* Use one thread of libuv: the others stay free for the health file and for Redis' name. */
+static void start_query(struct muster_admin *a)
+{
+    if (a->being_read || !a->queries)
+        return;
+    for (uint32_t i = 0; i < QUERIES_MAX && a->queries; i++)
+        admin_list_append(&a->being_read, admin_list_take(&a->queries));
+    (void)uv_queue_work(a->wake.loop, &a->reading, run_query, on_query_done);
+}
+
+/* ---- commands ---- */
+
+static void reload(struct muster_admin *a, struct admin_command *c)
+{
+    char text[MUSTER_RELOAD_TEXT_MAX];
+    const bool is_taken = muster_live_reload_run(a->parts.reload, text);
+    admin_command_end(c, is_taken ? ADMIN_DONE : ADMIN_REFUSED, "%s", text);
+}
+
+static void set_log_level(struct muster_admin *a, struct admin_command *c)
+{
+    char hint[MUSTER_SUGGEST_TEXT_MAX];
+    const char *level = c->request->subject;
+    if (muster_live_log_set_level(a->parts.log, level))
+        admin_command_end(c, ADMIN_DONE, "the log level is %s until the next reload", level);
+    else
+        admin_request_fail(c->request, 400, "invalid", "unknown level '%s'%s", level,
+                           muster_suggest_text(level, muster_log_levels, hint));
+}
+
+static void log_command(const struct muster_admin *a, const struct admin_request *r)
+{
+    char text[TEXT_MAX];
+    (void)snprintf(text, sizeof text, "from %s: %s%s%s", r->client, admin_route_names[r->route],
+                   r->text[0] ? " " : "", r->text);
+    muster_live_log_say(a->parts.log, MUSTER_LIVE_INFO, "api_command", text);
+}
+
+static void run_command(struct muster_admin *a, struct admin_request *r)
+{
+    struct admin_command *c = a->commands;
+    while (c < a->commands + COMMANDS_MAX && c->request)
+        c++;
+    if (c == a->commands + COMMANDS_MAX) {
+        admin_request_fail(r, 429, "busy", "%d commands wait for their outcome; try again later",
+                           COMMANDS_MAX);
+        admin_server_answer(a->server, r);
+        return;
+    }
+    log_command(a, r);
+    update(a);
+    *c = (struct admin_command){.request = r, .report = &a->now.report};
+    if (r->route == ADMIN_RELOAD) {
+        reload(a, c);
+    } else if (r->route == ADMIN_LOG_LEVEL) {
+        set_log_level(a, c);
+    } else {
+        const uint64_t verb = admin_command_begin(c, r, &a->now.report);
+        if (verb != 0)
+            muster_live_host_command(a->parts.host, verb, r->text);
+    }
+}
+
+static void end_command(struct muster_admin *a, struct admin_command *c)
+{
+    admin_server_answer(a->server, c->request);
+    c->request = NULL;
+}
+
+static void check_commands(struct muster_admin *a);
+
+static void on_timer(uv_timer_t *timer)
+{
+    update(timer->data);
+    check_commands(timer->data);
+}
+
+static void check_commands(struct muster_admin *a)
+{
+    muster_time next = MUSTER_NEVER;
+    for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++) {
+        if (!c->request)
+            continue;
+        if (c->request->status == 0)
+            admin_command_check(c);
+        if (c->request->status != 0)
+            end_command(a, c);
+        else
+            next = muster_time_min(next, c->deadline);
+    }
+    if (next != MUSTER_NEVER)
+        (void)uv_timer_start(&a->timer, on_timer,
+                             (next - a->now.report.now) / MUSTER_MILLISECOND + 1, 0);
+}
+
+void muster_admin_record(struct muster_admin *a, const struct muster_record *r)
+{
+    if (!a)
+        return;
+    admin_count_record(&a->now.counters, r);
+    for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++)
+        if (c->request && c->request->status == 0)
+            admin_command_record(c, r);
+}
+
+/* ---- the loop ---- */
+
+static void on_wake(uv_async_t *wake)
+{
+    struct muster_admin *a = wake->data;
+    if (a->is_closing)
+        return; /* the server takes its requests back when it stops */
+    struct admin_request *taken = admin_queue_take(&a->inbox), *questions = NULL, *r;
+    while ((r = admin_list_take(&taken))) {
+        if (admin_route_is_command(r->route)) {
+            admin_list_append(&a->new_commands, r);
+        } else if (r->route == ADMIN_HISTORY) {
+            admin_list_append(&a->queries, r);
+        } else {
+            r->next = questions;
+            questions = r;
+        }
+    }
+    answer_questions(a, questions);
+    start_query(a);
+}
+
+/* One command in each turn of the loop, so that the member's timer is never behind many. */
+static void on_turn_ended(uv_check_t *check)
+{
+    struct muster_admin *a = check->data;
+    if (a->new_commands)
+        run_command(a, admin_list_take(&a->new_commands));
+    if (a->new_commands)
+        (void)uv_async_send(&a->wake);
+    update(a);
+    check_commands(a);
+}
+
+/* ---- life ---- */
+
+static void on_handle_closed(uv_handle_t *handle)
+{
+    struct muster_admin *a = handle->data;
+    if (--a->open_handles == 0)
+        free(a);
+}
+
+static void stop_server(struct muster_admin *a)
+{
+    if (a->server)
+        admin_server_stop(a->server);
+    uv_close((uv_handle_t *)&a->wake, on_handle_closed);
+}
+
+static void refuse_waiting_requests(struct muster_admin *a)
+{
+    struct admin_request *r;
+    admin_list_append(&a->queries, a->new_commands);
+    a->new_commands = NULL;
+    while ((r = admin_list_take(&a->queries))) {
+        admin_request_fail_stopping(r);
+        admin_server_answer(a->server, r);
+    }
+}
+
+void muster_admin_close(struct muster_admin *a)
+{
+    if (!a)
+        return;
+    a->is_closing = true;
+    if (a->socket[0])
+        (void)unlink(a->socket);
+    for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++) {
+        if (!c->request)
+            continue;
+        admin_command_give_up(c);
+        end_command(a, c);
+    }
+    refuse_waiting_requests(a);
+    uv_close((uv_handle_t *)&a->after_inputs, on_handle_closed);
+    uv_close((uv_handle_t *)&a->timer, on_handle_closed);
+    if (!a->being_read)
+        stop_server(a);
+}
+
+static struct muster_admin *new_admin(uv_loop_t *loop, const struct muster_admin_parts *parts)
+{
+    struct muster_admin *a = live_alloc(sizeof *a);
+    a->parts = *parts;
+    a->now.started_at = muster_live_clock();
+    a->now.started_wall = muster_live_wall();
+    (void)uv_async_init(loop, &a->wake, on_wake);
+    (void)uv_check_init(loop, &a->after_inputs);
+    (void)uv_timer_init(loop, &a->timer);
+    a->wake.data = a->after_inputs.data = a->timer.data = a->reading.data = a;
+    a->open_handles = 3;
+    (void)uv_check_start(&a->after_inputs, on_turn_ended);
+    return a;
+}
+
+/* A config that does not name the socket must run even where the folder cannot have one. */
+static bool listen_on_path(struct muster_admin *a, int *ret_fd, char why[TEXT_MAX])
+{
+    const struct muster_live_config *c = a->parts.config;
+    if (c->api.socket[0])
+        (void)snprintf(a->socket, sizeof a->socket, "%s", c->api.socket);
+    else
+        (void)snprintf(a->socket, sizeof a->socket, "%s/" MUSTER_ADMIN_SOCKET_NAME, c->state);
+    /* The default is the owner's alone, like `tell`: its group may be meant only to read. */
+    *ret_fd = admin_listen_on_path(a->socket, c->api.socket[0] ? 0660 : 0600, why, TEXT_MAX);
+    if (*ret_fd >= 0)
+        return true;
+    a->socket[0] = 0;
+    if (!c->api.socket[0])
+        muster_live_log_say(a->parts.log, MUSTER_LIVE_WARNING, "api_unusable", why);
+    return !c->api.socket[0];
+}
+
+static bool start_server(struct muster_admin *a, char why[TEXT_MAX])
+{
+    const struct muster_admin_config *c = &a->parts.config->api;
+    struct admin_server_options o = {c, -1, -1, &a->inbox, &a->wake};
+    union muster_admin_address address = c->listen;
+    char url[sizeof "http://" + MUSTER_ADMIN_ADDRESS_ROOM] = "http://";
+    struct muster_token token;
+    if (c->token_file[0] && !muster_token_read(&token, c->token_file, why, TEXT_MAX))
+        return false;
+    if (address.any.sa_family != AF_UNSPEC) {
+        o.tcp_fd = admin_listen_on_address(&address, why, TEXT_MAX);
+        if (o.tcp_fd < 0)
+            return false;
+        muster_admin_address_text(&address, url + strlen(url));
+    }
+    if (!listen_on_path(a, &o.unix_fd, why)) {
+        if (o.tcp_fd >= 0)
+            (void)close(o.tcp_fd);
+        return false;
+    }
+    a->server = admin_server_start(&o);
+    if (!a->server) {
+        (void)snprintf(why, TEXT_MAX, "cannot start the server: too many threads or open files");
+        return false;
+    }
+    if (o.unix_fd >= 0)
+        muster_live_log_say(a->parts.log, MUSTER_LIVE_INFO, "api_listening", a->socket);
+    if (o.tcp_fd >= 0)
+        muster_live_log_say(a->parts.log, MUSTER_LIVE_INFO, "api_listening", url);
+    return true;
+}
+
+bool muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
+                       struct muster_admin **ret_admin)
+{
+    char why[TEXT_MAX];
+    *ret_admin = NULL;
+    if (!parts->config->api.is_enabled)
+        return true;
+    struct muster_admin *a = new_admin(loop, parts);
+    if (!start_server(a, why)) {
+        muster_live_log_say(parts->log, MUSTER_LIVE_ERROR, "api_unusable", why);
+        muster_admin_close(a);
+        return false;
+    }
+    *ret_admin = a;
+    return true;
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What follows from a snapshot, for all the forms in which it is shown. */
+#include "live/admin/admin_snapshot.h"
+
+#include <stdlib.h>
+
+void admin_snapshot_release(struct admin_snapshot *s)
+{
+    if (s && atomic_fetch_sub(&s->references, 1) == 1)
+        free(s);
+}
+
+const char *admin_why_not_ready(const struct muster_node_report *r)
+{
+    const struct muster_standing *s = &r->standing;
+    if (s->refused)
+        return "another daemon runs under this member's name; stop one of them";
+    if (r->is_draining)
+        return "this member is shutting down";
+    if (r->store_is_lost)
+        return "Redis does not answer";
+    if (!s->joined)
+        return "this member has not joined the cluster yet";
+    if (s->forming)
+        return "this new voter has no vote yet; it waits for the other members";
+    if (s->unfit)
+        return "this voter has no valid state on its disk; mend the disk, or use voter-init";
+    if (r->members[r->index].owes_promise)
+        return "this voter does not back the leader yet; it waits until older leases are over";
+    return NULL;
+}
+
+const char *admin_why_not_leading(const struct muster_node_report *r)
+{
+    /* A short stall holds actions back (R13), but not the program, and so not its traffic. */
+    if (r->lease_until != 0 && !r->standing.yielding && !r->is_draining)
+        return NULL;
+    const char *not_ready = admin_why_not_ready(r);
+    if (not_ready)
+        return not_ready;
+    if (r->standing.yielding)
+        return "this member is handing over";
+    if (r->leader[0])
+        return "another member leads";
+    if (!r->members[r->index].is_voter)
+        return "this member is no voter";
+    if (r->standing.refusal == MUSTER_RESULT_SKIPPED_NO_QUORUM)
+        return "this member waits for the promises of a majority of the voters";
+    if (admin_voters_live(r) <= r->voter_count / 2)
+        return "no leader is known, and no majority of the voters is live";
+    return "no leader is known; an election follows when the last lease is surely over";
+}
+
+bool admin_member_can_vote(const struct muster_member_report *m)
+{
+    return m->is_voter && m->liveness == MUSTER_MEMBER_LIVE && m->state != MUSTER_MEMBER_UNFIT &&
+           m->state != MUSTER_MEMBER_JOINING;
+}
+
+uint32_t admin_voters_live(const struct muster_node_report *r)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < r->member_count; i++)
+        count += admin_member_can_vote(&r->members[i]);
+    return count;
+}
+
+const char *admin_liveness_text(enum muster_liveness liveness)
+{
+    static const char *const words[] = {"unknown", "live", "suspect", "gone"};
+    return words[liveness];
+}

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Follows a command until it is known what became of it: see command_outcome.h. */
+#include "live/admin/command_outcome.h"
+
+#include "config/diagnostics.h"
+#include "core/anomalies/response.h"
+#include "live/admin/admin_snapshot.h"
+#include "live/admin/json_values.h"
+#include "trace/words.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+/* A note of the member, as it concerns one command. */
+struct note {
+    const struct muster_record *record;
+    uint32_t kind;  /* enum muster_note */
+    bool is_direct; /* the member put it out when it took this command … */
+    bool is_other;  /* … or another one */
+    char text[1024];
+};
+
+void admin_command_end(struct admin_command *c, enum admin_outcome outcome, const char *format, ...)
+{
+    static const char *const words[] = {"done", "pending", "refused", "failed"};
+    static const unsigned statuses[] = {200, 202, 409, 502};
+    char message[ADMIN_MESSAGE_MAX];
+    struct admin_request *r = c->request;
+    va_list arguments;
+    if (r->status != 0)
+        return;
+    va_start(arguments, format);
+    (void)vsnprintf(message, sizeof message, format, arguments);
+    va_end(arguments);
+    r->status = statuses[outcome];
+    r->answer = json_pack("{ss so ss so so}", "command", admin_route_names[r->route], "member",
+                          admin_json_text(c->report->members[c->report->index].name), "outcome",
+                          words[outcome], "message", admin_json_text(message), "intent",
+                          admin_json_count(c->intent, c->intent != 0));
+}
+
+/* The argument `reason` of a note, in words. */
+static const char *reason_of(const struct note *n, uint64_t reason)
+{
+    const char *word = muster_word_of(n->record, "reason", reason, &(struct muster_words){0});
+    return word ? word : "refused";
+}
+
+static void refuse_for_leadership(struct admin_command *c, const struct note *n, uint64_t reason)
+{
+    const char *leader = c->report->leader;
+    const bool is_of_successor = reason >= MUSTER_REFUSAL_NO_MEMBER &&
+                                 reason <= MUSTER_REFUSAL_NOT_READY && c->request->subject[0];
+    if (reason == MUSTER_REFUSAL_NOT_LEADER && leader[0] && c->report->lease_until == 0)
+        admin_command_end(c, ADMIN_REFUSED, "this member does not lead; ask %s", leader);
+    else if (is_of_successor)
+        admin_command_end(c, ADMIN_REFUSED, "cannot hand over to '%s': %s", c->request->subject,
+                          reason_of(n, reason));
+    else
+        admin_command_end(c, ADMIN_REFUSED, "%s", reason_of(n, reason));
+}
+
+/* ---- the notes of each command ---- */
+
+static void follow_trigger(struct admin_command *c, const struct note *n)
+{
+    const struct muster_record *r = n->record;
+    const bool begins =
+        n->kind == MUSTER_NOTE_ACTION_PREPARED || n->kind == MUSTER_NOTE_ACTION_STARTED;
+    if (begins && (c->intent == 0 ? n->is_direct && r->action_started.action == c->action
+                                  : r->action_started.intent == c->intent)) {
+        c->intent = r->action_started.intent;
+        c->awaited = n->kind == MUSTER_NOTE_ACTION_STARTED
+                         ? "the action has started, and has not ended yet"
+                         : "the action starts when a majority of the voters has stored it";
+    } else if (n->kind == MUSTER_NOTE_ACTION_SKIPPED && n->is_direct && c->intent == 0) {
+        admin_command_end(c, ADMIN_REFUSED, "%s: %s", muster_result_text(r->action_skipped.result),
+                          n->text);
+    } else if (n->kind == MUSTER_NOTE_ACTION_ENDED && r->action_ended.intent == c->intent) {
+        const uint64_t result = r->action_ended.result;
+        admin_command_end(c, result == MUSTER_RESULT_SUCCESS ? ADMIN_DONE : ADMIN_FAILED,
+                          "%s has ended: %s", c->request->subject, muster_result_text(result));
+    }
+}
+
+static void follow_anomaly(struct admin_command *c, const struct note *n)
+{
+    if (n->kind == MUSTER_NOTE_ANOMALY && n->is_direct)
+        admin_command_end(c, ADMIN_DONE, "%s: %s",
+                          muster_decision_text(n->record->anomaly.decision), n->text);
+}
+
+static void follow_work(struct admin_command *c, const struct note *n)
+{
+    const char *id = c->request->subject;
+    const size_t length = strlen(id);
+    const bool has_id = strncmp(n->text, id, length) == 0;
+    c->awaited = "the item is not in the journal yet";
+    if (n->kind == MUSTER_NOTE_WORK_ACCEPTED && has_id && n->text[length] == 0)
+        admin_command_end(c, ADMIN_DONE, "item %s is in the journal, and will be run", id);
+    else if (n->kind == MUSTER_NOTE_WORK_REFUSED &&
+             (n->is_direct || (!n->is_other && has_id && n->text[length] == ':')))
+        admin_command_end(c, ADMIN_REFUSED, "%s", n->text);
+}
+
+static void follow_pause(struct admin_command *c, const struct note *n)
+{
+    const struct muster_record *r = n->record;
+    const bool on = c->request->route == ADMIN_PAUSE;
+    if (n->kind == MUSTER_NOTE_PAUSE_ASKED && n->is_direct)
+        c->awaited = "a majority of the voters has not stored it yet";
+    else if (n->kind == MUSTER_NOTE_PAUSE_DURABLE && r->pause_durable.on == on)
+        admin_command_end(c, ADMIN_DONE, "recovery is %s", on ? "paused" : "resumed");
+    else if (n->kind == MUSTER_NOTE_PAUSE_DURABLE)
+        admin_command_end(c, ADMIN_FAILED, "a later command has %s recovery",
+                          on ? "resumed" : "paused");
+    else if (n->kind == MUSTER_NOTE_PAUSE_REFUSED && !c->awaited)
+        refuse_for_leadership(c, n, r->pause_refused.reason);
+    else if (n->kind == MUSTER_NOTE_PAUSE_REFUSED &&
+             r->pause_refused.reason == MUSTER_REFUSAL_ENDED)
+        admin_command_end(c, ADMIN_FAILED,
+                          "the leadership ended before a majority was known to have stored it; "
+                          "ask the next leader");
+}
+
+static void follow_handover(struct admin_command *c, const struct note *n)
+{
+    const struct muster_record *r = n->record;
+    if (n->kind == MUSTER_NOTE_HANDOVER && n->is_direct) {
+        c->awaited = "the leader waits for its actions and its program to end";
+    } else if (n->kind == MUSTER_NOTE_HANDOVER_REFUSED && (n->is_direct || !n->is_other) &&
+               c->epoch == 0) {
+        refuse_for_leadership(c, n, r->handover_refused.reason);
+    } else if (n->kind == MUSTER_NOTE_LEADER_LOST && c->awaited) {
+        c->epoch = r->leader_lost.epoch;
+        c->awaited = "this member has stepped down, and the next leader is not known yet";
+        if (c->request->route == ADMIN_STEP_DOWN)
+            admin_command_end(c, ADMIN_DONE, "this member has stepped down");
+    }
+}
+
+static void refuse_phase(struct admin_command *c, const struct muster_record *r)
+{
+    const char *name = c->request->subject;
+    if (r->phase_refused.phase == r->phase_refused.from)
+        admin_command_end(c, ADMIN_DONE, "the phase is %s already", name);
+    else
+        admin_command_end(c, ADMIN_REFUSED, "phase %s may not follow %s", name,
+                          c->report->recovery.phases[r->phase_refused.from]);
+}
+
+static void follow_orders(struct admin_command *c, const struct note *n)
+{
+    if (n->is_direct && (n->kind == MUSTER_NOTE_PHASE || n->kind == MUSTER_NOTE_DRY_RUN)) {
+        c->awaited = "it applies, and is not stored yet";
+        c->awaits_disk = true;
+        c->awaits_voters = c->report->recovery.hands_orders_on;
+    } else if (n->is_direct && n->kind == MUSTER_NOTE_PHASE_REFUSED) {
+        refuse_phase(c, n->record);
+    } else if (n->kind == MUSTER_NOTE_ORDERS_KEPT) {
+        c->awaits_disk = false;
+    } else if (n->kind == MUSTER_NOTE_ORDERS_HELD) {
+        c->awaits_voters = false;
+    } else if (n->kind == MUSTER_NOTE_LEADER_LOST && c->awaits_voters) {
+        admin_command_end(c, ADMIN_FAILED,
+                          "it applies here, but the leadership ended before the voters had stored "
+                          "it; tell the next leader");
+    }
+    if (c->awaited && !c->awaits_disk && !c->awaits_voters)
+        admin_command_end(c, ADMIN_DONE, "%s is %s",
+                          c->request->route == ADMIN_PHASE ? "the phase" : "dry run",
+                          c->request->text);
+}
+
+static void follow_acknowledge(struct admin_command *c, const struct note *n)
+{
+    if (n->kind == MUSTER_NOTE_STORM && n->is_direct)
+        admin_command_end(c, ADMIN_DONE, "the storm blocks recovery no longer");
+}
+
+static void follow_voter_init(struct admin_command *c, const struct note *n)
+{
+    const struct muster_record *r = n->record;
+    c->awaited = "the voter waits for a whole lease_ttl after its start, and for the other voters";
+    if (n->kind == MUSTER_NOTE_VOTER_INITIALISED)
+        admin_command_end(c, ADMIN_DONE, "this voter has a new state, and votes above epoch %llu",
+                          (unsigned long long)r->voter_initialised.epoch);
+    else if (n->kind == MUSTER_NOTE_VOTER_INIT_REFUSED && (n->is_direct || !n->is_other))
+        admin_command_end(c, ADMIN_REFUSED, "%s (the highest epoch known here is %llu)",
+                          reason_of(n, r->voter_init_refused.reason),
+                          (unsigned long long)r->voter_init_refused.known);
+}
+
+static const struct {
+    uint64_t verb;
+    void (*follow)(struct admin_command *c, const struct note *n);
+    bool needs_enhanced;
+} commands[ADMIN_ROUTE_COUNT] = {
+    [ADMIN_TRIGGER] = {MUSTER_VERB_TRIGGER, follow_trigger},
+    [ADMIN_ANOMALY] = {MUSTER_VERB_ANOMALY, follow_anomaly, true},
+    [ADMIN_WORK] = {MUSTER_VERB_WORK, follow_work},
+    [ADMIN_PAUSE] = {MUSTER_VERB_PAUSE, follow_pause},
+    [ADMIN_RESUME] = {MUSTER_VERB_RESUME, follow_pause},
+    [ADMIN_STEP_DOWN] = {MUSTER_VERB_STEP_DOWN, follow_handover},
+    [ADMIN_SWITCHOVER] = {MUSTER_VERB_SWITCHOVER, follow_handover},
+    [ADMIN_PHASE] = {MUSTER_VERB_PHASE, follow_orders, true},
+    [ADMIN_DRY_RUN] = {MUSTER_VERB_DRY_RUN, follow_orders, true},
+    [ADMIN_ACKNOWLEDGE] = {MUSTER_VERB_ACKNOWLEDGE, follow_acknowledge, true},
+    [ADMIN_VOTER_INIT] = {MUSTER_VERB_VOTER_INIT, follow_voter_init},
+};
+
+/* ---- before the member gets a command ---- */
+
+/* The index of the request's subject among names that end with null. Refuses an unknown one. */
+static uint32_t find_subject(struct admin_command *c, const char *what, const char *const *names)
+{
+    char hint[MUSTER_SUGGEST_TEXT_MAX];
+    const char *subject = c->request->subject;
+    uint32_t i = 0;
+    while (names[i] && strcmp(names[i], subject) != 0)
+        i++;
+    if (!names[i])
+        admin_command_end(c, ADMIN_REFUSED, "unknown %s '%s'%s", what, subject,
+                          muster_suggest_text(subject, names, hint));
+    return i;
+}
+
+static void check_action(struct admin_command *c)
+{
+    const char *names[MUSTER_ACTIONS_MAX + 1] = {NULL};
+    for (uint32_t i = 0; i < c->report->recovery.action_count; i++)
+        names[i] = c->report->recovery.actions[i].name;
+    c->action = find_subject(c, "action", names);
+}
+
+static void check_phase(struct admin_command *c)
+{
+    const char *names[MUSTER_REPORT_PHASES_MAX + 1] = {NULL};
+    for (uint32_t i = 0; i < c->report->recovery.phase_count; i++)
+        names[i] = c->report->recovery.phases[i];
+    (void)find_subject(c, "phase", names);
+}
+
+/* Choose the healthiest other voter. A member that does not lead gets its refusal from the core. */
+static void choose_successor(struct admin_command *c)
+{
+    const struct muster_node_report *r = c->report;
+    const struct muster_member_report *best = NULL;
+    for (uint32_t i = 1; i < r->member_count; i++) {
+        const struct muster_member_report *m = &r->members[(r->index + i) % r->member_count];
+        if (admin_member_can_vote(m) && m->is_fresh && !m->owes_promise &&
+            m->state == MUSTER_MEMBER_ACTIVE && (!best || m->score_ppm > best->score_ppm))
+            best = m;
+    }
+    if (best) {
+        memcpy(c->request->subject, best->name, sizeof best->name);
+        memcpy(c->request->text, best->name, sizeof best->name);
+    } else if (r->lease_until != 0 && r->has_store) {
+        admin_command_end(c, ADMIN_REFUSED, "no other voter is ready to take over");
+    }
+}
+
+uint64_t admin_command_begin(struct admin_command *c, struct admin_request *request,
+                             const struct muster_node_report *report)
+{
+    const enum admin_route route = request->route;
+    assert(commands[route].verb != 0);
+    *c = (struct admin_command){request, report, muster_time_add(report->now, request->wait)};
+    if (commands[route].needs_enhanced && !report->recovery.is_enhanced)
+        admin_command_end(c, ADMIN_REFUSED, "this command needs 'orchestrator: enhanced'");
+    else if (route == ADMIN_TRIGGER)
+        check_action(c);
+    else if (route == ADMIN_PHASE)
+        check_phase(c);
+    else if (route == ADMIN_SWITCHOVER && !request->subject[0])
+        choose_successor(c);
+    return request->status == 0 ? commands[route].verb : 0;
+}
+
+/* ---- afterwards ---- */
+
+void admin_command_record(struct admin_command *c, const struct muster_record *r)
+{
+    if (!commands[c->request->route].follow)
+        return; /* a reload, which the daemon answers itself */
+    if (r->kind == MUSTER_IN_COMMAND) {
+        c->last_input = r->number;
+        c->input = c->input != 0 ? c->input : r->number;
+    }
+    struct note n = {.record = r,
+                     .kind = r->kind >= MUSTER_EVENT_NOTE ? r->kind - MUSTER_EVENT_NOTE : 0,
+                     .is_direct = r->cause == c->input,
+                     .is_other = r->cause == c->last_input && r->cause != c->input};
+    struct muster_text t = muster_text_in(n.text, sizeof n.text);
+    if (n.kind != MUSTER_NOTE_NONE)
+        muster_text_add_bytes(&t, r->data);
+    commands[c->request->route].follow(c, &n);
+}
+
+void admin_command_check(struct admin_command *c)
+{
+    const struct muster_node_report *r = c->report;
+    const char *successor = c->request->subject;
+    const bool is_succeeded = c->epoch != 0 && r->epoch > c->epoch;
+    if (!c->awaited && c->request->route == ADMIN_ACKNOWLEDGE)
+        admin_command_end(c, ADMIN_REFUSED, "no storm blocks recovery on this member");
+    else if (!c->awaited)
+        admin_command_end(c, ADMIN_REFUSED, "the member has not taken the command");
+    else if (is_succeeded && strcmp(r->leader, successor) == 0)
+        admin_command_end(c, ADMIN_DONE, "%s leads, in epoch %llu", r->leader,
+                          (unsigned long long)r->epoch);
+    else if (is_succeeded)
+        admin_command_end(c, ADMIN_FAILED, "%s leads instead of %s", r->leader, successor);
+    else if (r->now >= c->deadline)
+        admin_command_give_up(c);
+}
+
+void admin_command_give_up(struct admin_command *c)
+{
+    if (c->awaited)
+        admin_command_end(c, ADMIN_PENDING, "%s", c->awaited);
+    else
+        admin_request_fail_stopping(c->request);
+}

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The metrics that begin with muster_, and those of the process. */
+#include "live/admin/metrics.h"
+
+#include "live/admin/legacy_metrics.h"
+#include "live/memory_or_exit.h"
+
+#include <ctype.h>
+#include <time.h>
+#include <uv.h>
+
+static void write_lost_leaderships(struct exposition *e, const struct admin_counters *c)
+{
+#define X(id, text) #id,
+    static const char *const reasons[] = {MUSTER_LOST(X)};
+#undef X
+    exposition_family(e, "muster_leaderships_lost_total", "counter",
+                      "Leaderships of this member that have ended.");
+    for (uint32_t i = 0; i < MUSTER_LOST_COUNT; i++) {
+        char reason[MUSTER_NAME_MAX + 1] = "";
+        for (size_t k = 0; reasons[i][k] && k < MUSTER_NAME_MAX; k++)
+            reason[k] = (char)tolower((unsigned char)reasons[i][k]);
+        exposition_sample(e, LABELS("reason", reason), (double)c->leaderships_lost[i]);
+    }
+}
+
+static void write_leadership(struct exposition *e, const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    exposition_gauge(e, "muster_leader", "1 if this member has a valid lease.",
+                     r->lease_until != 0);
+    exposition_gauge(e, "muster_has_leader", "1 if this member knows a leader.", r->epoch != 0);
+    exposition_gauge(e, "muster_epoch", "The last leadership that this member has known.",
+                     (double)s->counters.epoch);
+    exposition_counter(e, "muster_leader_changes_total",
+                       "New leaderships that this member has seen after the first.",
+                       s->counters.leader_changes);
+    exposition_gauge(e, "muster_lease_remaining_seconds", "What is left of this member's lease.",
+                     exposition_seconds(muster_time_since(r->lease_until, r->now)));
+    exposition_histogram(e, "muster_renewal_delay_seconds",
+                         "By how much a renewal of the lease was sent later than it was due.",
+                         &s->counters, ADMIN_RENEWAL_DELAY);
+    write_lost_leaderships(e, &s->counters);
+    if (r->has_program)
+        exposition_gauge(e, "muster_program_running",
+                         "1 if the program of while_leading runs here.",
+                         r->program.state != MUSTER_PROGRAM_IDLE);
+}
+
+static void write_members(struct exposition *e, const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    const struct muster_member_report *self = &r->members[r->index];
+    exposition_family(e, "muster_info", "gauge", "Always 1; the labels name this member.");
+    exposition_sample(
+        e, LABELS("cluster_name", r->cluster, "member", self->name, "version", MUSTER_VERSION), 1);
+    exposition_gauge(e, "muster_ready", "1 if /readyz answers 200.", !admin_why_not_ready(r));
+    exposition_gauge(e, "muster_voters", "Configured voters.", r->voter_count);
+    exposition_gauge(e, "muster_voters_live", "Voters that are live and have a vote.",
+                     admin_voters_live(r));
+    exposition_family(e, "muster_member_live", "gauge", "1 if this member hears that one.");
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++)
+        exposition_sample(e, LABELS("member", m->name), m->liveness == MUSTER_MEMBER_LIVE);
+    if (s->has_health)
+        exposition_gauge(e, "muster_health_score", "The health of this member, from 0 to 1.",
+                         (double)self->score_ppm / MUSTER_PPM);
+    exposition_counter(e, "muster_disk_failures_total", "Operations that the disk has refused.",
+                       s->counters.disk_failures);
+    if (!r->has_store)
+        return;
+    exposition_gauge(e, "muster_store_up", "0 if Redis has not answered for a renew_deadline.",
+                     !r->store_is_lost);
+    exposition_counter(e, "muster_store_requests_total", "Requests to Redis that have ended.",
+                       s->counters.store_requests);
+    exposition_counter(e, "muster_store_failures_total", "Requests to Redis that had no answer.",
+                       s->counters.store_failures);
+}
+
+static void write_recovery(struct exposition *e, const struct admin_snapshot *s)
+{
+    const struct muster_recovery_report *r = &s->report.recovery;
+    exposition_gauge(e, "muster_paused", "1 if an operator has paused recovery.",
+                     s->report.standing.paused);
+    exposition_gauge(e, "muster_dry_run", "1 if actions are recorded and not run.", r->dry_run);
+    exposition_gauge(e, "muster_storm", "1 if a storm blocks recovery.",
+                     r->storm == MUSTER_STORM_ON || r->storm == MUSTER_STORM_OVER);
+    exposition_family(e, "muster_fallback_mode", "gauge", "1 for the mode in force.");
+    for (uint32_t mode = MUSTER_MODE_PRIMARY; mode <= MUSTER_MODE_SAFE; mode++)
+        exposition_sample(e, LABELS("mode", muster_mode_text(mode)), mode == r->mode);
+    exposition_family(e, "muster_actions_running", "gauge", "Actions that have not ended.");
+    for (uint32_t i = 0; i < r->action_count; i++)
+        exposition_sample(e, LABELS("action", r->actions[i].name), r->actions[i].under_way);
+    exposition_family(e, "muster_action_results_total", "counter",
+                      "How actions ended, and the rules that were logged as stopping them.");
+    for (uint32_t i = 0; i < r->action_count; i++) {
+        const uint64_t *results = s->counters.actions[i].results;
+        /* Ends are there from the start, or increase() would miss the first failure. */
+        for (uint32_t k = 0; k < MUSTER_RESULT_COUNT; k++)
+            if (k <= MUSTER_RESULT_UNKNOWN || results[k] > 0)
+                exposition_sample(e,
+                                  LABELS("action", r->actions[i].name, "result",
+                                         muster_result_text(k)),
+                                  (double)results[k]);
+    }
+}
+
+static void write_events(struct exposition *e, const struct admin_counters *c)
+{
+    exposition_family(e, "muster_events_total", "counter",
+                      "Events of this member, by their names in the log.");
+    for (uint16_t note = 1; note < MUSTER_NOTE_COUNT; note++)
+        exposition_sample(e, LABELS("event", muster_event_type(MUSTER_EVENT_NOTE + note)->name),
+                          (double)c->notes[note]);
+}
+
+static void write_server(struct exposition *e, const struct admin_http_counts *http)
+{
+    exposition_gauge(e, "muster_api_connections", "Open connections to the API.",
+                     http->connections);
+    exposition_family(e, "muster_api_requests_total", "counter", "Answers of the API, by status.");
+    for (unsigned status = 0; status < ADMIN_HTTP_STATUSES; status++) {
+        char code[4];
+        if (http->answers[status] == 0 && status != 401) /* an alert rule watches 401 */
+            continue;
+        (void)snprintf(code, sizeof code, "%u", status);
+        exposition_sample(e, LABELS("code", code), (double)http->answers[status]);
+    }
+}
+
+static void write_process(struct exposition *e, const struct admin_snapshot *s)
+{
+    struct timespec cpu;
+    size_t resident;
+    exposition_gauge(e, "process_start_time_seconds", "When the daemon started, since 1970.",
+                     (double)s->started_wall / 1000);
+    if (uv_resident_set_memory(&resident) == 0)
+        exposition_gauge(e, "process_resident_memory_bytes",
+                         "Resident memory, with shared libraries.", (double)resident);
+    if (clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &cpu) != 0)
+        return;
+    exposition_family(e, "process_cpu_seconds_total", "counter", "Time on a processor.");
+    exposition_sample(e, NULL, (double)cpu.tv_sec + exposition_seconds((muster_dur)cpu.tv_nsec));
+}
+
+char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http_counts *http)
+{
+    char *text = NULL;
+    size_t size;
+    struct exposition e = {live_need(open_memstream(&text, &size))};
+    write_leadership(&e, s);
+    write_members(&e, s);
+    write_recovery(&e, s);
+    write_events(&e, &s->counters);
+    write_server(&e, http);
+    write_process(&e, s);
+    admin_write_legacy_metrics(&e, s);
+    if (fclose(e.out) != 0)
+        muster_memory_short();
+    return live_need(text);
+}

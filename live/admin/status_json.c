@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The answers to questions, in JSON. */
+#include "live/admin/status_json.h"
+
+#include "live/admin/json_values.h"
+
+static void put(json_t *object, const char *key, json_t *value)
+{
+    (void)json_object_set_new(object, key, value);
+}
+
+static void put_text(json_t *object, const char *key, const char *text)
+{
+    put(object, key, admin_json_text(text));
+}
+
+/* The time from `earlier` to `later`; null if either is 0. */
+static void put_span(json_t *object, const char *key, muster_time earlier, muster_time later)
+{
+    const bool is_known = earlier != 0 && later != 0 && later != MUSTER_NEVER;
+    put(object, key,
+        is_known ? admin_json_seconds(muster_time_since(later, earlier)) : json_null());
+}
+
+/* Begin an answer with the member that gives it, and the leadership that it knows. */
+static json_t *new_answer(const struct muster_node_report *r)
+{
+    json_t *answer = json_object();
+    put_text(answer, "cluster", r->cluster);
+    put_text(answer, "member", r->members[r->index].name);
+    put_text(answer, "leader", r->leader);
+    put(answer, "epoch", admin_json_count(r->epoch, r->epoch != 0));
+    return answer;
+}
+
+/* ---- probes ---- */
+
+static json_t *probe(const struct muster_node_report *r, const char *why_not, unsigned *ret_status)
+{
+    json_t *answer = json_object();
+    put(answer, "ok", json_boolean(!why_not));
+    put_text(answer, "member", r->members[r->index].name);
+    put_text(answer, "reason", why_not);
+    *ret_status = why_not ? 503 : 200;
+    return answer;
+}
+
+static json_t *leader(const struct muster_node_report *r, unsigned *ret_status)
+{
+    const char *why_not = admin_why_not_leading(r);
+    /* The whole process may have stood still since the snapshot. */
+    if (!why_not && muster_live_clock() >= r->lease_until)
+        why_not = "the lease has run out";
+    json_t *answer = probe(r, why_not, ret_status);
+    put_text(answer, "leader", r->leader);
+    put(answer, "epoch", admin_json_count(r->epoch, r->epoch != 0));
+    return answer;
+}
+
+/* ---- members ---- */
+
+static const char *state_text(const struct muster_member_report *m)
+{
+    if (m->liveness != MUSTER_MEMBER_LIVE)
+        return admin_liveness_text(m->liveness);
+    return m->state == MUSTER_MEMBER_JOINING    ? "joining"
+           : m->state == MUSTER_MEMBER_UNFIT    ? "unfit"
+           : m->state == MUSTER_MEMBER_DRAINING ? "draining"
+                                                : "live";
+}
+
+static json_t *member_health(const struct admin_snapshot *s, const struct muster_member_report *m)
+{
+    static const char *const classes[] = {"failed", "degraded", "healthy"};
+    if (!s->has_health || !m->is_fresh)
+        return json_null();
+    json_t *health = json_object();
+    put_text(health, "class", classes[muster_health_classify(m->score_ppm)]);
+    put(health, "score", admin_json_share(m->score_ppm));
+    put(health, "failed_components", admin_json_count(m->failed_components, true));
+    return health;
+}
+
+static const char *role_text(const struct muster_node_report *r,
+                             const struct muster_member_report *m)
+{
+    return strcmp(m->name, r->leader) == 0 ? "leader" : "follower";
+}
+
+static json_t *members(const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    json_t *answer = new_answer(r), *list = json_array();
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++) {
+        json_t *one = json_object();
+        put_text(one, "name", m->name);
+        put_text(one, "role", role_text(r, m));
+        put_text(one, "state", state_text(m));
+        put(one, "voter", json_boolean(m->is_voter));
+        put_span(one, "silent_seconds", m->heard_at, r->now);
+        put(one, "health", member_health(s, m));
+        (void)json_array_append_new(list, one);
+    }
+    put(answer, "members", list);
+    return answer;
+}
+
+/* ---- status ---- */
+
+static json_t *program(const struct muster_node_report *r)
+{
+    const struct muster_leader_program *p = &r->program;
+    const bool runs = p->state != MUSTER_PROGRAM_IDLE;
+    if (!r->has_program)
+        return json_null();
+    json_t *answer = json_object();
+    put_text(answer, "state", muster_program_state_text(p));
+    put(answer, "epoch", admin_json_count(p->epoch, runs));
+    put_span(answer, "running_seconds", runs ? p->started_at : 0, r->now);
+    put(answer, "starts", admin_json_count(p->runs, true));
+    put(answer, "failures", admin_json_count(p->failures, true));
+    return answer;
+}
+
+static json_t *recovery(const struct muster_node_report *report)
+{
+    static const char *const storms[] = {"none", "on", "over", "acknowledged"};
+    const struct muster_recovery_report *r = &report->recovery;
+    json_t *answer = json_object(), *running = json_array();
+    put_text(answer, "orchestrator", r->is_enhanced ? "enhanced" : "basic");
+    put(answer, "paused", json_boolean(report->standing.paused));
+    put(answer, "dry_run", json_boolean(r->dry_run));
+    put_text(answer, "phase", r->phase_count > 0 ? r->phases[r->phase] : NULL);
+    put_text(answer, "mode", muster_mode_text(r->mode));
+    put_text(answer, "storm", storms[r->storm]);
+    for (uint32_t i = 0; i < r->action_count; i++)
+        if (r->actions[i].under_way > 0)
+            (void)json_array_append_new(running, admin_json_text(r->actions[i].name));
+    put(answer, "running", running);
+    return answer;
+}
+
+static json_t *status(const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    const struct muster_member_report *self = &r->members[r->index];
+    json_t *answer = new_answer(r);
+    put_text(answer, "role", role_text(r, self));
+    put_span(answer, "leader_seconds", r->epoch != 0 ? s->counters.leader_since : 0, r->now);
+    put_span(answer, "lease_seconds", r->now, r->lease_until);
+    put(answer, "ready", json_boolean(!admin_why_not_ready(r)));
+    put_text(answer, "not_ready", admin_why_not_ready(r));
+    put(answer, "voters", json_integer(r->voter_count));
+    put(answer, "voters_live", json_integer(admin_voters_live(r)));
+    put_text(answer, "store", !r->has_store ? "none" : r->store_is_lost ? "lost" : "up");
+    put(answer, "health", member_health(s, self));
+    put(answer, "program", program(r));
+    put(answer, "recovery", recovery(r));
+    put_text(answer, "log_level", s->log_level);
+    put_text(answer, "version", MUSTER_VERSION);
+    put_span(answer, "uptime_seconds", s->started_at, r->now);
+    return answer;
+}
+
+/* ---- consensus ---- */
+
+static json_t *put_choice(json_t *object, enum muster_circuit_state circuit,
+                          enum muster_fallback_mode mode)
+{
+    put_text(object, "circuit", muster_circuit_text(circuit));
+    put_text(object, "mode", muster_mode_text(mode));
+    return object;
+}
+
+static json_t *applied(const struct admin_snapshot *s)
+{
+    const struct muster_agreement *a = &s->counters.applied;
+    if (s->counters.applied_at == 0)
+        return json_null();
+    json_t *answer = put_choice(json_object(), a->circuit, a->mode);
+    put(answer, "epoch", admin_json_count(a->epoch, a->epoch != 0));
+    put(answer, "sequence", admin_json_count(a->sequence, true));
+    put_span(answer, "age_seconds", s->counters.applied_at, s->report.now);
+    return answer;
+}
+
+static json_t *consensus(const struct admin_snapshot *s)
+{
+    static const char *const outcomes[] = {"none", "decided", "no_quorum", "split_brain"};
+    const struct muster_node_report *r = &s->report;
+    json_t *answer = new_answer(r), *votes = json_array();
+    put_text(answer, "outcome", outcomes[r->votes.outcome]);
+    (void)put_choice(answer, r->votes.circuit, r->votes.mode);
+    put(answer, "voting", json_integer(r->votes.voting));
+    put(answer, "needed", json_integer(r->votes.needed));
+    put(answer, "agreement", admin_json_share(r->votes.strength_ppm));
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++) {
+        if (!m->is_voter)
+            continue;
+        const struct muster_reported_vote *v = &r->votes.of[json_array_size(votes)];
+        json_t *vote = json_object();
+        put_text(vote, "name", m->name);
+        put(vote, "counts", json_boolean(v->counts));
+        (void)json_array_append_new(votes, put_choice(vote, v->circuit, v->mode));
+    }
+    put(answer, "votes", votes);
+    put(answer, "applied", applied(s));
+    return answer;
+}
+
+/* ---- why not ---- */
+
+static json_t *why_not(const struct muster_node_report *r)
+{
+    json_t *answer = new_answer(r), *list = json_array();
+    put_text(answer, "not_leading", admin_why_not_leading(r));
+    for (uint32_t i = 0; i < r->recovery.action_count; i++) {
+        const struct muster_action_report *a = &r->recovery.actions[i];
+        const bool is_blocked = a->why_not.result != MUSTER_RESULT_SUCCESS;
+        json_t *one = json_object();
+        put_text(one, "name", a->name);
+        put_text(one, "scope", a->scope == MUSTER_SCOPE_CLUSTER ? "cluster" : "local");
+        put(one, "running", json_boolean(a->under_way > 0));
+        put_text(one, "blocked_by", is_blocked ? muster_result_text(a->why_not.result) : NULL);
+        put_text(one, "cleared_by", is_blocked ? a->remedy : NULL);
+        put_span(one, "clears_in_seconds", r->now, a->why_not.until);
+        (void)json_array_append_new(list, one);
+    }
+    put(answer, "actions", list);
+    return answer;
+}
+
+json_t *admin_status_json(enum admin_route route, const struct admin_snapshot *s,
+                          unsigned *ret_status)
+{
+    *ret_status = 200;
+    switch (route) {
+    case ADMIN_LIVEZ: /* the snapshot shows that the member's loop runs */
+        return probe(&s->report, NULL, ret_status);
+    case ADMIN_READYZ:
+        return probe(&s->report, admin_why_not_ready(&s->report), ret_status);
+    case ADMIN_LEADER:
+        return leader(&s->report, ret_status);
+    case ADMIN_MEMBERS:
+        return members(s);
+    case ADMIN_CONSENSUS:
+        return consensus(s);
+    case ADMIN_WHY_NOT:
+        return why_not(&s->report);
+    default:
+        assert(route == ADMIN_STATUS);
+        return status(s);
+    }
+}
