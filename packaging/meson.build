@@ -102,6 +102,9 @@ if live_dep.found()
     [guard_exe, '8', 'end the program of a leader before its lease ends'],
   ]
 endif
+if is_variable('musterctl_exe')
+  manual_pages += [[musterctl_exe, '1', 'show a cluster of musterd, and give it commands']]
+endif
 help_to_man = find_program('help-to-man')
 foreach page : manual_pages
   name = page[0].name()

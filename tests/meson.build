@@ -30,6 +30,9 @@ endif
 if live_dep.found()
   subdir('fence')
   subdir('live')
+  if curl_dep.found()
+    subdir('admin')
+  endif
   # A build for coverage counts in every function, at places that a linker fills in.
   if not get_option('b_coverage')
     test('one-core', find_program('one-core/compare-instructions'), suite: 'style',

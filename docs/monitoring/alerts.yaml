@@ -1,0 +1,116 @@
+# Alert rules for Prometheus. They assume one job for each cluster, with a name that begins with
+# "muster". Put the address of your copy of the manual before each runbook_url.
+groups:
+  - name: muster
+    rules:
+      - alert: MusterNoLeader
+        expr: max by (job) (muster_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No member of {{ $labels.job }} leads"
+          runbook_url: docs/monitoring.md#musternoleader
+      - alert: MusterTwoLeaders
+        expr: count by (job) (muster_leader == 1) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Several members of {{ $labels.job }} lead"
+          runbook_url: docs/monitoring.md#mustertwoleaders
+      - alert: MusterMemberDown
+        expr: up{job=~"muster.*"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer Prometheus"
+          runbook_url: docs/monitoring.md#mustermemberdown
+      - alert: MusterNoVoterToSpare
+        expr: >-
+          max by (job) (muster_voters_live) < max by (job) (muster_voters)
+          and max by (job) (muster_voters_live) - 1 <= max by (job) (muster_voters) / 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has lost voters, and one more loss leaves no majority"
+          runbook_url: docs/monitoring.md#musternovotertospare
+      - alert: MusterMemberNotReady
+        expr: muster_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not take its full part in the cluster"
+          runbook_url: docs/monitoring.md#mustermembernotready
+      - alert: MusterRedisLost
+        expr: muster_store_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach Redis"
+          runbook_url: docs/monitoring.md#musterredislost
+      - alert: MusterLeaderChangesOften
+        expr: max by (job) (increase(muster_leader_changes_total[30m])) > 4
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader of {{ $labels.job }} keeps changing"
+          runbook_url: docs/monitoring.md#musterleaderchangesoften
+      - alert: MusterRenewalsLate
+        expr: >-
+          increase(muster_renewal_delay_seconds_count[15m])
+          - ignoring (le) increase(muster_renewal_delay_seconds_bucket{le="0.25"}[15m]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} renews its lease late"
+          runbook_url: docs/monitoring.md#musterrenewalslate
+      - alert: MusterProgramNotRunning
+        expr: max by (job) (muster_program_running) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The program of {{ $labels.job }} runs nowhere"
+          runbook_url: docs/monitoring.md#musterprogramnotrunning
+      - alert: MusterProgramFailing
+        expr: sum by (job) (increase(muster_events_total{event="program_failed"}[15m])) > 2
+        labels: {severity: warning}
+        annotations:
+          summary: "The program of {{ $labels.job }} keeps ending by itself"
+          runbook_url: docs/monitoring.md#musterprogramfailing
+      - alert: MusterDiskFailing
+        expr: increase(muster_disk_failures_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} refuses its state"
+          runbook_url: docs/monitoring.md#musterdiskfailing
+      - alert: MusterActionsFailing
+        expr: >-
+          sum by (job) (increase(
+            muster_action_results_total{result=~"failed|timed_out|unverified|unknown"}[1h])) > 2
+        labels: {severity: warning}
+        annotations:
+          summary: "Recovery actions of {{ $labels.job }} fail"
+          runbook_url: docs/monitoring.md#musteractionsfailing
+      - alert: MusterStorm
+        expr: max by (job) (muster_storm) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A storm blocks the recovery of {{ $labels.job }}"
+          runbook_url: docs/monitoring.md#musterstorm
+      - alert: MusterRecoveryOff
+        expr: max by (job) (muster_paused + muster_dry_run) > 0
+        for: 4h
+        labels: {severity: warning}
+        annotations:
+          summary: "Recovery of {{ $labels.job }} has been paused, or a dry run, for hours"
+          runbook_url: docs/monitoring.md#musterrecoveryoff
+      - alert: MusterWorkUnknown
+        expr: increase(muster_events_total{event="work_alert"}[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not know how a work item ended"
+          runbook_url: docs/monitoring.md#musterworkunknown
+      - alert: MusterWrongTokens
+        expr: increase(muster_api_requests_total{code="401"}[15m]) > 10
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} gets requests without its token"
+          runbook_url: docs/monitoring.md#musterwrongtokens

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the members that the command line names, asks each for its status, and chooses whom to ask
+ * further. */
+#ifndef MUSTER_TOOLS_MUSTERCTL_CLUSTER_SURVEY_H
+#define MUSTER_TOOLS_MUSTERCTL_CLUSTER_SURVEY_H
+
+#include "core/config.h"
+#include "live/admin/token_file.h"
+#include "tools/musterctl/api_client.h"
+
+#define CTL_TIMEOUT_S 5 /* for a question */
+
+/* Large: do not put it on the stack. */
+struct ctl_survey {
+    const struct ctl_arguments *arguments;
+    const char *addresses; /* with commas between them */
+    struct muster_token token;
+    size_t count;
+    struct ctl_exchange statuses[MUSTER_MEMBERS_MAX];
+    /* The member that --member names; else the leader; else one that knows the leader; else any
+     * that answers. Null: there is none. */
+    const struct ctl_exchange *chosen;
+};
+
+/* Read the options and the environment. Returns an exit code, after a message unless it is OK. */
+enum ctl_exit ctl_survey_init(struct ctl_survey *s, const struct ctl_arguments *a);
+/* Ask all members, anew each time. Prints nothing. */
+void ctl_survey_run(struct ctl_survey *s, long timeout_s);
+/* CTL_OK if a member was chosen, and all belong to one cluster. Else print why not. */
+enum ctl_exit ctl_survey_check(const struct ctl_survey *s);
+void ctl_survey_free(struct ctl_survey *s);
+
+/* The status that a member has given; null if it has given none. */
+const json_t *ctl_survey_status_of(const struct ctl_survey *s, const char *member);
+
+/* Ask the chosen member a question. The caller releases the answer. */
+struct ctl_exchange ctl_survey_ask(const struct ctl_survey *s, const char *path);
+
+#endif

@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The subcommands that change something: each is a POST to the path of its name. The member checks
+ * the values, so that there is one rule for them. */
+#include "core/base/text.h"
+#include "live/memory_or_exit.h"
+#include "tools/musterctl/subcommands.h"
+#include "tools/musterctl/terminal_text.h"
+
+#include <limits.h>
+
+#define OPERANDS_MAX 3
+#define WAIT_USUAL_S 30
+#define WAIT_MOST_S  300
+
+/* Who gets a command when several members are named, and --member chooses none. */
+enum recipient { THE_LEADER, EVERY_MEMBER, ONE_BY_NAME };
+
+enum value_type { A_WORD, THE_REST, AN_ON_OFF, A_JSON_VALUE };
+
+struct command {
+    const char *name, *form;
+    enum recipient recipient;
+    int least; /* operands */
+    struct {
+        const char *field;
+        enum value_type type;
+    } operands[OPERANDS_MAX];
+    unsigned options; /* each is the field of its name */
+};
+
+static const struct command commands[] = {
+    {"switchover", "[MEMBER]", THE_LEADER, 0, {{"to", A_WORD}}},
+    {"step-down", "", THE_LEADER},
+    {"pause", "[REASON]", THE_LEADER, 0, {{"reason", THE_REST}}},
+    {"resume", "", THE_LEADER},
+    {"trigger", "ACTION [REASON]", THE_LEADER, 1, {{"action", A_WORD}, {"reason", THE_REST}}},
+    {"work",
+     "ID ACTION [PARAMETERS]",
+     THE_LEADER,
+     2,
+     {{"id", A_WORD}, {"action", A_WORD}, {"parameters", THE_REST}},
+     CTL_BIT(IDEMPOTENT)},
+    {"anomaly",
+     "TYPE",
+     EVERY_MEMBER,
+     1,
+     {{"type", A_WORD}},
+     CTL_BIT(SEVERITY) | CTL_BIT(CONFIDENCE) | CTL_BIT(METADATA)},
+    {"phase", "NAME", EVERY_MEMBER, 1, {{"name", A_WORD}}},
+    {"dry-run", "on|off", EVERY_MEMBER, 1, {{"enabled", AN_ON_OFF}}},
+    {"acknowledge", "", EVERY_MEMBER},
+    {"reload", "", EVERY_MEMBER},
+    {"log-level", "LEVEL", EVERY_MEMBER, 1, {{"level", A_WORD}}},
+    {"voter-init", "FLOOR", ONE_BY_NAME, 1, {{"floor", A_JSON_VALUE}}},
+};
+
+const char *ctl_command_name(size_t i)
+{
+    return i < sizeof commands / sizeof *commands ? commands[i].name : NULL;
+}
+
+/* ---- the body ---- */
+
+static json_t *join_words(char *const *words, int count)
+{
+    char room[2048]; /* far more than a member takes, so it refuses a text that is cut here */
+    struct muster_text t = muster_text_in(room, sizeof room);
+    for (int i = 0; i < count; i++) {
+        muster_text_add(&t, i > 0 ? " " : "");
+        muster_text_add(&t, words[i]);
+    }
+    return json_string(room);
+}
+
+/* Null: the words are no value of that type. */
+static json_t *read_value(enum value_type type, char *const *words, int count)
+{
+    switch (type) {
+    case A_WORD:
+        return json_string(words[0]);
+    case THE_REST:
+        return join_words(words, count);
+    case AN_ON_OFF:
+        return strcmp(words[0], "on") == 0    ? json_true()
+               : strcmp(words[0], "off") == 0 ? json_false()
+                                              : NULL;
+    case A_JSON_VALUE:
+        return json_loads(words[0], JSON_DECODE_ANY, NULL);
+    }
+    return NULL;
+}
+
+static bool fill_body(json_t *body, const struct command *c, const struct ctl_arguments *a)
+{
+    for (int i = 0; i < a->operand_count && i < OPERANDS_MAX && c->operands[i].field; i++) {
+        json_t *value = read_value(c->operands[i].type, a->operands + i, a->operand_count - i);
+        if (json_object_set_new(body, c->operands[i].field, value) != 0) {
+            ctl_complain("cannot use '%s'; usage: musterctl %s %s", a->operands[i], c->name,
+                         c->form);
+            return false;
+        }
+    }
+    for (enum ctl_option o = 0; o < CTL_OPTION_COUNT; o++) {
+        if (!(c->options >> o & 1) || !a->options[o])
+            continue;
+        json_t *value =
+            o == OPTION_IDEMPOTENT ? json_true() : json_loads(a->options[o], JSON_DECODE_ANY, NULL);
+        if (json_object_set_new(body, ctl_option_name(o), value) != 0) {
+            ctl_complain("--%s must be %s, not '%s'", ctl_option_name(o),
+                         o == OPTION_METADATA ? "a JSON object" : "a number such as 0.9",
+                         a->options[o]);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Returns the text for free(); null after a message. */
+static char *make_body(const struct command *c, const struct ctl_arguments *a)
+{
+    int most = 0;
+    while (most < OPERANDS_MAX && c->operands[most].field)
+        most = c->operands[most].type == THE_REST ? INT_MAX : most + 1;
+    if (!ctl_check_arguments(a, c->options | CTL_BIT(WAIT), c->least, most, c->form))
+        return NULL;
+    json_t *body = json_object();
+    char *text = fill_body(body, c, a) ? json_dumps(body, JSON_REAL_PRECISION(15)) : NULL;
+    json_decref(body);
+    return text;
+}
+
+/* ---- the answers ---- */
+
+static enum ctl_exit show_outcome(const struct ctl_exchange *x, bool as_json)
+{
+    const enum ctl_exit trouble = ctl_report_trouble(x);
+    if (trouble != CTL_OK)
+        return trouble;
+    if (as_json)
+        ctl_print_json(x->answer);
+    else
+        ctl_say("%s: %s: %s", ctl_text(x->answer, "member"), ctl_text(x->answer, "outcome"),
+                ctl_text(x->answer, "message"));
+    return x->status == 200 ? CTL_OK : x->status == 202 ? CTL_PENDING : CTL_NO;
+}
+
+/* Of several outcomes the first that is a failure counts, and a pending one only without any. */
+static enum ctl_exit send_command(const struct ctl_survey *s, const struct command *c,
+                                  const char *body, long wait_s)
+{
+    char path[64];
+    const bool is_named = s->arguments->options[OPTION_MEMBER] != NULL;
+    if (c->recipient == ONE_BY_NAME && !is_named && s->count > 1) {
+        ctl_complain("'%s' is for one member; name it with --member", c->name);
+        return CTL_USAGE;
+    }
+    const bool to_all = c->recipient == EVERY_MEMBER && !is_named;
+    const size_t count = to_all ? s->count : 1;
+    struct ctl_exchange *exchanges = live_alloc(count * sizeof *exchanges);
+    enum ctl_exit code = CTL_OK;
+    memcpy(exchanges, to_all ? s->statuses : s->chosen, count * sizeof *exchanges);
+    (void)snprintf(path, sizeof path, "/%s?wait=%ld", c->name, wait_s);
+    ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, exchanges,
+             count);
+    for (size_t i = 0; i < count; i++) {
+        const enum ctl_exit one = show_outcome(&exchanges[i], s->arguments->options[OPTION_JSON]);
+        if (code == CTL_OK || (code == CTL_PENDING && one != CTL_OK))
+            code = one;
+        json_decref(exchanges[i].answer);
+    }
+    free(exchanges);
+    return code;
+}
+
+enum ctl_exit ctl_give_command(struct ctl_survey *s)
+{
+    const struct command *c = commands;
+    long wait_s = WAIT_USUAL_S;
+    while (strcmp(c->name, s->arguments->command) != 0)
+        c++;
+    if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, WAIT_MOST_S, &wait_s))
+        return CTL_USAGE;
+    char *body = make_body(c, s->arguments);
+    if (!body)
+        return CTL_USAGE;
+    ctl_survey_run(s, CTL_TIMEOUT_S);
+    enum ctl_exit code = ctl_survey_check(s);
+    if (code == CTL_OK)
+        code = send_command(s, c, body, wait_s);
+    free(body);
+    return code;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The subcommands of musterctl. Each checks its own arguments, runs the survey, and returns the
+ * exit code. */
+#ifndef MUSTER_TOOLS_MUSTERCTL_SUBCOMMANDS_H
+#define MUSTER_TOOLS_MUSTERCTL_SUBCOMMANDS_H
+
+#include "tools/musterctl/cluster_survey.h"
+
+/* ask_questions.c */
+enum ctl_exit ctl_list(struct ctl_survey *s);
+enum ctl_exit ctl_status(struct ctl_survey *s);
+enum ctl_exit ctl_why_not(struct ctl_survey *s);
+enum ctl_exit ctl_consensus(struct ctl_survey *s);
+enum ctl_exit ctl_history(struct ctl_survey *s);
+enum ctl_exit ctl_leader(struct ctl_survey *s);
+enum ctl_exit ctl_ready(struct ctl_survey *s);
+
+/* top.c */
+enum ctl_exit ctl_top(struct ctl_survey *s);
+
+/* give_commands.c: every command that changes something. */
+enum ctl_exit ctl_give_command(struct ctl_survey *s);
+/* The name of the i-th of them; null behind the last. */
+const char *ctl_command_name(size_t i);
+
+#endif
