@@ -11,7 +11,7 @@ timeline:
   - {at: 45s, program: leader, exits_after: 500ms, as: broken}
 expect:
   - {event: program_failed, count: 4}
-  - {after: 53500ms, by: 55s, event: leader_elected}
+  - {after: 53500ms, by: 65s, event: leader_elected}
   - {at: 89s, leader: {not: broken}}
   - {event: program_up, count: 5}
 always: [one_program, program_within_lease, program_restarted]

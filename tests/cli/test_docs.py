@@ -48,7 +48,7 @@ class Guarantees(unittest.TestCase):
 
     def test_every_rule_has_a_row(self):
         self.assertEqual([row[0] for row in self.rows if re.fullmatch("R[0-9]+", row[0])],
-                         [f"R{n}" for n in range(1, 17)])
+                         [f"R{n}" for n in range(1, 18)])
 
 
 class Lock(unittest.TestCase):
