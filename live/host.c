@@ -3,6 +3,7 @@
 #include "live/host.h"
 
 #include "live/health_file.h"
+#include "live/tap.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -25,6 +26,7 @@ struct muster_live_host {
     struct muster_live_health *health;
     struct muster_live_executor *executor;
     struct muster_live_duty *duty;
+    struct muster_live_tap *tap; /* null, except under `muster run --real` */
     bool started, inside, stopped, closing;
     muster_time last_now;
     uint64_t records, messages;
@@ -230,6 +232,7 @@ static void deliver(struct muster_live_host *h, struct muster_input *in)
     struct muster_effects *out = h->out;
     out->count = out->used = 0;
     h->o.process->handle(h->self, in, out);
+    muster_live_tap_step(h->tap, in, out);
     for (uint32_t i = 0; i < out->count; i++)
         emit_effect(h, &out->at[i], cause);
     for (uint32_t i = 0; i < out->count; i++)
@@ -396,6 +399,7 @@ struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
     h->out = calloc(1, sizeof *h->out);
     if (!h->out)
         die("process");
+    h->tap = muster_live_tap_open();
     create_handles(h);
     create_ports(h);
     return h;
@@ -421,6 +425,7 @@ static void on_part_closed(void *cookie)
     void *closed_cookie = h->closed_cookie;
     free(h->self);
     free(h->out);
+    free(h->tap);
     free(h);
     closed(closed_cookie);
 }

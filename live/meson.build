@@ -65,6 +65,7 @@ live_sources = files(
   'store_sentinel.c',
   'store_session.c',
   'store_tls.c',
+  'tap.c',
 )
 subdir('admin')
 live_lib = static_library('muster-live', live_sources,

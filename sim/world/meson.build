@@ -14,6 +14,7 @@ sim_sources += files(
   'network.c',
   'numbers.c',
   'observed.c',
+  'outside.c',
   'processes.c',
   'programs.c',
   'query.c',

@@ -5,6 +5,7 @@
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
+#include "sim/world/outside.h"
 #include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
@@ -221,6 +222,10 @@ static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in,
 {
     struct process *x = &w->process[p];
     const struct muster_process *table = w->scenario->process;
+    if (w->outside) {
+        w->outside->input(w->outside->cookie, p, in);
+        return;
+    }
     in->now = muster_time_max(muster_clock_read(&x->lease, w->now), x->last_now);
     in->wall = muster_clock_read(&x->wall, w->now) / MUSTER_MILLISECOND;
     x->last_now = in->now;
@@ -253,7 +258,7 @@ static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in,
 void process_arm(struct muster_world *w, uint32_t p)
 {
     struct process *x = &w->process[p];
-    if (!is_alive(x) || x->paused)
+    if (!is_alive(x) || x->paused || w->outside)
         return;
     muster_time next = w->scenario->process->deadline(x->self);
     for (uint32_t left = x->request_mask; left != 0; left &= left - 1)

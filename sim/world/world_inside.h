@@ -319,6 +319,7 @@ struct muster_world {
     uint8_t interest[WATCHED_KINDS];
     struct counting counting;
 
+    const struct muster_outside *outside; /* runs the members instead; null: they run here */
     muster_record_sink sink;
     void *sink_cookie;
     struct muster_effects *effects; /* scratch, not part of a snapshot */

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A world whose members run outside of it: see outside.h. */
+#include "sim/world/outside.h"
+
+#include "core/recovery/history.h"
+#include "sim/world/history_lines.h"
+#include "sim/world/network.h"
+#include "sim/world/world_inside.h"
+
+#define DURABLE_SHOWN 512 /* bytes from the end of a file, as in a simulated run */
+#define WALL_AT_START INT64_C(1767225600000000000) /* of every world, in ns since 1970 */
+
+void muster_outside_attach(struct muster_world *w, const struct muster_outside *outside)
+{
+    assert(w->now == 0 && w->events == 0);
+    w->outside = outside;
+}
+
+void muster_outside_set_clocks(struct muster_world *w, muster_time reading)
+{
+    for (uint32_t p = 0; p < w->process_count; p++)
+        w->process[p].lease = (struct muster_clock){.base_reading = reading};
+}
+
+/* ---- time ---- */
+
+muster_time muster_outside_next(const struct muster_world *w)
+{
+    return w->queue.count > 0 ? muster_time_min(w->queue.heap[0].time, w->end) : w->end;
+}
+
+void muster_outside_advance(struct muster_world *w, muster_time t)
+{
+    if (!w->failed)
+        w->now = muster_time_max(w->now, muster_time_min(t, muster_outside_next(w)));
+}
+
+/* ---- what has happened outside ---- */
+
+static void mirror_write(struct muster_world *w, const struct muster_record *r)
+{
+    struct muster_disk *disk = &w->process[r->process].disk;
+    const uint32_t file = (uint32_t)r->out_disk.file;
+    if (r->out_disk.operation == MUSTER_DISK_WRITE)
+        (void)muster_disk_write(disk, w->arena, file, r->out_disk.offset, r->data);
+    else if (r->out_disk.operation == MUSTER_DISK_APPEND)
+        (void)muster_disk_write(disk, w->arena, file, MUSTER_DISK_END, r->data);
+    else if (r->out_disk.operation == MUSTER_DISK_TRIM && file == MUSTER_HISTORY_FILE)
+        muster_disk_cut(disk, file,
+                        muster_history_excess(muster_disk_cached(disk, file), r->out_disk.offset,
+                                              r->out_disk.before));
+}
+
+static void mirror_sync(struct muster_world *w, const struct muster_record *r)
+{
+    struct process *x = &w->process[r->process];
+    const uint32_t file = (uint32_t)r->in_disk.file;
+    (void)muster_disk_sync(&x->disk, file, &x->disks);
+    const struct muster_bytes held = muster_disk_durable(&x->disk, file);
+    const size_t shown = held.size < DURABLE_SHOWN ? held.size : DURABLE_SHOWN;
+    struct muster_record durable = {.kind = MUSTER_EVENT_DURABLE,
+                                    .process = r->process,
+                                    .message = r->message,
+                                    .cause = r->cause,
+                                    .durable = {file, held.size, x->disk.file[file].gone}};
+    if (shown > 0)
+        durable.data = (struct muster_bytes){held.at + held.size - shown, shown};
+    world_emit(w, &durable);
+}
+
+uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r)
+{
+    assert(w->outside);
+    assert(r->process < w->process_count);
+    struct process *x = &w->process[r->process];
+    if (w->failed)
+        return 0;
+    if (r->kind < MUSTER_EVENT_EFFECT)
+        x->last_now = r->clock;
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK)
+        mirror_write(w, r);
+    if (r->kind == MUSTER_IN_DISK && r->in_disk.operation == MUSTER_DISK_SYNC &&
+        r->status == MUSTER_STATUS_OK)
+        mirror_sync(w, r);
+    const uint64_t number = world_emit(w, r);
+    if (x->running && x->stopped)
+        process_retire(w, r->process);
+    return number;
+}
+
+void muster_outside_mirror(struct muster_world *w, uint32_t process, const struct muster_input *in)
+{
+    w->effects->count = w->effects->used = 0;
+    w->scenario->process->handle(w->process[process].self, in, w->effects);
+}
+
+void muster_outside_died(struct muster_world *w, uint32_t process)
+{
+    if (!w->failed && w->process[process].running)
+        process_crash(w, process, MUSTER_DISK_CACHED);
+}
+
+void muster_outside_restart(struct muster_world *w, uint32_t process)
+{
+    if (!w->failed && !w->process[process].running)
+        process_start(w, process);
+}
+
+void muster_outside_heal(struct muster_world *w, uint32_t member)
+{
+    if (!w->failed)
+        health_set(w, member, HEALTHY_TEXT);
+}
+
+void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
+                         const char *property, const char *text)
+{
+    world_fail(w, code, property, text, (struct muster_mark){0});
+}
+
+bool muster_outside_has_failed(const struct muster_world *w)
+{
+    return w->failed;
+}
+
+/* ---- how things are to be outside ---- */
+
+uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t instance)
+{
+    return endpoint_of_store(w, instance);
+}
+
+bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t to)
+{
+    return w->blocked[way(w, from, to)] > 0;
+}
+
+muster_dur muster_outside_latency(const struct muster_world *w, uint32_t from, uint32_t to,
+                                  size_t size, struct muster_random *r)
+{
+    return network_draw(w, from, to, size, r);
+}
+
+struct muster_outside_store muster_outside_store(const struct muster_world *w, uint32_t instance)
+{
+    const struct store *st = &w->store;
+    assert(instance < st->count);
+    return (struct muster_outside_store){
+        .up = st->at[instance].up,
+        .follows = muster_world_follows(w, instance),
+        .master = st->master,
+        .mode = muster_redis_get_mode(st->at[instance].redis),
+        .has_stale_address = st->stale > 0,
+        .slow = st->slow,
+        .clock = (int64_t)muster_clock_read(&st->clock, w->now) - WALL_AT_START,
+    };
+}
+
+uint32_t muster_outside_route(const struct muster_world *w, uint32_t process, uint32_t master)
+{
+    const struct process *x = &w->process[process];
+    if (w->scenario->store.masters > 1)
+        return master;
+    return x->stays ? x->instance : w->store.address;
+}
+
+void muster_outside_connected(struct muster_world *w, uint32_t process)
+{
+    if (!w->process[process].stays)
+        w->process[process].instance = w->store.address;
+}
+
+bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master)
+{
+    const bool loses = w->process[process].to[master].lose_reply;
+    w->process[process].to[master].lose_reply = false;
+    return loses;
+}
+
+void muster_outside_health(const struct muster_world *w, uint32_t process, char *text, size_t size)
+{
+    const struct process *x = &w->process[process];
+    if (x->circuit_open_since == MUSTER_NEVER || strstr(x->health, "open_s="))
+        snprintf(text, size, "%s", x->health);
+    else
+        snprintf(text, size, "%s open_s=%" PRIu64, x->health,
+                 (w->now - x->circuit_open_since) / MUSTER_SECOND);
+}
+
+const struct muster_target_config *muster_outside_target(const struct muster_world *w,
+                                                         uint32_t index)
+{
+    assert(index < w->target_count);
+    return &w->target[index].config;
+}

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A world whose members run outside of it, as real processes.
+ *
+ * The world still fires the timeline, judges properties and expectations, and measures. But it runs
+ * no member and carries out no effect. Its caller moves it along with the real time, does to the
+ * real processes what its records say, and hands in what these processes do. */
+#ifndef MUSTER_SIM_WORLD_OUTSIDE_H
+#define MUSTER_SIM_WORLD_OUTSIDE_H
+
+#include "core/random.h"
+#include "sim/redis/redis.h"
+#include "sim/world.h"
+
+struct muster_outside {
+    /* A member is to start (START), or gets an operator's command (COMMAND). Must not call the
+     * world, except to ask it something. */
+    void (*input)(void *cookie, uint32_t process, const struct muster_input *in);
+    void *cookie;
+};
+
+/* Call this before the world runs. *outside must outlive the world. */
+void muster_outside_attach(struct muster_world *w, const struct muster_outside *outside);
+/* Let the lease clocks of all members read `reading` at time 0: they share one machine.
+ * Only at that time. */
+void muster_outside_set_clocks(struct muster_world *w, muster_time reading);
+
+/* ---- time ---- */
+
+/* When muster_world_run has something to do next. */
+muster_time muster_outside_next(const struct muster_world *w);
+/* Move the time towards t without running an event; it stops at muster_outside_next. */
+void muster_outside_advance(struct muster_world *w, muster_time t);
+
+/* ---- what has happened outside ---- */
+
+/* Add a record at the present time. Returns its number; 0 if the run has failed already. Of disk
+ * operations the world keeps a copy, to tell properties what is durable. */
+uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r);
+/* Give an input to the world's own copy of a member's state, which `expect: {state: …}` reads. */
+void muster_outside_mirror(struct muster_world *w, uint32_t process, const struct muster_input *in);
+/* A running member has died by itself; a member that is down is started again. */
+void muster_outside_died(struct muster_world *w, uint32_t process);
+void muster_outside_restart(struct muster_world *w, uint32_t process);
+/* A target has made a member healthy. */
+void muster_outside_heal(struct muster_world *w, uint32_t member);
+/* End the run as failed, unless it has failed already. `property` must outlive the world. */
+void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
+                         const char *property, const char *text);
+bool muster_outside_has_failed(const struct muster_world *w);
+
+/* ---- how things are to be outside ---- */
+
+/* One direction of a link. Members are endpoints by their index. */
+uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t instance);
+bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t to);
+muster_dur muster_outside_latency(const struct muster_world *w, uint32_t from, uint32_t to,
+                                  size_t size, struct muster_random *r);
+
+/* An instance of Redis. */
+struct muster_outside_store {
+    bool up;
+    bool follows;                /* it is a replica of `master` */
+    uint32_t master;             /* the instance that is the master now */
+    enum muster_redis_mode mode; /* what it answers */
+    bool has_stale_address;      /* new connections do not follow a change of the master */
+    muster_dur slow;             /* every command waits so long */
+    int64_t clock;               /* ns: its clock, counted from the true wall time at time 0 */
+};
+struct muster_outside_store muster_outside_store(const struct muster_world *w, uint32_t instance);
+/* The instance that a new connection of a member to one of the masters leads to. */
+uint32_t muster_outside_route(const struct muster_world *w, uint32_t process, uint32_t master);
+/* The member has opened such a connection. */
+void muster_outside_connected(struct muster_world *w, uint32_t process);
+/* Whether the next reply to a member is to be lost. True once for each such fault. */
+bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master);
+
+/* The text of a member's health source (core/health/health.h). */
+void muster_outside_health(const struct muster_world *w, uint32_t process, char *text, size_t size);
+/* A target as it behaves now. index: in the scenario; behind those comes the built-in one. */
+const struct muster_target_config *muster_outside_target(const struct muster_world *w,
+                                                         uint32_t index);
+
+#endif
