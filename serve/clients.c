@@ -19,7 +19,7 @@
 /* --- executing --- */
 
 /* Messages for subscribers: the number of a client, then the message. */
-static void deliver(struct server *s)
+void server_deliver(struct server *s)
 {
     struct muster_flat_reader r = muster_flat_reader_of(muster_flat_written(&s->store.out.pushes));
     s->store.out.pushes.used = 0;
@@ -46,7 +46,7 @@ static void deliver(struct server *s)
 static void end_clients(struct server *s)
 {
     if (muster_redis_is_shut(s->store.redis))
-        uv_stop(&s->loop);
+        uv_stop(s->loop);
     for (uint32_t i = 0; i < MUSTER_CLIENTS_MAX; i++) {
         struct client *c = s->client[i];
         if (c && muster_redis_ends(s->store.redis, i)) {
@@ -60,7 +60,7 @@ static void end_clients(struct server *s)
 static void pass_on(struct server *s, struct client *c)
 {
     if (s->store.out.pushes.used)
-        deliver(s);
+        server_deliver(s);
     muster_resp_write(client_output(c), muster_flat_written(&s->store.out.reply),
                       muster_redis_protocol(s->store.redis, c->number));
     bool waited = c->waits;
@@ -103,7 +103,7 @@ static void execute(struct client *c)
     struct server *s = c->server;
     if (server_is_order(c->reader.argv[0])) {
         server_obey(c, c->reader.argv, c->reader.count, client_output(c));
-        deliver(s);
+        server_deliver(s);
         return;
     }
     if (c->is_behind)
@@ -124,7 +124,7 @@ static bool hold(struct client *c)
     struct server *s = c->server;
     if (s->faults.slow_ms == 0 || c->is_on_time || server_is_order(c->reader.argv[0]))
         return false;
-    c->held_until = uv_now(&s->loop) + s->faults.slow_ms;
+    c->held_until = uv_now(s->loop) + s->faults.slow_ms;
     (void)uv_read_stop(&c->stream);
     return true;
 }
@@ -163,7 +163,7 @@ void server_pace(struct server *s)
 
 void server_settle(struct server *s)
 {
-    deliver(s);
+    server_deliver(s);
     serve_waiting(s);
     while (s->released) { /* they go on with what they have sent meanwhile */
         s->released = false;
@@ -205,7 +205,7 @@ void server_release_held(struct server *s)
 {
     for (uint32_t i = 0; i < MUSTER_CLIENTS_MAX; i++) {
         struct client *c = s->client[i];
-        if (!c || !c->held_until || uv_now(&s->loop) < c->held_until)
+        if (!c || !c->held_until || uv_now(s->loop) < c->held_until)
             continue;
         c->held_until = 0;
         c->is_on_time = true; /* and so is what has come with it */
@@ -262,9 +262,9 @@ void server_accept(uv_stream_t *listener, int status)
     c->server = s;
     muster_resp_open(&c->reader);
     if (listener->type == UV_TCP)
-        (void)uv_tcp_init(&s->loop, &c->tcp);
+        (void)uv_tcp_init(s->loop, &c->tcp);
     else
-        (void)uv_pipe_init(&s->loop, &c->pipe, 0);
+        (void)uv_pipe_init(s->loop, &c->pipe, 0);
     c->handle.data = c;
     c->number = MUSTER_CLIENTS_MAX;
     if (uv_accept(listener, &c->stream) == 0)

@@ -87,6 +87,12 @@ const struct muster_keyspace *muster_follower_keys(struct muster_follower *f, ui
     return muster_redis_keyspace(f->redis);
 }
 
+void muster_follower_cut(struct muster_follower *f, uint64_t now_ms)
+{
+    apply_due(f, now_ms);
+    f->queue.used = f->applied = 0;
+}
+
 void muster_follower_close(struct muster_follower *f)
 {
     free(f->queue.at);

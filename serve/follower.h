@@ -30,6 +30,8 @@ int muster_follower_copy(struct muster_follower *f, const struct muster_redis_li
 void muster_follower_feed(struct muster_follower *f, uint64_t now_ms, struct muster_bytes stream);
 /* Its keys at this time. */
 const struct muster_keyspace *muster_follower_keys(struct muster_follower *f, uint64_t now_ms);
+/* Drop the entries that have not reached it by this time. */
+void muster_follower_cut(struct muster_follower *f, uint64_t now_ms);
 void muster_follower_close(struct muster_follower *f);
 
 #endif

@@ -32,7 +32,7 @@ static int bind_port(struct server *s)
     uv_tcp_t *tcp = calloc(1, sizeof *tcp);
     if (!tcp)
         return UV_ENOMEM;
-    (void)uv_tcp_init(&s->loop, tcp);
+    (void)uv_tcp_init(s->loop, tcp);
     tcp->data = s;
     s->tcp = (uv_stream_t *)tcp;
     return uv_tcp_bind(tcp, (const struct sockaddr *)&s->address, 0);
@@ -56,7 +56,7 @@ static int listen_on_socket(struct server *s)
     uv_pipe_t *pipe = calloc(1, sizeof *pipe);
     if (!pipe)
         return complain("cannot listen on", s->socket, UV_ENOMEM);
-    (void)uv_pipe_init(&s->loop, pipe, 0);
+    (void)uv_pipe_init(s->loop, pipe, 0);
     pipe->data = s;
     s->pipe = (uv_stream_t *)pipe;
     int error = uv_pipe_bind(pipe, s->socket);
@@ -70,6 +70,8 @@ int server_listen(struct server *s, uint16_t port)
     (void)uv_ip4_addr("127.0.0.1", port, &s->address);
     if (listen_on_port(s) || (s->socket && listen_on_socket(s)))
         return -1;
+    if (s->is_quiet)
+        return 0;
     printf("listening on 127.0.0.1:%u\n", ntohs(s->address.sin_port));
     if (s->socket)
         printf("listening on %s\n", s->socket);
@@ -92,6 +94,6 @@ void server_listen_again(struct server *s)
 {
     if (listen_on_port(s) || (s->socket && listen_on_socket(s))) {
         s->has_failed = true;
-        uv_stop(&s->loop);
+        uv_stop(s->loop);
     }
 }

@@ -13,6 +13,7 @@ serve_lib = static_library('muster-serve', files(
     'listening.c',
     'play.c',
     'resp_reader.c',
+    'resp_reply.c',
     'resp_writer.c',
     'serve.c',
     'served_faults.c',

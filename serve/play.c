@@ -24,7 +24,7 @@ static const char *why_not(const struct muster_entry *e)
     return NULL;
 }
 
-static int open_copies(struct server *s, const struct muster_scenario *x)
+int server_open_copies(struct server *s, const struct muster_scenario *x)
 {
     int error = 0;
     if (x->store.replicas > 0 && x->store.lag >= MS)
@@ -61,10 +61,10 @@ int server_load(struct server *s, const char *path, const struct muster_registry
     if (s->scenario->store.drift_ppm)
         fprintf(stderr, "muster redis: its clock does not drift\n");
     muster_served_jump(&s->store, s->scenario->store.clock_offset / (int64_t)MS);
-    s->began = uv_now(&s->loop);
+    s->began = uv_now(s->loop);
     if (playable == 0)
         fprintf(stderr, "muster redis: %s has no fault of the store to play\n", path);
-    return playable == 0 ? -1 : open_copies(s, s->scenario);
+    return playable == 0 ? -1 : server_open_copies(s, s->scenario);
 }
 
 static void play(struct server *s, const struct muster_entry *e, muster_time at)
@@ -94,7 +94,7 @@ static void play(struct server *s, const struct muster_entry *e, muster_time at)
 void server_play(struct server *s)
 {
     const struct muster_scenario *x = s->scenario;
-    muster_time now = (uv_now(&s->loop) - s->began) * MS;
+    muster_time now = (uv_now(s->loop) - s->began) * MS;
     for (uint32_t i = 0; i < x->entry_count; i++) {
         const struct muster_entry *e = &x->timeline[i];
         muster_time at = e->at + s->played[i] * e->every;

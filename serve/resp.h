@@ -3,7 +3,7 @@
 #ifndef MUSTER_SERVE_RESP_H
 #define MUSTER_SERVE_RESP_H
 
-#include "core/types.h"
+#include "core/flat.h"
 
 /* Bytes that grow as they are needed. The owner frees `at`. */
 struct muster_buffer {
@@ -47,5 +47,12 @@ void muster_resp_shift(struct muster_resp_reader *r, struct muster_buffer *input
 void muster_resp_write(struct muster_buffer *to, struct muster_bytes flat, uint8_t protocol);
 /* What follows the first of several flat values. */
 struct muster_bytes muster_resp_behind(struct muster_bytes flat);
+
+/* Read the first reply of RESP2 or RESP3 in `input`, and write it with the types of core/flat.h;
+ * texts are cut to MUSTER_RESP_TEXT_KEPT bytes. *ret_size: the bytes that it took. Returns 0,
+ * MUSTER_E_NOTFOUND if it has not come completely, or MUSTER_E_CORRUPT. */
+#define MUSTER_RESP_TEXT_KEPT 256
+int muster_resp_read_reply(struct muster_bytes input, struct muster_flat_writer *to,
+                           size_t *ret_size);
 
 #endif

@@ -36,25 +36,30 @@ static void close_connection(uv_handle_t *handle, void *cookie)
 
 static void close_all(struct server *s)
 {
-    uv_walk(&s->loop, close_connection, s);
+    uv_walk(s->loop, close_connection, s);
     server_stop_listening(s);
     uv_close((uv_handle_t *)&s->timer, NULL);
     for (int i = 0; i < 2; i++)
         uv_close((uv_handle_t *)&s->signals[i], NULL);
-    (void)uv_run(&s->loop, UV_RUN_DEFAULT);
+    (void)uv_run(s->loop, UV_RUN_DEFAULT);
+}
+
+static void start_timer(struct server *s)
+{
+    (void)uv_timer_init(s->loop, &s->timer);
+    s->timer.data = s;
+    (void)uv_timer_start(&s->timer, on_timer, 1, 1);
+    server_pace(s);
 }
 
 static int run(struct server *s, const struct muster_serve_options *options)
 {
     static const int numbers[] = {SIGINT, SIGTERM};
     for (int i = 0; i < 2; i++) {
-        (void)uv_signal_init(&s->loop, &s->signals[i]);
+        (void)uv_signal_init(s->loop, &s->signals[i]);
         s->signals[i].data = s;
         (void)uv_signal_start(&s->signals[i], on_signal, numbers[i]);
     }
-    (void)uv_timer_init(&s->loop, &s->timer);
-    s->timer.data = s;
-    s->accept = server_accept;
     s->socket = options->socket;
     int result = options->scenario ? server_load(s, options->scenario, options->registry) : 0;
     if (result == 0)
@@ -63,27 +68,48 @@ static int run(struct server *s, const struct muster_serve_options *options)
         fprintf(stderr, "muster redis: cannot write to standard output: %s\n", strerror(errno));
         result = -1;
     }
-    (void)uv_timer_start(&s->timer, on_timer, 1, 1);
-    server_pace(s);
+    start_timer(s);
     if (result == 0)
-        (void)uv_run(&s->loop, UV_RUN_DEFAULT);
+        (void)uv_run(s->loop, UV_RUN_DEFAULT);
     close_all(s);
     return s->has_failed ? -1 : result;
 }
 
-int muster_serve(const struct muster_serve_options *options)
+/* Null after a complaint. */
+static struct server *new_server(uv_loop_t *loop)
 {
     struct server *s = calloc(1, sizeof *s);
     (void)signal(SIGPIPE, SIG_IGN);
     if (!s || muster_served_open(&s->store)) {
         fprintf(stderr, "muster redis: no memory for a store\n");
         free(s);
-        return -1;
+        return NULL;
     }
+    s->loop = loop;
+    s->accept = server_accept;
+    return s;
+}
+
+struct server *server_start(uv_loop_t *loop)
+{
+    struct server *s = new_server(loop);
+    if (!s)
+        return NULL;
+    s->is_quiet = true;
+    start_timer(s);
+    return server_listen(s, 0) == 0 ? s : NULL;
+}
+
+int muster_serve(const struct muster_serve_options *options)
+{
+    uv_loop_t loop;
+    struct server *s = new_server(&loop);
+    if (!s)
+        return -1;
     int result = -1;
-    if (uv_loop_init(&s->loop) == 0) {
+    if (uv_loop_init(s->loop) == 0) {
         result = run(s, options);
-        (void)uv_loop_close(&s->loop);
+        (void)uv_loop_close(s->loop);
     }
     if (s->scenario)
         muster_scenario_free(s->scenario);

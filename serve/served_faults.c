@@ -70,10 +70,8 @@ static void demote(struct server *s, const struct client *by)
 
 static void evict(struct server *s, const char *key)
 {
-    static const char script[] = "for _, key in ipairs(redis.call('KEYS', '*')) do "
-                                 "if key:find(ARGV[1], 1, true) then redis.call('DEL', key) end "
-                                 "end";
-    muster_served_operate(&s->store, (const char *const[]){"EVAL", script, "0", key, NULL});
+    muster_served_operate(&s->store,
+                          (const char *const[]){"EVAL", SERVER_EVICT_SCRIPT, "0", key, NULL});
 }
 
 static void set(struct server *s, const struct muster_fault_order *o)
@@ -163,7 +161,7 @@ static const char *strike(struct server *s, const struct muster_fault_order *o)
 
 const char *server_strike(struct server *s, const struct muster_fault_order *o)
 {
-    s->faults.until[o->fault] = o->lasts_ms ? uv_now(&s->loop) + o->lasts_ms : 0;
+    s->faults.until[o->fault] = o->lasts_ms ? uv_now(s->loop) + o->lasts_ms : 0;
     return strike(s, o);
 }
 
@@ -194,6 +192,6 @@ void server_end_faults(struct server *s)
     if (abandoned)
         come_back(s);
     for (int i = 0; i < MUSTER_STORE_FAULT_COUNT; i++)
-        if (s->faults.until[i] && uv_now(&s->loop) >= s->faults.until[i])
+        if (s->faults.until[i] && uv_now(s->loop) >= s->faults.until[i])
             end(s, (enum muster_store_fault)i);
 }

@@ -98,6 +98,8 @@ void muster_served_close(struct muster_served_store *s)
 
 uint64_t muster_served_now(const struct muster_served_store *s)
 {
+    if (s->given_ms)
+        return s->given_ms;
     uint64_t passed = (monotonic_ns() - s->started_ns) / 1000000;
     return s->started_ms + passed + (uint64_t)s->offset_ms;
 }
@@ -178,6 +180,13 @@ void muster_served_replace(struct muster_served_store *s, enum muster_served_cop
         if (f->exists && f->pace != MUSTER_STAYS)
             (void)muster_follower_copy(f, &s->limits, muster_redis_keyspace(s->redis));
     }
+}
+
+void muster_served_cut_copies(struct muster_served_store *s)
+{
+    for (int i = 0; i < MUSTER_COPIES; i++)
+        if (s->copy[i].exists)
+            muster_follower_cut(&s->copy[i], muster_served_now(s));
 }
 
 void muster_served_jump(struct muster_served_store *s, int64_t by_ms)

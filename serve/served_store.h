@@ -24,6 +24,7 @@ struct muster_served_store {
     uint64_t started_ms;         /* wall time, to which the monotonic clock is added */
     uint64_t started_ns;         /* the monotonic clock then */
     int64_t offset_ms;           /* what has been skipped */
+    uint64_t given_ms;           /* the wall time, if its owner sets it; 0: it is the machine's */
     struct muster_redis_limits limits;
     struct muster_follower copy[MUSTER_COPIES];
 };
@@ -49,6 +50,8 @@ int muster_served_copy(struct muster_served_store *s, enum muster_served_copy wh
 /* Another process serves from now on: it has the keys of a copy, or all keys if there is no such
  * copy, and no scripts. */
 void muster_served_replace(struct muster_served_store *s, enum muster_served_copy which);
+/* The server has died: what has not reached the copies by now never will. */
+void muster_served_cut_copies(struct muster_served_store *s);
 /* The clock jumps; what has expired by then is gone. */
 void muster_served_jump(struct muster_served_store *s, int64_t by_ms);
 /* Remove some of what has expired; to be called every now and then. */

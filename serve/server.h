@@ -47,7 +47,8 @@ struct muster_faults {
 };
 
 struct server {
-    uv_loop_t loop;
+    uv_loop_t *loop;
+    bool is_quiet;           /* it does not say where it listens */
     uv_stream_t *tcp, *pipe; /* what it listens on; pipe may be null */
     uv_connection_cb accept; /* takes a connection that comes in there */
     struct sockaddr_in address;
@@ -91,6 +92,11 @@ void server_listen_again(struct server *s);
 
 /* --- served_faults.c --- */
 
+/* Removes every key with its first argument in the name. */
+#define SERVER_EVICT_SCRIPT                                                                        \
+    "for _, key in ipairs(redis.call('KEYS', '*')) do "                                            \
+    "if key:find(ARGV[1], 1, true) then redis.call('DEL', key) end end"
+
 struct muster_fault_order {
     enum muster_store_fault fault;
     const char *word;    /* answer: an error's first word; evict, set: a key; lose_reply: a command,
@@ -123,6 +129,8 @@ static inline bool server_is_order(struct muster_bytes command)
 
 /* --- clients.c --- */
 
+/* Hand the messages that the last command has published to their subscribers. */
+void server_deliver(struct server *s);
 /* A connection has come in at a listening handle. */
 void server_accept(uv_stream_t *listener, int status);
 /* Serve clients that wait for data that is there now, or whose time is over; then send what all
@@ -139,5 +147,14 @@ void server_release_held(struct server *s);
  * come. Loading returns 0, or -1 after a complaint. */
 int server_load(struct server *s, const char *path, const struct muster_registry *registry);
 void server_play(struct server *s);
+/* Keep the copies of the keys that a scenario's replicas and persistence need. Returns 0, or -1
+ * after a complaint. */
+int server_open_copies(struct server *s, const struct muster_scenario *x);
+
+/* --- serve.c --- */
+
+/* A quiet server on a free port and on the caller's loop, for as long as the program runs. Null
+ * after a complaint. */
+struct server *server_start(uv_loop_t *loop);
 
 #endif
