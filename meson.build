@@ -57,6 +57,7 @@ else
     dependency('libuv', version: '>=1.41', required: false) : live_dep)
 endif
 subdir('serve')
+subdir('real')
 subdir('viewer')
 subdir('reports')
 subdir('tools')

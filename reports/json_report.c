@@ -187,6 +187,12 @@ static void put_scenario(struct place *p, const struct muster_report_scenario *s
         put_text(p, "with", s->change);
     if (s->process)
         put_text(p, "process", s->process);
+    if (s->real_traces) {
+        begin_piece(p, "real");
+        fputs("true", p->out);
+    }
+    if (s->not_played)
+        put_text(p, "not_played", s->not_played);
     put_text(p, "verdict", muster_report_total_verdict(&total));
     if (s->problem)
         put_text(p, "error", s->problem);

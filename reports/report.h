@@ -68,6 +68,10 @@ struct muster_report_scenario {
     const char *change;                /* value of --with; null: the config is the file's */
     const char *process;               /* value of --process; null: its own */
     const char *expected;              /* the property that is expected to fail; null: none */
+    /* If real processes play it: what the paths of its traces begin with; else null. */
+    const char *real_traces;
+    const char
+        *not_played; /* why real processes cannot play it; null: no run is left out for that */
     uint32_t nodes;
     uint64_t seed_first, seed_last;
     muster_dur duration;            /* of a run that does not fail */

@@ -103,6 +103,10 @@ static void print_columns(FILE *out, const struct muster_report_scenario *s,
     snprintf(column[TIMES], sizeof column[0], "  %8s in %7s", simulated, wall);
     snprintf(column[SPEED], sizeof column[0], "  %7" PRIu64 "x", speed(total));
     snprintf(column[HASH], sizeof column[0], "  %016" PRIx64, total->hash);
+    if (s->real_traces) { /* no such run is like another */
+        column[SPEED][0] = 0;
+        snprintf(column[HASH], sizeof column[0], "  real processes");
+    }
     for (uint32_t i = 0; i < COLUMNS; i++)
         size += strlen(column[i]);
     for (uint32_t i = 0; room > 0 && size > room && i < COLUMNS; i++) {
@@ -124,6 +128,11 @@ void muster_report_line(FILE *out, const struct muster_report_scenario *s, int n
     if (passed && total.not_run > 0) {
         word = "partly";
         tone = AMBER;
+    }
+    if (s->not_played) {
+        fprintf(out, "%sskipped%s %-*s  %s\n", style(color, AMBER), style(color, PLAIN), name_width,
+                s->name, s->not_played);
+        return;
     }
     fprintf(out, "%s%s%s  %-*s", style(color, tone), word, style(color, PLAIN), name_width,
             s->name);
@@ -185,6 +194,17 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
         fprintf(out, "    trace: %s\n", f->trace);
 }
 
+static void print_how_often(FILE *out, const struct muster_report_scenario *s)
+{
+    struct muster_report_total total;
+    muster_report_sum(s, &total);
+    fprintf(out,
+            "  %" PRIu64 " of %" PRIu64
+            " %s failed. A seed draws the faults, but real processes keep "
+            "their own\n  time: another run may differ.\n",
+            total.failed, total.runs, total.runs == 1 ? "run" : "runs");
+}
+
 void muster_report_failures(FILE *out, const struct muster_report_scenario *s, bool color)
 {
     uint64_t shown = 0, listed = 0, failed = 0;
@@ -205,6 +225,8 @@ void muster_report_failures(FILE *out, const struct muster_report_scenario *s, b
     }
     if (failed > SHOWN_MAX)
         fprintf(out, "%s\n", listed > LISTED_MAX ? ", …" : "");
+    if (failed > 0 && s->real_traces)
+        print_how_often(out, s);
 }
 
 void muster_report_summary(FILE *out, const struct muster_report_suite *suite, bool color)

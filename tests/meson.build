@@ -27,6 +27,10 @@ if serve_dep.found()
   subdir('live-redis')
 endif
 
+if real_dep.found()
+  subdir('real')
+endif
+
 if live_dep.found()
   subdir('fence')
   subdir('live')

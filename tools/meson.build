@@ -24,7 +24,7 @@ muster_lib = static_library('muster-tool', stock_source,
     'muster/repeat_run.c', 'muster/replay.c', 'muster/replay_instant.c', 'muster/replay_options.c',
     'muster/replay_step.c', 'muster/replay_store.c', 'muster/recordings.c',
     'muster/report_file.c', 'muster/report_traces.c', 'muster/run_html.c',
-    'muster/run.c', 'muster/run_options.c',
+    'muster/run.c', 'muster/run_options.c', 'muster/run_real.c',
     'muster/run_scenario.c', 'muster/schema.c', 'muster/schema_json.c', 'muster/schema_page.c',
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
@@ -32,19 +32,22 @@ muster_lib = static_library('muster-tool', stock_source,
     'muster/temporary_file.c', 'muster/watchdog.c'),
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep])
-# Only our own program serves the fake Redis: who links the library needs no libuv.
+# Only our own program serves the fake Redis and runs real processes: the library needs no libuv.
 main_files = files('muster/main.c')
 main_args = []
 if serve_dep.found()
   main_files += files('muster/redis.c')
   main_args += '-DMUSTER_SERVES'
 endif
+if real_dep.found()
+  main_args += '-DMUSTER_RUNS_REAL'
+endif
 # What `muster schema` prints is made of the loaders' tables; a test looks at it.
 schema_dep = declare_dependency(link_with: muster_lib,
   dependencies: [sim_dep, reports_dep, jansson_dep])
 muster_exe = executable('muster', main_files, install: standalone, build_by_default: standalone,
   include_directories: root_inc,
-  link_with: muster_lib, c_args: main_args, dependencies: [sim_dep, reports_dep, serve_dep])
+  link_with: muster_lib, c_args: main_args, dependencies: [sim_dep, reports_dep, serve_dep, real_dep])
 meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.

@@ -144,6 +144,10 @@ const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc
         struct muster_document doc;
         if (strncmp(s->path, PREFIX, sizeof PREFIX - 1) != 0)
             continue;
+        if (has_cluster(s)) {
+            root = exchange_cluster(l, root, s);
+            continue;
+        }
         int error = muster_document_parse(&doc, s, l->env, l->d);
         struct muster_memory nodes = {doc.nodes};
         muster_memory_join(&l->memory, &nodes);

@@ -17,7 +17,7 @@
 #define TAGS_MAX 32
 
 static const struct muster_field cluster_fields[] = {
-    FIELD("process", TEXT, "`muster`, one of your own, or a script such as `lock.lua`",
+    FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
           .otherwise = "`muster`"),
     FIELD("script", TEXT, "with `process: lua`: the script itself"),
     FIELD("nodes", NUMBER, "how many", .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "3"),

@@ -2,13 +2,16 @@
 /* Properties: the default ones, those a scenario names, what it takes for granted. */
 #include "sim/scenario/scenario_inside.h"
 
+#include "sim/command/command_process.h"
 #include "sim/script/script.h"
 
 #include <string.h>
 
-/* Those that the members' script declares; null where they run none. */
+/* Those that the members' script declares, or those of real programs; else null. */
 static const struct muster_property *const *own_properties(const struct loader *l)
 {
+    if (l->s->process == &muster_process_command)
+        return muster_service_properties;
     return l->script ? l->script->property : NULL;
 }
 
@@ -114,7 +117,7 @@ static void load_assumptions(struct loader *l, const struct muster_doc *root)
 static void use_defaults(struct loader *l, struct muster_property_use *all)
 {
     for (const struct muster_property *const *p = l->registry->properties; p && *p; p++) {
-        if (l->script ? *p == &muster_script_runs : (*p)->by_default)
+        if (l->script ? *p == &muster_script_runs : (*p)->by_default && !own_properties(l))
             use(l, all, *p);
     }
     for (const struct muster_property *const *p = own_properties(l); p && *p; p++)

@@ -62,6 +62,10 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
 /* change_config.c: the scenario with the changes among its sources; complains. */
 const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc *root,
                                        const struct muster_sources *sources);
+/* exchange_cluster.c: whether a source of `--with` has a `cluster`; the scenario with that one. */
+bool has_cluster(const struct muster_source *source);
+const struct muster_doc *exchange_cluster(struct loader *l, const struct muster_doc *root,
+                                          const struct muster_source *source);
 
 /* load_fuzz.c: after the members. */
 void load_fuzz(struct loader *l, const struct muster_doc *root);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster explain` prints what a property demands, why, and which assumptions it makes. */
 #include "reports/report.h"
+#include "sim/command/command_process.h"
 #include "tools/muster/guards.h"
 #include "tools/muster/options.h"
 
@@ -94,6 +95,12 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     for (size_t i = 0; i < MUSTER_GUARDS; i++) {
         if (strcmp(muster_guards[i].name, name) == 0) {
             explain(&muster_guards[i], "judged in every run");
+            return 0;
+        }
+    }
+    for (const struct muster_property *const *p = muster_service_properties; *p; p++) {
+        if (strcmp((*p)->name, name) == 0) {
+            explain(*p, "judged with `process: command`");
             return 0;
         }
     }

@@ -56,6 +56,8 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
         fputs(" --with ", out);
         print_quoted(out, request->change);
     }
+    if (request->real)
+        fputs(" --real", out);
     if (check)
         fputs(" --check-determinism", out);
     return fclose(out) == 0 ? text : NULL;
@@ -121,6 +123,11 @@ void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
     replace_text(&f->story, muster_repeat_run(s, seed, trace, look));
     if (trace && access(trace, R_OK) == 0)
         replace_text(&f->trace, strdup(trace));
+}
+
+void muster_failure_set_story(struct muster_report_failure *f, char *story)
+{
+    replace_text(&f->story, story);
 }
 
 void muster_failure_free(struct muster_report_failure *f)

@@ -14,6 +14,7 @@ struct muster_failure_request {
     const char *process; /* value of --process; may be null */
     const char *change;  /* value of --with; may be null */
     uint64_t max_events; /* value of --max-events; 0: not given */
+    bool real;           /* --real was given */
 };
 
 /* The command that repeats a run, as a shell takes it, from the heap; null when memory is short.
@@ -28,6 +29,8 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
 void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
                            const struct muster_scenario *s, const char *trace,
                            const struct muster_story_look *look);
+/* story: from the heap, and the failure's from now on; null changes nothing. */
+void muster_failure_set_story(struct muster_report_failure *f, char *story);
 void muster_failure_free(struct muster_report_failure *f);
 
 /* Print "PROGRAM run PATH", with quotes where a shell needs them. */

@@ -211,7 +211,7 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
-    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0)
+    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0 && !s->real_traces)
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
     if (e->scenario)
         add_mistakes(e, s);

@@ -2,9 +2,11 @@
 /* Creates the frames of a campaign: from scenarios, or from a number of members and stock configs.
  */
 #include "reports/report.h"
+#include "sim/command/command_process.h"
 #include "sim/script/script.h"
 #include "tools/muster/fuzz.h"
 #include "tools/muster/options.h"
+#include "tools/muster/run_real.h"
 #include "tools/muster/stock.h"
 
 #include <stdlib.h>
@@ -104,7 +106,8 @@ static int add_stocks(struct muster_fuzz *x)
 static const struct muster_process *own_process(const struct muster_registry *registry)
 {
     const struct muster_process *const *p = registry->processes;
-    while (*p == &muster_process_node || muster_process_is_script(*p))
+    while (*p == &muster_process_node || *p == &muster_process_command ||
+           muster_process_is_script(*p))
         p++;
     return *p;
 }
@@ -120,6 +123,9 @@ int muster_fuzz_make_frames(struct muster_fuzz *x)
                            own->name);
         return MUSTER_EXIT_USAGE;
     }
+    for (uint32_t i = 0; i < x->suite.count; i++)
+        if (muster_refuse_real(x->suite.at[i].scenario))
+            return MUSTER_EXIT_USAGE;
     x->frames = calloc(most, sizeof *x->frames);
     x->bases = calloc(most, sizeof *x->bases);
     x->stock = calloc(most, sizeof *x->stock);

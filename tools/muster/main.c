@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The program `muster`: the library with its built-in tables, and a command that needs libuv. */
+/* The program `muster`: the library with its built-in tables, and the parts that need libuv. */
 #include "tools/muster/options.h"
+#include "tools/muster/run_real.h"
 
 #include <stddef.h>
+#include <string.h>
 
 static const struct muster_command *const more[] = {
 #ifdef MUSTER_SERVES
@@ -13,5 +15,10 @@ static const struct muster_command *const more[] = {
 
 int main(int argc, char **argv)
 {
+#ifdef MUSTER_RUNS_REAL
+    if (argc == 4 && strcmp(argv[1], MUSTER_REAL_TARGET_OPTION) == 0)
+        return muster_real_target(argv[2], argv[3]);
+    muster_real_runs_use(&muster_real_runner);
+#endif
     return muster_main_with(argc, argv, NULL, more);
 }

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster run` runs scenarios with their seeds in workers, and reports them in their order. */
-#include "tools/muster/run.h"
 #include "reports/comparison.h"
 #include "reports/coverage_report.h"
 #include "tools/muster/failure.h"
@@ -10,8 +9,9 @@
 #include "tools/muster/lost_reader.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/run_html.h"
+#include "tools/muster/run_options.h"
+#include "tools/muster/run_real.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -39,8 +39,9 @@ struct run {
     struct {
         uint32_t scenario;
         uint64_t seed;
-    } limit;                          /* --fail-fast: ignore all runs after this one */
-    struct muster_runner runner;      /* used by a worker */
+    } limit;                     /* --fail-fast: ignore all runs after this one */
+    struct muster_runner runner; /* used by a worker */
+    struct muster_real_runs real;
     struct muster_coverage *coverage; /* shared with the workers; null: not requested */
     struct muster_deeds deeds;        /* shared, too */
     FILE *out;                        /* for the report that people read */
@@ -88,6 +89,10 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 {
     struct run *x = cookie;
     const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
+    if (x->scenarios[result->scenario].real_traces) {
+        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, result);
+        return;
+    }
     x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
     char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
     bool traced = is_traced(x, result->scenario, seed);
@@ -119,6 +124,7 @@ static struct muster_failure_request failure_request(const struct run *x, uint32
         .max_events = x->request.max_events,
         .process = x->suite.at[scenario].process,
         .change = x->suite.at[scenario].change,
+        .real = x->request.real,
     };
 }
 
@@ -172,8 +178,11 @@ static void repeat_failures(struct run *x, uint32_t i)
             continue;
         bool lost = x->request.trace_dir && !f->trace[0];
         char *path = lost ? trace_path(x, i, s->runs[k].seed) : NULL;
-        muster_failure_repeat(f, s->runs[k].seed, x->suite.at[i].scenario, path,
-                              is_known_failure(s, k) ? NULL : &look);
+        if (!s->real_traces)
+            muster_failure_repeat(f, s->runs[k].seed, x->suite.at[i].scenario, path,
+                                  is_known_failure(s, k) ? NULL : &look);
+        else if (!is_known_failure(s, k))
+            muster_failure_set_story(f, muster_real_story(s, s->runs[k].seed, &look));
         free(path);
     }
 }
@@ -201,7 +210,7 @@ static void check_expected_failure(struct run *x, uint32_t i)
     struct muster_report_scenario *s = &x->scenarios[i];
     const struct muster_scenario *scenario = x->suite.at[i].scenario;
     if (!scenario || !scenario->fails_sometimes || !s->expected || x->request.seeded ||
-        is_chosen(x, i))
+        x->request.real || is_chosen(x, i))
         return;
     for (uint64_t k = 0; k < seeds_of(s); k++)
         if (!s->runs[k].done || s->runs[k].expected_failure || s->runs[k].failure)
@@ -221,7 +230,9 @@ static void print_story(const struct run *x, uint32_t i)
 {
     const struct muster_story_look look = {.width = muster_story_width(x->out), .color = x->color};
     const uint64_t seed = x->scenarios[i].seed_first;
-    char *story = muster_repeat_run(x->suite.at[i].scenario, seed, NULL, &look);
+    char *story = x->scenarios[i].real_traces
+                      ? muster_real_story(&x->scenarios[i], seed, &look)
+                      : muster_repeat_run(x->suite.at[i].scenario, seed, NULL, &look);
     if (story)
         fprintf(x->out, "  seed %" PRIu64 "\n\n%s\n", seed, story);
     free(story);
@@ -242,11 +253,6 @@ static void check_warnings(struct run *x, uint32_t i)
     r->failure = muster_failure_make(&result, &request);
 }
 
-static bool writes_files(const struct muster_run_request *r)
-{
-    return r->junit || r->json || r->html || r->trace_dir || r->coverage;
-}
-
 static void print_scenario(struct run *x, uint32_t i)
 {
     const struct muster_report_scenario *s = &x->scenarios[i];
@@ -259,6 +265,8 @@ static void print_scenario(struct run *x, uint32_t i)
     delete_empty_traces(x, i);
     muster_report_sum(s, &total);
     clear_progress(x);
+    if (s->not_played && !x->request.quiet)
+        muster_report_line(x->out, s, x->name_width, x->color);
     if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
         muster_report_line(x->out, s, x->name_width, x->color);
         muster_report_warnings(x->out, s, x->color);
@@ -271,7 +279,7 @@ static void print_scenario(struct run *x, uint32_t i)
             muster_report_github(x->out, s);
         fflush(x->out);
     }
-    x->unread = !writes_files(&x->request) && muster_reader_has_gone();
+    x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
     x->code = muster_report_graver(x->code, total.code);
     if (x->request.change_count > 1)
         muster_report_compare(x->out, x->scenarios, x->suite.count, i);
@@ -347,6 +355,9 @@ static bool prepare_scenario(struct run *x, uint32_t i)
         return true;
     if (x->request.max_events)
         e->scenario->events_max = x->request.max_events;
+    muster_real_runs_add(&x->real, &x->request, e, s);
+    if (s->problem)
+        return true;
     s->name = e->name;
     s->change = e->change;
     s->process = e->process;
@@ -355,6 +366,8 @@ static bool prepare_scenario(struct run *x, uint32_t i)
     s->expected = e->scenario->expect_failure ? e->scenario->expect_failure->name : NULL;
     s->seed_first = x->request.seeded ? x->request.seed_first : e->scenario->seed_first;
     s->seed_last = x->request.seeded ? x->request.seed_last : e->scenario->seed_last;
+    if (x->request.real && !x->request.seeded)
+        s->seed_last = s->seed_first;
     if (is_chosen(x, i)) {
         s->seed_first = e->seeds[0];
         s->seed_last = e->seeds[e->seed_count - 1];
@@ -368,7 +381,7 @@ static bool prepare_scenario(struct run *x, uint32_t i)
         s->numbers = calloc(seeds_of(s), sizeof *s->numbers);
     for (uint64_t k = 0; s->runs && k < seeds_of(s); k++)
         s->runs[k].seed = s->seed_first + k;
-    x->left[i] = is_chosen(x, i) ? e->seed_count : seeds_of(s);
+    x->left[i] = s->not_played ? 0 : is_chosen(x, i) ? e->seed_count : seeds_of(s);
     x->total += x->left[i];
     return s->runs && s->name && (s->numbers || !measured) &&
            (e->trace_name || !x->request.trace_dir);
@@ -378,7 +391,8 @@ static bool prepare_scenario(struct run *x, uint32_t i)
  * overhead. */
 static uint64_t range_step(const struct run *x, uint32_t i)
 {
-    uint64_t step = is_chosen(x, i) ? 1 : x->left[i] / (4 * x->request.jobs);
+    uint64_t step =
+        is_chosen(x, i) || x->scenarios[i].real_traces ? 1 : x->left[i] / (4 * x->request.jobs);
     return step < 1 ? 1 : step > RANGE_MAX ? RANGE_MAX : step;
 }
 
@@ -416,6 +430,7 @@ static bool prepare(struct run *x)
         int width = (int)strlen(x->scenarios[i].name);
         x->name_width = width > x->name_width && width <= 48 ? width : x->name_width;
     }
+    x->request.jobs = x->request.jobs ? x->request.jobs : muster_real_runs_jobs(&x->real);
     x->trace_all = x->total <= TRACES_MAX;
     if (x->request.trace_dir && !x->trace_all && !x->request.trace_failures)
         muster_options_say("more than %d runs: only failures and the first seed of each "
@@ -456,20 +471,6 @@ static void free_run(struct run *x)
     free(x);
 }
 
-/* The notes of a user's process, if every scenario uses that process; else null. */
-static const char *const *own_notes(const struct muster_suite *suite)
-{
-    static const char *const none[] = {NULL};
-    const struct muster_process *own = NULL;
-    for (uint32_t i = 0; i < suite->count; i++) {
-        const struct muster_scenario *s = suite->at[i].scenario;
-        if (s && (s->process == &muster_process_node || (own && s->process != own)))
-            return NULL;
-        own = s ? s->process : own;
-    }
-    return !own ? NULL : own->note_names ? own->note_names : none;
-}
-
 static int write_html(const struct run *x, const struct muster_report_suite *report)
 {
     struct muster_failure_request *requests =
@@ -508,14 +509,14 @@ static int run_suite(struct run *x)
                                                x->request.junit_files};
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
-    else if (x->request.change_count <= 1) /* a comparison tries what may fail */
+    else if (x->request.change_count <= 1 && !x->request.real) /* a comparison may well fail */
         muster_failed_update(&report);
     if (end == MUSTER_JOBS_INTERRUPTED)
         fprintf(x->out, "interrupted after %" PRIu64 " of %" PRIu64 " runs\n", x->done, x->total);
     if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
         muster_report_summary(x->out, &report, x->color);
     if (x->coverage && !x->request.quiet)
-        muster_coverage_table(x->out, x->coverage, own_notes(&x->suite));
+        muster_run_print_coverage(x->out, x->coverage, &x->suite);
     x->code = muster_report_graver(x->code, muster_run_write(&x->request, &report));
     if (x->request.html)
         x->code = muster_report_graver(x->code, write_html(x, &report));
@@ -525,21 +526,6 @@ static int run_suite(struct run *x)
     x->code = muster_report_graver(x->code, x->suite.code);
     /* An interrupted suite has not passed, even if no run has failed. */
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
-}
-
-static bool make_trace_dir(const char *dir)
-{
-    struct stat st;
-    if (!dir)
-        return true;
-    if (mkdir(dir, 0777) != 0 && errno != EEXIST) {
-        muster_options_say("cannot create folder '%s': %s", dir, strerror(errno));
-        return false;
-    }
-    if (stat(dir, &st) == 0 && S_ISDIR(st.st_mode))
-        return true;
-    muster_options_say("cannot write traces to '%s': not a folder", dir);
-    return false;
 }
 
 static int load_and_run(struct run *x, const struct muster_registry *registry)
@@ -566,7 +552,7 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
             muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
         return muster_report_graver(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
     }
-    if (!make_trace_dir(x->request.trace_dir))
+    if (!muster_run_make_trace_dir(x->request.trace_dir))
         return MUSTER_EXIT_IO;
     if (!prepare(x)) {
         muster_options_say("out of memory");
@@ -587,8 +573,9 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     int code = muster_run_read(o, &x->request, &x->suite);
     if (code == 0)
         code = load_and_run(x, registry);
+    const int unplayed = muster_real_runs_close(&x->real, x->suite.count);
     free_run(x);
-    return code;
+    return code ? code : unplayed;
 }
 
 const struct muster_command muster_command_run = {

@@ -3,7 +3,9 @@
 #include "tools/muster/run_html.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/repeat_run.h"
 #include "tools/muster/report_file.h"
+#include "tools/muster/run_real.h"
 #include "tools/muster/temporary_file.h"
 
 #include <ctype.h>
@@ -32,25 +34,34 @@ static uint64_t seeds_of(const struct muster_report_scenario *s)
 
 /* ---- runs that can be opened ---- */
 
-/* Repeat a run, and add its trace to the report. Returns its number there; -1: it left no trace. */
-static int64_t add_run(struct html_suite *x, uint32_t scenario, uint64_t seed)
+/* Repeat a simulated run for its trace. Null: it left none. */
+static struct muster_trace *repeat_for_trace(const struct muster_scenario *s, uint64_t seed)
 {
     struct muster_temporary_file file;
-    int64_t number = -1;
-    struct muster_report_failure ignored = {0};
+    struct muster_trace *t = NULL;
     struct muster_diagnostics *d = calloc(1, sizeof *d);
     if (d && muster_temporary_file_open(&file)) {
-        muster_failure_repeat(&ignored, seed, x->suite->at[scenario].scenario, file.path, NULL);
-        struct muster_trace *t = muster_trace_read(file.path, d);
-        char *command = muster_failure_command(&x->request[scenario], seed, false);
-        if (t && t->count > 0)
-            number = muster_report_file_add(x->file, t, command, x->report, scenario);
-        muster_trace_free(t);
-        free(command);
+        (void)muster_repeat_run(s, seed, file.path, NULL);
+        t = muster_trace_read(file.path, d);
         muster_temporary_file_close(&file);
     }
-    free((void *)(uintptr_t)ignored.trace);
     free(d);
+    return t;
+}
+
+/* Add the trace of a run to the report. Returns its number there; -1: it left no trace. */
+static int64_t add_run(struct html_suite *x, uint32_t scenario, uint64_t seed)
+{
+    const struct muster_report_scenario *s = &x->report->scenarios[scenario];
+    struct muster_trace *t = s->real_traces
+                                 ? muster_real_trace(s, seed)
+                                 : repeat_for_trace(x->suite->at[scenario].scenario, seed);
+    char *command = muster_failure_command(&x->request[scenario], seed, false);
+    int64_t number = -1;
+    if (t && t->count > 0)
+        number = muster_report_file_add(x->file, t, command, x->report, scenario);
+    muster_trace_free(t);
+    free(command);
     return number;
 }
 

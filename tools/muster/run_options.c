@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster run`, and writes the result files that they name. */
+#include "tools/muster/run_options.h"
+#include "reports/coverage_report.h"
 #include "tools/muster/jobs.h"
-#include "tools/muster/run.h"
 
 #include <errno.h>
 #include <string.h>
@@ -35,6 +36,7 @@ enum {
     OPT_WITH,
     OPT_HTML,
     OPT_STRICT,
+    OPT_REAL,
 };
 
 const struct muster_option muster_run_options[] = {
@@ -71,13 +73,17 @@ const struct muster_option muster_run_options[] = {
                          "refuses"},
     [OPT_STATS] = {"--stats", NULL,
                    "print p50, p99 and the worst seed of what each run is measured by"},
-    [OPT_WITH] = {"--with", "KEY=VALUE",
-                  "change the config of the processes; given again: compare the changes"},
+    [OPT_WITH] =
+        {"--with", "KEY=VALUE",
+         "change the config of the processes, or by a file their `cluster`; given again: compare"},
     [OPT_HTML] = {"--html", "FILE",
                   "write a report to open in a browser, with what happened in failed runs"},
     [OPT_STRICT] = {"--strict", NULL,
                     "fail a scenario with warnings, such as of a fault without "
                     "effect"},
+    [OPT_REAL] =
+        {"--real", NULL,
+         "play them with musterd and a redis-server, in real time; the first seed of each"},
     {NULL, NULL, NULL},
 };
 
@@ -171,6 +177,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     r->verbose |= i == OPT_VERBOSE;
     r->last_failed |= i == OPT_LAST_FAILED;
     r->junit_files |= i == OPT_JUNIT_FILES;
+    r->real |= i == OPT_REAL;
     r->strict |= i == OPT_STRICT;
     r->no_color |= i == OPT_NO_COLOR;
     r->github |= i == OPT_GITHUB;
@@ -227,13 +234,13 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
         return muster_options_usage(o, "to compare needs every run; leave '--fail-fast' out");
     if (r->change_count > 1 && r->last_failed)
         return muster_options_usage(o, "to compare needs every run; leave '--last-failed' out");
+    if (r->real && (r->coverage || r->check_all || r->last_failed))
+        return muster_options_usage(o, "'--coverage', '--check-determinism' and '--last-failed' "
+                                       "need the simulator; leave '--real' out");
     if (is_output(r->junit) + is_output(r->json) + is_output(r->html) > 1)
         return muster_options_usage(o, "only one of '--junit', '--json' and '--html' can be '-'");
     if (r->process && (error = check_script(r->process)))
         return error;
-    if (r->jobs == 0) {
-        r->jobs = muster_jobs_default();
-    }
     o->at = 2;
     o->operands_only = false;
     while ((i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
@@ -279,4 +286,44 @@ int muster_run_write(const struct muster_run_request *r, const struct muster_rep
         error = muster_report_graver(error, out ? close_output(out, r->json) : MUSTER_EXIT_IO);
     }
     return error;
+}
+
+bool muster_run_writes_files(const struct muster_run_request *r)
+{
+    return r->junit || r->json || r->html || r->trace_dir || r->coverage;
+}
+
+bool muster_run_make_trace_dir(const char *dir)
+{
+    struct stat st;
+    if (!dir)
+        return true;
+    if (mkdir(dir, 0777) != 0 && errno != EEXIST) {
+        muster_options_say("cannot create folder '%s': %s", dir, strerror(errno));
+        return false;
+    }
+    if (stat(dir, &st) == 0 && S_ISDIR(st.st_mode))
+        return true;
+    muster_options_say("cannot write traces to '%s': not a folder", dir);
+    return false;
+}
+
+/* The notes of a user's process, if every scenario uses that process; else null. */
+static const char *const *own_notes(const struct muster_suite *suite)
+{
+    static const char *const none[] = {NULL};
+    const struct muster_process *own = NULL;
+    for (uint32_t i = 0; i < suite->count; i++) {
+        const struct muster_scenario *s = suite->at[i].scenario;
+        if (s && (s->process == &muster_process_node || (own && s->process != own)))
+            return NULL;
+        own = s ? s->process : own;
+    }
+    return !own ? NULL : own->note_names ? own->note_names : none;
+}
+
+void muster_run_print_coverage(FILE *out, const struct muster_coverage *coverage,
+                               const struct muster_suite *suite)
+{
+    muster_coverage_table(out, coverage, own_notes(suite));
 }

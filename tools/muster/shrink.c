@@ -8,6 +8,7 @@
 #include "tools/muster/failure.h"
 #include "tools/muster/jobs.h"
 #include "tools/muster/options.h"
+#include "tools/muster/run_real.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/shrink_pool.h"
 #include "tools/muster/standard_input.h"
@@ -98,6 +99,10 @@ static int open_scenario(struct run_search *x)
     struct muster_scenario *s = muster_scenario_load(x->path, &x->sources, x->registry, x->d);
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    if (muster_refuse_real(s)) {
+        muster_scenario_free(s);
+        return MUSTER_EXIT_USAGE;
+    }
     x->seed_first = x->seeded ? x->seed : s->seed_first;
     x->seed_last = x->seeded ? x->seed : s->seed_last;
     x->sources = s->sources;

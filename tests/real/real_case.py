@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A folder with a scenario and a member in it, and `muster run` there."""
+
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import time
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+SECOND = 10 ** 9
+PATIENCE = 120  # seconds
+
+
+def wait_for(condition):
+    deadline = time.monotonic() + PATIENCE
+    while not condition():
+        if time.monotonic() > deadline:
+            raise TimeoutError
+        time.sleep(0.02)
+
+
+class RealCase(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        self.temporary = self.folder / "tmp"
+        self.temporary.mkdir()
+        self.environment = {**os.environ, "TMPDIR": str(self.temporary),
+                            "XDG_CACHE_HOME": str(self.folder / "cache")}
+
+    def write(self, member, config=None, nodes=1, **keys):
+        """x.yaml, whose members run a shell script. In it `ask` sends a command to Redis."""
+        (self.folder / "member.sh").write_text(  # redis-cli hangs under libfaketime
+            'ask() { LD_PRELOAD= redis-cli -u "$REDIS_URL" "$@" 2>&1; }\n' + member + "\n")
+        cluster = {"process": "command", "nodes": nodes,
+                   "config": {"run": ["sh", "member.sh"], **(config or {})}}
+        scenario = {"version": 1, "duration": "60s", "cluster": cluster, **keys}
+        (self.folder / "x.yaml").write_text(json.dumps(scenario))
+
+    def start(self, *words):
+        return subprocess.Popen([os.environ["MUSTER"], *map(str, words)], cwd=self.folder,
+                                env=self.environment, text=True, start_new_session=True,
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def finish(self, process, code):
+        """Its output, which ends when the guards have ended, too."""
+        output, _ = process.communicate(timeout=PATIENCE * 6)
+        if code is not None:
+            self.assertEqual(process.returncode, code, output)
+        self.assertEqual(list(self.temporary.iterdir()), [])
+        return output
+
+    def muster(self, code, *words):
+        return self.finish(self.start(*words), code)
+
+    def play(self, code, *words):
+        return self.muster(code, "run", "x.yaml", "--trace-dir", "traces", *words)
+
+    def records(self, kind):
+        lines = (self.folder / "traces" / "x-1.jsonl").read_text().splitlines()
+        return [r for r in map(json.loads, lines) if r.get("k") == kind]
+
+    def printed(self):
+        return [r.get("data", "") for r in self.records("printed")]
+
+    def play_to_exit(self):
+        """The lines of a member that ends the run by `exit 9` when it has seen enough."""
+        self.assertIn("exited with status 9 by itself", self.play(1))
+        return self.printed()
+
+    def report(self, *words):
+        """The scenarios of the JSON report, by their paths."""
+        output = self.muster(None, "run", *words, "--json", "report.json")
+        self.assertTrue((self.folder / "report.json").exists(), output)
+        report = json.loads((self.folder / "report.json").read_text())
+        return {s["path"]: s for s in report if "path" in s}

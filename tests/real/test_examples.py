@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The examples with clients of Redis. tools/test-services installs what they need."""
+
+import os
+
+from real_case import ROOT, RealCase
+
+EXAMPLES = ROOT / "examples/service"
+LOCKS = ROOT / "scenarios/locks"
+NEED_TARGETS = ("fenced.yaml", "unfenced.yaml")
+SEEDS = os.environ.get("LOCK_SEEDS", "1..1")
+
+
+class Examples(RealCase):
+    def fails_and_is_mended(self, folder, name):
+        path, mended = (EXAMPLES / folder / f"{name}{end}.yaml" for end in ("", "-mended"))
+        output = " ".join(self.muster(1, "run", path).split())
+        self.assertRegex(output, r"one_leader violated .* The store restarts at \S+ s: it has "
+                                 r"forgotten everything\. Then app. began to lead")
+        self.muster(0, "run", mended, "--seed", "1")
+
+    def test_javascript(self):
+        self.fails_and_is_mended("javascript", "ioredis")
+
+    def test_python(self):
+        self.fails_and_is_mended("python", "redis-py")
+
+    def test_locks_end_as_in_lua(self):
+        files = [f for f in sorted(LOCKS.glob("*.yaml"))
+                 if f.name not in NEED_TARGETS and not f.name.endswith(".inc.yaml")]
+        lua = self.report(*files, "--with", "unchanged")
+        real = self.report(*files, "--with", EXAMPLES / "locks/service.yaml", "--seeds", SEEDS,
+                           "--jobs", len(files))
+        self.assertEqual(len(real), 12)
+        for path, scenario in real.items():
+            ends, expected = ([run.get("property", "passed") for run in s["runs"]]
+                              for s in (scenario, lua[path]))
+            print(f"{os.path.basename(path)}: one_leader fails in {ends.count('one_leader')} of "
+                  f"{len(ends)} real runs, in {expected.count('one_leader')} of {len(expected)} "
+                  "simulated ones")
+            self.assertTrue(scenario["real"])
+            self.assertLessEqual(set(ends), set(expected), scenario)

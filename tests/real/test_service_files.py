@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Scenario files with `process: command`: mistakes in them, checkers, `--with`, reports."""
+
+import base64
+import gzip
+import json
+import re
+
+from real_case import ROOT, RealCase
+
+
+class Mistakes(RealCase):
+    def test_each_is_named(self):
+        for config, text in (
+                ({"run": "node worker.js"}, "a program and its arguments"),
+                ({"run": []}, "'run' needs a program"),
+                ({"run": None}, "'run'"),
+                ({"lead": {}}, "did you mean 'leads'"),
+                ({"leads": {"output": "a", "key": "b"}}, "exactly one of"),
+                ({"leads": {"output": "(a"}}, "no POSIX extended regular expression"),
+                ({"leads": {"key": "a", "until": "b"}}, "'until' belongs to 'output'"),
+                ({"leads": {"url": "leader"}}, "such as /leader"),
+                ({"acts": {}}, "'output'"),
+                ({"env": {"A=B": "c"}}, "no name of a variable"),
+                ({"speed": 2, "redis": "real"}, "goes by the real time")):
+            self.write("", config)
+            self.assertIn(text, self.muster(65, "lint", "x.yaml"))
+
+    def test_what_cannot_be_played_is_refused(self):
+        self.write("", timeline=[{"at": "1s", "slow": "n1", "by": "1s"}])
+        self.assertIn("x.yaml cannot be played: the inputs of a real process", self.play(65))
+        self.write("", {"leads": {"key": "k"}}, always=["one_leader"])
+        self.assertIn("`one_leader` could not fail", self.play(65))
+
+    def test_a_missing_program(self):
+        self.write("", {"run": ["./nothing"]})
+        self.assertIn("cannot start './nothing' in '.': No such file", self.play(1))
+
+    def test_a_member_that_exits_shows_its_last_line(self):
+        self.write("printf 'no module redis' >&2; exit 3")
+        self.assertIn("n1 exited with status 3 by itself; its last line: no module redis",
+                      self.play(1))
+
+    def test_a_pattern_that_never_matches_is_no_success(self):
+        self.write("sleep 600", {"leads": {"output": "a"}}, duration="1s", always=["one_leader"])
+        self.assertIn("never put to the test", self.play(2))
+
+    def test_no_temporary_folder(self):
+        self.write("")
+        self.environment["TMPDIR"] = str(self.folder / "nowhere")
+        self.assertIn("cannot create a folder in $TMPDIR", self.play(74))
+
+    def test_the_simulator_refuses_real_members(self):
+        self.write("")
+        for command in ("fuzz", "shrink"):
+            self.assertIn("only `muster run` can start", self.muster(64, command, "x.yaml"))
+
+
+class Checker(RealCase):
+    def check(self, script, code):
+        self.write("sleep 600", {"check": ["sh", "-c", script, "check"]}, duration="1s",
+                   timeline=[{"at": "0s", "store": "flushall"}], always=["check"])
+        return self.play(code)
+
+    def test_it_reads_the_trace(self):
+        self.check('grep -q \'"k":"store"\' "$1"', 0)
+
+    def test_its_last_line_is_the_reason(self):
+        self.assertRegex(self.check("echo first; echo the books differ; exit 1", 1),
+                         "check violated.*\n +the books differ")
+
+
+class Reports(RealCase):
+    def test_with_exchanges_the_cluster(self):
+        (self.folder / "service").mkdir()
+        (self.folder / "service" / "real.yaml").write_text(json.dumps({"cluster": {
+            "process": "command",
+            "config": {"run": ["sh", "-c", 'echo "$0 $TTL $MUSTER_NODE" $(ls)', "${process}"],
+                       "env": {"TTL": "${ttl}"}}}}))
+        output = self.muster(1, "run", ROOT / "examples/lock/lock.yaml", "--seed", "1",
+                             "--with", "service/real.yaml")
+        self.assertRegex(output, "its last line: lock.lua 30s app. real.yaml")
+
+    def test_a_seed_draws_the_same_faults(self):
+        self.write("sleep 600", nodes=5, duration="1s",
+                   timeline=[{"at": "0s..900ms", "crash": "any"}])
+        crashes = []
+        for _ in range(2):
+            self.play(0)
+            crashes += [(r["t"], r["p"]) for r in self.records("crash")]
+        self.assertEqual(crashes[0], crashes[1])
+
+    def test_html_json_and_exports_have_the_run(self):
+        self.write("ask SET k v; exit 9")
+        self.play(1, "--html", "report.html", "--json", "report.json")
+        self.assertTrue(json.loads((self.folder / "report.json").read_text())[0]["real"])
+        parts = re.findall('<script type="text/plain" id="[^"]+">([^<]*)<',
+                           (self.folder / "report.html").read_text())
+        self.assertIn(b"out.request", b"".join(gzip.decompress(base64.b64decode(p)) for p in parts))
+        self.muster(0, "export", "traces/x-1.jsonl", "-o", "x.mmd")
+        self.assertIn("n1: printed OK", (self.folder / "x.mmd").read_text())
+
+    def test_the_page_shows_the_example_as_it_is(self):
+        page = (ROOT / "docs/your-own-service.md").read_text()
+        shown = re.search("```python\n(.*?)```", page, re.S).group(1)
+        self.assertIn(shown, (ROOT / "examples/service/python/worker.py").read_text())
