@@ -218,7 +218,8 @@ void targets_on_result(struct targets *t, const struct muster_record *r)
     const uint64_t before = t->highest[a->target];
     const bool is_done = r->in_action.result == MUSTER_RESULT_SUCCESS;
     const bool is_fenced = r->in_action.result == MUSTER_RESULT_FENCED;
-    if (is_fenced && r->in_action.epoch == 0)
+    const bool is_late = r->in_action.epoch <= a->epoch && r->clock > a->not_after;
+    if (is_fenced && is_late)
         tell(t, a, MUSTER_EVENT_EXECUTOR_DROPPED, a->epoch, a->not_after, r->clock);
     else if (is_fenced)
         tell(t, a, MUSTER_EVENT_TARGET_REFUSED, a->epoch, r->in_action.epoch, a->target);

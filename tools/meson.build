@@ -47,7 +47,8 @@ schema_dep = declare_dependency(link_with: muster_lib,
   dependencies: [sim_dep, reports_dep, jansson_dep])
 muster_exe = executable('muster', main_files, install: standalone, build_by_default: standalone,
   include_directories: root_inc,
-  link_with: muster_lib, c_args: main_args, dependencies: [sim_dep, reports_dep, serve_dep, real_dep])
+  link_with: muster_lib, c_args: main_args,
+  dependencies: [sim_dep, reports_dep, serve_dep, real_dep])
 meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.

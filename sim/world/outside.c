@@ -82,7 +82,12 @@ uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r)
     if (r->kind == MUSTER_IN_DISK && r->in_disk.operation == MUSTER_DISK_SYNC &&
         r->status == MUSTER_STATUS_OK)
         mirror_sync(w, r);
+    /* A step may be heard of later than it was taken. Judge it by the clock that it has read. */
+    const struct muster_clock lease = x->lease;
+    if (x->last_now != 0 && (r->kind < MUSTER_EVENT_WORLD || r->kind >= MUSTER_EVENT_NOTE))
+        x->lease = (struct muster_clock){.base_true = w->now, .base_reading = x->last_now};
     const uint64_t number = world_emit(w, r);
+    x->lease = lease;
     if (x->running && x->stopped)
         process_retire(w, r->process);
     return number;

@@ -31,7 +31,7 @@ class Examples(RealCase):
         lua = self.report(*files, "--with", "unchanged")
         real = self.report(*files, "--with", EXAMPLES / "locks/service.yaml", "--seeds", SEEDS,
                            "--jobs", len(files))
-        self.assertEqual(len(real), 12)
+        self.assertEqual(len(real), 11)
         for path, scenario in real.items():
             ends, expected = ([run.get("property", "passed") for run in s["runs"]]
                               for s in (scenario, lua[path]))

@@ -32,7 +32,7 @@ def ask(*words: object, timeout: float = TIMEOUT) -> object:
     """The answer of Redis; None if there is none in time."""
     try:
         with redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=timeout) as store:
-            return store.execute_command(*words)  # type: ignore[no-untyped-call]
+            return store.execute_command(*words)
     except redis.RedisError:
         return None
 

@@ -19,7 +19,7 @@ RENEW = """if redis.call("GET", KEYS[1]) ~= ARGV[1] then return 0 end
            return redis.call("EXPIRE", KEYS[1], ARGV[2])"""
 
 
-def lead(store: redis.Redis, me: str) -> None:
+def lead(store: "redis.Redis[bytes]", me: str) -> None:
     print("became leader")
     try:
         while True:
