@@ -66,8 +66,7 @@ struct muster_raft_observer {
 
 /* Put out a note for everything that has changed since the last call. The first call must come
  * when the library has loaded its disk. */
-void muster_raft_observe(struct muster_raft_observer *observer,
-                         const struct muster_raft_status *status);
+void muster_raft_observe(struct muster_raft_observer *o, const struct muster_raft_status *now);
 
 #ifdef __cplusplus
 }

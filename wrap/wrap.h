@@ -71,7 +71,7 @@ const struct muster_process *muster_wrap_process(const struct muster_wrapped *li
 bool muster_process_is_wrapped(const struct muster_process *process);
 /* For properties: the `state` of a member; null while it is down. It may be ahead of the member's
  * effects, which wait for muster_wrap_sync. */
-const void *muster_wrap_state_of(const struct muster_world *w, uint32_t process);
+const void *muster_wrap_state_of(const struct muster_world *w, uint32_t member);
 
 /* ---- the member ---- */
 

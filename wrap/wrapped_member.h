@@ -87,7 +87,7 @@ muster_time wrap_deadline(const void *self);
 /* The member whose code runs. Aborts if there is none. */
 struct wrap_member *wrap_current(void);
 /* Print why the run cannot go on, and abort. */
-_Noreturn void wrap_abort(const char *format, ...) __attribute__((format(printf, 1, 2)));
+void wrap_abort(const char *format, ...) __attribute__((noreturn, format(printf, 1, 2)));
 /* Add an effect to the outbox, with a copy of its data. */
 void wrap_enqueue(const struct muster_effect *effect);
 /* End the process now: drop the effects that wait. */

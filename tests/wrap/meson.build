@@ -11,7 +11,7 @@ if is_variable('libraft_exe')
   wrap_tests += {'test_libraft': libraft_exe}
 endif
 if get_option('b_sanitize') == 'none' and not get_option('b_coverage')
-  wrap_tests += {'test_cplusplus': muster_archive} # it links the archive by hand
+  wrap_tests += {'test_linking': muster_archive} # it links the archive by hand
 endif
 foreach name, program : wrap_tests
   test(name.replace('test_', 'wrap-'), python, suite: 'wrap', timeout: 240,

@@ -23,8 +23,9 @@ struct muster_run_log {
 /* Begin a comparison at the record with this number, 1 or more. */
 void muster_run_log_begin(struct muster_run_log *log, uint64_t first);
 /* Sinks whose cookie is the log: for the first run, and for the second. */
-void muster_run_log_keep(void *log, const struct muster_world *w, const struct muster_record *r);
-void muster_run_log_compare(void *log, const struct muster_world *w, const struct muster_record *r);
+void muster_run_log_keep(void *cookie, const struct muster_world *w, const struct muster_record *r);
+void muster_run_log_compare(void *cookie, const struct muster_world *w,
+                            const struct muster_record *r);
 /* The second run has ended. That is the difference if the first one went on. */
 void muster_run_log_end(struct muster_run_log *log, const struct muster_scenario *s);
 
