@@ -2,6 +2,7 @@
 """The examples with clients of Redis. tools/test-services installs what they need."""
 
 import os
+import pathlib
 
 from real_case import ROOT, RealCase
 
@@ -32,6 +33,7 @@ class Examples(RealCase):
         real = self.report(*files, "--with", EXAMPLES / "locks/service.yaml", "--seeds", SEEDS,
                            "--jobs", len(files))
         self.assertEqual(len(real), 11)
+        others = []
         for path, scenario in real.items():
             ends, expected = ([run.get("property", "passed") for run in s["runs"]]
                               for s in (scenario, lua[path]))
@@ -39,4 +41,7 @@ class Examples(RealCase):
                   f"{len(ends)} real runs, in {expected.count('one_leader')} of {len(expected)} "
                   "simulated ones")
             self.assertTrue(scenario["real"])
-            self.assertLessEqual(set(ends), set(expected), scenario)
+            if "{one_leader: sometimes}" in pathlib.Path(path).read_text():
+                expected.append("passed")
+            others += [run for run, end in zip(scenario["runs"], ends) if end not in expected]
+        self.assertEqual(others, [])
