@@ -73,7 +73,9 @@ uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r)
     assert(w->outside);
     assert(r->process < w->process_count);
     struct process *x = &w->process[r->process];
-    if (w->failed)
+    const bool is_of_step = r->kind < MUSTER_EVENT_WORLD || r->kind >= MUSTER_EVENT_NOTE;
+    const bool is_effect = is_of_step && r->kind >= MUSTER_EVENT_EFFECT && r->cause != 0;
+    if (w->failed && !is_effect) /* a step is recorded whole, so that it can be replayed */
         return 0;
     if (r->kind < MUSTER_EVENT_EFFECT)
         x->last_now = r->clock;
@@ -84,7 +86,7 @@ uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r)
         mirror_sync(w, r);
     /* A step may be heard of later than it was taken. Judge it by the clock that it has read. */
     const struct muster_clock lease = x->lease;
-    if (x->last_now != 0 && (r->kind < MUSTER_EVENT_WORLD || r->kind >= MUSTER_EVENT_NOTE))
+    if (x->last_now != 0 && is_of_step)
         x->lease = (struct muster_clock){.base_true = w->now, .base_reading = x->last_now};
     const uint64_t number = world_emit(w, r);
     x->lease = lease;
