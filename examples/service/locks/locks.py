@@ -126,9 +126,19 @@ DESIGNS = {
 }
 
 
+def wait_for_the_others() -> None:
+    """Simulated members start at one instant. A first leader without rivals would hide failures."""
+    members = len(os.environ["MUSTER_PORTS"].split(","))
+    while ask("SADD", "started", os.environ["MUSTER_NODE"]) is None:
+        time.sleep(0.05)
+    while ask("SCARD", "started") != members:
+        time.sleep(0.05)
+
+
 def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1] not in DESIGNS:
         sys.exit(f"usage: locks.py {'|'.join(DESIGNS)}")
+    wait_for_the_others()
     while True:
         DESIGNS[sys.argv[1]](f"{os.environ['MUSTER_NODE']}-{now()}")
         time.sleep(random.uniform(0.2, 0.4))
