@@ -91,12 +91,7 @@ static bool can_use(const char *password_file, const struct muster_store_tls_con
     char password[MUSTER_STORE_TEXT_MAX + 1];
     const bool has_password = !password_file[0] || read_password(password_file, password, why);
     explicit_bzero(password, sizeof password);
-    if (!has_password || !tls->on)
-        return has_password;
-    struct store_tls_context *context = store_tls_context_new(tls, why);
-    const bool has_context = context != NULL;
-    store_tls_context_free(context);
-    return has_context;
+    return has_password && (!tls->on || store_tls_check_files(tls, why));
 }
 
 bool muster_live_store_check_files(const struct muster_live_store_config *config, char *why,

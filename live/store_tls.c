@@ -98,25 +98,41 @@ static bool use_file(SSL_CTX *openssl, int (*use)(SSL_CTX *, const char *), cons
     return false;
 }
 
+/* A context with the files that the config names, and no other CA. Null on failure. */
+static SSL_CTX *read_files(const struct muster_store_tls_config *config,
+                           char why[STORE_TLS_WHY_MAX])
+{
+    ERR_clear_error();
+    SSL_CTX *openssl = SSL_CTX_new(TLS_client_method());
+    if (!openssl || SSL_CTX_set_min_proto_version(openssl, TLS1_2_VERSION) != 1)
+        (void)snprintf(why, STORE_TLS_WHY_MAX, "cannot set OpenSSL up: %s", take_error());
+    else if (use_file(openssl, use_ca_file, "ca_file", config->ca_file, why) &&
+             use_file(openssl, SSL_CTX_use_certificate_chain_file, "cert_file", config->cert_file,
+                      why) &&
+             use_file(openssl, use_key_file, "key_file", config->key_file, why))
+        return openssl;
+    SSL_CTX_free(openssl);
+    return NULL;
+}
+
+bool store_tls_check_files(const struct muster_store_tls_config *config,
+                           char why[STORE_TLS_WHY_MAX])
+{
+    SSL_CTX *openssl = read_files(config, why);
+    const bool is_usable = openssl != NULL;
+    SSL_CTX_free(openssl);
+    return is_usable;
+}
+
 struct store_tls_context *store_tls_context_new(const struct muster_store_tls_config *config,
                                                 char why[STORE_TLS_WHY_MAX])
 {
     const uint64_t stamp = stamp_of(config); /* first, so that a change meanwhile is seen later */
-    ERR_clear_error();
-    SSL_CTX *openssl = SSL_CTX_new(TLS_client_method());
-    if (!openssl || SSL_CTX_set_min_proto_version(openssl, TLS1_2_VERSION) != 1 ||
-        (!config->ca_file[0] && SSL_CTX_set_default_verify_paths(openssl) != 1)) {
-        (void)snprintf(why, STORE_TLS_WHY_MAX, "cannot set OpenSSL up: %s", take_error());
-        SSL_CTX_free(openssl);
+    SSL_CTX *openssl = read_files(config, why);
+    if (!openssl)
         return NULL;
-    }
-    if (!use_file(openssl, use_ca_file, "ca_file", config->ca_file, why) ||
-        !use_file(openssl, SSL_CTX_use_certificate_chain_file, "cert_file", config->cert_file,
-                  why) ||
-        !use_file(openssl, use_key_file, "key_file", config->key_file, why)) {
-        SSL_CTX_free(openssl);
-        return NULL;
-    }
+    if (!config->ca_file[0]) /* if this fails, no server is trusted, and the handshake says so */
+        (void)SSL_CTX_set_default_verify_paths(openssl);
     SSL_CTX_set_verify(openssl, SSL_VERIFY_PEER, NULL);
     SSL_CTX_set_options(openssl, SSL_OP_NO_RENEGOTIATION);
     /* Trust what the CA file has, even if it is an intermediate or the server's own certificate. */

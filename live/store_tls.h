@@ -16,6 +16,10 @@ struct store_tls_context;
 /* One connection. It does not need its context to stay. */
 struct store_tls;
 
+/* True if the files that the config names can be used. This leaves out the CAs of the system, which
+ * take too long to read while a lease waits. */
+bool store_tls_check_files(const struct muster_store_tls_config *config,
+                           char why[STORE_TLS_WHY_MAX]);
 /* Read the files. Null if one cannot be used. */
 struct store_tls_context *store_tls_context_new(const struct muster_store_tls_config *config,
                                                 char why[STORE_TLS_WHY_MAX]);

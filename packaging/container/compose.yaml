@@ -3,6 +3,7 @@
 #   docker compose up --build
 #   docker compose kill n1          # another member leads
 # In earnest each member runs on a machine of its own.
+name: muster
 x-member: &member
   build: {context: ../.., dockerfile: packaging/container/Containerfile}
   command: [--config, /etc/muster/compose-member.yaml]

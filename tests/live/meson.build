@@ -30,7 +30,8 @@ test('lease-changes', find_program('lease-changes'), suite: 'live', timeout: 240
 test('reload', find_program('reload'), suite: 'live', timeout: 240, is_parallel: false,
   args: [live_cluster, muster_exe, '--count', '2'])
 test('tls', find_program('tls'), suite: 'live', timeout: 240, args: musterd_exe)
-test('service', find_program('service'), suite: 'live', timeout: 240, args: musterd_exe)
+test('service', find_program('service'), suite: 'live', timeout: 240, args: musterd_exe,
+  depends: guard_exe)
 live_writer = executable('live_writer', 'writer.c')
 test('while-leading', find_program('while-leading'), suite: 'live', timeout: 240,
   is_parallel: false, depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
