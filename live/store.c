@@ -5,6 +5,7 @@
 #include "core/coordinator/subscription.h"
 #include "live/memory_or_exit.h"
 #include "live/store_address.h"
+#include "live/store_secrets.h"
 #include "live/store_sentinel.h"
 #include "live/store_session.h"
 
@@ -59,6 +60,8 @@ struct muster_live_store *muster_live_store_new(uv_loop_t *loop,
     s->on_idle = on_idle;
     s->on_timer = on_timer;
     s->handles = 2;
+    char why[TEXT_MAX]; /* a connection says it again */
+    (void)store_secrets_refresh(s, why); /* now, because many CAs take longer than a request may */
     store_address_init(s);
     uint64_t seed =
         0; /* without a random seed members may reconnect at the same moment, which is harmless */
