@@ -38,3 +38,6 @@ test('while-leading', find_program('while-leading'), suite: 'live', timeout: 240
 test('never-twice', find_program('never-twice'), suite: 'live', timeout: 300, is_parallel: false,
   depends: guard_exe, args: [musterd_exe, muster_exe, live_writer])
 test('log-lines', find_program('log-lines'), suite: 'live', timeout: 240, args: musterd_exe)
+events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)
+test('both-worlds', find_program('both-worlds'), suite: 'live', timeout: 400, is_parallel: false,
+  args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])

@@ -1,0 +1,11 @@
+# The leader dies while its action runs; the next one finds the target busy.
+include: short-times.inc.yaml
+name: crash-acting-long
+duration: 26s
+health:
+  n1: [{at: 6s, failed_components: 3}]
+  n2: [{at: 6s, failed_components: 3}]
+  n3: [{at: 6s, failed_components: 3}]
+targets: {modes: {runs: safe_mode, takes: 12s, busy: always}}
+timeline:
+  - {at: 9s..9600ms, crash: leader, disk: cached}
