@@ -108,8 +108,10 @@ static void write_events(struct exposition *e, const struct admin_counters *c)
 {
     exposition_family(e, "muster_events_total", "counter",
                       "Events of this member, by their names in the log.");
-    for (uint16_t note = 1; note < MUSTER_NOTE_COUNT; note++)
-        exposition_sample(e, LABELS("event", muster_event_type(MUSTER_EVENT_NOTE + note)->name),
+    for (uint32_t note = 1; note < MUSTER_NOTE_COUNT; note++)
+        exposition_sample(e,
+                          LABELS("event",
+                                 muster_event_type((uint16_t)(MUSTER_EVENT_NOTE + note))->name),
                           (double)c->notes[note]);
 }
 
