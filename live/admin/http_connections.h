@@ -14,8 +14,10 @@ struct admin_connection {
     muster_time deadline; /* MUSTER_NEVER: it waits for the member, or has been shut down */
 };
 
+TAILQ_HEAD(admin_connection_list, admin_connection);
+
 struct admin_connections {
-    TAILQ_HEAD(, admin_connection) list; /* the first has been silent for longest */
+    struct admin_connection_list list; /* the first has been silent for longest */
     uint32_t count, limit;
 };
 

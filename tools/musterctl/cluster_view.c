@@ -30,7 +30,7 @@ static void show_heading(const json_t *answer)
 /* "running 12s". status: of a member; may be null. */
 static struct ctl_word program_word(const json_t *status)
 {
-    struct ctl_word w;
+    struct ctl_word w = {""};
     struct muster_text t = muster_text_in(w.text, sizeof w.text);
     const json_t *program = json_object_get(status, "program");
     muster_text_add(&t, ctl_text(program, "state"));

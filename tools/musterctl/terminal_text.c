@@ -90,7 +90,7 @@ struct ctl_word ctl_duration(const json_t *object, const char *key)
 void ctl_table_add_row(struct ctl_table *t, const char *const *cells)
 {
     json_t *row = json_array();
-    for (size_t i = 0; cells[i] && i < COLUMNS_MAX; i++)
+    for (size_t i = 0; i < COLUMNS_MAX && cells[i]; i++)
         (void)json_array_append_new(row, json_string_nocheck(cells[i]));
     if (!t->rows)
         t->rows = json_array();
