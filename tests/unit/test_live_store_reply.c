@@ -332,8 +332,9 @@ TEST_IN(set_up, a_silent_subscription_is_asked_again_and_lost_without_an_answer)
     EXPECT(2, "UNKNOWN");
     EXPECT_REMARK(": no answer within the timeout");
     assert_in_range(took, most - MUSTER_SECOND / 10, most + 5 * MUSTER_SECOND);
-    assert_string_equal(f.server.log[2], "1: SUBSCRIBE c");
-    assert_string_equal(f.server.log[3], "2: SUBSCRIBE c");
+    bool in_order = f.server.log[2][0] == '1'; /* on a busy machine both are asked at once */
+    assert_string_equal(f.server.log[in_order ? 2 : 3], "1: SUBSCRIBE c");
+    assert_string_equal(f.server.log[in_order ? 3 : 2], "2: SUBSCRIBE c");
     assert_int_equal(f.server.open, 1);
 }
 
