@@ -5,6 +5,8 @@
 
 #include "live/admin/admin_config.h"
 
+#include <sys/types.h>
+
 /* Both return a listening socket that does not block, or -1 with a sentence in `why`. */
 
 /* mode: who may connect. Replaces a socket that a dead process has left, and nothing else. */

@@ -43,18 +43,22 @@ static void add_address(struct ctl_survey *s, const char *scheme, const char *ad
 /* A state folder, or the folder that has those of several members. */
 static void add_folder(struct ctl_survey *s, const char *folder)
 {
-    char pattern[2 * CTL_ADDRESS_ROOM + sizeof "/{,*/}" MUSTER_ADMIN_SOCKET_NAME], *at = pattern;
-    glob_t found = {0};
+    static const char *const places[] = {"/", "/*/"}; /* musl has no GLOB_BRACE */
+    char pattern[2 * CTL_ADDRESS_ROOM + sizeof "/*/" MUSTER_ADMIN_SOCKET_NAME], *at = pattern;
     for (; *folder; folder++) {
-        if (strchr("*?[]{}\\", *folder))
+        if (strchr("*?[]\\", *folder))
             *at++ = '\\';
         *at++ = *folder;
     }
-    (void)snprintf(at, sizeof pattern - (size_t)(at - pattern), "/{,*/}" MUSTER_ADMIN_SOCKET_NAME);
-    if (glob(pattern, GLOB_BRACE, NULL, &found) == 0)
-        for (size_t i = 0; i < found.gl_pathc; i++)
-            add_address(s, "", found.gl_pathv[i]);
-    globfree(&found);
+    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+        glob_t found = {0};
+        (void)snprintf(at, sizeof pattern - (size_t)(at - pattern), "%s" MUSTER_ADMIN_SOCKET_NAME,
+                       places[i]);
+        if (glob(pattern, 0, NULL, &found) == 0)
+            for (size_t k = 0; k < found.gl_pathc; k++)
+                add_address(s, "", found.gl_pathv[k]);
+        globfree(&found);
+    }
 }
 
 static void add_word(struct ctl_survey *s, char *word)
