@@ -45,7 +45,7 @@ void strike_store(struct real_run *run, const struct muster_entry *e, struct mus
         (void)kind->ask(run->store, instance, WORDS("SCRIPT", "FLUSH"));
     else if (e->store.fault == MUSTER_STORE_EVICT)
         (void)kind->ask(run->store, instance,
-                        WORDS("EVAL", SERVER_EVICT_SCRIPT, "0", e->store.word));
+                        WORDS("EVAL", server_evict_script, "0", e->store.word));
     else if (e->store.fault == MUSTER_STORE_SET)
         set_key(run, instance, e);
     else

@@ -68,10 +68,14 @@ static void demote(struct server *s, const struct client *by)
     s->faults.leads_behind = s->faults.is_stale;
 }
 
+const char server_evict_script[] = "for _, key in ipairs(redis.call('KEYS', '*')) do "
+                                   "if key:find(ARGV[1], 1, true) then redis.call('DEL', key) end "
+                                   "end";
+
 static void evict(struct server *s, const char *key)
 {
     muster_served_operate(&s->store,
-                          (const char *const[]){"EVAL", SERVER_EVICT_SCRIPT, "0", key, NULL});
+                          (const char *const[]){"EVAL", server_evict_script, "0", key, NULL});
 }
 
 static void set(struct server *s, const struct muster_fault_order *o)

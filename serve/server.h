@@ -93,9 +93,7 @@ void server_listen_again(struct server *s);
 /* --- served_faults.c --- */
 
 /* Removes every key with its first argument in the name. */
-#define SERVER_EVICT_SCRIPT                                                                        \
-    "for _, key in ipairs(redis.call('KEYS', '*')) do "                                            \
-    "if key:find(ARGV[1], 1, true) then redis.call('DEL', key) end end"
+extern const char server_evict_script[];
 
 struct muster_fault_order {
     enum muster_store_fault fault;
