@@ -319,6 +319,7 @@ enum muster_expect_kind {
     MUSTER_EXPECT_STATE,   /* describe() of members contains key=value */
     MUSTER_EXPECT_COUNTER, /* a counter (enum muster_number) rose by `min`..`max` */
     MUSTER_EXPECT_TIME,    /* a time (enum muster_number) is at most `limit` */
+    MUSTER_EXPECT_LEADERS, /* the members that are elected, in order */
 };
 enum muster_expect_when {
     MUSTER_EXPECT_BY,    /* true at some time from `from` to `at` */
@@ -341,6 +342,8 @@ struct muster_expectation {
     muster_dur least, limit; /* time: at least, and at most so long */
     bool after_start;        /* time: the file says from when on it is measured */
     const char *word;        /* result: action name; state: "key=value" */
+    const struct muster_selector *leaders;
+    uint32_t leader_count;
 };
 
 enum muster_persistence { MUSTER_PERSIST_NONE, MUSTER_PERSIST_EVERYSEC, MUSTER_PERSIST_ALWAYS };

@@ -46,6 +46,8 @@ endif
 
 if is_variable('muster_exe')
   subdir('reloading')
+  test('incident', find_program('incident/known-faults'), args: muster_exe, suite: 'sim',
+    timeout: 900)
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 600, is_parallel: false)
   # What a script can call, in scripts that check it themselves.

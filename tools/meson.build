@@ -13,7 +13,8 @@ foreach name : stock_names
 endforeach
 stock_source = custom_target('stock', input: stock_files, output: 'stock.c',
   command: [find_program('embed-stock'), '@OUTPUT@', '@INPUT@'])
-muster_lib = static_library('muster-tool', stock_source,
+subdir('incident')
+muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files('muster/completion.c', 'muster/diff.c', 'muster/diff_runs.c', 'muster/explain.c',
     'muster/export.c',
     'muster/failure.c', 'muster/fuzz.c', 'muster/fuzz_files.c', 'muster/fuzz_frames.c',

@@ -262,6 +262,18 @@ static bool put_if_it_fits(struct out *o, const struct muster_doc *node, uint32_
     return false;
 }
 
+static void put_comment_lines(struct out *o, const char *text, uint32_t by)
+{
+    while (*text) {
+        size_t size = strcspn(text, "\n");
+        indent(o, by);
+        put(o, size > 0 ? "# " : "#");
+        put_bytes(o, text, size);
+        end_line(o);
+        text += size + (text[size] == '\n');
+    }
+}
+
 /* Beside the line that was written, or above it when that is too long. `start`: of the value's
  * first line. */
 static void put_comment(struct out *o, const struct muster_doc *node, size_t start, uint32_t by)
@@ -270,7 +282,7 @@ static void put_comment(struct out *o, const struct muster_doc *node, size_t sta
     bool one_line = start == o->line;
     if (!text)
         return;
-    if (one_line &&
+    if (one_line && !strchr(text, '\n') &&
         columns(o->at + o->line, o->used - o->line) + 3 + columns(text, strlen(text)) <= COLUMNS) {
         put(o, "  # ");
         put(o, text);
@@ -280,10 +292,7 @@ static void put_comment(struct out *o, const struct muster_doc *node, size_t sta
     char *moved = muster_memory_copy(o->m, o->at + start, size);
     size_t line = o->line - start;
     o->used = o->line = start;
-    indent(o, by);
-    put(o, "# ");
-    put(o, text);
-    end_line(o);
+    put_comment_lines(o, text, by);
     o->line += line;
     put_bytes(o, moved, size);
 }
@@ -335,17 +344,6 @@ static void put_block(struct out *o, const struct muster_doc *node, uint32_t by,
     }
 }
 
-static void put_head(struct out *o, const char *text)
-{
-    while (*text) {
-        size_t size = strcspn(text, "\n");
-        put(o, size > 0 ? "# " : "#");
-        put_bytes(o, text, size);
-        end_line(o);
-        text += size + (text[size] == '\n');
-    }
-}
-
 const char *muster_document_write(const struct muster_doc *root,
                                   const struct muster_document_style *style,
                                   struct muster_memory *m, size_t *ret_size)
@@ -353,7 +351,7 @@ const char *muster_document_write(const struct muster_doc *root,
     struct out o = {.style = style, .m = m, .room = FIRST_ROOM};
     o.at = muster_memory_take(m, o.room);
     if (style->head)
-        put_head(&o, style->head);
+        put_comment_lines(&o, style->head, 0);
     if (root->first)
         put_block(&o, root, 0, 0, false);
     else

@@ -14,8 +14,8 @@
 struct muster_document_style {
     bool raw;         /* ${…} stays as it stands; else it is written so that it is read as text */
     const char *head; /* lines of a comment above it all, without '#'; may be null */
-    /* What to say beside a value of a list or a mapping in block style, one line; null: nothing.
-     * May be null itself. */
+    /* What to say beside a value of a list or a mapping in block style; null: nothing. Several
+     * lines stand above the value. May be null itself. */
     const char *(*comment)(void *cookie, const struct muster_doc *node);
     void *cookie;
 };

@@ -27,6 +27,8 @@ const struct muster_field muster_expect_fields[] = {
           .least = 2, .most = 2, .example = "[10s, 20s]"),
     FIELD("leader", WHO, "who leads; also `any` and `none`"),
     FIELD("leader", MAPPING, "who does not lead", .fields = not_fields, .example = "{not: old}"),
+    FIELD("leaders", TEXT, "who is elected, in order: every election, and no other",
+          .form = MUSTER_FIELD_LIST, .example = "[n1, n3, n1]"),
     FIELD("event", TEXT, "an event happens"),
     FIELD("mode", WORD, "the fallback mode", .words = modes),
     FIELD("result", WORD, "an action ends so, or is skipped", .words = results),
@@ -169,6 +171,21 @@ static uint32_t read_leader(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
+static uint32_t read_leaders(struct loader *l, const struct muster_doc *node,
+                             const struct muster_doc *value, struct muster_expectation *x)
+{
+    x->kind = MUSTER_EXPECT_LEADERS;
+    if (x->timing == MUSTER_EXPECT_AT)
+        COMPLAIN(l, node->mark, "'leaders' is about a length of time; write 'by' or 'during'");
+    if (muster_doc_expect(value, MUSTER_NODE_SEQUENCE, "a list such as [n1, n3, n1]", l->d) != 0)
+        return 1;
+    struct muster_selector *all = muster_memory_take(&l->memory, value->children * sizeof *all);
+    for (const struct muster_doc *one = value->first; one; one = one->next)
+        load_selector(l, one, &all[x->leader_count++]);
+    x->leaders = all;
+    return 1;
+}
+
 static uint32_t read_event(struct loader *l, const struct muster_doc *node,
                            const struct muster_doc *value, struct muster_expectation *x)
 {
@@ -279,7 +296,7 @@ static const struct kind kinds[] = {
     {"mode", read_mode, false, {"of"}},          {"result", read_result, true, {"action", "of"}},
     {"target", read_target, true, {"accepted"}}, {"state", read_state, false, {"of"}},
     {"counter", read_counter, true, {"of"}},     {"leaderless", load_time_limits, false, {0}},
-    {"recovery", load_time_limits, false, {0}},
+    {"recovery", load_time_limits, false, {0}},  {"leaders", read_leaders, false, {0}},
 };
 #define KINDS (sizeof kinds / sizeof kinds[0])
 
@@ -303,7 +320,7 @@ static void complain_of_kind(struct loader *l, const struct muster_doc *node)
     if (l->d->errors == errors)
         COMPLAIN(l, node->mark,
                  "an expectation needs one of leader, event, mode, result, target, state, counter, "
-                 "leaderless, recovery");
+                 "leaderless, recovery, leaders");
 }
 
 static uint32_t load_expectation(struct loader *l, const struct muster_doc *node,

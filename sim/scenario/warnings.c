@@ -101,6 +101,9 @@ static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
         const struct muster_expectation *x = &s->expect[i];
         if (x->has_who && x->who.kind == MUSTER_SELECT_NAMED && x->who.index == binding)
             return true;
+        for (uint32_t j = 0; j < x->leader_count; j++)
+            if (x->leaders[j].kind == MUSTER_SELECT_NAMED && x->leaders[j].index == binding)
+                return true;
     }
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];

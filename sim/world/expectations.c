@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the expectations of a scenario: by a time, at a time, or during a time. */
+#include "sim/world/expected_leaders.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -28,6 +29,9 @@ static void subscribe(struct muster_world *w, const struct muster_expectation *x
         watch_note(w, MUSTER_NOTE_LEADER_ELECTED);
         watch_note(w, MUSTER_NOTE_LEADER_LOST);
         watch_kind(w, MUSTER_EVENT_CRASH);
+        break;
+    case MUSTER_EXPECT_LEADERS:
+        watch_note(w, MUSTER_NOTE_LEADER_ELECTED);
         break;
     case MUSTER_EXPECT_EVENT:
         watch_kind(w, x->event);
@@ -160,6 +164,11 @@ static void check_expectation(struct muster_world *w, uint32_t i, bool last)
             expect_time_at_end(w, i);
         return;
     }
+    if (x->kind == MUSTER_EXPECT_LEADERS) {
+        if (last)
+            expect_leaders_at_end(w, i);
+        return;
+    }
     /* A minimum count, once reached, stays reached; a maximum can be exceeded at any time. */
     if (is_counted(x)) {
         if (state->count > x->max)
@@ -215,6 +224,8 @@ void expect_on_record(struct muster_world *w, const struct muster_record *r)
             expect_time_on_record(w, i, r);
             continue;
         }
+        if (x->kind == MUSTER_EXPECT_LEADERS)
+            expect_leaders_on_record(w, i, r);
         if (is_counted(x)) {
             uint64_t amount = count_record(w, x, r), room = MUSTER_ANY - 1 - state->count;
             if (amount == 0)

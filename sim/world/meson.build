@@ -4,6 +4,7 @@ sim_sources += files(
   'ask_property.c',
   'entry_effects.c',
   'expectations.c',
+  'expected_leaders.c',
   'expected_times.c',
   'faults.c',
   'health_source.c',

@@ -220,9 +220,9 @@ struct item {
 /* The state of expectations and timeline entries during a run. */
 struct expect_state {
     bool done, failed;
-    bool open; /* its time has begun */
-    uint32_t count;
-    muster_dur measured; /* TIME: the longest so far, or all together */
+    bool open;                /* its time has begun */
+    uint32_t count, unlisted; /* unlisted: 1 + the first leader that LEADERS does not name */
+    muster_dur measured;      /* TIME: the longest so far, or all together */
 };
 struct entry_state {
     bool triggered;     /* its event has occurred */

@@ -41,3 +41,5 @@ test('log-lines', find_program('log-lines'), suite: 'live', timeout: 240, args: 
 events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)
 test('both-worlds', find_program('both-worlds'), suite: 'live', timeout: 400, is_parallel: false,
   args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])
+test('real-incident', find_program('real-incident'), suite: 'live', timeout: 300,
+  is_parallel: false, args: [musterd_exe, muster_exe, fence_exe, live_target])

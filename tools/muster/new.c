@@ -1,14 +1,37 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster new` writes a first scenario, which passes as it stands. */
+/* `muster new` writes a first scenario, which passes as it stands; or, from recordings, one that
+ * reproduces an incident. */
+#include "tools/incident/incident.h"
 #include "tools/muster/options.h"
+#include "tools/muster/standard_input.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
-static const struct muster_option options[] = {{NULL, NULL, NULL}};
+enum { OPT_FROM, OPT_SINCE, OPT_UNTIL };
+
+static const struct muster_option options[] = {
+    [OPT_FROM] = {"--from", "FILE",
+                  "reproduce the incident in this recording of musterd; one for each member. Its "
+                  "older files, FILE.1, FILE.2, …, are read, too"},
+    [OPT_SINCE] = {"--since", "TIME",
+                   "with --from: the incident begins then, in UTC (2026-03-01T14:05:00), or so "
+                   "long before the recordings end (10m) [where they begin]"},
+    [OPT_UNTIL] = {"--until", "TIME", "with --from: it ends then [where they end]"},
+    {NULL, NULL, NULL},
+};
+
+struct request {
+    const char *path;
+    const char **from;
+    size_t recordings;
+    struct muster_incident_limit since, until;
+};
 
 static const char *const lines[] = {
     "# A scenario: a cluster in a virtual world, what happens to it, and what must hold.",
@@ -52,15 +75,23 @@ static const char *const lines[] = {
     "eventually: [leader_returns]",
 };
 
-static void write_lines(FILE *out)
+/* ---- the file ---- */
+
+/* text: null for the first scenario. */
+static void write_text(const char *text, FILE *out)
 {
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+    for (size_t i = 0; !text && i < sizeof lines / sizeof *lines; i++)
         fprintf(out, "%s\n", lines[i]);
+    fputs(text ? text : "", out);
 }
 
 /* Never overwrite an existing file. */
-static int write_file(const char *path)
+static int write_file(const char *path, const char *text)
 {
+    if (strcmp(path, "-") == 0) {
+        write_text(text, stdout);
+        return 0;
+    }
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     FILE *out = fd < 0 ? NULL : fdopen(fd, "w");
     if (!out && fd >= 0)
@@ -69,7 +100,7 @@ static int write_file(const char *path)
         muster_options_say("cannot create '%s': %s", path, strerror(errno));
         return MUSTER_EXIT_IO;
     }
-    write_lines(out);
+    write_text(text, out);
     bool bad = ferror(out) != 0;
     if (fclose(out) != 0 || bad) {
         muster_options_say("cannot write '%s': %s", path, strerror(errno));
@@ -79,24 +110,146 @@ static int write_file(const char *path)
     return 0;
 }
 
+/* ---- from recordings ---- */
+
+/* Returns 0 or an exit code; errors are in *d. */
+static int read_file(struct muster_incident *incident, const char *path,
+                     struct muster_diagnostics *d)
+{
+    memset(d, 0, sizeof *d);
+    struct muster_trace *t = muster_input_trace(path, d);
+    const bool good = t && muster_incident_add(incident, t, d);
+    muster_trace_free(t);
+    return good ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+}
+
+/* Read the older segments of a ring (live/segments.h), as far as they belong to this cluster. */
+static void read_older_files(struct muster_incident *incident, const char *path,
+                             struct muster_diagnostics *d)
+{
+    bool more = !muster_input_is(path);
+    for (unsigned age = 1; more; age++) {
+        char *older;
+        if (asprintf(&older, "%s.%u", path, age) < 0)
+            muster_memory_short();
+        more = access(older, F_OK) == 0;
+        if (more && read_file(incident, older, d) != 0) {
+            muster_options_say("'%s' and older files are left out: %s", older, d->at[0].text);
+            more = false;
+        }
+        free(older);
+    }
+}
+
+static int read_recordings(struct muster_incident *incident, const struct request *r)
+{
+    struct muster_diagnostics *d = muster_memory_need(sizeof *d);
+    int code = 0;
+    for (size_t i = 0; i < r->recordings && code == 0; i++) {
+        code = read_file(incident, r->from[i], d);
+        muster_diagnostics_print(d, stderr);
+        if (code == 0)
+            read_older_files(incident, r->from[i], d);
+    }
+    free(d);
+    return code;
+}
+
+static int write_incident(const struct request *r, struct muster_incident *incident)
+{
+    const struct muster_incident_result result =
+        muster_incident_write(incident, r->since, r->until);
+    if (!result.text) {
+        muster_options_say("%s", result.summary);
+        return MUSTER_EXIT_INVALID;
+    }
+    fprintf(strcmp(r->path, "-") == 0 ? stderr : stdout, "%s\n", result.summary);
+    const int code = write_file(r->path, result.text);
+    return code == 0 && !result.is_reproduced ? MUSTER_RUN_UNMET : code;
+}
+
+static int reproduce_incident(const struct request *r, const struct muster_registry *registry)
+{
+    if (strcmp(r->path, "-") != 0 && access(r->path, F_OK) == 0) { /* before the long search */
+        muster_options_say("cannot create '%s': %s", r->path, strerror(EEXIST));
+        return MUSTER_EXIT_IO;
+    }
+    struct muster_incident *incident = muster_incident_new(registry);
+    int code = read_recordings(incident, r);
+    if (code == 0)
+        code = write_incident(r, incident);
+    muster_incident_free(incident);
+    return code;
+}
+
+/* ---- the command line ---- */
+
+/* "2026-03-01T14:05:00.250Z" as in the log, also with a blank, without seconds or zone; "10m". */
+static bool parse_limit(const char *word, struct muster_incident_limit *ret)
+{
+    static const char *const forms[] = {"%Y-%m-%dT%H:%M", "%Y-%m-%d %H:%M"};
+    *ret = (struct muster_incident_limit){.kind = MUSTER_INCIDENT_BEFORE_END};
+    if (muster_options_time(word, &ret->value))
+        return true;
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        struct tm parts = {0};
+        char seconds[16] = "0";
+        const char *rest = strptime(word, forms[i], &parts);
+        const size_t digits = rest && *rest == ':' ? strspn(++rest, "0123456789.") : 0;
+        if (!rest || digits >= sizeof seconds || parts.tm_year < 70 || parts.tm_year > 500 ||
+            (rest[digits] && strcmp(rest + digits, "Z") != 0))
+            continue;
+        memcpy(seconds, rest, digits);
+        ret->kind = MUSTER_INCIDENT_AT;
+        if (!muster_options_time(seconds, &ret->value) || ret->value > 60 * MUSTER_SECOND)
+            return false;
+        ret->value += (muster_time)timegm(&parts) * MUSTER_SECOND;
+        return true;
+    }
+    return false;
+}
+
+static int read_arguments(struct muster_options *o, struct request *r)
+{
+    const char *value;
+    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
+        if (i == MUSTER_OPTION_WRONG)
+            return MUSTER_EXIT_USAGE;
+        if (i == MUSTER_OPTION_OPERAND && r->recordings > 0 && strstr(value, ".jsonl"))
+            return muster_options_usage(o,
+                                        "'%s' looks like a recording; write '--from' before each",
+                                        value);
+        if (i == MUSTER_OPTION_OPERAND && r->path)
+            return muster_options_usage(o, "one operand too many: '%s'", value);
+        if (i == MUSTER_OPTION_OPERAND)
+            r->path = value;
+        else if (i == OPT_FROM)
+            r->from[r->recordings++] = value;
+        else if (!parse_limit(value, i == OPT_SINCE ? &r->since : &r->until))
+            return muster_options_invalid(
+                o, i, value, "expected a time in UTC, such as 2026-03-01T14:05:00, or a duration");
+    }
+    if (r->recordings == 0 && (r->since.kind || r->until.kind))
+        return muster_options_usage(o, "'--since' and '--until' go with '--from'");
+    r->path = r->path ? r->path : r->recordings > 0 ? "incident.yaml" : "scenario.yaml";
+    return 0;
+}
+
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
-    char *path = NULL;
-    int count;
-    (void)registry;
-    if (!muster_options_operands(o, 0, 1, &path, &count))
-        return MUSTER_EXIT_USAGE;
-    if (path && strcmp(path, "-") == 0) {
-        write_lines(stdout);
-        return 0;
-    }
-    return write_file(path ? path : "scenario.yaml");
+    struct request r = {.from = muster_memory_need((size_t)o->argc * sizeof *r.from)};
+    int code = read_arguments(o, &r);
+    if (code == 0)
+        code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, NULL);
+    free((void *)r.from);
+    return code;
 }
 
 const struct muster_command muster_command_new = {
     .name = "new",
     .operands = "[PATH]",
-    .summary = "write a first scenario with comments (scenario.yaml; - is standard output)",
+    .summary = "write a first scenario (scenario.yaml), or that of an incident (incident.yaml); - "
+               "is standard output",
     .options = options,
     .run = run,
 };

@@ -5,6 +5,7 @@
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
 #include "sim/trace/trace.h"
+#include "tools/incident/incident.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/jobs.h"
 #include "tools/muster/options.h"
@@ -352,6 +353,25 @@ static int run_search(struct run_search *x)
     return code ? code : MUSTER_EXIT_INTERRUPTED;
 }
 
+/* The scenario of an incident passes. Returns -1 if this is none. */
+static int shrink_incident(struct run_search *x)
+{
+    const struct muster_shrink_stats *s = &x->result.stats;
+    const struct muster_shrink_request request = {.root = x->root,
+                                                  .seed = x->seed_first,
+                                                  .registry = x->registry};
+    if (x->property || muster_incident_shrink(&request, muster_runner_now() + x->time, &x->memory,
+                                              &x->result) != 0)
+        return -1;
+    const int code = write_scenario(x);
+    if (code == 0)
+        fprintf(strcmp(x->output, "-") == 0 ? stderr : stdout,
+                "%s  entries %u -> %u (%" PRIu64 " runs%s): the same leaders in the same order\n",
+                x->output, (unsigned)s->entries_before, (unsigned)s->entries, s->runs,
+                s->complete ? "" : ", not finished");
+    return code;
+}
+
 static int check_property(const struct muster_options *o, const struct run_search *x)
 {
     const char *names[128] = {"expect", "no_crash", "no_livelock", "events_max"};
@@ -433,7 +453,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         code = choose_output(x);
     muster_diagnostics_print(x->d, stderr);
     *x->d = (struct muster_diagnostics){.count = 0};
-    if (code == 0)
+    if (code == 0 && (code = shrink_incident(x)) < 0)
         code = run_search(x);
     muster_shrink_pool_close(&x->pool);
     muster_sources_free(&x->sources);

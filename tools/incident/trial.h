@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a scenario with one seed in a child process, and tells who was elected when. An incident may
+ * be a bug that ends the core with an assert; then only the child dies. */
+#ifndef MUSTER_TOOLS_INCIDENT_TRIAL_H
+#define MUSTER_TOOLS_INCIDENT_TRIAL_H
+
+#include "sim/world.h"
+
+#define TRIAL_ELECTIONS_MAX 256  /* further ones are not noted */
+#define TRIAL_ENTRIES_MAX   4096 /* as many as a scenario can have */
+
+struct trial_election {
+    muster_time at;
+    muster_time campaign; /* when the winner asked for the leader record */
+    uint16_t member;
+};
+
+/* It has no pointers: the child writes it while it runs. */
+struct trial_outcome {
+    bool passed;
+    char property[64], text[256]; /* of a failure */
+    muster_time ended;
+    uint64_t events;
+    muster_dur leaderless_longest;
+    uint32_t elections;
+    struct trial_election election[TRIAL_ELECTIONS_MAX];
+    uint32_t results[MUSTER_RESULT_COUNT]; /* attempts of actions, by how they ended */
+    uint8_t deeds[TRIAL_ENTRIES_MAX];      /* by entry: enum muster_entry_deed */
+};
+
+struct trials {
+    struct muster_arena arena;
+    struct trial_outcome *shared;
+    uint64_t runs, events; /* so far */
+    int error;             /* an errno: no child process could be made; else 0 */
+};
+
+/* Ends the program when memory is short. */
+void trials_open(struct trials *t);
+void trials_close(struct trials *t);
+
+/* Load the text of a scenario, which has no includes. Null if it is invalid; then *ret_error,
+ * unless that is null, is the first error; its mark has no source. */
+struct muster_scenario *trial_load(const char *text, const struct muster_registry *registry,
+                                   struct muster_diagnostic *ret_error);
+/* The outcome is valid until the next run. A run is given up soon after an election that the
+ * scenario's `leaders` rules out. */
+const struct trial_outcome *trial_run(struct trials *t, const struct muster_scenario *s,
+                                      uint64_t seed);
+
+#endif
