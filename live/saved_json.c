@@ -2,6 +2,8 @@
 /* JSON as programs save it: see saved_json.h. */
 #include "live/saved_json.h"
 
+#include "config/yaml/odd_characters.h"
+#include "config/yaml/saved_text.h"
 #include "live/memory_or_exit.h"
 
 #include <stdio.h>
@@ -60,29 +62,56 @@ static json_t *parse(struct muster_bytes json, json_error_t *ret_reason)
                       ret_reason);
 }
 
+static json_t *parse_leniently(char *text, size_t size, json_error_t *ret_reason)
+{
+    json_error_t second;
+    muster_saved_text_blank_json_extras(text, size);
+    const struct muster_bytes json = {(const uint8_t *)text, size};
+    json_t *root = parse(json, ret_reason);
+    if (root || json_error_code(ret_reason) != json_error_invalid_syntax)
+        return root;
+    char *quoted = live_alloc(2 * json.size + 1);
+    size_t length = quote_no_numbers(json, quoted);
+    if (length > json.size)
+        root = parse((struct muster_bytes){(const uint8_t *)quoted, length}, &second);
+    free(quoted);
+    return root;
+}
+
+/* jansson's own words for an error quote the file, or name no cause. */
+static void explain(const char *text, size_t size, json_error_t *reason)
+{
+    static const char *const python[] = {" near 'True'", " near 'False'", " near 'None'",
+                                         " near '''"};
+    const size_t end = (size_t)reason->position < size ? (size_t)reason->position : size;
+    size_t last = end - (end > 0); /* the character at which it stopped */
+    while (last > 0 && ((uint8_t)text[last] & 0xc0) == 0x80)
+        last--;
+    const struct muster_odd_character odd = muster_odd_character_at(text + last);
+    const char *cause = odd.size > 0 ? odd.advice : NULL;
+    for (size_t i = 0; i < sizeof python / sizeof *python; i++)
+        if (strstr(reason->text, python[i]))
+            cause = "JSON has true, false, null and double quotes; in Python use json.dump";
+    if (json_error_code(reason) == json_error_invalid_utf8)
+        cause = "this is not UTF-8, but perhaps Latin-1; save it as UTF-8";
+    char *near = strstr(reason->text, " near ");
+    if (cause)
+        (void)snprintf(reason->text, sizeof reason->text - 1, "%s", cause);
+    else if (near)
+        *near = 0;
+}
+
 json_t *muster_saved_json_parse(struct muster_bytes json, char *why, size_t size)
 {
-    json_error_t reason, second;
-    if (begins_with(json, "\xff\xfe") || begins_with(json, "\xfe\xff")) {
-        (void)snprintf(why, size, "no valid JSON: it is in UTF-16; save it as UTF-8");
-        return NULL;
+    json_error_t reason;
+    size_t length;
+    char *text = muster_saved_text_copy(json, &length);
+    json_t *root = parse_leniently(text, length, &reason);
+    if (!root) {
+        explain(text, length, &reason);
+        (void)snprintf(why, size, "no valid JSON in line %d, column %d: %s", reason.line,
+                       reason.column, reason.text);
     }
-    if (begins_with(json, "\xef\xbb\xbf"))
-        json = (struct muster_bytes){json.at + 3, json.size - 3};
-    json_t *root = parse(json, &reason);
-    if (!root && json_error_code(&reason) == json_error_invalid_syntax) {
-        char *quoted = live_alloc(2 * json.size);
-        size_t length = quote_no_numbers(json, quoted);
-        if (length > json.size)
-            root = parse((struct muster_bytes){(const uint8_t *)quoted, length}, &second);
-        free(quoted);
-    }
-    if (root)
-        return root;
-    char *near = strstr(reason.text, " near "); /* the rest is quoted from the file */
-    if (near)
-        *near = 0;
-    (void)snprintf(why, size, "no valid JSON in line %d, column %d: %s", reason.line, reason.column,
-                   reason.text);
-    return NULL;
+    free(text);
+    return root;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* JSON as programs save it, which is not always as the standard has it.
  *
- * Read besides: a byte-order mark in front; NaN, Infinity and -Infinity, which Python writes, as
+ * Read besides: a byte-order mark, UTF-16, comments and a comma before a closing bracket
+ * (config/yaml/saved_text.h); NaN, Infinity and -Infinity, which Python writes, as
  * texts; and \u0000 in texts. All else that is no JSON is refused. */
 #ifndef MUSTER_LIVE_SAVED_JSON_H
 #define MUSTER_LIVE_SAVED_JSON_H

@@ -42,7 +42,7 @@ static void load_actions(struct muster_recovery_config *r, const struct muster_d
         muster_field_part(muster_config_fields, mapping, "recovery_actions", d);
     for (const struct muster_doc *one = actions ? actions->first : NULL; one; one = one->next) {
         struct muster_action_config *a = take_action(r, one, d);
-        if (a)
+        if (a && !muster_doc_is_null(one))
             muster_fields_read(muster_action_fields, one, "a mapping such as {timeout: 30s}", a, d);
     }
 }
@@ -56,6 +56,8 @@ static void load_cooldowns(struct muster_recovery_config *r, const struct muster
         muster_field_part(muster_config_fields, mapping, "cooldowns", d);
     for (const struct muster_doc *one = cooldowns ? cooldowns->first : NULL; one; one = one->next) {
         struct muster_action_config *a = fields_action_find(r, one->key);
+        if (muster_doc_is_null(one))
+            continue;
         if (!a && !fields_action_is_known(one->key)) {
             muster_refuse(d, one->key_mark, "unknown action '%.60s'%s", one->key,
                           muster_suggest_text(one->key, muster_core_actions(), more));

@@ -71,7 +71,8 @@ int muster_node_config_fits(const struct muster_config *core, const char *const 
 static const struct muster_doc *get_renamed(struct enhanced_load *e, const struct muster_doc *root,
                                             const char *key, const char *older)
 {
-    const struct muster_doc *node = muster_doc_get(root, key), *old = muster_doc_get(root, older);
+    const struct muster_doc *node = muster_field_value(root, key),
+                            *old = muster_field_value(root, older);
     if (old && node)
         muster_refuse(e->d, old->key_mark, "'%s' is an older name of '%s', which is here as well",
                       older, key);
@@ -91,8 +92,9 @@ static struct choice choose(struct enhanced_load *e, const struct muster_doc *ro
     uint32_t word = 0;
     struct choice c = {.dry_run = get_renamed(e, root, "dry_run_mode", "dry_run"),
                        .policies = get_renamed(e, root, "recovery_policies", "policies")};
-    const struct muster_doc *node = muster_doc_get(root, "orchestrator");
-    c.enhanced = c.dry_run || c.policies || muster_doc_get(root, "phases");
+    const struct muster_doc *node = muster_field_value(root, "orchestrator");
+    c.enhanced = c.dry_run || muster_doc_get(root, "recovery_policies") ||
+                 muster_doc_get(root, "policies") || muster_doc_get(root, "phases");
     if (node && muster_doc_word(node, words, &word, e->d) == 0)
         c.enhanced = word == 1;
     return c;

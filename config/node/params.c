@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Values as JSON that is also YAML: the parameters of an action, and texts of a written config. */
 #include "config/node/enhanced_parts.h"
+#include "config/yaml/plain_scalar.h"
 
 #include <string.h>
 
@@ -57,36 +58,6 @@ bool write_json_string(struct muster_text *t, const char *text)
     return true;
 }
 
-static size_t digits(const char *text)
-{
-    return strspn(text, "0123456789");
-}
-
-/* As JSON has numbers: -12.5e-3, without zeros in front. */
-static bool is_number(const char *text)
-{
-    text += *text == '-';
-    size_t whole = digits(text);
-    if (whole == 0 || (whole > 1 && *text == '0'))
-        return false;
-    text += whole;
-    if (*text == '.') {
-        size_t fraction = digits(++text);
-        if (fraction == 0)
-            return false;
-        text += fraction;
-    }
-    if (*text == 'e' || *text == 'E') {
-        text++;
-        text += *text == '-' || *text == '+';
-        size_t exponent = digits(text);
-        if (exponent == 0)
-            return false;
-        text += exponent;
-    }
-    return !*text;
-}
-
 static int put_string(struct muster_mark mark, const char *text, struct muster_text *t,
                       struct muster_diagnostics *d)
 {
@@ -98,14 +69,13 @@ static int put_string(struct muster_mark mark, const char *text, struct muster_t
 static int put_scalar(const struct muster_doc *node, struct muster_text *t,
                       struct muster_diagnostics *d)
 {
-    bool word = strcmp(node->text, "true") == 0 || strcmp(node->text, "false") == 0;
-    if (muster_doc_is_null(node))
-        muster_text_add(t, "null");
-    else if (!node->quoted && (word || is_number(node->text)))
-        muster_text_add(t, node->text);
-    else
-        return put_string(node->mark, node->text, t, d);
-    return 0;
+    const char *word = muster_doc_is_null(node) ? "null" : muster_doc_truth(node);
+    if (word)
+        muster_text_add(t, word);
+    if (word || muster_doc_write_number(node, t))
+        return 0;
+    muster_doc_warn_of_text(node, d);
+    return put_string(node->mark, node->text, t, d);
 }
 
 static int put_value(const struct muster_doc *node, uint32_t depth, struct muster_text *t,

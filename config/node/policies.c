@@ -92,5 +92,6 @@ void load_policies(struct enhanced_load *e, const struct muster_doc *policies)
                           "a mapping such as {power_fault: {escalation_chain: […]}}", e->d) != 0)
         return;
     for (const struct muster_doc *one = policies->first; one; one = one->next)
-        load_policy(e, one);
+        if (!muster_doc_is_null(one))
+            load_policy(e, one);
 }

@@ -2,6 +2,7 @@
 /* Complaints: kept with their positions, printed with source line and caret in the order of the
  * files. */
 #include "config/diagnostics.h"
+#include "config/yaml/odd_characters.h"
 #include "config/yaml/utf8.h"
 
 #include <assert.h>
@@ -137,6 +138,16 @@ static void print_line(struct muster_mark mark, FILE *out)
     fprintf(out, "\n%*s^\n", (int)width, "");
 }
 
+/* An error may be a riddle as long as its line seems to be right. */
+static void print_odd_character(const struct muster_diagnostic *one, FILE *out)
+{
+    const struct muster_odd_character odd =
+        muster_odd_character_in((const char *)line_of(one->mark).at);
+    if (odd.size > 0 && !strstr(one->text, odd.advice))
+        fprintf(out, "%s:%u:%u: note: here is %s\n", one->mark.source->path,
+                (unsigned)one->mark.line, (unsigned)odd.column, odd.advice);
+}
+
 static void print_one(const struct muster_diagnostic *one, FILE *out)
 {
     static const char *const names[] = {"note", "warning", "error"};
@@ -148,8 +159,11 @@ static void print_one(const struct muster_diagnostic *one, FILE *out)
         fprintf(out, "%s:", one->place);
     bool placed = one->mark.source || one->place[0];
     fprintf(out, "%s%s: %s\n", placed ? " " : "", names[one->severity], one->text);
-    if (one->mark.source && one->mark.line > 0)
-        print_line(one->mark, out);
+    if (!one->mark.source || one->mark.line == 0)
+        return;
+    print_line(one->mark, out);
+    if (one->severity != MUSTER_SEVERITY_NOTE)
+        print_odd_character(one, out);
 }
 
 /* Rank of a diagnostic's file: where the file is first complained of. */

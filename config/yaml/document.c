@@ -3,6 +3,8 @@
 #include "config/document.h"
 #include "config/yaml/document_inside.h"
 #include "config/yaml/memory.h"
+#include "config/yaml/odd_characters.h"
+#include "config/yaml/yaml_text.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -12,6 +14,7 @@
 #define DEPTH_MAX       32
 #define NODES_MAX       100000
 #define ALIAS_NODES_MAX 10000
+#define MERGED_KEYS_MAX 1000
 #define ANCHORS_MAX     1000
 #define SCALAR_SIZE_MAX ((size_t)64 * 1024)
 
@@ -20,6 +23,9 @@ struct frame {
     struct muster_doc *node, *last;
     const char *key; /* waits for its value */
     struct muster_mark key_mark;
+    bool is_flow;                    /* a mapping in {…} */
+    bool key_merges;                 /* the key is `<<` */
+    const struct muster_doc *merged; /* the value of `<<`; null: there is none */
 };
 
 struct anchor {
@@ -30,6 +36,7 @@ struct anchor {
 
 struct builder {
     const struct muster_source *source;
+    struct muster_text_cursor cursor; /* in the text that libyaml reads */
     const struct muster_doc *env;
     bool raw; /* leave ${…} alone */
     struct muster_diagnostics *d;
@@ -55,6 +62,16 @@ static int refuse(struct builder *b, struct muster_mark mark, const char *why)
 
 /* ---- nodes ---- */
 
+static void append_child(struct frame *f, struct muster_doc *node)
+{
+    if (f->last)
+        f->last->next = node;
+    else
+        f->node->first = node;
+    f->last = node;
+    f->node->children++;
+}
+
 /* Hang a node into the open collection, or make it the root. */
 static void attach(struct builder *b, struct muster_doc *node)
 {
@@ -67,12 +84,10 @@ static void attach(struct builder *b, struct muster_doc *node)
     node->key = f->key;
     node->key_mark = f->key_mark;
     f->key = NULL;
-    if (f->last)
-        f->last->next = node;
+    if (f->key_merges)
+        f->merged = node;
     else
-        f->node->first = node;
-    f->last = node;
-    f->node->children++;
+        append_child(f, node);
 }
 
 static int node_new(struct builder *b, enum muster_node_kind kind, struct muster_mark mark,
@@ -148,7 +163,100 @@ static int on_alias(struct builder *b, const char *name, struct muster_mark mark
     return muster_refuse(b->d, mark, "no anchor '&%.60s' stands above this alias", name);
 }
 
+/* ---- merge keys ---- */
+
+/* Give a mapping those keys of another that it lacks. The nodes are shared with their anchor. */
+static int merge_mapping(struct builder *b, struct frame *f, const struct muster_doc *from)
+{
+    if (from->kind != MUSTER_NODE_MAPPING)
+        return refuse(b, f->merged->key_mark,
+                      "'<<' merges a mapping, such as '<<: *name', or a list of them");
+    if (from->children > MERGED_KEYS_MAX || f->node->children > MERGED_KEYS_MAX)
+        return refuse(b, f->merged->key_mark, "more than 1000 keys to merge");
+    for (const struct muster_doc *one = from->first; one; one = one->next) {
+        if (muster_doc_get(f->node, one->key))
+            continue;
+        struct muster_doc *copy = muster_memory_take(&b->memory, sizeof *copy);
+        *copy = *one;
+        copy->next = NULL;
+        append_child(f, copy);
+    }
+    return 0;
+}
+
+/* A mapping's own keys win over merged ones, and of a list the earlier mapping wins. */
+static int merge_keys(struct builder *b, struct frame *f)
+{
+    if (f->merged->kind != MUSTER_NODE_SEQUENCE)
+        return merge_mapping(b, f, f->merged);
+    for (const struct muster_doc *one = f->merged->first; one; one = one->next)
+        if (merge_mapping(b, f, one) != 0)
+            return MUSTER_E_INVALID;
+    return 0;
+}
+
 /* ---- scalars and keys ---- */
+
+/* YAML takes a non-breaking space for a letter. Around a value without quotes it is meant as a
+ * blank. */
+static void trim_odd_blanks(const char **text, size_t *size)
+{
+    const char *first = NULL, *end = *text;
+    for (const char *at = *text; *at;) {
+        const struct muster_odd_character odd = (uint8_t)*at < 0xc2
+                                                    ? (struct muster_odd_character){.size = 0}
+                                                    : muster_odd_character_at(at);
+        const bool is_blank = *at == ' ' || (odd.size > 0 && odd.kind == MUSTER_ODD_BLANK);
+        first = first || is_blank ? first : at;
+        at += odd.size > 0 ? odd.size : 1;
+        end = is_blank ? end : at;
+    }
+    *text = first ? first : end;
+    *size = (size_t)(end - *text);
+}
+
+/* Within {…} a ',' ends a value, and what follows it is a key. */
+static void warn_of_lone_key(struct builder *b, const struct frame *f, const yaml_event_t *e)
+{
+    const char *at = muster_text_cursor_seek(&b->cursor, &e->start_mark);
+    if (!f->key || !f->is_flow || (at > b->cursor.text && at[-1] == ':'))
+        return;
+    const bool has_colon = strchr(f->key, ':'), has_digit = *f->key >= '0' && *f->key <= '9';
+    muster_complain(b->d, MUSTER_SEVERITY_WARNING, f->key_mark,
+                    "'%.60s' is read as a key without a value; %s", f->key,
+                    has_colon   ? "write a blank behind the ':'"
+                    : has_digit ? "write 0.5 with a point, and 1000 without a comma"
+                                : "put a text with a ',' in quotes");
+}
+
+/* What is valid YAML, and seldom meant. */
+static void check_plain_value(struct builder *b, const yaml_event_t *e, struct muster_mark mark,
+                              const char *text)
+{
+    const struct muster_odd_character odd = muster_odd_character_at(text);
+    if (odd.size > 0 && odd.kind == MUSTER_ODD_QUOTE)
+        muster_complain(b->d, MUSTER_SEVERITY_WARNING, mark, "this becomes part of the text: %s",
+                        odd.advice);
+    if (b->depth > 0 && e->data.scalar.length == 0 && !e->data.scalar.anchor && !e->data.scalar.tag)
+        warn_of_lone_key(b, &b->frame[b->depth - 1], e);
+}
+
+static int on_key(struct builder *b, const yaml_event_t *e, struct muster_mark mark,
+                  const char *text)
+{
+    struct frame *f = &b->frame[b->depth - 1];
+    const bool is_plain = e->data.scalar.style == YAML_PLAIN_SCALAR_STYLE && !e->data.scalar.tag;
+    const struct muster_odd_character odd =
+        muster_odd_character_at((const char *)e->data.scalar.value);
+    if (is_plain && odd.size > 0 && odd.kind == MUSTER_ODD_BLANK && !f->is_flow)
+        return muster_refuse(b->d, mark, "this line is indented with %s", odd.advice);
+    f->key = text;
+    f->key_mark = mark;
+    f->key_merges = is_plain && strcmp(text, "<<") == 0;
+    if (f->key_merges && f->merged)
+        return refuse(b, mark, "'<<' stands here a second time; write '<<: [*first, *second]'");
+    return 0;
+}
 
 static int take_text(struct builder *b, const yaml_event_t *e, struct muster_mark mark,
                      const char **ret_text)
@@ -159,6 +267,8 @@ static int take_text(struct builder *b, const yaml_event_t *e, struct muster_mar
         return refuse(b, mark, "a text of more than 64 KiB");
     if (memchr(text, 0, size))
         return refuse(b, mark, "a text with a NUL byte in it");
+    if (e->data.scalar.style == YAML_PLAIN_SCALAR_STYLE)
+        trim_odd_blanks(&text, &size);
     *ret_text = muster_memory_copy(&b->memory, text, size);
     return 0;
 }
@@ -168,17 +278,16 @@ static int on_scalar(struct builder *b, const yaml_event_t *e, struct muster_mar
     const char *text = NULL;
     if (take_text(b, e, mark, &text) != 0)
         return MUSTER_E_INVALID;
-    struct frame *f = b->depth > 0 ? &b->frame[b->depth - 1] : NULL;
-    if (f && f->node->kind == MUSTER_NODE_MAPPING && !f->key) {
-        f->key = text;
-        f->key_mark = mark;
-        return 0;
-    }
+    const struct frame *f = b->depth > 0 ? &b->frame[b->depth - 1] : NULL;
+    if (f && f->node->kind == MUSTER_NODE_MAPPING && !f->key)
+        return on_key(b, e, mark, text);
     struct muster_doc *node = NULL;
     if (node_new(b, MUSTER_NODE_SCALAR, mark, &node) != 0)
         return MUSTER_E_INVALID;
     node->text = text;
-    node->quoted = e->data.scalar.style != YAML_PLAIN_SCALAR_STYLE;
+    node->quoted = e->data.scalar.style != YAML_PLAIN_SCALAR_STYLE || e->data.scalar.tag;
+    if (!node->quoted)
+        check_plain_value(b, e, mark, text);
     if (!b->raw && strstr(text, "${")) {
         uint32_t errors = b->d->errors;
         node->text = muster_substitute(&b->memory, text, b->env, mark, &b->substituted, b->d);
@@ -192,7 +301,7 @@ static int on_scalar(struct builder *b, const yaml_event_t *e, struct muster_mar
 }
 
 static int on_start(struct builder *b, enum muster_node_kind kind, const yaml_char_t *anchor,
-                    struct muster_mark mark)
+                    bool is_flow, struct muster_mark mark)
 {
     const struct frame *f = b->depth > 0 ? &b->frame[b->depth - 1] : NULL;
     if (f && f->node->kind == MUSTER_NODE_MAPPING && !f->key)
@@ -201,20 +310,22 @@ static int on_start(struct builder *b, enum muster_node_kind kind, const yaml_ch
     if (node_new(b, kind, mark, &node) != 0)
         return MUSTER_E_INVALID;
     attach(b, node);
-    b->frame[b->depth++] = (struct frame){.node = node};
+    b->frame[b->depth++] = (struct frame){.node = node, .is_flow = is_flow};
     return anchor_new(b, anchor, node);
 }
 
-static void on_end(struct builder *b)
+static int on_end(struct builder *b)
 {
     assert(b->depth > 0);
-    const struct muster_doc *node = b->frame[--b->depth].node;
+    struct frame *f = &b->frame[--b->depth];
+    const struct muster_doc *node = f->node;
     for (uint32_t i = 0; i < b->anchors; i++) {
         if (b->anchor[i].node == node)
             b->anchor[i].open = false;
     }
     if (node->kind == MUSTER_NODE_MAPPING)
         muster_doc_unique(node, &b->memory, b->d);
+    return f->merged ? merge_keys(b, f) : 0;
 }
 
 /* ---- events ---- */
@@ -240,15 +351,15 @@ static int on_event(struct builder *b, const yaml_event_t *e)
     case YAML_SEQUENCE_START_EVENT:
         return check_tag(b, e->data.sequence_start.tag, mark)
                    ? MUSTER_E_INVALID
-                   : on_start(b, MUSTER_NODE_SEQUENCE, e->data.sequence_start.anchor, mark);
+                   : on_start(b, MUSTER_NODE_SEQUENCE, e->data.sequence_start.anchor, false, mark);
     case YAML_MAPPING_START_EVENT:
         return check_tag(b, e->data.mapping_start.tag, mark)
                    ? MUSTER_E_INVALID
-                   : on_start(b, MUSTER_NODE_MAPPING, e->data.mapping_start.anchor, mark);
+                   : on_start(b, MUSTER_NODE_MAPPING, e->data.mapping_start.anchor,
+                              e->data.mapping_start.style == YAML_FLOW_MAPPING_STYLE, mark);
     case YAML_SEQUENCE_END_EVENT:
     case YAML_MAPPING_END_EVENT:
-        on_end(b);
-        return 0;
+        return on_end(b);
     default:
         return 0;
     }
@@ -268,37 +379,18 @@ static struct muster_mark mark_of_byte(const struct builder *b, size_t offset)
     return mark;
 }
 
-static void complain_of_syntax(struct builder *b, const yaml_parser_t *p)
-{
-    const char *problem = p->problem ? p->problem : "not YAML";
-    if (p->error == YAML_MEMORY_ERROR)
-        muster_memory_short();
-    if (p->error == YAML_READER_ERROR) {
-        refuse(b, mark_of_byte(b, p->problem_offset), problem);
-        return;
-    }
-    struct muster_mark mark = mark_at(b, &p->problem_mark);
-    if (p->problem_mark.index < b->source->size && b->source->text[p->problem_mark.index] == '\t')
-        refuse(b, mark, "a tab; indent with blanks");
-    else if (p->context)
-        muster_refuse(b->d, mark, "%s %s, which begins in line %u", problem, p->context,
-                      (unsigned)p->context_mark.line + 1);
-    else
-        refuse(b, mark, problem);
-}
-
 static int build(struct builder *b)
 {
     yaml_parser_t parser;
     if (!yaml_parser_initialize(&parser))
         muster_memory_short();
     yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
-    yaml_parser_set_input_string(&parser, (const unsigned char *)b->source->text, b->source->size);
+    yaml_parser_set_input_string(&parser, (const unsigned char *)b->cursor.text, b->source->size);
     int result = 0;
     for (bool more = true; more && result == 0;) {
         yaml_event_t event;
         if (!yaml_parser_parse(&parser, &event)) {
-            complain_of_syntax(b, &parser);
+            muster_yaml_explain(&parser, b->source, b->cursor.text, b->d);
             result = MUSTER_E_INVALID;
             break;
         }
@@ -317,6 +409,7 @@ static int parse(struct muster_document *doc, const struct muster_source *source
     struct muster_memory own = {0};
     struct builder *b = muster_memory_take(&own, sizeof *b);
     *b = (struct builder){.source = source, .env = env, .raw = raw, .d = d};
+    b->cursor.text = muster_yaml_text(source, &own);
     uint32_t errors = d->errors;
     const char *nul = memchr(source->text, 0, source->size);
     if (nul)

@@ -2,6 +2,7 @@
 /* From a tree to YAML: see document_write.h. */
 #include "config/yaml/document_write.h"
 
+#include "config/yaml/odd_characters.h"
 #include "config/yaml/utf8.h"
 
 #include <stdio.h>
@@ -78,13 +79,13 @@ static bool is_bare(const char *text, bool flow)
         return false;
     if (strchr("?:,[]{}#&*!|>'\"%@`", text[0]) || (text[0] == '-' && (size == 1 || text[1] == ' ')))
         return false;
-    if (strncmp(text, "---", 3) == 0 || strncmp(text, "...", 3) == 0)
+    if (strncmp(text, "---", 3) == 0 || strncmp(text, "...", 3) == 0 || strcmp(text, "<<") == 0)
         return false;
     if (strstr(text, ": ") || strstr(text, " #") || (flow && strpbrk(text, ",[]{}:")))
         return false;
     for (size_t i = 0; i < size;) {
         uint32_t c = 0, length = muster_utf8_decode(text + i, &c);
-        if (length == 0 || !is_printable(c))
+        if (length == 0 || !is_printable(c) || muster_odd_character_at(text + i).size > 0)
             return false;
         i += length;
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Scalars to values: whole numbers, shares, durations, all exact and without floating point. */
 #include "config/document.h"
+#include "config/yaml/plain_scalar.h"
 #include "core/base/text.h"
 
 #include <inttypes.h>
@@ -8,10 +9,25 @@
 #include <string.h>
 
 #define DECIMALS_MAX 18
+#define EXPONENT_MAX 1000000
 
 static int refuse(const struct muster_doc *node, struct muster_diagnostics *d, const char *expected)
 {
     return muster_refuse(d, node->mark, "'%.60s' is not %s", node->text, expected);
+}
+
+/* Refuse what should be a number; first say how people often write one, if it is written so. */
+static int refuse_number(const struct muster_doc *node, struct muster_diagnostics *d,
+                         const char *expected)
+{
+    const size_t digits = strspn(node->text, "+-0123456789");
+    const char *rest = node->text + digits;
+    if (digits > 0 && *rest && strchr(",_' ", *rest) && rest[1] >= '0' && rest[1] <= '9')
+        return muster_refuse(
+            d, node->mark,
+            "'%.60s' has '%c' between its digits; write 1000 or 0.5, with nothing but a point",
+            node->text, *rest);
+    return refuse(node, d, expected);
 }
 
 static int refuse_range(const struct muster_doc *node, struct muster_diagnostics *d,
@@ -21,44 +37,77 @@ static int refuse_range(const struct muster_doc *node, struct muster_diagnostics
                          lowest, highest);
 }
 
-/* digits[.digits] at the front of a text: whole + fraction / 10^decimals. */
+/* [digits][.digits][e-3] at the front of a text: whole + fraction / 10^decimals. */
 struct decimal {
     uint64_t whole, fraction, scale; /* scale = 10^decimals */
     bool huge;                       /* does not fit into the integers above */
 };
 
-static uint64_t take_digits(const char **text, uint64_t *scale, bool *huge)
+static bool is_digit(char c)
 {
-    uint64_t value = 0;
-    uint32_t digits = 0;
-    for (; **text >= '0' && **text <= '9'; (*text)++) {
-        uint64_t digit = (uint64_t)(**text - '0');
-        if (value > (UINT64_MAX - digit) / 10 || (scale && ++digits > DECIMALS_MAX)) {
-            *huge = true;
-            continue;
-        }
-        value = value * 10 + digit;
-        if (scale)
-            *scale *= 10;
+    return c >= '0' && c <= '9';
+}
+
+/* Take "e-3" off the front of a text; 0 if it is not there. Beyond EXPONENT_MAX nothing fits. */
+static int64_t take_exponent(const char **text)
+{
+    const char *at = *text;
+    int64_t power = 0;
+    if (*at != 'e' && *at != 'E')
+        return 0;
+    const bool minus = *++at == '-';
+    at += *at == '-' || *at == '+';
+    for (; is_digit(*at); *text = ++at)
+        power = power > EXPONENT_MAX ? power : power * 10 + (*at - '0');
+    return minus ? -power : power;
+}
+
+static void add_digit(uint64_t *value, uint64_t base, uint64_t digit, bool *huge)
+{
+    *huge |= *value > (UINT64_MAX - digit) / base;
+    *value = *value * base + digit;
+}
+
+/* Add a digit at a place: 1 for ones, 0 for tenths, -1 for hundredths. Places come in order. */
+static void place_digit(struct decimal *n, int64_t place, uint64_t digit)
+{
+    uint64_t scale = 10;
+    if (place > 0)
+        add_digit(&n->whole, 10, digit, &n->huge);
+    if (place > 0 || digit == 0)
+        return;
+    if (place <= -DECIMALS_MAX) {
+        n->huge = true;
+        return;
     }
-    return value;
+    for (; place < 0; place++)
+        scale *= 10;
+    n->fraction = n->fraction * (scale / n->scale) + digit;
+    n->scale = scale;
 }
 
 /* Returns what follows the number, or null when there is none. */
 static const char *take_decimal(const char *text, struct decimal *ret_number)
 {
-    struct decimal n = {.scale = 1};
-    if (*text < '0' || *text > '9')
+    static const char digits[] = "0123456789";
+    const size_t whole = strspn(text, digits);
+    const size_t decimals = text[whole] == '.' ? strspn(text + whole + 1, digits) : 0;
+    const char *end = text + whole + (text[whole] == '.') + decimals, *rest = end;
+    if (whole + decimals == 0)
         return NULL;
-    n.whole = take_digits(&text, NULL, &n.huge);
-    if (*text == '.') {
-        text++;
-        if (*text < '0' || *text > '9')
-            return NULL;
-        n.fraction = take_digits(&text, &n.scale, &n.huge);
-    }
-    *ret_number = n;
-    return text;
+    int64_t place = (int64_t)whole + take_exponent(&rest);
+    *ret_number = (struct decimal){.scale = 1};
+    for (; text < end; text++)
+        if (*text != '.')
+            place_digit(ret_number, place--, (uint64_t)(*text - '0'));
+    while (place > 0 && ret_number->whole > 0 && !ret_number->huge)
+        place_digit(ret_number, place--, 0);
+    return rest;
+}
+
+static const char *skip_plus(const char *text)
+{
+    return text + (*text == '+');
 }
 
 static uint64_t greatest_divisor(uint64_t a, uint64_t b)
@@ -126,8 +175,8 @@ static int read_duration(const struct muster_doc *node, const char *text, bool b
                              "%.20sms",
                              node->text, node->text, node->text);
     if (unit == 0)
-        return refuse(node, d,
-                      "a duration; write a number and ns, us, ms, s, m, h or d, such as 15s");
+        return refuse_number(
+            node, d, "a duration; write a number and ns, us, ms, s, m, h or d, such as 15s");
     switch (scale(&n, unit, value)) {
     case SCALED_OK:
         return 0;
@@ -150,7 +199,7 @@ int muster_doc_duration(const struct muster_doc *node, muster_dur min, muster_du
 {
     muster_dur read = 0;
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "a duration such as 15s or 250ms", d) != 0 ||
-        read_duration(node, node->text, bare_seconds, &read, d) != 0)
+        read_duration(node, skip_plus(node->text), bare_seconds, &read, d) != 0)
         return MUSTER_E_INVALID;
     if (read < min || read > max) {
         char low[32], high[32];
@@ -184,20 +233,34 @@ int muster_doc_signed_duration(const struct muster_doc *node, int64_t *value,
 
 /* ---- numbers ---- */
 
+/* 0x1f or 0o17. Returns what follows, or null when it is neither. */
+static const char *take_other_base(const char *text, struct decimal *ret_number)
+{
+    static const char digits[] = "0123456789abcdefABCDEF";
+    const uint64_t base = text[0] != '0' ? 0 : text[1] == 'x' ? 16 : text[1] == 'o' ? 8 : 0;
+    const size_t count = base == 0 ? 0 : strspn(text + 2, base == 16 ? digits : "01234567");
+    *ret_number = (struct decimal){.scale = 1};
+    for (size_t i = 0; i < count; i++) {
+        const uint64_t digit = (uint64_t)(strchr(digits, text[2 + i]) - digits);
+        add_digit(&ret_number->whole, base, digit < 16 ? digit : digit - 6, &ret_number->huge);
+    }
+    return count > 0 ? text + 2 + count : NULL;
+}
+
 int muster_doc_integer(const struct muster_doc *node, uint64_t min, uint64_t max, uint64_t *value,
                        struct muster_diagnostics *d)
 {
-    uint64_t read = 0;
-    bool huge = false;
+    struct decimal n;
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "a whole number", d) != 0)
         return MUSTER_E_INVALID;
-    const char *text = node->text;
-    if (*text >= '0' && *text <= '9')
-        read = take_digits(&text, NULL, &huge);
-    if (node->quoted || text == node->text || *text)
-        return refuse(node, d,
-                      node->quoted ? "a whole number (it is in quotes)" : "a whole number");
-    if (huge || read < min || read > max)
+    const char *rest = take_other_base(node->text, &n);
+    rest = rest ? rest : take_decimal(skip_plus(node->text), &n);
+    if (!rest || *rest || n.fraction > 0)
+        return refuse_number(node, d, "a whole number");
+    if (node->quoted)
+        return refuse(node, d, "a whole number (it is in quotes)");
+    const uint64_t read = n.whole;
+    if (n.huge || read < min || read > max)
         return muster_refuse(d, node->mark,
                              "'%.60s' is out of range; expected %" PRIu64 "..%" PRIu64, node->text,
                              min, max);
@@ -218,7 +281,9 @@ static int read_ppm(const struct muster_doc *node, const char *text, uint64_t *v
     else if (rest && strcmp(rest, "ppm") == 0)
         unit = 1;
     if (unit == 0)
-        return refuse(node, d, "a share; write it as 0.05, 5% or 50000ppm");
+        return refuse_number(node, d,
+                             rest && !*rest ? "a share (it is in quotes)"
+                                            : "a share; write it as 0.05, 5% or 50000ppm");
     switch (scale(&n, unit, value)) {
     case SCALED_OK:
         return 0;
@@ -246,7 +311,7 @@ int muster_doc_ppm(const struct muster_doc *node, uint32_t min, uint32_t max, ui
 {
     uint64_t read = 0;
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "a share such as 0.05 or 5%", d) != 0 ||
-        read_ppm(node, node->text, &read, d) != 0)
+        read_ppm(node, skip_plus(node->text), &read, d) != 0)
         return MUSTER_E_INVALID;
     if (read < min || read > max) {
         char low[32], high[32];
@@ -274,21 +339,14 @@ int muster_doc_signed_ppm(const struct muster_doc *node, int32_t *value,
 
 /* ---- words ---- */
 
-/* A word in the three cases that YAML 1.2 allows: true, True, TRUE. */
-static bool is_word(const char *text, const char *small, const char *first, const char *all)
-{
-    return strcmp(text, small) == 0 || strcmp(text, first) == 0 || strcmp(text, all) == 0;
-}
-
 int muster_doc_boolean(const struct muster_doc *node, bool *value, struct muster_diagnostics *d)
 {
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "true or false", d) != 0)
         return MUSTER_E_INVALID;
-    bool is_true = is_word(node->text, "true", "True", "TRUE");
-    bool is_false = is_word(node->text, "false", "False", "FALSE");
-    if (node->quoted || (!is_true && !is_false))
+    const char *truth = muster_doc_truth(node);
+    if (!truth)
         return refuse(node, d, node->quoted ? "true or false (it is in quotes)" : "true or false");
-    *value = is_true;
+    *value = strcmp(truth, "true") == 0;
     return 0;
 }
 
@@ -298,8 +356,9 @@ int muster_doc_word(const struct muster_doc *node, const char *const *words, uin
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "a word", d) != 0)
         return MUSTER_E_INVALID;
     char more[MUSTER_SUGGEST_TEXT_MAX];
+    const char *truth = muster_doc_truth(node);
     for (uint32_t i = 0; words[i]; i++) {
-        if (strcmp(words[i], node->text) == 0) {
+        if (strcmp(words[i], truth ? truth : node->text) == 0) {
             *index = i;
             return 0;
         }

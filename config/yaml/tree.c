@@ -16,12 +16,6 @@ const struct muster_doc *muster_doc_get(const struct muster_doc *mapping, const 
     return NULL;
 }
 
-bool muster_doc_is_null(const struct muster_doc *node)
-{
-    return node->kind == MUSTER_NODE_SCALAR && !node->quoted &&
-           (!*node->text || strcmp(node->text, "~") == 0 || strcmp(node->text, "null") == 0);
-}
-
 int muster_doc_expect(const struct muster_doc *node, enum muster_node_kind kind, const char *what,
                       struct muster_diagnostics *d)
 {

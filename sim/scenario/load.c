@@ -149,6 +149,13 @@ static void load_tags(struct loader *l, const struct muster_doc *root)
     }
 }
 
+static bool read_seed(struct loader *l, struct muster_doc node, uint64_t *ret_seed)
+{
+    struct muster_diagnostics *unheard = muster_memory_take(&l->memory, sizeof *unheard);
+    node.quoted = false; /* a seed may stand in quotes */
+    return muster_doc_integer(&node, 0, UINT64_MAX, ret_seed, unheard) == 0;
+}
+
 /* "7" or "1..20", both ends included */
 static void load_seeds(struct loader *l, const struct muster_doc *root)
 {
@@ -159,8 +166,7 @@ static void load_seeds(struct loader *l, const struct muster_doc *root)
     uint64_t first = 0, last = 0;
     struct muster_doc low, high;
     (void)split_range(l, node, &low, &high);
-    if (muster_text_parse_u64(muster_text_bytes(low.text), &first) != 0 ||
-        muster_text_parse_u64(muster_text_bytes(high.text), &last) != 0)
+    if (!read_seed(l, low, &first) || !read_seed(l, high, &last))
         COMPLAIN(l, node->mark, "'%.60s' are no seeds; write one number or a range such as 1..20",
                  node->text);
     else if (first > last || last > MUSTER_INTEGER_MAX)

@@ -34,6 +34,8 @@ static void load_others(struct loader *l, const struct muster_doc *cluster,
     for (const struct muster_doc *one = others ? others->first : NULL; one; one = one->next) {
         if (l->s->config_count > MUSTER_CONFIGS_MAX) {
             COMPLAIN(l, one->key_mark, "more than %d configs beside the first", MUSTER_CONFIGS_MAX);
+        } else if (muster_doc_is_null(one)) {
+            load_one(l, cluster, first ? first : &none, one->key);
         } else if (muster_doc_expect(one, MUSTER_NODE_MAPPING, "a mapping such as {lease_ttl: 20s}",
                                      l->d) == 0) {
             const struct muster_doc *over = reading ? muster_config_include(one, reading) : one;

@@ -139,7 +139,7 @@ static void load_failures(struct loader *l, const struct muster_doc *node, struc
 
 static void load_retry(struct loader *l, const struct muster_doc *node, struct state *s)
 {
-    if (node->kind == MUSTER_NODE_SCALAR && node->text[0] >= '0' && node->text[0] <= '9') {
+    if (node->kind == MUSTER_NODE_SCALAR && strspn(node->text, "+0123456789") > 0) {
         load_failures(l, node, s);
         return;
     }
@@ -202,7 +202,8 @@ static void load_state(struct loader *l, const struct muster_doc *mapping, struc
         load_retry(l, node, s);
     node = muster_field_part(muster_health_fields, mapping, "components", l->d);
     for (const struct muster_doc *one = node ? node->first : NULL; one; one = one->next)
-        load_component(l, one, s);
+        if (!muster_doc_is_null(one))
+            load_component(l, one, s);
 }
 
 static uint64_t count_components(const struct state *s, uint32_t status)
@@ -333,7 +334,8 @@ void load_health(struct loader *l, const struct muster_doc *root)
     for (const struct muster_doc *one = health->first; one; one = one->next) {
         uint32_t member = 0;
         bool good = load_member(l, one, one->key, &member);
-        if (muster_doc_expect(one, MUSTER_NODE_SEQUENCE, "a list such as [{at: 20s, retry: 60}]",
+        if (!muster_doc_is_null(one) &&
+            muster_doc_expect(one, MUSTER_NODE_SEQUENCE, "a list such as [{at: 20s, retry: 60}]",
                               l->d) == 0 &&
             good)
             load_points(l, one, member, points);

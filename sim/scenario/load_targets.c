@@ -110,6 +110,8 @@ void load_targets(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *targets =
         muster_field_part(muster_scenario_fields, root, "targets", l->d);
     for (const struct muster_doc *one = targets ? targets->first : NULL; one; one = one->next) {
+        if (muster_doc_is_null(one))
+            continue;
         if (l->s->target_count == MUSTER_TARGETS_MAX) {
             COMPLAIN(l, one->key_mark, "more than %d targets", MUSTER_TARGETS_MAX);
             return;

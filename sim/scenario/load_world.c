@@ -213,6 +213,8 @@ static void load_links(struct loader *l, const struct muster_doc *links)
     l->s->links = rules;
     for (const struct muster_doc *one = links->first; one; one = one->next) {
         struct muster_link_rule *rule = &rules[l->s->link_count];
+        if (muster_doc_is_null(one))
+            continue;
         bool good = load_link_ends(l, one->key, one->key_mark, false, rule);
         if (good)
             rule->link = link_before(l->s, rule);
@@ -252,8 +254,9 @@ void load_clocks(struct loader *l, const struct muster_doc *root)
         struct muster_clock_config unused;
         uint32_t member = 0;
         bool good = load_member(l, one, one->key, &member);
-        muster_fields_read(muster_clock_fields, one, "a mapping such as {drift: 300ppm}",
-                           good ? &l->s->clock[member] : &unused, l->d);
+        if (!muster_doc_is_null(one))
+            muster_fields_read(muster_clock_fields, one, "a mapping such as {drift: 300ppm}",
+                               good ? &l->s->clock[member] : &unused, l->d);
     }
 }
 

@@ -42,6 +42,7 @@ bool split_range(struct loader *l, const struct muster_doc *node, struct muster_
     while (size > 0 && is_blank(node->text[size - 1]))
         size--;
     ret_low->text = muster_memory_copy(&l->memory, node->text, size);
+    ret_low->quoted = ret_high->quoted = false; /* JSON has every range in quotes */
     ret_high->text = dots + 2;
     while (is_blank(*ret_high->text))
         ret_high->text++;

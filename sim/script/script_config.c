@@ -2,6 +2,8 @@
 /* `cluster.config` of a script: two keys are ours, all of it is the script's. */
 #include "sim/script/script_config.h"
 
+#include "config/yaml/plain_scalar.h"
+
 #include <string.h>
 
 #define MEMORY_LEAST (64 * 1024)
@@ -24,7 +26,7 @@ static int take_value(struct muster_script_config *c, const struct muster_doc *n
                    muster_doc_duration(node, 0, MUSTER_NEVER / 4, false, &v->number, &unheard) == 0;
     if (!v->is_length && (node->quoted || muster_doc_integer(node, 0, MUSTER_INTEGER_MAX,
                                                              &v->number, &unheard) != 0))
-        v->text = node->text;
+        v->text = muster_doc_truth(node) ? muster_doc_truth(node) : node->text;
     c->count++;
     return 0;
 }

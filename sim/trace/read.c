@@ -4,6 +4,7 @@
 #include "core/banned.h"
 
 #include "config/yaml/memory.h"
+#include "config/yaml/saved_text.h"
 #include "sim/trace/reader.h"
 
 #include <assert.h>
@@ -141,12 +142,17 @@ static void read_sources(struct muster_reader *r, struct muster_sources *to, jso
     json_object_foreach(json, path, text)
     {
         size_t size;
+        json_t *escaped = json_string(path); /* a path has a character for each byte, too */
+        const char *bytes = read_string(r, escaped, key, PATH_SIZE_MAX);
+        json_decref(escaped);
+        if (!bytes)
+            return;
         if (!json_is_string(text) || !muster_reader_scratch(r, json_string_length(text)) ||
             !muster_line_read_text(text, r->scratch, &size)) {
             muster_reader_fail(r, "'%s' may contain only texts", key);
             return;
         }
-        muster_source_add(to, path, (const char *)r->scratch, size);
+        muster_source_add(to, bytes, (const char *)r->scratch, size);
     }
 }
 
@@ -236,7 +242,7 @@ static bool is_intact(const struct muster_reader *r, uint64_t digest)
 {
     static const char key[] = MUSTER_TRACE_DIGEST_KEY;
     const size_t key_size = sizeof key - 1, end = r->at - 1; /* without the newline */
-    assert(r->text[end] == '\n');
+    assert(end <= r->size);
     if (end - r->start < key_size + MUSTER_TRACE_DIGEST_SIZE)
         return false;
     size_t covered = end - MUSTER_TRACE_DIGEST_SIZE;
@@ -294,21 +300,24 @@ static void read_end(struct muster_reader *r, json_t *json)
 
 /* ---- the file ---- */
 
-/* Go to the next line. False at the end; a last line without a newline is incomplete, and ignored.
- */
+/* Go to the next line that is not blank. False at the end. */
 static bool next_line(struct muster_reader *r, size_t *length)
 {
-    const char *at = r->text + r->at;
-    const char *end = r->at < r->size ? memchr(at, '\n', r->size - r->at) : NULL;
-    if (!end)
-        return false;
-    r->start = r->at;
-    *length = (size_t)(end - at);
-    r->at += *length + 1;
-    r->line++;
+    for (bool is_blank = true; is_blank;) {
+        if (r->at >= r->size)
+            return false;
+        const char *at = r->text + r->at, *end = memchr(at, '\n', r->size - r->at);
+        r->start = r->at;
+        *length = end ? (size_t)(end - at) : r->size - r->at;
+        r->at += *length + 1;
+        r->line++;
+        for (size_t i = 0; i < *length && is_blank; i++)
+            is_blank = at[i] == ' ' || at[i] == '\t';
+    }
     return true;
 }
 
+/* Null after an error; also without one for a last line that was cut off while it was written. */
 static json_t *parse_line(struct muster_reader *r, size_t length)
 {
     json_error_t error;
@@ -318,9 +327,12 @@ static json_t *parse_line(struct muster_reader *r, size_t length)
         return NULL;
     }
     json = json_loadb(r->text + r->start, length, JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &error);
-    if (!json)
-        muster_reader_fail(r, "invalid JSON at column %d: %.120s", error.column, error.text);
-    else if (!json_is_object(json))
+    const bool is_cut = r->at > r->size;
+    if (!json && !is_cut)
+        muster_reader_fail(r,
+                           "invalid JSON at column %d: %.100s; a trace has one object in each line",
+                           error.column, error.text);
+    else if (json && !json_is_object(json))
         muster_reader_fail(r, "the line is not a JSON object");
     return json;
 }
@@ -334,8 +346,8 @@ static void read_lines(struct muster_reader *r)
             return;
         }
         json_t *json = parse_line(r, length);
-        if (!r->failed) {
-            if (r->line == 1)
+        if (json && !r->failed) {
+            if (r->trace->format == 0)
                 read_header(r, json);
             else if (json_object_get(json, "end"))
                 read_end(r, json);
@@ -344,11 +356,7 @@ static void read_lines(struct muster_reader *r)
         }
         json_decref(json);
     }
-    if (!r->failed && r->trace->complete && r->at < r->size) {
-        r->line++;
-        muster_reader_fail(r, "there is more after the last line of the trace");
-    }
-    if (!r->failed && r->line == 0) {
+    if (!r->failed && r->trace->format == 0) {
         r->line = 1;
         muster_reader_fail(r, "this is not a trace: it has no complete line");
     }
@@ -399,8 +407,8 @@ static char *read_file(const char *path, size_t *size, struct muster_diagnostics
     return text;
 }
 
-struct muster_trace *muster_trace_parse(const char *path, const char *text, size_t size,
-                                        struct muster_diagnostics *d)
+static struct muster_trace *parse_utf8(const char *path, const char *text, size_t size,
+                                       struct muster_diagnostics *d)
 {
     struct muster_reader r = {.d = d, .text = text, .size = size};
     r.trace = calloc(1, sizeof *r.trace);
@@ -425,6 +433,18 @@ struct muster_trace *muster_trace_parse(const char *path, const char *text, size
         return r.trace;
     muster_trace_free(r.trace);
     return NULL;
+}
+
+struct muster_trace *muster_trace_parse(const char *path, const char *text, size_t size,
+                                        struct muster_diagnostics *d)
+{
+    const struct muster_bytes saved = {(const uint8_t *)text, size};
+    if (muster_saved_text_is_plain(saved))
+        return parse_utf8(path, text, size, d);
+    char *copy = muster_saved_text_copy(saved, &size);
+    struct muster_trace *t = parse_utf8(path, copy, size, d);
+    free(copy);
+    return t;
 }
 
 struct muster_trace *muster_trace_read(const char *path, struct muster_diagnostics *d)

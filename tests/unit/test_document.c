@@ -127,8 +127,8 @@ TEST(durations_are_exact)
         assert_true(value == good[i].value);
     }
     static const char *const bad[] = {
-        "15",  "s",   "15 s",  "-1s",   "1.s", ".5s", "1e3s",
-        "15S", "0x1", "1.5ns", "1..2s", "",    "inf", "18446744073.709551616s"};
+        "15",  "s",   "15 s",  "-1s",   ".s", "++5s", "1es",
+        "15S", "0x1", "1.5ns", "1..2s", "",   "inf",  "18446744073.709551616s"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         muster_dur value = 77;
         node.text = bad[i];

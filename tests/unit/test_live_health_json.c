@@ -276,11 +276,10 @@ TEST(text_that_is_no_json_object_is_refused)
     assert_refused("", "no valid JSON in line 1, column 0: '[' or '{' expected");
     assert_refused("[]", "no JSON object");
     assert_refused("5", "no valid JSON in line 1, column 1: '[' or '{' expected");
-    assert_refused("{\"accuracy\": NaN, }", "no valid JSON in line 1, column 16: invalid token");
+    assert_refused("{\"accuracy\": NaN, :}", "no valid JSON in line 1, column 16: invalid token");
     assert_refused("{\"accuracy\": NAN}", "no valid JSON in line 1, column 16: invalid token");
     assert_refused("{\"a\": 1, \"b\": \"\\\"NaN\"",
                    "no valid JSON in line 1, column 21: '}' expected");
-    assert_refused("\xff\xfe{", "no valid JSON: it is in UTF-16; save it as UTF-8");
     assert_refused("{\"accuracy\": 1e999}",
                    "no valid JSON in line 1, column 18: real number overflow");
     assert_refused("{\"accuracy\":\n\n 01}", "no valid JSON in line 3, column 2: invalid token");
@@ -293,6 +292,26 @@ TEST(text_that_is_no_json_object_is_refused)
     assert_int_equal(translate((struct muster_bytes){NULL, 0}), MUSTER_E_INVALID);
     assert_int_equal(translate((struct muster_bytes){(const uint8_t *)"{}\0", 3}),
                      MUSTER_E_INVALID);
+}
+
+TEST(a_file_is_read_as_editors_and_shells_save_it)
+{
+    static const char utf16[] = "\xff\xfe{\0\"\0a\0c\0c\0u\0r\0a\0c\0y\0\"\0:\0 \0001\0}\0\r\0\n";
+    assert_int_equal(translate((struct muster_bytes){(const uint8_t *)utf16, sizeof utf16}), 0);
+    assert_string_equal(room, "accuracy_ppm=1000000");
+    assert_becomes("// by hand\r\n{\"url\": \"a//b\\\"/*\", /* \" */ \"accuracy\": 0.5, // ,\r}",
+                   "accuracy_ppm=500000", "");
+}
+
+TEST(a_refusal_names_what_people_did)
+{
+    assert_refused(
+        "{\"accuracy\":\xc2\xa0 1}",
+        "no valid JSON in line 1, column 13: a non-breaking space (U+00A0); type a blank");
+    assert_refused("{\"a\": \"caf\xe9\"}", "no valid JSON in line 1, column 10: this is not UTF-8, "
+                                           "but perhaps Latin-1; save it as UTF-8");
+    assert_refused("{'a': 1}", "no valid JSON in line 1, column 2: JSON has true, false, "
+                               "null and double quotes; in Python use json.dump");
 }
 
 TEST(deep_nesting_is_refused)

@@ -77,7 +77,7 @@ TEST(policies_load_with_their_chains)
          "    escalation_chain:\n"
          "      - {action: reduce_power_load, condition: \"severity >= 0.7\", timeout: 30}\n"
          "      - action: cache_purge\n"
-         "        params: {b: [1, -2.5e3, '3', true, ~, no], a: {\"x \\\"y\\\"\": \"\\t\"}}\n"
+         "        params: {b: [1, -2.5e3, '3', true, ~, nay], a: {\"x \\\"y\\\"\": \"\\t\"}}\n"
          "  unknown_anomaly: {escalation_chain: [{action: alert_ground, timeout: 1.5s}]}\n");
     const struct muster_enhanced_config *c = &f.c.enhanced;
     SAYS_NOTHING(&f);
@@ -95,7 +95,7 @@ TEST(policies_load_with_their_chains)
     assert_int_equal(c->step[1].action, MUSTER_ACTION_CACHE_PURGE);
     assert_true(step_holds(1, 0));
     assert_string_equal(c->step[1].params,
-                        "{\"b\":[1,-2.5e3,\"3\",true,null,\"no\"],\"a\":{\"x \\\"y\\\"\":"
+                        "{\"b\":[1,-2.5e3,\"3\",true,null,\"nay\"],\"a\":{\"x \\\"y\\\"\":"
                         "\"\\u0009\"}}");
     assert_true(c->step[2].timeout == 1500 * MUSTER_MILLISECOND);
     assert_string_equal(c->step[2].params, "");

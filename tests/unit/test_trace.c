@@ -263,8 +263,8 @@ TEST(a_damaged_file_ends_in_a_complaint_or_in_less)
         t = read_text(bad, sizeof good - 1, &d);
         assert_true(t || d.errors == 1);
         muster_trace_free(t);
-        t = read_text(good, i, &d); /* and cut off there */
-        assert_true(t ? !t->complete : d.errors == 1);
+        t = read_text(good, i, &d); /* and cut off there; the last newline may be missing */
+        assert_true(t ? t->complete == (i == sizeof good - 2) : d.errors == 1);
         muster_trace_free(t);
     }
 }

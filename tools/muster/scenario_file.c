@@ -5,11 +5,12 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 bool muster_ends_with(const char *text, const char *end)
 {
     size_t n = strlen(text), m = strlen(end);
-    return n >= m && strcmp(text + n - m, end) == 0;
+    return n >= m && strcasecmp(text + n - m, end) == 0;
 }
 
 /* Fragments such as x.inc.yaml are included by scenarios. */
@@ -19,7 +20,7 @@ bool muster_may_be_scenario(const char *path)
     for (const char *const *end = ends; *end; end++) {
         const size_t stem = strlen(path) - strlen(*end);
         if (muster_ends_with(path, *end))
-            return stem < 4 || strncmp(path + stem - 4, ".inc", 4) != 0;
+            return stem < 4 || strncasecmp(path + stem - 4, ".inc", 4) != 0;
     }
     return false;
 }
@@ -39,6 +40,8 @@ bool muster_is_scenario_file(const char *path, bool configs)
         bool config = configs && muster_file_kind(doc.root) != MUSTER_FILE_SCENARIO;
         bool includes = muster_doc_get(doc.root, "include"); /* which may bring them */
         found = config || (yaml ? version || duration || includes : version && duration);
+    } else if (source) { /* a scenario with a syntax error must not be passed over */
+        found |= strstr(source->text, "version") && strstr(source->text, "duration");
     }
     muster_document_free(&doc);
     muster_sources_free(&sources);

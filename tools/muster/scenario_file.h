@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+/* Whether a name has an ending, in small letters or capitals. */
 bool muster_ends_with(const char *text, const char *end);
 /* Whether a file may be a scenario by its name: one that others include is not. */
 bool muster_may_be_scenario(const char *path);

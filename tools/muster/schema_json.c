@@ -9,8 +9,10 @@
 #include <string.h>
 
 #define VARIABLE "[$][{]" /* ${NAME} is allowed in place of any scalar */
-#define DECIMAL  "[0-9]+([.][0-9]+)?"
-#define LENGTH   DECIMAL "(ns|us|ms|s|m|h|d)"
+#define DIGITS   "([0-9]+[.]?[0-9]*|[.][0-9]+)([eE][+-]?[0-9]+)?"
+#define UNIT     "(ns|us|ms|s|m|h|d)"
+#define DECIMAL  "[+]?" DIGITS
+#define LENGTH   DECIMAL UNIT
 
 static json_t *table(const struct muster_field *fields, const void *defaults);
 
@@ -36,12 +38,30 @@ static json_t *number(const char *type, uint64_t least, uint64_t most, const cha
     return schema;
 }
 
+/* Where a text is expected, `2024` and `true` are texts, too. */
+static json_t *any_text(const char *pattern)
+{
+    json_t *schema = text("number", pattern);
+    json_array_append_new(json_object_get(schema, "type"), json_string("boolean"));
+    return schema;
+}
+
+static json_t *drift(void)
+{
+    json_t *schema = text("number", "[+-]?" DIGITS "(%|ppm)");
+    json_object_set_new(schema, "minimum", json_real(-0.5));
+    json_object_set_new(schema, "maximum", json_real(0.5));
+    return schema;
+}
+
 static json_t *words(const char *const *all)
 {
     json_t *list = json_pack("[n]");
     for (; *all; all++) {
         bool yes = strcmp(*all, "true") == 0, no = strcmp(*all, "false") == 0;
-        json_array_append_new(list, yes || no ? json_boolean(yes) : json_string(*all));
+        json_array_append_new(list, json_string(*all));
+        if (yes || no)
+            json_array_append_new(list, json_boolean(yes));
     }
     return json_pack("{s:[{s:o},o]}", "anyOf", "enum", list, text(NULL, ""));
 }
@@ -67,13 +87,13 @@ static json_t *value(const struct muster_field *f, const void *defaults)
     case MUSTER_FIELD_RANGE:
         return text(NULL, LENGTH "( *[.][.] *" LENGTH ")?");
     case MUSTER_FIELD_STEP:
-        return text(NULL, "[+-]?" LENGTH);
+        return text(NULL, "[+-]?" DIGITS UNIT);
     case MUSTER_FIELD_DRIFT:
-        return text(NULL, "[+-]?" DECIMAL "(%|ppm)");
+        return drift();
     case MUSTER_FIELD_WORD:
         return words(f->words);
     case MUSTER_FIELD_TEXT:
-        return text(NULL, f->pattern);
+        return any_text(f->pattern);
     case MUSTER_FIELD_SCALAR:
         return json_pack("{s:[s,s,s,s]}", "type", "string", "number", "boolean", "null");
     case MUSTER_FIELD_WHO:

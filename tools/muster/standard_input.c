@@ -2,6 +2,8 @@
 /* Reads standard input once, and keeps it until the program ends. */
 #include "tools/muster/standard_input.h"
 
+#include "config/yaml/saved_text.h"
+
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
@@ -47,7 +49,10 @@ static void read_input(void)
         return;
     }
     assert(input.text);
-    input.text[input.size] = 0;
+    char *saved = input.text;
+    input.text =
+        muster_saved_text_copy((struct muster_bytes){(uint8_t *)saved, input.size}, &input.size);
+    free(saved);
 }
 
 bool muster_input_is(const char *path)
