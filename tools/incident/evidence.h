@@ -21,18 +21,20 @@
 void *incident_grow(void *at, size_t count, size_t *room, size_t size);
 
 enum sighting_kind {
-    SEEN_ANSWER,     /* a request to Redis ended */
-    SEEN_POLL,       /* the leader record and the epoch, as a poll showed them */
-    SEEN_WROTE,      /* the member sent a heartbeat */
-    SEEN_READ,       /* a poll showed another member's heartbeat for the first time */
-    SEEN_STALL,      /* the member had no input from `since` to `at`, and missed a deadline */
-    SEEN_CLOCK_JUMP, /* its lease clock jumped forwards, and its wall clock did not */
-    SEEN_ELECTED,    /* it was elected, or it leads when its recording begins */
-    SEEN_LED,        /* it had a valid lease from `since` to `at` */
-    SEEN_DISK,       /* a disk operation ended */
-    SEEN_HEALTH,     /* its health source said something new; `since`: the sample before */
-    SEEN_ORDER,      /* an operator, or the health source, told it something */
-    SEEN_ACTION,     /* an attempt of an action, or a seal, ended */
+    SEEN_ANSWER,        /* a request to Redis ended */
+    SEEN_POLL,          /* the leader record and the epoch, as a poll showed them */
+    SEEN_WROTE,         /* the member sent a heartbeat */
+    SEEN_READ,          /* a poll showed another member's heartbeat for the first time */
+    SEEN_STALL,         /* the member had no input from `since` to `at`, and missed a deadline */
+    SEEN_CLOCK_JUMP,    /* its lease clock jumped forwards, and its wall clock did not */
+    SEEN_ELECTED,       /* it was elected, or it leads when its recording begins */
+    SEEN_LED,           /* it had a valid lease from `since` to `at` */
+    SEEN_DISK,          /* a disk operation ended */
+    SEEN_HEALTH,        /* its health source said something new; `since`: the sample before */
+    SEEN_ORDER,         /* an operator, or the health source, told it something */
+    SEEN_ACTION,        /* an attempt of an action, or a seal, ended */
+    SEEN_PROGRAM_START, /* of `while_leading` */
+    SEEN_PROGRAM_EXIT,  /* that program ended by itself */
 };
 
 enum answer {
@@ -92,6 +94,9 @@ struct sighting {
             enum muster_result result;
             bool is_seal;
         } action;
+        struct {
+            uint8_t code;
+        } program;
     };
 };
 

@@ -119,6 +119,7 @@ void findings_make(struct findings *f, struct evidence *e, muster_time begin, mu
     find_health(f);
     find_orders(f);
     find_action_results(f);
+    find_program_exits(f);
     find_leaderless_times(f);
     clip_timeline(f);
 }

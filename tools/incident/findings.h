@@ -81,10 +81,11 @@ void find_store_trouble(struct findings *f);
 void find_slow_links(struct findings *f);
 void find_lost_keys(struct findings *f);
 void find_disk_trouble(struct findings *f);
+void find_unrecorded_step_downs(struct findings *f);
 void find_health(struct findings *f);
 void find_orders(struct findings *f);
 void find_action_results(struct findings *f);
-void find_unrecorded_step_downs(struct findings *f);
+void find_program_exits(struct findings *f);
 void find_leaderless_times(struct findings *f);
 
 /* Add a finding without a member. The result is valid until the next one is added. */

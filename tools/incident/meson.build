@@ -12,6 +12,7 @@ incident_sources = files(
   'find_lost_keys.c',
   'find_orders.c',
   'find_process_faults.c',
+  'find_program_exits.c',
   'find_slow_links.c',
   'find_split_store.c',
   'find_store_trouble.c',

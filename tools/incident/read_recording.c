@@ -34,6 +34,7 @@ struct reader {
     muster_time awake_since;          /* the end of the last stall */
     muster_time disk_free;            /* the end of the last disk operation */
     muster_time led_since, lease_end; /* led_since 0: it does not lead */
+    muster_time program_since;        /* 0: its start is not in this file */
     muster_time sampled;
     const char *health;
     struct {
@@ -371,6 +372,11 @@ static void on_output(struct reader *r, const struct muster_record *out)
         r->lease_end = muster_time_since(out->lease_extended.until, r->life->jumped);
     else if (out->kind == NOTE(LEADER_LOST))
         end_leadership(r);
+    else if (out->kind == NOTE(PROGRAM_STARTED))
+        r->program_since = add_sighting(r, SEEN_PROGRAM_START, r->now)->at;
+    else if (out->kind == NOTE(PROGRAM_ENDED) && out->program_ended.how == MUSTER_END_EXITED)
+        add_sighting(r, SEEN_PROGRAM_EXIT, r->program_since)->program.code =
+            (uint8_t)out->program_ended.code;
     else if (out->kind == NOTE(STOPPED))
         r->life->stopped = true;
 }
