@@ -95,6 +95,9 @@ HANDLER(on_new_life, struct process, p)
     p->given_up = 0;
 }
 
+/* Until a member has joined, the others see the record of its former life, which grows too old. */
+HANDLER_DOES(on_joined, void, own, forget_subject(w, r->process))
+
 /* A new leader may have read of what others had prepared, and not that they have given it up. */
 HANDLER(on_inherited, void, own)
 {
@@ -174,6 +177,7 @@ static void judge_waiting(struct muster_world *w, uint32_t process, uint32_t sub
     const struct process *p = muster_state_of(w, process);
     const struct muster_config *c = muster_check_config_of(w, process);
     if (p->until[subject] == 0 || !muster_is_up(w, subject) ||
+        muster_world_observed(w, subject)->joined == 0 ||
         !((const struct process *)muster_state_of(w, subject))->is_ill ||
         muster_check_free_since(w, process, MUSTER_ACTION_SAFE_MODE) == MUSTER_NEVER)
         return;
@@ -256,6 +260,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEDGER_INHERITED), on_inherited},
+    {NOTE(JOINED), on_joined},
     {INPUT(COMMAND), on_command},
     {EVENT(HEALTH_SET), on_health_set},
     {EVENT(DISK_FAULT), on_disk_fault},
