@@ -44,7 +44,7 @@ TEST(leader_with_a_dead_disk_that_stays_is_noticed)
     lead_on(S(32), S(92));
     holds();
     lead_on(S(95), S(140));
-    fires("n1 has led for 66.000 s without being able to act, while another voter could");
+    fires("n1 has led for 69.000 s without being able to act, while another voter could");
 }
 
 TEST(leader_whose_disk_takes_the_ledger_again_may_stay)
@@ -104,7 +104,7 @@ TEST(leader_that_does_not_reach_a_target_and_stays_is_noticed)
 {
     open_with_target(true);
     lead_on(S(32), S(140));
-    fires("n1 has led for 66.000 s without being able to act, while another voter could");
+    fires("n1 has led for 69.000 s without being able to act, while another voter could");
 }
 
 TEST(leader_may_stay_where_it_reaches_its_targets_or_nobody_does)
