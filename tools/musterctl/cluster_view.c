@@ -41,24 +41,8 @@ static struct ctl_word program_word(const json_t *status)
     return w;
 }
 
-void ctl_show_members(const struct ctl_survey *s, const json_t *answer)
-{
-    struct ctl_table table = {0};
-    const json_t *members = json_object_get(answer, "members");
-    show_heading(answer);
-    ctl_table_add(&table, "MEMBER", "ROLE", "STATE", "VOTER", "HEALTH", "SILENT", "PROGRAM");
-    for (size_t i = 0; i < json_array_size(members); i++) {
-        const json_t *m = json_array_get(members, i);
-        ctl_table_add(&table, ctl_text(m, "name"), ctl_text(m, "role"), ctl_text(m, "state"),
-                      is_true(m, "voter") ? "yes" : "no",
-                      ctl_text(json_object_get(m, "health"), "class"),
-                      ctl_duration(m, "silent_seconds").text,
-                      program_word(ctl_survey_status_of(s, ctl_text(m, "name"))).text);
-    }
-    ctl_table_print(&table);
-}
-
-void ctl_show_recovery(const char *heading, const json_t *status)
+/* Print one line on the cluster's recovery, from an answer of /status. */
+static void show_recovery(const char *heading, const json_t *status)
 {
     char room[2048];
     struct muster_text t = muster_text_in(room, sizeof room);
@@ -81,6 +65,24 @@ void ctl_show_recovery(const char *heading, const json_t *status)
         muster_text_add(&t, action ? action : "-");
     }
     ctl_say("%s%s", heading, room);
+}
+
+void ctl_show_members(const struct ctl_survey *s, const json_t *answer)
+{
+    struct ctl_table table = {0};
+    const json_t *members = json_object_get(answer, "members");
+    show_heading(answer);
+    ctl_table_add(&table, "MEMBER", "ROLE", "STATE", "VOTER", "HEALTH", "SILENT", "PROGRAM");
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        const json_t *m = json_array_get(members, i);
+        ctl_table_add(&table, ctl_text(m, "name"), ctl_text(m, "role"), ctl_text(m, "state"),
+                      is_true(m, "voter") ? "yes" : "no",
+                      ctl_text(json_object_get(m, "health"), "class"),
+                      ctl_duration(m, "silent_seconds").text,
+                      program_word(ctl_survey_status_of(s, ctl_text(m, "name"))).text);
+    }
+    ctl_table_print(&table);
+    show_recovery("recovery: ", ctl_survey_status_of(s, ctl_text(answer, "member")));
 }
 
 void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
@@ -107,7 +109,7 @@ void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
     if (has(answer, "program"))
         ctl_say("program   %s; %s failures in a row", program_word(answer).text,
                 ctl_count(json_object_get(answer, "program"), "failures").text);
-    ctl_show_recovery("recovery  ", answer);
+    show_recovery("recovery  ", answer);
     ctl_say("daemon    version %s, up for %s, log level %s", ctl_text(answer, "version"),
             ctl_duration(answer, "uptime_seconds").text, ctl_text(answer, "log_level"));
 }

@@ -12,7 +12,4 @@ void ctl_show_why_not(const struct ctl_survey *s, const json_t *answer);
 void ctl_show_consensus(const struct ctl_survey *s, const json_t *answer);
 void ctl_show_history(const struct ctl_survey *s, const json_t *answer);
 
-/* Print one line on the cluster's recovery, from an answer of /status. */
-void ctl_show_recovery(const char *heading, const json_t *status);
-
 #endif

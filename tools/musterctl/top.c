@@ -77,7 +77,6 @@ static void show_picture(struct top *t, const json_t *members)
 {
     note_changes(t, members);
     ctl_show_members(t->survey, members);
-    ctl_show_recovery("recovery: ", ctl_survey_status_of(t->survey, ctl_text(members, "member")));
     if (json_array_size(t->changes) > 0)
         (void)putchar('\n');
     for (size_t i = 0; i < json_array_size(t->changes); i++)
