@@ -3,6 +3,7 @@
 #include "reports/story/teller.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* ---- reading an entry ---- */
 
@@ -203,6 +204,16 @@ static const char *disk_words(struct teller *t, const struct fault *f, const cha
     return tell(t, "the disk of %s: %s", who, fault);
 }
 
+static const char *reset_words(struct teller *t, const struct fault *f, const char *who,
+                               bool several)
+{
+    const bool subscription = strcmp(text_at(f, "connection"), "subscription") == 0;
+    const bool silent = strcasecmp(text_at(f, "silent"), "true") == 0;
+    return tell(t, "%s %s %s%s %s the store%s", who, several ? "lose their" : "loses its",
+                subscription ? "subscription" : "connection", several ? "s" : "",
+                subscription ? "at" : "to", silent ? " without being told" : "");
+}
+
 const char *fault_words(struct teller *t, const struct fault *f)
 {
     /* What happens to one member, and to several. */
@@ -216,7 +227,6 @@ const char *fault_words(struct teller *t, const struct fault *f)
         {"slow", "is slow", "are slow"},
         {"stop", "is stopped", "are stopped"},
         {"twin", "has a twin: a second process of its name", "have twins"},
-        {"reset", "loses its connection to the store", "lose their connections to the store"},
         {"step_down", "is told to step down", "are told to step down"},
         {"pause_recovery", "is told to pause or resume recovery", "are told to pause recovery"},
         {"work", "gets a job", "get a job"},
@@ -245,6 +255,8 @@ const char *fault_words(struct teller *t, const struct fault *f)
                                 : tell(t, "the health of %s changes", who);
     if (strcmp(f->verb, "disk") == 0)
         return disk_words(t, f, n > 0 ? who : "somebody", n > 1);
+    if (strcmp(f->verb, "reset") == 0 && n > 0)
+        return reset_words(t, f, who, n > 1);
     if (strcmp(f->verb, "name") == 0)
         return tell(t, "%s is named '%s' in this scenario", who, text_at(f, "as"));
     if (strcmp(f->verb, "switchover") == 0)

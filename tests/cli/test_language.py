@@ -38,6 +38,13 @@ class Language(Case):
         first, second = self.times("fired")
         self.assertAlmostEqual(second - first, 10)
 
+    def test_the_story_tells_a_silent_reset_from_another(self):
+        self.timeline("at: 30s, reset: n1",
+                      "at: 40s, reset: n2, silent: true, connection: subscription")
+        story = self.run_("run", "x.yaml", "-v", program="muster").stdout
+        self.assertIn("n1 loses its connection to the store\n", story)
+        self.assertIn("n2 loses its subscription at the store without being told", story)
+
     def test_every_verb_can_be_repeated(self):
         for verb in ("crash: n1, for: 1s", "pause: n1, for: 1s", "slow: n1, by: 5ms, for: 1s",
                      "stop: n1, for: 9s", "partition: [[n1], [store]], for: 1s", "reset: n1",
