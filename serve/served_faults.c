@@ -2,6 +2,8 @@
 /* What goes wrong with a served store: the store faults of scenarios, as clients meet them. */
 #include "serve/server.h"
 
+#include "sim/redis/identity.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -33,6 +35,12 @@ static void replace(struct server *s, enum muster_served_copy with, struct clien
     muster_served_replace(&s->store, with);
 }
 
+/* Not after a failover: the replica has been running all the time. */
+static void reset_uptime(struct server *s)
+{
+    muster_redis_reset_uptime(s->store.redis, muster_served_now(&s->store));
+}
+
 static void come_back(struct server *s)
 {
     if (!s->faults.down)
@@ -40,6 +48,7 @@ static void come_back(struct server *s)
     s->faults.down = false;
     s->faults.downed_by = NULL;
     s->faults.until[MUSTER_STORE_CRASH] = 0;
+    reset_uptime(s);
     server_listen_again(s);
 }
 
@@ -114,6 +123,7 @@ static const char *strike(struct server *s, const struct muster_fault_order *o)
         break;
     case MUSTER_STORE_RESTART:
         replace(s, o->word ? MUSTER_COPY_NONE : MUSTER_COPY_ON_DISK, o->by);
+        reset_uptime(s);
         come_back(s);
         break;
     case MUSTER_STORE_FAILOVER:
@@ -129,6 +139,7 @@ static const char *strike(struct server *s, const struct muster_fault_order *o)
     case MUSTER_STORE_RESTORE:
         replace(s, s->store.copy[MUSTER_COPY_ASIDE].exists ? MUSTER_COPY_ASIDE : MUSTER_COPY_NONE,
                 o->by);
+        reset_uptime(s);
         break;
     case MUSTER_STORE_ANSWER:
         muster_redis_set_mode(s->store.redis, muster_redis_mode_that_answers(o->word));

@@ -6,6 +6,7 @@
 #include "serve/served_store.h"
 
 #include "serve/key_events.h"
+#include "sim/redis/identity.h"
 
 #include <string.h>
 #include <sys/mman.h>
@@ -79,6 +80,7 @@ int muster_served_open(struct muster_served_store *s)
     clock_gettime(CLOCK_REALTIME, &wall);
     s->started_ms = (uint64_t)wall.tv_sec * 1000 + (uint64_t)wall.tv_nsec / 1000000;
     s->started_ns = monotonic_ns();
+    muster_redis_set_run_id(s->redis, s->started_ns);
     if (open_writer(&s->out.reply) && open_writer(&s->out.stream) && open_writer(&s->out.pushes))
         return 0;
     muster_served_close(s);
@@ -170,6 +172,7 @@ int muster_served_copy(struct muster_served_store *s, enum muster_served_copy wh
 
 void muster_served_replace(struct muster_served_store *s, enum muster_served_copy which)
 {
+    muster_redis_set_run_id(s->redis, monotonic_ns());
     if (which == MUSTER_COPY_NONE)
         muster_served_operate(s, (const char *const[]){"FLUSHALL", NULL});
     else if (which < MUSTER_COPIES && s->copy[which].exists)

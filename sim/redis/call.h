@@ -83,10 +83,11 @@ struct muster_redis {
     struct muster_redis_client *clients;
     struct muster_redis_script *scripts;
     uint64_t scripts_loaded;
-    bool ending;                   /* a client has begun to end */
-    bool shut;                     /* by SHUTDOWN */
-    uint64_t saved_ms;             /* when SAVE was said last */
-    uint64_t since_ms;             /* of its first command */
+    bool ending;       /* a client has begun to end */
+    bool shut;         /* by SHUTDOWN */
+    uint64_t saved_ms; /* when SAVE was said last */
+    uint64_t since_ms; /* of its first command, or of its restart */
+    uint64_t run_id;
     uint64_t connected;            /* clients so far */
     uint64_t commands;             /* the same */
     uint64_t next_timeout;         /* of those who wait; may be too early */

@@ -1,16 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* INFO: the fields that clients and libraries read. */
+#include "sim/redis/identity.h"
 #include "sim/redis/session.h"
+
+void muster_redis_set_run_id(struct muster_redis *r, uint64_t run_id)
+{
+    r->run_id = run_id;
+}
+
+void muster_redis_reset_uptime(struct muster_redis *r, uint64_t now_ms)
+{
+    r->since_ms = now_ms;
+    r->saved_ms = 0;
+    r->commands = 0;
+}
 
 static void print_server(struct muster_call *c)
 {
     const struct muster_redis *r = c->r;
+    const uint64_t uptime_ms = r->now_ms > r->since_ms ? r->now_ms - r->since_ms : 0;
     muster_reply_print(c,
                        "redis_version:" MUSTER_REDIS_VERSION "\r\nredis_mode:standalone\r\n"
-                       "os:Linux\r\narch_bits:64\r\nrun_id:%040d\r\n"
+                       "os:Linux\r\narch_bits:64\r\nrun_id:%040llx\r\n"
                        "server_time_usec:%llu\r\nuptime_in_seconds:%llu\r\nhz:10\r\n",
-                       0, (unsigned long long)r->now_ms * 1000,
-                       (unsigned long long)(r->now_ms - r->since_ms) / 1000);
+                       (unsigned long long)r->run_id, (unsigned long long)r->now_ms * 1000,
+                       (unsigned long long)uptime_ms / 1000);
 }
 
 static void print_clients(struct muster_call *c)

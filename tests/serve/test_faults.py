@@ -54,6 +54,26 @@ class Orders(Case):
         self.order("MUSTER.ADVANCE", "-1h")
         self.assertAlmostEqual(int(self.tester.ask("TIME")[0]), before - 3600, delta=5)
 
+    def identity(self):
+        fields = dict(line.split(":", 1) for line in self.tester.ask("INFO", "server").split()
+                      if ":" in line)
+        self.assertRegex(fields["run_id"], "^[0-9a-f]{40}$")
+        return fields["run_id"], int(fields["uptime_in_seconds"])
+
+    def test_info_tells_of_a_restart(self):
+        seen = {self.identity()[0]}
+        for orders, is_young in ((["RESTART"], True), (["FAILOVER"], False),
+                                 (["CRASH", "ADVANCE 1h", "RESTART"], True)):
+            self.order("MUSTER.ADVANCE", "1h")
+            for order in orders:
+                self.order(*f"MUSTER.{order}".split())
+            run_id, uptime = self.identity()
+            self.assertNotIn(run_id, seen)
+            self.assertEqual(uptime < 3600, is_young, orders)
+            seen.add(run_id)
+        self.order("MUSTER.ADVANCE", "-1h")
+        self.assertEqual(self.identity(), (run_id, 0))
+
     def test_a_replica_that_lags_behind_takes_over(self):
         self.client.ask("SET", "old", "1")
         sha = self.client.ask("SCRIPT", "LOAD", "return 1")
