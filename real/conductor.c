@@ -256,6 +256,8 @@ void conduct(const struct muster_real_request *request, const char *folder,
     muster_world_finish(run->world, &result->verdict);
     result->verdict.hash = c->hash;
     result->late = c->late;
+    if (run->member_kind == &service_members && result->verdict.code != MUSTER_RUN_INTERNAL)
+        service_name_unmatched(run->members, result->unmatched, sizeof result->unmatched);
     const int error = muster_trace_close(c->trace, &result->verdict);
     if (error)
         cannot_write_trace(&result->verdict, request->trace, -error);

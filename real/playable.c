@@ -147,10 +147,24 @@ static const char *why_not_entry(const struct muster_scenario *s, const struct m
 
 /* ---- the rest of a scenario ---- */
 
+/* The other properties read the config and the notes of `process: muster`. */
+static bool can_judge_service(const struct muster_property *property)
+{
+    for (const struct muster_property *const *own = muster_service_properties; *own; own++)
+        if (*own == property)
+            return true;
+    return property == &muster_check_one_leader;
+}
+
 static const char *why_not_service(const struct muster_scenario *s)
 {
     if (s->target_count > 0 || s->health_count > 0)
         return "a program of your own knows neither `targets` nor `health`";
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (!can_judge_service(s->properties[i].property))
+            return "a program of your own tells of no epochs, leases or actions; did you mean "
+                   "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs` and "
+                   "`check`";
     for (uint32_t i = 0; i < s->property_count; i++)
         if (s->properties[i].property == &muster_check_one_leader &&
             service_config_of(s)->leads.key)

@@ -26,7 +26,8 @@ struct muster_real_request {
 
 struct muster_real_result {
     struct muster_verdict verdict;
-    muster_dur late; /* real time: the longest that the machine kept muster itself waiting */
+    muster_dur late;     /* real time: the longest that the machine kept muster itself waiting */
+    char unmatched[256]; /* names the patterns that matched no line; empty: there is none */
 };
 
 /* A table, so that the command line can be linked without this folder and libuv. */

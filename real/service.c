@@ -163,12 +163,15 @@ static void on_line(void *cookie, const char *line)
     text.size = text.size < LINE_KEPT ? text.size : LINE_KEPT;
     if (m->lines++ < LINES_KEPT)
         service_note(m, MUSTER_SERVICE_PRINTED, text);
-    if (matches(&m->until, config->leads.until, line))
-        service_believes(m, false);
-    else if (matches(&m->leads, config->leads.output, line))
-        service_believes(m, true);
+    const bool until = matches(&m->until, config->leads.until, line),
+               leads = matches(&m->leads, config->leads.output, line);
+    m->service->has_matched.until |= until;
+    m->service->has_matched.leads |= leads;
+    if (until || leads)
+        service_believes(m, !until);
     if (!config->acts || regexec(&m->acts, line, 2, found, 0) != 0)
         return;
+    m->service->has_matched.acts = true;
     struct muster_bytes job = {0};
     if (found[1].rm_so >= 0)
         job = (struct muster_bytes){text.at + found[1].rm_so,
@@ -176,6 +179,27 @@ static void on_line(void *cookie, const char *line)
     service_note(m, MUSTER_SERVICE_JOB_DONE, job);
     if (!config->leads.url)
         service_is_awake(m);
+}
+
+static void add_unmatched(char *text, size_t size, const char *key, const char *pattern)
+{
+    const size_t used = strlen(text);
+    if (pattern)
+        (void)snprintf(text + used, size - used, "%s %s '%.60s'",
+                       used ? ", nor" : "no line matched", key, pattern);
+}
+
+void service_name_unmatched(const void *self, char *text, size_t size)
+{
+    const struct service *s = self;
+    const struct muster_service_config *config = s->run->scenario->config;
+    text[0] = 0;
+    if (!s->has_matched.leads)
+        add_unmatched(text, size, "leads.output", config->leads.output);
+    if (!s->has_matched.until)
+        add_unmatched(text, size, "leads.until", config->leads.until);
+    if (!s->has_matched.acts)
+        add_unmatched(text, size, "acts.output", config->acts);
 }
 
 /* The pipes do not tell which line was first. Leaders are read first, so that a handover that has

@@ -7,4 +7,8 @@
 
 extern const struct member_kind service_members;
 
+/* Write which patterns of the config have matched no line so far; leaves `text` empty if all have.
+ * `self` is what service_members.open has returned. */
+void service_name_unmatched(const void *self, char *text, size_t size);
+
 #endif

@@ -52,6 +52,9 @@ struct service {
         struct muster_buffer value; /* as it was last read */
         muster_time next;           /* when it is read again */
     } key;
+    struct {
+        bool leads, until, acts;
+    } has_matched; /* a line of any member */
 };
 
 /* --- service_state.c --- */

@@ -54,6 +54,13 @@ void load_configs(struct loader *l, const struct muster_doc *cluster)
     const struct muster_doc *config = muster_field_value(cluster, "config");
     const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
     bool own = strcmp(process->name, "muster") == 0;
+    const struct muster_doc *run = muster_field_value(config, "run");
+    if (own && run) {
+        COMPLAIN(l, run->key_mark,
+                 "unknown key 'run'; to run a program of your own, add 'process: command' to "
+                 "'cluster'");
+        config = NULL; /* its other keys are that program's, too */
+    }
     if (own) /* another's `include` means what that process says */
         config = muster_config_include(config, &reading);
     uint32_t errors = l->d->errors;

@@ -124,6 +124,18 @@ static void use_defaults(struct loader *l, struct muster_property_use *all)
         use(l, all, *p);
 }
 
+/* Real programs that tell what they believe are judged by `one_leader`. A file that expects a
+ * failure is not: two leaders would end its runs before that failure. */
+static void use_one_leader(struct loader *l, struct muster_property_use *all)
+{
+    if (l->s->process != &muster_process_command || l->s->expect_failure)
+        return;
+    const struct muster_service_config *c = l->s->config;
+    const struct muster_property *one_leader = find_property(l, "one_leader");
+    if (one_leader && (c->leads.output || c->leads.url))
+        use(l, all, one_leader);
+}
+
 /* PROPERTY, or {PROPERTY: sometimes}. */
 static void load_expected_failure(struct loader *l, const struct muster_doc *root,
                                   struct muster_property_use *all)
@@ -153,6 +165,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
     load_list(l, root, "eventually", MUSTER_LIVENESS, all);
     load_assumptions(l, root);
     load_expected_failure(l, root, all);
+    use_one_leader(l, all);
     if (l->s->property_count > MUSTER_JUDGED_MAX)
         COMPLAIN(l, root->mark,
                  "%u properties are to be judged, and %d is the most: name fewer, or "

@@ -263,8 +263,42 @@ static void load_of(struct loader *l, const struct muster_doc *node, struct must
         COMPLAIN(l, of->key_mark, "'of' needs 'when: EVENT' or 'whenever: EVENT'");
 }
 
+static bool is_text(const struct muster_doc *node, const char *text)
+{
+    return node && node->kind == MUSTER_NODE_SCALAR && strcmp(node->text, text) == 0;
+}
+
+/* Whether a value is "store" or "redis", and no member or binding has that name. */
+static bool means_store(const struct loader *l, const struct muster_doc *value)
+{
+    return (is_text(value, "store") || is_text(value, "redis")) &&
+           find_member(l->s, value->text) == MUSTER_ANY &&
+           find_binding(l, value->text) == MUSTER_ANY;
+}
+
+/* Propose `store: restart` for `redis: restart` and `restart: store`. True after a complaint. */
+static bool complain_of_store_fault(struct loader *l, const struct muster_doc *node)
+{
+    for (const struct muster_doc *one = node->first; one; one = one->next) {
+        const bool is_fault = strcmp(one->key, "restart") == 0 || strcmp(one->key, "crash") == 0;
+        if (is_fault && means_store(l, one)) {
+            COMPLAIN(l, one->mark, "'%s' is for members; did you mean 'store: %s'?", one->key,
+                     one->key);
+            return true;
+        }
+        if (strcmp(one->key, "redis") == 0) {
+            COMPLAIN(l, one->key_mark, "unknown key 'redis', did you mean 'store: %.40s'?",
+                     one->kind == MUSTER_NODE_SCALAR ? one->text : "restart");
+            return true;
+        }
+    }
+    return false;
+}
+
 static uint32_t load_verb(struct loader *l, const struct muster_doc *node, struct muster_entry *e)
 {
+    if (complain_of_store_fault(l, node))
+        return 1;
     uint32_t errors = l->d->errors;
     const struct muster_timeline_verb *v = find_verb(l, node, &e->verb);
     if (!v) {

@@ -32,6 +32,46 @@ class Mistakes(RealCase):
         self.write("", {"leads": {"key": "k"}}, always=["one_leader"])
         self.assertIn("`one_leader` could not fail", self.play(65))
 
+    def test_a_property_of_epochs_is_refused(self):
+        self.write("", {"leads": {"output": "a"}}, always=["one_leader_per_epoch"])
+        self.assertIn("did you mean `one_leader`?", self.play(65))
+
+    def test_the_process_is_forgotten(self):
+        self.write("", cluster={"config": {"run": ["sh"], "leads": {"output": "a"}}})
+        output = self.muster(65, "lint", "x.yaml")
+        self.assertIn("add 'process: command'", output)
+        self.assertEqual(output.count("error:"), 1, output)
+
+    def test_a_fault_of_redis_in_other_words(self):
+        for entry, meant in (({"redis": "restart"}, "restart"), ({"restart": "store"}, "restart"),
+                             ({"crash": "redis"}, "crash")):
+            self.write("", timeline=[{"at": "1s", **entry}])
+            self.assertIn(f"did you mean 'store: {meant}'?", self.muster(65, "lint", "x.yaml"))
+        self.write("", nodes=["redis"], timeline=[{"at": "1s", "crash": "redis"}])
+        self.muster(0, "lint", "x.yaml")
+
+    def test_two_leaders_fail_without_always(self):
+        self.write("echo a; sleep 600", {"leads": {"output": "a"}}, 2)
+        output = self.play(1)
+        self.assertIn("one_leader violated", output)
+        self.assertNotIn("no line matched", output)
+
+    def test_two_leaders_do_not_hide_an_expected_failure(self):
+        self.write('echo a; ask INCR n; until [ "$(ask GET n)" = 2 ]; do sleep 0.1; done; '
+                   "echo job 1; sleep 600",
+                   {"leads": {"output": "a"}, "acts": {"output": "job (1)"}}, 2,
+                   expect_failure="no_job_twice")
+        self.play(0)
+
+    def test_patterns_that_matched_nothing_are_named(self):
+        self.write("echo a; sleep 600",
+                   {"leads": {"output": "a", "until": "b"}, "acts": {"output": "c"}}, 2)
+        self.assertIn("no line matched leads.until 'b', nor acts.output 'c'", self.play(1))
+
+    def test_a_crash_shows_the_error_above_its_stack(self):
+        self.write("echo TypeError; seq 30; exit 1")
+        self.assertRegex(self.play(1), "The last lines of n1:\n.* n1 . TypeError")
+
     def test_a_missing_program(self):
         self.write("", {"run": ["./nothing"]})
         self.assertIn("cannot start './nothing' in '.': No such file", self.play(1))

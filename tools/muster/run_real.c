@@ -16,6 +16,7 @@
 #define DAEMONS      16 /* the same of musterd */
 #define LATE_NOTABLE (200 * MUSTER_MILLISECOND)
 #define LINES_SHOWN  8
+#define CRASH_LINES  40 /* of a member that has failed: an error and its stack */
 #define LINE_INDENT  "    "
 
 static const struct muster_real_runner *runner;
@@ -103,11 +104,27 @@ static bool is_trace_wanted(const struct muster_run_request *r, bool is_first)
     return r->html || (r->verbose && is_first);
 }
 
+/* Add to the reason of a failure what else may have caused it. */
+static void add_hints(struct muster_run_result *result, const struct muster_real_result *real)
+{
+    char late[32];
+    size_t used = strlen(result->text);
+    if (real->unmatched[0])
+        snprintf(result->text + used, sizeof result->text - used, "\n%s", real->unmatched);
+    if (real->late < LATE_NOTABLE)
+        return;
+    used = strlen(result->text);
+    muster_report_duration(real->late, late, sizeof late);
+    snprintf(result->text + used, sizeof result->text - used,
+             "\nthe machine was busy: it kept muster itself waiting for %s, and maybe members, too",
+             late);
+}
+
 void muster_real_runs_play(const struct muster_real_runs *x, const struct muster_scenario *scenario,
                            const struct muster_report_scenario *s, uint64_t seed,
                            struct muster_run_result *result)
 {
-    char path[PATH_MAX], late[32];
+    char path[PATH_MAX];
     struct muster_real_result real;
     const struct muster_real_request request = {scenario, seed, &x->folder, path};
     const muster_time before = muster_runner_now();
@@ -122,13 +139,8 @@ void muster_real_runs_play(const struct muster_real_runs *x, const struct muster
         unlink(path);
     else if (x->request->trace_dir && access(path, R_OK) == 0)
         snprintf(result->trace, sizeof result->trace, "%.*s", (int)sizeof result->trace - 1, path);
-    if (result->code == MUSTER_REPORT_PASSED || real.late < LATE_NOTABLE)
-        return;
-    const size_t used = strlen(result->text);
-    muster_report_duration(real.late, late, sizeof late);
-    snprintf(result->text + used, sizeof result->text - used,
-             "\nthe machine was busy: it kept muster itself waiting for %s, and maybe members, too",
-             late);
+    if (result->code != MUSTER_REPORT_PASSED)
+        add_hints(result, &real);
 }
 
 /* ---- after the runs ---- */
@@ -165,19 +177,35 @@ static void print_line(FILE *out, const struct muster_trace *t, const struct mus
     fputc('\n', out);
 }
 
+/* The member that has failed `service_runs`, or MUSTER_ANY. */
+static uint32_t find_failed_member(const struct muster_trace *t)
+{
+    for (size_t i = 0; i < t->count; i++)
+        if (t->records[i].kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED)
+            return t->records[i].process;
+    return MUSTER_ANY;
+}
+
+static bool is_line_of(const struct muster_record *r, uint32_t member)
+{
+    return r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED &&
+           (member == MUSTER_ANY || r->process == member);
+}
+
 static void print_last_lines(FILE *out, const struct muster_trace *t, uint32_t width)
 {
-    const uint16_t printed = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
     size_t first = t->count;
     uint32_t lines = 0;
     if (strcmp(t->process, muster_process_command.name) != 0)
         return;
-    while (first > 0 && lines < LINES_SHOWN)
-        lines += t->records[--first].kind == printed;
+    const uint32_t member = find_failed_member(t);
+    while (first > 0 && lines < (member == MUSTER_ANY ? LINES_SHOWN : CRASH_LINES))
+        lines += is_line_of(&t->records[--first], member);
     if (lines > 0)
-        fputs("\n" LINE_INDENT "The last lines of the members:\n", out);
+        fprintf(out, "\n" LINE_INDENT "The last lines of %s:\n",
+                member == MUSTER_ANY ? "the members" : t->names[member]);
     for (size_t i = first; i < t->count; i++)
-        if (t->records[i].kind == printed)
+        if (is_line_of(&t->records[i], member))
             print_line(out, t, &t->records[i], width);
 }
 
