@@ -92,7 +92,8 @@ class Export(Case):
     def test_a_reset_ends_connections_and_new_ones_open(self):
         self.export("lock-1.jsonl", "-o", "x.pcapng")
         self.assertEqual(len(self.packets("x.pcapng", "tcp.flags.reset==1", "frame.number")), 3)
-        self.assertEqual(len(self.packets("x.pcapng", "tcp.flags==2", "frame.number")), 4)
+        # The two followers connect again; then one of them leads, too, and the run is over.
+        self.assertEqual(len(self.packets("x.pcapng", "tcp.flags==2", "frame.number")), 3 + 2)
 
     # ---- Perfetto ----
 
