@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 # Functions for the scripts in this folder: they find the source tree, install packages and build.
 # A script in this folder sources it after `set -eu`.
 

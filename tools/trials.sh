@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=sh
 # Functions for the scripts that try muster away from this checkout: in other projects, and in bare
 # roots of Debian. Such a script sources it after lib.sh.
 #
