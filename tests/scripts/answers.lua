@@ -36,12 +36,16 @@ answer, why = redis("GET", "k")
 same(answer, nil)
 same(why, "connection refused")
 sleep(1000)
+same(redis("PING"), "PONG")
 cut_me()
 local before = now()
 answer, why = redis("GET", "k")
 same(answer, nil)
 same(why, "timeout")
 same(now() - before, 200)
+sleep(300) -- no late answer comes either, so the connection is given up
+answer, why = redis("GET", "k")
+same(why, "connection refused") -- it was never sent
 
 -- Errors can be caught, also around what waits.
 local good, text = pcall(function() sleep(5) error("away", 0) end)
