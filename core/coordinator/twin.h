@@ -20,7 +20,8 @@
  * still.
  *
  * Two twins that write and read at the same pace may each read only their own record. So a process
- * that stalled or lost the store asks for a vote_ttl even if it sees no foreign record. */
+ * that stalled or lost the store asks for a vote_ttl even if it sees no foreign record. One that
+ * had lost its subscription asks once, as soon as it hears the channel again. */
 #ifndef MUSTER_CORE_COORDINATOR_TWIN_H
 #define MUSTER_CORE_COORDINATOR_TWIN_H
 
