@@ -95,8 +95,9 @@ HANDLER(on_new_life, struct process, p)
     p->given_up = 0;
 }
 
-/* Until a member has joined, the others see the record of its former life, which grows too old. */
-HANDLER_DOES(on_joined, void, own, forget_subject(w, r->process))
+/* The others may not have seen this member as sick for a while: it had not joined yet, or its
+ * health source had not answered. */
+HANDLER_DOES(on_seen_anew, void, own, forget_subject(w, r->process))
 
 /* A new leader may have read of what others had prepared, and not that they have given it up. */
 HANDLER(on_inherited, void, own)
@@ -260,7 +261,8 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEDGER_INHERITED), on_inherited},
-    {NOTE(JOINED), on_joined},
+    {NOTE(JOINED), on_seen_anew},
+    {NOTE(HEALTH), on_seen_anew},
     {INPUT(COMMAND), on_command},
     {EVENT(HEALTH_SET), on_health_set},
     {EVENT(DISK_FAULT), on_disk_fault},
