@@ -13,7 +13,7 @@ health:
   n1: [{at: 30s, failed_components: 2}]
   n2: [{at: 30s, failed_components: 2}, {at: 36s, failed_components: 0}]
 timeline:
-  - {at: 31s, link: n2-store, latency: 25s}
+  - {at: 34500ms, link: n2-store, latency: 25s}
   - {at: 35900ms, crash: n2}
   - {at: 36s, link: n2-store, latency: 1ms}
   - {at: 37s, restart: n2}
