@@ -16,7 +16,7 @@ timeline:
   - {at: 85s, stop: n3, for: 35s}
   - {at: 90s, switchover: n1, optional: true}
   - {at: 120s, crash: n2, disk: lost}
-  - {at: 120s, partition: [[store], [n1]], one_way: true, for: 54s}
+  - {at: 120s, link: n1-store, latency: 950ms, for: 54s}  # its requests arrive; the answers are too late for it
   - {at: 120100ms, store: evict, key: leader}
   - {at: 121s, restart: n2}
   - {at: 122s, voter_init: n2, floor: 50}
