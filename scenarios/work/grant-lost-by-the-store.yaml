@@ -13,5 +13,6 @@ cluster:
 store: {persistence: everysec}
 timeline:
   - {at: 2s, work: {id: w388, action: cache_purge}, on: any, every: 50ms, count: 2}
+  - {at: 3.6s, store: reset}
   - {at: 4.5s, for: 1s, store: crash}
   - {at: 5s, for: 5s, pause: leader}
