@@ -229,7 +229,7 @@ static void warn_of_lone_key(struct builder *b, const struct frame *f, const yam
                                 : "put a text with a ',' in quotes");
 }
 
-/* What is valid YAML, and seldom meant. */
+/* Forms that are valid YAML, but seldom meant. */
 static void check_plain_value(struct builder *b, const yaml_event_t *e, struct muster_mark mark,
                               const char *text)
 {

@@ -52,7 +52,7 @@ static void explain_bytes(const yaml_parser_t *p, const struct muster_source *so
         muster_refuse(d, mark, "a control character (U+%04X); delete it", (unsigned)character);
 }
 
-/* What is wrong with a line, wherever in it the parser stopped; null: nothing that is known. */
+/* The mistake in a line, wherever in it the parser stopped; null: no known one. */
 static const char *explain_line(const struct spot *s)
 {
     const char *first = s->line + strspn(s->line, " \t");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What libyaml is given of a source, and what its errors mean. Only for config/yaml. */
+/* The text that libyaml gets of a source, and the meaning of its errors. Only for config/yaml. */
 #ifndef MUSTER_CONFIG_YAML_YAML_TEXT_H
 #define MUSTER_CONFIG_YAML_YAML_TEXT_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What follows from a snapshot, for all the forms in which it is shown. */
+/* Facts derived from a snapshot, for all the forms in which it is shown. */
 #include "live/admin/admin_snapshot.h"
 
 #include <stdlib.h>
