@@ -264,6 +264,7 @@ TEST_BETWEEN(set_up_name, tear_down_name,
     open_store();
     host_ask(&f.host, 1, "PING", SHORT);
     host_wait(&f.host, 1);
+    host_wait_remarks(&f.host, "store_refused ", 1); /* the attempt ends after its request */
     sem_post(&name.go);
     host_let(&f.host, 20);
     assert_int_equal(f.server.accepted, 0); /* nobody asks, nobody connects */
