@@ -9,7 +9,8 @@ struct cluster {
     uint64_t on;       /* the highest epoch under which a dry run was begun */
     uint64_t off;      /* the highest under which one was ended, and a majority has that on disk */
     uint64_t off_told; /* the same, before a majority had it */
-    bool undated;      /* the leader goes by an undated dry run */
+    uint64_t newest;   /* the epoch of the last leader that began with a ledger */
+    bool undated;      /* that leader goes by an undated dry run */
 };
 
 struct process {
@@ -54,6 +55,8 @@ HANDLER(on_command, struct process, p)
         begin_undated(p);
     if (elected)
         x->undated = p->undated;
+    else if (epoch != 0 && epoch >= x->newest) /* the last leader may still write the ledger */
+        x->undated |= p->undated;
     if (p->told_on && elected) /* perhaps it has dated it before anybody can know */
         begin(x, epoch);
     else if (!p->told_on && leads)
@@ -105,6 +108,8 @@ HANDLER(on_inherited, struct process, p)
     struct cluster *x = cluster_of(w, r);
     const struct muster_observed *o = muster_world_observed(w, r->process);
     p->inherited = o->claims ? o->epoch : 0;
+    if (p->inherited > x->newest)
+        x->newest = p->inherited;
     if (x->undated)
         begin_undated(p);
     x->undated = p->undated;
