@@ -1,11 +1,11 @@
-# n3 and its twin write to one key in turn. Each reads as often as it writes, and in one seed of five n3 reads only what
+# n3 and its twin write to one key in turn. Each reads as often as it writes, and in a rare seed n3 reads only what
 # it has just written itself. It hears its twin ask, though, and asks back: so it learns that there are two.
 # Found by muster fuzz.
 version: 1
 name: twins-that-miss-each-other
 defends: R9, who hears another ask under its own name finds out who that is
 tags: [twin, partition]
-seeds: 1..50
+seeds: 201..250
 duration: 35s
 cluster:
   nodes: 3

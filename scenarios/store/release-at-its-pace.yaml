@@ -1,5 +1,5 @@
 # A leader steps down, and its release is lost in a crash of the store. It finds its record and releases it as a
-# zombie's; whenever it does, the store is gone for a millisecond again. It keeps the pace of its readings, and does not
+# zombie's; whenever it does, its connection breaks. It keeps the pace of its readings, and does not
 # add to the store's trouble.
 version: 1
 name: release-at-its-pace
@@ -13,6 +13,6 @@ network: {latency: 300us..800us}
 timeline:
   - {at: 10s, step_down: leader}
   - {after: 10s, when: leader_lost, then: 100ms, for: 1ms, store: crash}
-  - {after: 10s, whenever: zombie_released, for: 1ms, store: crash}
+  - {after: 10s, whenever: zombie_released, store: reset}
 expect:
   - {at: 12s, event: zombie_released, at_least: 2, at_most: 5}

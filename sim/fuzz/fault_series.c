@@ -297,24 +297,24 @@ static void draw_unread(struct muster_plan *p, const struct muster_plan_frame *f
     add_entry(p, MUSTER_FAULT_CRASH, p->calm, 0, "crash: %s", f->names[(who + 2) % f->members]);
 }
 
-/* A leader gets an order to step down. Each time it releases its record, Redis crashes for a
- * moment. */
+/* A leader gets an order to step down. Redis crashes as it releases its record, and the connection
+ * breaks at each further try. */
 static void draw_unreleased(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r)
 {
-    if (!is_everybody(f) ||
-        !has_room(p, MUSTER_FAULT_BIT(STEP_DOWN) | MUSTER_FAULT_BIT(STORE_CRASH), 3))
+    const uint64_t needed =
+        MUSTER_FAULT_BIT(STEP_DOWN) | MUSTER_FAULT_BIT(STORE_CRASH) | MUSTER_FAULT_BIT(STORE_RESET);
+    if (!is_everybody(f) || !has_room(p, needed, 3))
         return;
     muster_time at = draw_time(p, r);
     add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
-    for (uint32_t i = 0; i < 2; i++) {
-        struct muster_plan_entry *crash =
-            add_entry(p, MUSTER_FAULT_STORE_CRASH, at, MUSTER_MILLISECOND, "store: crash");
-        crash->event =
-            MUSTER_EVENT_NOTE + (i == 0 ? MUSTER_NOTE_LEADER_LOST : MUSTER_NOTE_ZOMBIE_RELEASED);
-        crash->then = i == 0 ? 100 * MUSTER_MILLISECOND : 0; /* the default of stop_time */
-        crash->whenever = i > 0;
-    }
+    struct muster_plan_entry *crash =
+        add_entry(p, MUSTER_FAULT_STORE_CRASH, at, MUSTER_MILLISECOND, "store: crash");
+    crash->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST;
+    crash->then = 100 * MUSTER_MILLISECOND; /* the default of stop_time */
+    struct muster_plan_entry *reset = add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, "store: reset");
+    reset->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_ZOMBIE_RELEASED;
+    reset->whenever = true;
 }
 
 /* A leader that was cut off releases its old record and tries to lead again, but gets neither

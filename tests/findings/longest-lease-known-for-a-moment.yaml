@@ -1,4 +1,5 @@
-# n2 lost its disk. Only n3 knows for how long n1 may lead, and restarts just before n2 gets its new state.
+# n2 lost its disk. Only n3 knows for how long n1 may lead, and restarts just before n2 gets its new state;
+# what it says of its settings then is lost.
 version: 1
 name: longest-lease-known-for-a-moment
 defends: R7, a voter without a state forgets no lease that it may have backed
@@ -19,10 +20,12 @@ timeline:
   - {at: 8s, crash: n1}
   - {at: 8s, restart: n1, config: longer}
   - {at: 10s, stop: n3, for: 1s}
+  - {at: 14s, switchover: n1, optional: true}
   - {at: 20s, crash: n2, disk: lost}
-  - {at: 20s, partition: [[store], [n1]], one_way: true}
+  - {at: 20s, link: n1-store, latency: 190ms}
   - {at: 20.1s, for: 1s, crash: n3}
   - {at: 20100ms, store: flushall}
   - {at: 20300ms, restart: n2}
   - {at: 21s, voter_init: n2, floor: 1000}
-  - {at: 24s, for: 100ms, crash: n3}
+  - {at: 23s, for: 100ms, crash: n3}
+  - {at: 23s, every: 10ms, until: 30s, store: evict, key: "settings:n3"}
