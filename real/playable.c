@@ -200,6 +200,8 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
 {
     if (!service_config_of(s) && s->process != &muster_process_node)
         return "its members exist only in the simulator";
+    if (s->luck_count > 0)
+        return "only the simulator can order events as `luck` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))
         return server_clock;
     for (uint32_t i = 0; i < s->link_count; i++)

@@ -141,7 +141,7 @@ static muster_dur delay_of(struct end *from, size_t size)
 {
     struct relayed *c = from->connection;
     struct relay *r = c->relay;
-    const struct muster_world *w = r->run->world;
+    struct muster_world *w = r->run->world;
     const bool to_server = from == &c->end[CLIENT];
     if (!is_for_member(r))
         return c->replicates && !to_server ? r->run->scenario->store.lag : 0;

@@ -53,9 +53,9 @@ struct muster_property {
     const char *rule;    /* the rule, one sentence */
     const char *explain; /* for `muster explain`: the reason, its source, what a violation means */
     enum muster_property_class MUSTER_CLASS; /* write `.class` in C, `.class_` in C++ */
-    uint32_t assumes;      /* MUSTER_ASSUME_* */
-    bool by_default;       /* judged in every scenario, not only if named */
-    const uint16_t *kinds; /* kinds of records it needs, ends with 0; null: all */
+    uint32_t assumes;                        /* MUSTER_ASSUME_* */
+    bool by_default;                         /* judged in every scenario, not only if named */
+    const uint16_t *kinds;                   /* kinds of records it needs, ends with 0; null: all */
     /* Low bytes of the tags of requests and replies that it needs, ends with 0; null: all. This
      * only saves calls; it must not change the verdict. */
     const uint8_t *tags;
@@ -72,6 +72,10 @@ struct muster_property {
     size_t shared, per_process;
     /* Whether it has to do with the records of this process; null: with those of all. */
     bool (*applies)(const struct muster_world *w, uint32_t process);
+
+    /* For `muster explore`: all that its later verdicts depend on, in a canonical form. d->now is
+     * true time. Null: every byte of its state counts, and so does the time. */
+    void (*digest)(const void *self, const struct muster_world *w, struct muster_digest *d);
 };
 
 /* The state of the property being judged: what it shares, what it keeps for a process, and the

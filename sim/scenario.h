@@ -387,6 +387,8 @@ struct muster_fuzz_bounds {
 /* The electorate that a member is started with. */
 enum muster_scenario_electorate { MUSTER_ELECTORATE_FIRST, MUSTER_ELECTORATE_NEXT };
 
+struct muster_luck;
+
 struct muster_scenario {
     const char *path, *name, *defends;
     const char *const *tags; /* ends with null */
@@ -442,6 +444,9 @@ struct muster_scenario {
 
     struct muster_sources sources; /* all files that were read, for the header of traces */
     void *memory;                  /* owns the loader's memory */
+
+    const struct muster_luck *luck; /* sim/luck.h; ordered by time */
+    uint32_t luck_count;
 };
 
 /* The keys of a scenario file. */

@@ -73,6 +73,8 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_targets_fields),
     FIELD("timeline", MAPPING, "what happens", .form = MUSTER_FIELD_LIST,
           .fields = muster_entry_fields),
+    FIELD("luck", MAPPING, "spans of time in which the file, not the seed, orders the events",
+          .form = MUSTER_FIELD_LIST, .fields = muster_luck_fields),
     FIELD("expect", MAPPING, "what must be seen", .form = MUSTER_FIELD_LIST,
           .fields = muster_expect_fields),
     FIELD("always", TEXT, "safety properties that must have been put to the test",
@@ -264,6 +266,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_bindings(l, root);
     load_health(l, root);
     load_timeline(l, root);
+    load_luck(l, root);
     sum_health(l);
     load_expectations(l, root);
     load_properties(l, root);

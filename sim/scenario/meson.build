@@ -14,6 +14,7 @@ sim_sources += files(
   'load_files.c',
   'load_fuzz.c',
   'load_health.c',
+  'load_luck.c',
   'load_properties.c',
   'load_script.c',
   'load_selectors.c',

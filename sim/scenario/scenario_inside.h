@@ -42,6 +42,7 @@ extern const struct muster_field muster_target_fields[]; /* load_targets.c */
 extern const struct muster_field muster_targets_fields[];
 extern const struct muster_field muster_expect_fields[]; /* load_expectations.c */
 extern const struct muster_field muster_fuzz_fields[];   /* load_fuzz.c */
+extern const struct muster_field muster_luck_fields[];   /* load_luck.c */
 
 /* ---- loader_helpers.c ---- */
 
@@ -69,6 +70,9 @@ const struct muster_doc *exchange_cluster(struct loader *l, const struct muster_
 
 /* load_fuzz.c: after the members. */
 void load_fuzz(struct loader *l, const struct muster_doc *root);
+
+/* load_luck.c: after the members. */
+void load_luck(struct loader *l, const struct muster_doc *root);
 
 /* load_electorate.c: after the members. */
 void load_electorates(struct loader *l, const struct muster_doc *cluster);

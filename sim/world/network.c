@@ -220,19 +220,28 @@ static muster_dur next_try(muster_dur waited, muster_dur pause)
     return at - waited;
 }
 
-/* Let the packets that were held back arrive. A real path may hold them, too, so that they need not
- * be sent again: they come at once, or up to the time of the next try. */
+/* Draw how long the packets that were held back take. A real path may hold them, too, so that they
+ * need not be sent again: they come at once, or up to the time of the next try. */
+static muster_dur draw_release(struct muster_world *w, uint32_t from, uint32_t to)
+{
+    const struct held_packets *h = &w->held[way(w, from, to)];
+    const struct muster_latency *l = &w->link[way(w, from, to)].latency;
+    const bool holds = h->packets.first != NO_SLOT, resends = holds && h->connection > 0;
+    const muster_dur resend =
+        resends ? next_try(w->now - h->since, h->connects ? CONNECT_AGAIN : RESEND) : 0;
+    if (w->steering.on)
+        return holds ? world_steered_draw(w, l->min, latency_greatest(l) + resend) : 0;
+    struct muster_random r = muster_random_named(w->seed, "heal", w->numbers);
+    const muster_dur takes = network_draw(w, from, to, 0, &r);
+    return resends ? takes + muster_random_below(&r, resend + 1) : takes;
+}
+
+/* Let the packets that were held back arrive. */
 static void release_held(struct muster_world *w, uint32_t from, uint32_t to)
 {
     struct held_packets *h = &w->held[way(w, from, to)];
-    struct muster_random r = muster_random_named(w->seed, "heal", w->numbers);
-    if (h->opens <= w->now) { /* else packets held back earlier have not arrived yet */
-        h->opens = w->now + network_draw(w, from, to, 0, &r);
-        if (h->connection > 0 && h->packets.first != NO_SLOT)
-            h->opens += muster_random_below(&r, next_try(w->now - h->since,
-                                                         h->connects ? CONNECT_AGAIN : RESEND) +
-                                                    1);
-    }
+    if (h->opens <= w->now) /* else packets held back earlier have not arrived yet */
+        h->opens = w->now + draw_release(w, from, to);
     w->calm_since = muster_time_max(w->calm_since, h->opens);
     for (uint32_t slot = list_take(w, &h->packets); slot != NO_SLOT;
          slot = list_take(w, &h->packets))
@@ -266,7 +275,7 @@ static void schedule_datagram(struct muster_world *w, uint32_t p, uint32_t to,
     ev->arg[1] = e->send.type;
     world_data(w, ev, e->data);
     muster_dur d = network_latency(w, p, to, e->data.size, &x->links);
-    if (muster_random_chance(&x->links, l->reorder_ppm)) {
+    if (!w->steering.on && muster_random_chance(&x->links, l->reorder_ppm)) {
         d += muster_random_below(&x->links, 10 * (l->latency.max + 1));
         w->traffic[way(w, p, to)].struck++;
     }
@@ -280,7 +289,7 @@ void network_send(struct muster_world *w, uint32_t p, const struct muster_effect
     assert(to < w->scenario->members);
     struct process *x = &w->process[p];
     const struct muster_link_config *l = &w->link[way(w, p, to)];
-    if (muster_random_chance(&x->links, l->loss_ppm)) {
+    if (world_chance(w, &x->links, l->loss_ppm)) {
         w->traffic[way(w, p, to)].struck++;
         struct muster_record r = {.kind = MUSTER_EVENT_LOST,
                                   .process = (uint16_t)p,
@@ -291,7 +300,7 @@ void network_send(struct muster_world *w, uint32_t p, const struct muster_effect
         return;
     }
     schedule_datagram(w, p, to, e, message, cause);
-    if (muster_random_chance(&x->links, l->duplicate_ppm)) {
+    if (world_chance(w, &x->links, l->duplicate_ppm)) {
         w->traffic[way(w, p, to)].struck++;
         struct muster_record r = {.kind = MUSTER_EVENT_DUPLICATED,
                                   .process = (uint16_t)p,

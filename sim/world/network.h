@@ -3,6 +3,7 @@
 #ifndef MUSTER_SIM_WORLD_NETWORK_H
 #define MUSTER_SIM_WORLD_NETWORK_H
 
+#include "sim/world/draws.h"
 #include "sim/world/world_inside.h"
 
 bool network_create(struct muster_world *w);
@@ -34,13 +35,11 @@ uint64_t network_packets_between(const struct muster_world *w, uint32_t from, ui
                                  bool struck);
 
 /* Draw how long a packet of `size` bytes takes. */
-static inline muster_dur network_draw(const struct muster_world *w, uint32_t from, uint32_t to,
+static inline muster_dur network_draw(struct muster_world *w, uint32_t from, uint32_t to,
                                       size_t size, struct muster_random *r)
 {
     const struct muster_link_config *l = &w->link[way(w, from, to)];
-    muster_dur d = muster_random_between(r, l->latency.min, l->latency.max);
-    if (muster_random_chance(r, l->latency.tail_ppm))
-        d += muster_random_below(r, l->latency.tail_max + 1);
+    muster_dur d = world_draw(w, &l->latency, r);
     if (l->bandwidth > 0)
         d += size * MUSTER_SECOND / l->bandwidth;
     return d;

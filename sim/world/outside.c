@@ -142,8 +142,8 @@ bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t
     return w->blocked[way(w, from, to)] > 0;
 }
 
-muster_dur muster_outside_latency(const struct muster_world *w, uint32_t from, uint32_t to,
-                                  size_t size, struct muster_random *r)
+muster_dur muster_outside_latency(struct muster_world *w, uint32_t from, uint32_t to, size_t size,
+                                  struct muster_random *r)
 {
     return network_draw(w, from, to, size, r);
 }

@@ -53,8 +53,8 @@ bool muster_outside_has_failed(const struct muster_world *w);
 /* One direction of a link. Members are endpoints by their index. */
 uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t instance);
 bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t to);
-muster_dur muster_outside_latency(const struct muster_world *w, uint32_t from, uint32_t to,
-                                  size_t size, struct muster_random *r);
+muster_dur muster_outside_latency(struct muster_world *w, uint32_t from, uint32_t to, size_t size,
+                                  struct muster_random *r);
 
 /* An instance of Redis. */
 struct muster_outside_store {

@@ -134,13 +134,9 @@ static void disk_begin(struct muster_world *w, uint32_t p, const struct muster_e
         world_full(w, MUSTER_FULL_FILE, p, e->disk.file);
     if (x->disk.slow > 0 || x->disk.full || ev->status != MUSTER_STATUS_OK)
         entry_acted(w, x->disk_by);
-    const struct muster_latency *sync = &w->scenario->disk;
     muster_dur d = 20 * MUSTER_MICROSECOND;
-    if (e->disk.operation == MUSTER_DISK_SYNC) {
-        d = muster_random_between(&x->disks, sync->min, sync->max);
-        if (muster_random_chance(&x->disks, sync->tail_ppm))
-            d += muster_random_below(&x->disks, sync->tail_max + 1);
-    }
+    if (e->disk.operation == MUSTER_DISK_SYNC)
+        d = world_draw(w, &w->scenario->disk, &x->disks);
     x->disk_free = muster_time_max(x->disk_free, w->now) + d + x->disk.slow;
     world_push(w, x->disk_free, MUSTER_CLASS_DELIVERY, slot);
 }

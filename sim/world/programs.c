@@ -2,6 +2,7 @@
 /* The user's programs and their guards: see programs.h. */
 #include "sim/world/programs.h"
 
+#include "sim/world/draws.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/world_inside.h"
 
@@ -18,10 +19,10 @@ static const struct muster_program_way *way_of(const struct process *x)
 }
 
 /* A time of up to `most`, from a generator of its own for each record. */
-static muster_dur draw_time(const struct muster_world *w, const struct process *x, muster_dur most)
+static muster_dur draw_time(struct muster_world *w, const struct process *x, muster_dur most)
 {
     struct muster_random r = muster_random_named(w->seed, x->name, ~w->numbers);
-    return muster_random_between(&r, 0, most);
+    return world_draw(w, &(struct muster_latency){.max = most}, &r);
 }
 
 /* ---- what the guard does ---- */

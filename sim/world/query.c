@@ -2,6 +2,7 @@
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
 #include "sim/redis/keyspace.h"
 #include "sim/script/script.h"
+#include "sim/world/draws.h"
 #include "sim/world/world_inside.h"
 
 #include <stdarg.h>
@@ -151,17 +152,12 @@ muster_time muster_world_calm_since(const struct muster_world *w)
     return calm ? w->calm_since : w->now;
 }
 
-static muster_dur longest_latency(const struct muster_latency *l)
-{
-    return l->max + (l->tail_ppm > 0 ? l->tail_max : 0);
-}
-
 muster_dur muster_world_round_trip(const struct muster_world *w, uint32_t process)
 {
     uint32_t store = endpoint_of_store(w, w->store.master);
-    return longest_latency(&w->scenario->disk) +
-           longest_latency(&w->link[way(w, process, store)].latency) +
-           longest_latency(&w->link[way(w, store, process)].latency);
+    return latency_greatest(&w->scenario->disk) +
+           latency_greatest(&w->link[way(w, process, store)].latency) +
+           latency_greatest(&w->link[way(w, store, process)].latency);
 }
 
 uint64_t muster_world_hash(const struct muster_world *w)

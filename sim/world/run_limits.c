@@ -39,6 +39,7 @@ static enum source source_of(const struct event *e)
     case EV_HEALTH:
     case EV_START:
     case EV_GUARD:
+    case EV_FAULT_END:
     case EV_EXPECT:
         break;
     }

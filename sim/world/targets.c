@@ -161,9 +161,8 @@ void action_begin(struct muster_world *w, uint32_t p, const struct muster_effect
     ev->other = (uint16_t)i;
     ev->generation = generation;
     ev->cause = cause;
-    muster_dur d =
-        muster_random_between(&x->executor, 20 * MUSTER_MICROSECOND, 300 * MUSTER_MICROSECOND);
-    world_push(w, w->now + d, MUSTER_CLASS_DELIVERY, slot);
+    const struct muster_latency start = {20 * MUSTER_MICROSECOND, 300 * MUSTER_MICROSECOND, 0, 0};
+    world_push(w, w->now + world_draw(w, &start, &x->executor), MUSTER_CLASS_DELIVERY, slot);
 }
 
 static void send_to_target(struct muster_world *w, uint32_t p, uint32_t i, uint64_t cause)

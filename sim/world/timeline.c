@@ -103,6 +103,12 @@ static muster_time calm_from(const struct muster_world *w)
     return from;
 }
 
+void timeline_fault_is_over(struct muster_world *w)
+{
+    w->active_faults--;
+    w->calm_since = muster_time_max(w->calm_since, calm_from(w));
+}
+
 void timeline_end(struct muster_world *w, uint32_t entry)
 {
     struct entry_state *state = &w->entry[entry];
@@ -112,8 +118,7 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     fault_end(w, entry);
     w->because = 0;
     state->active = false;
-    w->active_faults--;
-    w->calm_since = muster_time_max(w->calm_since, calm_from(w));
+    timeline_fault_is_over(w);
 }
 
 /* Fail the run if an entry never fired: the scenario has not tested its fault. */

@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
 #include "sim/world/network.h"
 #include "sim/world/run_limits.h"
+#include "sim/world/steering.h"
 #include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
@@ -374,7 +375,7 @@ void muster_world_sink(struct muster_world *w, muster_record_sink sink, void *co
 
 /* ---- the loop ---- */
 
-static void dispatch(struct muster_world *w, uint32_t slot)
+__attribute__((always_inline)) static inline void dispatch(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
     switch ((enum event_type)e->type) {
@@ -410,6 +411,9 @@ static void dispatch(struct muster_world *w, uint32_t slot)
     case EV_ENTRY_END:
         timeline_end(w, (uint32_t)e->tag);
         break;
+    case EV_FAULT_END:
+        steering_end_fault(w, e);
+        break;
     case EV_HEALTH:
         health_set(w, (uint32_t)e->arg[0], w->scenario->health[e->tag].text);
         break;
@@ -432,7 +436,8 @@ static void dispatch(struct muster_world *w, uint32_t slot)
     world_release(w, slot);
 }
 
-static void count_event(struct muster_world *w, muster_time before)
+__attribute__((always_inline)) static inline void count_event(struct muster_world *w,
+                                                              muster_time before)
 {
     w->events++;
     if (w->now != before)
@@ -450,24 +455,41 @@ static void count_event(struct muster_world *w, muster_time before)
         limits_check(w);
 }
 
+__attribute__((always_inline)) static inline void run_entry(struct muster_world *w,
+                                                            struct muster_queue_entry entry)
+{
+    muster_time before = w->now;
+    assert(entry.time >= before);
+    w->now = entry.time;
+    uint32_t slot = muster_queue_slot(entry);
+    if (w->near_limits)
+        limits_count(w, slot);
+    if (!(slot & MUSTER_QUEUE_TIMER))
+        dispatch(w, slot);
+    else if (!process_wake(w, slot & ~MUSTER_QUEUE_TIMER, muster_queue_sequence(entry)))
+        return;
+    count_event(w, before);
+}
+
+void world_run_entry(struct muster_world *w, struct muster_queue_entry entry)
+{
+    run_entry(w, entry);
+}
+
+void world_run_events(struct muster_world *w, muster_time until)
+{
+    while (!w->failed && w->queue.count > 0 && w->queue.heap[0].time <= until)
+        run_entry(w, muster_queue_pop(&w->queue));
+}
+
 bool muster_world_run(struct muster_world *w, muster_time until)
 {
     if (until > w->end)
         until = w->end;
-    while (!w->failed && w->queue.count > 0 && w->queue.heap[0].time <= until) {
-        struct muster_queue_entry top = muster_queue_pop(&w->queue);
-        muster_time before = w->now;
-        assert(top.time >= before);
-        w->now = top.time;
-        uint32_t slot = muster_queue_slot(top);
-        if (w->near_limits)
-            limits_count(w, slot);
-        if (!(slot & MUSTER_QUEUE_TIMER))
-            dispatch(w, slot);
-        else if (!process_wake(w, slot & ~MUSTER_QUEUE_TIMER, muster_queue_sequence(top)))
-            continue;
-        count_event(w, before);
-    }
+    if (w->scenario->luck_count > 0)
+        luck_run(w, until);
+    else
+        world_run_events(w, until);
     if (!w->failed && w->now < until)
         w->now = until;
     return !w->failed && w->now < w->end;

@@ -48,6 +48,7 @@ enum event_type {
     EV_START,       /* a member starts for the first time, later than at 0, or after its exit */
     EV_EXPECT,      /* expectations are checked */
     EV_GUARD,       /* a program or its guard has something to do (programs.h) */
+    EV_FAULT_END,   /* the `for` of a fault of `luck` ends (steering.h) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -269,6 +270,14 @@ struct judges { /* a bit for each property */
     uint64_t bits[MUSTER_JUDGED_MAX / 64];
 };
 
+/* The state of a world whose events are chosen for it (steering.h). */
+struct steering {
+    bool on;
+    uint32_t draws;      /* latencies that the present step has drawn … */
+    uint64_t late;       /* … and a bit for each one that takes its greatest value */
+    uint32_t span, step; /* the next ones of the scenario's `luck` */
+};
+
 struct muster_world {
     const struct muster_scenario *scenario;
     struct muster_arena *arena;
@@ -283,6 +292,7 @@ struct muster_world {
     muster_time end;
     muster_time calm_since; /* end of the last fault so far and of its consequences */
     bool failed, stopped;
+    struct steering steering;
     struct muster_verdict verdict;
 
     struct muster_queue queue;
@@ -442,7 +452,8 @@ void timeline_on_record(struct muster_world *w,
 /* cause: number of the record that fires it; 0: its time has come. */
 void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause);
 void timeline_end(struct muster_world *w, uint32_t entry);
-void timeline_finish(struct muster_world *w); /* reports entries that never fired */
+void timeline_fault_is_over(struct muster_world *w); /* one of the `active_faults` */
+void timeline_finish(struct muster_world *w);        /* reports entries that never fired */
 #define SELECTION_MAX MUSTER_PROCESSES_MAX
 uint32_t select_processes(struct muster_world *w, const struct muster_selection *s,
                           uint32_t found[SELECTION_MAX]);
