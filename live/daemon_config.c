@@ -35,8 +35,8 @@ static void load_path(struct loader *l, const struct muster_doc *node, char *pat
 static void load_members(struct loader *l, const struct muster_doc *root)
 {
     struct muster_live_config *c = l->c;
-    const struct muster_doc *node = muster_doc_get(root, "node");
-    const struct muster_doc *members = muster_doc_get(root, "members");
+    const struct muster_doc *node = muster_field_value(root, "node");
+    const struct muster_doc *members = muster_field_value(root, "members");
     char name[MUSTER_NAME_MAX + 1] = "";
     if (!node)
         muster_refuse(l->d, root->mark,
@@ -69,7 +69,7 @@ static void load_voters(struct loader *l, const struct muster_doc *root)
 {
     struct muster_place *p = &l->c->place;
     uint64_t most = p->count < MUSTER_VOTERS_MAX ? p->count : MUSTER_VOTERS_MAX, voters = most;
-    const struct muster_doc *node = muster_doc_get(root, "voters");
+    const struct muster_doc *node = muster_field_value(root, "voters");
     if (node && most > 0)
         muster_doc_integer(node, 1, most, &voters, l->d);
     p->voters = (uint32_t)voters;
@@ -77,7 +77,7 @@ static void load_voters(struct loader *l, const struct muster_doc *root)
     if (voters == 2 && !muster_config_trusts_store(&l->c->core, p->voters))
         muster_complain(l->d, MUSTER_SEVERITY_WARNING, node ? node->mark : root->mark,
                         "two voters tolerate no loss: either of them down, and nobody leads");
-    const struct muster_doc *electorate = muster_doc_get(root, "electorate");
+    const struct muster_doc *electorate = muster_field_value(root, "electorate");
     if (electorate)
         muster_electorate_load(electorate, l->c->names, p, l->d);
 }
@@ -89,8 +89,8 @@ static void load_store(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *store = muster_field_part(muster_daemon_fields, root, "store", l->d);
     if (l->c->core.local)
         return;
-    if (!muster_doc_get(root, "store") && muster_doc_get(root, "redis")) {
-        muster_store_fields_load_legacy(&l->c->store, muster_doc_get(root, "redis"), l->d);
+    if (!muster_field_value(root, "store") && muster_doc_get(root, "redis")) {
+        muster_store_fields_load_legacy(&l->c->store, muster_field_value(root, "redis"), l->d);
         return;
     }
     if (!store) {
@@ -104,7 +104,7 @@ static void load_store(struct loader *l, const struct muster_doc *root)
 static void load_health(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
-    if (!health && (muster_doc_get(root, "while_leading") || muster_doc_get(root, "on_change")))
+    if (!health && (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change")))
         return;
     if (!health) {
         muster_refuse(
@@ -112,9 +112,9 @@ static void load_health(struct loader *l, const struct muster_doc *root)
             "'health' is missing: where the health state is, such as health: {file: h.json}");
         return;
     }
-    if (!muster_doc_get(health, "file"))
+    if (!muster_field_value(health, "file"))
         muster_refuse(l->d, health->mark, "'health' needs a 'file'");
-    load_path(l, muster_doc_get(health, "file"), l->c->health);
+    load_path(l, muster_field_value(health, "file"), l->c->health);
 }
 
 static bool is_known_action(const struct muster_config *core, const char *name)
@@ -192,11 +192,11 @@ static void load_duty(struct loader *l, const struct muster_doc *root)
                                                .stop_timeout = c->core.duty.stop_timeout,
                                                .has_terminal = c->lead_program != NULL};
     if (c->core.duty.has_program && !c->lead_program)
-        c->duty.program =
-            muster_live_duty_command(muster_doc_get(root, "while_leading"), l->folder, c->memory);
+        c->duty.program = muster_live_duty_command(muster_field_value(root, "while_leading"),
+                                                   l->folder, c->memory);
     if (c->core.duty.has_on_change)
         c->duty.on_change =
-            muster_live_duty_command(muster_doc_get(root, "on_change"), l->folder, c->memory);
+            muster_live_duty_command(muster_field_value(root, "on_change"), l->folder, c->memory);
     if ((c->duty.program || c->duty.on_change) && c->actions.count == 0)
         c->core.seal_targets = false; /* there are no targets, and each seal would log an error */
 }
@@ -308,7 +308,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_api(l, root);
     c->core.database = c->store.database;
     c->bootstrap = c->core.bootstrap > MUSTER_BOOTSTRAP_NO;
-    const struct muster_doc *node = muster_doc_get(root, "state");
+    const struct muster_doc *node = muster_field_value(root, "state");
     if (!node)
         muster_refuse(
             l->d, root->mark,

@@ -66,7 +66,7 @@ static uint32_t load_addresses(struct muster_store_place place[MUSTER_STORE_PLAC
 /* The value of a key. An empty text, as from an unset variable, counts as missing. */
 static const struct muster_doc *given(const struct muster_doc *mapping, const char *key)
 {
-    const struct muster_doc *node = muster_doc_get(mapping, key);
+    const struct muster_doc *node = muster_field_value(mapping, key);
     return node && (!node->text || node->text[0]) ? node : NULL;
 }
 
@@ -104,7 +104,11 @@ static void load_tls(struct muster_store_tls_config *tls, const struct muster_do
     if (!node)
         return;
     *tls = (struct muster_store_tls_config){.on = true};
-    if (node->kind == MUSTER_NODE_SCALAR) { /* an empty one is an error: it must not mean "off" */
+    if (muster_doc_is_null(node)) {
+        muster_refuse(d, node->key_mark, "'tls' has no value; write true, false or its files");
+        return;
+    }
+    if (node->kind == MUSTER_NODE_SCALAR) {
         muster_doc_boolean(node, &tls->on, d);
         return;
     }
@@ -122,8 +126,8 @@ static void load_tls(struct muster_store_tls_config *tls, const struct muster_do
 static void load_sentinel(struct muster_live_sentinel_config *s, const struct muster_doc *node,
                           const char *folder, struct muster_diagnostics *d)
 {
-    const struct muster_doc *master = muster_doc_get(node, "master"),
-                            *addresses = muster_doc_get(node, "addresses");
+    const struct muster_doc *master = muster_field_value(node, "master"),
+                            *addresses = muster_field_value(node, "addresses");
     if (master)
         muster_doc_text(master, s->master, sizeof s->master, d);
     if (addresses)
@@ -138,11 +142,11 @@ static void load_sentinel(struct muster_live_sentinel_config *s, const struct mu
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
                               const char *folder, struct muster_diagnostics *d)
 {
-    const struct muster_doc *host = muster_doc_get(store, "host"),
-                            *port = muster_doc_get(store, "port"),
-                            *addresses = muster_doc_get(store, "addresses"),
-                            *sentinel = muster_doc_get(store, "sentinel"),
-                            *database = muster_doc_get(store, "database");
+    const struct muster_doc *host = muster_field_value(store, "host"),
+                            *port = muster_field_value(store, "port"),
+                            *addresses = muster_field_value(store, "addresses"),
+                            *sentinel = muster_field_value(store, "sentinel"),
+                            *database = muster_field_value(store, "database");
     uint64_t number = REDIS_PORT, selected = 0;
     if (host)
         muster_doc_text(host, s->place[0].host, sizeof s->place[0].host, d);
@@ -152,7 +156,7 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
     s->place[0].port = (uint16_t)number;
     if (addresses)
         s->places = load_addresses(s->place, addresses, REDIS_PORT, d);
-    muster_live_path_load(muster_doc_get(store, "path"), folder, s->path, sizeof s->path, d);
+    muster_live_path_load(muster_field_value(store, "path"), folder, s->path, sizeof s->path, d);
     load_tls(&s->tls, store, folder, d);
     if (s->tls.on && s->path[0])
         muster_refuse(d, store->mark, "Redis has no TLS on a Unix socket; remove 'tls' or 'path'");
@@ -160,7 +164,7 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
         s->sentinel.tls = s->tls;
         load_sentinel(&s->sentinel, sentinel, folder, d);
     }
-    if (!!host + !!muster_doc_get(store, "path") + !!addresses + !!sentinel != 1)
+    if (!!host + !!muster_field_value(store, "path") + !!addresses + !!sentinel != 1)
         muster_refuse(
             d, store->mark,
             "the store has either a 'host', 'addresses', a 'sentinel' or a 'path' of a Unix "

@@ -46,8 +46,8 @@ endif
 
 if is_variable('muster_exe')
   subdir('reloading')
-  test('saved-files', find_program('saved/saved-files'), args: muster_exe, suite: 'cli',
-    timeout: 600)
+  test('saved-files', find_program('saved/saved-files'), suite: 'cli', timeout: 600,
+    args: [muster_exe, get_variable('musterd_exe', [])])
   test('incident', find_program('incident/known-faults'), args: muster_exe, suite: 'sim',
     timeout: 900)
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],

@@ -2,6 +2,8 @@
 /* Electorates as files name them. */
 #include "config/node/electorate_fields.h"
 
+#include "config/yaml/fields.h"
+
 #include <string.h>
 
 static uint64_t first(uint32_t voters)
@@ -77,8 +79,8 @@ int muster_electorate_load(const struct muster_doc *node, const char *names[MUST
                           "a mapping such as {generation: 2, previous: [n1, n2, n3]}", d) != 0)
         return MUSTER_E_INVALID;
     muster_doc_keys(node, keys, d);
-    const struct muster_doc *generation = muster_doc_get(node, "generation");
-    const struct muster_doc *previous = muster_doc_get(node, "previous");
+    const struct muster_doc *generation = muster_field_value(node, "generation");
+    const struct muster_doc *previous = muster_field_value(node, "previous");
     if (!generation)
         muster_refuse(d, node->mark,
                       "'generation' is missing: 1 for the first electorate, then 2, …");

@@ -2,6 +2,7 @@
 /* Prints tables of keys as a JSON Schema (draft-07). The schema has no checks that only the loaders
  * can make, such as names that exist, times in order and limits of the lease; `muster lint` makes
  * them. */
+#include "config/node/daemon_fields.h"
 #include "sim/verb.h"
 #include "tools/muster/schema.h"
 
@@ -158,6 +159,9 @@ static void add(json_t *schema, const struct muster_field *f, const void *defaul
         json_object_set_new(new, "description", json_string(says));
         json_object_set_new(properties, f->key, json_pack("{s:[O,o]}", "anyOf", old, new));
     }
+    if (f->fields == muster_tls_fields) /* an empty value must not mean "off" */
+        json_object_set_new(json_object_get(properties, f->key), "not",
+                            json_pack("{s:s}", "type", "null"));
     json_decref(plain);
 }
 
