@@ -139,8 +139,8 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
                                           uint32_t *ret_count)
 {
     const uint32_t twins = world_twins(s), stores = s->store.masters + s->store.replicas;
-    const char **name =
-        muster_memory_take(m, (s->members + twins + stores + s->target_count + 1) * sizeof *name);
+    const uint32_t count = s->members + twins + stores + s->target_count + 1 + s->members;
+    const char **name = muster_memory_take(m, (count + 1) * sizeof *name);
     uint32_t n = 0;
     char text[MUSTER_NAME_MAX + 1];
     for (uint32_t i = 0; i < s->members; i++)
@@ -155,6 +155,11 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
     }
     for (uint32_t i = 0; i < s->target_count; i++) {
         snprintf(text, sizeof text, "target %.*s", MUSTER_NAME_MAX - 8, s->target[i].name);
+        name[n++] = muster_memory_copy(m, text, strlen(text));
+    }
+    name[n++] = "target default";
+    for (uint32_t i = 0; i < s->members; i++) {
+        snprintf(text, sizeof text, "health of %.*s", MUSTER_NAME_MAX - 10, s->names[i]);
         name[n++] = muster_memory_copy(m, text, strlen(text));
     }
     *ret_count = n;
