@@ -18,6 +18,8 @@ python3-yaml python3-jsonschema libfaketime"
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
 TIDY_PACKAGES="clang-tidy cppcheck"
+# shellcheck disable=SC2034
+MUTATE_PACKAGES="libcmocka-dev python3-clang"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
@@ -26,6 +28,12 @@ say() {
 
 jobs() {
     nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2
+}
+
+# Become the Python that Debian's packages are for, which may not be the first in PATH.
+system_python() {
+    [ ! -x /usr/bin/python3 ] || exec /usr/bin/python3 "$@"
+    exec python3 "$@"
 }
 
 # Print those of the given packages that are not installed, separated by blanks.
