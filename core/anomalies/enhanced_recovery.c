@@ -300,8 +300,12 @@ static bool withdraw(void *self, muster_time now, struct muster_text *t)
 static void inherit(void *self, struct muster_turn *t, struct muster_bytes text, muster_dur passed)
 {
     struct muster_enhanced_recovery *e = self;
+    const struct muster_blast *b = &e->base.intents.blast;
+    const enum muster_storm before = b->storm;
     orders_from_ledger(e, t, &text);
     muster_intents_take_over(&e->base.intents, t->now, text, passed);
+    if (b->storm != before && b->storm != MUSTER_STORM_ON && b->storm != MUSTER_STORM_OVER)
+        muster_put_note(t->out, MUSTER_NOTE_STORM, b->storm, b->healthy, muster_blast_needed(b));
 }
 
 static bool saved(const void *self)

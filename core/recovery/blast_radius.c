@@ -61,6 +61,11 @@ static bool is_enough(const struct muster_blast *b)
     return b->healthy >= muster_blast_needed(b);
 }
 
+static bool is_blocked(const struct muster_blast *b)
+{
+    return b->storm == MUSTER_STORM_ON || b->storm == MUSTER_STORM_OVER;
+}
+
 /* The state of the storm after a count: see the table in blast_radius.h. */
 static void update_storm(struct muster_blast *b, muster_time now)
 {
@@ -95,7 +100,12 @@ static void update_storm(struct muster_blast *b, muster_time now)
 
 void muster_blast_see(struct muster_blast *b, muster_time now, uint32_t healthy)
 {
+    const bool fell = healthy < b->healthy || b->storm == MUSTER_STORM_NONE;
     assert(healthy <= b->count);
+    if (fell && healthy < muster_blast_needed(b))
+        b->fell_at = now;
+    if (!is_blocked(b) || healthy < b->fewest)
+        b->fewest = healthy;
     b->seen = true;
     b->healthy = healthy;
     update_storm(b, now);
@@ -120,11 +130,23 @@ bool muster_blast_acknowledge(struct muster_blast *b)
     return false;
 }
 
+void muster_blast_yield(struct muster_blast *b, muster_time now, uint64_t storm,
+                        uint64_t acknowledged, muster_time read_at)
+{
+    const bool is_acknowledged = storm == MUSTER_STORM_ACKNOWLEDGED && acknowledged <= b->count;
+    const bool is_newer = (storm == MUSTER_STORM_NONE || is_acknowledged) && b->fell_at <= read_at;
+    if (!is_blocked(b) || !(is_newer || (is_acknowledged && acknowledged <= b->fewest)))
+        return;
+    b->storm = is_acknowledged ? MUSTER_STORM_ACKNOWLEDGED : MUSTER_STORM_NONE;
+    b->acknowledged = is_acknowledged ? (uint32_t)acknowledged : b->acknowledged;
+    if (b->seen)
+        update_storm(b, now);
+}
+
 void muster_blast_inherit(struct muster_blast *b, muster_time now, uint64_t storm,
                           uint64_t acknowledged)
 {
-    bool blocked = b->storm == MUSTER_STORM_ON || b->storm == MUSTER_STORM_OVER;
-    if (storm == MUSTER_STORM_NONE || blocked)
+    if (storm == MUSTER_STORM_NONE || is_blocked(b))
         return;
     if (storm != MUSTER_STORM_ACKNOWLEDGED || acknowledged > b->count) {
         b->storm = MUSTER_STORM_ON;

@@ -24,6 +24,9 @@
  * does not know. After an acknowledgement recoveries start though too few members are healthy; if
  * still fewer become healthy, that is a new storm.
  *
+ * Each member counts for itself, but an operator tells the leader alone. So a new leader goes by
+ * what the last one has written of the storm, for all that had happened by then.
+ *
  * Nothing starts before the first count. Time is the lease clock.
  */
 #ifndef MUSTER_CORE_RECOVERY_BLAST_RADIUS_H
@@ -71,6 +74,8 @@ struct muster_blast {
     enum muster_storm storm;
     uint32_t acknowledged;                /* ACKNOWLEDGED: the count that it covers */
     muster_time calm_since;               /* OVER: the first count that was enough */
+    uint32_t fewest;                      /* ON, OVER: the lowest count since the block began */
+    muster_time fell_at;                  /* the last count that was too low, and had fallen */
     uint8_t zone[MUSTER_MEMBERS_MAX];     /* by target */
     uint32_t running[MUSTER_MEMBERS_MAX]; /* recoveries, by target */
 };
@@ -91,6 +96,10 @@ void muster_blast_see(struct muster_blast *b, muster_time now, uint32_t healthy)
 /* An operator acknowledges the storm. False: there is no block, or no member has been counted yet,
  * so that nobody knows what would be acknowledged. */
 bool muster_blast_acknowledge(struct muster_blast *b);
+/* Lift the own block if the last leader's fields storm and acknowledged cover it: they were read
+ * at `read_at`, after the count last fell, or they acknowledge all counts of this block. */
+void muster_blast_yield(struct muster_blast *b, muster_time now, uint64_t storm,
+                        uint64_t acknowledged, muster_time read_at);
 /* Take over the fields storm and acknowledged of another leader, or of an earlier life. The
  * stricter state counts; numbers that make no sense are a block. For a block that comes in,
  * clear_after begins anew. */

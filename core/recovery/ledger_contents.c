@@ -199,8 +199,11 @@ static bool inherit(struct muster_intents *intents, muster_time now, struct must
         !muster_text_take_u64(&text, UINT64_MAX, &acknowledged) ||
         !muster_text_equal(muster_text_token(&text), "limits"))
         return false;
-    if (intents->options.bounded)
+    if (intents->options.bounded) {
+        muster_blast_yield(&intents->blast, now, storm, acknowledged,
+                           muster_time_since(now, passed));
         muster_blast_inherit(&intents->blast, now, storm, acknowledged);
+    }
     struct muster_limits unused = {.cfg = {0, 0}};
     return muster_limits_import(intents->options.limited ? &intents->limits : &unused, now, passed,
                                 text);

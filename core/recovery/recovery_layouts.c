@@ -33,7 +33,7 @@ static const struct muster_layout muster_limits_layout =
 static const struct muster_layout muster_blast_layout =
     MUSTER_LAYOUT(struct muster_blast, LEFT_OUT(struct muster_blast, cfg),
                   KEPT(struct muster_blast, count, seen, healthy, storm, acknowledged, calm_since,
-                       zone, running));
+                       fewest, fell_at, zone, running));
 
 const struct muster_layout muster_why_not_layout =
     MUSTER_LAYOUT(struct muster_why_not, KEPT(struct muster_why_not, until, result, subject));

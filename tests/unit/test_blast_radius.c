@@ -356,6 +356,40 @@ TEST(stricter_of_two_accounts_holds)
     assert_int_equal(b.storm, N);
 }
 
+/* The count fell to 3 at START, and is `healthy` when this member takes over. */
+TEST(own_block_yields_to_what_the_last_leader_wrote_of_it)
+{
+    static const struct {
+        uint32_t healthy;
+        uint64_t storm, acknowledged;
+        muster_time read_at;
+        enum muster_storm next;
+    } rows[] = {
+        {COUNT, N, 0, START, N}, {COUNT, N, 0, START - 1, V}, {COUNT, O, 0, START, V},
+        {COUNT, A, 4, START, N}, {COUNT, A, 4, START - 1, V}, {COUNT, A, 3, START - 1, N},
+        {4, N, 0, START, O},     {4, A, 4, START, A},         {4, A, 5, START, O},
+        {4, A, 4, START - 1, O}, {4, A, 3, START - 1, A},     {COUNT, A, COUNT + 1, START, V},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct muster_blast b = made(&storm_config, 0);
+        muster_blast_see(&b, START - 2, 5);
+        muster_blast_see(&b, START, 3);
+        muster_blast_see(&b, START + 1, rows[i].healthy);
+        muster_blast_yield(&b, START + 2, rows[i].storm, rows[i].acknowledged, rows[i].read_at);
+        assert_int_equal(b.storm, rows[i].next);
+    }
+}
+
+TEST(nothing_starts_after_yielding_until_members_are_counted)
+{
+    struct muster_blast b = made(&storm_config, 0);
+    muster_blast_inherit(&b, START, O, 0);
+    muster_blast_yield(&b, START + 1, N, 0, START + 1);
+    assert_int_equal(asked(&b, 0), MUSTER_BLAST_UNSEEN);
+    muster_blast_see(&b, START + 2, COUNT);
+    assert_int_equal(asked(&b, 0), MUSTER_BLAST_FREE);
+}
+
 TEST(random_hand_outs_keep_share_and_zones)
 {
     struct muster_random random = {11};
