@@ -239,7 +239,8 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(recurrence_counted) X(dry_run_ends) X(local_not_paused) X(orders_stand_twice) \
     X(phase_answers) X(attempts_wait) X(success_verified) X(lease_cancels) X(metadata_passed_on) \
     X(history_kept) X(work_once) X(work_for_the_healthy) X(refused_work_void) X(memory_bounded) \
-    X(one_program) X(program_within_lease) X(program_restarted) X(roles_told)
+    X(one_program) X(program_within_lease) X(program_restarted) X(roles_told) \
+    X(pause_is_real) X(limit_is_real) X(storm_is_real) X(breaker_is_real) X(history_saved)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

@@ -79,6 +79,18 @@ bool muster_check_is_obstacle(uint64_t result)
            result == MUSTER_RESULT_SKIPPED_NO_QUORUM || result == MUSTER_RESULT_SKIPPED_STORE_LOST;
 }
 
+muster_dur muster_check_limit_window(enum muster_limit limit)
+{
+    return (limit == MUSTER_LIMIT_ACTIONS ? 3600 : 86400) * MUSTER_SECOND;
+}
+
+bool muster_check_may_damage_ledger(const struct muster_record *r)
+{
+    const uint64_t what = r->disk_fault.what;
+    return what != MUSTER_DISK_FAULT_GOOD && what != MUSTER_DISK_FAULT_SLOW &&
+           what != MUSTER_DISK_FAULT_FULL && what != MUSTER_DISK_FAULT_READ_ONLY;
+}
+
 bool muster_check_keeps(const struct muster_world *w)
 {
     const uint32_t needed = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE;

@@ -31,6 +31,12 @@ muster_dur muster_check_time_to_act(const struct muster_config *c);
  * action. */
 bool muster_check_is_obstacle(uint64_t result);
 
+/* The length of the window in which a limit counts actions. */
+muster_dur muster_check_limit_window(enum muster_limit limit);
+/* Whether after this disk_fault a member may find a ledger that it cannot read, which counts as if
+ * everything had just run. */
+bool muster_check_may_damage_ledger(const struct muster_record *r);
+
 /* ---- orders: phase and dry run ---- */
 
 /* Whether a process finds on its disk after a restart what it has said was there. */

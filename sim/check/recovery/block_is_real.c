@@ -3,7 +3,6 @@
  * that. */
 #include "core/anomalies/enhanced_state.h"
 #include "sim/check/orders.h"
-#include "sim/scenario.h"
 
 /* An action that was prepared and has neither started nor ended. */
 struct prepared {
@@ -117,8 +116,7 @@ HANDLER(on_inherited, void, own)
 /* A ledger that cannot be read counts as if everything had just run. */
 HANDLER(on_disk_fault, void, own)
 {
-    if (r->disk_fault.what != MUSTER_DISK_FAULT_FULL &&
-        r->disk_fault.what != MUSTER_DISK_FAULT_READ_ONLY)
+    if (muster_check_may_damage_ledger(r))
         cluster_of(w, r->process)->cluster = UINT32_MAX;
 }
 

@@ -2,10 +2,6 @@
 /* Property: no more actions start in an hour, nor entries into safe mode in a day, than allowed. */
 #include "sim/check/orders.h"
 
-static const muster_dur windows[MUSTER_LIMIT_COUNT] = {
-    [MUSTER_LIMIT_ACTIONS] = 3600 * MUSTER_SECOND,
-    [MUSTER_LIMIT_SAFE_MODE] = 86400 * MUSTER_SECOND,
-};
 static const char *const names[MUSTER_LIMIT_COUNT] = {
     [MUSTER_LIMIT_ACTIONS] = "max_actions_per_hour",
     [MUSTER_LIMIT_SAFE_MODE] = "max_safe_mode_entries_per_day",
@@ -36,8 +32,9 @@ static void count(struct starts *s, struct muster_world *w, const struct muster_
     muster_dur age = max > 0 && full ? now - *RING_NEWEST(&s->of[limit], max - 1) : 0;
     if (cluster)
         age = muster_check_with_drift(muster_check_config(w), age);
-    JUDGE(w, r, !full || age >= windows[limit], "started intent " U64 " beyond '%s: %u'%s",
-          r->action_started.intent, names[limit], max, cluster ? " of the cluster" : "");
+    JUDGE(w, r, !full || age >= muster_check_limit_window(limit),
+          "started intent " U64 " beyond '%s: %u'%s", r->action_started.intent, names[limit], max,
+          cluster ? " of the cluster" : "");
     *RING_ADD(&s->of[limit]) = now;
 }
 
