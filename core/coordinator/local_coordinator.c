@@ -42,6 +42,7 @@ struct local {
     uint64_t known;                    /* highest epoch that this process knows */
     struct muster_pause pause;         /* the newest that an operator asked for … */
     bool pause_asked;                  /* … while it is not on disk yet */
+    bool was_running;                  /* the recovery was not paused before that order */
     struct muster_replication replication; /* the own disk is the majority */
     uint64_t renewals;
     muster_time until, renew_at, write_at, heartbeat_at;
@@ -284,12 +285,19 @@ static void handle(void *self, const struct muster_input *in, struct muster_effe
     }
 }
 
+/* A pause counts at once, its end only when it is durable. */
+static bool is_paused(const struct local *l)
+{
+    return muster_pause_is_on(l->pause) || (l->pause_asked && !l->was_running);
+}
+
 static void ask_pause(struct local *l, muster_time now, bool on, struct muster_effects *out)
 {
     if (!l->leading) {
         muster_put_note(out, MUSTER_NOTE_PAUSE_REFUSED, on, MUSTER_REFUSAL_NOT_LEADER);
         return;
     }
+    l->was_running = !is_paused(l);
     l->pause = muster_pause_next(l->pause, l->durable.epoch, on);
     l->pause_asked = true;
     l->write_at = now;
@@ -430,7 +438,7 @@ static struct muster_standing standing(const void *self, muster_time now)
                                     .leadership_lasts = l->leading,
                                     .epoch = l->leading ? l->durable.epoch : 0,
                                     .until = l->until,
-                                    .paused = muster_pause_is_on(l->pause) || l->pause_asked,
+                                    .paused = is_paused(l),
                                     .knows_newest_ledger = l->leading,
                                     .ledger_stored = l->replication.disk.epoch == l->durable.epoch
                                                          ? l->replication.disk.count
@@ -481,19 +489,18 @@ static void describe(const void *self, struct muster_text *t)
     muster_text_add(t, muster_pause_is_on(l->pause) ? " recovery=paused" : " recovery=on");
 }
 
-static const struct muster_layout muster_local_layout =
-    MUSTER_LAYOUT(struct local, LEFT_OUT(struct local, cfg, place),
-                  KEPT(struct local, random, incarnation_high, incarnation_low, loading, fit,
-                       initialises, leading, draining, leaving, left, found, formed, writes, known,
-                       pause_asked, renewals),
-                  KEPT(struct local, until, renew_at, write_at, heartbeat_at, outcome, apply),
-                  PART(struct local, self, muster_self_layout),
-                  PART(struct local, voter_file, muster_durable_layout),
-                  PART(struct local, durable, muster_voter_state_layout),
-                  PART(struct local, writing, muster_voter_state_layout),
-                  PART(struct local, pause, muster_pause_layout),
-                  PART(struct local, replication, muster_replication_layout),
-                  PART(struct local, agreement, muster_agreement_layout));
+static const struct muster_layout muster_local_layout = MUSTER_LAYOUT(
+    struct local, LEFT_OUT(struct local, cfg, place),
+    KEPT(struct local, random, incarnation_high, incarnation_low, loading, fit, initialises,
+         leading, draining, leaving, left, found, formed, writes, known, pause_asked, renewals),
+    KEPT(struct local, was_running, until, renew_at, write_at, heartbeat_at, outcome, apply),
+    PART(struct local, self, muster_self_layout),
+    PART(struct local, voter_file, muster_durable_layout),
+    PART(struct local, durable, muster_voter_state_layout),
+    PART(struct local, writing, muster_voter_state_layout),
+    PART(struct local, pause, muster_pause_layout),
+    PART(struct local, replication, muster_replication_layout),
+    PART(struct local, agreement, muster_agreement_layout));
 
 static void state(void *self, struct muster_state *s)
 {

@@ -6,9 +6,10 @@
 
 /* ---- the leader ---- */
 
+/* A pause counts at once, its end only when it is durable. */
 bool muster_lease_is_paused(const struct muster_lease *l)
 {
-    return muster_pause_is_on(l->pause) || l->leader.pause_asked;
+    return muster_pause_is_on(l->pause) || (l->leader.pause_asked && !l->leader.was_running);
 }
 
 bool muster_lease_pause(struct muster_lease *l, bool on, const char *why,
@@ -18,6 +19,7 @@ bool muster_lease_pause(struct muster_lease *l, bool on, const char *why,
     struct muster_pause next = muster_pause_next(l->pause, l->pair.epoch, on);
     if (!muster_pause_is_newer(next, l->pause))
         return false;
+    l->leader.was_running = !muster_lease_is_paused(l);
     l->pause = next;
     l->leader.pause_asked = true;
     muster_put_note_text(out, MUSTER_NOTE_PAUSE_ASKED, why, on, next.epoch, next.count);
