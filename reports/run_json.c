@@ -17,48 +17,80 @@ static const char *const moods[] = {"plain", "good", "bad"};
 
 /* ---- which records are written ---- */
 
-/* Which records of a run are written: the last ones, and those before that have this weight. */
-struct choice {
-    int least;   /* enum muster_weight; above the greatest: none of those before */
-    size_t last; /* index of the first of them */
+#define CHAIN_MAX 256 /* causes that are left out, and followed to one that is written */
+
+/* A record that is written. */
+struct chosen {
+    size_t index;
+    muster_time time;
+    int64_t cause; /* its place */
+    uint32_t lane, sentence;
+    enum muster_weight weight;
 };
 
-static struct choice choose_records(const struct muster_story *s)
+/* The records that are written: the last ones, and those before that have a certain weight. */
+struct choice {
+    const struct muster_trace *trace;
+    bool is_whole;
+    struct chosen *at; /* in the order of the trace */
+    size_t count;
+};
+
+/* Choose the records before `end` that have at least a weight. False, and some of them are chosen,
+ * if there are more than half of all that a run may have. */
+static bool choose_by_weight(struct choice *c, enum muster_weight least, size_t end)
 {
-    size_t all = s->trace->count, count[MUSTER_HEADLINE + 1] = {0}, sum = 0;
-    struct choice c = {MUSTER_TRAFFIC, 0};
-    if (all <= MUSTER_RUN_JSON_RECORDS)
-        return c;
-    c.last = all - MUSTER_RUN_JSON_RECORDS / 2;
-    for (size_t i = 0; i < c.last; i++)
-        count[s->told[i].weight]++;
-    for (c.least = MUSTER_HEADLINE + 1; c.least > MUSTER_DETAIL; c.least--) {
-        sum += count[c.least - 1];
-        if (sum > MUSTER_RUN_JSON_RECORDS / 2)
-            break;
+    const struct muster_kinds kinds = muster_story_kinds(least);
+    c->count = 0;
+    for (size_t i = 0; (i = muster_trace_find(c->trace, &kinds, i)) < end; i++) {
+        if (c->count == MUSTER_RUN_JSON_RECORDS / 2)
+            return false;
+        c->at[c->count++].index = i;
     }
+    return true;
+}
+
+/* Only the indices are set. The caller frees `at`. */
+static struct choice choose_records(const struct muster_trace *t)
+{
+    struct choice c = {.trace = t, .is_whole = t->count <= MUSTER_RUN_JSON_RECORDS};
+    const size_t last = c.is_whole ? 0 : t->count - MUSTER_RUN_JSON_RECORDS / 2;
+    c.at =
+        muster_memory_need(((c.is_whole ? t->count : MUSTER_RUN_JSON_RECORDS) + 1) * sizeof *c.at);
+    if (!c.is_whole && !choose_by_weight(&c, MUSTER_DETAIL, last) &&
+        !choose_by_weight(&c, MUSTER_NOTABLE, last) && !choose_by_weight(&c, MUSTER_HEADLINE, last))
+        c.count = 0;
+    for (size_t i = last; i < t->count; i++)
+        c.at[c.count++].index = i;
     return c;
 }
 
-static bool is_chosen(const struct muster_story *s, struct choice c, size_t record)
+/* The place of a record among those that are written; -1 if it is left out. */
+static int64_t own_place(const struct choice *c, size_t index)
 {
-    return record >= c.last || (int)s->told[record].weight >= c.least;
+    size_t low = 0, high = c->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (c->at[middle].index < index)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < c->count && c->at[low].index == index ? (int64_t)low : -1;
 }
 
-/* For each record its place among those that are written. A record that is left out has the place
- * of its cause, so that chains of causes stay whole; -1 if nothing of them is left. */
-static int64_t *find_places(const struct muster_story *s, struct choice choice)
+/* The same, but a record that is left out has the place of its cause, so that chains of causes stay
+ * whole; -1 if nothing of them is left. */
+static int64_t place_of(const struct choice *c, size_t index)
 {
-    const struct muster_trace *t = s->trace;
-    int64_t *place = muster_memory_need((t->count + 1) * sizeof *place), next = 0;
-    for (size_t i = 0; i < t->count; i++) {
-        uint64_t cause = t->records[i].cause;
-        if (is_chosen(s, choice, i))
-            place[i] = next++;
-        else
-            place[i] = cause > 0 && cause <= i ? place[cause - 1] : -1;
+    for (uint32_t links = 0; links < CHAIN_MAX; links++) {
+        const int64_t place = own_place(c, index);
+        const uint64_t cause = place < 0 ? muster_trace_at(c->trace, index)->cause : 0;
+        if (cause == 0 || cause > index)
+            return place;
+        index = (size_t)cause - 1;
     }
-    return place;
+    return -1;
 }
 
 /* ---- pieces ---- */
@@ -82,6 +114,7 @@ struct sentences {
     uint32_t *number;
     size_t mask;
     uint32_t count;
+    struct muster_memory memory; /* of the sentences */
 };
 
 static size_t hash_text(const char *text)
@@ -100,7 +133,7 @@ static uint32_t number_of(struct sentences *s, const char *text, bool *ret_new)
         i = (i + 1) & s->mask;
     *ret_new = !s->at[i];
     if (*ret_new) {
-        s->at[i] = text;
+        s->at[i] = muster_memory_copy(&s->memory, text, strlen(text));
         s->number[i] = s->count++;
     }
     return s->number[i];
@@ -129,7 +162,7 @@ static size_t count_surplus(const struct muster_story *s)
     return faults > MUSTER_RUN_JSON_FAULTS ? faults - MUSTER_RUN_JSON_FAULTS : 0;
 }
 
-static void put_spans(FILE *out, const struct muster_story *s, const int64_t *place)
+static void put_spans(FILE *out, const struct muster_story *s, const struct choice *choice)
 {
     size_t surplus = count_surplus(s);
     const char *comma = "";
@@ -147,7 +180,7 @@ static void put_spans(FILE *out, const struct muster_story *s, const int64_t *pl
         put_time(out, "from", span->from);
         put_time(out, "to", span->to);
         if (span->record < s->trace->count)
-            fprintf(out, ",\"record\":%" PRId64, place[span->record]);
+            fprintf(out, ",\"record\":%" PRId64, place_of(choice, span->record));
         put_text(out, "words", span->words);
         put_text(out, "more", span->more);
         fputc('}', out);
@@ -155,14 +188,14 @@ static void put_spans(FILE *out, const struct muster_story *s, const int64_t *pl
     fputc(']', out);
 }
 
-static void put_steps(FILE *out, const struct muster_story *s, const int64_t *place)
+static void put_steps(FILE *out, const struct muster_story *s, const struct choice *choice)
 {
     fputs(",\"steps\":[", out);
     for (uint32_t i = 0; i < s->step_count; i++) {
         const struct muster_step *step = &s->step[i];
         fprintf(out, "%s{\"record\":%" PRId64 ",\"lane\":%u,\"hot\":%s", i > 0 ? "," : "",
-                place[step->record], (unsigned)step->lane, step->hot ? "true" : "false");
-        put_time(out, "time", s->trace->records[step->record].time);
+                place_of(choice, step->record), (unsigned)step->lane, step->hot ? "true" : "false");
+        put_time(out, "time", muster_trace_at(s->trace, step->record)->time);
         put_text(out, "words", step->words);
         put_text(out, "more", step->more);
         fputc('}', out);
@@ -170,70 +203,63 @@ static void put_steps(FILE *out, const struct muster_story *s, const int64_t *pl
     fputc(']', out);
 }
 
-/* Write one number of each record that is written, as an array. */
-#define PUT_EACH(key, value)                                                                       \
-    do {                                                                                           \
-        const char *comma = "";                                                                    \
-        fprintf(out, ",\"%s\":[", key);                                                            \
-        for (size_t i = 0; i < t->count; i++) {                                                    \
-            if (!is_chosen(s, choice, i))                                                          \
-                continue;                                                                          \
-            fprintf(out, "%s%" PRId64, comma, (int64_t)(value));                                   \
-            comma = ",";                                                                           \
-        }                                                                                          \
-        fputc(']', out);                                                                           \
-    } while (0)
-
-static void put_sentences(FILE *out, const struct muster_story *s, struct choice choice)
+/* Read the chosen records. Returns their sentences, each once, as the elements of a JSON array; the
+ * caller frees them. */
+static char *read_chosen(const struct muster_story *s, struct choice *choice)
 {
-    const struct muster_trace *t = s->trace;
     struct sentences known = {.mask = 15};
     char *texts = NULL;
     size_t size;
-    while (known.mask < 2 * t->count)
+    while (known.mask < 2 * choice->count)
         known.mask = 2 * known.mask + 1;
-    known.at = muster_memory_need((known.mask + 1) * sizeof *known.at);
-    known.number = muster_memory_need((known.mask + 1) * sizeof *known.number);
-    memset(known.at, 0, (known.mask + 1) * sizeof *known.at);
+    known.at = muster_memory_take(&known.memory, (known.mask + 1) * sizeof *known.at);
+    known.number = muster_memory_take(&known.memory, (known.mask + 1) * sizeof *known.number);
     FILE *list = open_memstream(&texts, &size);
     if (!list)
         muster_memory_short();
-    const char *comma = "";
-    fputs(",\"words\":[", out);
-    for (size_t i = 0; i < t->count; i++) {
+    for (struct chosen *c = choice->at; c < choice->at + choice->count; c++) {
         bool is_new;
-        if (!is_chosen(s, choice, i))
-            continue;
-        fprintf(out, "%s%u", comma, (unsigned)number_of(&known, s->told[i].words, &is_new));
-        comma = ",";
+        const struct muster_told told = muster_story_told(s, c->index);
+        const struct muster_record *r = muster_trace_at(s->trace, c->index);
+        c->time = r->time;
+        c->cause =
+            r->cause > 0 && r->cause <= c->index ? place_of(choice, (size_t)r->cause - 1) : -1;
+        c->lane = told.lane;
+        c->weight = told.weight;
+        c->sentence = number_of(&known, told.words, &is_new);
         if (is_new) {
             fputs(known.count > 1 ? "," : "", list);
-            muster_json_text(list, s->told[i].words);
+            muster_json_text(list, told.words);
         }
     }
     if (fclose(list) != 0)
         muster_memory_short();
-    fprintf(out, "],\"texts\":[%s]", texts);
-    free(texts);
-    free(known.at);
-    free(known.number);
+    muster_memory_free(&known.memory);
+    return texts;
 }
 
-static void put_records(FILE *out, const struct muster_story *s, struct choice choice,
-                        const int64_t *place)
+/* Write one number of each record that is written, as an array. */
+#define PUT_EACH(key, value)                                                                       \
+    do {                                                                                           \
+        fprintf(out, ",\"%s\":[", key);                                                            \
+        for (const struct chosen *c = choice->at; c < choice->at + choice->count; c++)             \
+            fprintf(out, "%s%" PRId64, c > choice->at ? "," : "", (int64_t)(value));               \
+        fputc(']', out);                                                                           \
+    } while (0)
+
+static void put_records(FILE *out, const struct muster_story *s, struct choice *choice)
 {
-    const struct muster_trace *t = s->trace;
-    fprintf(out, ",\"records\":{\"all\":%zu", t->count);
-    if (choice.last > 0)
-        PUT_EACH("number", i + 1);
-    PUT_EACH("time", t->records[i].time);
-    PUT_EACH("lane", s->told[i].lane);
-    PUT_EACH("weight", s->told[i].weight);
-    PUT_EACH("cause", t->records[i].cause > 0 && t->records[i].cause <= i
-                          ? place[t->records[i].cause - 1]
-                          : -1);
-    put_sentences(out, s, choice);
-    fputc('}', out);
+    char *texts = read_chosen(s, choice);
+    fprintf(out, ",\"records\":{\"all\":%zu", s->trace->count);
+    if (!choice->is_whole)
+        PUT_EACH("number", c->index + 1);
+    PUT_EACH("time", c->time);
+    PUT_EACH("lane", c->lane);
+    PUT_EACH("weight", c->weight);
+    PUT_EACH("cause", c->cause);
+    PUT_EACH("words", c->sentence);
+    fprintf(out, ",\"texts\":[%s]}", texts);
+    free(texts);
 }
 
 static void put_failure(FILE *out, const struct muster_run_json *r)
@@ -285,8 +311,7 @@ void muster_run_json_head(FILE *out, const struct muster_run_json *r)
 void muster_run_json_all(FILE *out, const struct muster_run_json *r)
 {
     const struct muster_story *s = r->story;
-    struct choice choice = choose_records(s);
-    int64_t *place = find_places(s, choice);
+    struct choice choice = choose_records(s->trace);
     fputc('{', out);
     muster_run_json_head(out, r);
     put_failure(out, r);
@@ -296,24 +321,22 @@ void muster_run_json_all(FILE *out, const struct muster_run_json *r)
     put_time(out, "ended", s->ended);
     put_time(out, "shown", s->shown);
     put_lanes(out, s);
-    put_spans(out, s, place);
-    put_steps(out, s, place);
-    put_records(out, s, choice, place);
+    put_spans(out, s, &choice);
+    put_steps(out, s, &choice);
+    put_records(out, s, &choice);
     fputs("}\n", out);
-    free(place);
+    free(choice.at);
 }
 
 void muster_run_json_trace(FILE *out, const struct muster_run_json *r)
 {
     const struct muster_trace *t = r->story->trace;
-    struct choice choice = choose_records(r->story);
+    struct choice choice = choose_records(t);
     size_t room = 4096;
     char *line = muster_memory_need(room);
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *record = &t->records[i];
+    for (size_t i = 0; i < choice.count; i++) {
+        const struct muster_record *record = muster_trace_at(t, choice.at[i].index);
         const char *name = record->process < t->name_count ? t->names[record->process] : NULL;
-        if (!is_chosen(r->story, choice, i))
-            continue;
         size_t length = muster_trace_line(line, room, record, name, t->notes);
         if (length >= room) {
             free(line);
@@ -325,4 +348,5 @@ void muster_run_json_trace(FILE *out, const struct muster_run_json *r)
         fputc('\n', out);
     }
     free(line);
+    free(choice.at);
 }

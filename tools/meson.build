@@ -30,7 +30,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
     'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/outside_state.c',
-    'muster/temporary_file.c', 'muster/watchdog.c'),
+    'muster/temporary_file.c', 'muster/trace_file.c', 'muster/watchdog.c'),
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep])
 # Only our own program serves the fake Redis and runs real processes: the library needs no libuv.

@@ -65,23 +65,6 @@ char *muster_line_hash(char *at, uint64_t value)
     return at;
 }
 
-#define EACH_BYTE(byte) (UINT64_C(0x0101010101010101) * (byte))
-
-/* Not 0 if any byte of the word is `byte`: a bit trick with the high bits. */
-static uint64_t has_byte(uint64_t word, uint64_t byte)
-{
-    uint64_t x = word ^ EACH_BYTE(byte);
-    return (x - EACH_BYTE(1)) & ~x & EACH_BYTE(0x80);
-}
-
-/* True if none of the eight bytes needs an escape in a JSON string. */
-static bool is_plain(uint64_t word)
-{
-    uint64_t low = (word - EACH_BYTE(0x20)) & ~word & EACH_BYTE(0x80);
-    uint64_t high = word & EACH_BYTE(0x80);
-    return !(low | high | has_byte(word, 0x7f) | has_byte(word, '"') | has_byte(word, '\\'));
-}
-
 static char *put_escaped(char *at, uint8_t c)
 {
     if (c >= 0x20 && c < 0x7f) {
@@ -105,7 +88,7 @@ char *muster_line_text(char *at, struct muster_bytes text)
         uint64_t word;
         if (text.size - i >= sizeof word) {
             memcpy(&word, text.at + i, sizeof word);
-            if (is_plain(word)) {
+            if (muster_line_plain_bytes(word) == sizeof word) {
                 memcpy(at, &word, sizeof word);
                 at += sizeof word;
                 i += sizeof word;

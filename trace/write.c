@@ -117,11 +117,19 @@ static void put_names(struct muster_trace_writer *t, const char *key, const char
     put(t, "]");
 }
 
+static uint32_t format_of(const struct muster_trace_header *h)
+{
+    assert(!h->brief || !h->compact);
+    if (h->compact)
+        return MUSTER_TRACE_FORMAT_COMPACT;
+    return h->brief ? MUSTER_TRACE_FORMAT_BRIEF : MUSTER_TRACE_FORMAT;
+}
+
 static void write_header(struct muster_trace_writer *t, const struct muster_trace_header *h)
 {
     put(t, "{\"muster\":");
-    put_number(t, h->brief ? MUSTER_TRACE_FORMAT_BRIEF : MUSTER_TRACE_FORMAT);
-    put_key_text(t, ",\"version\":", MUSTER_VERSION);
+    put_number(t, format_of(h));
+    put_key_text(t, ",\"version\":", h->version ? h->version : MUSTER_VERSION);
     put_key_text(t, ",\"scenario\":", h->scenario);
     put(t, ",\"seed\":");
     put_number(t, h->seed);
@@ -179,8 +187,10 @@ static struct muster_trace_writer *create_writer(const struct muster_trace_heade
     if (!t)
         return NULL;
     t->buffer = malloc(BUFFER_SIZE);
-    t->repeats = h->brief ? muster_repeats_new() : NULL;
-    if (!t->buffer || (h->brief && !t->repeats)) {
+    const bool is_full = format_of(h) == MUSTER_TRACE_FORMAT;
+    t->repeats = is_full ? NULL : muster_repeats_new(h->compact);
+    if (!t->buffer || (!is_full && !t->repeats)) {
+        muster_repeats_free(t->repeats);
         free(t->buffer);
         free(t);
         return NULL;
@@ -234,6 +244,19 @@ struct muster_trace_writer *muster_trace_writer_start(const struct muster_trace_
     t->output = *output;
     write_header(t, h);
     return t;
+}
+
+static int write_to_stream(void *stream, struct muster_bytes bytes)
+{
+    errno = 0;
+    if (fwrite(bytes.at, 1, bytes.size, stream) == bytes.size)
+        return 0;
+    return errno ? errno : EIO;
+}
+
+struct muster_trace_output muster_trace_output_to(FILE *stream)
+{
+    return (struct muster_trace_output){write_to_stream, stream};
 }
 
 uint64_t muster_trace_writer_size(const struct muster_trace_writer *t)

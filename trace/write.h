@@ -8,8 +8,11 @@
 #include "trace/record.h"
 #include "trace/words.h"
 
-#define MUSTER_TRACE_FORMAT       1
-#define MUSTER_TRACE_FORMAT_BRIEF 2
+#include <stdio.h>
+
+#define MUSTER_TRACE_FORMAT         1
+#define MUSTER_TRACE_FORMAT_BRIEF   2
+#define MUSTER_TRACE_FORMAT_COMPACT 3
 
 /* The last line ends with this key, the digest in quotes, and a brace. The digest covers all bytes
  * before its opening quote. */
@@ -25,7 +28,7 @@ struct muster_trace_header {
     const char *const *members; /* names, by index */
     uint32_t member_count, voters;
     const char *const *notes; /* the process's own note names, ends with null; may be null */
-    /* Repeated data is written short, as the format 2 has it (sim/trace/trace.h). */
+    /* Repeated data is written short, as the format 2 has it (trace/repeats.h). */
     bool brief;
     const struct muster_sources *sources;
     struct muster_words words; /* the names that numbers in records refer to */
@@ -36,6 +39,8 @@ struct muster_trace_header {
         struct muster_bytes text;
     } * settings;
     uint32_t settings_count;
+    bool compact;        /* format 3; not together with `brief` */
+    const char *version; /* of the program that made the records; null: this one */
 };
 
 /* The contents of the last line. */
@@ -60,6 +65,8 @@ struct muster_trace_output {
 };
 struct muster_trace_writer *muster_trace_writer_start(const struct muster_trace_output *output,
                                                       const struct muster_trace_header *h);
+/* An output into a stream, which the caller flushes and closes. */
+struct muster_trace_output muster_trace_output_to(FILE *stream);
 /* The bytes so far. */
 uint64_t muster_trace_writer_size(const struct muster_trace_writer *t);
 /* Add one record. name: its process's, or null. An error is reported by the next flush or close. */

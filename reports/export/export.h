@@ -9,11 +9,23 @@
 #include <stdio.h>
 
 struct muster_export {
-    const struct muster_trace *trace;
-    muster_time from, until; /* only what happened in this time, both ends included */
-    bool bounded;            /* the caller has chosen `from` or `until` */
+    const struct muster_trace *trace; /* verified */
+    muster_time from, until;          /* only what happened in this time, both ends included */
+    bool bounded;                     /* the caller has chosen `from` or `until` */
     FILE *out;
 };
+
+/* The records of the chosen time, by their indices: from *ret_first to before *ret_end. */
+static inline void muster_export_range(const struct muster_export *x, size_t *ret_first,
+                                       size_t *ret_end)
+{
+    *ret_first = x->from > 0 ? muster_trace_until(x->trace, x->from - 1) : 0;
+    *ret_end = muster_trace_until(x->trace, x->until);
+}
+
+/* The trace in format 1, in which no line leaves anything out. Of a chosen time: the first line and
+ * the records of that time, which is for reading, and no trace. */
+bool muster_export_jsonl(const struct muster_export *x);
 
 /* Trace events in JSON, for ui.perfetto.dev and chrome://tracing: a track for each member, with its
  * life and what it did, one for each Redis, one for the faults; arrows for messages. */

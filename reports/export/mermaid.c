@@ -10,15 +10,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TEXT_SIZE 90
-#define STORE     MUSTER_PROCESSES_MAX /* as a participant */
-#define DEPTH     24                   /* records of one chain of causes */
+#define TEXT_SIZE  90
+#define STORE      MUSTER_PROCESSES_MAX /* as a participant */
+#define DEPTH      24                   /* records of one chain of causes */
+#define CAUSES_MAX (MUSTER_STEPS_MAX * DEPTH)
+
+/* A record that is an arrow or a note. */
+struct step {
+    size_t index;
+    uint64_t message;
+    bool is_on_its_way; /* it sends a message, of which no arrival has been found */
+};
 
 struct diagram {
     const struct muster_export *x;
     struct muster_story *story;
-    bool *chosen;  /* by record */
-    bool *arrived; /* by number of the message */
+    struct step step[MUSTER_MERMAID_STEPS]; /* the last ones, as a ring by `steps` */
+    size_t steps;                           /* how many were offered */
     bool takes_part[MUSTER_PROCESSES_MAX + 1];
 };
 
@@ -39,16 +47,48 @@ static bool is_step(const struct diagram *d, const struct muster_record *r)
     return kind >= MUSTER_EVENT_WORLD && muster_story_weight(kind) >= least;
 }
 
-/* A recording of musterd does not know what reached Redis: there all of it counts as arrived. */
-static void find_arrived(struct diagram *d)
+static size_t count_left_out(const struct diagram *d)
+{
+    return d->steps > MUSTER_MERMAID_STEPS ? d->steps - MUSTER_MERMAID_STEPS : 0;
+}
+
+/* Add a record if it is a step. If there are too many, the first one gives way. */
+static void offer(struct diagram *d, size_t index)
+{
+    const struct muster_record *r = muster_trace_at(d->x->trace, index);
+    const bool sends = r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST ||
+                       r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND;
+    if (is_step(d, r))
+        d->step[d->steps++ % MUSTER_MERMAID_STEPS] = (struct step){index, r->message, sends};
+}
+
+/* Look for the arrival of the steps' messages. A recording of musterd does not know what reached
+ * Redis: there all of it counts as arrived. */
+static void find_arrivals(struct diagram *d)
 {
     const struct muster_trace *t = d->x->trace;
-    bool recorded = strcmp(t->verdict, "recorded") == 0;
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
-        if (r->message <= t->count && (recorded || r->kind == MUSTER_EVENT_EXECUTED ||
-                                       r->kind == MUSTER_IN_MESSAGE || r->kind == MUSTER_IN_REPLY))
-            d->arrived[r->message] = true;
+    const bool recorded = strcmp(t->verdict, "recorded") == 0;
+    const size_t shown = d->steps - count_left_out(d);
+    uint64_t highest = 0; /* of the messages that are looked for */
+    size_t first = t->count, missing = 0;
+    for (struct step *s = d->step; s < d->step + shown; s++) {
+        s->is_on_its_way = s->is_on_its_way && !recorded && s->message != 0;
+        if (!s->is_on_its_way)
+            continue;
+        first = s->index < first ? s->index : first;
+        highest = s->message > highest ? s->message : highest;
+        missing++;
+    }
+    for (size_t i = first; i < t->count && missing > 0; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        const bool arrives = r->kind == MUSTER_EVENT_EXECUTED || r->kind == MUSTER_IN_MESSAGE ||
+                             r->kind == MUSTER_IN_REPLY;
+        for (size_t k = 0; arrives && r->message <= highest && k < shown; k++) {
+            if (!d->step[k].is_on_its_way || d->step[k].message != r->message)
+                continue;
+            d->step[k].is_on_its_way = false;
+            missing--;
+        }
     }
 }
 
@@ -56,57 +96,59 @@ static void find_arrived(struct diagram *d)
  * between a request and its reply: there the tag tells which belong together. */
 static uint64_t cause_of(const struct muster_trace *t, uint64_t number)
 {
-    const struct muster_record *r = &t->records[number - 1];
-    if (r->cause > 0 || r->kind != MUSTER_IN_REPLY)
-        return r->cause;
+    const struct muster_record r = *muster_trace_at(t, (size_t)number - 1);
+    if (r.cause > 0 || r.kind != MUSTER_IN_REPLY)
+        return r.cause;
     while (--number > 0) {
-        const struct muster_record *sent = &t->records[number - 1];
-        if (sent->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST && sent->tag == r->tag &&
-            sent->process == r->process)
+        const struct muster_record *sent = muster_trace_at(t, (size_t)number - 1);
+        if (sent->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST && sent->tag == r.tag &&
+            sent->process == r.process)
             break;
     }
     return number;
 }
 
-/* Choose a record and what caused it, one after the other. */
-static void choose_causes(struct diagram *d, uint64_t number)
+/* The numbers of records, sorted. */
+struct causes {
+    uint64_t number[CAUSES_MAX];
+    size_t count;
+};
+
+/* False if the number is there already. */
+static bool add_cause(struct causes *c, uint64_t number)
 {
-    const struct muster_trace *t = d->x->trace;
-    for (uint32_t depth = 0; depth < DEPTH && number > 0 && number <= t->count; depth++) {
-        if (d->chosen[number - 1])
-            return;
-        d->chosen[number - 1] = true;
-        number = cause_of(t, number);
-    }
+    size_t i = 0;
+    while (i < c->count && c->number[i] < number)
+        i++;
+    if (i < c->count && c->number[i] == number)
+        return false;
+    memmove(&c->number[i + 1], &c->number[i], (c->count++ - i) * sizeof *c->number);
+    c->number[i] = number;
+    return true;
 }
 
-static void choose_records(struct diagram *d)
-{
-    const struct muster_export *x = d->x;
-    const struct muster_trace *t = x->trace;
-    for (uint32_t i = 0; !x->bounded && i < d->story->step_count; i++)
-        choose_causes(d, d->story->step[i].record + 1);
-    for (size_t i = 0; x->bounded && i < t->count; i++)
-        d->chosen[i] = t->records[i].time >= x->from && t->records[i].time <= x->until;
-}
-
-/* Leave out the first ones if there are too many. Returns how many. */
-static uint32_t shorten(struct diagram *d)
+/* Offer the steps of the story, and for each what caused it, one after the other. */
+static void offer_causes(struct diagram *d)
 {
     const struct muster_trace *t = d->x->trace;
-    uint32_t steps = 0, left_out = 0;
-    for (size_t i = t->count; i-- > 0;) {
-        d->chosen[i] = d->chosen[i] && is_step(d, &t->records[i]);
-        if (!d->chosen[i])
-            continue;
-        if (steps < MUSTER_MERMAID_STEPS) {
-            steps++;
-            continue;
-        }
-        d->chosen[i] = false;
-        left_out++;
+    struct causes causes = {.count = 0};
+    for (uint32_t i = 0; i < d->story->step_count; i++) {
+        uint64_t number = d->story->step[i].record + 1;
+        for (uint32_t depth = 0;
+             depth < DEPTH && number > 0 && number <= t->count && add_cause(&causes, number);
+             depth++)
+            number = cause_of(t, number);
     }
-    return left_out;
+    for (size_t i = 0; i < causes.count; i++)
+        offer(d, (size_t)causes.number[i] - 1);
+}
+
+static void offer_range(struct diagram *d)
+{
+    size_t first, end;
+    muster_export_range(d->x, &first, &end);
+    for (size_t i = first; i < end; i++)
+        offer(d, i);
 }
 
 /* ---- text ---- */
@@ -141,12 +183,13 @@ static const char *id_of(uint32_t participant, char room[12])
     return room;
 }
 
-static void put_step(const struct diagram *d, const struct muster_record *r)
+static void put_step(const struct diagram *d, const struct step *step)
 {
-    const struct muster_told *told = &d->story->told[r - d->x->trace->records];
+    const struct muster_told told = muster_story_told(d->story, step->index);
+    const struct muster_record *r = muster_trace_at(d->x->trace, step->index);
     char text[1024], before[64], a[12], b[12];
     const uint32_t p = r->process < STORE ? r->process : STORE;
-    bool arrives = r->message <= d->x->trace->count && d->arrived[r->message];
+    const bool arrives = !step->is_on_its_way;
     muster_flat_words(r->data, text, sizeof text);
     if (r->kind == MUSTER_EVENT_FIRED) {
         unsigned first = 0, last = STORE;
@@ -155,7 +198,7 @@ static void put_step(const struct diagram *d, const struct muster_record *r)
         while (last > first && !d->takes_part[last])
             last--;
         snprintf(before, sizeof before, "Note over %s,%s", id_of(first, a), id_of(last, b));
-        snprintf(text, sizeof text, "%s", told->words);
+        snprintf(text, sizeof text, "%s", told.words);
     } else if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
         snprintf(before, sizeof before, "%s%sredis", id_of(p, a), arrives ? "->>" : "-x");
     } else if (r->kind == MUSTER_IN_REPLY) {
@@ -166,7 +209,7 @@ static void put_step(const struct diagram *d, const struct muster_record *r)
         snprintf(text, sizeof text, "%.*s", (int)r->data.size, (const char *)r->data.at);
     } else {
         snprintf(before, sizeof before, "Note over %s", id_of(p, a));
-        snprintf(text, sizeof text, "%s", told->words);
+        snprintf(text, sizeof text, "%s", told.words);
     }
     put_line(d, before, r->time, text);
 }
@@ -176,10 +219,9 @@ static void put_step(const struct diagram *d, const struct muster_record *r)
 static void find_participants(struct diagram *d)
 {
     const struct muster_trace *t = d->x->trace;
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
-
-        if (!d->chosen[i] || r->process >= MUSTER_PROCESSES_MAX)
+    for (size_t i = count_left_out(d); i < d->steps; i++) {
+        const struct muster_record *r = muster_trace_at(t, d->step[i % MUSTER_MERMAID_STEPS].index);
+        if (r->process >= MUSTER_PROCESSES_MAX)
             continue;
         d->takes_part[r->process] = true;
         if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND && r->out_send.to < t->name_count)
@@ -189,8 +231,9 @@ static void find_participants(struct diagram *d)
     }
 }
 
-static void put_head(const struct diagram *d, uint32_t left_out)
+static void put_head(const struct diagram *d)
 {
+    const size_t left_out = count_left_out(d);
     const struct muster_trace *t = d->x->trace;
     FILE *out = d->x->out;
     char id[12];
@@ -206,8 +249,8 @@ static void put_head(const struct diagram *d, uint32_t left_out)
         fputc('\n', out);
     }
     if (left_out > 0)
-        fprintf(out, "    %%%% %u earlier steps are left out; --from and --until choose a time\n",
-                (unsigned)left_out);
+        fprintf(out, "    %%%% %zu earlier steps are left out; --from and --until choose a time\n",
+                left_out);
     for (uint32_t p = 0; p <= STORE; p++) {
         if (!d->takes_part[p])
             continue;
@@ -219,23 +262,16 @@ static void put_head(const struct diagram *d, uint32_t left_out)
 
 bool muster_export_mermaid(const struct muster_export *x)
 {
-    const struct muster_trace *t = x->trace;
-    struct diagram d = {.x = x, .story = muster_story_tell(t)};
-    d.chosen = calloc(t->count + 1, sizeof *d.chosen);
-    d.arrived = calloc(t->count + 1, sizeof *d.arrived);
-    bool good = d.chosen && d.arrived;
-    if (good) {
-        find_arrived(&d);
-        choose_records(&d);
-        uint32_t left_out = shorten(&d);
-        find_participants(&d);
-        put_head(&d, left_out);
-        for (size_t i = 0; i < t->count; i++)
-            if (d.chosen[i])
-                put_step(&d, &t->records[i]);
-    }
-    free(d.chosen);
-    free(d.arrived);
+    struct diagram d = {.x = x, .story = muster_story_tell(x->trace)};
+    if (x->bounded)
+        offer_range(&d);
+    else
+        offer_causes(&d);
+    find_arrivals(&d);
+    find_participants(&d);
+    put_head(&d);
+    for (size_t i = count_left_out(&d); i < d.steps; i++)
+        put_step(&d, &d.step[i % MUSTER_MERMAID_STEPS]);
     muster_story_free(d.story);
-    return good;
+    return true;
 }

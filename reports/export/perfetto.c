@@ -23,8 +23,6 @@
 struct events {
     const struct muster_export *x;
     const struct muster_story *story;
-    muster_time
-        *next; /* for each record: when its lane does something again; MUSTER_NEVER: never */
     const char *comma;
 };
 
@@ -125,25 +123,20 @@ static bool lane_of(const struct muster_trace *t, const struct muster_record *r,
                         (r->kind < MUSTER_EVENT_WORLD || r->kind >= MUSTER_EVENT_NOTE));
 }
 
-/* When the next deed of each record's lane begins, so that no slices overlap. */
-static bool find_next(struct events *e)
+/* The end of a slice whose lane's records of that instant end before index `next`: slices must not
+ * overlap, so it ends early if the lane's next deed begins. */
+static muster_time end_of_slice(const struct muster_trace *t, uint32_t lane, muster_time now,
+                                size_t next)
 {
-    const struct muster_trace *t = e->x->trace;
-    muster_time seen[LANES_MAX], after[LANES_MAX];
-    for (uint32_t i = 0; i < LANES_MAX; i++)
-        seen[i] = after[i] = MUSTER_NEVER;
-    e->next = malloc((t->count + 1) * sizeof *e->next);
-    for (size_t i = t->count; e->next && i-- > 0;) {
-        uint32_t lane;
-        const struct muster_record *r = &t->records[i];
-        if (!lane_of(t, r, &lane))
-            continue;
-        if (seen[lane] != r->time)
-            after[lane] = seen[lane];
-        seen[lane] = r->time;
-        e->next[i] = after[lane];
+    for (size_t i = next; i < t->count; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        uint32_t other;
+        if (r->time >= now + SLICE)
+            break;
+        if (lane_of(t, r, &other) && other == lane)
+            return r->time;
     }
-    return e->next != NULL;
+    return now + SLICE;
 }
 
 /* An arrow from a request to the store and back, or from a member to another. */
@@ -166,44 +159,46 @@ static void put_arrow(struct events *e, const struct muster_record *r, uint32_t 
 static void put_deed(struct events *e, size_t first, uint32_t lane)
 {
     const struct muster_trace *t = e->x->trace;
-    const struct muster_told *told = e->story->told;
-    const muster_time now = t->records[first].time;
+    const muster_time now = muster_trace_at(t, first)->time;
     char text[4 * TEXT_SIZE] = "", words[TEXT_SIZE];
-    size_t used = 0, named = first;
-    for (size_t i = first; i < t->count && t->records[i].time == now; i++) {
-        const struct muster_record *r = &t->records[i];
+    struct muster_told named = {.words = ""};
+    size_t used = 0, i = first;
+    for (const struct muster_record *r; (r = muster_trace_at(t, i)) && r->time == now; i++) {
         uint32_t other;
         if (!lane_of(t, r, &other) || other != lane)
             continue;
-        named = told[i].weight > told[named].weight ? i : named;
+        const struct muster_told told = muster_story_told(e->story, i);
+        if (i == first || told.weight > named.weight)
+            named = told;
         words[0] = 0;
         if (muster_event_type(r->kind)->form == MUSTER_DATA_FLAT)
             muster_flat_words(r->data, words, sizeof words);
-        if (used + strlen(told[i].words) + strlen(words) + 8 < sizeof text)
-            used +=
-                (size_t)snprintf(text + used, sizeof text - used, "%s%s%s%s", used > 0 ? "; " : "",
-                                 told[i].words, *words ? ": " : "", words);
+        if (used + strlen(told.words) + strlen(words) + 8 < sizeof text)
+            used += (size_t)snprintf(text + used, sizeof text - used, "%s%s%s%s",
+                                     used > 0 ? "; " : "", told.words, *words ? ": " : "", words);
     }
-    put_slice(e, lane, DEEDS, told[named].words, now, muster_time_min(e->next[first], now + SLICE),
-              text);
+    put_slice(e, lane, DEEDS, named.words, now, end_of_slice(t, lane, now, i), text);
 }
 
 static void put_deeds(struct events *e)
 {
     const struct muster_trace *t = e->x->trace;
     muster_time last[LANES_MAX]; /* 1 + the time of the last slice */
+    size_t first, end;
     memset(last, 0, sizeof last);
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
+    muster_export_range(e->x, &first, &end);
+    for (size_t i = first; i < end; i++) {
+        /* A copy, without use of its data: a deed may have many records. */
+        const struct muster_record r = *muster_trace_at(t, i);
         uint32_t lane;
-        if (r->time < e->x->from || r->time > e->x->until || !lane_of(t, r, &lane))
+        if (!lane_of(t, &r, &lane))
             continue;
         if (last[lane] == 0)
             put_name(e, "thread_name", lane, DEEDS, "what it does");
-        if (last[lane] != 1 + r->time)
+        if (last[lane] != 1 + r.time)
             put_deed(e, i, lane);
-        last[lane] = 1 + r->time;
-        put_arrow(e, r, lane);
+        last[lane] = 1 + r.time;
+        put_arrow(e, &r, lane);
     }
 }
 
@@ -211,19 +206,15 @@ bool muster_export_perfetto(const struct muster_export *x)
 {
     struct muster_story *story = muster_story_tell(x->trace);
     struct events e = {.x = x, .story = story, .comma = ""};
-    bool good = find_next(&e);
     fputs("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[", x->out);
-    for (uint32_t i = 0; good && i < story->lane_count; i++) {
+    for (uint32_t i = 0; i < story->lane_count; i++) {
         put_name(&e, "process_name", i, 0, story->lane[i].name);
         fprintf(put_event(&e, 'M', i, 0, "process_sort_index"), ",\"args\":{\"sort_index\":%u}}",
                 (unsigned)i);
     }
-    if (good) {
-        put_spans(&e);
-        put_deeds(&e);
-    }
+    put_spans(&e);
+    put_deeds(&e);
     fputs("\n]}\n", x->out);
-    free(e.next);
     muster_story_free(story);
-    return good;
+    return true;
 }

@@ -19,6 +19,10 @@
 #define PORT_FIRST  40000
 #define PORTS       20000
 #define UNKNOWN     UINT8_MAX
+/* Where a request is executed shows only in a later record. So many records are looked at before
+ * and behind the one that is written; a request that takes longer goes to the last known server. */
+#define WINDOW   ((size_t)1 << 16)
+#define REQUESTS (4 * WINDOW) /* a record has at most one new message */
 
 enum purpose { FOR_COMMANDS, FOR_SUBSCRIPTIONS, PURPOSES };
 
@@ -27,20 +31,21 @@ struct connection {
     struct muster_packet_end client, server;
 };
 
-/* The facts known of a request, by the number of its message. */
+/* The facts known of a request. */
 struct request {
+    uint16_t lap;   /* tells the messages of one place apart; 0: the place is free */
     uint8_t server; /* UNKNOWN: it never arrived */
     uint8_t purpose;
 };
 
 struct capture {
     const struct muster_export *x;
-    uint64_t begin_ns; /* wall time of virtual time 0, in ns since 1970 */
-    struct request *request;
-    uint64_t messages;
+    uint64_t begin_ns;                /* wall time of virtual time 0, in ns since 1970 */
+    struct request request[REQUESTS]; /* by the number of its message */
     struct connection at[MUSTER_PROCESSES_MAX][SERVERS_MAX][PURPOSES];
     uint8_t server[MUSTER_PROCESSES_MAX]; /* the last one that each process has reached */
     uint32_t ports;                       /* number of connections so far */
+    bool is_named[SERVERS_MAX];
     uint8_t *payload;
     size_t room;
 };
@@ -52,7 +57,7 @@ static bool is_subscription(struct muster_bytes flat)
            strncasecmp((const char *)name.at + name.size - 9, "SUBSCRIBE", 9) == 0;
 }
 
-/* ---- before anything is written ---- */
+/* ---- looking ahead ---- */
 
 static bool is_request(const struct muster_record *r)
 {
@@ -60,55 +65,51 @@ static bool is_request(const struct muster_record *r)
            r->out_request.endpoint == MUSTER_ENDPOINT_STORE && r->data.size > 0;
 }
 
-/* Find the server that executed each request, the time of day, and the largest payload. */
-static bool look_ahead(struct capture *c)
+/* The place of a record's message, which an earlier message gives up. */
+static struct request *request_of(struct capture *c, const struct muster_record *r)
 {
-    const struct muster_trace *t = c->x->trace;
-    size_t largest = 0;
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
-        c->messages = r->message > c->messages ? r->message : c->messages;
-        largest = r->data.size > largest ? r->data.size : largest;
-        if (c->begin_ns == 0 && r->wall > 0)
-            c->begin_ns = r->wall * MUSTER_MILLISECOND - r->time;
-    }
-    if (c->messages > t->count) /* they are counted from 1; a broken trace may have any number */
-        c->messages = t->count;
-    c->room = muster_resp_text_bound(largest);
-    c->payload = malloc(c->room);
-    c->request = calloc(c->messages + 1, sizeof *c->request);
-    for (uint64_t m = 0; c->request && m <= c->messages; m++)
-        c->request[m].server = UNKNOWN;
-    for (size_t i = 0; c->request && i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
-        if (r->message > c->messages)
-            continue;
-        if (r->kind == MUSTER_EVENT_EXECUTED && r->executed.instance < SERVERS_MAX)
-            c->request[r->message].server = (uint8_t)r->executed.instance;
-        if (is_request(r))
-            c->request[r->message].purpose =
-                is_subscription(r->data) ? FOR_SUBSCRIPTIONS : FOR_COMMANDS;
-    }
-    return c->payload && c->request;
+    struct request *q = &c->request[r->message % REQUESTS];
+    const uint16_t lap = (uint16_t)(r->message / REQUESTS % UINT16_MAX + 1);
+    if (q->lap != lap)
+        *q = (struct request){lap, UNKNOWN, FOR_COMMANDS};
+    return q;
 }
 
-static void name_addresses(const struct capture *c)
+/* Note what a request is for, and which server executes it. */
+static void look_at(struct capture *c, const struct muster_record *r)
+{
+    if (r->kind == MUSTER_EVENT_EXECUTED && r->executed.instance < SERVERS_MAX)
+        request_of(c, r)->server = (uint8_t)r->executed.instance;
+    if (is_request(r))
+        request_of(c, r)->purpose = is_subscription(r->data) ? FOR_SUBSCRIPTIONS : FOR_COMMANDS;
+}
+
+static uint64_t find_begin_ns(const struct muster_trace *t)
+{
+    for (size_t i = 0; i < t->count; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        if (r->wall > 0)
+            return r->wall * MUSTER_MILLISECOND - r->time;
+    }
+    return 0;
+}
+
+static void name_server(struct capture *c, uint32_t server)
+{
+    char name[32];
+    snprintf(name, sizeof name, server == 0 ? "store" : "store.%u", (unsigned)server);
+    if (!c->is_named[server])
+        muster_packet_file_name(c->x->out, (const uint8_t[4]){10, 0, 1, (uint8_t)(server + 1)},
+                                name);
+    c->is_named[server] = true;
+}
+
+static void name_members(const struct capture *c)
 {
     const struct muster_trace *t = c->x->trace;
-    bool used[SERVERS_MAX] = {true};
-    char name[32];
-    for (uint64_t m = 0; m <= c->messages; m++)
-        if (c->request[m].server != UNKNOWN)
-            used[c->request[m].server] = true;
     for (uint32_t i = 0; i < t->name_count; i++)
         muster_packet_file_name(c->x->out, (const uint8_t[4]){10, 0, 0, (uint8_t)(i + 1)},
                                 t->names[i]);
-    for (uint32_t i = 0; i < SERVERS_MAX; i++) {
-        snprintf(name, sizeof name, i == 0 ? "store" : "store.%u", (unsigned)i);
-        if (used[i])
-            muster_packet_file_name(c->x->out, (const uint8_t[4]){10, 0, 1, (uint8_t)(i + 1)},
-                                    name);
-    }
 }
 
 /* ---- packets ---- */
@@ -123,9 +124,14 @@ static void send_packet(const struct capture *c, const struct muster_record *r,
     muster_packet_file_add(c->x->out, &p);
 }
 
-static void send_data(const struct capture *c, const struct muster_record *r,
+static void send_data(struct capture *c, const struct muster_record *r,
                       struct muster_packet_end *from, struct muster_packet_end *to)
 {
+    if (c->room < muster_resp_text_bound(r->data.size)) {
+        free(c->payload);
+        c->room = muster_resp_text_bound(r->data.size);
+        c->payload = muster_memory_need(c->room);
+    }
     size_t size = muster_resp_text(c->payload, r->data);
     assert(size <= c->room);
     for (size_t at = 0; at < size; at += MUSTER_PACKET_MAX) {
@@ -141,6 +147,7 @@ static void open_connection(struct capture *c, const struct muster_record *r, ui
 {
     const struct muster_bytes none = {0};
     const uint32_t number = c->ports++;
+    name_server(c, server);
     *n = (struct connection){.open = true,
                              .client = {{10, 0, 0, (uint8_t)(r->process + 1)},
                                         (uint16_t)(PORT_FIRST + number % PORTS),
@@ -168,7 +175,7 @@ static void close_connections(struct capture *c, const struct muster_record *r, 
 
 static void send_request(struct capture *c, const struct muster_record *r)
 {
-    const struct request *q = &c->request[r->message];
+    const struct request *q = request_of(c, r);
     uint8_t *last = &c->server[r->process];
     if (q->server != UNKNOWN)
         *last = q->server;
@@ -182,7 +189,7 @@ static void send_request(struct capture *c, const struct muster_record *r)
 
 static void send_reply(struct capture *c, const struct muster_record *r)
 {
-    const struct request *q = &c->request[r->message];
+    const struct request *q = request_of(c, r);
     uint8_t server = q->server == UNKNOWN ? c->server[r->process] : q->server;
     struct connection *n = &c->at[r->process][server][q->purpose];
     if (n->open)
@@ -203,7 +210,7 @@ static void send_push(struct capture *c, const struct muster_record *r)
 
 static void add_record(struct capture *c, const struct muster_record *r)
 {
-    if (r->process >= MUSTER_PROCESSES_MAX || r->message > c->messages)
+    if (r->process >= MUSTER_PROCESSES_MAX)
         return;
     if (is_request(r))
         send_request(c, r);
@@ -219,24 +226,21 @@ static void add_record(struct capture *c, const struct muster_record *r)
 bool muster_export_pcapng(const struct muster_export *x)
 {
     struct capture *c = calloc(1, sizeof *c);
-    bool good = false;
-    if (c) {
-        c->x = x;
-        good = look_ahead(c);
+    size_t first, end;
+    if (!c)
+        return false;
+    c->x = x;
+    c->begin_ns = find_begin_ns(x->trace);
+    muster_packet_file_begin(x->out);
+    name_members(c);
+    name_server(c, 0);
+    muster_export_range(x, &first, &end);
+    for (size_t i = first, ahead = first > WINDOW ? first - WINDOW : 0; i < end; i++) {
+        for (; ahead < x->trace->count && ahead <= i + WINDOW; ahead++)
+            look_at(c, muster_trace_at(x->trace, ahead));
+        add_record(c, muster_trace_at(x->trace, i));
     }
-    if (good) {
-        muster_packet_file_begin(x->out);
-        name_addresses(c);
-    }
-    for (size_t i = 0; good && i < x->trace->count; i++) {
-        const struct muster_record *r = &x->trace->records[i];
-        if (r->time >= x->from && r->time <= x->until)
-            add_record(c, r);
-    }
-    if (c) {
-        free(c->payload);
-        free(c->request);
-    }
+    free(c->payload);
     free(c);
-    return good;
+    return true;
 }

@@ -40,8 +40,8 @@ static void add_lead_step(struct teller *t, const struct leadership *x, const ch
 static const char *fault_more(struct teller *t, const struct fault *f)
 {
     const struct muster_trace *trace = t->trace;
-    for (size_t i = f->record; i < trace->count && trace->records[i].time == f->from; i++) {
-        const struct muster_record *r = &trace->records[i];
+    for (size_t i = f->record; i < trace->count && time_of_record(t, i) == f->from; i++) {
+        const struct muster_record *r = muster_trace_at(trace, i);
         if (r->kind == MUSTER_EVENT_STORE && r->store.counted && r->store.keys == 0 &&
             fault_of(t, r) == f)
             return strcmp(f->verb, "store") == 0 && f->value->text &&
@@ -81,7 +81,7 @@ static bool find_pair(const struct teller *t, const struct leadership **first,
 static size_t campaign_before(const struct teller *t, const struct leadership *x)
 {
     for (size_t i = x->record; i-- > 0;) {
-        const struct muster_record *r = &t->trace->records[i];
+        const struct muster_record *r = muster_trace_at(t->trace, i);
         if (r->process == x->process && r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CAMPAIGN)
             return i;
         if (r->time + 10 * MUSTER_SECOND < x->from)
@@ -136,7 +136,7 @@ static void explain_pair(struct teller *t, const struct leadership *a, const str
             : tell(t, "%s%s began to lead, but the lease of %s runs for another %s.", before, new,
                    old, tell_length(t, a->ends > b->from ? a->ends - b->from : 0));
     size_t asked = campaign_before(t, b);
-    muster_time then = asked != NONE ? t->trace->records[asked].time : 0;
+    muster_time then = asked != NONE ? time_of_record(t, asked) : 0;
     if (asked != NONE)
         add_step(t, asked, tell(t, "%s asks for the lead", new),
                  a->renewed < then ? tell(t, "%s last renewed its lease %s before", old,
@@ -215,7 +215,7 @@ static bool add_preparations(struct teller *t, const char *action, muster_time *
 static void add_refusal(struct teller *t, const struct refusal *x, const char *action, bool ran,
                         muster_time *from)
 {
-    const muster_time at = t->trace->records[x->record].time;
+    const muster_time at = time_of_record(t, x->record);
     const char *member = member_name(t, x->process), *reason = result_words(x->result);
     const char *until = x->until > at ? tell(t, " until %s", tell_time(t, x->until)) : "";
     for (size_t i = 0; i < t->lead_count; i++)
@@ -301,20 +301,25 @@ static void add_general_steps(struct teller *t, bool failed)
     }
 }
 
+static struct muster_step *add_record_step(struct teller *t, size_t record)
+{
+    return add_step(t, record, tell(t, "%s", muster_story_told(t->story, record).words), "");
+}
+
 /* Add the record at which the run failed. Where there are neither faults nor leaders, as a user's
  * own processes may have none, add the notable records before it. */
 static void add_last_records(struct teller *t)
 {
     const size_t failed = t->trace->complete ? t->trace->failed_record : t->trace->count;
     const size_t few = t->fault_count + t->lead_count > 0 ? 0 : 5;
-    for (size_t i = failed; i-- > 0 && t->story->step_count < few;) {
-        const struct muster_told *told = &t->story->told[i];
-        if (told->weight >= MUSTER_NOTABLE)
-            add_step(t, i, told->words, "");
-    }
+    const struct muster_kinds notable = muster_story_kinds(MUSTER_NOTABLE);
+    for (size_t i = failed;
+         t->story->step_count < few &&
+         (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;)
+        add_record_step(t, i);
     if (failed == 0 || strcmp(t->trace->verdict, "violated") != 0)
         return;
-    add_step(t, failed - 1, t->story->told[failed - 1].words, "")->hot = true;
+    add_record_step(t, failed - 1)->hot = true;
 }
 
 /* "expected {…}: …": the text of an expectation that failed. Null: it is another text. */
@@ -410,5 +415,5 @@ void explain_run(struct teller *t)
     }
     qsort(s->step, s->step_count, sizeof *s->step, compare_steps);
     for (uint32_t i = 0; i < s->step_count; i++)
-        s->step[i].lane = s->told[s->step[i].record].lane;
+        s->step[i].lane = muster_story_told(s, s->step[i].record).lane;
 }

@@ -27,6 +27,8 @@ const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text
         return NULL;
     }
     d->text = text;
+    if (text.size > 0)
+        d->text.at = memcpy(muster_memory_take(t->memory, text.size), text.at, text.size);
     d->next = t->documents;
     t->documents = d;
     return mapping_in(d);
@@ -90,8 +92,8 @@ static const char *partition_words(struct teller *t, const struct fault *f)
     const struct muster_trace *trace = t->trace;
     uint32_t ends = trace->members + 1, best = 0, most = 0;
     memset(cut, 0, sizeof cut);
-    for (size_t i = f->record + 1; i < trace->count && trace->records[i].time == f->from; i++) {
-        const struct muster_record *r = &trace->records[i];
+    for (size_t i = f->record + 1; i < trace->count && time_of_record(t, i) == f->from; i++) {
+        const struct muster_record *r = muster_trace_at(trace, i);
         if (r->kind != MUSTER_EVENT_PARTITION || r->partition.from >= ENDS_MAX ||
             r->partition.to >= ENDS_MAX)
             continue;

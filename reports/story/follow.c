@@ -302,7 +302,8 @@ static bool only_reads(const struct muster_trace *t, const struct muster_record 
                                           "HELLO", "PUBLISH",   "SCRIPT", "HGET", "HGETALL"};
     if (executed->cause == 0 || executed->cause > t->count)
         return true;
-    const struct muster_bytes name = muster_flat_first(t->records[executed->cause - 1].data);
+    const struct muster_bytes name =
+        muster_flat_first(muster_trace_at(t, executed->cause - 1)->data);
     for (size_t i = 0; i < sizeof readers / sizeof *readers; i++)
         if (muster_text_equal(name, readers[i]))
             return true;
@@ -496,10 +497,9 @@ static void on_record(struct scan *f, const struct muster_record *r)
 static uint32_t count_endpoints(const struct muster_trace *t)
 {
     uint64_t ends = t->endpoint_count > t->members + 1 ? t->endpoint_count : t->members + 1;
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
-        if (r->kind != MUSTER_EVENT_PARTITION)
-            continue;
+    const struct muster_kinds partition = muster_kinds_of(MUSTER_EVENT_PARTITION);
+    for (size_t i = 0; (i = muster_trace_find(t, &partition, i)) != MUSTER_NO_RECORD; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
         ends = r->partition.from >= ends ? r->partition.from + 1 : ends;
         ends = r->partition.to >= ends ? r->partition.to + 1 : ends;
     }
@@ -522,7 +522,7 @@ void follow_records(struct teller *t)
         t->up_since[i] = MUSTER_NEVER;
     }
     for (size_t i = 0; i < trace->count; i++)
-        on_record(f, &trace->records[i]);
+        on_record(f, muster_trace_at(trace, i));
     if (f->partition_changed)
         update_cuts(f, trace->count);
     for (size_t i = 0; i < t->story->span_count; i++)

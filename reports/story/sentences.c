@@ -208,6 +208,15 @@ enum muster_weight muster_story_weight(uint16_t kind)
     return sentences[kind].weight;
 }
 
+struct muster_kinds muster_story_kinds(enum muster_weight least)
+{
+    struct muster_kinds kinds = {{0}};
+    for (uint16_t kind = 0; kind < MUSTER_KINDS_BITS; kind++)
+        if (muster_story_weight(kind) >= least)
+            muster_kinds_add(&kinds, kind);
+    return kinds;
+}
+
 const char *result_words(uint64_t result)
 {
     return result < MUSTER_RESULT_COUNT && results[result] ? results[result] : "?";
@@ -290,7 +299,6 @@ static bool append_traffic(struct teller *t, struct muster_text *text,
                            const struct muster_record *r)
 {
     const char *name = r->process == MUSTER_NOBODY ? "" : member_name(t, r->process);
-    const struct muster_record *all = t->trace->records;
     muster_text_add(text, r->kind == MUSTER_EVENT_EXECUTED ? "the store runs for " : "");
     muster_text_add(text, name);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
@@ -300,7 +308,7 @@ static bool append_traffic(struct teller *t, struct muster_text *text,
     } else if (r->kind == MUSTER_EVENT_EXECUTED) {
         muster_text_add(text, ": ");
         if (r->cause > 0 && r->cause <= t->trace->count)
-            append_command(text, all[r->cause - 1].data);
+            append_command(text, muster_trace_at(t->trace, r->cause - 1)->data);
     } else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY && r->status != MUSTER_STATUS_OK) {
         muster_text_add(text, " gets no answer");
     } else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY ||
@@ -402,11 +410,9 @@ static uint32_t lane_of(const struct teller *t, const struct muster_record *r)
     }
 }
 
-struct muster_told tell_record(struct teller *t, const struct muster_record *r)
+static void tell_record(struct teller *t, const struct muster_record *r, char *room, size_t size)
 {
-    char room[512];
-    struct muster_told told = {.lane = lane_of(t, r), .weight = muster_story_weight(r->kind)};
-    struct muster_text text = muster_text_in(room, sizeof room);
+    struct muster_text text = muster_text_in(room, size);
     bool own = r->kind >= MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT;
     const struct sentence *s = own ? NULL : &sentences[r->kind];
     if (r->kind == MUSTER_EVENT_FIRED || r->kind == MUSTER_EVENT_ENDED ||
@@ -425,6 +431,19 @@ struct muster_told tell_record(struct teller *t, const struct muster_record *r)
         muster_text_add(&text, " ");
         muster_text_add(&text, muster_event_type(r->kind)->name);
     }
-    told.words = muster_memory_copy(t->memory, room, strlen(room));
+}
+
+struct muster_told muster_story_told(const struct muster_story *s, size_t record)
+{
+    const struct muster_record *r = muster_trace_at(s->trace, record);
+    struct teller *t = s->teller;
+    struct muster_memory *lasting = t->memory, passing = {0};
+    struct muster_told told;
+    told.lane = lane_of(t, r);
+    told.weight = muster_story_weight(r->kind);
+    t->memory = &passing; /* parts of the sentence are not kept */
+    tell_record(t, r, told.words, sizeof told.words);
+    t->memory = lasting;
+    muster_memory_free(&passing);
     return told;
 }

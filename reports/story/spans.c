@@ -143,7 +143,7 @@ static void add_actions(struct teller *t)
         const struct refusal *x = &t->refusal[i];
         if (i > 0 && is_same_refusal(&t->refusal[i - 1], x))
             continue; /* it was said again */
-        muster_time at = t->trace->records[x->record].time;
+        muster_time at = time_of_record(t, x->record);
         struct muster_span *span =
             add_span(t, MUSTER_SPAN_ACTION_BLOCKED, lane, at,
                      x->until > at ? muster_time_min(x->until, s->ended) : at, x->record,

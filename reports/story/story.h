@@ -75,13 +75,15 @@ struct muster_step {
 /* How much a record matters, for lists that show only a part of them. */
 enum muster_weight { MUSTER_TRAFFIC, MUSTER_DETAIL, MUSTER_NOTABLE, MUSTER_HEADLINE };
 struct muster_told {
-    const char *words;
+    char words[512];
     uint32_t lane;
     enum muster_weight weight;
 };
 
 /* The weight of a kind of record. */
 enum muster_weight muster_story_weight(uint16_t kind);
+/* The kinds of records that have at least this weight. */
+struct muster_kinds muster_story_kinds(enum muster_weight least);
 
 enum muster_mood { MUSTER_MOOD_PLAIN, MUSTER_MOOD_GOOD, MUSTER_MOOD_BAD };
 
@@ -97,13 +99,16 @@ struct muster_story {
     size_t span_count;
     struct muster_step step[MUSTER_STEPS_MAX]; /* ordered by time */
     uint32_t step_count;
-    size_t steps_left_out;    /* how many more faults and elections came behind them */
-    struct muster_told *told; /* by index of the record */
+    size_t steps_left_out; /* how many more faults and elections came behind them */
+    struct teller *teller; /* private */
     struct muster_memory memory;
 };
 
-/* Tell the story of a trace, which must outlive it. Free it with muster_story_free. */
+/* Tell the story of a verified trace, which must outlive it. Free it with muster_story_free. Its
+ * memory grows with the faults, elections and actions of the run, not with its records. */
 struct muster_story *muster_story_tell(const struct muster_trace *t);
+/* A record in words, by its index. Asks the trace for that record, and for its cause. */
+struct muster_told muster_story_told(const struct muster_story *s, size_t record);
 void muster_story_free(struct muster_story *s);
 
 #endif

@@ -126,7 +126,7 @@ static void choose_window(struct canvas *c)
     c->to = s->shown > s->began ? s->shown : s->began + 1;
     if (s->mood == MUSTER_MOOD_GOOD || s->step_count < 2)
         return;
-    muster_time second = s->trace->records[s->step[1].record].time;
+    muster_time second = muster_trace_at(s->trace, s->step[1].record)->time;
     muster_dur rest = c->to - second, margin = rest / 2 > MARGIN ? rest / 2 : MARGIN;
     if (second > margin + c->from)
         c->from = second - margin;
@@ -318,7 +318,7 @@ static void print_steps(const struct canvas *c)
     const struct muster_story *s = c->story;
     for (uint32_t i = 0; i < s->step_count; i++) {
         const struct muster_step *x = &s->step[i];
-        const muster_dur at = s->trace->records[x->record].time - s->began;
+        const muster_dur at = muster_trace_at(s->trace, x->record)->time - s->began;
         const char *begin = c->color && x->hot ? "\033[31m" : "", *end = *begin ? "\033[0m" : "";
         fprintf(c->out, INDENT "%9.3f s  %s%s%s%s%s\n", (double)at / (double)MUSTER_SECOND, begin,
                 x->words, *x->more ? ": " : "", x->more, end);

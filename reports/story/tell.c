@@ -7,6 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+muster_time time_of_record(const struct teller *t, size_t record)
+{
+    return muster_trace_at(t->trace, record)->time;
+}
+
 const char *tell(struct teller *t, const char *format, ...)
 {
     char room[1024];
@@ -77,28 +82,19 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
                                      .endpoints = (const char *const *)trace->endpoints,
                                      .endpoint_count = trace->endpoint_count};
     s->trace = trace;
+    s->teller = t;
     s->why = s->title = "";
     if (trace->count > 0) {
-        s->began = trace->records[0].time;
-        s->ended = trace->records[trace->count - 1].time;
+        s->began = time_of_record(t, 0);
+        s->ended = time_of_record(t, trace->count - 1);
     }
     s->ended = muster_time_max(s->ended, trace->failed_at);
     s->shown = s->ended;
     follow_records(t);
     add_spans(t);
-    s->told = muster_memory_take(t->memory, (trace->count + 1) * sizeof *s->told);
-    for (size_t i = 0; i < trace->count; i++)
-        s->told[i] = tell_record(t, &trace->records[i]);
     explain_run(t);
     if (s->span_count > 0)
         qsort(s->span, s->span_count, sizeof *s->span, compare_spans);
-    while (t->documents) {
-        struct document *next = t->documents->next;
-        muster_document_free(&t->documents->parsed);
-        t->documents = next;
-    }
-    muster_sources_free(&t->texts);
-    free(t);
     return s;
 }
 
@@ -106,6 +102,10 @@ void muster_story_free(struct muster_story *s)
 {
     if (!s)
         return;
+    for (struct document *d = s->teller->documents; d; d = d->next)
+        muster_document_free(&d->parsed);
+    muster_sources_free(&s->teller->texts);
+    free(s->teller);
     muster_memory_free(&s->memory);
     free(s);
 }

@@ -53,7 +53,7 @@ struct refusal {
 /* A mapping that was read from the text of a record. */
 struct document {
     struct document *next;
-    struct muster_bytes text; /* in the trace */
+    struct muster_bytes text;
     struct muster_document parsed;
 };
 
@@ -72,6 +72,8 @@ struct teller {
     muster_time up_since[MUSTER_PROCESSES_MAX]; /* MUSTER_NEVER: down */
 };
 
+/* The time of a record, by its index. */
+muster_time time_of_record(const struct teller *t, size_t record);
 /* A text that lives as long as the story. */
 const char *tell(struct teller *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* A time or length, short: "25.1 s", "12 ms", "3 min". */
@@ -101,8 +103,7 @@ void read_entry(struct teller *t, struct fault *f, struct muster_bytes text);
 const char *fault_words(struct teller *t, const struct fault *f);
 /* A mapping in YAML, such as "{at: 5s, crash: n1}" or a scenario; null if it is none. */
 const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text);
-/* sentences.c: a record in words, with its lane and weight. */
-struct muster_told tell_record(struct teller *t, const struct muster_record *r);
+/* sentences.c: the result of an action in words. */
 const char *result_words(uint64_t result);
 /* spans.c: add the lanes, and the spans of faults, leaders and actions. */
 void add_spans(struct teller *t);

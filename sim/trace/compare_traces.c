@@ -55,11 +55,12 @@ static const char *differing_field(const struct muster_trace *ta, const struct m
     return same_data(a->data, b->data) ? NULL : "data";
 }
 
-static void write_record(char *line, size_t size, const struct muster_trace *t, size_t i)
+/* r: null if the trace has ended. */
+static void write_record(char *line, size_t size, const struct muster_trace *t,
+                         const struct muster_record *r)
 {
-    if (i < t->count)
-        muster_trace_line(line, size, &t->records[i], name_of(t, &t->records[i]),
-                          (const char *const *)t->notes);
+    if (r)
+        muster_trace_line(line, size, r, name_of(t, r), (const char *const *)t->notes);
 }
 
 static void describe_ends(const struct muster_trace *a, const struct muster_trace *b,
@@ -80,24 +81,28 @@ static void describe_ends(const struct muster_trace *a, const struct muster_trac
 void muster_trace_diff(const struct muster_trace *a, const struct muster_trace *b,
                        struct muster_divergence *d)
 {
-    size_t common = a->count < b->count ? a->count : b->count;
+    const struct muster_record *in_a, *in_b;
     const char *field = NULL;
     char room[32];
     size_t i = 0;
     memset(d, 0, sizeof *d);
-    while (i < common && !(field = differing_field(a, &a->records[i], b, &b->records[i], room)))
-        i++;
-    if (i == a->count && i == b->count) {
+    for (;; i++) {
+        in_a = muster_trace_at(a, i);
+        in_b = muster_trace_at(b, i);
+        if (!in_a || !in_b || (field = differing_field(a, in_a, b, in_b, room)))
+            break;
+    }
+    if (!in_a && !in_b) {
         describe_ends(a, b, d);
         return;
     }
     d->found = true;
     d->number = i + 1;
-    write_record(d->expected, sizeof d->expected, a, i);
-    write_record(d->actual, sizeof d->actual, b, i);
+    write_record(d->expected, sizeof d->expected, a, in_a);
+    write_record(d->actual, sizeof d->actual, b, in_b);
     if (field)
         snprintf(d->text, sizeof d->text, "record %zu differs in '%s'", i + 1, field);
     else
         snprintf(d->text, sizeof d->text, "the %s trace ends after record %zu",
-                 i == a->count ? "first" : "second", i);
+                 in_a ? "second" : "first", i);
 }

@@ -4,6 +4,7 @@
 #include "core/banned.h"
 
 #include "sim/script/script.h"
+#include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
 
 #include <assert.h>
@@ -22,32 +23,35 @@ struct player {
     struct muster_effects *out;
     uint32_t next; /* index of the effect in `out` that the next record must show */
     bool compared; /* the effects are compared, because their input is within the limits */
+    struct muster_process_past past;
 };
 
-/* A copy of all processes at a position whose next record is an input. */
-struct copy {
-    size_t position;
-    struct player player[MUSTER_PROCESSES_MAX];
-    uint8_t memory[]; /* the memory of each allocated process */
+/* A checkpoint is at a position whose next record is an input. It has this head, the player's
+ * `fired`, and each process: its struct player and, if it has started, its memory. */
+struct copy_head {
+    uint64_t hash;
+    uint32_t processes;
 };
 
-#define COPIES_MAX      64
-#define COPIES_SIZE_MAX ((size_t)256 << 20)
-#define COPY_DISTANCE   1000 /* records between two copies; replaying fewer is fast enough */
+/* Records between two checkpoints: at least so many, and one for so many bytes of a copy. Then
+ * copying takes a small part of the time that replaying does. */
+#define COPY_DISTANCE         1000
+#define COPY_BYTES_PER_RECORD 128
 
 struct muster_player {
     const struct muster_trace *trace;
     struct muster_scenario *scenario;
     struct player player[MUSTER_PROCESSES_MAX];
     size_t position;
+    uint64_t hash;   /* of the records before the position */
+    uint64_t *fired; /* for each entry of the timeline: see muster_player_fired */
     muster_time from, until;
     uint16_t node;
     struct muster_divergence *divergence;       /* the one of the current call */
     const struct muster_record *volatile input; /* the input that a process is handling; or null */
-    uint64_t inputs;               /* number of inputs so far, including repeated ones */
-    struct copy *copy[COPIES_MAX]; /* sorted by position */
-    uint32_t copy_count;
-    size_t copies_size;
+    uint64_t inputs; /* number of inputs so far, including repeated ones */
+    struct muster_checkpoints checkpoints;
+    size_t copy_due; /* the position from which on the next checkpoint may be needed */
 };
 
 static const char *name_of(const struct muster_trace *t, uint16_t process)
@@ -117,13 +121,25 @@ static void check_leftover(struct muster_player *x, struct player *p,
     }
 }
 
-/* Set the electorate that a process is started with. */
-static void set_place(const struct muster_scenario *s, struct player *p, uint64_t start_flags)
+/* The member of a process: a twin has its name with ' appended. */
+static uint32_t member_of(const struct muster_trace *t, uint32_t process)
 {
-    uint32_t member = p->place.index;
-    p->place = s->place[(start_flags & MUSTER_START_NEXT) ? MUSTER_ELECTORATE_NEXT
-                                                          : MUSTER_ELECTORATE_FIRST];
-    p->place.index = member;
+    for (uint32_t k = 0; k < t->members && process >= t->members; k++) {
+        const size_t length = strlen(t->names[k]);
+        if (strncmp(t->names[process], t->names[k], length) == 0 &&
+            t->names[process][length] == '\'')
+            return k;
+    }
+    return process;
+}
+
+/* Set the electorate that a process is started with. */
+static void set_place(struct muster_player *x, uint32_t process, uint64_t start_flags)
+{
+    struct muster_place *place = &x->player[process].place;
+    *place = x->scenario->place[(start_flags & MUSTER_START_NEXT) ? MUSTER_ELECTORATE_NEXT
+                                                                  : MUSTER_ELECTORATE_FIRST];
+    place->index = member_of(x->trace, process);
 }
 
 /* The configuration that a process is started with. If the trace names one that does not exist,
@@ -134,10 +150,12 @@ static const void *config_of(const struct muster_scenario *s, uint64_t start_fla
     return s->configs[index < s->config_count ? index : 0];
 }
 
-static bool allocate(struct muster_player *x, struct player *p)
+static bool allocate(struct muster_player *x, uint32_t process)
 {
     const struct muster_process *table = x->scenario->process;
+    struct player *p = &x->player[process];
     if (!p->self) {
+        set_place(x, process, 0);
         for (uint32_t i = 0; i < x->scenario->config_count; i++) {
             size_t size = table->size(x->scenario->configs[i], &p->place);
             p->size = size > p->size ? size : p->size;
@@ -192,21 +210,30 @@ static void read_state(struct muster_player *x, struct player *p, struct muster_
 static int begin_in_the_middle(struct muster_player *x, const struct muster_record *r)
 {
     struct player *p = &x->player[r->process];
-    if (!allocate(x, p))
+    if (!allocate(x, r->process))
         return MUSTER_E_NOSPACE;
-    set_place(x->scenario, p, 0);
+    set_place(x, r->process, 0);
     p->config = x->scenario->config;
     p->last_now = r->state.clock;
     read_state(x, p, r->data, r);
     return 0;
 }
 
+/* Let a call report to *divergence. Clearing all of it would take as long as a step does. */
+static void begin_call(struct muster_player *x, struct muster_divergence *divergence)
+{
+    divergence->found = false;
+    divergence->number = 0;
+    divergence->expected[0] = divergence->actual[0] = divergence->text[0] = 0;
+    x->divergence = divergence;
+}
+
 int muster_player_renew(struct muster_player *x, struct muster_divergence *divergence)
 {
     const struct muster_trace *t = x->trace;
-    assert(x->position < t->count && t->records[x->position].kind < MUSTER_EVENT_EFFECT);
-    memset(divergence, 0, sizeof *divergence);
-    x->divergence = divergence;
+    const struct muster_record *next = muster_trace_at(t, x->position);
+    assert(next && next->kind < MUSTER_EVENT_EFFECT);
+    begin_call(x, divergence);
     for (uint32_t i = 0; i < t->name_count && !divergence->found; i++) {
         struct player *p = &x->player[i];
         if (!p->up)
@@ -219,7 +246,7 @@ int muster_player_renew(struct muster_player *x, struct muster_divergence *diver
             return MUSTER_E_NOSPACE;
         text = muster_text_in(room, size);
         x->scenario->process->write_state(p->self, &text);
-        read_state(x, p, muster_text_written(&text), &t->records[x->position]);
+        read_state(x, p, muster_text_written(&text), next);
         free(room);
     }
     return divergence->found ? MUSTER_E_INVALID : 0;
@@ -235,10 +262,10 @@ static int replay_input(struct muster_player *x, const struct muster_record *r)
         report_difference(x, r, r, NULL, problem ? problem : "");
         return 0;
     }
-    if (!allocate(x, p))
+    if (!allocate(x, r->process))
         return MUSTER_E_NOSPACE;
     if (r->kind == MUSTER_IN_START) {
-        set_place(x->scenario, p, r->arg[3]);
+        set_place(x, r->process, r->arg[3]);
         p->config = config_of(x->scenario, r->arg[3]);
         create_process(x, p);
     }
@@ -282,137 +309,88 @@ static void compare_effect(struct muster_player *x, const struct muster_record *
         p->next++;
 }
 
-/* Whether the process is down after this record. */
-static bool ends_process(const struct muster_record *r)
+/* Move behind a record that has been replayed. */
+static void pass_record(struct muster_player *x, const struct muster_record *r)
 {
-    return r->process != MUSTER_NOBODY &&
-           (r->kind == MUSTER_EVENT_CRASH || r->kind == MUSTER_EVENT_CODE_CRASHED ||
-            r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED);
+    const bool fired = r->kind == MUSTER_EVENT_FIRED;
+    if ((fired || r->kind == MUSTER_EVENT_ENDED) && r->fired.entry < x->scenario->entry_count)
+        x->fired[r->fired.entry] = fired ? r->number : 0;
+    if (r->process != MUSTER_NOBODY)
+        muster_process_past_add(&x->player[r->process].past, r);
+    x->hash = muster_record_hash(x->hash, r);
+    x->position++;
 }
 
-/* ---- going back ---- */
+/* ---- checkpoints ---- */
 
-static size_t room_of(const struct player *p)
+static size_t size_of_fired(const struct muster_player *x)
 {
-    return p->self ? (p->size + 15) & ~(size_t)15 : 0;
+    return x->scenario->entry_count * sizeof *x->fired;
 }
 
-/* Keep a copy if the last one is far behind. Call it only when the next record is an input, so that
- * all effects have been compared. If memory is short there is no copy, and going back takes longer.
- */
-static void keep_copy(struct muster_player *x)
+static uint8_t *put_bytes(uint8_t *at, const void *bytes, size_t size)
 {
-    size_t size = 0, distance = x->trace->count / COPIES_MAX;
-    size_t last = x->copy_count > 0 ? x->copy[x->copy_count - 1]->position : 0;
-    if (x->position < last + (distance > COPY_DISTANCE ? distance : COPY_DISTANCE))
+    memcpy(at, bytes, size);
+    return at + size;
+}
+
+static const uint8_t *get_bytes(const uint8_t *at, void *bytes, size_t size)
+{
+    memcpy(bytes, at, size);
+    return at + size;
+}
+
+/* Keep a checkpoint if the last one is far behind. Call it only when the next record is an input,
+ * so that all effects have been compared. If memory is short there is none, and going back takes
+ * longer. */
+static void keep_checkpoint(struct muster_player *x)
+{
+    const struct copy_head head = {x->hash, x->trace->name_count};
+    const struct muster_checkpoint *last = muster_checkpoints_before(&x->checkpoints, x->position);
+    size_t size = sizeof head + size_of_fired(x);
+    for (uint32_t i = 0; i < head.processes; i++)
+        size += sizeof x->player[i] + (x->player[i].started ? x->player[i].size : 0);
+    const size_t distance = COPY_DISTANCE + size / COPY_BYTES_PER_RECORD;
+    x->copy_due = (last ? last->position : 0) + distance;
+    if (x->position < x->copy_due)
         return;
-    for (uint32_t i = 0; i < x->trace->name_count; i++)
-        size += room_of(&x->player[i]);
-    if (x->copy_count == COPIES_MAX || size > COPIES_SIZE_MAX - x->copies_size)
+    x->copy_due = x->position + distance;
+    uint8_t *at = muster_checkpoints_add(&x->checkpoints, x->position, size);
+    if (!at)
         return;
-    struct copy *c = malloc(sizeof *c + size);
-    if (!c)
-        return;
-    uint8_t *at = c->memory;
-    c->position = x->position;
-    memcpy(c->player, x->player, sizeof c->player);
-    for (uint32_t i = 0; i < x->trace->name_count; i++) {
-        if (x->player[i].self)
-            memcpy(at, x->player[i].self, x->player[i].size);
-        at += room_of(&x->player[i]);
+    at = put_bytes(put_bytes(at, &head, sizeof head), x->fired, size_of_fired(x));
+    for (uint32_t i = 0; i < head.processes; i++) {
+        at = put_bytes(at, &x->player[i], sizeof x->player[i]);
+        if (x->player[i].started)
+            at = put_bytes(at, x->player[i].self, x->player[i].size);
     }
-    x->copies_size += size;
-    x->copy[x->copy_count++] = c;
 }
 
-/* Go back to a copy; null: to the start. Processes keep their memory for the next time. */
-static void restore_copy(struct muster_player *x, const struct copy *c)
+/* Go to a checkpoint; null: to the start. Processes keep their memory for the next time. */
+static void restore_checkpoint(struct muster_player *x, const struct muster_checkpoint *c)
 {
-    const uint8_t *at = c ? c->memory : NULL;
+    struct copy_head head = {MUSTER_HASH_START, 0};
+    const uint8_t *at = NULL;
+    if (c)
+        at = get_bytes(get_bytes(c->bytes, &head, sizeof head), x->fired, size_of_fired(x));
+    else
+        memset(x->fired, 0, size_of_fired(x));
     for (uint32_t i = 0; i < x->trace->name_count; i++) {
-        struct player *p = &x->player[i];
-        p->started = c && c->player[i].started;
-        p->up = c && c->player[i].up;
-        p->last_now = c ? c->player[i].last_now : 0;
+        struct player *p = &x->player[i], copy = {0};
+        if (i < head.processes)
+            at = get_bytes(at, &copy, sizeof copy);
+        if (copy.started)
+            at = get_bytes(at, p->self, p->size);
+        copy.self = p->self;
+        copy.size = p->size;
+        copy.out = p->out;
+        *p = copy;
         if (p->out)
             p->out->count = p->out->used = p->next = 0;
-        if (!p->started)
-            continue;
-        p->place = c->player[i].place;
-        p->config = c->player[i].config;
-        memcpy(p->self, at, p->size);
-        at += room_of(&c->player[i]);
     }
+    x->hash = head.hash;
     x->position = c ? c->position : 0;
-}
-
-static void go_back(struct muster_player *x, size_t position)
-{
-    uint32_t i = x->copy_count;
-    while (i > 0 && x->copy[i - 1]->position > position)
-        i--;
-    restore_copy(x, i > 0 ? x->copy[i - 1] : NULL);
-}
-
-/* ---- the scenario in the trace ---- */
-
-/* Let messages refer to the sources in the trace, because the loader's copies are freed. */
-static void keep_marks(const struct muster_trace *t, struct muster_diagnostics *d)
-{
-    for (uint32_t i = 0; i < d->count; i++) {
-        const struct muster_source **at = &d->at[i].mark.source;
-        for (const struct muster_source *s = t->sources.first; *at && s; s = s->next) {
-            if (strcmp(s->path, (*at)->path) == 0) {
-                *at = s;
-                break;
-            }
-        }
-    }
-}
-
-static struct muster_scenario *load_scenario(const struct muster_trace *t,
-                                             const struct muster_registry *registry,
-                                             struct muster_diagnostics *d)
-{
-    struct muster_sources sources = {0};
-    for (const struct muster_source *s = t->sources.first; s; s = s->next)
-        muster_source_add(&sources, s->path, s->text, s->size);
-    sources.sealed = true;
-    struct muster_scenario *s = muster_scenario_load(t->scenario, &sources, registry, d);
-    keep_marks(t, d);
-    muster_sources_free(&sources); /* empty if the scenario was loaded */
-    return s;
-}
-
-/* The header must match the scenario. */
-static bool header_fits(const struct muster_trace *t, const struct muster_scenario *s,
-                        struct muster_diagnostics *d)
-{
-    bool fits = strcmp(t->process, s->process->name) == 0 && t->members == s->members &&
-                t->voters == s->voters;
-    for (uint32_t i = 0; fits && i < s->members; i++)
-        fits = strcmp(t->names[i], s->names[i]) == 0;
-    if (!fits)
-        muster_complain_of(
-            d, MUSTER_SEVERITY_ERROR, t->path, 1,
-            "the header does not match the scenario in the trace: process, members or "
-            "voters differ");
-    return fits;
-}
-
-static void set_places(struct muster_player *x)
-{
-    const struct muster_trace *t = x->trace;
-    for (uint32_t i = 0; i < t->name_count; i++) {
-        uint32_t member = i;
-        for (uint32_t k = 0; k < t->members && i >= t->members; k++) {
-            size_t length = strlen(t->names[k]);
-            if (strncmp(t->names[i], t->names[k], length) == 0 && t->names[i][length] == '\'')
-                member = k;
-        }
-        x->player[i].place.index = member;
-        set_place(x->scenario, &x->player[i], 0);
-    }
+    x->copy_due = 0;
 }
 
 /* ---- the player ---- */
@@ -421,13 +399,15 @@ struct muster_player *muster_player_open(const struct muster_trace *t,
                                          const struct muster_registry *registry,
                                          struct muster_diagnostics *d)
 {
-    struct muster_scenario *s = load_scenario(t, registry, d);
+    struct muster_scenario *s = muster_trace_scenario(t, registry, d);
     if (!s)
         return NULL;
-    struct muster_player *x = header_fits(t, s, d) ? calloc(1, sizeof *x) : NULL;
-    if (!x) {
-        if (d->errors == 0)
-            muster_complain_of(d, MUSTER_SEVERITY_ERROR, t->path, 0, "out of memory");
+    struct muster_player *x = calloc(1, sizeof *x);
+    if (x)
+        x->fired = calloc(s->entry_count + 1, sizeof *x->fired);
+    if (!x || !x->fired) {
+        free(x);
+        muster_complain_of(d, MUSTER_SEVERITY_ERROR, t->path, 0, "out of memory");
         muster_scenario_free(s);
         return NULL;
     }
@@ -435,7 +415,7 @@ struct muster_player *muster_player_open(const struct muster_trace *t,
     x->scenario = s;
     x->until = MUSTER_NEVER;
     x->node = MUSTER_NOBODY;
-    set_places(x);
+    x->hash = MUSTER_HASH_START;
     return x;
 }
 
@@ -447,8 +427,8 @@ void muster_player_close(struct muster_player *x)
         free(x->player[i].self);
         free(x->player[i].out);
     }
-    for (uint32_t i = 0; i < x->copy_count; i++)
-        free(x->copy[i]);
+    muster_checkpoints_free(&x->checkpoints);
+    free(x->fired);
     muster_scenario_free(x->scenario);
     free(x);
 }
@@ -463,23 +443,22 @@ void muster_player_compare(struct muster_player *x, muster_time from, muster_tim
 
 int muster_player_step(struct muster_player *x, struct muster_divergence *divergence)
 {
-    assert(x->position < x->trace->count);
-    const struct muster_record *r = &x->trace->records[x->position];
+    const struct muster_record *r = muster_trace_at(x->trace, x->position);
     int error = 0;
-    memset(divergence, 0, sizeof *divergence);
-    x->divergence = divergence;
+    assert(r);
+    begin_call(x, divergence);
     if (r->kind < MUSTER_EVENT_EFFECT)
         error = replay_input(x, r);
     else if (r->kind == MUSTER_EVENT_STATE && r->process != MUSTER_NOBODY)
         error = begin_in_the_middle(x, r);
     else if (is_effect(r))
         compare_effect(x, r);
-    if (ends_process(r))
+    if (muster_record_ends_process(r))
         x->player[r->process].up = false;
     if (divergence->found)
         error = MUSTER_E_INVALID;
     if (!error)
-        x->position++;
+        pass_record(x, r);
     return error;
 }
 
@@ -487,35 +466,62 @@ int muster_player_finish(struct muster_player *x, struct muster_divergence *dive
 {
     const struct muster_trace *t = x->trace;
     assert(x->position == t->count);
-    memset(divergence, 0, sizeof *divergence);
-    x->divergence = divergence;
+    begin_call(x, divergence);
     for (uint32_t p = 0; p < t->name_count && t->count > 0; p++) {
-        struct muster_record where = t->records[t->count - 1];
+        struct muster_record where = *muster_trace_at(t, t->count - 1);
         where.process = (uint16_t)p;
         check_leftover(x, &x->player[p], &where);
     }
     return divergence->found ? MUSTER_E_INVALID : 0;
 }
 
-int muster_player_seek(struct muster_player *x, size_t position,
-                       struct muster_divergence *divergence)
+int muster_player_advance(struct muster_player *x, size_t position, muster_time until,
+                          struct muster_divergence *divergence)
 {
-    assert(position <= x->trace->count);
     int error = 0;
-    memset(divergence, 0, sizeof *divergence);
-    if (position < x->position)
-        go_back(x, position);
+    begin_call(x, divergence);
     while (!error && x->position < position) {
-        if (x->trace->records[x->position].kind < MUSTER_EVENT_EFFECT)
-            keep_copy(x);
+        const struct muster_record *next = muster_trace_at(x->trace, x->position);
+        if (!next || next->time > until)
+            break;
+        if (x->position >= x->copy_due && next->kind < MUSTER_EVENT_EFFECT)
+            keep_checkpoint(x);
         error = muster_player_step(x, divergence);
     }
     return error;
 }
 
+int muster_player_seek(struct muster_player *x, size_t position,
+                       struct muster_divergence *divergence)
+{
+    assert(position <= x->trace->count);
+    const struct muster_checkpoint *c = muster_checkpoints_before(&x->checkpoints, position);
+    if (position < x->position || (c && c->position > x->position))
+        restore_checkpoint(x, c);
+    return muster_player_advance(x, position, MUSTER_NEVER, divergence);
+}
+
 size_t muster_player_position(const struct muster_player *x)
 {
     return x->position;
+}
+
+uint64_t muster_player_hash(const struct muster_player *x)
+{
+    return x->hash;
+}
+
+const struct muster_process_past *muster_player_past(const struct muster_player *x,
+                                                     uint32_t process)
+{
+    assert(process < x->trace->name_count);
+    return &x->player[process].past;
+}
+
+uint64_t muster_player_fired(const struct muster_player *x, uint32_t entry)
+{
+    assert(entry < x->scenario->entry_count);
+    return x->fired[entry];
 }
 
 const struct muster_scenario *muster_player_scenario(const struct muster_player *x)

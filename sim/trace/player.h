@@ -7,6 +7,7 @@
 #ifndef MUSTER_SIM_TRACE_PLAYER_H
 #define MUSTER_SIM_TRACE_PLAYER_H
 
+#include "sim/trace/past.h"
 #include "sim/trace/trace.h"
 
 struct muster_player;
@@ -29,11 +30,15 @@ int muster_player_step(struct muster_player *x, struct muster_divergence *diverg
 /* Check at the end of a complete trace that no process had an effect that is not in a record.
  * Returns 0, or MUSTER_E_INVALID with a divergence. */
 int muster_player_finish(struct muster_player *x, struct muster_divergence *divergence);
-/* Go to a position, at most the number of records. The player keeps copies of the processes on its
- * way, so going back does not replay everything. Returns what muster_player_step does; the position
- * is then the last one that could be reached. */
+/* Go to a position, at most the number of records. The player keeps checkpoints on its way
+ * (checkpoints.h), so going back, or forwards again, does not replay everything. Returns what
+ * muster_player_step does; the position is then the last one that could be reached. */
 int muster_player_seek(struct muster_player *x, size_t position,
                        struct muster_divergence *divergence);
+/* Go forwards likewise, but stop at a position, before a record that is later than `until`, or at
+ * the end of the trace. The trace need not be verified: it is read on the way. */
+int muster_player_advance(struct muster_player *x, size_t position, muster_time until,
+                          struct muster_divergence *divergence);
 
 /* Replay the whole trace from position 0, and compare the run hash of its records with the last
  * line. Returns what muster_player_step does. */
@@ -46,6 +51,14 @@ int muster_player_play(struct muster_player *p, const struct muster_trace *t,
 int muster_player_renew(struct muster_player *x, struct muster_divergence *divergence);
 
 size_t muster_player_position(const struct muster_player *x);
+/* The run hash of the records before the position. */
+uint64_t muster_player_hash(const struct muster_player *x);
+/* What these records tell about a process. Valid until the position changes. */
+const struct muster_process_past *muster_player_past(const struct muster_player *x,
+                                                     uint32_t process);
+/* The number of the record at which an entry of the timeline last fired; 0: it has not, or its
+ * `for` has run out since. */
+uint64_t muster_player_fired(const struct muster_player *x, uint32_t entry);
 /* The scenario in the trace; valid as long as the player. */
 const struct muster_scenario *muster_player_scenario(const struct muster_player *x);
 /* The state of a process; null if it is down or not started yet. Valid until the position changes.

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads one record of a trace. */
-#define MUSTER_BANNED_ALLOW_HEAP
+/* Reads one record of a trace with a JSON library, and says what is wrong with a line. */
 #include "core/banned.h"
 
 #include "sim/trace/reader.h"
 
 #include <stdlib.h>
 
-#define RECORDS_FIRST 1024
 /* The most bytes of flat data for one byte of JSON: "0," becomes thirteen bytes. */
 #define FLAT_GROWTH 7
 
@@ -23,31 +21,38 @@ static bool is_twin_of_member(const struct muster_trace *t, const char *name)
     return false;
 }
 
+uint16_t muster_reader_process(const struct muster_trace *t, const char *name)
+{
+    for (uint32_t i = 0; i < t->name_count; i++)
+        if (strcmp(t->names[i], name) == 0)
+            return (uint16_t)i;
+    return MUSTER_NOBODY;
+}
+
 static uint16_t read_process(struct muster_reader *r, const json_t *json)
 {
     struct muster_trace *t = r->trace;
     const char *name = json_is_string(json) ? json_string_value(json) : "";
-    for (uint32_t i = 0; i < t->name_count; i++)
-        if (strcmp(t->names[i], name) == 0)
-            return (uint16_t)i;
+    const uint16_t known = muster_reader_process(t, name);
+    if (known != MUSTER_NOBODY)
+        return known;
     size_t size = strlen(name) + 1;
-    if (!is_twin_of_member(t, name) || t->name_count == MUSTER_PROCESSES_MAX) {
+    if (r->ended || !is_twin_of_member(t, name) || t->name_count == MUSTER_PROCESSES_MAX) {
         muster_reader_fail(r, "unknown process '%.64s'", name);
         return MUSTER_NOBODY;
     }
-    char *kept = muster_reader_take(r, size);
+    char *kept = muster_reader_keep(r, size);
     if (!kept)
         return MUSTER_NOBODY;
     t->names[t->name_count] = memcpy(kept, name, size);
     return (uint16_t)t->name_count++;
 }
 
-static uint16_t read_kind(struct muster_reader *r, const json_t *json)
+uint16_t muster_reader_kind(const struct muster_trace *t, const char *name)
 {
-    const char *name = json_is_string(json) ? json_string_value(json) : "";
     const uint16_t first = MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM;
     uint16_t kind = muster_event_by_name(name);
-    const char *const *notes = (const char *const *)r->trace->notes;
+    const char *const *notes = (const char *const *)t->notes;
     for (uint16_t i = 0; kind == 0 && notes && notes[i]; i++)
         if (strcmp(notes[i], name) == 0)
             kind = (uint16_t)(first + i);
@@ -57,6 +62,13 @@ static uint16_t read_kind(struct muster_reader *r, const json_t *json)
         if (*end == 0 && n < (unsigned)(MUSTER_EVENT_KINDS - first))
             kind = (uint16_t)(first + n);
     }
+    return kind;
+}
+
+static uint16_t read_kind(struct muster_reader *r, const json_t *json)
+{
+    const char *name = json_is_string(json) ? json_string_value(json) : "";
+    const uint16_t kind = muster_reader_kind(r->trace, name);
     if (kind == 0) {
         const char *near = strlen(name) < 64 ? muster_suggest(name, muster_event_names()) : NULL;
         muster_reader_fail(r, "unknown kind '%.64s'%s%s%s", name, near ? ", did you mean '" : "",
@@ -99,16 +111,16 @@ static bool decode(struct muster_reader *r, const json_t *json, enum muster_data
 }
 
 static void read_data(struct muster_reader *r, const json_t *json, const char *key,
-                      enum muster_data_form form, struct muster_bytes *data)
+                      enum muster_data_form form, struct muster_record_line *line)
 {
     size_t size = 0;
     if (!decode(r, json, form, &size)) {
         muster_reader_fail(r, "'%s' does not have the form that this kind needs", key);
         return;
     }
-    uint8_t *kept = size > 0 ? muster_reader_take(r, size) : NULL;
+    uint8_t *kept = size > 0 ? muster_reader_take(r, line->data, size) : NULL;
     if (kept)
-        *data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
+        line->record.data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
 }
 
 /* The number with this key; null if the key is not one of a number. Arguments may have the names of
@@ -141,13 +153,14 @@ static uint64_t *number_at(struct muster_record *record, const char *key)
     return NULL;
 }
 
-static void read_field(struct muster_reader *r, struct muster_record *record, const char *key,
+static void read_field(struct muster_reader *r, struct muster_record_line *line, const char *key,
                        const json_t *value)
 {
+    struct muster_record *record = &line->record;
     uint64_t *number;
     if (strcmp(key, "k") == 0 || strcmp(key, "names") == 0)
         return; /* read before, because the names of the others depend on it; for people */
-    if (r->trace->format == MUSTER_TRACE_FORMAT_BRIEF &&
+    if (r->trace->format != MUSTER_TRACE_FORMAT &&
         (strcmp(key, "as") == 0 || strcmp(key, "edits") == 0))
         return; /* read afterwards */
     if (strcmp(key, "p") == 0) {
@@ -155,9 +168,9 @@ static void read_field(struct muster_reader *r, struct muster_record *record, co
     } else if (record->kind < MUSTER_EVENT_EFFECT && strcmp(key, "status") == 0) {
         record->status = read_status(r, value);
     } else if (strcmp(key, "data") == 0) {
-        read_data(r, value, key, muster_event_type(record->kind)->form, &record->data);
+        read_data(r, value, key, muster_event_type(record->kind)->form, line);
     } else if (strcmp(key, "text") == 0) {
-        read_data(r, value, key, MUSTER_DATA_TEXT, &record->data);
+        read_data(r, value, key, MUSTER_DATA_TEXT, line);
     } else if ((number = number_at(record, key))) {
         if (!muster_line_read_number(value, number))
             muster_reader_fail(r, "'%s' is not a number", key);
@@ -169,27 +182,21 @@ static void read_field(struct muster_reader *r, struct muster_record *record, co
 
 /* Make the data of a line that tells only how it differs from that of an earlier record. */
 static void read_repeated(struct muster_reader *r, const json_t *as, const json_t *edits,
-                          struct muster_bytes *data)
+                          struct muster_record_line *line)
 {
-    const struct muster_trace *t = r->trace;
     uint64_t number, at;
     size_t size;
-    if (!muster_line_read_number(as, &number) || number == 0 || number > t->count ||
-        t->records[number - 1].data.size == 0) {
+    uint8_t *made =
+        muster_line_read_number(as, &number) ? muster_reader_repeat(r, line, number) : NULL;
+    if (!made) {
         muster_reader_fail(r, "'as' does not name an earlier record with data");
         return;
     }
-    const struct muster_bytes old = t->records[number - 1].data;
-    uint8_t *made = muster_reader_take(r, old.size);
-    if (!made)
-        return;
-    memcpy(made, old.at, old.size);
-    *data = (struct muster_bytes){made, old.size};
+    const size_t whole = line->record.data.size;
     for (size_t i = 0; i < json_array_size(edits); i += 2) {
         const json_t *text = json_array_get(edits, i + 1);
         if (!muster_line_read_number(json_array_get(edits, i), &at) || !json_is_string(text) ||
-            !muster_line_read_text(text, r->scratch, &size) || at > old.size ||
-            size > old.size - at) {
+            !muster_line_read_text(text, r->scratch, &size) || at > whole || size > whole - at) {
             muster_reader_fail(r, "'edits' does not fit the data of record %llu",
                                (unsigned long long)number);
             return;
@@ -198,67 +205,43 @@ static void read_repeated(struct muster_reader *r, const json_t *as, const json_
     }
 }
 
-/* Add what a recording leaves out (trace/repeats.h). */
-static void complete_record(struct muster_reader *r, const json_t *json,
-                            struct muster_record *record)
+/* Read a record, or the last line. The record's kind stays 0 if it is the last line. */
+static void read_json(struct muster_reader *r, json_t *json, void *cookie)
 {
-    const struct muster_trace *t = r->trace;
+    struct muster_record_line *line = cookie;
     const json_t *as = json_object_get(json, "as");
-    if (as)
-        read_repeated(r, as, json_object_get(json, "edits"), &record->data);
-    if (!json_object_get(json, "p") && t->count > 0)
-        record->process = t->records[t->count - 1].process;
-    if (record->kind < MUSTER_EVENT_EFFECT) {
-        record->clock = record->clock > 0 ? record->clock : record->time;
-        r->input = record->number;
-    } else if (record->cause == 0) {
-        record->cause = r->input;
-    }
-}
-
-static void append(struct muster_reader *r, const struct muster_record *record)
-{
-    struct muster_trace *t = r->trace;
-    if (t->count == r->capacity) {
-        size_t larger = r->capacity ? 2 * r->capacity : RECORDS_FIRST;
-        struct muster_record *moved = realloc(t->records, larger * sizeof *moved);
-        if (!moved) {
-            muster_reader_fail(r, "out of memory");
-            return;
-        }
-        t->records = moved;
-        r->capacity = larger;
-    }
-    t->records[t->count++] = *record;
-}
-
-void muster_reader_record(struct muster_reader *r, json_t *json)
-{
-    struct muster_trace *t = r->trace;
-    struct muster_record record = {.process = MUSTER_NOBODY};
     const char *key;
     json_t *value;
-    record.kind = read_kind(r, json_object_get(json, "k"));
-    /* Enough scratch memory for any value of the line, as flat data. */
-    if (r->failed || !muster_reader_scratch(r, FLAT_GROWTH * (r->at - r->start) + 64))
+    if (json_object_get(json, "end")) {
+        if (!r->ended && line->before == r->trace->count)
+            muster_reader_last_line(r, json, line->text);
+        return;
+    }
+    line->record.kind = read_kind(r, json_object_get(json, "k"));
+    if (r->failed)
         return;
     json_object_foreach(json, key, value)
     {
-        read_field(r, &record, key, value);
+        read_field(r, line, key, value);
     }
-    if (t->format == MUSTER_TRACE_FORMAT_BRIEF && !r->failed)
-        complete_record(r, json, &record);
-    if (r->failed)
-        return;
-    muster_time last = t->count > 0 ? t->records[t->count - 1].time : 0;
-    if (record.number != t->count + 1)
-        muster_reader_fail(r, "'i' is %llu, but record %zu is next",
-                           (unsigned long long)record.number, t->count + 1);
-    else if (record.time < last)
-        muster_reader_fail(r, "'t' goes back: %llu after %llu", (unsigned long long)record.time,
-                           (unsigned long long)last);
-    else if (record.kind < MUSTER_EVENT_WORLD && record.process == MUSTER_NOBODY)
-        muster_reader_fail(r, "%s without 'p'", muster_event_type(record.kind)->name);
-    else
-        append(r, &record);
+    line->has_process = json_object_get(json, "p") != NULL;
+    line->has_clock = json_object_get(json, "clock") != NULL;
+    line->has_wall = json_object_get(json, "wall") != NULL;
+    if (as && !r->failed)
+        read_repeated(r, as, json_object_get(json, "edits"), line);
+}
+
+bool muster_reader_record(struct muster_reader *r, struct muster_record_line *line)
+{
+    const struct muster_record empty = {.process = MUSTER_NOBODY};
+    /* Enough scratch memory for any value of the line, as flat data. */
+    if (!muster_reader_scratch(r, FLAT_GROWTH * line->text.size + MUSTER_LINE_PADDING))
+        return false;
+    line->record = empty;
+    if (muster_scanner_record(r, line))
+        return true;
+    line->record = empty;
+    if (!r->failed)
+        muster_reader_parse(r, line->text, read_json, line);
+    return line->record.kind != 0 && !r->failed;
 }

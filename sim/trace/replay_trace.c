@@ -23,17 +23,15 @@ static void check_hash(const struct muster_trace *t, uint64_t hash,
 int muster_player_play(struct muster_player *p, const struct muster_trace *t,
                        struct muster_divergence *divergence)
 {
-    uint64_t hash = MUSTER_HASH_START;
     int error = 0;
-    for (size_t i = 0; i < t->count && !error; i++) {
-        hash = muster_record_hash(hash, &t->records[i]);
+    memset(divergence, 0, sizeof *divergence);
+    while (!error && muster_trace_at(t, muster_player_position(p)))
         error = muster_player_step(p, divergence);
-    }
     /* Only a truncated trace may end between an input and its effects. */
     if (!error && t->complete)
         error = muster_player_finish(p, divergence);
     if (!error && t->complete)
-        check_hash(t, hash, divergence);
+        check_hash(t, muster_player_hash(p), divergence);
     return divergence->found ? MUSTER_E_INVALID : error;
 }
 

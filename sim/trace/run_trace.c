@@ -40,8 +40,9 @@ static void name_actions(const struct muster_scenario *s, struct muster_memory *
     words->action_count = c->recovery.action_count;
 }
 
-struct muster_trace_writer *muster_trace_create(const char *path, const struct muster_scenario *s,
-                                                uint64_t seed)
+struct muster_trace_writer *muster_trace_create_as(const char *path,
+                                                   const struct muster_scenario *s, uint64_t seed,
+                                                   bool compact)
 {
     struct muster_memory memory = {0};
     struct muster_trace_settings settings[1 + MUSTER_CONFIGS_MAX];
@@ -52,6 +53,7 @@ struct muster_trace_writer *muster_trace_create(const char *path, const struct m
                                     .member_count = s->members,
                                     .voters = s->voters,
                                     .notes = s->process->note_names,
+                                    .compact = compact,
                                     .sources = &s->sources,
                                     .settings = settings};
     h.settings_count = write_settings(s, &memory, settings);
@@ -64,6 +66,39 @@ struct muster_trace_writer *muster_trace_create(const char *path, const struct m
     if (t)
         muster_trace_writer_limit(t, MUSTER_TRACE_BYTES_MAX);
     return t;
+}
+
+struct muster_trace_writer *muster_trace_create(const char *path, const struct muster_scenario *s,
+                                                uint64_t seed)
+{
+    return muster_trace_create_as(path, s, seed, false);
+}
+
+struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
+                                                 const struct muster_trace_output *output,
+                                                 bool compact)
+{
+    struct muster_trace_settings settings[1 + MUSTER_CONFIGS_MAX];
+    struct muster_trace_header h = {.version = t->version,
+                                    .scenario = t->scenario,
+                                    .seed = t->seed,
+                                    .process = t->process,
+                                    .members = t->names,
+                                    .member_count = t->members,
+                                    .voters = t->voters,
+                                    .notes = t->notes,
+                                    .compact = compact,
+                                    .sources = &t->sources,
+                                    .words = {.actions = t->actions,
+                                              .action_count = t->action_count,
+                                              .endpoints = t->endpoints,
+                                              .endpoint_count = t->endpoint_count},
+                                    .settings = settings};
+    for (const struct muster_source *s = t->settings.first;
+         s && h.settings_count <= MUSTER_CONFIGS_MAX; s = s->next)
+        settings[h.settings_count++] =
+            (struct muster_trace_settings){s->path, {(const uint8_t *)s->text, s->size}};
+    return muster_trace_writer_start(output, &h);
 }
 
 void muster_trace_record(void *writer, const struct muster_world *w, const struct muster_record *r)

@@ -5,15 +5,6 @@
 
 #include "sim/trace/unline.h"
 
-static int hex_value(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    return -1;
-}
-
 bool muster_line_read_number(const json_t *json, uint64_t *value)
 {
     if (json_is_integer(json)) {
@@ -27,7 +18,7 @@ bool muster_line_read_number(const json_t *json, uint64_t *value)
         return false;
     uint64_t sum = 0;
     for (text += 2; *text; text++) {
-        int digit = hex_value(*text);
+        int digit = muster_line_hex_value(*text);
         if (digit < 0)
             return false;
         sum = sum << 4 | (uint64_t)digit;
@@ -65,8 +56,8 @@ bool muster_line_read_hex(const json_t *json, uint8_t *room, size_t *size)
     const char *text = json_string_value(json);
     *size = json_string_length(json) / 2;
     for (size_t i = 0; i < *size; i++) {
-        int high = hex_value(text[2 * i]);
-        int low = hex_value(text[2 * i + 1]);
+        int high = muster_line_hex_value(text[2 * i]);
+        int low = muster_line_hex_value(text[2 * i + 1]);
         if (high < 0 || low < 0)
             return false;
         room[i] = (uint8_t)(high << 4 | low);

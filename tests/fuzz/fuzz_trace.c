@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Traces of any bytes: read, written again, compared with itself, executed again. */
+#include "config/yaml/saved_text.h"
 #include "sim/trace/trace.h"
 #include "tests/fuzz/fuzz_target.h"
 
@@ -49,6 +50,28 @@ static void write_again(const struct muster_trace *t, const char *text, size_t s
     free(copy);
 }
 
+/* A blank before each line keeps the scanner from it: the JSON library must read the same. */
+static void read_by_library(const struct muster_trace *t, const uint8_t *data, size_t size)
+{
+    static struct muster_diagnostics d;
+    static struct muster_divergence divergence;
+    char *copy = malloc(2 * size + 1);
+    size_t used = 0;
+    assert(copy);
+    for (size_t i = 0; i < size; i++) {
+        copy[used++] = (char)data[i];
+        if (data[i] == '\n')
+            copy[used++] = ' ';
+    }
+    memset(&d, 0, sizeof d);
+    struct muster_trace *again = muster_trace_parse("again.jsonl", copy, used, &d);
+    assert(again);
+    muster_trace_diff(t, again, &divergence);
+    assert(!divergence.found);
+    muster_trace_free(again);
+    free(copy);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct muster_diagnostics d;
@@ -59,6 +82,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (!t)
         return 0;
     write_again(t, (const char *)data, size);
+    if (muster_saved_text_is_plain((struct muster_bytes){data, size}))
+        read_by_library(t, data, size);
     muster_trace_diff(t, t, &divergence);
     assert(!divergence.found);
     memset(&d, 0, sizeof d);

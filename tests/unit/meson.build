@@ -92,6 +92,7 @@ unit_tests = {
   'state_text': sim_dep,
   'line': sim_dep,
   'trace': sim_dep,
+  'trace_stream': sim_dep,
   'world': sim_dep,
   'store_failover': sim_dep,
   'virtual_clock': sim_dep,

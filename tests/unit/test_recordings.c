@@ -31,13 +31,22 @@ static struct muster_trace *record(const char *member, unsigned boot, unsigned w
     return t;
 }
 
+static struct muster_trace *join(struct muster_trace *both[static 2])
+{
+    static struct muster_diagnostics d;
+    struct muster_trace *t = muster_recordings_join(both, 2, &d);
+    muster_diagnostics_print(&d, stderr);
+    assert_non_null(t);
+    return t;
+}
+
 static void check(const struct muster_trace *t, size_t i, uint16_t process, muster_time time,
                   uint64_t cause)
 {
-    assert_int_equal(t->records[i].number, i + 1);
-    assert_int_equal(t->records[i].process, process);
-    assert_int_equal(t->records[i].time, time);
-    assert_int_equal(t->records[i].cause, cause);
+    assert_int_equal(muster_trace_at(t, i)->number, i + 1);
+    assert_int_equal(muster_trace_at(t, i)->process, process);
+    assert_int_equal(muster_trace_at(t, i)->time, time);
+    assert_int_equal(muster_trace_at(t, i)->cause, cause);
 }
 
 TEST(machines_that_started_at_other_times_get_one_axis)
@@ -46,7 +55,7 @@ TEST(machines_that_started_at_other_times_get_one_axis)
     struct muster_trace *both[] = {record("n1", 50, 1000000), record("n2", 9000, 1000500)};
     assert_true(muster_recording_is(both[0]));
     assert_true(muster_recording_fits(both[0], both[1]));
-    struct muster_trace *t = muster_recordings_join(both, 2);
+    struct muster_trace *t = join(both);
     assert_int_equal(t->count, 6);
     check(t, 0, 0, 50 * SECOND, 0);
     check(t, 1, 0, 50 * SECOND + SECOND / 10, 1);
@@ -54,7 +63,7 @@ TEST(machines_that_started_at_other_times_get_one_axis)
     check(t, 3, 1, 50 * SECOND + SECOND * 6 / 10, 3);
     check(t, 4, 0, 51 * SECOND, 2);
     check(t, 5, 1, 51 * SECOND + SECOND / 2, 4);
-    muster_recordings_free(t);
+    muster_trace_free(t);
     muster_trace_free(both[0]);
     muster_trace_free(both[1]);
 }
@@ -63,11 +72,11 @@ TEST(members_of_one_machine_keep_their_times)
 {
     /* Wall clocks are rounded to a millisecond; the other clock is exact. */
     struct muster_trace *both[] = {record("n2", 51, 1001001), record("n1", 50, 1000000)};
-    struct muster_trace *t = muster_recordings_join(both, 2);
+    struct muster_trace *t = join(both);
     check(t, 0, 0, 50 * SECOND, 0);
     check(t, 2, 1, 51 * SECOND, 0);
     check(t, 3, 0, 51 * SECOND, 2);
-    muster_recordings_free(t);
+    muster_trace_free(t);
     muster_trace_free(both[0]);
     muster_trace_free(both[1]);
 }

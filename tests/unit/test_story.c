@@ -133,7 +133,7 @@ TEST(a_trace_of_version_0_1_has_its_story)
     assert_non_null(leads);
     assert_true(leads->from == MUSTER_SECOND && leads->to == 2 * MUSTER_SECOND);
     assert_string_equal(leads->more, "lease of 3 s");
-    assert_string_equal(s->told[5].words, "n1 crashes");
+    assert_string_equal(muster_story_told(s, 5).words, "n1 crashes");
     muster_story_free(s);
     muster_trace_free(t);
 }

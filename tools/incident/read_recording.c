@@ -17,7 +17,10 @@
 #define OUT(id)  (MUSTER_EVENT_EFFECT + MUSTER_OUT_##id)
 
 struct open_effect {
-    const struct muster_record *record; /* null: it has ended */
+    bool is_open;
+    struct muster_record record; /* its data lies in `data` */
+    uint8_t *data;
+    size_t room;
     muster_time began;
 };
 
@@ -239,13 +242,13 @@ static void classify_reply(struct reader *r, struct muster_bytes reply, struct s
 static void on_store_reply(struct reader *r, const struct open_effect *request,
                            const struct muster_record *reply)
 {
-    const muster_dur timeout = request->record->out_request.timeout;
+    const muster_dur timeout = request->record.out_request.timeout;
     const bool is_subscription = timeout == 0;
     const bool is_late = !is_subscription && r->now - request->began >= timeout - timeout / 10;
     const bool after_stall = is_subscription
                                  ? r->now < r->awake_since + config_of(r)->request_timeout / 2
                                  : request->began < r->awake_since;
-    if (reply->status == MUSTER_STATUS_OK && is_poll(request->record->data))
+    if (reply->status == MUSTER_STATUS_OK && is_poll(request->record.data))
         read_poll(r, request->began, reply->data);
     if (after_stall || (is_subscription && reply->status != MUSTER_STATUS_UNKNOWN))
         return;
@@ -278,7 +281,7 @@ static void on_health_reply(struct reader *r, const struct open_effect *request,
 static void on_disk_end(struct reader *r, const struct open_effect *begun,
                         const struct muster_record *end)
 {
-    const struct muster_record *effect = begun->record;
+    const struct muster_record *effect = &begun->record;
     const muster_time since = muster_time_max(begun->began, r->disk_free);
     struct sighting *s = add_sighting(r, SEEN_DISK, muster_time_max(since, r->awake_since));
     s->disk.operation = (enum muster_disk_operation)effect->out_disk.operation;
@@ -298,9 +301,9 @@ static void on_action_end(struct reader *r, const struct open_effect *begun,
     if (begun->began < r->awake_since)
         return; /* the stall explains how it ended, and when */
     struct sighting *s = add_sighting(r, SEEN_ACTION, begun->began);
-    s->action.name = keep_text(r, word_of(begun->record->data, 0));
+    s->action.name = keep_text(r, word_of(begun->record.data, 0));
     s->action.result = (enum muster_result)(end->in_action.result % MUSTER_RESULT_COUNT);
-    s->action.is_seal = begun->record->out_action.attempt == 0;
+    s->action.is_seal = begun->record.out_action.attempt == 0;
 }
 
 /* ---- records ---- */
@@ -310,26 +313,36 @@ static void end_effect(struct reader *r, uint16_t kind, const struct muster_reco
 {
     for (uint32_t i = 1; i <= OPEN_MAX; i++) {
         struct open_effect *o = &r->open[(r->opened - i) % OPEN_MAX];
-        if (!o->record || o->record->kind != kind || o->record->tag != end->tag)
+        if (!o->is_open || o->record.kind != kind || o->record.tag != end->tag)
             continue;
         if (kind == OUT(DISK))
             on_disk_end(r, o, end);
         else if (kind == OUT(ACTION))
             on_action_end(r, o, end);
-        else if (o->record->out_request.endpoint == MUSTER_ENDPOINT_STORE)
+        else if (o->record.out_request.endpoint == MUSTER_ENDPOINT_STORE)
             on_store_reply(r, o, end);
         else
             on_health_reply(r, o, end);
-        o->record = NULL;
+        o->is_open = false;
         return;
     }
 }
 
 static void begin_effect(struct reader *r, const struct muster_record *effect)
 {
-    for (uint32_t i = 1; i < OPEN_MAX && r->open[r->opened % OPEN_MAX].record; i++)
+    for (uint32_t i = 1; i < OPEN_MAX && r->open[r->opened % OPEN_MAX].is_open; i++)
         r->opened++;
-    r->open[r->opened++ % OPEN_MAX] = (struct open_effect){effect, r->now};
+    struct open_effect *o = &r->open[r->opened++ % OPEN_MAX];
+    if (o->room < effect->data.size) {
+        free(o->data);
+        o->room = effect->data.size;
+        o->data = muster_memory_need(o->room);
+    }
+    o->is_open = true;
+    o->record = *effect;
+    o->began = r->now;
+    if (effect->data.size > 0)
+        o->record.data.at = memcpy(o->data, effect->data.at, effect->data.size);
 }
 
 static void on_input(struct reader *r, const struct muster_record *in)
@@ -410,16 +423,24 @@ static uint16_t member_of(const struct evidence *e, const char *process)
     return found;
 }
 
+/* Read the records of one process. Sets has_records[] for all processes that have any. */
 static void read_process(struct evidence *e, const struct muster_trace *t,
-                         const struct muster_scenario *s, uint32_t process)
+                         const struct muster_scenario *s, uint32_t process,
+                         bool has_records[static MUSTER_PROCESSES_MAX])
 {
     struct reader *r = muster_memory_need(sizeof *r);
     *r = (struct reader){.e = e, .scenario = s, .member = member_of(e, t->names[process])};
-    for (size_t i = 0; i < t->count && r->member != MUSTER_NOBODY; i++)
-        if (t->records[i].process == process)
-            on_record(r, &t->records[i]);
+    for (size_t i = 0; i < t->count; i++) {
+        const struct muster_record *record = muster_trace_at(t, i);
+        if (record->process != MUSTER_NOBODY)
+            has_records[record->process] = true;
+        if (record->process == process && r->member != MUSTER_NOBODY)
+            on_record(r, record);
+    }
     if (r->life)
         end_leadership(r);
+    for (uint32_t i = 0; i < OPEN_MAX; i++)
+        free(r->open[i].data);
     free(r);
 }
 
@@ -480,8 +501,10 @@ bool evidence_add(struct evidence *e, const struct muster_trace *t,
                                "the config that version %s has recorded does not load: %s",
                                t->version, own->at[i].text);
     const bool good = s && is_of_cluster(e, t->path, s, d) && take_members(e, t->path, s, d);
+    bool has_records[MUSTER_PROCESSES_MAX] = {false};
     for (uint32_t p = 0; good && p < t->name_count; p++)
-        read_process(e, t, s, p);
+        if (p == 0 || has_records[p])
+            read_process(e, t, s, p, has_records);
     muster_scenario_free(s);
     muster_sources_free(&sources);
     free(own);

@@ -5,58 +5,79 @@
 #include "sim/trace/trace.h"
 #include "tools/muster/diff_runs.h"
 #include "tools/muster/options.h"
-#include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
 
 #include <stdlib.h>
 
 static const struct muster_option options[] = {{NULL, NULL, NULL}};
 
-static struct muster_trace *read_trace(const char *path, int *code)
+/* One of the two traces. */
+struct operand {
+    struct muster_trace *trace; /* null: it could not be opened */
+    struct muster_diagnostics diagnostics;
+};
+
+/* Returns 0, or the exit code for what is wrong with either trace. */
+static int verify_both(struct operand both[static 2])
 {
-    struct muster_diagnostics *d = calloc(1, sizeof *d);
-    if (!d) {
-        *code = MUSTER_EXIT_INTERNAL;
-        return NULL;
-    }
-    struct muster_trace *t = muster_input_trace(path, d);
-    if (!t)
-        *code = muster_report_graver(*code, d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID);
-    muster_diagnostics_print(d, stderr);
-    free(d);
-    return t;
+    int code = 0;
+    for (int i = 0; i < 2; i++)
+        if (!both[i].trace || !muster_trace_verify(both[i].trace, &both[i].diagnostics))
+            code = muster_report_graver(code, muster_trace_file_code(&both[i].diagnostics));
+    return code;
 }
 
-static int compare(const struct muster_trace *a, const struct muster_trace *b)
+static int print_divergence(const struct muster_trace *a, const struct muster_trace *b,
+                            const struct muster_divergence *d)
 {
-    struct muster_divergence d;
-    if (muster_diff_is_of_runs(a, b))
-        return muster_diff_runs(stdout, a, b) ? MUSTER_REPORT_DIVERGED : 0;
-    muster_trace_diff(a, b, &d);
-    if (!d.found) {
+    if (!d->found) {
         printf("same: %zu records\n", a->count);
         return 0;
     }
-    printf("%s\n", d.text);
-    if (d.number) {
-        printf("  %s: %s\n", a->path, d.expected[0] ? d.expected : "(nothing)");
-        printf("  %s: %s\n", b->path, d.actual[0] ? d.actual : "(nothing)");
+    printf("%s\n", d->text);
+    if (d->number) {
+        printf("  %s: %s\n", a->path, d->expected[0] ? d->expected : "(nothing)");
+        printf("  %s: %s\n", b->path, d->actual[0] ? d->actual : "(nothing)");
     }
     return MUSTER_REPORT_DIVERGED;
+}
+
+/* Records are compared while the traces are read for the first time. */
+static int compare(struct operand both[static 2])
+{
+    const struct muster_trace *a = both[0].trace, *b = both[1].trace;
+    const bool by_records = a && b && !muster_diff_is_of_runs(a, b);
+    struct muster_divergence d;
+    if (by_records)
+        muster_trace_diff(a, b, &d);
+    int code = verify_both(both);
+    if (code)
+        return code;
+    if (by_records)
+        return print_divergence(a, b, &d);
+    const bool differ = muster_diff_runs(stdout, a, b);
+    code = verify_both(both);
+    return code == 0 && differ ? MUSTER_REPORT_DIVERGED : code;
 }
 
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     char *path[2];
-    int count, code = 0;
+    int count;
     (void)registry;
     if (!muster_options_operands(o, 2, 2, path, &count))
         return MUSTER_EXIT_USAGE;
-    struct muster_trace *a = read_trace(path[0], &code);
-    struct muster_trace *b = read_trace(path[1], &code);
-    if (a && b)
-        code = compare(a, b);
-    muster_trace_free(a);
-    muster_trace_free(b);
+    struct operand *both = calloc(2, sizeof *both);
+    if (!both)
+        return MUSTER_EXIT_INTERNAL;
+    for (int i = 0; i < 2; i++)
+        both[i].trace = muster_trace_file_open(path[i], &both[i].diagnostics);
+    const int code = compare(both);
+    for (int i = 0; i < 2; i++) {
+        muster_diagnostics_print(&both[i].diagnostics, stderr);
+        muster_trace_free(both[i].trace);
+    }
+    free(both);
     return code;
 }
 

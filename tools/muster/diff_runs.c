@@ -86,33 +86,34 @@ static void write_essence(const struct muster_trace *t, const char *words, const
     essence[used] = 0;
 }
 
-/* Whether a record tells what a member did or what happened to it. Who asks for the lead, and what
- * the store says to that, differs in every run. */
-static bool is_event(const struct side *s, size_t i)
+/* The kinds of records that tell what a member did or what happened to it. Who asks for the lead,
+ * and what the store says to that, differs in every run. */
+static struct muster_kinds kinds_of_events(void)
 {
-    bool own = s->trace->records[i].kind >= MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT;
-    return s->story->told[i].weight >= (own ? MUSTER_NOTABLE : MUSTER_HEADLINE);
+    struct muster_kinds kinds = muster_story_kinds(MUSTER_HEADLINE);
+    muster_kinds_add(&kinds, MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM);
+    return kinds;
 }
 
 static bool open_side(struct side *s, const struct muster_trace *t, const char *name)
 {
+    const struct muster_kinds kinds = kinds_of_events();
     *s = (struct side){.trace = t, .story = muster_story_tell(t)};
     snprintf(s->name, sizeof s->name, "%s", name);
     s->event = calloc(EVENTS_MAX, sizeof *s->event);
-    const char *last = "";
-    muster_time last_at = MUSTER_NEVER;
-    for (size_t i = 0; s->event && s->story && i < t->count && s->count < EVENTS_MAX; i++) {
-        const char *words = s->story->told[i].words;
-        if (!words || !is_event(s, i))
-            continue;
-        if (last_at == t->records[i].time && strcmp(last, words) == 0)
+    if (!s->event)
+        return false;
+    for (size_t i = muster_trace_find(t, &kinds, 0); i != MUSTER_NO_RECORD && s->count < EVENTS_MAX;
+         i = muster_trace_find(t, &kinds, i + 1)) {
+        const struct happening *last = s->count > 0 ? &s->event[s->count - 1] : NULL;
+        const muster_time time = muster_trace_at(t, i)->time;
+        const struct muster_told told = muster_story_told(s->story, i);
+        if (last && last->time == time && strcmp(last->words, told.words) == 0)
             continue; /* a fault, and its effect */
-        last = words;
-        last_at = t->records[i].time;
-        s->event[s->count++] =
-            (struct happening){.time = t->records[i].time, .words = words, .partner = ALONE};
+        const char *words = muster_memory_copy(&s->story->memory, told.words, strlen(told.words));
+        s->event[s->count++] = (struct happening){.time = time, .words = words, .partner = ALONE};
     }
-    return s->event && s->story;
+    return true;
 }
 
 static void close_side(struct side *s)
@@ -127,12 +128,14 @@ static void close_side(struct side *s)
 /* Whether an entry of the timeline names a member: then it is the same in both runs. */
 static bool names_member(const struct muster_trace *t)
 {
-    for (size_t i = 0; i < t->count; i++) {
-        const struct muster_record *r = &t->records[i];
+    struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_FIRED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_HEALTH_SET);
+    for (size_t i = 0; (i = muster_trace_find(t, &kinds, i)) != MUSTER_NO_RECORD; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
         if (r->kind == MUSTER_EVENT_HEALTH_SET)
             return true;
         const char *text = (const char *)r->data.at;
-        for (size_t at = 0; r->kind == MUSTER_EVENT_FIRED && at < r->data.size;) {
+        for (size_t at = 0; at < r->data.size;) {
             size_t size = 0;
             while (at + size < r->data.size && text[at + size] != '-' && is_word(text[at + size]))
                 size++;
@@ -149,10 +152,11 @@ static void order_by_lead(const struct muster_trace *t, uint32_t order[static MU
 {
     bool known[MUSTER_MEMBERS_MAX] = {false};
     uint32_t n = 0;
-    for (size_t i = 0; i < t->count; i++) {
-        const uint32_t p = t->records[i].process;
-        if (t->records[i].kind != MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED ||
-            p >= t->members || known[p])
+    const struct muster_kinds elected =
+        muster_kinds_of(MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED);
+    for (size_t i = 0; (i = muster_trace_find(t, &elected, i)) != MUSTER_NO_RECORD; i++) {
+        const uint32_t p = muster_trace_at(t, i)->process;
+        if (p >= t->members || known[p])
             continue;
         known[p] = true;
         order[n++] = p;

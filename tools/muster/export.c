@@ -4,23 +4,35 @@
 #include "reports/report.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
-#include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-enum { OPT_PERFETTO, OPT_MERMAID, OPT_PCAPNG, FORMS, OPT_OUTPUT = FORMS, OPT_FROM, OPT_UNTIL };
+enum {
+    OPT_PERFETTO,
+    OPT_MERMAID,
+    OPT_PCAPNG,
+    OPT_JSONL,
+    FORMS,
+    OPT_OUTPUT = FORMS,
+    OPT_FROM,
+    OPT_UNTIL
+};
 
 static const struct muster_option options[] = {
     [OPT_PERFETTO] = {"--perfetto", NULL, "for ui.perfetto.dev: tracks with all that happened"},
     [OPT_MERMAID] = {"--mermaid", NULL,
                      "a sequence diagram of what led to the end, for Markdown pages"},
     [OPT_PCAPNG] = {"--pcapng", NULL, "for Wireshark: the commands and replies of Redis"},
+    [OPT_JSONL] = {"--jsonl", NULL,
+                   "for your own programs: the trace with every key in every line"},
     [OPT_OUTPUT] = {"-o", "FILE",
                     "where to write it; - is standard output [-]. Its ending tells the form, too: "
-                    ".json, .mmd or .pcapng"},
+                    ".json, .mmd, .pcapng or .jsonl"},
     [OPT_FROM] = {"--from", "TIME", "only from this virtual time on, such as 52.3s"},
     [OPT_UNTIL] = {"--until", "TIME", "only up to this virtual time [the end]"},
     {NULL, NULL, NULL},
@@ -33,6 +45,7 @@ static const struct {
     [OPT_PERFETTO] = {".json", muster_export_perfetto},
     [OPT_MERMAID] = {".mmd", muster_export_mermaid},
     [OPT_PCAPNG] = {".pcapng", muster_export_pcapng},
+    [OPT_JSONL] = {".jsonl", muster_export_jsonl},
 };
 
 struct request {
@@ -58,6 +71,13 @@ static int read_option(struct muster_options *o, struct request *r, int i, const
     return 0;
 }
 
+/* The trace is read while the output is written, so they must be two files. */
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat x, y;
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
 static int check_request(struct muster_options *o, struct request *r)
 {
     bool standard = strcmp(r->output, "-") == 0;
@@ -67,9 +87,13 @@ static int check_request(struct muster_options *o, struct request *r)
         if (muster_ends_with(r->output, forms[i].ending))
             r->form = i;
     if (r->form < 0)
-        return muster_options_usage(o, "no form given: --perfetto, --mermaid or --pcapng");
+        return muster_options_usage(
+            o,
+            "no form given: --perfetto, --mermaid or --pcapng; --jsonl is for your own programs");
     if (r->form == OPT_PCAPNG && standard && isatty(STDOUT_FILENO))
         return muster_options_usage(o, "packets are no text: name a file with '-o'");
+    if (!standard && is_same_file(r->input, r->output))
+        return muster_options_usage(o, "'%s' is the trace itself: name another file", r->output);
     if (r->x.from > r->x.until)
         return muster_options_usage(o, "'--from' is after '--until'");
     return 0;
@@ -122,9 +146,11 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     struct muster_diagnostics *d = code == 0 ? calloc(1, sizeof *d) : NULL;
     if (!d)
         return code ? code : MUSTER_EXIT_INTERNAL;
-    struct muster_trace *t = muster_input_trace(r.input, d);
+    struct muster_trace *t = muster_trace_file_verified(r.input, d);
     r.x.trace = t;
-    code = t ? write_trace(&r) : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    code = t ? write_trace(&r) : 0;
+    if (!t || !muster_trace_verify(t, d))
+        code = muster_trace_file_code(d);
     muster_diagnostics_print(d, stderr);
     muster_trace_free(t);
     free(d);
@@ -134,7 +160,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_export = {
     .name = "export",
     .operands = "TRACE",
-    .summary = "write a trace for Perfetto, Mermaid or Wireshark",
+    .summary = "write a trace for Perfetto, Mermaid, Wireshark or your own programs",
     .options = options,
     .run = run,
 };

@@ -117,10 +117,10 @@ static void replace_text(const char **place, char *text)
 }
 
 void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
-                           const struct muster_scenario *s, const char *trace,
+                           const struct muster_scenario *s, const char *trace, bool compact,
                            const struct muster_story_look *look)
 {
-    replace_text(&f->story, muster_repeat_run(s, seed, trace, look));
+    replace_text(&f->story, muster_repeat_run(s, seed, trace, compact, look));
     if (trace && access(trace, R_OK) == 0)
         replace_text(&f->trace, strdup(trace));
 }

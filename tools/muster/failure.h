@@ -27,7 +27,7 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
                                                   const struct muster_failure_request *request);
 /* Repeat the run, and keep its story and its trace: see repeat_run.h. */
 void muster_failure_repeat(struct muster_report_failure *f, uint64_t seed,
-                           const struct muster_scenario *s, const char *trace,
+                           const struct muster_scenario *s, const char *trace, bool compact,
                            const struct muster_story_look *look);
 /* story: from the heap, and the failure's from now on; null changes nothing. */
 void muster_failure_set_story(struct muster_report_failure *f, char *story);

@@ -257,7 +257,7 @@ static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_fi
     const struct muster_failure_request request = {s, f->path, x->program, 0};
     struct muster_report_failure *failure = muster_failure_make(result, &request);
     if (failure)
-        muster_failure_repeat(failure, result->seed, s, trace, NULL);
+        muster_failure_repeat(failure, result->seed, s, trace, false, NULL);
     muster_failure_free(failure);
     muster_scenario_free(s);
 }

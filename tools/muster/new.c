@@ -4,6 +4,7 @@
 #include "tools/incident/incident.h"
 #include "tools/muster/options.h"
 #include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -117,8 +118,8 @@ static int read_file(struct muster_incident *incident, const char *path,
                      struct muster_diagnostics *d)
 {
     memset(d, 0, sizeof *d);
-    struct muster_trace *t = muster_input_trace(path, d);
-    const bool good = t && muster_incident_add(incident, t, d);
+    struct muster_trace *t = muster_trace_file_verified(path, d);
+    const bool good = t && muster_incident_add(incident, t, d) && muster_trace_verify(t, d);
     muster_trace_free(t);
     return good ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
 }

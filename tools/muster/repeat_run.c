@@ -3,6 +3,7 @@
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/run_scenario.h"
 #include "tools/muster/temporary_file.h"
+#include "tools/muster/trace_file.h"
 #include "tools/muster/watchdog.h"
 
 #include <errno.h>
@@ -19,6 +20,7 @@ struct repetition {
     struct muster_trace_writer *writer; /* may be null */
     const char *trace;                  /* path of the trace */
     bool in_memory;                     /* it is no file: keep it short */
+    bool compact;
 };
 
 /* Delete a trace that could not be written: half a trace looks like a run that was cut off. */
@@ -54,7 +56,7 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
         dup2(null, STDERR_FILENO); /* its messages were printed the first time */
     setrlimit(RLIMIT_CORE, &none);
     muster_watchdog_shorten(); /* a run that hangs now has hung before */
-    x->writer = muster_trace_create(x->trace, x->scenario, seed);
+    x->writer = muster_trace_create_as(x->trace, x->scenario, seed, x->compact);
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
         muster_runner_once(&arena, x->scenario, seed, on_record, x, &v) && x->writer &&
         muster_trace_close(x->writer, &v) != 0)
@@ -68,7 +70,7 @@ static char *draw_story(const char *path, const struct muster_story_look *look)
     static struct muster_diagnostics ignored;
     char *text = NULL;
     size_t size;
-    struct muster_trace *trace = muster_trace_read(path, &ignored);
+    struct muster_trace *trace = muster_trace_file_verified(path, &ignored);
     FILE *out = trace && trace->count > 0 ? open_memstream(&text, &size) : NULL;
     if (out) {
         struct muster_story *story = muster_story_tell(trace);
@@ -81,13 +83,16 @@ static char *draw_story(const char *path, const struct muster_story_look *look)
 }
 
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
-                        const struct muster_story_look *look)
+                        bool compact, const struct muster_story_look *look)
 {
     char *story = NULL;
     struct muster_temporary_file file;
     if (!trace && (!look || !muster_temporary_file_open(&file)))
         return NULL;
-    struct repetition x = {.scenario = s, .trace = trace ? trace : file.path, .in_memory = !trace};
+    struct repetition x = {.scenario = s,
+                           .trace = trace ? trace : file.path,
+                           .in_memory = !trace,
+                           .compact = compact || !trace};
     fflush(stdout);
     fflush(stderr);
     pid_t pid = fork();

@@ -5,9 +5,10 @@
 
 #include "reports/story/story_lines.h"
 
-/* trace: path for its trace, written as far as the run comes; null: none. look: how to draw its
- * story; null: not at all. Returns the story on the heap, or null if there is none. */
+/* trace: path for its trace, written as far as the run comes; null: none. compact: the form of that
+ * trace. look: how to draw its story; null: not at all. Returns the story on the heap, or null if
+ * there is none. */
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
-                        const struct muster_story_look *look);
+                        bool compact, const struct muster_story_look *look);
 
 #endif

@@ -6,6 +6,7 @@
 #include "tools/muster/options.h"
 #include "tools/muster/replay_options.h"
 #include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -71,15 +72,20 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
 {
     struct muster_divergence divergence = {0};
     uint16_t node;
+    /* A twin is known only when its first record has been read. */
+    if (x->node && strchr(x->node, '\'') && !muster_trace_verify(t, d))
+        return muster_trace_file_code(d);
     int code = find_node(t, x->node, &node);
     if (code)
         return code;
     struct muster_player *player = muster_replay_open(t, x->registry, d);
     if (!player)
-        return d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+        return muster_trace_file_code(d);
     muster_player_compare(player, x->from, x->until, node);
     int error = muster_player_play(player, t, &divergence);
     muster_replay_close(player);
+    if (!muster_trace_verify(t, d))
+        return muster_trace_file_code(d);
     if (error && !divergence.found) {
         muster_options_say("%s: out of memory", t->path);
         return MUSTER_EXIT_INTERNAL;
@@ -96,8 +102,8 @@ static int replay_file(const struct replay_trace *x, const char *path)
     struct muster_diagnostics *d = calloc(1, sizeof *d);
     if (!d)
         return MUSTER_EXIT_INTERNAL;
-    struct muster_trace *t = muster_input_trace(path, d);
-    int code = d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    struct muster_trace *t = muster_trace_file_open(path, d);
+    int code = muster_trace_file_code(d);
     if (t && x->travels)
         code = muster_replay_run(&x->travel, t, x->registry, d);
     else if (t)

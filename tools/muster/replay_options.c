@@ -4,59 +4,64 @@
 #include "tools/muster/replay_options.h"
 #include "reports/report.h"
 #include "tools/muster/options.h"
+#include "tools/muster/trace_file.h"
 #include "tools/muster/watchdog.h"
 
 #include <string.h>
 
-/* The number of records at or before a time. */
-static size_t position_of_time(const struct muster_trace *t, muster_time time)
+/* An instant as the user names it: behind a record, or behind all records up to a time. */
+struct instant {
+    uint64_t record;  /* UINT64_MAX: it is a time */
+    muster_time time; /* MUSTER_NEVER: it is a record */
+};
+
+static muster_time time_of(const struct muster_trace *t, size_t index)
 {
-    size_t low = 0, high = t->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (t->records[middle].time <= time)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    const struct muster_record *r = muster_trace_at(t, index);
+    return r ? r->time : 0;
+}
+
+static bool parse_instant(const struct muster_trace *t, const char *word, struct instant *ret)
+{
+    const bool relative = word[0] == '+';
+    *ret = (struct instant){UINT64_MAX, MUSTER_NEVER};
+    if (muster_options_number(word, 0, UINT64_MAX, &ret->record))
+        return true;
+    ret->record = UINT64_MAX;
+    if (!muster_options_time(word + relative, &ret->time))
+        return false;
+    if (relative)
+        ret->time = muster_time_add(time_of(t, 0), ret->time);
+    return true;
 }
 
 bool muster_replay_position(const struct muster_trace *t, const char *word, size_t *position,
                             char *problem, size_t size)
 {
-    uint64_t number;
-    muster_time time;
+    struct instant at;
     char begin[32], end[32];
-    muster_time last = t->count > 0 ? t->records[t->count - 1].time : 0;
+    const muster_time first = time_of(t, 0), last = t->count > 0 ? time_of(t, t->count - 1) : 0;
+    muster_report_instant(first, begin, sizeof begin);
     muster_report_instant(last, end, sizeof end);
-    if (muster_options_number(word, 0, UINT64_MAX, &number)) {
-        *position = (size_t)number;
-        if (number <= t->count)
-            return true;
-        snprintf(problem, size, "no record %s: the trace ends with record %zu at %s", word,
-                 t->count, end);
-        return false;
-    }
-    bool relative = word[0] == '+';
-    if (!muster_options_time(word + relative, &time)) {
+    if (!parse_instant(t, word, &at)) {
         snprintf(problem, size, "'%s' is neither a time, such as 12.5s, nor the number of a record",
                  word);
-        return false;
-    }
-    if (relative && t->count > 0)
-        time = muster_time_add(t->records[0].time, time);
-    muster_report_instant(t->count > 0 ? t->records[0].time : 0, begin, sizeof begin);
-    if (t->count > 0 && time < t->records[0].time) {
+    } else if (at.time == MUSTER_NEVER && at.record > t->count) {
+        snprintf(problem, size, "no record %s: the trace ends with record %zu at %s", word,
+                 t->count, end);
+    } else if (at.time == MUSTER_NEVER) {
+        *position = (size_t)at.record;
+        return true;
+    } else if (at.time < first) {
         snprintf(problem, size, "%s is before the first record at %s; '+%s' counts from there",
                  word, begin, word);
-        return false;
-    }
-    *position = position_of_time(t, time);
-    if (time <= last)
+    } else if (at.time > last) {
+        snprintf(problem, size, "%s is after the end: the trace ends with record %zu at %s", word,
+                 t->count, end);
+    } else {
+        *position = muster_trace_until(t, at.time);
         return true;
-    snprintf(problem, size, "%s is after the end: the trace ends with record %zu at %s", word,
-             t->count, end);
+    }
     return false;
 }
 
@@ -128,6 +133,17 @@ static int print_instant(struct muster_replay_view *x, const char *state)
     return 0;
 }
 
+/* Replay towards the wanted instant while the trace is read for the first time, which spares
+ * reading it twice. Whatever is wrong with the instant or on the way shows again afterwards. */
+static void go_ahead(struct muster_replay_view *x, const struct muster_replay_wish *wanted)
+{
+    struct muster_divergence ignored;
+    struct instant at = {UINT64_MAX, MUSTER_NEVER};
+    if (wanted->at ? parse_instant(x->trace, wanted->at, &at) : !wanted->step)
+        (void)muster_player_advance(x->player, at.record < SIZE_MAX ? (size_t)at.record : SIZE_MAX,
+                                    at.time, &ignored);
+}
+
 static int go_and_print(struct muster_replay_view *x, const struct muster_replay_wish *wanted)
 {
     const struct muster_trace *t = x->trace;
@@ -168,10 +184,16 @@ void muster_replay_close(struct muster_player *player)
 int muster_replay_run(const struct muster_replay_wish *wanted, const struct muster_trace *t,
                       const struct muster_registry *registry, struct muster_diagnostics *d)
 {
-    struct muster_replay_view x = {.trace = t, .player = muster_replay_open(t, registry, d)};
+    struct muster_replay_view x = {.trace = t,
+                                   .player = muster_replay_open(t, registry, d),
+                                   .walks = wanted->step};
     if (!x.player)
-        return d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
-    int code = go_and_print(&x, wanted);
+        return muster_trace_file_code(d);
+    go_ahead(&x, wanted);
+    int code = muster_trace_verify(t, d) ? go_and_print(&x, wanted) : 0;
+    if (!muster_trace_verify(t, d))
+        code = muster_trace_file_code(d);
+    muster_replay_rerun_free(x.rerun);
     muster_replay_close(x.player);
     return code;
 }

@@ -18,7 +18,9 @@ struct muster_replay_wish {
 struct muster_replay_view {
     const struct muster_trace *trace;
     struct muster_player *player;
-    bool shown[MUSTER_PROCESSES_MAX]; /* processes whose state is printed */
+    bool shown[MUSTER_PROCESSES_MAX];  /* processes whose state is printed */
+    bool walks;                        /* it will be at further positions */
+    struct muster_replay_rerun *rerun; /* of replay_store.c; null: not needed so far */
 };
 
 /* Print the requested states, or step through the trace. Returns an exit code. Errors go to
@@ -56,6 +58,7 @@ void muster_instant_record(const struct muster_replay_view *x);
 void muster_instant_process(const struct muster_replay_view *x, uint16_t process);
 void muster_instant_world(const struct muster_replay_view *x);
 /* Print the keys in Redis, if the run can be repeated from its seed. */
-void muster_instant_store(const struct muster_replay_view *x);
+void muster_instant_store(struct muster_replay_view *x);
+void muster_replay_rerun_free(struct muster_replay_rerun *rerun); /* may be null */
 
 #endif

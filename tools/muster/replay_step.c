@@ -128,26 +128,39 @@ static bool read_wanted(const struct muster_trace *t, char *argument, struct wan
     return !k->any_kind || !k->any_process;
 }
 
+/* The index of the next wanted record from a position on, or of the last one before the record that
+ * is shown there. MUSTER_NO_RECORD if there is none. */
+static size_t search(const struct muster_trace *t, const struct wanted *k, size_t position,
+                     bool forwards)
+{
+    struct muster_kinds kinds = muster_kinds_of(k->kind);
+    if (k->any_kind)
+        memset(&kinds, 0xff, sizeof kinds);
+    if (!forwards && position == 0)
+        return MUSTER_NO_RECORD;
+    for (size_t i = position - 1;;) {
+        i = forwards ? muster_trace_find(t, &kinds, i + 1) : muster_trace_find_back(t, &kinds, i);
+        if (i == MUSTER_NO_RECORD)
+            return i;
+        const struct muster_record *r = muster_trace_at(t, i);
+        if ((k->any_kind || r->kind == k->kind) && (k->any_process || r->process == k->process))
+            return i;
+    }
+}
+
 static void find_record(struct walk *w, char *argument, bool forwards)
 {
-    const struct muster_trace *t = w->x->trace;
     struct wanted k;
     char problem[256];
-    if (!read_wanted(t, argument, &k, problem, sizeof problem)) {
+    if (!read_wanted(w->x->trace, argument, &k, problem, sizeof problem)) {
         complain(w, problem);
         return;
     }
-    size_t at = muster_player_position(w->x->player);
-    /* `at` is a position: record `at` is the last one before it. */
-    while (forwards ? at < t->count : at > 1) {
-        at = forwards ? at + 1 : at - 1;
-        const struct muster_record *r = &t->records[at - 1];
-        if ((k.any_kind || r->kind == k.kind) && (k.any_process || r->process == k.process)) {
-            go_to_position(w, at);
-            return;
-        }
-    }
-    printf("no such record %s\n", forwards ? "from here to the end" : "before");
+    const size_t found = search(w->x->trace, &k, muster_player_position(w->x->player), forwards);
+    if (found == MUSTER_NO_RECORD)
+        printf("no such record %s\n", forwards ? "from here to the end" : "before");
+    else
+        go_to_position(w, found + 1);
 }
 
 /* ---- looking ---- */
@@ -155,7 +168,8 @@ static void find_record(struct walk *w, char *argument, bool forwards)
 static void show_state(struct walk *w, char *argument)
 {
     size_t position = muster_player_position(w->x->player);
-    uint16_t process = position > 0 ? w->x->trace->records[position - 1].process : MUSTER_NOBODY;
+    uint16_t process =
+        position > 0 ? muster_trace_at(w->x->trace, position - 1)->process : MUSTER_NOBODY;
     char problem[256], *rest = argument;
     char *word = strtok_r(argument, " ,", &rest);
     if (!word && process == MUSTER_NOBODY)

@@ -1,19 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints the keys in Redis at one point of a trace. The trace does not contain them, so the run is
- * repeated from its seed, and used only if it reaches the same record with the same hash. */
+ * repeated from its seed, and used only if it reaches the same record with the same hash. A walk
+ * keeps snapshots of that run, so that it is not repeated from its beginning each time. */
+#include "sim/trace/checkpoints.h"
 #include "tools/muster/replay_options.h"
 #include "tools/muster/run_scenario.h"
 #include "tools/muster/watchdog.h"
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
 
-#define KEYS_MAX  40  /* keys that are printed; the rest is counted */
-#define VALUE_MAX 100 /* bytes that are printed of a value */
+#define KEYS_MAX          40    /* keys that are printed; the rest is counted */
+#define VALUE_MAX         100   /* bytes that are printed of a value */
+#define SNAPSHOT_DISTANCE 20000 /* records between two snapshots */
 
-struct rerun {
-    size_t position; /* the position to print */
-    uint64_t hash, wanted;
+/* How far a run has come. A checkpoint has this, and then the snapshot of the world. */
+struct progress {
+    uint64_t records, hash;
+};
+
+struct muster_replay_rerun {
+    struct muster_arena arena;
+    struct muster_world *world;
+    struct muster_checkpoints checkpoints;
+    struct progress done;
+    struct progress wanted; /* where the keys are printed */
     uint32_t keys;
     bool arrived;
 };
@@ -28,7 +40,7 @@ static void print_bytes(struct muster_bytes data, size_t max)
 
 static void print_key(void *cookie, const struct muster_world_key *key)
 {
-    struct rerun *x = cookie;
+    struct muster_replay_rerun *x = cookie;
     if (x->keys++ >= KEYS_MAX)
         return;
     printf("    %s%" PRIu32 "%s  ", key->master ? "master " : "replica ", key->instance,
@@ -45,11 +57,9 @@ static void print_key(void *cookie, const struct muster_world_key *key)
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
-    struct rerun *x = cookie;
-    if (r->number > x->position)
-        return;
-    x->hash = muster_record_hash(x->hash, r);
-    if (r->number < x->position || x->hash != x->wanted)
+    struct muster_replay_rerun *x = cookie;
+    x->done = (struct progress){r->number, muster_record_hash(x->done.hash, r)};
+    if (x->done.records != x->wanted.records || x->done.hash != x->wanted.hash)
         return;
     x->arrived = true;
     printf("store\n");
@@ -60,38 +70,95 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         printf("    no key\n");
 }
 
-/* True if Redis has executed a command so far; else there is nothing to print. */
-static bool is_used(const struct muster_trace *t, size_t position)
+/* ---- the run ---- */
+
+static void keep_snapshot(struct muster_replay_rerun *x)
 {
-    for (size_t i = 0; i < position; i++)
-        if (t->records[i].kind == MUSTER_EVENT_EXECUTED)
-            return true;
-    return false;
+    const size_t position = (size_t)x->done.records;
+    const struct muster_checkpoint *last = muster_checkpoints_before(&x->checkpoints, position);
+    if (position < (last ? last->position : 0) + SNAPSHOT_DISTANCE / 2)
+        return;
+    struct progress *copy =
+        muster_checkpoints_add(&x->checkpoints, position,
+                               sizeof *copy + muster_world_snapshot_size(x->world));
+    if (!copy)
+        return;
+    *copy = x->done;
+    muster_world_snapshot(x->world, copy + 1);
 }
 
-void muster_instant_store(const struct muster_replay_view *x)
+/* Put the world before the wanted record, at a checkpoint or at its beginning. False if the arena
+ * is too small. */
+static bool rewind_world(struct muster_replay_rerun *x, const struct muster_replay_view *view)
 {
-    const struct muster_trace *t = x->trace;
-    struct muster_arena arena;
-    struct rerun r = {.position = muster_player_position(x->player),
-                      .hash = MUSTER_HASH_START,
-                      .wanted = MUSTER_HASH_START};
-    if (!is_used(t, r.position))
+    const struct muster_checkpoint *c =
+        muster_checkpoints_before(&x->checkpoints, (size_t)x->wanted.records - 1);
+    if (c) {
+        const struct progress *copy = c->bytes;
+        x->done = *copy;
+        muster_world_restore(x->world, copy + 1);
+    } else {
+        x->done = (struct progress){0, MUSTER_HASH_START};
+        muster_arena_reset(&x->arena, 0);
+        x->world =
+            muster_world_create(&x->arena, muster_player_scenario(view->player), view->trace->seed);
+    }
+    if (x->world)
+        muster_world_sink(x->world, on_record, x);
+    return x->world != NULL;
+}
+
+/* Run up to the time of the wanted record. A walk stops on the way, to take snapshots. */
+static void run_world(struct muster_replay_rerun *x, const struct muster_replay_view *view)
+{
+    const size_t wanted = (size_t)x->wanted.records;
+    bool goes_on = true;
+    for (size_t stop = (size_t)x->done.records; goes_on && stop < wanted;) {
+        const size_t half = (wanted - stop) / 2;
+        stop = view->walks && half >= SNAPSHOT_DISTANCE ? stop + half : wanted;
+        goes_on = muster_world_run(x->world, muster_trace_at(view->trace, stop - 1)->time);
+        if (goes_on && view->walks)
+            keep_snapshot(x);
+    }
+}
+
+/* Null if there is no memory for it. */
+static struct muster_replay_rerun *create_rerun(void)
+{
+    struct muster_replay_rerun *x = calloc(1, sizeof *x);
+    if (x && muster_arena_map(&x->arena, MUSTER_RUNNER_ARENA, NULL) == 0)
+        return x;
+    free(x);
+    return NULL;
+}
+
+void muster_replay_rerun_free(struct muster_replay_rerun *rerun)
+{
+    if (!rerun)
         return;
-    for (size_t i = 0; i < r.position; i++)
-        r.wanted = muster_record_hash(r.wanted, &t->records[i]);
+    muster_checkpoints_free(&rerun->checkpoints);
+    muster_arena_unmap(&rerun->arena);
+    free(rerun);
+}
+
+void muster_instant_store(struct muster_replay_view *x)
+{
+    const struct muster_kinds executed = muster_kinds_of(MUSTER_EVENT_EXECUTED);
+    const size_t position = muster_player_position(x->player);
+    if (muster_trace_find(x->trace, &executed, 0) >= position)
+        return; /* Redis has done nothing so far */
+    if (!x->rerun && !(x->rerun = create_rerun()))
+        return;
+    struct muster_replay_rerun *rerun = x->rerun;
+    rerun->wanted = (struct progress){position, muster_player_hash(x->player)};
+    rerun->keys = 0;
+    rerun->arrived = false;
     fflush(stdout); /* the code under test may crash below */
-    if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
-        return;
-    struct muster_world *w =
-        muster_world_create(&arena, muster_player_scenario(x->player), t->seed);
-    if (w) {
-        muster_world_sink(w, on_record, &r);
-        muster_watchdog_begin(&arena);
-        muster_world_run(w, t->records[r.position - 1].time);
+    if (rewind_world(rerun, x)) {
+        muster_watchdog_begin(&rerun->arena);
+        run_world(rerun, x);
         muster_watchdog_play(x->player);
     }
-    if (!r.arrived)
+    if (!rerun->arrived)
         printf("store\n    unknown: this version cannot repeat the run from its seed\n");
-    muster_arena_unmap(&arena);
 }

@@ -7,6 +7,7 @@
 #include "tools/muster/options.h"
 #include "tools/muster/recordings.h"
 #include "tools/muster/report_file.h"
+#include "tools/muster/trace_file.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,23 +81,37 @@ static int add_run(struct output *x, const struct muster_trace *t)
     return 0;
 }
 
+static struct muster_diagnostics *new_diagnostics(void)
+{
+    return memset(muster_memory_need(sizeof(struct muster_diagnostics)), 0,
+                  sizeof(struct muster_diagnostics));
+}
+
+/* Add a trace to the report, print *d, and free both. t: null after an error in *d. Returns 0 or an
+ * exit code. */
+static int add_and_free(struct output *x, struct muster_trace *t, struct muster_diagnostics *d)
+{
+    int code = t ? add_run(x, t) : 0;
+    if (!t || !muster_trace_verify(t, d))
+        code = muster_trace_file_code(d);
+    muster_diagnostics_print(d, stderr);
+    muster_trace_free(t);
+    free(d);
+    return code;
+}
+
 /* Read a trace, and add it or, if a member has recorded it, keep it. Returns 0, or an exit code
  * after a message. */
 static int read_trace(struct output *x, const char *path)
 {
-    struct muster_diagnostics *d = muster_memory_need(sizeof *d);
-    memset(d, 0, sizeof *d);
-    struct muster_trace *t = muster_trace_read(path, d);
-    int code = t ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    struct muster_diagnostics *d = new_diagnostics();
+    struct muster_trace *t = muster_trace_file_verified(path, d);
+    if (!t || !muster_recording_is(t))
+        return add_and_free(x, t, d);
+    x->recording[x->recordings++] = t;
     muster_diagnostics_print(d, stderr);
-    if (t && muster_recording_is(t)) {
-        x->recording[x->recordings++] = t;
-    } else if (t) {
-        code = add_run(x, t);
-        muster_trace_free(t);
-    }
     free(d);
-    return code;
+    return 0;
 }
 
 /* Add the recordings: those of one cluster as one run. */
@@ -112,9 +127,8 @@ static int add_recordings(struct output *x)
             x->recording[i] = x->recording[end];
             x->recording[end++] = t;
         }
-        struct muster_trace *joined = muster_recordings_join(x->recording + first, end - first);
-        code = add_run(x, joined);
-        muster_recordings_free(joined);
+        struct muster_diagnostics *d = new_diagnostics();
+        code = add_and_free(x, muster_recordings_join(x->recording + first, end - first, d), d);
         first = end;
     }
     for (size_t i = 0; i < x->recordings; i++)

@@ -65,6 +65,7 @@ static bool open_worker(void *cookie)
 {
     struct run *x = cookie;
     x->runner.check_all = x->request.check_all;
+    x->runner.compact = x->request.trace_compact;
     x->runner.coverage = x->coverage;
     return muster_runner_open(&x->runner);
 }
@@ -180,7 +181,7 @@ static void repeat_failures(struct run *x, uint32_t i)
         char *path = lost ? trace_path(x, i, s->runs[k].seed) : NULL;
         if (!s->real_traces)
             muster_failure_repeat(f, s->runs[k].seed, x->suite.at[i].scenario, path,
-                                  is_known_failure(s, k) ? NULL : &look);
+                                  x->request.trace_compact, is_known_failure(s, k) ? NULL : &look);
         else if (!is_known_failure(s, k))
             muster_failure_set_story(f, muster_real_story(s, s->runs[k].seed, &look));
         free(path);
@@ -232,7 +233,7 @@ static void print_story(const struct run *x, uint32_t i)
     const uint64_t seed = x->scenarios[i].seed_first;
     char *story = x->scenarios[i].real_traces
                       ? muster_real_story(&x->scenarios[i], seed, &look)
-                      : muster_repeat_run(x->suite.at[i].scenario, seed, NULL, &look);
+                      : muster_repeat_run(x->suite.at[i].scenario, seed, NULL, false, &look);
     if (story)
         fprintf(x->out, "  seed %" PRIu64 "\n\n%s\n", seed, story);
     free(story);

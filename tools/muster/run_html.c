@@ -7,6 +7,7 @@
 #include "tools/muster/report_file.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/temporary_file.h"
+#include "tools/muster/trace_file.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -40,9 +41,9 @@ static struct muster_trace *repeat_for_trace(const struct muster_scenario *s, ui
     struct muster_temporary_file file;
     struct muster_trace *t = NULL;
     struct muster_diagnostics *d = calloc(1, sizeof *d);
-    if (d && muster_temporary_file_open(&file)) {
-        (void)muster_repeat_run(s, seed, file.path, NULL);
-        t = muster_trace_read(file.path, d);
+    if (d && muster_temporary_file_open_large(&file)) {
+        (void)muster_repeat_run(s, seed, file.path, true, NULL);
+        t = muster_trace_file_verified(file.path, d);
         muster_temporary_file_close(&file);
     }
     free(d);

@@ -22,6 +22,7 @@ enum {
     OPT_JSON,
     OPT_TRACE_DIR,
     OPT_TRACE_FAILURES,
+    OPT_TRACE_COMPACT,
     OPT_CHECK,
     OPT_QUIET,
     OPT_NO_COLOR,
@@ -55,6 +56,8 @@ const struct muster_option muster_run_options[] = {
                        "write traces; with more than 1000 runs, of failures and first seeds only"},
     [OPT_TRACE_FAILURES] = {"--trace-failures", NULL,
                             "with --trace-dir: write traces of failures only"},
+    [OPT_TRACE_COMPACT] = {"--trace-compact", NULL,
+                           "with --trace-dir: leave out data and clocks that earlier lines tell"},
     [OPT_CHECK] = {"--check-determinism", NULL, "run every seed twice and compare [one in twenty]"},
     [OPT_QUIET] = {"--quiet", NULL, "print failures only", "-q"},
     [OPT_NO_COLOR] = {"--no-color", NULL, "no colours, also without NO_COLOR set"},
@@ -181,6 +184,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     r->strict |= i == OPT_STRICT;
     r->no_color |= i == OPT_NO_COLOR;
     r->github |= i == OPT_GITHUB;
+    r->trace_compact |= i == OPT_TRACE_COMPACT;
     r->trace_failures |= i == OPT_TRACE_FAILURES;
     return 0;
 }
@@ -224,6 +228,8 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
     }
     if (!named && !r->last_failed)
         return muster_options_usage(o, "no scenario given: name a file or a folder");
+    if (r->trace_compact && !r->trace_dir)
+        return muster_options_usage(o, "'--trace-compact' needs '--trace-dir DIR'");
     if (r->trace_failures && !r->trace_dir)
         return muster_options_usage(o, "'--trace-failures' needs '--trace-dir DIR'");
     if (r->junit_files && !r->junit)

@@ -21,7 +21,7 @@ struct muster_run_request {
     const char *changes[MUSTER_RUN_CHANGES_MAX + 1]; /* values of --with; ends with null */
     uint32_t change_count;
     bool stats; /* print the numbers of each scenario */
-    bool fail_fast, check_all, quiet, no_color, github, trace_failures;
+    bool fail_fast, check_all, quiet, no_color, github, trace_failures, trace_compact;
     bool last_failed, junit_files;
     bool real;           /* musterd plays the members of muster */
     bool strict;         /* warnings are failures */

@@ -187,7 +187,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     memset(result, 0, sizeof *result);
     result->scenario = scenario;
     result->seed = seed;
-    if (trace && !(audience.writer = muster_trace_create(trace, s, seed))) {
+    if (trace && !(audience.writer = muster_trace_create_as(trace, s, seed, r->compact))) {
         char text[512];
         snprintf(text, sizeof text, "cannot create trace '%s': %s", trace, strerror(errno));
         muster_run_result_fail(result, MUSTER_REPORT_IO, "trace", text);

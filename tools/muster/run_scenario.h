@@ -39,6 +39,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
 struct muster_runner {
     struct muster_arena first, second; /* at different addresses, which must not matter */
     bool check_all;                    /* run every seed twice, not only every 20th */
+    bool compact;                      /* traces are written compact */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
     uint8_t *deeds;                    /* receives those of the timeline's entries; may be null */
     struct muster_run_log log;         /* of a first run that is to be compared with a second */

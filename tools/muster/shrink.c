@@ -13,6 +13,7 @@
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/shrink_pool.h"
 #include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -64,7 +65,7 @@ struct run_search {
 /* Read a trace, which contains its scenario and its seed. */
 static int open_trace(struct run_search *x)
 {
-    struct muster_trace *t = muster_input_trace(x->input, x->d);
+    struct muster_trace *t = muster_trace_file_verified(x->input, x->d);
     int code = 0;
     if (!t)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
@@ -268,7 +269,7 @@ static int print_result(struct run_search *x, muster_dur wall)
     const struct muster_story_look look = {.width = muster_story_width(out)};
     struct muster_report_failure *f = s ? muster_failure_make(&run, &request) : NULL;
     if (f)
-        muster_failure_repeat(f, r->seed, s, standard ? NULL : trace, &look);
+        muster_failure_repeat(f, r->seed, s, standard ? NULL : trace, false, &look);
     fprintf(out, "%s  nodes %u -> %u, entries %u -> %u (%" PRIu64 " runs, %.1f s%s)\n", x->output,
             (unsigned)r->stats.nodes_before, (unsigned)r->stats.nodes,
             (unsigned)r->stats.entries_before, (unsigned)r->stats.entries, r->stats.runs,

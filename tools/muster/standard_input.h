@@ -3,7 +3,7 @@
 #ifndef MUSTER_TOOLS_STANDARD_INPUT_H
 #define MUSTER_TOOLS_STANDARD_INPUT_H
 
-#include "sim/trace/trace.h"
+#include "config/diagnostics.h"
 
 /* True if a path means standard input. A file of that name is written as ./-. */
 bool muster_input_is(const char *path);
@@ -12,8 +12,10 @@ bool muster_input_is(const char *path);
  * It is read once; several commands may look at it. After an error, the file "-" is missing. */
 void muster_input_add(struct muster_sources *s, const char *path);
 
-/* Like muster_trace_read; the path may be "-". */
-struct muster_trace *muster_input_trace(const char *path, struct muster_diagnostics *d);
+/* The first bytes of standard input, up to MUSTER_INPUT_BEGINNING, as they are; `stdin` has the
+ * rest. Valid until muster_input_add. */
+#define MUSTER_INPUT_BEGINNING ((size_t)256 << 10)
+struct muster_bytes muster_input_beginning(void);
 
 /* True if standard input has a trace, not a scenario. */
 bool muster_input_has_trace(void);

@@ -10,7 +10,7 @@
 struct muster_temporary_file {
     char path[PATH_MAX]; /* opens the file, in this process and in its children */
     int descriptor;
-    bool on_disk;
+    bool has_name; /* in a folder, from which it must be deleted */
 };
 
 /* Create an empty file. False, with errno, if that fails; there is nothing to close then. */
@@ -22,5 +22,10 @@ void muster_temporary_file_close(struct muster_temporary_file *file);
 /* Create an empty file without a path. Returns its descriptor, which the caller closes, or -1 with
  * errno. */
 int muster_temporary_file_unnamed(void);
+
+/* The same two for a file that may be too large for memory: it is in TMPDIR or /tmp, and in memory
+ * only if it cannot be created there. */
+bool muster_temporary_file_open_large(struct muster_temporary_file *file);
+int muster_temporary_file_large_unnamed(void);
 
 #endif

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opens traces as streams: see trace_file.h. */
+#include "tools/muster/trace_file.h"
+
+#include "config/yaml/saved_text.h"
+#include "tools/muster/options.h"
+#include "tools/muster/standard_input.h"
+#include "tools/muster/temporary_file.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define PIECE_SIZE MUSTER_INPUT_BEGINNING
+#define UNIT_MAX   ((size_t)4) /* bytes of a character in UTF-32 */
+
+static void complain_of_io(struct muster_diagnostics *d, const char *path, const char *what,
+                           int error)
+{
+    d->io = true;
+    muster_complain_of(d, MUSTER_SEVERITY_ERROR, path, 0, "%s: %s", what, strerror(error));
+}
+
+/* ---- a copy in UTF-8 ---- */
+
+/* True if a text can be converted in two parts that meet here: no "\r\n" is split, and the second
+ * part begins with ASCII, by which its encoding is known. */
+static bool can_split(const uint8_t *at)
+{
+    for (size_t i = 0; i < 2 * UNIT_MAX; i++)
+        if (at[i] >= 0x80)
+            return false;
+    return !memchr(at - UNIT_MAX, '\r', UNIT_MAX);
+}
+
+/* How much of a full piece is converted now. */
+static size_t find_split(const uint8_t *piece)
+{
+    for (size_t at = PIECE_SIZE - 2 * UNIT_MAX; at > 0; at -= UNIT_MAX)
+        if (can_split(piece + at))
+            return at;
+    return PIECE_SIZE;
+}
+
+/* Returns 0 or an errno. */
+static int write_as_utf8(int fd, struct muster_bytes saved)
+{
+    size_t size;
+    char *text = muster_saved_text_copy(saved, &size);
+    int error = 0;
+    for (size_t done = 0; done < size && !error;) {
+        const ssize_t n = write(fd, text + done, size - done);
+        if (n >= 0)
+            done += (size_t)n;
+        else if (errno != EINTR)
+            error = errno;
+    }
+    free(text);
+    return error;
+}
+
+/* Copy a text whose beginning has been read already. Returns the descriptor of the copy; -1 after
+ * an error in *d. */
+static int copy_as_utf8(const char *path, struct muster_bytes beginning, FILE *rest,
+                        struct muster_diagnostics *d)
+{
+    assert(beginning.size <= PIECE_SIZE);
+    const int fd = muster_temporary_file_large_unnamed();
+    int error = fd < 0 ? errno : 0;
+    uint8_t *piece = muster_memory_need(PIECE_SIZE);
+    size_t size = beginning.size;
+    if (size > 0)
+        memcpy(piece, beginning.at, size);
+    while (!error && (size += fread(piece + size, 1, PIECE_SIZE - size, rest)) > 0 &&
+           !ferror(rest)) {
+        const size_t part = size < PIECE_SIZE ? size : find_split(piece);
+        error = write_as_utf8(fd, (struct muster_bytes){piece, part});
+        size -= part;
+        memmove(piece, piece + part, size);
+    }
+    if (error)
+        complain_of_io(d, path, "cannot be copied to a temporary file in TMPDIR or /tmp", error);
+    else if (ferror(rest))
+        complain_of_io(d, path, "cannot be read", errno);
+    free(piece);
+    if (!error && !ferror(rest))
+        return fd;
+    if (fd >= 0)
+        close(fd);
+    return -1;
+}
+
+/* ---- files and standard input ---- */
+
+/* An error of the read shows again when the trace is read. */
+static bool is_utf8(int fd)
+{
+    uint8_t *piece = muster_memory_need(PIECE_SIZE);
+    const ssize_t size = pread(fd, piece, PIECE_SIZE, 0);
+    const bool plain =
+        size <= 0 || muster_saved_text_is_plain((struct muster_bytes){piece, (size_t)size});
+    free(piece);
+    return plain;
+}
+
+/* Returns a descriptor; -1 after an error in *d. */
+static int open_file(const char *path, struct muster_diagnostics *d)
+{
+    const int fd = muster_trace_file(path, d);
+    if (fd < 0 || is_utf8(fd))
+        return fd;
+    FILE *saved = fdopen(fd, "r");
+    if (!saved)
+        muster_memory_short();
+    const int copy = copy_as_utf8(path, (struct muster_bytes){NULL, 0}, saved, d);
+    (void)fclose(saved);
+    return copy;
+}
+
+/* Likewise. The copy is kept, because a command line may name "-" twice. */
+static int open_standard_input(const char *path, struct muster_diagnostics *d)
+{
+    static int copy = -1;
+    if (copy < 0)
+        copy = copy_as_utf8(path, muster_input_beginning(), stdin, d);
+    const int fd = copy < 0 ? -1 : fcntl(copy, F_DUPFD_CLOEXEC, 0);
+    if (fd < 0 && copy >= 0)
+        complain_of_io(d, path, "cannot be read", errno);
+    return fd;
+}
+
+struct muster_trace *muster_trace_file_open(const char *path, struct muster_diagnostics *d)
+{
+    const int fd = muster_input_is(path) ? open_standard_input(path, d) : open_file(path, d);
+    return fd < 0 ? NULL : muster_trace_open(path, fd, d);
+}
+
+struct muster_trace *muster_trace_file_verified(const char *path, struct muster_diagnostics *d)
+{
+    struct muster_trace *t = muster_trace_file_open(path, d);
+    if (!t || muster_trace_verify(t, d))
+        return t;
+    muster_trace_free(t);
+    return NULL;
+}
+
+int muster_trace_file_code(const struct muster_diagnostics *d)
+{
+    return d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+}
