@@ -46,7 +46,7 @@ extern const char *const muster_step_names[MUSTER_STEP_KINDS];
 #define MUSTER_STEP_DRAWS_MAX 64
 
 /* One event that happens next, or one fault that begins. */
-struct muster_step {
+struct muster_luck_step {
     muster_time at;
     muster_dur lasts; /* of a fault; 0: it does not end */
     uint64_t late;    /* a bit for each latency that the event draws: set, it takes the greatest */
@@ -57,9 +57,9 @@ struct muster_step {
 };
 
 struct muster_luck {
-    muster_time at, until;          /* both belong to the span */
-    const struct muster_step *step; /* ordered by time */
-    const struct muster_mark *mark; /* of each step */
+    muster_time at, until;               /* both belong to the span */
+    const struct muster_luck_step *step; /* ordered by time */
+    const struct muster_mark *mark;      /* of each step */
     uint32_t step_count;
 };
 

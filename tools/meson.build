@@ -16,7 +16,8 @@ stock_source = custom_target('stock', input: stock_files, output: 'stock.c',
 subdir('incident')
 muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files('muster/completion.c', 'muster/diff.c', 'muster/diff_runs.c', 'muster/explain.c',
-    'muster/export.c',
+    'muster/explore.c', 'muster/explore_options.c', 'muster/explore_progress.c',
+    'muster/explore_workers.c', 'muster/export.c',
     'muster/failure.c', 'muster/fuzz.c', 'muster/fuzz_files.c', 'muster/fuzz_frames.c',
     'muster/fuzz_options.c', 'muster/fuzz_run.c', 'muster/fuzz_shrink.c', 'muster/guards.c',
     'muster/jobs.c', 'muster/last_failed.c', 'muster/lint.c', 'muster/lint_config.c',
@@ -32,7 +33,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/outside_state.c',
     'muster/temporary_file.c', 'muster/trace_file.c', 'muster/watchdog.c'),
   c_args: library_args,
-  include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep])
+  include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])
 # Only our own program serves the fake Redis and runs real processes: the library needs no libuv.
 main_files = files('muster/main.c')
 main_args = []

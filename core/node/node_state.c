@@ -55,8 +55,7 @@ static const struct muster_layout muster_node_layout =
                   PART(struct muster_node, local_ledger, muster_local_ledger_layout),
                   PART(struct muster_node, probe, muster_probe_layout));
 
-/* False: an exchanged part of the node does not tell its state. */
-static bool list_parts(struct muster_node *n, struct muster_state *s)
+bool muster_node_list_parts(struct muster_node *n, struct muster_state *s)
 {
     if (!n->kind->state || !n->plan->state)
         return false;
@@ -74,7 +73,7 @@ void muster_node_write_state(struct muster_node *n, struct muster_text *t)
 {
     struct muster_state s = {0};
     assert(n->started && !n->inside);
-    if (list_parts(n, &s))
+    if (muster_node_list_parts(n, &s))
         muster_state_write(&s, t);
 }
 
@@ -84,7 +83,7 @@ const char *muster_node_read_state(struct muster_node *n, struct muster_bytes te
     struct muster_state s = {0};
     assert(!n->started);
     n->plan->init(n->orchestrator, &n->cfg, &n->place, 0);
-    return list_parts(n, &s) ? muster_state_read(&s, text, room, size) : "";
+    return muster_node_list_parts(n, &s) ? muster_state_read(&s, text, room, size) : "";
 }
 
 int muster_node_describe(const struct muster_node *n, char *text, size_t size)

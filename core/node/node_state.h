@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One mechanism with node.h: all that a member keeps in memory. Private to core/node. */
+/* One mechanism with node.h: all that a member keeps in memory. Private to core/node, but for the
+ * list of its parts. */
 #ifndef MUSTER_CORE_NODE_NODE_STATE_H
 #define MUSTER_CORE_NODE_NODE_STATE_H
 
@@ -43,5 +44,9 @@ struct muster_node {
 /* The rights that the orchestrator has with this standing. */
 struct muster_authority muster_node_authority(const struct muster_node *n,
                                               const struct muster_standing *s);
+
+/* Add the parts of its state, with their layouts. False: an exchanged part does not tell its state.
+ */
+bool muster_node_list_parts(struct muster_node *n, struct muster_state *s);
 
 #endif

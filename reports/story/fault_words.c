@@ -259,6 +259,8 @@ const char *fault_words(struct teller *t, const struct fault *f)
         return disk_words(t, f, n > 0 ? who : "somebody", n > 1);
     if (strcmp(f->verb, "reset") == 0 && n > 0)
         return reset_words(t, f, who, n > 1);
+    if (strcmp(f->verb, "lose") == 0) /* a step of `luck` */
+        return tell(t, "a message to %s is lost", who);
     if (strcmp(f->verb, "name") == 0)
         return tell(t, "%s is named '%s' in this scenario", who, text_at(f, "as"));
     if (strcmp(f->verb, "switchover") == 0)

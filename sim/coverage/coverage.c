@@ -266,9 +266,12 @@ static void on_entry_without_for(struct muster_coverage_watch *x, const struct m
 static void on_entry(struct muster_coverage_watch *x, const struct muster_world *w,
                      const struct muster_record *r)
 {
-    const struct muster_entry *e = &muster_world_scenario(w)->timeline[r->arg[0]];
-    enum muster_fault fault = muster_fault_of(e);
+    const struct muster_scenario *s = muster_world_scenario(w);
     x->begun = MUSTER_FAULT_NONE;
+    if (r->arg[0] == s->entry_count) /* a fault of `luck` */
+        return;
+    const struct muster_entry *e = &s->timeline[r->arg[0]];
+    enum muster_fault fault = muster_fault_of(e);
     if (r->kind == MUSTER_EVENT_ENDED) {
         end_fault(x, fault, r->time);
         return;

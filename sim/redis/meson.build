@@ -37,6 +37,7 @@ sim_sources += files(
   'modes.c',
   'pubsub.c',
   'random_members.c',
+  'redis_digest.c',
   'redis_text.c',
   'refusals.c',
   'reply.c',

@@ -12,21 +12,21 @@ static const char *const faults[] = {MUSTER_STEP_FAULTS(X) NULL};
 
 static const struct muster_field step_fields[] = {
     FIELD("at", TIME, "the instant; its other events follow the steps in their usual order",
-          INTO(muster_step, at), .required = true, .most = TIME_MAX, .example = "3002ms"),
-    FIELD("event", WORD, "the event that happens next", INTO(muster_step, kind), .words = events,
-          .otherwise = "none"),
-    FIELD("fault", WORD, "instead of an event: the fault that begins", INTO(muster_step, kind),
+          INTO(muster_luck_step, at), .required = true, .most = TIME_MAX, .example = "3002ms"),
+    FIELD("event", WORD, "the event that happens next", INTO(muster_luck_step, kind),
+          .words = events, .otherwise = "none"),
+    FIELD("fault", WORD, "instead of an event: the fault that begins", INTO(muster_luck_step, kind),
           .words = faults, .least = MUSTER_STEP_FIRST_FAULT, .otherwise = "none"),
     FIELD("of", TEXT, "the node whose event or fault it is"),
     FIELD("nth", NUMBER, "which one, where the node has several such events",
-          INTO(muster_step, nth), .usual = 1, .least = 1),
+          INTO(muster_luck_step, nth), .usual = 1, .least = 1),
     FIELD("late", NUMBER,
           "the packets, syncs and actions that the event begins and that take their greatest "
           "time, counted from 1",
           .form = MUSTER_FIELD_LIST, .otherwise = "none"),
     FIELD("lost", BOOLEAN, "the message is lost; a connection to Redis breaks with it",
-          INTO(muster_step, lost)),
-    FIELD("for", TIME, "the fault lasts so long", INTO(muster_step, lasts), .least = 1,
+          INTO(muster_luck_step, lost)),
+    FIELD("for", TIME, "the fault lasts so long", INTO(muster_luck_step, lasts), .least = 1,
           .most = TIME_MAX, .otherwise = "for good"),
     {0},
 };
@@ -42,7 +42,7 @@ const struct muster_field muster_luck_fields[] = {
 };
 
 /* A member, or a twin: the first twin has one apostrophe behind its name, the second two. */
-static void load_owner(struct loader *l, const struct muster_doc *of, struct muster_step *step)
+static void load_owner(struct loader *l, const struct muster_doc *of, struct muster_luck_step *step)
 {
     if (muster_doc_expect(of, MUSTER_NODE_SCALAR, "the name of a node", l->d) != 0)
         return;
@@ -54,7 +54,8 @@ static void load_owner(struct loader *l, const struct muster_doc *of, struct mus
         step->process = l->s->members + (uint32_t)marks - 1;
 }
 
-static void load_late(struct loader *l, const struct muster_doc *node, struct muster_step *step)
+static void load_late(struct loader *l, const struct muster_doc *node,
+                      struct muster_luck_step *step)
 {
     const struct muster_doc *list = muster_field_part(step_fields, node, "late", l->d);
     for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next) {
@@ -74,10 +75,11 @@ static void refuse_key(struct loader *l, const struct muster_doc *node, const ch
 }
 
 /* False after a complaint. */
-static bool load_step(struct loader *l, const struct muster_doc *node, struct muster_step *step)
+static bool load_step(struct loader *l, const struct muster_doc *node,
+                      struct muster_luck_step *step)
 {
     const uint32_t errors = l->d->errors;
-    *step = (struct muster_step){.process = MUSTER_NOBODY, .nth = 1};
+    *step = (struct muster_luck_step){.process = MUSTER_NOBODY, .nth = 1};
     muster_fields_read(step_fields, node, "a step such as {at: 3s, event: timer, of: n1}", step,
                        l->d);
     if (l->d->errors != errors)
@@ -114,12 +116,13 @@ static void load_order(struct loader *l, const struct muster_doc *node, struct m
     const struct muster_doc *order = muster_field_part(muster_luck_fields, node, "order", l->d);
     if (!order)
         return;
-    struct muster_step *steps = muster_memory_take(&l->memory, order->children * sizeof *steps);
+    struct muster_luck_step *steps =
+        muster_memory_take(&l->memory, order->children * sizeof *steps);
     struct muster_mark *marks = muster_memory_take(&l->memory, order->children * sizeof *marks);
     luck->step = steps;
     luck->mark = marks;
     for (const struct muster_doc *one = order->first; one; one = one->next) {
-        struct muster_step *step = &steps[luck->step_count];
+        struct muster_luck_step *step = &steps[luck->step_count];
         if (!load_step(l, one, step))
             continue;
         if (step->at < luck->at || step->at > luck->until)

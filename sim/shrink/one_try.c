@@ -91,7 +91,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     o->cut += r->kind == MUSTER_EVENT_PARTITION;
     o->cut -= r->kind == MUSTER_EVENT_HEAL && o->cut > 0;
     if (r->kind == MUSTER_EVENT_FIRED) {
-        x->fired = x->item_of[r->arg[0]];
+        const bool is_of_luck = r->arg[0] == muster_world_scenario(w)->entry_count;
+        x->fired = is_of_luck ? MUSTER_SHRINK_ITEMS_MAX : x->item_of[r->arg[0]];
         x->fired_at = r->time;
         if (x->fired < MUSTER_SHRINK_ITEMS_MAX && o->item[x->fired].at == MUSTER_NEVER)
             o->item[x->fired].at = r->time;

@@ -5,10 +5,11 @@
 #include <stdio.h>
 
 /* Fail the run, unless the scenario is lenient: it has not tested the order that it names. */
-static void report_misfit(struct muster_world *w, const struct muster_step *step,
+static void report_misfit(struct muster_world *w, const struct muster_luck_step *step,
                           struct muster_mark mark)
 {
     char text[256];
+    w->steering.misfits++;
     if (w->scenario->lenient)
         return;
     snprintf(text, sizeof text,
@@ -19,7 +20,8 @@ static void report_misfit(struct muster_world *w, const struct muster_step *step
 }
 
 /* The timeline acts first in its instant, also where no step names it. */
-static bool timeline_goes_first(const struct ready_events *ready, const struct muster_step *step)
+static bool timeline_goes_first(const struct ready_events *ready,
+                                const struct muster_luck_step *step)
 {
     return ready->at[0].kind == MUSTER_STEP_TIMELINE && step->kind != MUSTER_STEP_TIMELINE;
 }
@@ -29,11 +31,11 @@ static void follow_order(struct muster_world *w, const struct muster_luck *luck,
     struct ready_events ready;
     while (!w->failed) {
         const uint32_t i = w->steering.step;
-        const struct muster_step *step =
+        const struct muster_luck_step *step =
             i < luck->step_count && luck->step[i].at <= until ? &luck->step[i] : NULL;
         const bool any = steering_ready(w, step ? step->at : until, &ready);
         if (any && (!step || step->at > w->now || timeline_goes_first(&ready, step))) {
-            const struct muster_step usual = steering_step_of(w, &ready, 0);
+            const struct muster_luck_step usual = steering_step_of(w, &ready, 0);
             steering_take(w, &ready, &usual);
             continue;
         }
@@ -56,7 +58,7 @@ void luck_run(struct muster_world *w, muster_time until)
         follow_order(w, luck, muster_time_min(until, luck->until));
         if (until < luck->until)
             return;
-        *s = (struct steering){.span = s->span + 1};
+        *s = (struct steering){.span = s->span + 1, .misfits = s->misfits};
     }
     world_run_events(w, until);
 }

@@ -16,6 +16,7 @@ sim_sources += files(
   'network.c',
   'numbers.c',
   'observed.c',
+  'open_requests.c',
   'outside.c',
   'processes.c',
   'programs.c',

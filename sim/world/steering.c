@@ -181,20 +181,20 @@ bool steering_ready(struct muster_world *w, muster_time until, struct ready_even
     return true;
 }
 
-struct muster_step steering_step_of(const struct muster_world *w, const struct ready_events *ready,
-                                    uint32_t i)
+struct muster_luck_step steering_step_of(const struct muster_world *w,
+                                         const struct ready_events *ready, uint32_t i)
 {
     assert(i < ready->count);
-    struct muster_step step = {.at = w->now,
-                               .kind = ready->at[i].kind,
-                               .process = ready->at[i].process};
+    struct muster_luck_step step = {.at = w->now,
+                                    .kind = ready->at[i].kind,
+                                    .process = ready->at[i].process};
     for (uint32_t k = 0; k < i; k++)
         step.nth += ready->at[k].kind == step.kind && ready->at[k].process == step.process;
     return step;
 }
 
 static const struct ready_event *find_ready(const struct ready_events *ready,
-                                            const struct muster_step *step)
+                                            const struct muster_luck_step *step)
 {
     uint32_t before = 0;
     for (uint32_t i = 0; i < ready->count; i++)
@@ -202,6 +202,27 @@ static const struct ready_event *find_ready(const struct ready_events *ready,
             before++ == step->nth)
             return &ready->at[i];
     return NULL;
+}
+
+/* ---- records ---- */
+
+/* Tell of a fault as the timeline does, so that reports show it. Its index is behind the entries'.
+ */
+static uint64_t announce(struct muster_world *w, const char *verb, uint32_t p, muster_dur lasts)
+{
+    char text[MUSTER_NAME_MAX + 80];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_text_add(&t, "{");
+    muster_text_add(&t, verb);
+    muster_text_add(&t, ": ");
+    muster_text_add(&t, w->process[p].name);
+    if (lasts > 0) {
+        muster_text_add(&t, ", for: ");
+        muster_text_add_duration(&t, lasts);
+    }
+    muster_text_add(&t, "}");
+    w->calm_since = muster_time_max(w->calm_since, w->now);
+    return world_say(w, MUSTER_EVENT_FIRED, MUSTER_NOBODY, w->scenario->entry_count, 0, 0, 0, text);
 }
 
 /* ---- events ---- */
@@ -246,7 +267,7 @@ static void drop_stream(struct muster_world *w, uint64_t stream)
 static void lose_event(struct muster_world *w, struct muster_queue_entry entry)
 {
     const struct event e = *event_of(w, entry);
-    w->calm_since = muster_time_max(w->calm_since, w->now);
+    const uint64_t fired = announce(w, e.type == EV_DATAGRAM ? "lose" : "reset", e.process, 0);
     if (e.type == EV_DATAGRAM) {
         struct muster_record r = {.kind = MUSTER_EVENT_LOST,
                                   .process = e.other,
@@ -261,8 +282,10 @@ static void lose_event(struct muster_world *w, struct muster_queue_entry entry)
     /* TCP loses a packet only with its connection, and then all that follow it. */
     const uint32_t redis = endpoint_of_store(w, w->process[e.process].to[e.to].instance);
     drop_stream(w, steering_stream(w, entry));
+    w->because = fired;
     const uint64_t cause = world_say(w, MUSTER_EVENT_RESET, e.process, redis, 0, 0, 0, NULL);
     store_disconnect(w, e.process, e.to, w->now, cause);
+    w->because = 0;
 }
 
 /* ---- faults ---- */
@@ -299,20 +322,24 @@ static void set_cut(struct muster_world *w, uint32_t p, bool cut)
     }
 }
 
-static void begin_fault(struct muster_world *w, const struct muster_step *step)
+static void begin_fault(struct muster_world *w, const struct muster_luck_step *step)
 {
-    w->calm_since = muster_time_max(w->calm_since, w->now);
+    const char *verb = step->kind == MUSTER_STEP_CUT ? "partition" : muster_step_names[step->kind];
+    const uint64_t fired = announce(w, verb, step->process, step->lasts);
+    w->because = fired;
     if (step->kind == MUSTER_STEP_CRASH)
         process_crash(w, step->process, MUSTER_DISK_KEPT);
     else if (step->kind == MUSTER_STEP_PAUSE)
         process_pause(w, step->process);
     else
         set_cut(w, step->process, true);
+    w->because = 0;
     if (step->lasts == 0)
         return;
     const uint32_t slot = world_event(w, EV_FAULT_END, MUSTER_NOBODY);
     world_at(w, slot)->tag = step->process;
     world_at(w, slot)->arg[0] = step->kind;
+    world_at(w, slot)->cause = fired;
     world_push(w, w->now + step->lasts, MUSTER_CLASS_FAULT, slot);
     w->active_faults++;
 }
@@ -321,17 +348,21 @@ void steering_end_fault(struct muster_world *w, const struct event *e)
 {
     const uint32_t p = (uint32_t)e->tag;
     assert(w->active_faults > 0);
+    w->because = e->cause;
+    w->because =
+        world_say(w, MUSTER_EVENT_ENDED, MUSTER_NOBODY, w->scenario->entry_count, 0, 0, 0, NULL);
     if (e->arg[0] == MUSTER_STEP_CUT)
         set_cut(w, p, false);
     else if (e->arg[0] == MUSTER_STEP_CRASH && !w->process[p].running)
         process_start(w, p);
     else if (e->arg[0] == MUSTER_STEP_PAUSE && w->process[p].paused)
         process_resume(w, p);
+    w->because = 0;
     timeline_fault_is_over(w);
 }
 
 bool steering_take(struct muster_world *w, const struct ready_events *ready,
-                   const struct muster_step *step)
+                   const struct muster_luck_step *step)
 {
     assert(w->steering.on && step->at == w->now);
     w->steering.late = step->late;

@@ -27,14 +27,14 @@ void steering_begin(struct muster_world *w, muster_time at);
  * has no event up to `until`. */
 bool steering_ready(struct muster_world *w, muster_time until, struct ready_events *ret);
 /* The step that lets ready event i happen. */
-struct muster_step steering_step_of(const struct muster_world *w, const struct ready_events *ready,
-                                    uint32_t i);
+struct muster_luck_step steering_step_of(const struct muster_world *w,
+                                         const struct ready_events *ready, uint32_t i);
 bool steering_can_lose(struct muster_world *w, const struct ready_event *event);
 bool steering_can_strike(const struct muster_world *w, uint32_t fault, uint32_t process);
 /* Carry out a step that is due now. w->steering.draws then tells how many latencies it has drawn.
  * False, and nothing happens, if its event is not ready or its fault is not possible. */
 bool steering_take(struct muster_world *w, const struct ready_events *ready,
-                   const struct muster_step *step);
+                   const struct muster_luck_step *step);
 /* EV_FAULT_END */
 void steering_end_fault(struct muster_world *w, const struct event *e);
 

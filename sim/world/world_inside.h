@@ -276,6 +276,7 @@ struct steering {
     uint32_t draws;      /* latencies that the present step has drawn … */
     uint64_t late;       /* … and a bit for each one that takes its greatest value */
     uint32_t span, step; /* the next ones of the scenario's `luck` */
+    uint32_t misfits;    /* its steps that were not possible */
 };
 
 struct muster_world {

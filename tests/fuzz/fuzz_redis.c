@@ -6,9 +6,10 @@
  * begins with '=' is the bytes of an argument vector as they stand, one with '@' does something to
  * the server: @m4 its mode, @t250 time passes, @f1 forget a client, @s sweep, @r restart. */
 #include "core/base/text.h"
+#include "sim/redis/keyspace_tree.h"
 #include "sim/redis/redis.h"
+#include "sim/redis/redis_digest.h"
 #include "tests/fuzz/fuzz_target.h"
-#include "tests/lib/keyspace_digest.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -61,8 +62,8 @@ static void apply_stream(struct trial *t, const struct muster_flat_writer *strea
         entry.size -= r.left.size;
         muster_redis_apply(t->replica, t->now, entry);
     }
-    assert(keyspace_digest(muster_redis_keyspace(t->redis), 0) ==
-           keyspace_digest(muster_redis_keyspace(t->replica), 0));
+    assert(muster_keyspace_digest(muster_redis_keyspace(t->redis), 0) ==
+           muster_keyspace_digest(muster_redis_keyspace(t->replica), 0));
 }
 
 static void execute(struct trial *t, uint32_t client, struct muster_bytes argv)

@@ -4,7 +4,8 @@
  *
  * Usage: compare-replica SEED COMMANDS */
 #include "serve/served_store.h"
-#include "tests/lib/keyspace_digest.h"
+#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/redis_digest.h"
 #include "tests/live-redis/smaller.h"
 
 #include <stdio.h>
@@ -17,7 +18,8 @@ static bool is_same(struct muster_served_store *s)
 {
     struct muster_follower *f = &s->copy[MUSTER_COPY_OF_REPLICA];
     const struct muster_keyspace *keys = muster_follower_keys(f, muster_served_now(s));
-    return keyspace_digest(muster_redis_keyspace(s->redis), 0) == keyspace_digest(keys, 0);
+    return muster_keyspace_digest(muster_redis_keyspace(s->redis), 0) ==
+           muster_keyspace_digest(keys, 0);
 }
 
 static uint32_t run(void *cookie, const struct stream *s)

@@ -72,6 +72,7 @@ unit_tests = {
   'core_config': config_dep,
   'duty_config': config_dep,
   'document_write': sim_dep,
+  'explore': sim_dep,
   'shrink': sim_dep,
   'shrink_configs': sim_dep,
   'shrink_signature': sim_dep,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The fake Redis: semantics, expiry, modes, replication, scripts, snapshots. */
-#include "tests/lib/keyspace_digest.h"
+#include "sim/redis/keyspace_tree.h"
+#include "sim/redis/redis_digest.h"
 #include "tests/lib/redis_fixture.h"
 
 TEST_IN(set_up, strings_answer_as_redis_does)
@@ -116,10 +117,10 @@ TEST_IN(set_up, a_replica_that_applies_the_stream_has_the_same_digest)
             muster_redis_apply(replica, f.now, entry);
         }
     }
-    uint64_t digest = keyspace_digest(muster_redis_keyspace(f.redis), 0);
-    assert_true(keyspace_digest(muster_redis_keyspace(replica), 0) == digest);
+    uint64_t digest = muster_keyspace_digest(muster_redis_keyspace(f.redis), 0);
+    assert_true(muster_keyspace_digest(muster_redis_keyspace(replica), 0) == digest);
     EXPECT("SET|a|other", "+OK");
-    assert_true(keyspace_digest(muster_redis_keyspace(f.redis), 0) != digest);
+    assert_true(muster_keyspace_digest(muster_redis_keyspace(f.redis), 0) != digest);
 }
 
 TEST_IN(set_up, a_restart_keeps_only_the_image)
@@ -316,7 +317,7 @@ static uint64_t run_on(void)
         (void)snprintf(line, sizeof(line), "%sv%d|v%d|1000", renew, i, i + 1);
         for (const char *c = ask(line); *c; c++)
             sum = sum * 31 + (uint8_t)*c;
-        sum += keyspace_digest(muster_redis_keyspace(f.redis), f.now);
+        sum += muster_keyspace_digest(muster_redis_keyspace(f.redis), f.now);
     }
     return sum;
 }

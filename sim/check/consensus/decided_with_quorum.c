@@ -6,6 +6,8 @@
 #include "sim/check/check.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
+#include "sim/world/digest_words.h"
+#include "sim/world/open_requests.h"
 
 #define INSTANCES    (1 + MUSTER_REPLICAS_MAX)
 #define RECORD_SLACK (100 * MUSTER_MILLISECOND) /* the store's clock may run slower */
@@ -223,6 +225,42 @@ HANDLER(on_applied, const struct process, reader)
                         name, sequence, epoch, leader_name, SECONDS_OF(leader->renewed));
 }
 
+/* ---- for a search ---- */
+
+/* An execution counts until its reply has come; the number of a record counts by the requests that
+ * were sent after it. */
+static void digest_request(const struct process *p, const struct muster_open_request *q,
+                           struct muster_digest *d)
+{
+    if (q->cause != 0) {
+        DIGEST_WORDS(d, q->cause >= p->acquired, q->cause >= p->led_from, q->cause < p->led_to);
+        return;
+    }
+    for (uint64_t i = 0; i < RING_KEPT(&p->executions); i++) {
+        const struct execution *x = RING_NEWEST(&p->executions, i);
+        if (x->message == q->message) {
+            DIGEST_WORDS(d, i, x->newest, x->at);
+            return;
+        }
+    }
+}
+
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    struct muster_open_requests open;
+    if (!muster_check_config(w)) /* only members of muster decide */
+        return;
+    digest_memory(d, self, sizeof(struct state));
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        const struct process *p = muster_state_of(w, i);
+        DIGEST_WORDS(d, p->started, p->executed, p->longer, p->read.newest, p->read.at, p->instance,
+                     p->led, p->led_to == UINT64_MAX, p->renewed);
+        muster_world_open_requests(w, i, d, &open);
+        for (uint32_t k = 0; k < open.count; k++)
+            digest_request(p, &open.at[k], d);
+    }
+}
+
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
     {EVENT(EXECUTED), on_executed},
@@ -262,4 +300,5 @@ const struct muster_property muster_check_decided_with_quorum = {
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),
     .on = on,
+    .digest = digest,
 };

@@ -5,6 +5,8 @@
 #include "core/legacy_wire/astra_member.h"
 #include "sim/check/check.h"
 #include "sim/scenario.h"
+#include "sim/world/digest_words.h"
+#include "sim/world/open_requests.h"
 
 #define ANSWERS 4 /* of either question; 0: UNKNOWN */
 
@@ -159,6 +161,39 @@ HANDLER(on_applied, void, own)
                  d->needed);
 }
 
+/* Of the votes that were sent only those count that the store has not executed yet. */
+static void digest_votes(const struct voter *v, uint64_t message, struct muster_digest *d)
+{
+    for (uint64_t i = 0; i < RING_KEPT(&v->votes); i++) {
+        const struct vote *vote = RING_NEWEST(&v->votes, i);
+        if (vote->message == message)
+            DIGEST_WORDS(d, vote->circuit, vote->mode);
+        if (vote->message <= message) {
+            DIGEST_WORDS(d, i);
+            return;
+        }
+    }
+    DIGEST_WORDS(d, UINT64_MAX, v->votes.count);
+}
+
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    const struct state *s = self;
+    struct muster_open_requests open;
+    if (!muster_check_config(w)) /* only members of muster vote */
+        return;
+    digest_memory(d, s->decisions.at, RING_KEPT(&s->decisions) * sizeof *s->decisions.at);
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        const struct voter *v = muster_state_of(w, p);
+        digest_memory(d, v->circuit, sizeof v->circuit);
+        digest_memory(d, v->mode, sizeof v->mode);
+        muster_world_open_requests(w, p, d, &open);
+        for (uint32_t i = 0; i < open.count; i++)
+            if (open.at[i].cause != 0)
+                digest_votes(v, open.at[i].message, d);
+    }
+}
+
 static const struct muster_on on[] = {
     {EFFECT(REQUEST), on_request},
     {EVENT(EXECUTED), on_executed},
@@ -187,4 +222,5 @@ const struct muster_property muster_check_decision_agreed = {
     .per_process = sizeof(struct voter),
     .tags = tags,
     .on = on,
+    .digest = digest,
 };

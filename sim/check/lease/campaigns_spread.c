@@ -2,6 +2,7 @@
 /* Property: candidates do not campaign in the very moment in which they read that they may. */
 #include "core/records/records.h"
 #include "sim/check/check.h"
+#include "sim/world/digest_words.h"
 
 #define IN_A_ROW 3 /* campaigns: one may be late by chance, and meet a poll */
 
@@ -59,6 +60,15 @@ HANDLER(on_campaign, const struct process, p)
                  cluster->row, SECONDS_OF(c->jitter));
 }
 
+/* A campaign that a poll causes has the same step as that poll, so `poll` does not count. */
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        const struct process *p = muster_state_of(w, i);
+        DIGEST_WORDS(d, p->named, p->late, p->resumed, p->row, p->led_last);
+    }
+}
+
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
     {NOTE(CAMPAIGN), on_campaign},
@@ -87,4 +97,5 @@ const struct muster_property muster_check_campaigns_spread = {
     .applies = muster_to_members,
     .per_process = sizeof(struct process),
     .on = on,
+    .digest = digest,
 };

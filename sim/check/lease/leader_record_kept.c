@@ -5,6 +5,9 @@
 #include "core/legacy_wire/astra_member.h"
 #include "sim/check/check.h"
 #include "sim/scenario.h"
+#include "sim/world.h"
+#include "sim/world/digest_words.h"
+#include "sim/world/open_requests.h"
 
 #define INSTANCES (1 + MUSTER_REPLICAS_MAX)
 #define SLACK     (100 * MUSTER_MILLISECOND) /* the store's clock may run on while we count */
@@ -166,6 +169,26 @@ HANDLER(on_executed, struct process, p)
     }
 }
 
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    const struct state *s = self;
+    const struct muster_scenario *scenario = muster_world_scenario(w);
+    const uint32_t instances = scenario->store.masters + scenario->store.replicas;
+    struct muster_open_requests open;
+    if (!muster_check_config(w)) /* only members of muster have a leader record */
+        return;
+    digest_memory(d, s->stood, (size_t)instances * RECORDS * sizeof *s->stood);
+    digest_memory(d, s->texts.at, RING_KEPT(&s->texts) * sizeof *s->texts.at);
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        const struct process *p = muster_state_of(w, i);
+        muster_world_open_requests(w, i, d, &open);
+        for (uint32_t k = 0; k < SCRIPTS; k++)
+            if (p->script[k] != 0)
+                DIGEST_WORDS(d, i, k, muster_open_request_place(&open, p->script[k] >> 1),
+                             p->script[k] & 1, p->scripts % SCRIPTS);
+    }
+}
+
 static const struct muster_on on[] = {
     {EFFECT(REQUEST), on_request}, {EVENT(EXECUTED), on_executed}, {EVENT(STORE), on_fault},
     {EVENT(CLOCK), on_fault},      {EVENT(ENDED), on_ended},       {0},
@@ -190,4 +213,5 @@ const struct muster_property muster_check_leader_record_kept = {
     .per_process = sizeof(struct process),
     .tags = tags,
     .on = on,
+    .digest = digest,
 };

@@ -34,6 +34,13 @@ static void end(void *self, struct muster_world *w)
         judge_guards(w, p);
 }
 
+/* The last input is only named in the verdict. */
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        muster_digest_word(d, muster_world_bounded(w, p));
+}
+
 static const struct muster_on on[] = {ON_EACH_INPUT(on_input), {0}};
 
 const struct muster_property muster_check_memory_bounded = {
@@ -49,4 +56,5 @@ const struct muster_property muster_check_memory_bounded = {
     .per_process = sizeof(struct process),
     .on = on,
     .end = end,
+    .digest = digest,
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: of two processes with one id the newcomer refuses. */
 #include "sim/check/check.h"
+#include "sim/world/digest_words.h"
 
 struct process {
     struct muster_incarnation life;
@@ -79,6 +80,19 @@ HANDLER(on_refused, void, own)
     judge_dead(w, r, own, twin);
 }
 
+/* Of the numbers of records only their order counts. Only members of muster refuse. */
+static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
+{
+    const struct state *s = self;
+    for (uint32_t i = 0; muster_check_config(w) && i < muster_world_members(w); i++) {
+        const struct process *p = muster_state_of(w, i);
+        uint64_t gone_before = 0; /* independent of the order in the ring */
+        for (uint64_t k = 0; k < RING_KEPT(&s->past); k++)
+            gone_before += s->past.at[k].over <= p->number ? s->past.at[k].life.high : 0;
+        DIGEST_WORDS(d, p->life.high, p->life.low, p->joined, p->started, gone_before);
+    }
+}
+
 static const struct muster_on on[] = {
     {INPUT(START), on_start},
     {NOTE(JOINED), on_joined},
@@ -103,4 +117,5 @@ const struct muster_property muster_check_twin_refuses = {
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),
     .on = on,
+    .digest = digest,
 };

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The digest of a state: see state_digest.h. A step changes few members and properties, so their
+ * digests are kept until a record or a step makes them stale. */
+#include "sim/explore/state_digest.h"
+
+#include "core/base/layout.h"
+#include "core/node/node_state.h"
+#include "sim/explore/world_digest.h"
+#include "sim/world/digest_words.h"
+
+#define BLOCK 8 /* words of a member's memory that are looked at together */
+_Static_assert(BLOCK * sizeof(uint64_t) <= GUARD, "the last block may reach into the guard");
+
+/* In the arena. */
+struct parts {
+    struct judges stale_properties;
+    uint64_t property[MUSTER_JUDGED_MAX]; /* of those without a `digest` */
+    struct member_part {
+        bool fresh;
+        uint64_t state;    /* its disk, and the memory of a member of muster */
+        uint64_t observed; /* what properties are told of it */
+    } member[];
+};
+
+struct muster_digester {
+    struct muster_world *w;
+    struct muster_memory *memory;
+    struct parts *parts;
+    uint64_t blank[MUSTER_JUDGED_MAX]; /* digest of each property before any record */
+    /* By config and electorate: the bits of a member that hold state; made on demand. */
+    uint64_t *mask[1 + MUSTER_CONFIGS_MAX][2];
+    uint64_t *masked; /* room for the memory of a member */
+};
+
+bool muster_digester_knows(const struct muster_process *process)
+{
+    return process->digest || process == &muster_process_node;
+}
+
+/* ---- members of muster ---- */
+
+/* Their layouts list every field but pointers and caches (core/base/layout.h). */
+static void mark_fields(const struct muster_layout *layout, uint32_t items, uint8_t *mask)
+{
+    for (uint32_t i = 0; i < items; i++, mask += layout->size) {
+        for (const struct muster_layout_row *row = layout->row; row->size > 0; row++) {
+            if (row->layout)
+                mark_fields(row->layout, (uint32_t)(row->size / row->layout->size), mask + row->at);
+            else if (row->name)
+                memset(mask + row->at, UINT8_MAX, row->size);
+        }
+    }
+}
+
+static size_t blocks_of(const struct process *x)
+{
+    return (x->size + BLOCK * sizeof(uint64_t) - 1) / (BLOCK * sizeof(uint64_t));
+}
+
+static uint64_t *make_mask(struct muster_digester *g, const struct process *x)
+{
+    struct muster_state state = {0};
+    uint64_t *mask = muster_memory_take(g->memory, blocks_of(x) * BLOCK * sizeof *mask);
+    const bool told = muster_node_list_parts(x->self, &state);
+    assert(told);
+    for (uint32_t i = 0; i < state.count; i++) {
+        const struct muster_state_part *part = &state.part[i];
+        const size_t offset = (size_t)((uint8_t *)part->at - (uint8_t *)x->self);
+        assert(offset + part->items * part->layout->size <= x->size);
+        mark_fields(part->layout, part->items, (uint8_t *)mask + offset);
+    }
+    return mask;
+}
+
+/* Most of the memory is room that was never used. Only blocks with state that is not 0 count, each
+ * with its number. */
+static void digest_node(struct muster_digester *g, struct muster_digest *d, const struct process *x)
+{
+    if (!g->mask[x->config][x->electorate])
+        g->mask[x->config][x->electorate] = make_mask(g, x);
+    const uint64_t *at = x->self, *mask = g->mask[x->config][x->electorate];
+    const size_t blocks = blocks_of(x);
+    uint64_t *end = g->masked;
+    for (size_t i = 0; i < blocks; i++, at += BLOCK, mask += BLOCK) {
+        uint64_t any = 0;
+        if ((at[0] | at[1] | at[2] | at[3] | at[4] | at[5] | at[6] | at[7]) == 0)
+            continue;
+        for (size_t k = 0; k < BLOCK; k++)
+            any |= end[k] = at[k] & mask[k];
+        end[BLOCK] = i;
+        end += any != 0 ? BLOCK + 1 : 0;
+    }
+    digest_memory(d, g->masked, (size_t)(end - g->masked) * sizeof *end);
+}
+
+/* ---- parts that are kept ---- */
+
+static uint64_t digest_property_bytes(const struct muster_world *w, uint32_t i)
+{
+    return XXH3_64bits(w->use[i].self, muster_property_size(w->use[i].property, w));
+}
+
+static void refresh_member(struct muster_digester *g, const struct process *x,
+                           struct member_part *part)
+{
+    struct muster_digest d = {0};
+    if (g->w->scenario->process == &muster_process_node && x->running && x->begun)
+        digest_node(g, &d, x);
+    digest_disk(&d, &x->disk);
+    if (x->backup)
+        digest_disk(&d, x->backup);
+    *part = (struct member_part){true, d.hash, XXH3_64bits(&x->observed, sizeof x->observed)};
+}
+
+void muster_digester_refresh(struct muster_digester *g)
+{
+    const struct muster_world *w = g->w;
+    struct parts *parts = g->parts;
+    for (uint32_t p = 0; p < w->process_count; p++)
+        if (!parts->member[p].fresh)
+            refresh_member(g, &w->process[p], &parts->member[p]);
+    for (uint32_t i = 0; i < w->use_count; i++)
+        if ((parts->stale_properties.bits[i / 64] >> i % 64 & 1) && !w->use[i].property->digest)
+            parts->property[i] = digest_property_bytes(w, i);
+    parts->stale_properties = (struct judges){0};
+}
+
+struct muster_digester *muster_digester_create(struct muster_world *w, struct muster_memory *memory)
+{
+    struct muster_digester *g = muster_memory_take(memory, sizeof *g);
+    assert(muster_digester_knows(w->scenario->process));
+    g->w = w;
+    g->memory = memory;
+    g->masked =
+        muster_memory_take(memory, (blocks_of(w->process) + 1) * (BLOCK + 1) * sizeof *g->masked);
+    g->parts = muster_arena_take(w->arena,
+                                 sizeof *g->parts + w->process_capacity * sizeof *g->parts->member);
+    if (!g->parts)
+        return NULL;
+    for (uint32_t i = 0; i < w->use_count; i++)
+        if (!w->use[i].property->digest)
+            g->blank[i] = g->parts->property[i] = digest_property_bytes(w, i);
+    return g;
+}
+
+void muster_digester_on_record(struct muster_digester *g, const struct muster_record *r)
+{
+    const struct judges *shown = &g->w->watch[kind_index(r->kind)];
+    const bool tagged = r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY ||
+                        r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
+    for (uint32_t i = 0; i < MUSTER_JUDGED_MAX / 64; i++)
+        g->parts->stale_properties.bits[i] |=
+            shown->bits[i] & (tagged ? g->w->tagged[r->tag & 0xff].bits[i] : UINT64_MAX);
+    if (r->process != MUSTER_NOBODY && r->kind != MUSTER_EVENT_EXECUTED)
+        g->parts->member[r->process].fresh = false;
+}
+
+void muster_digester_on_step(struct muster_digester *g, uint32_t process)
+{
+    for (uint32_t p = 0; p < g->w->process_count; p++)
+        if (p == process || process == MUSTER_NOBODY)
+            g->parts->member[p].fresh = false;
+}
+
+/* ---- the whole ---- */
+
+/* Returns whether a property without a `digest` remembers something, which may be a time. */
+static bool digest_properties(struct muster_digester *g, struct muster_digest *d)
+{
+    struct muster_world *w = g->w;
+    const size_t size = w->use_count * sizeof *g->blank;
+    digest_memory(d, g->parts->property, size);
+    for (uint32_t i = 0; i < w->use_count; i++) {
+        if (!w->use[i].property->digest || !w->use[i].in_force)
+            continue;
+        w->judging = i;
+        w->use[i].property->digest(w->use[i].self, w, d);
+    }
+    return memcmp(g->parts->property, g->blank, size) != 0;
+}
+
+static void digest_own_process(const struct muster_world *w, struct muster_digest *d,
+                               const struct process *x)
+{
+    struct muster_digest own = {.now = muster_clock_read(&x->lease, w->now)};
+    if (x->running)
+        w->scenario->process->digest(x->self, &own);
+    DIGEST_WORDS(d, own.hash);
+}
+
+/* The time itself, and the times that properties can ask the world for. */
+static void digest_times(const struct muster_digester *g, struct muster_digest *d)
+{
+    const struct muster_world *w = g->w;
+    DIGEST_WORDS(d, w->now, store_wall_ms(w), muster_world_calm_since(w),
+                 muster_time_max(w->calm_since, w->now));
+    for (uint32_t p = 0; p < w->process_count; p++)
+        DIGEST_WORDS(d, muster_world_clock(w, p), g->parts->member[p].observed);
+}
+
+uint64_t muster_digester_digest(struct muster_digester *g)
+{
+    const struct muster_world *w = g->w;
+    const bool own = w->scenario->process != &muster_process_node;
+    struct muster_digest d = {.now = w->now};
+    muster_digester_refresh(g);
+    digest_world(&d, w);
+    for (uint32_t p = 0; p < w->process_count; p++) {
+        DIGEST_WORDS(&d, g->parts->member[p].state);
+        if (own)
+            digest_own_process(w, &d, &w->process[p]);
+    }
+    if (digest_properties(g, &d) || !own)
+        digest_times(g, &d);
+    return d.hash;
+}

@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The search: see walk.h.
+ *
+ * A step costs far less than a snapshot. So the walk takes none on its way down. To return to a
+ * state it restores the nearest snapshot and repeats the steps from there, and only then keeps a
+ * snapshot at every STRIDE-th depth. */
+#include "sim/explore/walk.h"
+
+#include "sim/explore/moves.h"
+#include "sim/explore/state_digest.h"
+
+#define STRIDE    24
+#define SLICES    16 /* of the bound; each run looks for an equal state once in each */
+#define SNAPSHOTS 16 /* the deepest ones are kept, and that of the first state */
+
+struct snapshot {
+    uint32_t depth; /* 0: it is not of the present trail */
+    size_t room;
+    void *bytes;
+};
+
+struct muster_walk {
+    struct muster_walk_setup setup;
+    struct muster_memory *memory;
+    struct muster_world *w;
+    struct muster_digester *digester; /* null: states are not merged */
+    bool commute;
+    bool visible; /* the present step has made a visible record */
+    struct snapshot first, snapshot[SNAPSHOTS];
+    struct ready_events ready;
+    struct moves moves;
+};
+
+/* ---- frames ---- */
+
+static bool costs_fault(const struct muster_luck_step *step)
+{
+    return step->lost || step->kind >= MUSTER_STEP_FIRST_FAULT;
+}
+
+/* The next set of late latencies for the move of a frame; 0: there is none. */
+static uint64_t next_late(const struct muster_frame *f)
+{
+    for (uint32_t i = f->draws; i-- > 0;) {
+        const uint64_t bit = UINT64_C(1) << i, before = f->step.late & (bit - 1);
+        if (!(f->step.late & bit) && __builtin_popcountll(before) < f->late)
+            return before | bit;
+    }
+    return 0;
+}
+
+static bool has_more(const struct muster_frame *f)
+{
+    return f->move + 1 < f->moves || next_late(f) != 0;
+}
+
+bool muster_trail_split(struct muster_trail *t, struct muster_trail *ret)
+{
+    uint32_t open = 0, middle = t->base;
+    for (uint32_t i = t->base; i < t->depth; i++)
+        open += has_more(&t->frame[i]);
+    if (open < 2)
+        return false;
+    for (uint32_t given = 0; given < open / 2; middle++)
+        given += has_more(&t->frame[middle]);
+    memcpy(ret, t, muster_trail_size(middle));
+    ret->depth = t->base = middle;
+    return true;
+}
+
+/* ---- steps and snapshots ---- */
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct muster_walk *k = cookie;
+    (void)w;
+    k->visible |= moves_is_visible(r);
+    if (k->digester)
+        muster_digester_on_record(k->digester, r);
+}
+
+static bool find_ready(struct muster_walk *k)
+{
+    return steering_ready(k->w, k->setup.bound.until, &k->ready);
+}
+
+static void take_step(struct muster_walk *k, const struct muster_luck_step *step)
+{
+    k->visible = false;
+    const bool taken = steering_take(k->w, &k->ready, step);
+    assert(taken); /* the world is deterministic */
+    if (k->digester && step->kind != MUSTER_STEP_REQUEST)
+        muster_digester_on_step(k->digester, step->process);
+}
+
+static void keep_snapshot(struct muster_walk *k, struct snapshot *s, uint32_t depth)
+{
+    const size_t size = muster_world_snapshot_size(k->w);
+    if (size > s->room) {
+        s->room = size + size / 2;
+        s->bytes = muster_memory_take(k->memory, s->room);
+    }
+    if (k->digester)
+        muster_digester_refresh(k->digester);
+    muster_world_snapshot(k->w, s->bytes);
+    s->depth = depth;
+}
+
+static struct snapshot *snapshot_for(struct muster_walk *k, uint32_t depth)
+{
+    return &k->snapshot[depth / STRIDE % SNAPSHOTS];
+}
+
+/* Bring the world into the state of a frame, with its ready events. */
+static void return_to(struct muster_walk *k, const struct muster_trail *t, uint32_t depth)
+{
+    const struct snapshot *nearest = &k->first;
+    for (struct snapshot *s = k->snapshot; s < k->snapshot + SNAPSHOTS; s++) {
+        if (s->depth > depth) /* the move at `depth` is about to change */
+            s->depth = 0;
+        if (s->depth > nearest->depth)
+            nearest = s;
+    }
+    muster_world_restore(k->w, nearest->bytes);
+    for (uint32_t i = nearest->depth; i < depth;) {
+        find_ready(k);
+        take_step(k, &t->frame[i++].step);
+        if (i % STRIDE == 0 && depth - i < STRIDE * SNAPSHOTS)
+            keep_snapshot(k, snapshot_for(k, i), i);
+    }
+    find_ready(k);
+}
+
+/* Make the move of the top frame. */
+static void make_move(struct muster_walk *k, struct muster_frame *f)
+{
+    take_step(k, &f->step);
+    f->draws = (uint8_t)k->w->steering.draws;
+    if (!k->visible)
+        return;
+    f->moves += f->skipped;
+    f->skipped = 0;
+}
+
+/* ---- down and up ---- */
+
+static uint64_t weight_at(const struct muster_bound *b, muster_time t)
+{
+    return 1 + (b->until - t) * 1024 / (b->until - b->from + 1);
+}
+
+/* A frame for the state that the trail leads to. */
+static struct muster_frame next_frame(const struct muster_walk *k, const struct muster_trail *t)
+{
+    if (t->depth == 0)
+        return (struct muster_frame){.faults = (uint8_t)t->faults,
+                                     .late = (uint8_t)k->setup.bound.late,
+                                     .opens_instant = true};
+    const struct muster_frame *last = &t->frame[t->depth - 1];
+    const int late = last->late == MUSTER_LATE_ANY ? 0 : __builtin_popcountll(last->step.late);
+    return (struct muster_frame){.faults = (uint8_t)(last->faults - costs_fault(&last->step)),
+                                 .late = (uint8_t)(last->late - late),
+                                 .opens_instant = k->w->now > last->step.at};
+}
+
+/* Whether the run has come back to a state of this very instant. It must not end there: the world
+ * reports a livelock only if it goes on. */
+static bool is_livelock(const struct muster_walk *k, const struct muster_trail *t,
+                        const struct muster_frame *f)
+{
+    for (uint32_t i = t->depth; i-- > 0 && t->frame[i].step.at == k->w->now;)
+        if (t->frame[i].digest == f->digest)
+            return t->frame[i].faults == f->faults;
+    return false;
+}
+
+static uint64_t slice_of(const struct muster_bound *b, muster_time t)
+{
+    return (t - b->from) * SLICES / (b->until - b->from + 1);
+}
+
+/* A digest costs as much as 20 steps. So a run that has no choice goes on without them, and learns
+ * at its next choice, or in the next slice, that it has joined another. */
+static bool is_worth_a_digest(const struct muster_walk *k, const struct muster_trail *t,
+                              const struct muster_frame *f)
+{
+    if (t->depth == 0 || f->moves > 1)
+        return true;
+    const struct muster_frame *last = &t->frame[t->depth - 1];
+    return last->moves > 1 || (last->draws > 0 && last->late > 0) ||
+           slice_of(&k->setup.bound, last->step.at) != slice_of(&k->setup.bound, k->w->now);
+}
+
+static bool is_explored(struct muster_walk *k, const struct muster_trail *t, struct muster_frame *f)
+{
+    if (!k->digester || !is_worth_a_digest(k, t, f))
+        return false;
+    const struct muster_allowance left = {k->setup.bound.until - k->w->now, f->faults, f->late};
+    f->digest = muster_digester_digest(k->digester);
+    return !muster_seen_visit(k->setup.seen, f->digest, left) && !is_livelock(k, t, f);
+}
+
+static void list_moves(struct muster_walk *k, const struct muster_frame *f)
+{
+    moves_list(k->w, &k->setup.bound, &k->ready, f->faults > 0, k->commute, &k->moves);
+}
+
+/* Make the first move of each new state, until the run ends or meets an explored state. */
+static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *t)
+{
+    struct muster_walk_counts *counts = k->setup.counts;
+    while (find_ready(k)) {
+        struct muster_frame f = next_frame(k, t);
+        list_moves(k, &f);
+        f.step = k->moves.at[0];
+        f.moves = k->moves.enough;
+        f.skipped = k->moves.count - k->moves.enough;
+        if (is_explored(k, t, &f)) {
+            counts->merged++;
+            return MUSTER_WALK_DONE;
+        }
+        if (t->depth == MUSTER_TRAIL_DEPTH_MAX)
+            return MUSTER_WALK_TOO_DEEP;
+        t->frame[t->depth++] = f;
+        counts->states++;
+        counts->depth = t->depth > counts->depth ? t->depth : counts->depth;
+        if (f.opens_instant && f.faults == 0)
+            counts->open_weight += weight_at(&k->setup.bound, f.step.at);
+        make_move(k, &t->frame[t->depth - 1]);
+    }
+    if (k->w->failed)
+        return MUSTER_WALK_FAILED;
+    counts->runs++;
+    if (k->setup.at_end)
+        k->setup.at_end(k->setup.cookie, k->w);
+    return MUSTER_WALK_DONE;
+}
+
+/* Drop the frames that have no move left. False if the trail is done. */
+static bool go_up(struct muster_walk *k, struct muster_trail *t)
+{
+    while (t->depth > t->base && !has_more(&t->frame[t->depth - 1])) {
+        const struct muster_frame *f = &t->frame[--t->depth];
+        k->setup.counts->skipped += f->skipped;
+        if (f->opens_instant && f->faults == 1)
+            k->setup.counts->closed_weight += weight_at(&k->setup.bound, f->step.at);
+    }
+    return t->depth > t->base;
+}
+
+static void make_next_move(struct muster_walk *k, struct muster_trail *t)
+{
+    struct muster_frame *f = &t->frame[t->depth - 1];
+    const uint64_t late = next_late(f);
+    return_to(k, t, t->depth - 1);
+    if (late == 0) {
+        list_moves(k, f);
+        assert(f->move + 1 < k->moves.count);
+        f->step = k->moves.at[++f->move];
+    }
+    f->step.late = late;
+    make_move(k, f);
+}
+
+enum muster_walk_end muster_walk_run(struct muster_walk *k, struct muster_trail *t)
+{
+    enum muster_walk_end end = MUSTER_WALK_DONE;
+    for (uint32_t i = 0; i < SNAPSHOTS; i++)
+        k->snapshot[i].depth = 0;
+    if (!t->begun) {
+        t->begun = true;
+        return_to(k, t, 0);
+        end = go_down(k, t);
+    }
+    while (end == MUSTER_WALK_DONE && go_up(k, t)) {
+        if (k->setup.goes_on && !k->setup.goes_on(k->setup.cookie))
+            return MUSTER_WALK_PAUSED;
+        make_next_move(k, t);
+        end = go_down(k, t);
+    }
+    return end;
+}
+
+struct muster_walk *muster_walk_create(const struct muster_walk_setup *setup,
+                                       struct muster_arena *arena, struct muster_memory *memory)
+{
+    const struct muster_bound *b = &setup->bound;
+    struct muster_walk *k = muster_memory_take(memory, sizeof *k);
+    assert(b->from <= b->until && b->until <= setup->scenario->duration);
+    k->setup = *setup;
+    k->memory = memory;
+    k->commute = !b->all_orders && moves_commute(setup->scenario);
+    k->w = muster_world_create(arena, setup->scenario, setup->seed);
+    if (!k->w || (setup->seen && !(k->digester = muster_digester_create(k->w, memory))))
+        return NULL;
+    muster_world_sink(k->w, on_record, k);
+    if (b->from > 0)
+        muster_world_run(k->w, b->from - 1);
+    k->w->steering.on = true;
+    keep_snapshot(k, &k->first, 0);
+    return k;
+}
+
+struct muster_world *muster_walk_world(const struct muster_walk *k)
+{
+    return k->w;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The part of a state's digest (state_digest.h) that the world itself keeps. Private to
+ * sim/explore. d->now is true time. */
+#ifndef MUSTER_SIM_EXPLORE_WORLD_DIGEST_H
+#define MUSTER_SIM_EXPLORE_WORLD_DIGEST_H
+
+#include "sim/world/world_inside.h"
+
+/* All but the members' memory, their disks, the properties, and what only properties read. */
+void digest_world(struct muster_digest *d, const struct muster_world *w);
+void digest_disk(struct muster_digest *d, const struct muster_disk *disk);
+
+#endif

@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster explore` tries every run of a scenario within a bound. */
+#include "config/yaml/document_write.h"
+#include "reports/report.h"
+#include "sim/explore/state_digest.h"
+#include "tools/muster/explore_options.h"
+#include "tools/muster/explore_progress.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/jobs.h"
+#include "tools/muster/run_real.h"
+#include "tools/muster/standard_input.h"
+#include "tools/muster/watchdog.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define SHOW_EVERY  MUSTER_SECOND         /* on a terminal */
+#define PRINT_EVERY (60 * MUSTER_SECOND)  /* elsewhere */
+#define SAVE_EVERY  (600 * MUSTER_SECOND) /* in case the machine goes down */
+#define TABLE_HEAD  4096                  /* bytes beside `--memory`, so that all of it is used */
+
+struct explorer {
+    struct muster_explore_options options;
+    const struct muster_registry *registry;
+    const char *program;
+    struct muster_memory memory;
+    struct muster_diagnostics *d;
+    const char *text; /* of the scenario that is explored */
+    struct muster_scenario *scenario;
+    struct muster_walk_setup setup;
+    struct muster_exploration search;
+    struct muster_explore_pool *pool;
+    uint64_t identity;
+    bool terminal; /* standard error is one */
+};
+
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int signal)
+{
+    (void)signal;
+    interrupted = 1;
+}
+
+/* ---- input ---- */
+
+static struct muster_scenario *load_text(struct explorer *x, const char *path, const char *text)
+{
+    struct muster_sources sources = {.sealed = true};
+    muster_source_add(&sources, path, text, strlen(text));
+    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, x->d);
+    muster_diagnostics_print(x->d, stderr);
+    *x->d = (struct muster_diagnostics){.count = 0};
+    muster_sources_free(&sources);
+    return s;
+}
+
+static const char *write_text(struct explorer *x, const struct muster_doc *root, const char *head)
+{
+    size_t size;
+    return muster_document_write(root, &(struct muster_document_style){.head = head}, &x->memory,
+                                 &size);
+}
+
+/* Load the file, and then the scenario that is made of it: a counterexample has that text. */
+static int open_scenario(struct explorer *x, const struct muster_options *o)
+{
+    struct muster_sources sources = {0};
+    const char *path = x->options.input;
+    muster_input_add(&sources, path);
+    muster_watchdog_load(path);
+    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, x->d);
+    muster_watchdog_end();
+    muster_diagnostics_print(x->d, stderr);
+    int code = x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    *x->d = (struct muster_diagnostics){.count = 0};
+    muster_sources_free(&sources);
+    if (!s)
+        return code;
+    code =
+        muster_refuse_real(s) ? MUSTER_EXIT_USAGE : muster_explore_options_fit(o, s, &x->options);
+    const struct muster_doc *root =
+        code ? NULL : muster_scenario_resolve(path, &s->sources, &x->memory, x->d);
+    if (root) {
+        x->text = write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
+        x->scenario = load_text(x, path, x->text);
+    }
+    muster_scenario_free(s);
+    return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
+}
+
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat one, other;
+    return stat(a, &one) == 0 && stat(b, &other) == 0 && one.st_dev == other.st_dev &&
+           one.st_ino == other.st_ino;
+}
+
+/* Settle the name before the search, which may take hours. A name that was not given replaces no
+ * file. */
+static int choose_output(struct explorer *x)
+{
+    const size_t size = strlen(x->scenario->name) + 48;
+    if (x->options.output && is_same_file(x->options.output, x->options.input)) {
+        muster_options_say("'%s' is the scenario itself; name another file with '-o'",
+                           x->options.output);
+        return MUSTER_EXIT_USAGE;
+    }
+    if (x->options.output)
+        return 0;
+    char *path = muster_memory_take(&x->memory, size);
+    snprintf(path, size, "%s-counterexample.yaml", x->scenario->name);
+    for (unsigned n = 2; access(path, F_OK) == 0; n++)
+        snprintf(path, size, "%s-counterexample-%u.yaml", x->scenario->name, n);
+    x->options.output = path;
+    return 0;
+}
+
+static int prepare_search(struct explorer *x)
+{
+    const struct muster_explore_options *o = &x->options;
+    if (o->merges && muster_digester_knows(x->scenario->process)) {
+        void *table = muster_jobs_share(o->memory + TABLE_HEAD);
+        if (!table) {
+            muster_options_say("cannot get %zu MiB for the table of states; lower '--memory'",
+                               o->memory >> 20);
+            return MUSTER_EXIT_INTERNAL;
+        }
+        x->search.seen = muster_seen_create(table, o->memory + TABLE_HEAD);
+    }
+    x->setup = (struct muster_walk_setup){.scenario = x->scenario,
+                                          .seed = o->seed,
+                                          .bound = o->bound,
+                                          .seen = x->search.seen};
+    if (!o->progress)
+        return 0;
+    x->identity = muster_exploration_identity(&x->setup, x->text);
+    const int code = muster_exploration_load(&x->search, x->identity, o->progress);
+    if (code || access(o->progress, F_OK) == 0)
+        return code;
+    return muster_exploration_save(&x->search, x->identity, o->progress); /* fail early */
+}
+
+/* ---- output ---- */
+
+static const char *plural(uint64_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
+static void print_faults(const struct muster_explore_options *o)
+{
+    const struct muster_bound *b = &o->bound;
+    const char *before = ": ";
+    char time[32];
+    if (o->faults == 0) {
+        printf("  no faults but those of the timeline\n");
+        return;
+    }
+    printf("  up to %u fault%s", (unsigned)o->faults, plural(o->faults));
+    for (uint32_t i = 0; muster_explore_kinds[i]; i++) {
+        if (b->kinds >> i & 1) {
+            printf("%s%s", before, muster_explore_kinds[i]);
+            before = ", ";
+        }
+    }
+    if (b->kinds != MUSTER_BOUND_LOSS) {
+        printf("; for ");
+        for (uint32_t i = 0; i < b->length_count; i++) {
+            muster_report_instant(b->length[i], time, sizeof time);
+            printf("%s%s", time, i + 1 < b->length_count ? ", " : " or for ");
+        }
+        printf("good");
+    }
+    printf("\n");
+}
+
+static void print_bound(const struct explorer *x)
+{
+    const struct muster_explore_options *o = &x->options;
+    const struct muster_scenario *s = x->scenario;
+    char from[32], until[32];
+    muster_report_instant(o->bound.from, from, sizeof from);
+    muster_report_instant(o->bound.until, until, sizeof until);
+    printf("%s: %u node%s, seed %" PRIu64 ", from %s to %s\n", s->name, (unsigned)s->members,
+           plural(s->members), o->seed, from, until);
+    print_faults(o);
+    if (o->bound.late == MUSTER_LATE_ANY)
+        printf("  each latency takes its least or its greatest value\n");
+    else if (o->bound.late == 0)
+        printf("  each latency takes its least value\n");
+    else
+        printf("  latencies take their least value, up to %u of a run their greatest\n",
+               (unsigned)o->bound.late);
+    if (!muster_digester_knows(s->process))
+        printf("  states are not merged: the process '%s' has no `digest`\n", s->process->name);
+    printf("\n%6s %13s %13s %13s %7s %9s %9s\n", "faults", "states", "merged", "skipped", "depth",
+           "states/s", "time");
+}
+
+static double per_second(uint64_t states, muster_dur wall)
+{
+    return (double)states * (double)MUSTER_SECOND / (double)(wall + 1);
+}
+
+/* A line of the table, without its end. */
+static void print_round(FILE *out, const struct muster_exploration_totals *t)
+{
+    char wall[32];
+    muster_report_duration(t->wall, wall, sizeof wall);
+    fprintf(out, "%6" PRIu64 " %13" PRIu64 " %13" PRIu64 " %13" PRIu64 " %7" PRIu64 " %9.0f %9s",
+            t->faults, t->counts.states, t->counts.merged, t->counts.skipped, t->counts.depth,
+            per_second(t->counts.states, t->wall), wall);
+}
+
+static void print_estimate(FILE *out, const struct muster_exploration *search)
+{
+    const double done = muster_exploration_done(search), year = 365.0 * 86400 * MUSTER_SECOND;
+    const double rest = done > 0 ? (double)search->totals.wall * (1 - done) / done : 0;
+    char time[32];
+    fprintf(out, "  %.*f %%", done < 0.1 ? 1 : 0, 100 * done);
+    if (done <= 0)
+        return;
+    muster_report_duration((muster_dur)(rest < year ? rest : 0), time, sizeof time);
+    fprintf(out, ", %s more", rest < year ? time : "years");
+}
+
+static void show_progress(const struct explorer *x)
+{
+    FILE *out = x->terminal ? stderr : stdout;
+    fputs(x->terminal ? "\r\033[K\033[?7l" : "", out); /* a line that wraps cannot be replaced */
+    print_round(out, &x->search.totals);
+    print_estimate(out, &x->search);
+    fputs(x->terminal ? "\033[?7h" : "\n", out);
+    fflush(out);
+}
+
+static void finish_line(const struct explorer *x, enum muster_explore_end end)
+{
+    if (x->terminal)
+        fputs("\r\033[K", stderr);
+    print_round(stdout, &x->search.totals);
+    if (end == MUSTER_EXPLORE_PAUSED)
+        print_estimate(stdout, &x->search);
+    printf("\n");
+    fflush(stdout);
+}
+
+static void print_table_note(const struct explorer *x)
+{
+    if (x->search.seen && x->search.seen->overflowed)
+        printf("the table of states is full, so some were explored again; '--memory' gives it "
+               "more\n");
+}
+
+static int report_exhausted(const struct explorer *x)
+{
+    const struct muster_exploration_totals *t = &x->search.totals;
+    char wall[32];
+    muster_report_duration(t->wall_before, wall, sizeof wall);
+    printf("\nexhausted: no safety property is violated within this bound (%" PRIu64
+           " states in %s)\n",
+           t->states_before, wall);
+    print_table_note(x);
+    return 0;
+}
+
+static int report_stopped(const struct explorer *x)
+{
+    const uint64_t faults = x->search.totals.faults;
+    printf("\nnot exhausted: nothing is violated so far");
+    if (faults > 0)
+        printf("; '--faults %" PRIu64 "' is exhausted", faults - 1);
+    if (x->options.progress)
+        printf("\nthe same command goes on from '%s'\n", x->options.progress);
+    else
+        printf("\nwith '--progress FILE' a search can be continued\n");
+    print_table_note(x);
+    return interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
+}
+
+/* ---- a counterexample ---- */
+
+static bool write_file(const char *path, const char *text)
+{
+    FILE *out = fopen(path, "we");
+    bool written = out && fputs(text, out) >= 0;
+    written = out && fclose(out) == 0 && written;
+    if (!written)
+        muster_options_say("cannot write '%s': %s; the counterexample follows", path,
+                           strerror(errno));
+    return written;
+}
+
+static void print_story(struct explorer *x, const char *text, const struct muster_run_result *run)
+{
+    struct muster_scenario *s = load_text(x, x->options.output, text);
+    const struct muster_failure_request request = {.scenario = s,
+                                                   .path = x->options.output,
+                                                   .program = x->program};
+    const struct muster_story_look look = {.width = muster_story_width(stdout)};
+    struct muster_report_failure *f = s ? muster_failure_make(run, &request) : NULL;
+    if (f)
+        muster_failure_repeat(f, run->seed, s, NULL, false, &look);
+    if (f && f->story[0])
+        printf("\n%s\n", f->story);
+    if (f)
+        printf("  again:  %s\n", f->command);
+    muster_failure_free(f);
+    muster_scenario_free(s);
+}
+
+static int report_finding(struct explorer *x)
+{
+    const struct muster_order_found *order;
+    struct muster_run_result run = *muster_explore_pool_finding(x->pool, &order);
+    char head[sizeof run.property + sizeof run.text + 64];
+    run.seed = x->options.seed;
+    snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
+    const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
+    printf("\nFAILED  %s: %s\n", run.property, run.text);
+    fflush(stdout);
+    if (!write_file(x->options.output, text)) {
+        printf("\n%s", text);
+        return MUSTER_EXIT_IO;
+    }
+    printf("  %s names the order in %u step%s\n", x->options.output, (unsigned)order->count,
+           plural(order->count));
+    print_story(x, text, &run);
+    return run.code;
+}
+
+/* ---- the search ---- */
+
+static int save_progress(const struct explorer *x)
+{
+    const char *path = x->options.progress;
+    return path ? muster_exploration_save(&x->search, x->identity, path) : 0;
+}
+
+static uint64_t all_states(const struct muster_exploration *search)
+{
+    return search->totals.states_before + search->totals.counts.states;
+}
+
+/* Work on the present round until it ends, or until the deadline or so many states in all. */
+static enum muster_explore_end run_round(struct explorer *x, muster_time deadline, uint64_t states)
+{
+    muster_time save_at = muster_runner_now() + SAVE_EVERY;
+    if (x->search.trail_count == 0)
+        muster_exploration_add(&x->search,
+                               &(struct muster_trail){.faults = (uint32_t)x->search.totals.faults});
+    for (;;) {
+        const muster_time show_at = muster_runner_now() + (x->terminal ? SHOW_EVERY : PRINT_EVERY);
+        const struct muster_explore_limits limits = {muster_time_min(deadline, show_at),
+                                                     muster_time_since(states,
+                                                                       all_states(&x->search)),
+                                                     &interrupted};
+        const enum muster_explore_end end = muster_explore_pool_run(x->pool, &x->search, &limits);
+        const muster_time now = muster_runner_now();
+        if (end != MUSTER_EXPLORE_PAUSED || interrupted || now >= deadline ||
+            all_states(&x->search) >= states)
+            return end;
+        show_progress(x);
+        if (now >= save_at) {
+            (void)save_progress(x); /* after its message the search is still worth going on */
+            save_at = muster_runner_now() + SAVE_EVERY;
+        }
+    }
+}
+
+static void begin_next_round(struct muster_exploration_totals *t)
+{
+    *t = (struct muster_exploration_totals){.faults = t->faults + 1,
+                                            .expected_weight = t->counts.open_weight,
+                                            .states_before = t->states_before + t->counts.states,
+                                            .wall_before = t->wall_before + t->wall};
+}
+
+/* A round for each number of faults, so that a counterexample has as few as possible. */
+static int run_rounds(struct explorer *x)
+{
+    const muster_time deadline = muster_time_add(muster_runner_now(), x->options.time);
+    const uint64_t states = muster_time_add(all_states(&x->search), x->options.states);
+    enum muster_explore_end end = MUSTER_EXPLORE_DONE;
+    x->pool = muster_explore_pool_open(&x->setup, x->options.jobs);
+    if (!x->pool)
+        return MUSTER_EXIT_INTERNAL;
+    signal(SIGINT, on_interrupt);
+    signal(SIGTERM, on_interrupt);
+    print_bound(x);
+    fflush(stdout);
+    while (end == MUSTER_EXPLORE_DONE && x->search.totals.faults <= x->options.faults) {
+        end = run_round(x, deadline, states);
+        finish_line(x, end);
+        if (end == MUSTER_EXPLORE_DONE)
+            begin_next_round(&x->search.totals);
+    }
+    if (end == MUSTER_EXPLORE_BROKEN)
+        return MUSTER_EXIT_INTERNAL;
+    if (end == MUSTER_EXPLORE_FOUND)
+        return report_finding(x);
+    const int code = save_progress(x);
+    if (code)
+        x->options.progress = NULL;
+    const int verdict = end == MUSTER_EXPLORE_DONE ? report_exhausted(x) : report_stopped(x);
+    return code ? code : verdict;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct explorer x = {.registry = registry,
+                         .program = o->argv[0],
+                         .terminal = isatty(STDERR_FILENO)};
+    x.d = muster_memory_take(&x.memory, sizeof *x.d);
+    int code = muster_explore_options_read(o, &x.options);
+    if (code == 0)
+        code = open_scenario(&x, o);
+    if (code == 0)
+        code = choose_output(&x);
+    if (code == 0)
+        code = prepare_search(&x);
+    if (code == 0)
+        code = run_rounds(&x);
+    muster_explore_pool_close(x.pool);
+    muster_jobs_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
+    muster_exploration_free(&x.search);
+    muster_scenario_free(x.scenario);
+    muster_memory_free(&x.memory);
+    return code;
+}
+
+const struct muster_command muster_command_explore = {
+    .name = "explore",
+    .operands = "SCENARIO",
+    .summary = "try every order of events between two instants, with up to so many faults",
+    .options = muster_explore_option_list,
+    .run = run,
+};

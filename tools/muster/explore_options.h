@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The command line of `muster explore`. */
+#ifndef MUSTER_TOOLS_EXPLORE_OPTIONS_H
+#define MUSTER_TOOLS_EXPLORE_OPTIONS_H
+
+#include "sim/explore/walk.h"
+#include "tools/muster/options.h"
+
+struct muster_explore_options {
+    const char *input;
+    const char *output, *progress; /* null: not given */
+    struct muster_bound bound;     /* `until` is MUSTER_NEVER where it was not given */
+    uint32_t faults, jobs;
+    bool has_seed, has_lengths, merges;
+    uint64_t seed;
+    muster_dur time; /* MUSTER_NEVER: no limit */
+    uint64_t states; /* UINT64_MAX: no limit */
+    size_t memory;   /* bytes for the table of states */
+};
+
+extern const struct muster_option muster_explore_option_list[];
+
+/* The names of the kinds of faults, by the number of their bit; ends with null. */
+extern const char *const muster_explore_kinds[];
+
+/* Returns 0, or an exit code after a message. */
+int muster_explore_options_read(struct muster_options *o, struct muster_explore_options *ret);
+
+/* Set what depends on the scenario, and check the bound against it. Returns as above. */
+int muster_explore_options_fit(const struct muster_options *o, const struct muster_scenario *s,
+                               struct muster_explore_options *x);
+
+#endif

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Estimates, and the file of `--progress`: see explore_progress.h.
+ *
+ * The file has a head, the trails, the entries of the table, and a checksum of all that. It holds
+ * structs as they are in memory, because only the program that wrote it may read it. */
+#include "tools/muster/explore_progress.h"
+
+#include "tools/muster/options.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#define MAGIC     "muster explore\n"
+#define DONE_MOST 0.99 /* an estimate never says that a round is done */
+
+/* ---- estimates ---- */
+
+/* Without merging, each move of a state leads to about the same number of runs (Knuth 1975). */
+static double share_of_runs_left(const struct muster_trail *t)
+{
+    double share = 1, left = 0;
+    for (uint32_t i = 0; i < t->depth; i++) {
+        const struct muster_frame *f = &t->frame[i];
+        share /= f->moves;
+        left += i >= t->base ? share * (f->moves - 1 - f->move) : 0;
+        for (uint32_t k = 0; f->late > 0 && k < f->draws; k++) {
+            share /= 2;
+            left += i >= t->base && !(f->step.late >> k & 1) ? share : 0;
+        }
+    }
+    return left;
+}
+
+/* With merging, each step of the first run leads to about the same number of new states. */
+static double share_of_steps_left(const struct muster_trail *t, uint64_t steps)
+{
+    uint32_t i = 0;
+    while (i < t->depth && t->frame[i].move == 0 && t->frame[i].step.late == 0)
+        i++;
+    return i >= t->base ? (double)(i + 1 - t->base) / (double)(steps + 1) : 0;
+}
+
+double muster_exploration_done(const struct muster_exploration *x)
+{
+    const struct muster_exploration_totals *totals = &x->totals;
+    double done = 1;
+    for (size_t i = 0; i < x->trail_count; i++) {
+        const struct muster_trail *t = x->trail[i];
+        if (!t->begun)
+            return 0;
+        done -= x->seen ? share_of_steps_left(t, totals->counts.depth) : share_of_runs_left(t);
+    }
+    if (totals->expected_weight > 0)
+        done = (double)totals->counts.closed_weight / (double)totals->expected_weight;
+    return done < 0 ? 0 : done > DONE_MOST ? DONE_MOST : done;
+}
+
+/* ---- identity ---- */
+
+/* Where the system does not show the running program, only its version tells it from others. */
+static void hash_program(XXH64_state_t *sum)
+{
+    char block[65536];
+    FILE *program = fopen("/proc/self/exe", "rbe");
+    XXH64_update(sum, MUSTER_VERSION, strlen(MUSTER_VERSION));
+    if (!program)
+        return;
+    for (size_t n; (n = fread(block, 1, sizeof block, program)) > 0;)
+        XXH64_update(sum, block, n);
+    (void)fclose(program);
+}
+
+uint64_t muster_exploration_identity(const struct muster_walk_setup *setup, const char *scenario)
+{
+    const struct muster_bound *b = &setup->bound;
+    const uint64_t words[] = {b->from, b->until, b->kinds, b->late, b->all_orders, !setup->seen};
+    XXH64_state_t sum;
+    XXH64_reset(&sum, 0);
+    hash_program(&sum);
+    XXH64_update(&sum, words, sizeof words);
+    XXH64_update(&sum, b->length, b->length_count * sizeof *b->length);
+    XXH64_update(&sum, scenario, strlen(scenario));
+    return XXH64_digest(&sum);
+}
+
+/* ---- the file ---- */
+
+struct head {
+    char magic[sizeof MAGIC];
+    uint64_t identity, trails, states;
+    struct muster_exploration_totals totals;
+};
+
+struct checked_file {
+    FILE *file;
+    XXH64_state_t sum;
+};
+
+static void put(struct checked_file *f, const void *data, size_t size)
+{
+    XXH64_update(&f->sum, data, size);
+    fwrite(data, 1, size, f->file);
+}
+
+static bool get(struct checked_file *f, void *data, size_t size)
+{
+    if (fread(data, 1, size, f->file) != size)
+        return false;
+    XXH64_update(&f->sum, data, size);
+    return true;
+}
+
+static void put_all(struct checked_file *f, const struct muster_exploration *x, uint64_t identity)
+{
+    const struct head head = {MAGIC, identity, x->trail_count, x->seen ? x->seen->count : 0,
+                              x->totals};
+    XXH64_reset(&f->sum, 0);
+    put(f, &head, sizeof head);
+    for (size_t i = 0; i < x->trail_count; i++)
+        put(f, x->trail[i], muster_trail_size(x->trail[i]->depth));
+    for (uint64_t i = 0; x->seen && i < x->seen->size; i++) {
+        const uint64_t entry[] = {x->seen->at[i].digest, x->seen->at[i].left};
+        if (entry[0] != 0)
+            put(f, entry, sizeof entry);
+    }
+    const uint64_t sum = XXH64_digest(&f->sum);
+    put(f, &sum, sizeof sum);
+}
+
+int muster_exploration_save(const struct muster_exploration *x, uint64_t identity, const char *path)
+{
+    char draft[PATH_MAX + 8];
+    snprintf(draft, sizeof draft, "%s.new", path);
+    struct checked_file f = {.file = fopen(draft, "wbe")};
+    bool written = f.file != NULL;
+    if (written) {
+        put_all(&f, x, identity);
+        written = fflush(f.file) == 0 && !ferror(f.file) && fsync(fileno(f.file)) == 0;
+        written = fclose(f.file) == 0 && written;
+    }
+    if (written && rename(draft, path) == 0)
+        return 0;
+    muster_options_say("cannot write '%s': %s", path, strerror(errno));
+    if (f.file)
+        unlink(draft);
+    return MUSTER_EXIT_IO;
+}
+
+static bool get_trail(struct checked_file *f, struct muster_exploration *x)
+{
+    struct muster_trail head;
+    if (!get(f, &head, sizeof head) || head.depth > MUSTER_TRAIL_DEPTH_MAX)
+        return false;
+    struct muster_trail *t = muster_memory_need(muster_trail_size(head.depth));
+    *t = head;
+    const bool whole = get(f, t->frame, head.depth * sizeof *t->frame);
+    if (whole)
+        muster_exploration_add(x, t);
+    free(t);
+    return whole;
+}
+
+/* Read what follows the head. False if the file is damaged. */
+static bool get_rest(struct checked_file *f, const struct head *head, struct muster_exploration *x)
+{
+    uint64_t entry[2], sum;
+    for (uint64_t i = 0; i < head->trails; i++)
+        if (!get_trail(f, x))
+            return false;
+    while (x->seen && x->seen->size < x->seen->size_max && x->seen->size / 2 <= head->states)
+        muster_seen_grow(x->seen);
+    for (uint64_t i = 0; i < head->states; i++) {
+        if (!x->seen || !get(f, entry, sizeof entry) || entry[0] == 0)
+            return false;
+        muster_seen_put(x->seen, entry[0], entry[1]);
+    }
+    const uint64_t expected = XXH64_digest(&f->sum);
+    x->totals = head->totals;
+    return get(f, &sum, sizeof sum) && sum == expected;
+}
+
+int muster_exploration_load(struct muster_exploration *x, uint64_t identity, const char *path)
+{
+    struct checked_file f = {.file = fopen(path, "rbe")};
+    struct head head;
+    const char *wrong = NULL;
+    if (!f.file && errno == ENOENT)
+        return 0;
+    if (!f.file) {
+        muster_options_say("cannot read '%s': %s", path, strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    XXH64_reset(&f.sum, 0);
+    if (!get(&f, &head, sizeof head) || memcmp(head.magic, MAGIC, sizeof MAGIC) != 0)
+        wrong = "was not written by 'muster explore'; name another file";
+    else if (head.identity != identity)
+        wrong = "is of another search: the scenario, the seed, the bound or the program has "
+                "changed; remove it to begin anew";
+    else if (!get_rest(&f, &head, x))
+        wrong = "is damaged; remove it to begin anew";
+    (void)fclose(f.file);
+    if (wrong)
+        muster_options_say("'%s' %s", path, wrong);
+    return wrong ? MUSTER_EXIT_INVALID : 0;
+}
