@@ -171,7 +171,7 @@ static void push(struct muster_redis_coordinator *c, const struct muster_input *
 {
     struct muster_flat_value v;
     /* While the subscription was lost, the question of a twin may have gone unheard. */
-    c->twin.ask |= c->subscription.ended > 0 && !c->cfg->release_0_1;
+    c->twin.ask |= c->subscription.ended > 0 && c->lease.shares_settings;
     muster_subscription_heard(&c->subscription);
     struct muster_flat_reader r = muster_flat_reader_of(in->data);
     /* an array of "message", channel, payload */

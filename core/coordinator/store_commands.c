@@ -130,7 +130,7 @@ static void put_script(const struct muster_redis_coordinator *c, struct muster_f
 static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_writer *w)
 {
     char room[MUSTER_NAME_MAX + 40];
-    put_script(c, w, MUSTER_SCRIPT_ACQUIRE);
+    put_script(c, w, c->lease.shares_settings ? MUSTER_SCRIPT_ACQUIRE : MUSTER_SCRIPT_ACQUIRE_0_1);
     put_text(w, "2");
     put_key(c, w, "leader", NULL);
     put_key(c, w, "epoch", NULL);
@@ -146,7 +146,8 @@ static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_w
     put_text(w, room);
     put_milliseconds(w, c->cfg->lease_ttl);
     put_text(w, muster_lease_dead_record(&c->lease));
-    put_number(w, c->lease.trusts_store ? EPOCHS_LEFT_OUT : 0);
+    if (c->lease.shares_settings)
+        put_number(w, c->lease.trusts_store ? EPOCHS_LEFT_OUT : 0);
 }
 
 void send_script(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out)
@@ -155,7 +156,7 @@ void send_script(struct muster_redis_coordinator *c, muster_time now, struct mus
     if (!c->whole_script) /* after NOSCRIPT: the same script again, with its text */
         muster_lease_script_sent(l, now, out);
     bool acquire = l->script.wanted == MUSTER_LEASE_ACQUIRE;
-    struct muster_flat_writer w = begin_command(out, acquire ? 11 : 7);
+    struct muster_flat_writer w = begin_command(out, acquire ? 10 + l->shares_settings : 7);
     if (acquire) {
         put_acquire(c, &w);
     } else {

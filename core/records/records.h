@@ -142,7 +142,8 @@ enum muster_script {
     MUSTER_SCRIPT_ACQUIRE,
     MUSTER_SCRIPT_REPLACE,
     MUSTER_SCRIPT_WORK,
-    MUSTER_SCRIPT_WORK_ONCE, /* the same, and remembers the ids of ended items */
+    MUSTER_SCRIPT_WORK_ONCE,   /* the same, and remembers the ids of ended items */
+    MUSTER_SCRIPT_ACQUIRE_0_1, /* as version 0.1.0 sends it: without the last argument */
     MUSTER_SCRIPT_COUNT
 };
 const char *muster_script_text(enum muster_script script);

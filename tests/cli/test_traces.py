@@ -26,13 +26,14 @@ class Traces(Case):
         for line, name in zip(lines, names):
             self.assertRegex(line, rf"^identical  {name} +\d+ records  [0-9a-f]{{16}}$")
 
-    def test_a_trace_of_version_0_1_0_opens_whole(self):
+    def test_a_trace_of_version_0_1_0_opens_and_replays_whole(self):
         packed = os.path.join(os.path.dirname(os.path.abspath(__file__)), "traces")
         with gzip.open(os.path.join(packed, "version-0.1.0.jsonl.gz"), "rt") as file:
             self.write("old.jsonl", file.read())
         self.assertEqual(self.run_("diff", "old.jsonl", "old.jsonl").stderr, "")
         self.run_("export", "old.jsonl", "-o", "old.mmd")
         self.assertIn("leads", self.read("old.mmd"))
+        self.assertIn("identical", self.run_("replay", "old.jsonl", program="muster").stdout)
 
     def test_traces_are_the_same_each_time(self):
         before = self.read("t/calm-2.jsonl")
