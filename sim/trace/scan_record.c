@@ -17,7 +17,7 @@
 
 #define NAME_SIZE   48  /* of a name that is remembered, with its 0 */
 #define NAME_PLACES 512 /* for kinds, and as many for processes */
-#define KEY_SIZE    36
+#define KEY_SIZE    40
 #define DIGITS_MAX  18 /* any number of so many digits fits into an int64_t */
 #define NESTING_MAX 8  /* the limit of muster_flat_skip */
 
@@ -63,12 +63,50 @@ static inline __attribute__((always_inline)) const char *skip(const char *at, co
     return at && memcmp(at, literal, strlen(literal)) == 0 ? at + strlen(literal) : NULL;
 }
 
+static uint64_t word_at(const char *at)
+{
+    return muster_word_get((const uint8_t *)at);
+}
+
+/* The first `size` bytes of a word, or all if it has no more. */
+static uint64_t first_bytes(uint64_t word, size_t size)
+{
+    return size < sizeof word ? word & ((UINT64_C(1) << 8 * size) - 1) : word;
+}
+
+/* Like memcmp for short texts, but without a call. Reads both up to the end of their last word. */
+static bool are_equal(const char *a, const char *b, size_t size)
+{
+    for (size_t i = 0; i < size; i += sizeof(uint64_t))
+        if (first_bytes(word_at(a + i) ^ word_at(b + i), size - i) != 0)
+            return false;
+    return true;
+}
+
+/* Read the digits at the beginning of a word, all at once. Returns how many there are. */
+static uint32_t scan_digits(uint64_t word, uint64_t *ret)
+{
+    const uint64_t each = UINT64_C(0x0101010101010101), x = word ^ each * '0';
+    const uint64_t others = (x | (x + each * (0x80 - 10))) & each * 0x80;
+    const uint32_t digits = others ? (uint32_t)__builtin_ctzll(others) / 8 : 8;
+    /* Put zeros before the digits; then join neighbours: to pairs, to fours, and to all eight. */
+    uint64_t value = digits > 0 ? x << 8 * (8 - digits) : 0;
+    value = (value * 10 + (value >> 8)) & UINT64_C(0x00ff00ff00ff00ff);
+    value = (value * 100 + (value >> 16)) & UINT64_C(0x0000ffff0000ffff);
+    *ret = (value * 10000 + (value >> 32)) & UINT32_MAX;
+    return digits;
+}
+
 static const char *scan_decimal(const char *at, uint64_t *ret)
 {
+    static const uint32_t powers[] = {1,      10,      100,      1000,     10000,
+                                      100000, 1000000, 10000000, 100000000};
     const char *first = at;
-    uint64_t value = 0;
-    for (uint32_t digit; (digit = (uint32_t)(*at - '0')) < 10; at++)
-        value = value * 10 + digit;
+    uint64_t value = 0, part;
+    for (uint32_t count = 8; count == 8; at += count) {
+        count = scan_digits(word_at(at), &part);
+        value = value * powers[count] + part;
+    }
     *ret = value;
     const size_t digits = (size_t)(at - first);
     return digits == 1 || (digits > 1 && digits <= DIGITS_MAX && *first != '0') ? at : NULL;
@@ -217,17 +255,18 @@ static const char *scan_flat(const char *at, uint32_t depth, uint8_t **to)
  * empty, too long, or has an escape. */
 static uint32_t measure_name(const char *at, size_t *ret_size)
 {
-    uint32_t hash = 0;
     size_t size = 0;
-    for (; at[size] > '"' && at[size] < 0x7f && at[size] != '\\'; size++)
-        hash = hash * 31 + (uint8_t)at[size];
+    for (uint32_t plain = 8; plain == 8; size += plain)
+        plain = muster_line_plain_bytes(muster_word_little(word_at(at + size)));
     *ret_size = at[size] == '"' && size < NAME_SIZE ? size : 0;
-    return hash % NAME_PLACES;
+    /* Names often differ only in their endings. */
+    const uint64_t ending = size < 8 ? first_bytes(word_at(at), size) : word_at(at + size - 8);
+    return (uint32_t)((ending + size) * UINT64_C(0x9e3779b97f4a7c15) >> 40) % NAME_PLACES;
 }
 
 static bool is_name(const struct name *name, const char *at, size_t size)
 {
-    return name->size == size && memcmp(name->text, at, size) == 0;
+    return name->size == size && are_equal(name->text, at, size);
 }
 
 /* Write a text into a place. The place stays free until its size is set. */
@@ -318,13 +357,13 @@ static const char *scan_fields(const char *at, struct muster_record_line *line)
 /* True if the line goes on with a separator and the key. */
 static bool has_key(const char *at, char separator, const struct key *key)
 {
-    return at[0] == separator && at[2] == key->text[1] && memcmp(at + 1, key->text, key->size) == 0;
+    return at[0] == separator && are_equal(at + 1, key->text, key->size);
 }
 
 static const char *scan_arguments(const char *at, const struct kind *kind,
                                   struct muster_record *record)
 {
-    for (uint32_t i = 0; i < 4 && at; i++)
+    for (uint32_t i = 0; i < 4 && at && *at == ','; i++)
         if (has_key(at, ',', &kind->argument[i]))
             at = scan_number(at + 1 + kind->argument[i].size, &record->arg[i]);
     return at;

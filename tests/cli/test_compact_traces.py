@@ -76,6 +76,13 @@ class CompactTraces(Case):
         self.assertEqual(walk.count(":epoch = "), len(goals))
         self.assertIn("    lasts #", direct[2])
 
+    def test_the_store_is_shown_at_the_end_of_a_run_that_a_property_has_ended(self):
+        lock = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../examples/lock")
+        self.muster("run", lock, "--seed", "1", "--trace-dir", "t", code=1)
+        last = self.lines("t/lock-1.jsonl")[-1]["records"]
+        self.assertIn("app:leader = ",
+                      self.muster("replay", "t/lock-1.jsonl", "--at", str(last)).stdout)
+
     def test_a_long_trace_is_read_from_a_pipe_and_in_other_encodings(self):
         text = self.read(COMPACT)
         expected = self.muster("replay", COMPACT).stdout.split()[2:]

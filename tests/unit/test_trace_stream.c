@@ -120,6 +120,24 @@ TEST(lines_of_every_kind_are_scanned_and_mean_what_the_library_reads)
     fclose(file);
 }
 
+TEST(numbers_of_every_length_are_scanned)
+{
+    FILE *file = new_file(HEADER(1));
+    struct muster_trace *t = open_file(file);
+    struct muster_record r;
+    char line[128];
+    for (unsigned long long least = 1; least < 1000000000000000000; least *= 10) {
+        const unsigned long long most = least * 10 - 1, mixed = 987654321012345678 % least + least;
+        snprintf(line, sizeof line, "{\"i\":%llu,\"t\":%llu,\"k\":\"cut\",\"m\":%llu}", least, most,
+                 mixed);
+        assert_true(is_scanned(t, line, &r));
+        assert_true(r.number == least && r.time == most && r.message == mixed);
+    }
+    assert_false(is_scanned(t, "{\"i\":18446744073709551617,\"k\":\"cut\"}", &r));
+    muster_trace_free(t);
+    fclose(file);
+}
+
 /* Whatever the scanner accepts, the library must accept with the same meaning. */
 static bool check_spelling(const struct muster_trace *t, const char *line)
 {
@@ -150,7 +168,7 @@ TEST(a_line_with_any_byte_changed_or_missing_is_never_misread)
         assert_true(check_spelling(t, lines[n]));
         for (size_t at = 0; lines[n][at]; at++) {
             char line[512];
-            for (const char *c = "01aFx-.e \t\"\\,:[]{}\x1f\x7f\x80"; *c; c++) {
+            for (const char *c = "019/aFx-.e \t\"\\,:[]{}\x1f\x7f\x80"; *c; c++) {
                 snprintf(line, sizeof line, "%s", lines[n]);
                 line[at] = *c;
                 accepted += check_spelling(t, line);

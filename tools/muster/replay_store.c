@@ -10,6 +10,7 @@
 #include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define KEYS_MAX          40    /* keys that are printed; the rest is counted */
 #define VALUE_MAX         100   /* bytes that are printed of a value */
@@ -21,6 +22,7 @@ struct progress {
 };
 
 struct muster_replay_rerun {
+    struct muster_scenario scenario; /* the trace's, with fewer properties */
     struct muster_arena arena;
     struct muster_world *world;
     struct muster_checkpoints checkpoints;
@@ -100,8 +102,7 @@ static bool rewind_world(struct muster_replay_rerun *x, const struct muster_repl
     } else {
         x->done = (struct progress){0, MUSTER_HASH_START};
         muster_arena_reset(&x->arena, 0);
-        x->world =
-            muster_world_create(&x->arena, muster_player_scenario(view->player), view->trace->seed);
+        x->world = muster_world_create(&x->arena, &x->scenario, view->trace->seed);
     }
     if (x->world)
         muster_world_sink(x->world, on_record, x);
@@ -122,14 +123,32 @@ static void run_world(struct muster_replay_rerun *x, const struct muster_replay_
     }
 }
 
+/* Properties take time, and change no record, except that the one that fails ends the run. failed:
+ * its name; null: none. */
+static void keep_only_property(struct muster_scenario *s, const char *failed)
+{
+    const struct muster_property_use *all = s->properties;
+    const uint32_t count = s->property_count;
+    s->property_count = 0;
+    for (uint32_t i = 0; failed && i < count; i++) {
+        if (strcmp(all[i].property->name, failed) != 0)
+            continue;
+        s->properties = &all[i];
+        s->property_count = 1;
+    }
+}
+
 /* Null if there is no memory for it. */
-static struct muster_replay_rerun *create_rerun(void)
+static struct muster_replay_rerun *create_rerun(const struct muster_replay_view *view)
 {
     struct muster_replay_rerun *x = calloc(1, sizeof *x);
-    if (x && muster_arena_map(&x->arena, MUSTER_RUNNER_ARENA, NULL) == 0)
-        return x;
-    free(x);
-    return NULL;
+    if (!x || muster_arena_map(&x->arena, MUSTER_RUNNER_ARENA, NULL) != 0) {
+        free(x);
+        return NULL;
+    }
+    x->scenario = *muster_player_scenario(view->player);
+    keep_only_property(&x->scenario, view->trace->property);
+    return x;
 }
 
 void muster_replay_rerun_free(struct muster_replay_rerun *rerun)
@@ -147,7 +166,7 @@ void muster_instant_store(struct muster_replay_view *x)
     const size_t position = muster_player_position(x->player);
     if (muster_trace_find(x->trace, &executed, 0) >= position)
         return; /* Redis has done nothing so far */
-    if (!x->rerun && !(x->rerun = create_rerun()))
+    if (!x->rerun && !(x->rerun = create_rerun(x)))
         return;
     struct muster_replay_rerun *rerun = x->rerun;
     rerun->wanted = (struct progress){position, muster_player_hash(x->player)};
