@@ -146,6 +146,10 @@ void muster_lease_script_failed(struct muster_lease *l, muster_time now, bool pe
         l->candidate.from = muster_time_max(l->candidate.from,
                                             muster_time_add(l->script.sent_at, l->cfg->poll_every));
         muster_lease_step_down(l, now, MUSTER_LOST_RECORD_GONE, l->cfg->stop_time, out);
+    } else if (script == MUSTER_LEASE_ACQUIRE && l->state == MUSTER_LEASE_ACQUIRING) {
+        /* A poll may still show the record. But if every member waits for that, nobody leads. */
+        l->candidate.confirm_by = muster_time_min(
+            l->candidate.confirm_by, muster_time_add(l->script.sent_at, l->cfg->lease_ttl));
     } else if (script == MUSTER_LEASE_RELEASE) {
         /* The record expires, or a poll finds it: do not try again at once. */
         lease_forget_record(l);
