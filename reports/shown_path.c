@@ -2,8 +2,10 @@
 /* Shortens paths: see shown_path.h. */
 #include "reports/shown_path.h"
 
+#include <jansson.h>
 #include <limits.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -52,22 +54,54 @@ static bool is_on_machine(char *path)
     return found;
 }
 
+/* True if the text begins with an escape of JSON, as for a letter beyond ASCII. */
+static bool is_escape(const char *text, size_t size)
+{
+    return size >= 6 && text[0] == '\\' && text[1] == 'u';
+}
+
+/* Copy a path, and turn the escapes of JSON into their letters. */
+static void read_path(const char *text, size_t length, char path[static PATH_MAX])
+{
+    memcpy(path, text, length);
+    path[length] = 0;
+    if (!memchr(text, '\\', length))
+        return;
+    char quoted[PATH_MAX + 2];
+    (void)snprintf(quoted, sizeof quoted, "\"%s\"", path);
+    json_t *letters = json_loads(quoted, JSON_DECODE_ANY, NULL);
+    if (json_is_string(letters))
+        (void)snprintf(path, PATH_MAX, "%s", json_string_value(letters));
+    json_decref(letters);
+}
+
 /* The length of the path at the front of a text; 0: there is none. quote: the character before. */
 static size_t path_length(const char *text, size_t size, char quote, char path[static PATH_MAX])
 {
     const char *ends[] = {(const char[]){quote, '\n', 0}, ENDS};
     for (size_t i = quote == '\'' || quote == '"' ? 0 : 1; i < 2; i++) {
         size_t length = 0;
-        while (length < size && text[length] && !strchr(ends[i], text[length]))
+        while (length < size && text[length] &&
+               (!strchr(ends[i], text[length]) || is_escape(text + length, size - length)))
             length++;
         if (length < 2 || length >= PATH_MAX || text[1] == '/') /* http://… */
             continue;
-        memcpy(path, text, length);
-        path[length] = 0;
+        read_path(text, length, path);
         if (is_on_machine(path))
             return length;
     }
     return 0;
+}
+
+/* The length of what is not shown of a path, in the text that it was read from. */
+static size_t hidden_length(const char *text, const char *path)
+{
+    const char *shown = muster_shown_path(path);
+    size_t length = 0;
+    for (const char *at = path; at < shown; at++)
+        while (*at == '/' && text[length++] != '/')
+            continue;
+    return length;
 }
 
 size_t muster_shown_text(char *text, size_t size)
@@ -85,9 +119,9 @@ size_t muster_shown_text(char *text, size_t size)
         char last = kept > 0 ? text[kept - 1] : ' ';
         size_t length = strchr(ENDS "=", last) ? path_length(slash, size - i, last, path) : 0;
         if (length > 0) {
-            const char *shown = muster_shown_path(path);
-            memcpy(text + kept, shown, strlen(shown));
-            kept += strlen(shown);
+            const size_t hidden = hidden_length(slash, path);
+            memmove(text + kept, slash + hidden, length - hidden);
+            kept += length - hidden;
             i += length;
         } else {
             text[kept++] = text[i++];

@@ -6,6 +6,7 @@ import gzip
 import json
 import os
 import re
+import shlex
 
 from common import TROUBLES, Case
 
@@ -65,8 +66,8 @@ class Html(Case):
                              "--trace-dir", "t", program="muster", code=code)
             shown = " ".join(["run lock.yaml --seed 3", *options])
             self.assertIn(f" {shown}\n", done.stdout)
-            self.assertEqual(json.loads(self.parts("r.html")["run-0"])["command"],
-                             "muster " + shown)
+            self.assertEqual(shlex.split(json.loads(self.parts("r.html")["run-0"])["command"]),
+                             ["muster", *shown.split()])
             trace = f"t/{os.listdir(self.path('t'))[0]}"
             self.run_("report", trace, program="muster")
             self.assertEqual(json.loads(self.parts("report.html")["run-0"])["command"],
@@ -78,6 +79,15 @@ class Html(Case):
                   code=1)
         for name, text in self.parts("r.html").items():
             self.assertNotIn(self.dir.strip("/"), text, name)
+
+    def test_so_do_those_with_blanks_and_letters_beyond_ascii(self):
+        for folder in ("jos\u00e9", "jos\u00e9 \U0001f600"):
+            self.write(f"{folder}/th\u00e9.yaml", self.read("speak.yaml"))
+            self.run_("run", self.path(f"{folder}/th\u00e9.yaml"), "--html", "r.html", code=1)
+            parts = self.parts("r.html")
+            self.assertIn(f"{folder}/th\u00e9.yaml", json.loads(parts["run-0"])["command"])
+            for name, text in parts.items():
+                self.assertNotIn(self.dir.strip("/"), text, name)
 
     def test_what_cannot_be_read_or_written_is_told(self):
         self.assertIn("no trace given", self.run_("report", code=64).stderr)
