@@ -47,7 +47,7 @@ class Fuzz(Case):
 
     def test_a_finding_is_a_scenario_that_fails_alike(self):
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
-        self.assertRegex(done.stdout, r"silence +\d+ times  \S+ run found/silence-\d+\.yaml\n")
+        self.assertRegex(done.stdout, r"silence +\d+ times  .+ run found/silence-\d+\.yaml\n")
         self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed in \d+ ways?\n")
         self.assertEqual(done.stderr, "")
         name = self.listed("found")[0]

@@ -3,6 +3,7 @@
 
 import json
 import os
+import shlex
 import subprocess
 
 from common import PROGRAMS, SCENARIO, Case
@@ -25,7 +26,8 @@ class Run(Case):
         self.assertIn("  seed 2: silence violated at 4.0s (record ", text)
         self.assertIn('    n1 spoke <loudly> & "clearly"\n', text)
         self.assertRegex(text, r"\n +4\.000 s  n1: word 5\n")
-        self.assertIn(f"    reproduce: {PROGRAMS['trouble']} run speak.yaml --seed 2\n", text)
+        program = shlex.quote(PROGRAMS["trouble"])
+        self.assertIn(f"    reproduce: {program} run speak.yaml --seed 2\n", text)
 
     def test_verbose_tells_the_story_of_a_run_that_passed(self):
         self.scenario("struck", "calm", "timeline:\n  - {at: 5s, crash: n1}\n")

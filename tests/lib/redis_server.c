@@ -41,6 +41,17 @@ bool redis_server_is_installed(void)
     return find_tool(path, sizeof path);
 }
 
+bool redis_server_is_like_the_fake(void)
+{
+    char line[128] = "";
+    FILE *version = redis_server_is_installed() ? popen(TOOL " --version", "r") : NULL;
+    if (!version)
+        return false;
+    bool is_like = fgets(line, sizeof line, version) && strstr(line, " 7.0.");
+    (void)pclose(version);
+    return is_like;
+}
+
 static void wait_ms(long ms)
 {
     struct timespec t = {ms / 1000, ms % 1000 * 1000000};

@@ -20,6 +20,8 @@ struct redis_server {
 /* Whether there is a Redis to start: redis-check-rdb of the package redis-tools is the server, when
  * called by its name. */
 bool redis_server_is_installed(void);
+/* Whether that is version 7.0, whose answers the fake Redis gives. */
+bool redis_server_is_like_the_fake(void);
 /* Make the folder, choose a port, start, and wait until it answers. arguments: more options, ends
  * with null; may be null. Returns 0, or -1 with a line on standard error and nothing left behind.
  */

@@ -295,7 +295,7 @@ int main(int argc, char **argv)
                 "usage: compare-with-redis MUSTER SEED COMMANDS [CONNECTIONS [PROTOCOL]]\n");
         return 64;
     }
-    if (!redis_server_is_installed() || redis_server_start(&real, NULL))
+    if (!redis_server_is_like_the_fake() || redis_server_start(&real, NULL))
         return UNAVAILABLE;
     p.connections = argc > 4 ? (uint32_t)atoi(argv[4]) % (CONNECTIONS_MAX + 1) : 1;
     p.protocol = argc > 5 ? argv[5] : "2";

@@ -137,12 +137,13 @@ TEST_IN(set_up, a_user_may_do_what_its_acl_says)
     strcpy(f.config.password, "hidden");
     reopen();
     EXPECT("SET|app:a|1", "OK +OK");
-    EXPECT("GET|other", "OK -NOPERM this user has no permissions to access one of the keys used "
-                        "as arguments");
-    EXPECT("DEL|app:a", "OK -NOPERM this user has no permissions to run the 'del' command");
-    host_subscribe(&f.host, 1, "wake");
-    host_wait(&f.host, f.host.answers + 1);
-    assert_memory_equal(host_answer(&f.host, 1), "OK -NOPERM ", 11);
+    const uint32_t answers = f.host.answers;
+    host_ask(&f.host, 101, "GET|other", 10000);
+    host_ask(&f.host, 102, "DEL|app:a", 10000);
+    host_subscribe(&f.host, 103, "wake");
+    host_wait(&f.host, answers + 3);
+    for (uint64_t tag = 101; tag <= 103; tag++) /* the words differ between versions of Redis */
+        assert_memory_equal(host_answer(&f.host, tag), "OK -NOPERM ", 11);
     assert_int_equal(host_remarks(&f.host, "store_disconnected "), 0);
 }
 
