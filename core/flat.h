@@ -116,18 +116,21 @@ static inline uint32_t muster_flat_u32(const uint8_t *at)
 /* Read a value of any type; called by muster_flat_next. */
 int muster_flat_next_any(struct muster_flat_reader *r, struct muster_flat_value *value);
 
-/* Read the next value. BULK, by far the most frequent type, needs no call.
+/* Read the next value. BULK, STATUS and ARRAY, by far the most frequent types, need no call.
  * Errors: MUSTER_E_NOTFOUND at the end; MUSTER_E_CORRUPT if the value is cut off or has an unknown
  * type. The reader then stays where it is. */
 static inline int muster_flat_next(struct muster_flat_reader *r, struct muster_flat_value *value)
 {
     const uint8_t *at = r->left.at;
-    if (r->left.size < MUSTER_FLAT_HEAD || at[0] != MUSTER_FLAT_BULK)
+    if (r->left.size < MUSTER_FLAT_HEAD ||
+        (at[0] != MUSTER_FLAT_BULK && at[0] != MUSTER_FLAT_ARRAY && at[0] != MUSTER_FLAT_STATUS))
         return muster_flat_next_any(r, value);
-    size_t size = muster_flat_u32(at + 1);
+    const enum muster_flat_type type = (enum muster_flat_type)at[0];
+    const uint32_t length = muster_flat_u32(at + 1), count = type == MUSTER_FLAT_ARRAY ? length : 0;
+    const size_t size = length - count;
     if (size > r->left.size - MUSTER_FLAT_HEAD)
         return MUSTER_E_CORRUPT;
-    *value = (struct muster_flat_value){MUSTER_FLAT_BULK, 0, 0, {at + MUSTER_FLAT_HEAD, size}};
+    *value = (struct muster_flat_value){type, count, 0, {at + MUSTER_FLAT_HEAD, size}};
     r->left.at += MUSTER_FLAT_HEAD + size;
     r->left.size -= MUSTER_FLAT_HEAD + size;
     return 0;

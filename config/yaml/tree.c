@@ -10,7 +10,7 @@ const struct muster_doc *muster_doc_get(const struct muster_doc *mapping, const 
     if (!mapping || mapping->kind != MUSTER_NODE_MAPPING)
         return NULL;
     for (const struct muster_doc *child = mapping->first; child; child = child->next) {
-        if (strcmp(child->key, key) == 0)
+        if (child->key[0] == key[0] && strcmp(child->key, key) == 0)
             return child;
     }
     return NULL;

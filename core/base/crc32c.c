@@ -41,12 +41,32 @@ static const uint32_t table[256] = {
     0x79b737ba, 0x8bdcb4b9, 0x988c474d, 0x6ae7c44e, 0xbe2da0a5, 0x4c4623a6, 0x5f16d052, 0xad7d5351,
 };
 
+#ifdef __x86_64__
+/* Add the whole words of the data by the processor's own instruction. Returns their size. */
+__attribute__((target("sse4.2"))) static size_t add_words(uint32_t *check, const uint8_t *at,
+                                                          size_t size)
+{
+    uint64_t word;
+    size_t done = 0;
+    for (; size - done >= sizeof word; done += sizeof word) {
+        memcpy(&word, at + done, sizeof word);
+        *check = (uint32_t)__builtin_ia32_crc32di(*check, word);
+    }
+    return done;
+}
+#endif
+
 uint32_t muster_crc32c(uint32_t before, const void *data, size_t size)
 {
     const uint8_t *at = data;
     uint32_t check = ~before;
-    for (size_t i = 0; i < size; i++)
-        check = check >> 8 ^ table[(check ^ at[i]) & 0xff];
+    size_t done = 0;
+#ifdef __x86_64__
+    if (__builtin_cpu_supports("sse4.2"))
+        done = add_words(&check, at, size);
+#endif
+    for (; done < size; done++)
+        check = check >> 8 ^ table[(check ^ at[done]) & 0xff];
     return ~check;
 }
 

@@ -2,6 +2,8 @@
 /* Small texts: see text.h. */
 #include "core/base/text.h"
 
+#include "core/base/hex_digit.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -108,45 +110,28 @@ struct muster_bytes muster_text_written(const struct muster_text *t)
     return (struct muster_bytes){(const uint8_t *)t->at, size};
 }
 
-/* The value of a decimal or hexadecimal digit; 16: it is none. */
-static uint32_t digit_value(uint8_t c)
-{
-    if (c >= '0' && c <= '9')
-        return (uint32_t)(c - '0');
-    if (c >= 'a' && c <= 'f')
-        return (uint32_t)(c - 'a') + 10;
-    if (c >= 'A' && c <= 'F')
-        return (uint32_t)(c - 'A') + 10;
-    return 16;
-}
-
-static int parse(struct muster_bytes text, uint64_t base, uint64_t *value)
+int muster_text_parse_u64(struct muster_bytes text, uint64_t *value)
 {
     uint64_t sum = 0;
     if (text.size == 0)
         return MUSTER_E_INVALID;
     for (size_t i = 0; i < text.size; i++) {
-        uint64_t digit = digit_value(text.at[i]);
-        if (digit >= base || sum > (UINT64_MAX - digit) / base)
+        uint8_t digit = (uint8_t)(text.at[i] - '0');
+        if (digit > 9 || (i >= U64_DECIMAL_DIGITS - 1 && sum > (UINT64_MAX - digit) / 10))
             return MUSTER_E_INVALID;
-        sum = sum * base + digit;
+        sum = sum * 10 + digit;
     }
     *value = sum;
     return 0;
 }
 
-int muster_text_parse_u64(struct muster_bytes text, uint64_t *value)
-{
-    return parse(text, 10, value);
-}
-
 int muster_text_parse_hex(struct muster_bytes text, uint64_t *value)
 {
-    uint64_t sum = 0; /* so many digits fit: no check of the sum, as in parse() */
+    uint64_t sum = 0;
     if (text.size == 0 || text.size > U64_HEX_DIGITS)
         return MUSTER_E_INVALID;
     for (size_t i = 0; i < text.size; i++) {
-        uint32_t digit = digit_value(text.at[i]);
+        uint32_t digit = muster_hex_digit(text.at[i]);
         if (digit > 15)
             return MUSTER_E_INVALID;
         sum = sum << 4 | digit;
@@ -158,7 +143,7 @@ int muster_text_parse_hex(struct muster_bytes text, uint64_t *value)
 bool muster_text_parse_milliseconds(struct muster_bytes text, muster_dur *ret_duration)
 {
     uint64_t ms;
-    if (parse(text, 10, &ms) != 0 || ms > MUSTER_INTEGER_MAX / MUSTER_MILLISECOND + 1)
+    if (muster_text_parse_u64(text, &ms) != 0 || ms > MUSTER_INTEGER_MAX / MUSTER_MILLISECOND + 1)
         return false;
     *ret_duration = ms * MUSTER_MILLISECOND;
     return true;
@@ -194,12 +179,10 @@ bool muster_text_take_u64(struct muster_bytes *rest, uint64_t most, uint64_t *re
 
 bool muster_text_split(struct muster_bytes *rest, char separator, struct muster_bytes *ret_head)
 {
-    const uint8_t *at = rest->at, *end = at + rest->size;
-    while (at < end && *at != (uint8_t)separator)
-        at++;
-    if (at < end) {
+    const uint8_t *at = rest->size > 0 ? memchr(rest->at, separator, rest->size) : NULL;
+    if (at) {
         *ret_head = (struct muster_bytes){rest->at, (size_t)(at - rest->at)};
-        *rest = (struct muster_bytes){at + 1, (size_t)(end - at) - 1};
+        *rest = (struct muster_bytes){at + 1, rest->size - ret_head->size - 1};
         return true;
     }
     *ret_head = *rest;

@@ -169,7 +169,8 @@ static void work(struct muster_node *n, const struct muster_input *in, struct mu
     struct muster_work_turn t = {n->now, *standing(n), member, out};
     /* Assign no work before the targets know the epoch. */
     t.standing.leads = t.standing.leads && muster_seal_is_over(&n->seal, t.standing.epoch);
-    bool looks = in || n->cfg.local; /* with a store, no work is assigned without an input */
+    /* With a store, only a reply or a submission makes work look at the members. */
+    bool looks = n->cfg.local || (in && in->kind != MUSTER_IN_DISK && in->kind != MUSTER_IN_ACTION);
     if (looks)
         view_members(n, member);
     if (!in)
@@ -439,6 +440,8 @@ static void correct_ledger(struct muster_node *n)
  * with an action of this member, so wait until none runs. */
 static void ask_targets(struct muster_node *n, struct muster_effects *out)
 {
+    if (muster_question_equal(standing(n)->question, n->self.asked))
+        return;
     bool idle = n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
     if (muster_probe_advance(&n->probe, n->now, standing(n)->question, idle, &n->self, out))
         n->kind->vote(touch(n), &n->self);

@@ -2,6 +2,8 @@
 /* Asking the targets whether they answer: see probe.h. */
 #include "core/node/probe.h"
 
+#include <assert.h>
+
 void muster_probe_init(struct muster_probe *p, const struct muster_config *cfg,
                        const struct muster_place *place)
 {
@@ -12,8 +14,7 @@ void muster_probe_init(struct muster_probe *p, const struct muster_config *cfg,
 bool muster_probe_advance(struct muster_probe *p, muster_time now, struct muster_question question,
                           bool idle, struct muster_self *self, struct muster_effects *out)
 {
-    if (muster_question_equal(question, self->asked))
-        return false;
+    assert(!muster_question_equal(question, self->asked));
     if (!muster_question_equal(question, p->question)) {
         muster_seal_stop(&p->seal, out); /* or its deadline would be in the past for ever */
         if (!idle)

@@ -15,8 +15,8 @@ struct muster_probe {
 /* cfg and place outlive it. */
 void muster_probe_init(struct muster_probe *p, const struct muster_config *cfg,
                        const struct muster_place *place);
-/* Ask the targets if the question is a new one and the member is idle. True: all have answered or
- * taken too long, and self->asked and self->unreached say so. */
+/* Ask the targets as soon as the member is idle. question: not self->asked (asserted). True: all
+ * have answered or taken too long, and self->asked and self->unreached say so. */
 bool muster_probe_advance(struct muster_probe *p, muster_time now, struct muster_question question,
                           bool idle, struct muster_self *self, struct muster_effects *out);
 

@@ -2,6 +2,8 @@
 /* Records, keys and scripts of the native wire: see records.h. */
 #include "core/records/records.h"
 
+#include "core/base/hex_digit.h"
+
 #include <assert.h>
 
 /* ---- writing ---- */
@@ -121,7 +123,7 @@ static bool is_too_large(const uint8_t *first, size_t digits)
     return digits > size || (digits == size && memcmp(first, most, size) > 0);
 }
 
-static uint64_t take_number(struct cursor *c)
+static inline uint64_t take_number(struct cursor *c)
 {
     skip_blank(c);
     const uint8_t *first = c->at, *at = first, *end = c->end;
@@ -140,26 +142,19 @@ static uint64_t take_number(struct cursor *c)
 }
 
 /* Read up to `most` hexadecimal digits, at most 16, in lower case. */
-static uint64_t take_digits(struct cursor *c, uint32_t most)
+static inline uint64_t take_digits(struct cursor *c, uint32_t most)
 {
     uint64_t v = 0;
     const uint8_t *at = c->at, *end = c->end;
     if ((size_t)(end - at) > most)
         end = at + most;
-    for (; at < end; at++) {
-        uint8_t digit = (uint8_t)(*at - '0'), letter = (uint8_t)(*at - 'a');
-        if (digit < 10)
-            v = v << 4 | digit;
-        else if (letter < 6)
-            v = v << 4 | (letter + 10U);
-        else
-            break;
-    }
+    for (; at < end && muster_hex_digit_lower(*at) < 16; at++)
+        v = v << 4 | muster_hex_digit_lower(*at);
     c->at = at;
     return v;
 }
 
-static uint64_t take_hex(struct cursor *c)
+static inline uint64_t take_hex(struct cursor *c)
 {
     skip_blank(c);
     const uint8_t *first = c->at;

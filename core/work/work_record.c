@@ -2,6 +2,8 @@
 /* A work item as a line of text: see work_record.h. */
 #include "core/work/work_record.h"
 
+#include "core/base/hex_digit.h"
+
 #include <assert.h>
 
 static const char letters[] = "OARD"; /* by state */
@@ -52,9 +54,9 @@ static bool copy(char *to, size_t size, struct muster_bytes from)
 
 static bool is_printable(struct muster_bytes text)
 {
-    unsigned bad = 0; /* without an early end the compiler does many bytes at a time */
+    uint8_t bad = 0; /* without an early end the compiler does many bytes at a time */
     for (size_t i = 0; i < text.size; i++)
-        bad |= (unsigned)(text.at[i] < ' ') | (unsigned)(text.at[i] == 0x7f);
+        bad |= (uint8_t)((text.at[i] < ' ') | (text.at[i] == 0x7f));
     return bad == 0;
 }
 
@@ -90,15 +92,8 @@ static bool take_hex(struct muster_bytes *rest, uint64_t *value)
 {
     const uint8_t *at = rest->at, *end = at + (rest->size < 16 ? rest->size : 16);
     uint64_t sum = 0;
-    for (; at < end; at++) {
-        uint8_t digit = (uint8_t)(*at - '0'), letter = (uint8_t)((*at | 0x20) - 'a');
-        if (digit < 10)
-            sum = sum << 4 | digit;
-        else if (letter < 6)
-            sum = sum << 4 | (letter + 10U);
-        else
-            break;
-    }
+    for (; at < end && muster_hex_digit(*at) < 16; at++)
+        sum = sum << 4 | muster_hex_digit(*at);
     *value = sum;
     return step(rest, at);
 }

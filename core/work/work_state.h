@@ -59,8 +59,8 @@ struct muster_work_ran {
 struct muster_work_turn {
     muster_time now;
     struct muster_standing standing;
-    const struct muster_member_view *member; /* by index, place->count of them; muster_work_advance
-                                                reads them in a local cluster only */
+    /* By index, place->count of them. With a store, only replies and submissions need them. */
+    const struct muster_member_view *member;
     struct muster_effects *out;
 };
 

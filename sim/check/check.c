@@ -82,9 +82,10 @@ uint32_t muster_check_values(struct muster_bytes data, struct muster_flat_value 
 {
     uint32_t n = 0;
     struct muster_flat_reader reader = muster_flat_reader_of(data);
-    memset(ret, 0, max * sizeof *ret);
     while (n < max && muster_flat_next(&reader, &ret[n]) == 0)
         n++;
+    if (n < max)
+        memset(ret + n, 0, (max - n) * sizeof *ret);
     return n;
 }
 
@@ -174,17 +175,24 @@ const struct muster_leader_record *muster_leader_reading_take(struct muster_lead
     return x->is_record ? &x->record : NULL;
 }
 
-bool muster_check_heard_health(const struct muster_record *r, struct muster_health *ret)
+const struct muster_health *muster_health_reading_take(struct muster_health_reading *x,
+                                                       const struct muster_record *r)
 {
-    struct muster_flat_value text;
+    struct muster_flat_value v;
     if (r->kind != MUSTER_EVENT_INPUT + MUSTER_IN_REPLY || r->arg[0] != MUSTER_ENDPOINT_HEALTH)
-        return false;
-    muster_health_unknown(ret);
+        return NULL;
     struct muster_flat_reader reader = muster_flat_reader_of(r->data);
-    if (r->status == MUSTER_STATUS_OK && muster_flat_next(&reader, &text) == 0 &&
-        muster_flat_is_text(&text))
-        muster_health_parse(ret, text.bytes);
-    return true;
+    const bool told = r->status == MUSTER_STATUS_OK && muster_flat_next(&reader, &v) == 0 &&
+                      muster_flat_is_text(&v);
+    if (told && x->size > 0 && v.bytes.size == x->size && memcmp(v.bytes.at, x->text, x->size) == 0)
+        return &x->health;
+    muster_health_unknown(&x->health);
+    x->size = told && v.bytes.size <= sizeof x->text ? v.bytes.size : 0;
+    if (told)
+        muster_health_parse(&x->health, v.bytes);
+    if (x->size > 0)
+        memcpy(x->text, v.bytes.at, x->size);
+    return &x->health;
 }
 
 bool muster_check_written_state(const struct muster_record *r, struct muster_voter_state *ret)

@@ -8,6 +8,7 @@
 
 #include "core/config.h"
 #include "core/flat.h"
+#include "core/health/health.h"
 #include "core/records/records.h"
 #include "sim/process.h"
 #include "sim/world/observed.h"
@@ -147,10 +148,16 @@ bool muster_check_durable_state(const struct muster_record *r, struct muster_vot
 bool muster_check_read_state(const struct muster_record *r, struct muster_voter_state *ret);
 bool muster_check_written_state(const struct muster_record *r, struct muster_voter_state *ret);
 
-/* The health that a process reads from this reply: all unknown when there is none to read. False
- * when the record is another reply. */
-struct muster_health;
-bool muster_check_heard_health(const struct muster_record *r, struct muster_health *ret);
+/* The health as a process reads it again and again: nearly always the same text as before. */
+struct muster_health_reading {
+    uint8_t text[192];
+    size_t size; /* 0: the text is not kept */
+    struct muster_health health;
+};
+/* The health in this reply: all unknown when there is none to read. Null when the record is another
+ * reply. Lives until the next call. */
+const struct muster_health *muster_health_reading_take(struct muster_health_reading *x,
+                                                       const struct muster_record *r);
 
 /* The value of `crash.disk` when the process finds an empty disk at its next start. */
 #define DISK_LOST 2

@@ -59,6 +59,10 @@ void muster_property_ask(const struct muster_property *p, struct muster_world *w
         return;
     }
     const struct muster_on *row = row_of(p, r->kind);
-    if (row && (!p->applies || r->process == MUSTER_NOBODY || p->applies(w, r->process)))
-        muster_property_ask_row(p, row, memory, w, r);
+    if (!row || (p->applies && r->process != MUSTER_NOBODY && !p->applies(w, r->process)))
+        return;
+    void *own = p->per_process == 0           ? memory
+                : r->process == MUSTER_NOBODY ? NULL
+                                              : muster_property_state(p, memory, r->process);
+    row->record(own, w, r);
 }

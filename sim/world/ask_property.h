@@ -27,16 +27,5 @@ bool muster_property_wants(const struct muster_property *p, uint16_t kind);
  * muster_world_memory. */
 void muster_property_ask(const struct muster_property *p, struct muster_world *w,
                          const struct muster_record *r);
-/* The same for a world that already knows that the property applies, its row for this kind, and its
- * memory. */
-static inline void muster_property_ask_row(const struct muster_property *p,
-                                           const struct muster_on *row, void *memory,
-                                           struct muster_world *w, const struct muster_record *r)
-{
-    void *own = p->per_process == 0           ? memory
-                : r->process == MUSTER_NOBODY ? NULL
-                                              : muster_property_state(p, memory, r->process);
-    row->record(own, w, r);
-}
 
 #endif

@@ -36,21 +36,39 @@ bool muster_history_line_read(struct muster_bytes line, struct muster_history_li
     return got == 3;
 }
 
+static uint64_t count_lines(struct muster_bytes file)
+{
+    struct muster_bytes line;
+    uint64_t count = 0;
+    while (muster_text_split(&file, '\n', &line))
+        count++;
+    return count;
+}
+
+static uint64_t count_valid_lines(struct muster_bytes file)
+{
+    struct muster_history_line one;
+    struct muster_bytes line;
+    uint64_t count = 0;
+    while (muster_text_split(&file, '\n', &line))
+        count += muster_history_line_read(line, &one);
+    return count;
+}
+
 size_t muster_history_excess(struct muster_bytes file, uint64_t most, muster_time before)
 {
     struct muster_history_line one;
     struct muster_bytes line, rest = file;
-    uint64_t valid = 0, seen = 0;
+    const uint64_t valid = count_lines(file) > most ? count_valid_lines(file) : 0;
+    const uint64_t surplus = valid > most ? valid - most : 0;
+    uint64_t seen = 0;
     size_t excess = 0;
-    while (muster_text_split(&rest, '\n', &line))
-        valid += muster_history_line_read(line, &one);
-    if (valid <= most && before == 0)
+    if (surplus == 0 && before == 0)
         return 0;
-    for (rest = file; muster_text_split(&rest, '\n', &line);) {
+    while (muster_text_split(&rest, '\n', &line)) {
         if (!muster_history_line_read(line, &one))
             continue;
-        seen++;
-        if (valid - seen >= most || one.ended < before)
+        if (++seen <= surplus || one.ended < before)
             excess = file.size - rest.size;
     }
     return excess;

@@ -251,6 +251,14 @@ static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in,
         process_arm(w, p);
 }
 
+/* True if a timer is pending that fires no later than the lease clock reaches `reading`. Reading a
+ * clock that drifts is much faster than finding when it will show a time. */
+static bool wakes_by(const struct muster_world *w, const struct process *x, muster_time reading)
+{
+    return x->wake != MUSTER_NEVER && x->wake > w->now &&
+           muster_clock_read(&x->lease, x->wake - 1) < reading;
+}
+
 void process_arm(struct muster_world *w, uint32_t p)
 {
     struct process *x = &w->process[p];
@@ -262,6 +270,8 @@ void process_arm(struct muster_world *w, uint32_t p)
     next = muster_time_min(next, x->connection_due);
     if (x->run_mask)
         next = muster_time_min(next, action_due(x));
+    if (x->slow == 0 && wakes_by(w, x, next))
+        return;
     muster_time t = muster_clock_when(&x->lease, next);
     if (t == MUSTER_NEVER)
         return;

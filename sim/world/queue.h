@@ -46,7 +46,8 @@ struct muster_queue {
 
 static inline bool muster_queue_before(struct muster_queue_entry a, struct muster_queue_entry b)
 {
-    return a.time != b.time ? a.time < b.time : a.order < b.order;
+    /* Without && and ||: a processor cannot predict these branches. */
+    return (a.time < b.time) | ((a.time == b.time) & (a.order < b.order));
 }
 
 static inline uint32_t muster_queue_slot(struct muster_queue_entry e)
@@ -94,8 +95,7 @@ static inline struct muster_queue_entry muster_queue_pop(struct muster_queue *q)
         uint32_t child = 2 * i + 1;
         if (child >= n)
             break;
-        if (child + 1 < n && muster_queue_before(q->heap[child + 1], q->heap[child]))
-            child++;
+        child += muster_queue_before(q->heap[child + 1], q->heap[child]); /* heap[n] is still e */
         if (!muster_queue_before(q->heap[child], e))
             break;
         q->heap[i] = q->heap[child];

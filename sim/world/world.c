@@ -11,6 +11,7 @@
 #define QUEUE_CAPACITY  262144
 #define EVENTS_CAPACITY 262144
 #define REPLY           (MUSTER_EVENT_INPUT + MUSTER_IN_REPLY)
+#define CUSTOM_NOTES    (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM) /* all of them share a row */
 #define REQUEST         (MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST)
 
 /* ---- memory and lists of events ---- */
@@ -91,15 +92,17 @@ static void show_properties(struct muster_world *w, const struct muster_record *
                             uint64_t wanted)
 {
     const uint8_t *row = w->row[kind_index(r->kind)];
+    const bool by_row = r->process != MUSTER_NOBODY && r->kind < CUSTOM_NOTES;
+    if (by_row)
+        wanted &= w->applying[r->process].bits[first / 64];
     w->judged_record = r;
     for (; wanted != 0; wanted &= wanted - 1) {
-        w->judging = first + (uint32_t)__builtin_ctzll(wanted);
-        const struct use *u = &w->use[w->judging];
-        const struct muster_property *p = u->property;
-        if (!p->on || r->kind >= MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
-            muster_property_ask(p, w, r); /* all custom notes share a row */
-        else if (r->process == MUSTER_NOBODY || u->applies[r->process])
-            muster_property_ask_row(p, &p->on[row[w->judging]], u->self, w, r);
+        const uint32_t i = w->judging = first + (uint32_t)__builtin_ctzll(wanted);
+        const struct use *u = &w->use[i];
+        if (by_row && u->on)
+            u->on[row[i]].record(u->first_state + r->process * u->per_process, w, r);
+        else
+            muster_property_ask(u->property, w, r);
     }
     w->judged_record = NULL;
 }
@@ -194,13 +197,17 @@ static void subscribe_property(struct muster_world *w, const struct muster_prope
         w->tagged[p->tags[k]].bits[i] |= bit;
     for (uint32_t k = 0; !p->tags && k < sizeof w->tagged / sizeof *w->tagged; k++)
         w->tagged[k].bits[i] |= bit;
+    for (uint32_t k = 0; !p->on && k < w->process_capacity; k++)
+        w->applying[k].bits[i] |= bit; /* `see` gets the records of every process */
 }
 
 void world_apply_properties(struct muster_world *w, uint32_t process)
 {
     for (uint32_t i = 0; i < w->use_count; i++) {
         const struct muster_property *p = w->use[i].property;
-        w->use[i].applies[process] = !p->applies || p->applies(w, process);
+        uint64_t *bits = &w->applying[process].bits[i / 64], bit = UINT64_C(1) << i % 64;
+        if (p->on)
+            *bits = !p->applies || p->applies(w, process) ? *bits | bit : *bits & ~bit;
     }
 }
 
@@ -208,7 +215,8 @@ static bool properties_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     w->use = muster_arena_take(w->arena, s->property_count * sizeof *w->use + 1);
-    if (!w->use)
+    w->applying = muster_arena_take(w->arena, w->process_capacity * sizeof *w->applying);
+    if (!w->use || !w->applying)
         return false;
     assert(s->property_count <= MUSTER_JUDGED_MAX);
     w->use_count = s->property_count;
@@ -219,6 +227,10 @@ static bool properties_create(struct muster_world *w)
         w->use[i].self = muster_arena_take(w->arena, muster_property_size(p, w) + 1);
         if (!w->use[i].self)
             return false;
+        w->use[i].on = p->on;
+        w->use[i].per_process = p->per_process;
+        w->use[i].first_state =
+            p->per_process > 0 ? muster_property_state(p, w->use[i].self, 0) : w->use[i].self;
         w->judging = i;
         if (p->init)
             p->init(w->use[i].self, w);

@@ -9,6 +9,7 @@
 #include "sim/world/ask_property.h"
 #include "sim/world/connection.h"
 #include "sim/world/counting.h"
+#include "sim/world/judges.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
 #include "sim/world/programs.h"
@@ -256,20 +257,6 @@ struct held_packets {
     muster_time opens;   /* when they arrive; later packets of these connections wait for them */
 };
 
-struct use {
-    const struct muster_property *property;
-    void *self;
-    bool named;
-    bool in_force;
-    bool failed;
-    bool applies[MUSTER_PROCESSES_MAX]; /* to each process, as it was started with last */
-    uint64_t judged;
-};
-
-struct judges { /* a bit for each property */
-    uint64_t bits[MUSTER_JUDGED_MAX / 64];
-};
-
 /* The state of a world whose events are chosen for it (steering.h). */
 struct steering {
     bool on;
@@ -326,6 +313,7 @@ struct muster_world {
     struct judges watch[WATCHED_KINDS];            /* by kind: properties that need it … */
     uint8_t row[WATCHED_KINDS][MUSTER_JUDGED_MAX]; /* … and their rows (`on`) for it */
     struct judges tagged[256]; /* by low byte of the tag of a request or reply: the same */
+    struct judges *applying;   /* by process: those that judge it, as it was started with last */
     /* By kind: bit 0: entries need it, bit 1: expectations do, bit 2: the numbers do. */
     uint8_t interest[WATCHED_KINDS];
     struct counting counting;

@@ -18,10 +18,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 #ifdef __linux__
+#include <malloc.h>
 #include <sys/prctl.h>
 #endif
 
 #define DEFAULT_MAX     16
+#define HEAP_KEPT       (16 << 20) /* bytes */
 #define SIGNAL_CHECK_MS 50 /* the parent looks for SIGINT and SIGTERM at least so often */
 
 struct worker {
@@ -129,6 +131,11 @@ static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, 
     signal(SIGINT, SIG_IGN);
     signal(SIGPIPE, SIG_IGN);
     sigprocmask(SIG_SETMASK, &p->before, NULL);
+#ifdef M_TRIM_THRESHOLD
+    /* Keep freed memory: the next run needs it again, and the kernel would clear it anew. */
+    mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
+    mallopt(M_MMAP_THRESHOLD, HEAP_KEPT / 2);
+#endif
     run_ranges(p->jobs, down, up);
 }
 

@@ -34,7 +34,7 @@ struct state {
 
 /* ---- what is said ---- */
 
-#define WORDS_BEFORE 9 /* of a member record, up to the circuit: see records.h */
+#define WORDS_BEFORE 5 /* of a member record, between its head and the circuit: see records.h */
 
 /* Read the vote of a record, on either wire. Parsing the whole record would take long. */
 static bool read_vote(struct muster_bytes data, bool legacy, struct vote *ret_vote)
@@ -49,6 +49,9 @@ static bool read_vote(struct muster_bytes data, bool legacy, struct vote *ret_vo
         ret_vote->mode = vote.mode;
         return well;
     }
+    if (text.size < MUSTER_MEMBER_HEAD)
+        return false;
+    text = (struct muster_bytes){text.at + MUSTER_MEMBER_HEAD, text.size - MUSTER_MEMBER_HEAD};
     for (uint32_t i = 0; i < WORDS_BEFORE; i++)
         (void)muster_text_token(&text);
     return muster_text_parse_u64(muster_text_token(&text), &ret_vote->circuit) == 0 &&

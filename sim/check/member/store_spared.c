@@ -40,8 +40,10 @@ HANDLER(on_request, struct process, p)
     if (p->count == 0 || now - p->from >= c->renew_every)
         *p = (struct process){.from = now, .before = p->more};
     muster_judged(w);
+    if (++p->count <= BY_POLL * POLLS)
+        return; /* every bound is higher, and takes long to compute */
     uint64_t most = bound_of(w, c) + p->more + p->before;
-    if (++p->count > most)
+    if (p->count > most)
         VIOLATED(w, r,
                  "has sent the store " U64 " commands within " SECONDS
                  "; in a renew_every (" SECONDS ") they are at most " U64,

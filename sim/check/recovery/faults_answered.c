@@ -21,6 +21,7 @@ struct fault {
 };
 
 struct process {
+    struct muster_health_reading health;
     struct fault fault[FAULTS];
     uint64_t order; /* record of the last word of an operator */
     bool yields;    /* asked for a switchover since it was elected */
@@ -172,11 +173,11 @@ HANDLER(on_health_set, struct process, p)
 HANDLER(on_reply, struct process, p)
 {
     const struct muster_config *c = muster_check_config(w);
-    struct muster_health heard;
+    const struct muster_health *heard = muster_health_reading_take(&p->health, r);
     bool calls[FAULTS];
-    if (!muster_check_heard_health(r, &heard))
+    if (!heard)
         return;
-    find_calls(&heard, c, calls);
+    find_calls(heard, c, calls);
     for (uint32_t f = 0; f < FAULTS; f++) {
         struct fault *fault = &p->fault[f];
         fault->quiet = calls[f] ? MUSTER_NEVER : muster_time_min(fault->quiet, r->time);

@@ -14,6 +14,7 @@ struct cluster {
 };
 
 struct process {
+    struct muster_health_reading health;
     bool is_healthy; /* by what its health source said last */
     uint64_t needs;  /* while it says that too few are healthy: how many must be; else 0 */
     struct cluster cluster;
@@ -34,9 +35,8 @@ static bool is_bounded(const struct muster_world *w, uint32_t process)
 
 HANDLER(on_reply, struct process, p)
 {
-    struct muster_health health;
-    if (!muster_check_heard_health(r, &health) ||
-        p->is_healthy == (muster_health_failed(&health) == 0))
+    const struct muster_health *health = muster_health_reading_take(&p->health, r);
+    if (!health || p->is_healthy == (muster_health_failed(health) == 0))
         return;
     p->is_healthy = !p->is_healthy;
     cluster_of(w)->changed = r->time;

@@ -11,6 +11,7 @@ struct success {
 };
 
 struct process {
+    struct muster_health_reading health;
     bool failed; /* so said the newest sample of its health */
     RING(struct success, MUSTER_RUNS_MAX) successes;
 };
@@ -23,9 +24,9 @@ static bool verifies(const struct muster_world *w, uint32_t process)
 
 HANDLER(on_reply, struct process, p)
 {
-    struct muster_health heard;
-    if (muster_check_heard_health(r, &heard))
-        p->failed = heard.system == MUSTER_SYSTEM_FAILED;
+    const struct muster_health *heard = muster_health_reading_take(&p->health, r);
+    if (heard)
+        p->failed = heard->system == MUSTER_SYSTEM_FAILED;
 }
 
 HANDLER(on_came_back, struct process, p)
