@@ -12,7 +12,7 @@ extern "C" {
 
 #define MUSTER_NAME_MAX       31  /* bytes of a name, without the final 0 */
 #define MUSTER_VOTERS_MAX     15  /* configured voters */
-#define MUSTER_MEMBERS_MAX    64  /* members of one cluster */
+#define MUSTER_MEMBERS_MAX    256 /* members of one cluster */
 #define MUSTER_ACTIONS_MAX    32  /* actions of one orchestrator */
 #define MUSTER_WORK_ITEMS_MAX 64  /* work items that one member has open */
 #define MUSTER_PARAMS_MAX     511 /* bytes of an action's parameters, without the final 0 */

@@ -236,7 +236,7 @@ struct muster_effect {
 
 #define MUSTER_DISK_FILES    7
 #define MUSTER_DISK_READ_MAX 8192
-#define MUSTER_EFFECTS_MAX   128
+#define MUSTER_EFFECTS_MAX   512
 #define MUSTER_EFFECTS_ROOM  40960
 
 /* The effects of one call, to be carried out in this order. The caller owns the struct and passes

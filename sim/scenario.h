@@ -7,6 +7,7 @@
 
 #include "config/yaml/memory.h"
 #include "core/base/field.h"
+#include "core/member_set.h"
 #include "sim/fault_kinds.h"
 #include "sim/numbers.h"
 #include "sim/process.h"
@@ -371,9 +372,12 @@ struct muster_fuzz_choice {
 /* Limits for the changes that `muster fuzz` makes to a scenario: its section `fuzz`, or the
  * defaults. */
 struct muster_fuzz_bounds {
-    uint64_t faults;              /* a bit for each enum muster_fault */
-    uint64_t often;               /* kinds among them that every plan may use */
-    uint64_t members;             /* a bit for each member that may be named */
+    uint64_t faults; /* a bit for each enum muster_fault */
+    uint64_t often;  /* kinds among them that every plan may use */
+    union {
+        struct muster_member_set named; /* the members that may be named */
+        uint64_t members;               /* the first 64 of them, a bit each */
+    };
     uint32_t low, high;           /* number of new entries */
     muster_dur shortest, longest; /* how long a fault lasts */
     muster_time until;            /* the end of the last fault; 0: as late as liveness allows */

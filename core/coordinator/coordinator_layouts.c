@@ -61,8 +61,8 @@ static const struct muster_layout muster_twin_layout =
                   PART(struct muster_twin, asker, muster_incarnation_layout));
 
 static const struct muster_layout muster_neighbours_layout =
-    MUSTER_LAYOUT(struct muster_neighbours,
-                  KEPT(struct muster_neighbours, stranger, ask, told, elsewhere));
+    MUSTER_LAYOUT(struct muster_neighbours, KEPT(struct muster_neighbours, stranger, ask, told),
+                  NUMBERS(struct muster_neighbours, elsewhere, uint64_t));
 
 static const struct muster_layout muster_subscription_layout =
     MUSTER_LAYOUT(struct muster_subscription, KEPT(struct muster_subscription, ended, next),
@@ -91,7 +91,7 @@ static const struct muster_layout muster_stuck_leader_layout =
 /* `member` is a part of its own. */
 static const struct muster_layout muster_redis_coordinator_layout =
     MUSTER_LAYOUT(struct muster_redis_coordinator,
-                  LEFT_OUT(struct muster_redis_coordinator, cfg, place, poll_argv, poll_argv_size),
+                  LEFT_OUT(struct muster_redis_coordinator, cfg, place, poll_argv),
                   KEPT(struct muster_redis_coordinator, life, bootstrap, found_is_ours, disk_is_new,
                        adopts, new_state, replicates_ledger, all_ledgers_epoch, sequence,
                        watch_until, published, next_tag, tag, poll_at, poll_sent, heartbeat_at),

@@ -41,9 +41,9 @@ static void report_database(struct muster_redis_coordinator *c, uint32_t member,
                             struct muster_effects *out)
 {
     char room[SENTENCE_MAX];
-    if (c->neighbours.elsewhere >> member & 1)
+    if (muster_member_set_has(c->neighbours.elsewhere, member))
         return;
-    c->neighbours.elsewhere |= UINT64_C(1) << member;
+    muster_member_set_add(&c->neighbours.elsewhere, member);
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add(&t, "database is ");
     muster_text_add_u64(&t, c->cfg->database);
@@ -57,10 +57,22 @@ static void report_database(struct muster_redis_coordinator *c, uint32_t member,
 
 /* ---- strangers ---- */
 
+/* Faster than muster_text_equal for short names that differ. */
+static bool is_named(const char *member, struct muster_bytes name)
+{
+    size_t i = 0;
+    while (i < name.size && member[i] != 0 && (uint8_t)member[i] == name.at[i])
+        i++;
+    return i == name.size && member[i] == 0;
+}
+
+/* Every member looks up every other one with each heartbeat. */
 static uint32_t index_of(const struct muster_redis_coordinator *c, struct muster_bytes name)
 {
-    const struct muster_names names = {c->place->names, c->place->count};
-    return muster_names_find(&names, name);
+    for (uint32_t i = 0; i < c->place->count; i++)
+        if (is_named(c->place->names[i], name))
+            return i;
+    return MUSTER_NAME_NONE;
 }
 
 static void ask_about(struct muster_redis_coordinator *c, struct muster_bytes name)

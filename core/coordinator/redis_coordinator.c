@@ -22,7 +22,8 @@
 
 static size_t size(const struct muster_place *place)
 {
-    return sizeof(struct muster_redis_coordinator) + place->count * sizeof(struct muster_member);
+    return sizeof(struct muster_redis_coordinator) + place->count * sizeof(struct muster_member) +
+           send_poll_room(place);
 }
 
 static void init(void *self, const struct muster_config *cfg, const struct muster_place *place)

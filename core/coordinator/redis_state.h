@@ -22,6 +22,7 @@
 #include "core/coordinator/votes.h"
 #include "core/lease/lease.h"
 #include "core/lease/voter_init.h"
+#include "core/member_set.h"
 #include "core/records/member_settings.h"
 
 enum muster_phase_of_life {
@@ -123,7 +124,7 @@ struct muster_neighbours {
     char stranger[MUSTER_NAME_MAX + 1]; /* the member whose settings are to be read; empty: none */
     bool ask;                           /* the request for them is still to be sent */
     bool told;                          /* a foreign cluster was reported */
-    uint64_t elsewhere; /* members that were reported for another database, a bit each */
+    struct muster_member_set elsewhere; /* those that were reported for another database */
 };
 
 /* The question of a leader that cannot act, and the answer of each voter (stuck_leader.h). */
@@ -193,8 +194,7 @@ struct muster_redis_coordinator {
     char leader_text[MUSTER_RECORD_MAX];
     bool leader_renews; /* the counter of the same leadership rose between two polls */
 
-    uint8_t poll_argv[MUSTER_KEY_MAX * (MUSTER_MEMBERS_MAX + 4)];
-    uint32_t poll_argv_size;
+    struct muster_bytes poll_argv; /* always the same; its bytes lie behind the last member */
     struct muster_member member[]; /* one for each member of the cluster */
 };
 

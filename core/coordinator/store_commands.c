@@ -98,9 +98,15 @@ static void send_command(struct muster_redis_coordinator *c, enum muster_request
                  kind == MUSTER_ASK_SUBSCRIBE ? 0 : c->cfg->request_timeout, out);
 }
 
+size_t send_poll_room(const struct muster_place *place)
+{
+    return MUSTER_KEY_MAX * ((size_t)place->count + 4);
+}
+
 void send_prepare(struct muster_redis_coordinator *c)
 {
-    struct muster_flat_writer w = muster_flat_writer_in(c->poll_argv, sizeof c->poll_argv);
+    struct muster_flat_writer w =
+        muster_flat_writer_in(&c->member[c->place->count], send_poll_room(c->place));
     muster_flat_array(&w, 4 + c->place->count);
     put_text(&w, "MGET");
     put_key(c, &w, "leader", NULL);
@@ -109,15 +115,14 @@ void send_prepare(struct muster_redis_coordinator *c)
     for (uint32_t i = 0; i < c->place->count; i++)
         put_key(c, &w, "node", c->place->names[i]);
     assert(!w.full);
-    c->poll_argv_size = (uint32_t)w.used;
+    c->poll_argv = muster_flat_written(&w);
 }
 
 void send_poll(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out)
 {
     c->poll_sent = now;
     c->poll_again = false;
-    send_request(c, MUSTER_ASK_POLL, (struct muster_bytes){c->poll_argv, c->poll_argv_size},
-                 c->cfg->request_timeout, out);
+    send_request(c, MUSTER_ASK_POLL, c->poll_argv, c->cfg->request_timeout, out);
 }
 
 static void put_script(const struct muster_redis_coordinator *c, struct muster_flat_writer *w,

@@ -5,7 +5,9 @@
 
 #include "core/coordinator/redis_state.h"
 
-/* Builds the MGET of a poll, which never changes. */
+/* The bytes that the MGET of a poll needs behind the coordinator's last member. */
+size_t send_poll_room(const struct muster_place *place);
+/* Builds that MGET, which never changes. */
 void send_prepare(struct muster_redis_coordinator *c);
 
 void send_poll(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out);

@@ -2,6 +2,8 @@
 /* The blast radius: see blast_radius.h. */
 #include "core/recovery/blast_radius.h"
 
+#include "core/member_set.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -9,8 +11,7 @@
 #define HEALTHY_MIN_PPM 510000
 #define ZONES           1
 
-/* struct usage has a bit for each zone. */
-_Static_assert(MUSTER_MEMBERS_MAX <= 64, "a bit a zone");
+_Static_assert(MUSTER_MEMBERS_MAX == UINT8_MAX + 1, "each byte is the number of a zone");
 
 void muster_blast_defaults(struct muster_blast_config *cfg)
 {
@@ -38,10 +39,8 @@ void muster_blast_init(struct muster_blast *b, const struct muster_blast_config 
     memset(b, 0, sizeof *b);
     b->cfg = *cfg;
     b->count = count;
-    for (uint32_t i = 0; zone && i < count; i++) {
-        assert(zone[i] < MUSTER_MEMBERS_MAX);
-        b->zone[i] = zone[i];
-    }
+    if (zone)
+        memcpy(b->zone, zone, count);
 }
 
 uint32_t muster_blast_allowed(const struct muster_blast *b)
@@ -164,7 +163,7 @@ void muster_blast_inherit(struct muster_blast *b, muster_time now, uint64_t stor
 struct usage {
     uint32_t targets;
     uint32_t zones;
-    uint64_t zone_bits;
+    struct muster_member_set zone_set; /* zones have numbers as members do */
 };
 
 static struct usage count_usage(const struct muster_blast *b)
@@ -173,10 +172,9 @@ static struct usage count_usage(const struct muster_blast *b)
     for (uint32_t i = 0; i < b->count; i++) {
         if (b->running[i] == 0)
             continue;
-        uint64_t bit = UINT64_C(1) << b->zone[i];
         u.targets++;
-        u.zones += (u.zone_bits & bit) == 0;
-        u.zone_bits |= bit;
+        u.zones += !muster_member_set_has(u.zone_set, b->zone[i]);
+        muster_member_set_add(&u.zone_set, b->zone[i]);
     }
     assert(u.zones <= u.targets);
     return u;
@@ -205,7 +203,7 @@ static enum muster_blast_rule ask_room(const struct muster_blast *b, uint32_t ta
         return MUSTER_BLAST_FREE;
     if (u.targets >= muster_blast_allowed(b))
         return MUSTER_BLAST_SHARE;
-    bool new_zone = (u.zone_bits >> b->zone[target] & 1) == 0;
+    bool new_zone = !muster_member_set_has(u.zone_set, b->zone[target]);
     if (b->cfg.zones_max > 0 && new_zone && u.zones >= b->cfg.zones_max)
         return MUSTER_BLAST_ZONE;
     return MUSTER_BLAST_FREE;

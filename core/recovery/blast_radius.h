@@ -85,8 +85,8 @@ void muster_blast_defaults(struct muster_blast_config *cfg);
 const char *muster_blast_check(const struct muster_blast_config *cfg, uint32_t count);
 
 /* Nothing seen, nothing running. cfg is copied; muster_blast_check has found nothing, and count is
- * 1..MUSTER_MEMBERS_MAX (asserted). zone: by target, numbers below MUSTER_MEMBERS_MAX (asserted),
- * copied; null: all in one zone, so that zones stop nothing. */
+ * 1..MUSTER_MEMBERS_MAX (asserted). zone: by target, copied; null: all in one zone, so that zones
+ * stop nothing. */
 void muster_blast_init(struct muster_blast *b, const struct muster_blast_config *cfg,
                        uint32_t count, const uint8_t *zone);
 

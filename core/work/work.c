@@ -37,6 +37,17 @@ bool muster_work_owns(const struct muster_work *w, uint64_t tag)
                         tag == w->batch_tag);
 }
 
+/* A message names members by a hexadecimal number, in which member i is bit i. Returns the up to 16
+ * digits that have the bit of this member. */
+static struct muster_bytes digits_of(struct muster_bytes number, uint32_t member)
+{
+    const size_t lower = (size_t)member / 64 * 16;
+    if (lower > 0 && number.size <= lower)
+        return muster_text_bytes("0");
+    const size_t end = number.size - lower, begin = end > 16 ? end - 16 : 0;
+    return (struct muster_bytes){number.at + begin, end - begin};
+}
+
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data)
 {
     struct muster_flat_value v;
@@ -48,10 +59,10 @@ void muster_work_push(struct muster_work *w, muster_time now, struct muster_byte
         return;
     struct muster_bytes rest = v.bytes;
     if (!muster_text_equal(muster_text_token(&rest), "I") ||
-        muster_text_parse_hex(muster_text_token(&rest), &whom) != 0)
+        muster_text_parse_hex(digits_of(muster_text_token(&rest), w->place->index), &whom) != 0)
         return;
     bool for_leader = muster_text_equal(muster_text_token(&rest), "L");
-    if ((whom >> w->place->index & 1) || (for_leader && w->leads))
+    if ((whom >> w->place->index % 64 & 1) || (for_leader && w->leads))
         work_look_soon(w, now);
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/coordinator/reply_errors.h"
 #include "core/flat.h"
+#include "core/member_set.h"
 #include "core/records/records.h"
 #include "core/work/work_assignment.h"
 #include "core/work/work_submitter.h"
@@ -18,6 +19,7 @@
 #define REMEMBERS   2 /* further ones where ids are remembered: their key, and for how long */
 #define CHANGE_MAX  (4 * MUSTER_FLAT_HEAD + MUSTER_NAME_MAX + 2 * MUSTER_WORK_RECORD_MAX)
 #define CHANGES_END 256 /* channel and message */
+#define MESSAGE_MAX (8 + MUSTER_MEMBERS_MAX / 4)
 #define ID_BITS     1024
 
 /* ---- requests ---- */
@@ -67,10 +69,10 @@ void work_read(struct muster_work *w, muster_time now, struct muster_effects *ou
 struct changes {
     bool allowed;
     uint32_t count;
-    uint32_t starts;            /* runs begun in this reading */
-    uint64_t members;           /* that must read the board after the changes, a bit each … */
-    uint64_t ids[ID_BITS / 64]; /* a bit for the hash of each id on the board */
-    bool leader;                /* … and whether the leader must */
+    uint32_t starts;                  /* runs begun in this reading */
+    struct muster_member_set members; /* that must read the board after the changes … */
+    bool leader;                      /* … and whether the leader must */
+    uint64_t ids[ID_BITS / 64];       /* a bit for the hash of each id on the board */
     struct muster_flat_writer f;
     uint8_t room[ARGV_MAX];
 };
@@ -93,7 +95,7 @@ static void begin_changes(const struct muster_work *w, muster_time now, struct c
     enum muster_script script = remembers(w) ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK;
     c->allowed = w->change_tag == 0 && now >= w->change_from;
     c->count = c->starts = 0;
-    c->members = 0;
+    c->members = (struct muster_member_set){{0}};
     c->leader = false;
     c->f = muster_flat_writer_in(c->room, sizeof c->room);
     muster_flat_array(&c->f, 0); /* how many is known at the end */
@@ -135,7 +137,7 @@ static void add_reader(const struct muster_work *w, struct changes *c,
     }
     uint32_t i = work_member(w, r->state == MUSTER_WORK_RUNNING ? r->assignee : r->submitter);
     if (i < w->place->count && i != w->place->index)
-        c->members |= UINT64_C(1) << i;
+        muster_member_set_add(&c->members, i);
 }
 
 static void put_record(const struct muster_work *w, struct changes *c,
@@ -152,16 +154,27 @@ static void put_record(const struct muster_work *w, struct changes *c,
     add_reader(w, c, r);
 }
 
+/* Append a set as one hexadecimal number, in which member i is bit i. */
+static void add_members(struct muster_text *t, const struct muster_member_set *members)
+{
+    uint32_t i = MUSTER_MEMBER_SET_WORDS - 1;
+    while (i > 0 && members->word[i] == 0)
+        i--;
+    muster_text_add_hex(t, members->word[i], 1);
+    while (i > 0)
+        muster_text_add_hex(t, members->word[--i], 16);
+}
+
 /* The message for the channel; empty when no other member has to read the board. */
 static void put_message(const struct changes *c, const struct muster_work *w,
                         struct muster_flat_writer *f)
 {
-    char room[40];
+    char room[MESSAGE_MAX];
     bool leader = c->leader && !w->leads;
     struct muster_text t = muster_text_in(room, sizeof room);
-    if (c->members != 0 || leader) {
+    if (muster_member_set_count(c->members) > 0 || leader) {
         muster_text_add(&t, "I ");
-        muster_text_add_hex(&t, c->members, 1);
+        add_members(&t, &c->members);
         muster_text_add(&t, leader ? " L" : " -");
     }
     put_text(f, room);

@@ -21,13 +21,14 @@ static void init(void *self, const void *config, const struct muster_place *plac
 static void digest(const void *self, struct muster_digest *d)
 {
     const struct raft *m = self;
-    const uint64_t counts[] = {m->random.state, m->role, m->votes, m->written - m->synced};
+    const uint64_t counts[] = {m->random.state, m->role, m->written - m->synced};
     const uint32_t words[] = {m->term, m->vote, m->leader, m->commit, m->applied, m->matched};
     muster_digest_bytes(d, counts, sizeof counts);
     muster_digest_bytes(d, words, sizeof words);
     muster_digest_bytes(d, m->log, (m->length + 1) * sizeof m->log[0]);
-    muster_digest_bytes(d, m->next, sizeof m->next);
-    muster_digest_bytes(d, m->match, sizeof m->match);
+    muster_digest_bytes(d, &m->votes, sizeof m->votes);
+    muster_digest_bytes(d, m->next, m->place.count * sizeof m->next[0]);
+    muster_digest_bytes(d, m->match, m->place.count * sizeof m->match[0]);
     muster_digest_time(d, raft_deadline(m));
 }
 

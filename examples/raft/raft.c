@@ -247,14 +247,14 @@ static void begin_term(struct raft *m, uint32_t term, uint32_t vote, muster_time
     m->term = term;
     m->vote = vote;
     m->leader = m->matched = 0;
-    m->votes = 0;
+    m->votes = (struct muster_member_set){{0}};
     m->record[0] = UNSAVED;
 }
 
 static void on_vote(struct raft *m, uint32_t from, muster_time now, struct muster_effects *out)
 {
-    m->votes |= UINT64_C(1) << from;
-    if (m->role == RAFT_CANDIDATE && (uint32_t)__builtin_popcountll(m->votes) >= quorum(m))
+    muster_member_set_add(&m->votes, from);
+    if (m->role == RAFT_CANDIDATE && muster_member_set_count(m->votes) >= quorum(m))
         lead(m, now, out);
 }
 

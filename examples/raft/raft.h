@@ -9,6 +9,7 @@
 #ifndef MUSTER_EXAMPLES_RAFT_H
 #define MUSTER_EXAMPLES_RAFT_H
 
+#include "core/member_set.h"
 #include "core/random.h"
 #include "sim/process.h"
 
@@ -68,8 +69,8 @@ struct raft {
     uint32_t vote, leader;                   /* member + 1; 0: none */
     struct raft_entry log[RAFT_LOG_MAX + 1]; /* from 1 on; 0 stands before the first */
     uint32_t length, commit, applied;
-    uint32_t matched; /* of a follower: up to here its log is the leader's */
-    uint64_t votes;   /* of a candidate: a bit for every member */
+    uint32_t matched;               /* of a follower: up to here its log is the leader's */
+    struct muster_member_set votes; /* of a candidate */
     uint32_t next[MUSTER_MEMBERS_MAX], match[MUSTER_MEMBERS_MAX]; /* of a leader */
     muster_time due, load_at;
     /* The journal on disk: its records are numbered from 1 on. */

@@ -54,10 +54,9 @@ static const char *fault_more(struct teller *t, const struct fault *f)
 
 static bool touches(const struct fault *f, uint32_t a, uint32_t b)
 {
-    const uint64_t both = (a < 64 ? UINT64_C(1) << a : 0) | (b < 64 ? UINT64_C(1) << b : 0);
-    return (f->struck & both) != 0 || strcmp(f->verb, "store") == 0 ||
-           strcmp(f->verb, "partition") == 0 || strcmp(f->verb, "link") == 0 ||
-           strcmp(f->verb, "clock") == 0;
+    return muster_member_set_has(f->struck, a) || muster_member_set_has(f->struck, b) ||
+           strcmp(f->verb, "store") == 0 || strcmp(f->verb, "partition") == 0 ||
+           strcmp(f->verb, "link") == 0 || strcmp(f->verb, "clock") == 0;
 }
 
 /* ---- two leaders at once ---- */

@@ -72,18 +72,19 @@ static const char *list_names(struct teller *t, const char *const *name, uint32_
     return text;
 }
 
-static uint32_t struck(const struct teller *t, const struct fault *f, const char *name[64])
+static uint32_t struck(const struct teller *t, const struct fault *f,
+                       const char *name[MUSTER_MEMBERS_MAX])
 {
     uint32_t n = 0;
-    for (uint32_t p = 0; p < 64 && p < t->trace->name_count; p++)
-        if (f->struck >> p & 1)
+    for (uint32_t p = 0; p < t->trace->name_count; p++)
+        if (muster_member_set_has(f->struck, p))
             name[n++] = t->trace->names[p];
     return n;
 }
 
 /* ---- partitions ---- */
 
-#define ENDS_MAX 128 /* further endpoints are not named */
+#define ENDS_MAX (2 * MUSTER_MEMBERS_MAX) /* further endpoints are not named */
 
 /* Say which members do not reach what, as the records of the partition tell. */
 static const char *partition_words(struct teller *t, const struct fault *f)
@@ -237,7 +238,7 @@ const char *fault_words(struct teller *t, const struct fault *f)
         {"dry_run", "is told to begin or end a dry run", "are told to begin or end a dry run"},
         {"voter_init", "gets a new state as a voter", "get new states as voters"},
     };
-    const char *name[64];
+    const char *name[MUSTER_MEMBERS_MAX];
     if (!f->value)
         return "something is done to the cluster";
     uint32_t n = struck(t, f, name);

@@ -86,9 +86,9 @@ static void on_fired(struct scan *f, const struct muster_record *r)
 
 static void on_struck(struct scan *f, const struct muster_record *r)
 {
-    struct fault *x = r->process < 64 ? fault_of(f->t, r) : NULL;
+    struct fault *x = r->process < MUSTER_MEMBERS_MAX ? fault_of(f->t, r) : NULL;
     if (x)
-        x->struck |= UINT64_C(1) << r->process;
+        muster_member_set_add(&x->struck, r->process);
 }
 
 /* ---- leaders ---- */

@@ -11,12 +11,12 @@
 /* A timeline entry that fired. */
 struct fault {
     size_t record;
-    uint64_t index;                 /* of the entry in the timeline */
-    muster_time from, to;           /* equal: it does not last */
-    const struct muster_doc *entry; /* the entry as it is written in the scenario; may be null */
-    const char *verb;               /* its key, such as "crash"; empty: unknown */
-    const struct muster_doc *value; /* what stands behind it */
-    uint64_t struck;                /* a bit for each process that it struck, up to the 64th */
+    uint64_t index;                  /* of the entry in the timeline */
+    muster_time from, to;            /* equal: it does not last */
+    const struct muster_doc *entry;  /* the entry as it is written in the scenario; may be null */
+    const char *verb;                /* its key, such as "crash"; empty: unknown */
+    const struct muster_doc *value;  /* what stands behind it */
+    struct muster_member_set struck; /* processes, as far as a set has room for them */
     const char *words;
 };
 

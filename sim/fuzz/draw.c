@@ -225,9 +225,11 @@ static uint32_t draw_count(const struct muster_plan_frame *f, struct muster_rand
 /* In one plan of four, all faults hit the same member, so that they meet. */
 static void draw_victim(struct muster_plan_frame *f, struct muster_random *r)
 {
-    uint64_t all = f->members < 64 ? (UINT64_C(1) << f->members) - 1 : UINT64_MAX;
-    if (below(r, 4) == 0)
-        f->bounds.members = UINT64_C(1) << draw_bit(r, f->bounds.members & all);
+    struct muster_member_set victim = {{0}};
+    if (below(r, 4) != 0)
+        return;
+    muster_member_set_add(&victim, draw_index(f, r));
+    f->bounds.named = victim;
 }
 
 void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)

@@ -32,18 +32,24 @@ muster_dur draw_length(struct muster_random *r, muster_dur low, muster_dur high)
     return us >= 100000 ? us / 1000 * MUSTER_MILLISECOND : us * MUSTER_MICROSECOND;
 }
 
-uint64_t plan_members(const struct muster_plan_frame *f)
+struct muster_member_set plan_members(const struct muster_plan_frame *f)
 {
-    uint64_t all = f->members < 64 ? (UINT64_C(1) << f->members) - 1 : UINT64_MAX;
-    return f->bounds.members & all;
+    return muster_member_set_common(f->bounds.named, muster_member_set_first(f->members));
 }
 
 bool is_everybody(const struct muster_plan_frame *f)
 {
-    return (uint32_t)__builtin_popcountll(plan_members(f)) == f->members;
+    return muster_member_set_count(plan_members(f)) == f->members;
+}
+
+uint32_t draw_index(const struct muster_plan_frame *f, struct muster_random *r)
+{
+    const struct muster_member_set members = plan_members(f);
+    const uint32_t count = muster_member_set_count(members);
+    return count > 0 ? muster_member_set_at(members, (uint32_t)muster_random_below(r, count)) : 0;
 }
 
 const char *draw_member(const struct muster_plan_frame *f, struct muster_random *r)
 {
-    return f->names[draw_bit(r, plan_members(f))];
+    return f->names[draw_index(f, r)];
 }

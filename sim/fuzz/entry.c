@@ -47,13 +47,13 @@ static const char *draw_who(const struct muster_plan_frame *f, struct muster_ran
 
 /* Write one side of a partition: some members, and perhaps Redis. Returns the length that it needs.
  */
-static size_t write_side(const struct muster_plan_frame *f, uint64_t members, bool store,
-                         char *text, size_t size)
+static size_t write_side(const struct muster_plan_frame *f, struct muster_member_set members,
+                         bool store, char *text, size_t size)
 {
     size_t n = (size_t)snprintf(text, size, "[");
     const char *before = "";
     for (uint32_t i = 0; i < f->members && n < size; i++) {
-        if (!(members >> i & 1))
+        if (!muster_member_set_has(members, i))
             continue;
         n += (size_t)snprintf(text + n, size - n, "%s%s", before, f->names[i]);
         before = ", ";
@@ -63,6 +63,18 @@ static size_t write_side(const struct muster_plan_frame *f, uint64_t members, bo
     if (n < size)
         n += (size_t)snprintf(text + n, size - n, "]");
     return n;
+}
+
+/* Draw about half of the members that may be named, and one at least. */
+static struct muster_member_set draw_some(const struct muster_plan_frame *f,
+                                          struct muster_random *r)
+{
+    struct muster_member_set some = plan_members(f);
+    for (uint32_t i = 0; 64 * i < f->members; i++)
+        some.word[i] &= muster_random_next(r);
+    if (muster_member_set_count(some) == 0)
+        muster_member_set_add(&some, draw_index(f, r));
+    return some;
 }
 
 /* Draw a partition: the members on two sides, Redis on one of them or on none. False if the text is
@@ -93,11 +105,10 @@ static bool draw_sides(const struct muster_plan *p, const struct muster_plan_fra
         return true;
     }
     char left[MUSTER_PLAN_WHAT_MAX], right[MUSTER_PLAN_WHAT_MAX];
-    uint64_t members = plan_members(f), some = muster_random_next(r) & members;
-    if (some == 0)
-        some = UINT64_C(1) << draw_bit(r, members);
-    uint64_t rest = members & ~some;
-    uint64_t store = rest == 0 ? 1 : muster_random_below(r, 3); /* 2: Redis keeps all its links */
+    const struct muster_member_set some = draw_some(f, r);
+    const struct muster_member_set rest = muster_member_set_without(plan_members(f), some);
+    /* 2: Redis keeps all its links */
+    uint64_t store = muster_member_set_count(rest) == 0 ? 1 : muster_random_below(r, 3);
     if (write_side(f, some, store == 0, left, sizeof left) >= sizeof left ||
         write_side(f, rest, store == 1, right, sizeof right) >= sizeof right)
         return false;

@@ -30,20 +30,23 @@ void muster_plan_copy(struct muster_plan *to, const struct muster_plan *from)
 
 void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
 {
-    static const char *const names[MUSTER_MEMBERS_MAX] = {
+    static const char *const names[] = {
 #define N(n) "n" #n
 #define TEN(t)                                                                                     \
     N(t##0), N(t##1), N(t##2), N(t##3), N(t##4), N(t##5), N(t##6), N(t##7), N(t##8), N(t##9)
-        N(1),   N(2),   N(3),   N(4),   N(5),  N(6),  N(7),  N(8),  N(9),  TEN(1),
-        TEN(2), TEN(3), TEN(4), TEN(5), N(60), N(61), N(62), N(63), N(64),
+        N(1),    N(2),    N(3),    N(4),    N(5),    N(6),    N(7),    N(8),    N(9),    TEN(1),
+        TEN(2),  TEN(3),  TEN(4),  TEN(5),  TEN(6),  TEN(7),  TEN(8),  TEN(9),  TEN(10), TEN(11),
+        TEN(12), TEN(13), TEN(14), TEN(15), TEN(16), TEN(17), TEN(18), TEN(19), TEN(20), TEN(21),
+        TEN(22), TEN(23), TEN(24), N(250),  N(251),  N(252),  N(253),  N(254),  N(255),  N(256),
 #undef TEN
 #undef N
     };
+    _Static_assert(sizeof names == sizeof f->names, "a name for each member");
     assert(nodes >= 1 && nodes <= MUSTER_MEMBERS_MAX);
     *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes};
     memcpy(f->names, names, sizeof f->names);
     f->bounds = (struct muster_fuzz_bounds){.faults = MUSTER_FAULTS_ALL,
-                                            .members = UINT64_MAX,
+                                            .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
                                             .low = 1,
                                             .high = 24,
                                             .shortest = MUSTER_MILLISECOND,

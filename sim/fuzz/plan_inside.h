@@ -32,7 +32,9 @@ void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struc
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
 /* The members that faults may hit, a bit each. */
-uint64_t plan_members(const struct muster_plan_frame *f);
+struct muster_member_set plan_members(const struct muster_plan_frame *f);
+/* The index of one of them. */
+uint32_t draw_index(const struct muster_plan_frame *f, struct muster_random *r);
 /* Whether faults may hit all members. Only then can entries name roles such as `leader`. */
 bool is_everybody(const struct muster_plan_frame *f);
 const char *draw_member(const struct muster_plan_frame *f, struct muster_random *r);

@@ -65,12 +65,12 @@ static void load_nodes(struct loader *l, const struct muster_doc *fuzz)
     const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, "nodes", l->d);
     if (!list)
         return;
-    l->s->fuzz.members = 0;
+    l->s->fuzz.named = (struct muster_member_set){{0}};
     for (const struct muster_doc *one = list->first; one; one = one->next) {
         uint32_t index = 0;
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a node", l->d) == 0 &&
             load_member(l, one, one->text, &index))
-            l->s->fuzz.members |= UINT64_C(1) << index;
+            muster_member_set_add(&l->s->fuzz.named, index);
     }
 }
 
@@ -102,7 +102,7 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
     uint64_t low = 1, high = 24;
     /* Not every config goes with every other one: only who says so has members restarted. */
     *b = (struct muster_fuzz_bounds){.faults = MUSTER_FAULTS_ALL & ~MUSTER_FAULT_BIT(RESTART),
-                                     .members = UINT64_MAX,
+                                     .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
                                      .shortest = MUSTER_MILLISECOND,
                                      .longest = 20 * MUSTER_SECOND};
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);

@@ -73,9 +73,9 @@ static void warn_of_link(const struct muster_scenario *s, uint32_t entry,
  * talks to its own member only. Returns how many numbers that are. */
 static uint32_t find_pairs(struct muster_world *w, const struct muster_entry *e, uint16_t *pairs)
 {
-    uint16_t a[UINT8_MAX], b[UINT8_MAX];
-    uint32_t na = select_endpoints(w, &e->ends[0], a, UINT8_MAX);
-    uint32_t nb = select_endpoints(w, &e->ends[1], b, UINT8_MAX), count = 0;
+    uint16_t a[SIDE_MAX], b[SIDE_MAX];
+    uint32_t na = select_endpoints(w, &e->ends[0], a);
+    uint32_t nb = select_endpoints(w, &e->ends[1], b), count = 0;
     const uint32_t sources = endpoint_of_health(w, 0);
     for (uint32_t i = 0; i < na; i++) {
         for (uint32_t j = 0; j < nb; j++) {

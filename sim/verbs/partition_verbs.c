@@ -80,15 +80,15 @@ static void warn_of_partition(const struct muster_scenario *s, uint32_t entry,
 
 static void set_sides(struct muster_world *w, const struct muster_entry *e)
 {
-    uint16_t found[UINT8_MAX];
+    uint16_t found[SIDE_MAX];
     memset(w->side, UINT8_MAX, w->process_capacity);
     w->sides = e->partition.sides;
     w->store_group = UINT32_MAX;
     uint8_t *side =
         w->scratch; /* all sides are resolved before any is set: a selector may ask for them */
-    memset(side, UINT8_MAX, UINT8_MAX);
+    memset(side, UINT8_MAX, w->process_capacity);
     for (uint32_t i = 0; i < e->partition.sides; i++) {
-        uint32_t n = select_endpoints(w, &e->partition.side[i], found, UINT8_MAX);
+        uint32_t n = select_endpoints(w, &e->partition.side[i], found);
         for (uint32_t k = 0; k < n; k++) {
             if (found[k] < w->process_count)
                 side[found[k]] = (uint8_t)i;
@@ -113,15 +113,15 @@ static uint32_t cross(const uint16_t *a, uint32_t na, const uint16_t *b, uint32_
 static bool begin_partition(struct muster_world *w, const struct muster_entry *e,
                             struct entry_state *state)
 {
-    uint16_t a[UINT8_MAX], b[UINT8_MAX];
+    uint16_t a[SIDE_MAX], b[SIDE_MAX];
     uint16_t *pairs = (uint16_t *)(void *)w->scratch;
     uint32_t count = 0;
     for (uint32_t i = 0; i < e->partition.sides; i++) {
-        uint32_t na = select_endpoints(w, &e->partition.side[i], a, UINT8_MAX);
+        uint32_t na = select_endpoints(w, &e->partition.side[i], a);
         for (uint32_t j = 0; j < e->partition.sides; j++) {
             if (i == j || (e->partition.one_way && i > 0))
                 continue;
-            uint32_t nb = select_endpoints(w, &e->partition.side[j], b, UINT8_MAX);
+            uint32_t nb = select_endpoints(w, &e->partition.side[j], b);
             assert((count + 2 * na * nb) * sizeof *pairs <= SCRATCH);
             count = cross(a, na, b, nb, pairs, count);
         }

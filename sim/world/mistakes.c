@@ -71,7 +71,7 @@ static void count_mistake(struct muster_world *w, uint32_t p, enum muster_mistak
             m->line = (uint32_t)muster_script_line(w->process[p].self, tag);
     }
     m->count++;
-    m->members |= UINT64_C(1) << w->process[p].member;
+    muster_member_set_add(&m->made_by, w->process[p].member);
 }
 
 /* Copy up to the room, and make all of it printable. */

@@ -126,16 +126,16 @@ static uint32_t add_endpoint(const struct muster_world *w, const struct muster_e
     return n;
 }
 
-uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s, uint16_t *found,
-                          uint32_t most)
+uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s,
+                          uint16_t found[SIDE_MAX])
 {
     uint32_t process[SELECTION_MAX];
     uint32_t n = select_processes(w, s, process);
-    assert(n <= most && most >= w->endpoints);
+    assert(n + w->endpoints <= SIDE_MAX);
     for (uint32_t i = 0; i < n; i++)
         found[i] = (uint16_t)process[i];
     for (uint32_t i = 0; i < s->count; i++)
-        if (s->at[i].is_endpoint && n + w->endpoints <= most)
+        if (s->at[i].is_endpoint && n + w->endpoints <= SIDE_MAX)
             n = add_endpoint(w, &s->at[i].endpoint, found, n);
     return n;
 }

@@ -342,7 +342,7 @@ bool world_tables(struct muster_world *w, struct muster_arena *a)
 {
     w->effects = muster_arena_reserve(a, sizeof *w->effects);
     w->scratch = muster_arena_reserve(a, SCRATCH);
-    w->spare = muster_arena_reserve(a, BUFFER_MAX);
+    w->spare = muster_arena_reserve(a, SCRATCH);
     w->queue.heap = muster_arena_reserve(a, (QUEUE_CAPACITY + 1) * sizeof *w->queue.heap);
     w->pool.event = muster_arena_reserve(a, EVENTS_CAPACITY * sizeof *w->pool.event);
     w->queue.capacity = QUEUE_CAPACITY;

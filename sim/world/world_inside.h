@@ -80,10 +80,10 @@ struct event {
     } action; /* EV_TARGET and the events that it becomes */
 };
 
-/* Events and buffers for reuse. Sizes of buffers are powers of two from 64 bytes to 64 KiB. */
-#define BUFFER_CLASSES  11
+/* Events and buffers for reuse. Sizes of buffers are powers of two from 64 bytes to SCRATCH. */
+#define BUFFER_CLASSES  16
 #define BUFFER_MIN_BITS 6
-#define BUFFER_MAX      (UINT32_C(1) << (BUFFER_CLASSES - 1 + BUFFER_MIN_BITS))
+#define BUFFER_MAX      65536 /* for the data of an event */
 struct pool {
     struct event *event; /* the first `count` have been used */
     uint32_t count, capacity, free;
@@ -325,7 +325,7 @@ struct muster_world {
     uint8_t *scratch;               /* SCRATCH bytes, not part of a snapshot */
     uint8_t *spare; /* the last buffer, for the rest of an event whose run has no memory left */
 };
-#define SCRATCH 262144
+#define SCRATCH (UINT32_C(1) << (BUFFER_CLASSES - 1 + BUFFER_MIN_BITS))
 
 /* world.c */
 /* Find out anew which properties apply to a process, after it got a configuration. */
@@ -451,8 +451,9 @@ bool select_matches(struct muster_world *w, const struct muster_selector *s, uin
  * ignore leases that have ended on the process's own clock. MUSTER_ANY: none. */
 uint32_t select_leader(const struct muster_world *w, bool valid);
 /* Find the endpoints of one side of a partition. Returns their number. */
-uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s, uint16_t *found,
-                          uint32_t most);
+#define SIDE_MAX (2 * (2 * MUSTER_PROCESSES_MAX + STORES_MAX + MUSTER_TARGETS_MAX))
+uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s,
+                          uint16_t found[SIDE_MAX]);
 
 /* expectations.c */
 bool expect_create(struct muster_world *w);

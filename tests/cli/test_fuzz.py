@@ -257,7 +257,7 @@ always: [blast_radius_kept, voter_waits]
 
     def test_wrong_usage(self):
         for words, says in (
-                (["--nodes", "65"], "expected 1 to 64"),
+                (["--nodes", "257"], "expected 1 to 256"),
                 (["--shard", "3/2"], "expected I/N, such as 2/8"),
                 (["--shrink-time", "x"], "expected a duration, such as 20s, or 0"),
                 (["--time", "0"], "expected a duration"),

@@ -37,7 +37,7 @@ class Scripts(Case):
                    "2: argument 2 of redis() is a nil; it takes texts and numbers")
         self.fails("sleep('long')", "2: sleep() takes a length in milliseconds")
         self.fails("send('n9', 'x')", "2: send() to 'n9', who is no member")
-        self.fails("for i = 1, 200 do print(i) end", "2: more than 127 calls without waiting")
+        self.fails("for i = 1, 600 do print(i) end", "2: more than 511 calls without waiting")
         self.fails("for i = 1, 20 do task(function() sleep(1) end) end", "2: more than 16 tasks")
         self.fails("local late = event 'late'",
                    '2: event "late" must be declared before the script first waits')

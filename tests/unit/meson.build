@@ -14,6 +14,7 @@ unit_tests = {
   'text': core_dep,
   'layout': core_dep,
   'random': core_dep,
+  'member_set': core_dep,
   'config': core_dep,
   'lease_times': core_dep,
   'condition': core_dep,

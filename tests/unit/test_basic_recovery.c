@@ -202,7 +202,7 @@ TEST_AFTER(set_up, the_new_why_nots_of_a_cycle_are_bounded)
     muster_health_parse(&own, muster_text_bytes("failed=2 circuit=OPEN open_s=301 failures_1h=51"));
     trigger(1, "cache_purge", "", &leader);
     uint32_t skips = 0;
-    for (muster_time now = 2; now < 20; now++) {
+    for (muster_time now = 2; now < MUSTER_MEMBERS_MAX / 3; now++) {
         clear_out();
         struct muster_sight sight = {&own, many, MUSTER_MEMBERS_MAX};
         struct muster_turn t = turn(now, &leader);

@@ -166,7 +166,7 @@ TEST(all_missing_keys_are_named_at_once)
 TEST(the_largest_cluster_keeps_every_name)
 {
     char text[2048];
-    size_t n = (size_t)snprintf(text, sizeof text, "%s", "node: m63\nmembers: [m0");
+    size_t n = (size_t)snprintf(text, sizeof text, "%s", "node: m255\nmembers: [m0");
     for (int i = 1; i < MUSTER_MEMBERS_MAX; i++)
         n += (size_t)snprintf(text + n, sizeof text - n, ", m%d", i);
     snprintf(text + n, sizeof text - n,
@@ -175,7 +175,7 @@ TEST(the_largest_cluster_keeps_every_name)
     assert_int_equal(f.error, 0);
     assert_int_equal(f.c.place.count, MUSTER_MEMBERS_MAX);
     assert_int_equal(f.c.place.index, MUSTER_MEMBERS_MAX - 1);
-    assert_string_equal(f.c.place.names[MUSTER_MEMBERS_MAX - 1], "m63");
+    assert_string_equal(f.c.place.names[MUSTER_MEMBERS_MAX - 1], "m255");
     drop();
 }
 

@@ -54,12 +54,12 @@ TEST(bad_names_are_all_told_at_once)
         assert_string_equal(f.d.at[i].text, told[i]);
 }
 
-TEST(a_cluster_has_one_to_sixty_four_members)
+TEST(a_cluster_has_one_to_256_members)
 {
     load("[]");
     assert_int_equal(f.error, MUSTER_E_INVALID);
     assert_string_equal(f.d.at[0].text, "a cluster has at least one member");
-    char text[1024] = "[", one[8];
+    char text[2048] = "[", one[8];
     for (int i = 0; i <= MUSTER_MEMBERS_MAX; i++) {
         snprintf(one, sizeof one, "%sm%d", i > 0 ? ", " : "", i);
         strcat(text, one);
@@ -67,7 +67,7 @@ TEST(a_cluster_has_one_to_sixty_four_members)
     load(strcat(text, "]"));
     assert_int_equal(f.error, MUSTER_E_INVALID);
     assert_int_equal(f.count, MUSTER_MEMBERS_MAX);
-    assert_string_equal(f.d.at[0].text, "more than 64 members");
+    assert_string_equal(f.d.at[0].text, "more than 256 members");
 }
 
 TEST(a_mapping_is_no_list_of_names)

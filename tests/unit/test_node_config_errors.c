@@ -217,10 +217,10 @@ TEST(limits_have_bounds)
         "orchestrator: enhanced\nadvanced: {history_retention_days: 0, max_history_entries: 9}\n",
         "2:36: error: '0' is out of range; expected 1..36500",
         "2:60: error: '9' is out of range; expected 10..100000");
-    REFUSES("orchestrator: enhanced\nblast_radius: {share: 101%, min_healthy: 65, zone: 1}\n",
-            "2:46: error: unknown key 'zone', did you mean 'zones'?",
+    REFUSES("orchestrator: enhanced\nblast_radius: {share: 101%, min_healthy: 257, zone: 1}\n",
+            "2:47: error: unknown key 'zone', did you mean 'zones'?",
             "2:23: error: '101%' is out of range; expected 0..1",
-            "2:42: error: '65' is out of range; expected 0..64");
+            "2:42: error: '257' is out of range; expected 0..256");
     REFUSES(
         "orchestrator: enhanced\nglobal: {default_action: SHRUG, min_confidence_for_action: 2,\n"
         " min_confidence: 1, recurrence_window_seconds: x}\nadvanced: 5\n",

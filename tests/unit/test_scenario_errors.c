@@ -95,9 +95,10 @@ TEST(wrong_kinds_and_times_are_told)
         "network: {latency: 5ms..1ms}\n",
         "s.yml:3:20: error: '5ms..1ms' ends before it begins\nnetwork: {latency: 5ms..1ms}\n"
         "                   ^\n");
-    expect_error("cluster: {nodes: 65}\n",
-                 "s.yml:3:18: error: '65' is out of range; expected 1..64\ncluster: {nodes: 65}\n"
-                 "                 ^\n");
+    expect_error(
+        "cluster: {nodes: 257}\n",
+        "s.yml:3:18: error: '257' is out of range; expected 1..256\ncluster: {nodes: 257}\n"
+        "                 ^\n");
     expect_error(
         "timeline: [{at: 1s, store: failover}]\n",
         "s.yml:3:12: error: 'failover' needs a replica; give the scenario store: {replicas: 1}\n"

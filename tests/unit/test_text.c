@@ -2,6 +2,7 @@
 /* Small texts: appenders that cut, exact parsers, tokens. */
 #include <string.h>
 
+#include "core/base/crc32c.h"
 #include "core/base/text.h"
 #include "tests/lib/unit_test.h"
 
@@ -155,4 +156,15 @@ TEST(numbers_are_written_behind_a_key_and_taken_up_to_a_bound)
     assert_false(muster_text_take_u64(&rest, 12, &value));
     assert_false(muster_text_take_u64(&rest, UINT64_MAX, &value));
     assert_false(muster_text_take_u64(&rest, UINT64_MAX, &value)); /* at the end */
+}
+
+TEST(a_checksum_is_the_same_by_words_and_by_bytes)
+{
+    static const char text[] = "123456789 is the text whose checksum the standards give";
+    uint32_t by_bytes = 0;
+    assert_int_equal(muster_crc32c(0, text, 9), 0xe3069283);
+    for (size_t size = 1; size < sizeof text; size++) {
+        by_bytes = muster_crc32c(by_bytes, &text[size - 1], 1);
+        assert_int_equal(muster_crc32c(0, text, size), by_bytes);
+    }
 }

@@ -25,6 +25,28 @@ TEST_IN(open_bench, push_wakes_only_whom_it_names)
     assert_int_equal(b->reads, reads + 2);
 }
 
+TEST_IN(open_bench, messages_name_any_member_of_the_largest_cluster)
+{
+    static char room[MUSTER_MEMBERS_MAX][8];
+    static const char *names[MUSTER_MEMBERS_MAX];
+    for (uint32_t i = 0; i < MUSTER_MEMBERS_MAX; i++) {
+        snprintf(room[i], sizeof room[i], "n%u", i + 1);
+        names[i] = room[i];
+    }
+    b->place = (struct muster_place){65, MUSTER_MEMBERS_MAX, MEMBERS, names};
+    uint32_t reads = b->reads;
+    push("I 2 -");                                 /* member 1 */
+    push("I 200000000000000000000000000000000 -"); /* member 129 */
+    assert_int_equal(b->reads, reads);
+    push("I 100000000000000020000000000000000 -"); /* members 128 and 65 */
+    assert_int_equal(b->reads, reads + 1);
+    put("f", text_with_intent("R 1 5 100 n66 3 0", MUSTER_WORK_INTENTS | 7, "n131 n f x"));
+    push("I 20000000000000000 -");
+    end_action(MUSTER_RESULT_SUCCESS);
+    settle();
+    assert_string_equal(b->message, "I 400000000000000000000000000000000 -"); /* member 130 */
+}
+
 TEST_IN(open_bench, push_during_a_reading_leads_to_another_one)
 {
     b->now += b->config.poll_every;

@@ -128,13 +128,13 @@ static const char *write_whole(struct findings *f)
     struct evidence *e = f->e;
     const char *voters =
         e->voters < e->members ? evidence_text(e, "  voters: %u\n", (unsigned)e->voters) : "";
-    const char *text =
-        evidence_text(e,
-                      "version: 1\nduration: 1d\ncluster:\n  nodes: [%s]\n%s%s"
-                      "  config: %s\n%s",
-                      findings_names(f, UINT64_MAX), e->voters == 2 ? "  voters: 2\n" : voters,
-                      write_start(f), e->configs.at[f->config].text,
-                      f->other_configs.count > 0 ? "  configs:\n" : "");
+    const char *text = evidence_text(e,
+                                     "version: 1\nduration: 1d\ncluster:\n  nodes: [%s]\n%s%s"
+                                     "  config: %s\n%s",
+                                     findings_names(f, muster_member_set_first(e->members)),
+                                     e->voters == 2 ? "  voters: 2\n" : voters, write_start(f),
+                                     e->configs.at[f->config].text,
+                                     f->other_configs.count > 0 ? "  configs:\n" : "");
     for (size_t i = 0; i < f->other_configs.count; i++)
         text = evidence_text(e, "%s    config%zu: %s\n", text, i + 2,
                              e->configs.at[f->other_configs.at[i]].text);

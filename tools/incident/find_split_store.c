@@ -33,12 +33,13 @@ static muster_time add_split(struct findings *f, const struct contact *all,
     const struct contact *reader = &all[poll->member];
     const uint16_t moved = reader->broken >= all[unseen].broken ? poll->member : unseen;
     struct span when = {reader->unread[unseen], find_reunion(f, poll, unseen)};
-    uint64_t stay = member_bit(moved == unseen ? poll->member : unseen);
+    struct muster_member_set stay = {{0}};
+    muster_member_set_add(&stay, moved == unseen ? poll->member : unseen);
     const bool saw_failover = all[moved].broken + findings_silence_limit(f) > when.from;
     when.from = saw_failover ? all[moved].broken : when.from;
     for (uint32_t i = 0; i < e->members && saw_failover; i++)
         if (all[i].last > when.from && all[i].broken + findings_config(f)->poll_every < when.from)
-            stay |= member_bit(i);
+            muster_member_set_add(&stay, i);
     f->replicas += f->replicas < MUSTER_REPLICAS_MAX;
     findings_add(f, FOUND_LASTING, when,
                  evidence_text(e, "store: failover, replica: %u, stay: [%s]", (unsigned)f->replicas,

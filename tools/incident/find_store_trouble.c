@@ -9,7 +9,7 @@
 struct trouble {
     struct span when;
     muster_time last; /* the last failure */
-    uint64_t members;
+    struct muster_member_set members;
     uint32_t failed[ANSWER_KINDS];
     bool is_explained;
 };
@@ -24,12 +24,23 @@ static bool is_failure(const struct sighting *s)
     return s->answer.how != ANSWER_OK && s->answer.how != ANSWER_ERROR;
 }
 
+static bool has_begun(const struct trouble *t)
+{
+    return muster_member_set_count(t->members) > 0;
+}
+
+/* True if a witness is not among the members. */
+static bool is_one_spared(struct muster_member_set witnesses, struct muster_member_set members)
+{
+    return muster_member_set_count(muster_member_set_without(witnesses, members)) > 0;
+}
+
 static void add_failure(struct trouble *t, const struct sighting *s)
 {
     const muster_time began = s->answer.how == ANSWER_TIMEOUT ? s->since : s->at;
-    t->when.from = t->members ? muster_time_min(t->when.from, began) : began;
+    t->when.from = has_begun(t) ? muster_time_min(t->when.from, began) : began;
     t->last = s->at;
-    t->members |= member_bit(s->member);
+    muster_member_set_add(&t->members, s->member);
     t->failed[s->answer.how]++;
 }
 
@@ -45,7 +56,7 @@ static struct trouble close_trouble(struct trouble *open, muster_time answered)
 static void close_common_trouble(struct troubles *x, struct trouble *open, muster_time answered)
 {
     const struct trouble t = close_trouble(open, answered);
-    if (t.members && (findings_witnesses(x->f, t.last) & ~t.members) == 0)
+    if (has_begun(&t) && !is_one_spared(findings_witnesses(x->f, t.last), t.members))
         *LIST_ADD(&x->of_all) = t;
 }
 
@@ -60,7 +71,7 @@ static void collect_troubles(struct troubles *x)
             add_failure(&open[s->life], s);
             add_failure(&common, s);
         } else if (s->kind == SEEN_ANSWER) {
-            if (open[s->life].members)
+            if (has_begun(&open[s->life]))
                 *LIST_ADD(&x->of_one) = close_trouble(&open[s->life], s->at);
             close_common_trouble(x, &common, s->at);
         }
@@ -68,7 +79,7 @@ static void collect_troubles(struct troubles *x)
     close_common_trouble(x, &common, MUSTER_NEVER);
     for (size_t i = 0; i < e->lives.count; i++) {
         const muster_time end = e->lives.at[i].end;
-        if (open[i].members)
+        if (has_begun(&open[i]))
             *LIST_ADD(&x->of_one) = close_trouble(&open[i], end >= x->f->end ? MUSTER_NEVER : end);
     }
 }
@@ -78,7 +89,7 @@ static int compare_troubles(const void *a, const void *b)
     const struct trouble *x = a, *y = b;
     if (x->when.from != y->when.from)
         return x->when.from < y->when.from ? -1 : 1;
-    return x->members < y->members ? -1 : x->members > y->members;
+    return (int)muster_member_set_at(x->members, 0) - (int)muster_member_set_at(y->members, 0);
 }
 
 /* "3 time out, 12 find no connection" */
@@ -137,7 +148,7 @@ static void add_demotion(struct troubles *x, size_t first)
             t->when.from > muster_time_add(all.when.to, findings_config(f)->heartbeat_every))
             continue;
         t->is_explained = true;
-        all.members |= t->members;
+        all.members = muster_member_set_union(all.members, t->members);
         if (t->failed[ANSWER_REFUSED] > 0)
             all.when.to = muster_time_max(all.when.to, t->when.to);
         all.failed[ANSWER_REFUSED] += t->failed[ANSWER_REFUSED];
@@ -165,8 +176,8 @@ static bool has_one_witness(const struct findings *f, const struct trouble *t)
 {
     bool others = false;
     for (uint32_t i = 0; i < f->e->members; i++)
-        others |= !(t->members & member_bit(i)) && !findings_is_away(f, i, t->last);
-    return others && (t->members & (t->members - 1)) == 0;
+        others |= !muster_member_set_has(t->members, i) && !findings_is_away(f, i, t->last);
+    return others && muster_member_set_count(t->members) <= 1;
 }
 
 static void add_outage(struct troubles *x, const struct trouble *t)
@@ -191,19 +202,20 @@ static void add_reset(struct troubles *x, size_t first)
 {
     struct findings *f = x->f;
     const muster_time at = x->of_one.at[first].when.from;
-    uint64_t members = 0;
+    struct muster_member_set members = {{0}};
     for (size_t i = first; i < x->of_one.count; i++) {
         struct trouble *t = &x->of_one.at[i];
         if (t->is_explained || !is_reset(f, t) ||
             t->when.from > at + findings_config(f)->poll_every)
             continue;
         t->is_explained = true;
-        members |= t->members;
+        members = muster_member_set_union(members, t->members);
     }
     if (findings_with(f, SIDE_SPLIT, MUSTER_NOBODY,
                       (struct span){at, at + findings_config(f)->poll_every}))
         return;
-    const bool of_all = (members & (members - 1)) && (findings_witnesses(f, at) & ~members) == 0;
+    const bool of_all =
+        muster_member_set_count(members) > 1 && !is_one_spared(findings_witnesses(f, at), members);
     const char *names = findings_names(f, members);
     findings_add_instant(f, at, of_all ? "store: reset" : evidence_text(f->e, "reset: [%s]", names),
                          evidence_text(f->e,
@@ -217,12 +229,12 @@ static void add_reset(struct troubles *x, size_t first)
 
 static void add_cut(struct findings *f, const struct trouble *t)
 {
-    const bool is_sure = (findings_witnesses(f, t->last) & ~t->members) != 0;
+    const bool is_sure = is_one_spared(findings_witnesses(f, t->last), t->members);
     findings_add(f, FOUND_LASTING, t->when, "partition: [[@], [store]]",
                  evidence_text(f->e, "%s%s", describe(f, t),
                                is_sure ? ", while others get answers."
                                        : ". No other recording tells whether Redis itself hung."))
-        ->member = (uint16_t)__builtin_ctzll(t->members);
+        ->member = (uint16_t)muster_member_set_at(t->members, 0);
 }
 
 /* ---- errors ---- */
@@ -230,7 +242,7 @@ static void add_cut(struct findings *f, const struct trouble *t)
 struct errors {
     const char *word; /* null: there are none */
     struct span when;
-    uint64_t members;
+    struct muster_member_set members;
 };
 
 /* The error of the fake Redis that members treat as they treat this one; null: it has none. */
@@ -268,9 +280,11 @@ static void add_errors(struct findings *f, const struct errors *run)
         evidence_text(e, "Redis answers %s to %s %s.",
                       answer ? run->word : evidence_quote(e, muster_text_bytes(run->word)), names,
                       findings_span_text(f, run->when));
+    const struct muster_member_set witnesses =
+        muster_member_set_common(findings_witnesses(f, run->when.from),
+                                 findings_witnesses(f, run->when.to));
     const bool spares_others = run->when.to - run->when.from > findings_silence_limit(f) &&
-                               (findings_witnesses(f, run->when.from) &
-                                findings_witnesses(f, run->when.to) & ~run->members) != 0;
+                               is_one_spared(witnesses, run->members);
     if (!answer && spans_overlap(when, (struct span){f->begin, f->end}))
         evidence_remark(e, evidence_text(e, "%s The fake Redis has no such error.", why));
     else if (answer && spares_others)
@@ -297,7 +311,7 @@ static void find_errors(struct findings *f)
         if (!run.word)
             run = (struct errors){.word = s->answer.error, .when.from = s->since};
         run.when.to = s->at;
-        run.members |= member_bit(s->member);
+        muster_member_set_add(&run.members, s->member);
     }
     if (run.word)
         add_errors(f, &run);

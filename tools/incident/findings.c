@@ -43,20 +43,20 @@ bool findings_is_away(const struct findings *f, uint32_t member, muster_time t)
     return findings_with(f, SIDE_AWAY, member, (struct span){t, t}) != NULL;
 }
 
-uint64_t findings_witnesses(const struct findings *f, muster_time t)
+struct muster_member_set findings_witnesses(const struct findings *f, muster_time t)
 {
-    uint64_t members = 0;
+    struct muster_member_set members = {{0}};
     for (uint32_t i = 0; i < f->e->members; i++)
         if (evidence_life_at(f->e, i, t) && !findings_is_away(f, i, t))
-            members |= member_bit(i);
+            muster_member_set_add(&members, i);
     return members;
 }
 
-const char *findings_names(struct findings *f, uint64_t members)
+const char *findings_names(struct findings *f, struct muster_member_set members)
 {
     const char *text = "";
     for (uint32_t i = 0; i < f->e->members; i++)
-        if (members & member_bit(i))
+        if (muster_member_set_has(members, i))
             text = evidence_text(f->e, "%s%s%s", text, *text ? ", " : "", f->e->names[i]);
     return text;
 }

@@ -98,10 +98,10 @@ const struct finding *findings_with(const struct findings *f, enum side_effect e
                                     uint32_t member, struct span within);
 /* True if a member is known to be down or paused at a time. */
 bool findings_is_away(const struct findings *f, uint32_t member, muster_time t);
-/* A bit for each member that is recorded at a time, and neither down nor paused. */
-uint64_t findings_witnesses(const struct findings *f, muster_time t);
-/* "n1", "n1, n2": the members of a set of bits. */
-const char *findings_names(struct findings *f, uint64_t members);
+/* The members that are recorded at a time, and neither down nor paused. */
+struct muster_member_set findings_witnesses(const struct findings *f, muster_time t);
+/* "n1", "n1, n2": the members of a set. */
+const char *findings_names(struct findings *f, struct muster_member_set members);
 /* "from 18:24:03.120 to 18:24:05.000", or "from 18:24:03.120 on". */
 const char *findings_span_text(struct findings *f, struct span s);
 
@@ -115,11 +115,6 @@ static inline muster_dur findings_silence_limit(const struct findings *f)
 {
     const struct muster_config *c = findings_config(f);
     return c->heartbeat_every + 2 * c->poll_every + c->request_timeout;
-}
-
-static inline uint64_t member_bit(uint32_t member)
-{
-    return UINT64_C(1) << member;
 }
 
 static inline muster_time time_between(muster_time a, muster_time b)

@@ -100,7 +100,8 @@ static uint32_t sum_mistakes(const struct muster_report_scenario *s, struct made
                 made[count++] = (struct made){*m, 1};
             else {
                 made[i].mistake.count += m->count;
-                made[i].mistake.members |= m->members;
+                made[i].mistake.made_by =
+                    muster_member_set_union(made[i].mistake.made_by, m->made_by);
                 made[i].runs++;
             }
         }
@@ -109,12 +110,13 @@ static uint32_t sum_mistakes(const struct muster_report_scenario *s, struct made
 }
 
 /* "app1, app2 and 3 more" */
-static void name_members(const struct muster_scenario *s, uint64_t members, char *text, size_t size)
+static void name_members(const struct muster_scenario *s, struct muster_member_set members,
+                         char *text, size_t size)
 {
-    uint32_t left = (uint32_t)__builtin_popcountll(members), named = 0;
+    uint32_t left = muster_member_set_count(members), named = 0;
     size_t used = 0;
     for (uint32_t i = 0; i < s->members && left > 0 && used < size; i++) {
-        if (!(members >> i & 1))
+        if (!muster_member_set_has(members, i))
             continue;
         const char *before = named == 0 ? "" : left == 1 ? " and " : ", ";
         if (named == 3 && left > 1) {
@@ -133,7 +135,7 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
     const struct muster_mistake *m = &made->mistake;
     char members[128] = "", runs[64], more[MUSTER_SUGGEST_TEXT_MAX];
     const char *actions[MUSTER_TARGETS_MAX + 1] = {NULL};
-    name_members(s, m->members, members, sizeof members);
+    name_members(s, m->made_by, members, sizeof members);
     snprintf(runs, sizeof runs, "in %" PRIu64 " %s", made->runs, made->runs == 1 ? "run" : "runs");
     for (uint32_t i = 0; i < s->target_count; i++)
         actions[i] = s->target[i].runs;

@@ -24,7 +24,7 @@
 
 #define DEFAULT_MAX     16
 #define HEAP_KEPT       (16 << 20) /* bytes */
-#define SIGNAL_CHECK_MS 50 /* the parent looks for SIGINT and SIGTERM at least so often */
+#define SIGNAL_CHECK_MS 50         /* the parent looks for SIGINT and SIGTERM at least so often */
 
 struct worker {
     pid_t pid; /* 0: none */

@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: in the end the leader lists every member that is up as live. */
+#include "core/member_set.h"
 #include "sim/check/check.h"
 
-_Static_assert(MUSTER_MEMBERS_MAX <= 64, "a member is a bit of a word");
-
 struct process {
-    uint64_t live; /* members that it has said are live: a bit each */
+    struct muster_member_set live; /* those that it has said are live */
 };
 
 HANDLER(on_member, struct process, p)
 {
     uint64_t member = r->member_live.member; /* of the other two notes, too */
-    uint64_t bit = member < MUSTER_MEMBERS_MAX ? UINT64_C(1) << member : 0;
-    p->live = r->kind == NOTE(MEMBER_LIVE) ? p->live | bit : p->live & ~bit;
+    if (member >= MUSTER_MEMBERS_MAX)
+        return;
+    if (r->kind == NOTE(MEMBER_LIVE))
+        muster_member_set_add(&p->live, (uint32_t)member);
+    else
+        muster_member_set_remove(&p->live, (uint32_t)member);
 }
 
 /* Whether a member has been up for long enough to be seen. Where a record of its former life still
@@ -40,7 +43,7 @@ static void end(void *self, struct muster_world *w)
         if (m == leader || !is_settled(w, m, enough))
             continue;
         muster_judged(w);
-        if (p->live >> m & 1)
+        if (muster_member_set_has(p->live, m))
             continue;
         muster_violated(w,
                         "%s leads and does not list %s as live, which has been up since " SECONDS,

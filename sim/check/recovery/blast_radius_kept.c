@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process keeps what it has under recovery within the blast radius. */
+#include "core/member_set.h"
 #include "sim/check/orders.h"
 
 struct process {
@@ -29,18 +30,18 @@ HANDLER(on_started, const struct process, p)
     const struct muster_enhanced_config *c = config_of(w, r)->enhanced;
     const struct muster_blast_config *blast = &c->intents.blast;
     const struct muster_observed *o = muster_world_observed(w, r->process);
-    uint64_t targets = 0, zones = 0; /* a bit each */
+    struct muster_member_set targets = {{0}}, zones = {{0}}; /* zones have numbers as members do */
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++) {
         if (o->open[i].intent == 0 || !o->open[i].started)
             continue;
         uint32_t member = (uint32_t)(o->open[i].subject % MUSTER_MEMBERS_MAX);
-        targets |= UINT64_C(1) << member;
-        zones |= UINT64_C(1) << zone_of(c, muster_world_name(w, member));
+        muster_member_set_add(&targets, member);
+        muster_member_set_add(&zones, zone_of(c, muster_world_name(w, member)));
     }
-    uint32_t recovered = (uint32_t)__builtin_popcountll(targets);
+    uint32_t recovered = muster_member_set_count(targets);
     uint64_t allowed = (uint64_t)muster_world_members(w) * blast->share_ppm / MUSTER_PPM;
     allowed = allowed > 0 ? allowed : 1;
-    uint32_t in_zones = (uint32_t)__builtin_popcountll(zones);
+    uint32_t in_zones = muster_member_set_count(zones);
     muster_judged(w);
     if (p->in_storm)
         VIOLATED(w, r, "started intent " U64 " in a storm", r->action_started.intent);
