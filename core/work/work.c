@@ -20,6 +20,9 @@ void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
     w->cfg = cfg;
     w->place = place;
     w->strategy = strategy;
+    /* True of any state, also of one that is read from a text. Each reading lowers them. */
+    w->ran_recent = MUSTER_WORK_RAN_MAX;
+    w->entries_used = cfg->work_items;
 }
 
 void muster_work_start(struct muster_work *w, const struct muster_input *in,
@@ -70,6 +73,7 @@ static void remember(struct muster_work *w, const struct muster_work_run *run,
                      enum muster_result result)
 {
     struct muster_work_ran *ran = &w->ran[w->ran_next++ % MUSTER_WORK_RAN_MAX];
+    w->ran_recent += w->ran_recent < MUSTER_WORK_RAN_MAX;
     if (ran->grant > w->forgotten[ran->submitter])
         w->forgotten[ran->submitter] = ran->grant;
     *ran = (struct muster_work_ran){.intent = run->intent,

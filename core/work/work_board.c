@@ -273,26 +273,42 @@ static void put_missing(struct muster_work *w, struct muster_work_turn *t, struc
     }
 }
 
+/* The run that has ended before `later` others. */
+static struct muster_work_ran *newest_ran(struct muster_work *w, uint32_t later)
+{
+    return &w->ran[(w->ran_next - 1 - later) % MUSTER_WORK_RAN_MAX];
+}
+
+/* Leave free entries and reported runs out of a reading: they are nearly all. */
+static void narrow_lists(struct muster_work *w)
+{
+    while (w->entries_used > 0 && w->entry[w->entries_used - 1].state == MUSTER_WORK_ENTRY_FREE)
+        w->entries_used--;
+    while (w->ran_recent > 0 && newest_ran(w, w->ran_recent - 1)->reported)
+        w->ran_recent--;
+}
+
 static void read_records(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
                          struct muster_flat_reader board, uint32_t records)
 {
     struct muster_flat_reader r = board;
     struct muster_flat_value field, text;
-    for (uint32_t i = 0; i < w->cfg->work_items; i++)
+    narrow_lists(w);
+    for (uint32_t i = 0; i < w->entries_used; i++)
         w->entry[i].seen = false;
-    for (uint32_t i = 0; i < MUSTER_WORK_RAN_MAX; i++)
-        w->ran[i].shown = false;
+    for (uint32_t i = 0; i < w->ran_recent; i++)
+        newest_ran(w, i)->shown = false;
     memset(c->ids, 0, sizeof c->ids);
     while (muster_flat_next(&r, &field) == 0 && muster_flat_next(&r, &text) == 0) {
         uint32_t bit = id_bit(field.bytes);
         c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
         read_record(w, t, c, field.bytes, text.bytes);
     }
-    for (uint32_t i = 0; i < w->cfg->work_items; i++)
+    for (uint32_t i = 0; i < w->entries_used; i++)
         if (!w->entry[i].seen)
             put_missing(w, t, c, &w->entry[i], board, &records);
-    for (uint32_t i = 0; i < MUSTER_WORK_RAN_MAX; i++)
-        w->ran[i].reported |= !w->ran[i].shown;
+    for (uint32_t i = 0; i < w->ran_recent; i++)
+        newest_ran(w, i)->reported |= !newest_ran(w, i)->shown;
 }
 
 /* Whether the reply is complete. A reply that is cut off would let items seem to be missing. */

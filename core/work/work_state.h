@@ -98,9 +98,11 @@ struct muster_work {
     struct muster_work_run run[MUSTER_WORK_RUNS_MAX];
     struct muster_work_ran ran[MUSTER_WORK_RAN_MAX];
     uint32_t ran_next;
+    uint32_t ran_recent; /* all but so many of the newest are reported */
     /* By submitter: the highest grant of a run that ran[] has dropped. A run with a lower grant
      * that is not in ran[] may have run. */
     uint64_t forgotten[MUSTER_MEMBERS_MAX];
+    uint32_t entries_used;            /* all entries from this one on are free */
     struct muster_work_entry entry[]; /* cfg->work_items of them */
 };
 

@@ -8,7 +8,7 @@
 
 struct muster_work_entry *work_entry(struct muster_work *w, uint64_t intent)
 {
-    for (uint32_t i = 0; i < w->cfg->work_items; i++) {
+    for (uint32_t i = 0; i < w->entries_used; i++) {
         struct muster_work_entry *e = &w->entry[i];
         if (e->state != MUSTER_WORK_ENTRY_FREE && e->record.intent == intent)
             return e;
@@ -55,7 +55,7 @@ static struct muster_work_entry *free_entry(struct muster_work *w)
 
 static bool has_id(const struct muster_work *w, const char *id)
 {
-    for (uint32_t i = 0; i < w->cfg->work_items; i++)
+    for (uint32_t i = 0; i < w->entries_used; i++)
         if (w->entry[i].state != MUSTER_WORK_ENTRY_FREE && strcmp(w->entry[i].record.id, id) == 0)
             return true;
     return false;
@@ -94,6 +94,7 @@ void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struc
         e->restated = e->put = e->granted = false;
         e->late = w->draining;
         e->offer_from = 0;
+        w->entries_used += e == &w->entry[w->entries_used]; /* e was the first free one */
         mark_dirty(w, e);
     }
 }
@@ -226,7 +227,7 @@ void work_journal(struct muster_work *w, muster_time now, struct muster_effects 
     w->batch_tag = work_tag(w, WORK_TAG_JOURNAL);
     w->batch_left = 0;
     w->batch_failed = false;
-    for (uint32_t i = 0; i < w->cfg->work_items && n < MUSTER_WORK_WRITES_MAX; i++) {
+    for (uint32_t i = 0; i < w->entries_used && n < MUSTER_WORK_WRITES_MAX; i++) {
         if (!w->entry[i].dirty)
             continue;
         write_entry(w, &w->entry[i], out);
@@ -308,7 +309,7 @@ void muster_work_disk(struct muster_work *w, struct muster_work_turn *t,
     w->batch_tag = 0;
     if (w->batch_failed)
         w->write_at = muster_time_add(t->now, w->cfg->poll_every);
-    for (uint32_t i = 0; i < w->cfg->work_items; i++) {
+    for (uint32_t i = 0; i < w->entries_used; i++) {
         struct muster_work_entry *e = &w->entry[i];
         if (w->batch_failed)
             entry_not_durable(w, e, t->out);
