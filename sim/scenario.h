@@ -21,8 +21,8 @@ extern "C" {
 #define MUSTER_JUDGED_MAX    128 /* properties of one scenario; a multiple of 64 */
 #define MUSTER_REPLICAS_MAX  4
 #define MUSTER_MASTERS_MAX   5
-#define MUSTER_SELECTOR_MAX  64
-#define MUSTER_BINDINGS_MAX  256 /* names given with `as` */
+#define MUSTER_SELECTOR_MAX  (2 * MUSTER_MEMBERS_MAX) /* names in one list */
+#define MUSTER_BINDINGS_MAX  256                      /* names given with `as` */
 
 /* The endpoints of links: members, instances of Redis, targets and health sources. */
 enum muster_place_kind { MUSTER_AT_MEMBER, MUSTER_AT_STORE, MUSTER_AT_TARGET, MUSTER_AT_HEALTH };
@@ -48,13 +48,14 @@ struct muster_selector {
     enum muster_select_kind kind;
     uint32_t index;
 };
+struct muster_selected {
+    bool is_endpoint; /* true: `endpoint` is set; false: `selector` */
+    struct muster_selector selector;
+    struct muster_endpoint_ref endpoint;
+};
 /* A list of selectors and endpoints: one side of a partition, the subjects of an entry. */
 struct muster_selection {
-    struct {
-        bool is_endpoint; /* true: `endpoint` is set; false: `selector` */
-        struct muster_selector selector;
-        struct muster_endpoint_ref endpoint;
-    } at[MUSTER_SELECTOR_MAX];
+    struct muster_selected *at; /* in the scenario's memory */
     uint32_t count;
 };
 

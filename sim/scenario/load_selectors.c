@@ -162,10 +162,23 @@ static bool add(struct loader *l, const struct muster_doc *node, bool endpoints,
     return false;
 }
 
+struct muster_selection new_selection(struct loader *l, size_t room)
+{
+    return (struct muster_selection){
+        .at = muster_memory_take(&l->memory, room * sizeof(struct muster_selected))};
+}
+
+struct muster_selection selection_of(struct loader *l, struct muster_selector one)
+{
+    struct muster_selection s = new_selection(l, 1);
+    s.at[s.count++].selector = one;
+    return s;
+}
+
 bool load_selection(struct loader *l, const struct muster_doc *node, bool endpoints,
                     struct muster_selection *ret_selection)
 {
-    ret_selection->count = 0;
+    *ret_selection = new_selection(l, node->children > 0 ? node->children : 1);
     if (node->kind == MUSTER_NODE_SCALAR)
         return add(l, node, endpoints, ret_selection);
     if (muster_doc_expect(node, MUSTER_NODE_SEQUENCE, "a node or a list of nodes", l->d) != 0)

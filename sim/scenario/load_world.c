@@ -168,6 +168,7 @@ bool load_link_ends(struct loader *l, const char *name, struct muster_mark mark,
 /* One end: what find_endpoint knows, else a role. */
 static bool find_end(struct loader *l, const char *name, struct muster_selection *ret_end)
 {
+    *ret_end = new_selection(l, 1);
     ret_end->count = 1;
     ret_end->at[0].is_endpoint = find_endpoint(l, name, &ret_end->at[0].endpoint);
     return ret_end->at[0].is_endpoint || find_selector(l, name, &ret_end->at[0].selector);

@@ -150,6 +150,9 @@ bool load_selector(struct loader *l, const struct muster_doc *node,
 /* A selector or a list of them; with `endpoints`, the store, targets and health sources as well. */
 bool load_selection(struct loader *l, const struct muster_doc *node, bool endpoints,
                     struct muster_selection *ret_selection);
+/* An empty selection with room for so many; one with a single selector. */
+struct muster_selection new_selection(struct loader *l, size_t room);
+struct muster_selection selection_of(struct loader *l, struct muster_selector one);
 /* store, store.N, health, health.nX, a target's or a member's name. */
 bool find_endpoint(struct loader *l, const char *name, struct muster_endpoint_ref *ret_endpoint);
 uint32_t find_target(const struct loader *l, const char *name); /* or MUSTER_ANY */

@@ -108,9 +108,8 @@ static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         bool of = e->has_of && e->of.kind == MUSTER_SELECT_NAMED && e->of.index == binding;
-        const struct muster_selector named = {MUSTER_SELECT_NAMED, binding};
-        struct muster_selection one = {.count = 1};
-        one.at[0].selector = named;
+        struct muster_selected named = {.selector = {MUSTER_SELECT_NAMED, binding}};
+        const struct muster_selection one = {&named, 1};
         bool there = selections_overlap(&e->who, &one);
         for (uint32_t j = 0; e->verb == MUSTER_DO_PARTITION && j < e->partition.sides; j++)
             there = there || selections_overlap(&e->partition.side[j], &one);

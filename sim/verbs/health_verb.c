@@ -35,8 +35,7 @@ static uint32_t read_health(struct loader *l, const struct muster_doc *node,
         if (!load_member(l, one, one->key, &member))
             continue;
         e[used] = first;
-        e[used].who.count = 1;
-        e[used].who.at[0].selector = (struct muster_selector){MUSTER_SELECT_MEMBER, member};
+        e[used].who = selection_of(l, (struct muster_selector){MUSTER_SELECT_MEMBER, member});
         add_health_change(l, e->at, e->spread, e->lasts > 0, member, one, &e[used].health.text);
         add_repetitions(l, member, one, &e[used]);
         used++;

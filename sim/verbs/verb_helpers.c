@@ -22,8 +22,7 @@ void take_subjects(struct loader *l, const struct muster_doc *node, const char *
         load_selection(l, named, false, who);
         return;
     }
-    who->count = 1;
-    who->at[0].selector = (struct muster_selector){otherwise, 0};
+    *who = selection_of(l, (struct muster_selector){otherwise, 0});
 }
 
 void take_owners(struct loader *l, const struct muster_doc *node, struct muster_entry *e)
