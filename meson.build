@@ -39,6 +39,23 @@ if host_machine.system() != 'darwin'
   library_args += cc.get_supported_arguments('-fno-semantic-interposition')
 endif
 
+# For core, trace and sim, in which a run spends its time. With `apply` each of them is optimised as
+# a whole by `link_as_whole`, and is machine code after that.
+tuning = get_option('tuning')
+tuned_args = []
+if tuning != 'none' and not cc.has_argument('-fprofile-partial-training')
+  error('tuning needs gcc 10 or later')
+elif tuning == 'count'
+  tuned_args = ['-O2', '-fprofile-generate']
+  add_project_link_arguments('-fprofile-generate', language: 'c')
+elif tuning == 'apply'
+  tuned_args = ['-O2', '-flto', '-fprofile-use', '-fprofile-partial-training',
+    '-Wno-missing-profile']
+  # `true` in place of objcopy: all names stay visible.
+  link_as_whole = [find_program('tools/library.sh'), '@OUTPUT@', find_program('ar'), 'true',
+    cc.cmd_array(), '-flto=auto', '-flinker-output=nolto-rel', '--', '@INPUT@']
+endif
+
 # A parent project gets the library, and the programs only if it asks for them.
 standalone = not meson.is_subproject()
 with_live = (get_option('live').enabled() or
@@ -65,9 +82,9 @@ if not standalone
   subdir_done()
 endif
 subdir('packaging')
+subdir('bench')
 if get_option('tests')
   subdir('examples')
-  subdir('bench')
   if get_option('legacy_wire') # the tests try that wire, too
     subdir('tests')
   endif

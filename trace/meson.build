@@ -4,7 +4,11 @@ xxhash_dep = dependency('libxxhash').partial_dependency(compile_args: true, incl
 trace_lib = static_library('muster-trace',
   files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'words.c', 'write.c'),
   include_directories: root_inc,
-  c_args: [library_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
+  c_args: [library_args, tuned_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])
+if tuning == 'apply'
+  trace_lib = custom_target(input: trace_lib, output: 'libmuster-trace-whole.a',
+    command: link_as_whole)
+endif
 trace_dep = declare_dependency(link_with: trace_lib, include_directories: root_inc,
   dependencies: config_dep)
