@@ -10,7 +10,7 @@
 #include "sim/explore/state_digest.h"
 
 #define STRIDE    24
-#define SLICES    16 /* of the bound; each run looks for an equal state once in each */
+#define SLICES    4  /* of the bound; each run looks for an equal state once in each */
 #define SNAPSHOTS 16 /* the deepest ones are kept, and that of the first state */
 
 struct snapshot {
@@ -209,6 +209,7 @@ static void list_moves(struct muster_walk *k, const struct muster_frame *f)
 static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *t)
 {
     struct muster_walk_counts *counts = k->setup.counts;
+    uint64_t weight = 0; /* since the last digest; it counts unless the next one shows a merge */
     while (find_ready(k)) {
         struct muster_frame f = next_frame(k, t);
         list_moves(k, &f);
@@ -225,11 +226,16 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
         counts->states++;
         counts->depth = t->depth > counts->depth ? t->depth : counts->depth;
         if (f.opens_instant && f.faults == 0)
-            counts->open_weight += weight_at(&k->setup.bound, f.step.at);
+            weight += weight_at(&k->setup.bound, f.step.at);
+        if (f.digest != 0) {
+            counts->open_weight += weight;
+            weight = 0;
+        }
         make_move(k, &t->frame[t->depth - 1]);
     }
     if (k->w->failed)
         return MUSTER_WALK_FAILED;
+    counts->open_weight += weight;
     counts->runs++;
     if (k->setup.at_end)
         k->setup.at_end(k->setup.cookie, k->w);

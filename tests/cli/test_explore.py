@@ -112,6 +112,11 @@ class Findings(Exploring):
             again = self.run_("run", name + "-counterexample.yaml", code=1)
             self.assertIn(guard, again.stdout)
 
+    def test_failure_before_the_bound_is_told_as_such(self):
+        self.assertIn("by itself, before '--from'",
+                      self.explore("speak.yaml", "--from", "10s", code=1).stdout)
+        self.assertNotIn("by itself", self.explore("speak.yaml", code=1).stdout)
+
     def test_process_without_digest_is_told_of(self):
         out = self.explore("calm.yaml", "--until", "3s").stdout
         self.assertIn("states are not merged: the process 'trouble' has no `digest`", out)
@@ -129,7 +134,7 @@ class Continuing(Exploring):
         self.assertEqual(states(self.explore(*words, "-j3").stdout), alone)
 
     def test_stopped_search_goes_on_where_it_was(self):
-        words = [*BOUND, "--faults", "1", "-j1"]
+        words = [*BOUND, "--faults", "1", "-j1", "--no-merge"]
         whole = states(self.explore(*words).stdout)
         words += ["--progress", "p"]
         shares = []
@@ -139,6 +144,15 @@ class Continuing(Exploring):
             shares.append(float(re.search(r"([\d.]+) %, .* more", out).group(1)))
         self.assertTrue(10 < shares[0] < shares[1] < 95, shares)
         self.assertEqual(states(self.explore(*words).stdout), {1: whole[1]})
+
+    def test_stopped_search_keeps_its_table_of_states(self):
+        words = [*BOUND, "--faults", "1", "--progress", "p"]
+        self.explore(*words, "--states", "200", code=2)
+        self.explore(*words)
+        finished = os.path.getsize(self.path("p"))  # it has no trails any more
+        self.explore(*words)
+        self.assertEqual(os.path.getsize(self.path("p")), finished)
+        self.assertGreater(finished, 100 * 16)
 
     def test_exhausted_search_goes_on_with_more_faults(self):
         self.explore(*BOUND, "--progress", "p")

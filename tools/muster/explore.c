@@ -328,6 +328,8 @@ static int report_finding(struct explorer *x)
         printf("\n%s", text);
         return MUSTER_EXIT_IO;
     }
+    if (run.timed && run.failed_at < x->options.bound.from)
+        printf("  the scenario fails by itself, before '--from'\n");
     printf("  %s names the order in %u step%s\n", x->options.output, (unsigned)order->count,
            plural(order->count));
     print_story(x, text, &run);
