@@ -235,10 +235,7 @@ uint32_t muster_check_cluster(const struct muster_world *w, uint32_t process)
 
 static bool brings_store_back(const struct muster_world *w, const struct muster_record *r)
 {
-    const struct muster_scenario *s = muster_world_scenario(w);
-    if (r->ended.entry == s->entry_count) /* a fault of `luck`, which strikes a member */
-        return false;
-    const struct muster_entry *e = &s->timeline[r->ended.entry];
+    const struct muster_entry *e = &muster_world_scenario(w)->timeline[r->ended.entry];
     if (e->verb == MUSTER_DO_CLOCK)
         return e->clock.which == MUSTER_CLOCK_STORE;
     return e->verb == MUSTER_DO_STORE &&

@@ -351,14 +351,17 @@ void load_timeline(struct loader *l, const struct muster_doc *root)
         muster_field_part(muster_scenario_fields, root, "timeline", l->d);
     for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next)
         most += count_entries(one);
-    if (!timeline)
-        return;
     if (most > ENTRIES_MAX) {
         COMPLAIN(l, timeline->mark, "more than %d entries", ENTRIES_MAX);
         return;
     }
-    struct muster_entry *entries = muster_memory_take(&l->memory, (size_t)most * sizeof *entries);
+    struct muster_entry *entries =
+        muster_memory_take(&l->memory, ((size_t)most + 1) * sizeof *entries);
     l->s->timeline = entries;
-    for (const struct muster_doc *one = timeline->first; one; one = one->next)
+    for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next)
         l->s->entry_count += load_entry(l, one, &entries[l->s->entry_count]);
+    /* Records of the faults of `luck` have the index behind the last entry. Properties look their
+     * entry up, and find a fault that strikes a member. */
+    entries[l->s->entry_count] =
+        (struct muster_entry){.text = "luck", .verb = MUSTER_DO_CRASH, .binding = MUSTER_ANY};
 }

@@ -104,10 +104,7 @@ HANDLER_DOES(on_stalled, struct leader, l, l->renewals = 0)
 
 HANDLER(on_fired, void, none)
 {
-    const struct muster_scenario *s = muster_world_scenario(w);
-    const bool is_of_luck = r->fired.entry == s->entry_count;
-    const enum muster_verb_kind verb =
-        is_of_luck ? MUSTER_DO_CRASH : s->timeline[r->fired.entry].verb;
+    const enum muster_verb_kind verb = muster_world_scenario(w)->timeline[r->fired.entry].verb;
     struct cluster *cluster = muster_shared(w);
     cluster->is_disturbed |= verb != MUSTER_DO_PROGRAM && verb != MUSTER_DO_NAME;
 }
