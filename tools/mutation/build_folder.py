@@ -14,6 +14,9 @@ CORE_LIBRARY = 'libmuster-core.a'
 UNIT_SUITES = {'unit', 'fuzz'}  # the latter replays inputs of the parsers
 # A test that links one of these uses real time, disks or servers. It might fail by chance.
 REAL_MACHINE = ('libmuster-live', 'hiredis', 'libuv')
+# Long tests of other code. They reach the core only on their way, and would cost more than all
+# other unit tests together.
+LEFT_OUT = {'document_hostile', 'document_write', 'plan', 'short_memory', 'shrink'}
 # The same in every build. A variable that a change leaves unset has the same value everywhere.
 COMPILE_FLAGS = ['-O1', '-g0', '-ftrivial-auto-var-init=pattern', '-fdiagnostics-color=never']
 
@@ -90,7 +93,8 @@ class BuildFolder:
         for test in self.read('meson-info/intro-tests.json'):
             program = os.path.relpath(test['cmd'][0], self.folder)
             link = ' '.join(self.link_words.get(program, []))
-            if (UNIT_SUITES & {suite.partition(':')[2] for suite in test['suite']}
+            if (test['name'] not in LEFT_OUT
+                    and UNIT_SUITES & {suite.partition(':')[2] for suite in test['suite']}
                     and CORE_LIBRARY in link and not any(name in link for name in REAL_MACHINE)):
                 tests.append(UnitTest(test['name'], program, tuple(test['cmd'][1:]),
                                       Path(test['workdir'] or self.folder),

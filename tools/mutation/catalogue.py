@@ -5,6 +5,7 @@ import dataclasses
 import hashlib
 import itertools
 import pickle
+import signal
 from collections.abc import Iterable
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
@@ -75,7 +76,9 @@ def list_changes(build: BuildFolder, paths: list[str], cache: Path, jobs: int) -
     flags = build.parser_flags()
     key = ' '.join(flags) + digest_files([*(Path(__file__).with_name(name) for name in GENERATORS),
                                           *(build.root / path for path in build.core_headers)])
-    pool = ProcessPoolExecutor(jobs)
+    # Ctrl-C reaches the workers, too, but only this process reacts.
+    pool = ProcessPoolExecutor(jobs, initializer=signal.signal,
+                               initargs=(signal.SIGINT, signal.SIG_IGN))
     try:
         files = [pool.submit(changes_of_file, build.root, path, flags, cache, key)
                  for path in paths]
