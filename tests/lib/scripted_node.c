@@ -32,6 +32,7 @@ struct scripted_node *node_open(const struct node_options *options)
     }
     n->place.names = n->names;
     n->now = NODE_START;
+    n->seed = 42;
     n->scripts_known = true;
     n->health = "system=HEALTHY failed=0 circuit=CLOSED failures_1h=0";
     return n;
@@ -56,7 +57,7 @@ void node_start(struct scripted_node *n, bool bootstrap)
     struct muster_input in = {.kind = MUSTER_IN_START};
     in.start.incarnation_high = NODE_HIGH;
     in.start.incarnation_low = NODE_LOW;
-    in.start.seed = 42;
+    in.start.seed = n->seed;
     in.start.flags = n->flags | (bootstrap ? MUSTER_START_BOOTSTRAP : 0);
     in.data = n->boot ? muster_text_bytes(n->boot) : (struct muster_bytes){NULL, 0};
     node_input(n, &in);

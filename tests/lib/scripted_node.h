@@ -85,6 +85,7 @@ struct scripted_node {
     muster_time now;
     struct muster_effects out; /* of the last input */
 
+    uint64_t seed;  /* of START */
     uint64_t flags; /* of START, beside BOOTSTRAP */
     enum node_answer answer[NODE_KINDS];
     enum node_answer history_sync;

@@ -169,7 +169,9 @@ TEST(answer_of_another_form_is_no_time)
     struct muster_flat_writer w;
     uint64_t time = 7;
     for (uint32_t count = 0; count <= 3; count++) {
-        for (uint32_t words = 0; words <= count && words < 2; words++) {
+        for (uint32_t words = 0; words <= count; words++) {
+            if (count == 2 && words == 2)
+                continue;
             w = muster_flat_writer_in(room, sizeof room);
             muster_flat_array(&w, count);
             for (uint32_t i = 0; i < words; i++)

@@ -227,3 +227,26 @@ TEST_AFTER(set_up, describe_says_what_runs_and_what_does_not)
     assert_string_equal(room, "running=cache_purge subject=n1 intent=1000 attempt=1 mode=SAFE "
                               "vote=SAFE safe_mode=skipped_not_leader durable=0");
 }
+
+TEST_AFTER(set_up, member_votes_by_its_own_health_whatever_was_agreed)
+{
+    struct muster_health own;
+    muster_health_parse(&own,
+                        muster_text_bytes("system=HEALTHY failed=0 circuit=CLOSED failures_1h=0"));
+    const struct muster_sight sight = {&own, subjects, MEMBERS};
+    struct muster_turn t = turn(1, &follower);
+    assert_int_equal(muster_orchestrator_recovery.observe(&r, &t, &sight), MUSTER_MODE_PRIMARY);
+    assert_true(muster_orchestrator_recovery.agreed(&r, &t, MUSTER_MODE_SAFE));
+    assert_int_equal(muster_orchestrator_recovery.observe(&r, &t, &sight), MUSTER_MODE_PRIMARY);
+}
+
+TEST_AFTER(set_up, describe_tells_the_agreed_mode_from_the_own_vote)
+{
+    char room[256];
+    cycle(1, "system=HEALTHY failed=0 circuit=CLOSED failures_1h=0", &follower);
+    struct muster_turn later = turn(2, &follower);
+    assert_true(muster_orchestrator_recovery.agreed(&r, &later, MUSTER_MODE_SAFE));
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_orchestrator_recovery.describe(&r, &t);
+    assert_string_equal(room, "running=none mode=SAFE vote=PRIMARY durable=0");
+}

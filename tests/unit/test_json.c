@@ -189,6 +189,7 @@ TEST(shares_are_exact_to_six_digits)
         {"x", -1},
         {"0.5x", -1},
         {"1.", -1},
+        {"-1e-30", -1},
         {"\"1\"", -1},
     };
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {

@@ -288,6 +288,26 @@ TEST_AFTER(trusting, renewal_that_was_refused_extends_nothing_though_the_record_
     assert_int_equal(l.leader.until, until);
 }
 
+TEST_AFTER(trusting, stall_before_the_release_of_a_former_leader_makes_no_renewal_due)
+{
+    acquire(true);
+    muster_lease_step_down(&l, now, MUSTER_LOST_FENCED, 5 * MUSTER_SECOND, &out);
+    const muster_time release_at = muster_lease_deadline(&l);
+    now += 2 * MUSTER_SECOND;
+    assert_true(release_at > now);
+    muster_lease_stalled(&l, now);
+    assert_int_equal(muster_lease_deadline(&l), release_at);
+}
+
+TEST_AFTER(set_up, acquired_record_wakes_the_voters_before_the_own_promise_is_on_disk)
+{
+    now += 2 * config.lease_ttl;
+    acquire(true);
+    assert_int_equal(l.state, MUSTER_LEASE_CONFIRMING);
+    assert_true(l.voter.writes);
+    assert_true(l.wake);
+}
+
 TEST_AFTER(trusting, after_a_stall_a_new_acknowledgement_is_needed)
 {
     acquire(true);

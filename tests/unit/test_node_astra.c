@@ -117,8 +117,29 @@ TEST_IN(on_legacy_wire, leadership_ends_before_the_lock_can)
                      MUSTER_RESULT_SKIPPED_STORE_LOST);
     answer_all(NODE_NORMAL);
     node_wait(n, S(8));
-    assert_non_null(node_note(n, MUSTER_NOTE_STORE_BACK));
+    assert_int_equal(node_notes(n, MUSTER_NOTE_STORE_BACK), 1);
+    assert_true(node_says(n, "store=answers"));
     assert_true(node_says(n, "lease=leading"));
+}
+
+TEST_IN(on_legacy_wire, refused_writes_open_the_circuit_of_their_own_kind_alone)
+{
+    static const struct {
+        enum muster_astra_ask refused;
+        const char *circuit; /* null: this kind has none */
+    } cases[] = {{MUSTER_ASTRA_ASK_HEALTH, "bulk_health"},
+                 {MUSTER_ASTRA_ASK_STATE, "bulk_state"},
+                 {MUSTER_ASTRA_ASK_VOTE, NULL}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        answer_all(NODE_NORMAL);
+        n->answer[MUSTER_ASTRA_TAG + cases[i].refused] = NODE_REFUSE;
+        node_mark(n);
+        node_start(n, false);
+        node_wait(n, 7 * n->config.heartbeat_every);
+        assert_int_equal(node_notes(n, MUSTER_NOTE_BULK_CIRCUIT), cases[i].circuit != NULL);
+        if (cases[i].circuit)
+            assert_string_equal(node_note(n, MUSTER_NOTE_BULK_CIRCUIT)->text, cases[i].circuit);
+    }
 }
 
 TEST_IN(on_legacy_wire, refused_renewal_is_noted_and_repeated)

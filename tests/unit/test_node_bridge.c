@@ -73,6 +73,20 @@ TEST_IN(bridge, without_a_native_majority_the_lock_is_let_be)
     assert_null(node_note(n, MUSTER_NOTE_ORIGIN_LOCK));
 }
 
+/* After the first epoch the lease alone would campaign: an unfit voter may get its state back. */
+TEST_IN(bridge, lock_is_let_be_beside_an_unfit_voter_after_the_first_epoch_too)
+{
+    strcpy(n->lock, "n3");
+    node_start(n, true);
+    node_wait(n, S(30));
+    n->peer[1].known = 5;
+    n->peer[1].state = 'U';
+    node_wait(n, S(30));
+    n->lock[0] = 0;
+    node_wait(n, S(30));
+    assert_null(node_note(n, MUSTER_NOTE_ORIGIN_LOCK));
+}
+
 TEST_IN(bridge, lock_is_given_back_when_no_majority_promises)
 {
     n->peer[1].votes = false;
@@ -170,6 +184,30 @@ TEST_IN(bridge, wire_is_not_settled_before_the_time_is_told)
     n->answer[MUSTER_ASTRA_TAG + MUSTER_ASTRA_ASK_TIME] = NODE_NORMAL;
     node_wait(n, S(3));
     assert_non_null(node_note(n, MUSTER_NOTE_WIRE_SETTLED));
+}
+
+TEST_IN(bridge, malformed_time_does_not_keep_a_leaving_member_from_clearing_its_old_key)
+{
+    uint8_t room[16];
+    struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
+    muster_flat_array(&w, 0);
+    n->raw = muster_flat_written(&w);
+    n->answer[MUSTER_ASTRA_TAG + MUSTER_ASTRA_ASK_TIME] = NODE_RAW;
+    n->peer[2].up = true;
+    strcpy(n->lock, "n3");
+    node_start(n, true);
+    node_wait(n, S(30));
+    assert_true(node_requests(n, "TIME") > 1);
+    assert_null(node_note(n, MUSTER_NOTE_WIRE_SETTLED));
+    n->peer[1].up = n->peer[2].up = false; /* so that it does not campaign */
+    node_wait(n, S(30));
+    strcpy(n->lock, "n1");
+    strcpy(n->attempt, MUSTER_ASTRA_HANDED);
+    node_wait(n, S(3));
+    assert_string_equal(n->lock, "n1");
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_wait(n, S(10));
+    assert_string_equal(n->lock, "");
 }
 
 TEST_IN(bridge, own_old_key_is_given_back_when_it_is_not_wanted)

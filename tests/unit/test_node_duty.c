@@ -173,6 +173,28 @@ TEST_IN(running, pauses_double_and_then_the_next_voter_that_can_follow_takes_ove
     assert_true(node_says(n, "program=idle failures=0"));
 }
 
+static int last_voter_beside_a_member_without_vote(void **state)
+{
+    n = node_open(
+        &(struct node_options){.index = 2, .members = 4, .voters = 3, .peers_vote = true});
+    configure(true, false);
+    node_start(n, true);
+    node_wait(n, S(30));
+    assert_true(node_says(n, "lease=leading"));
+    return 0;
+}
+
+TEST_IN(last_voter_beside_a_member_without_vote, search_for_a_successor_wraps_around_the_voters)
+{
+    n->peer[0].state = 'D';
+    fail_and_wait(S(1));
+    fail_and_wait(S(2));
+    fail_and_wait(S(4));
+    end_program(MUSTER_END_EXITED);
+    node_wait(n, 2 * NODE_ROUND_TRIP);
+    assert_non_null(strstr(n->leader, " n2"));
+}
+
 TEST_IN(running_alone, pauses_grow_to_a_minute_where_nobody_can_take_over)
 {
     for (muster_dur pause = S(1); pause <= S(32); pause *= 2)

@@ -42,6 +42,16 @@ TEST_IN(alone, leads_as_soon_as_its_epoch_is_on_disk)
     assert_int_equal(slot_epoch(), 1);
 }
 
+TEST_IN(alone, own_vote_is_noted_once_as_the_decision)
+{
+    node_start(n, false);
+    node_wait(n, S(60));
+    assert_int_equal(node_notes(n, MUSTER_NOTE_CONSENSUS), 1);
+    const struct muster_effect *e = &node_note(n, MUSTER_NOTE_CONSENSUS)->effect;
+    assert_int_equal(e->arg[0], 1); /* the epoch */
+    assert_int_equal(e->arg[2], MUSTER_OUTCOME_DECIDED);
+}
+
 TEST_IN(alone, asks_no_store_for_anything)
 {
     node_start(n, false);
@@ -60,6 +70,20 @@ TEST_IN(alone, every_life_takes_a_higher_epoch)
         n->now += S(1);
     }
     assert_int_equal(node_notes(n, MUSTER_NOTE_BOOTSTRAPPED), 1);
+}
+
+TEST_IN(alone, life_after_a_lost_disk_has_the_same_epoch_but_another_attempt)
+{
+    struct muster_effect elected[2];
+    for (int life = 0; life < 2; life++) {
+        n->disk_size = 0;
+        n->seed += UINT64_C(1) << 32;
+        node_start(n, false);
+        node_wait(n, S(1));
+        elected[life] = node_note(n, MUSTER_NOTE_LEADER_ELECTED)->effect;
+    }
+    assert_int_equal(elected[0].arg[0], elected[1].arg[0]);
+    assert_int_not_equal(elected[0].arg[1], elected[1].arg[1]);
 }
 
 TEST_IN(alone, damaged_or_foreign_state_is_not_no_state)

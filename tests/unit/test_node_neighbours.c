@@ -118,3 +118,32 @@ TEST_IN(joined, lease_of_an_old_leader_is_measured_by_the_ttl_of_its_record)
     follow_old_leader(15000);
     assert_true(publishes_old_lease());
 }
+
+TEST_IN(joined, lease_that_may_equal_the_old_leaders_is_asked_for_at_its_least)
+{
+    follow_old_leader(14500); /* and up to a poll more, so the own 15 s lie within */
+    n->leader[0] = 0;
+    node_wait(n, S(40));
+    uint64_t attempt = node_note(n, MUSTER_NOTE_CAMPAIGN)->effect.arg[1];
+    assert_in_range(muster_attempt_length(attempt), 1, 14500 * MUSTER_MILLISECOND);
+}
+
+static const char *n3_trusts_the_store(const struct scripted_node *node, uint32_t voter)
+{
+    static const char *const settings[] = {
+        "", "M 00000000000000650000000000000001 lease_ttl=15000 longest=15000",
+        LIFE " authority=store"};
+    return settings[voter];
+}
+
+TEST_IN(set_up, silent_voter_with_another_authority_counts_for_a_vote_ttl_from_the_start)
+{
+    n->flags = MUSTER_START_SETTINGS;
+    n->settings_of = n3_trusts_the_store;
+    n->peer[2].up = false;
+    node_start(n, true);
+    node_wait(n, n->config.vote_ttl);
+    assert_null(node_note(n, MUSTER_NOTE_CAMPAIGN));
+    node_wait(n, S(10));
+    assert_non_null(node_note(n, MUSTER_NOTE_CAMPAIGN));
+}

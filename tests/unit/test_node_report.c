@@ -3,6 +3,8 @@
 #include "core/node/node_report.h"
 #include "tests/lib/node_fixture.h"
 
+#include <string.h>
+
 static struct muster_node_report report;
 
 static const struct muster_node_report *report_at(muster_time now)
@@ -92,4 +94,24 @@ TEST_IN(set_up, an_orchestrator_from_outside_is_not_looked_into)
     node_start(n, true);
     assert_int_equal(report_at(n->now)->recovery.action_count, 0);
     assert_int_equal(report.member_count, 3);
+}
+
+TEST_IN(set_up, votes_of_the_largest_electorate_stay_within_their_report)
+{
+    static const char *const names[MUSTER_VOTERS_MAX] = {"a", "b", "c", "d", "e", "f", "g", "h",
+                                                         "i", "j", "k", "l", "m", "n", "o"};
+    struct {
+        struct muster_vote_report votes;
+        uint8_t behind[sizeof(struct muster_reported_vote)];
+    } guarded;
+    n->place = (struct muster_place){.count = MUSTER_VOTERS_MAX,
+                                     .voters = MUSTER_VOTERS_MAX,
+                                     .names = names};
+    node_start(n, true);
+    memset(&guarded, 0xa5, sizeof guarded);
+    muster_node_report_votes(n->node, NULL, n->now, &guarded.votes);
+    assert_true(guarded.votes.of[0].counts);
+    assert_false(guarded.votes.of[MUSTER_VOTERS_MAX - 1].counts);
+    for (size_t i = 0; i < sizeof guarded.behind; i++)
+        assert_int_equal(guarded.behind[i], 0xa5);
 }

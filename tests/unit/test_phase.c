@@ -417,3 +417,12 @@ TEST(handler_decides_by_the_phase_it_is_in)
     assert_int_equal(d.phase, SAFE_MODE);
     assert_int_equal(d.decision, MUSTER_DECISION_LOG_ONLY);
 }
+
+TEST(rule_behind_the_count_is_not_asked)
+{
+    config_init();
+    rule(NOMINAL_OPS, "always", "ENTER_SAFE_MODE", "");
+    assert_int_equal(decide(NOMINAL_OPS, facts(700000, 900000)).cause, MUSTER_PHASE_BY_RULE);
+    cfg.rule_count--;
+    assert_int_not_equal(decide(NOMINAL_OPS, facts(700000, 900000)).cause, MUSTER_PHASE_BY_RULE);
+}

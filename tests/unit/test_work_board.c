@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The board of work items: who looks at it when, scripts, errors; and doing without one. */
+#include "core/work/work_board.h"
 #include "tests/lib/work_fixture.h"
 
 /* ---- the board ---- */
@@ -86,6 +87,24 @@ TEST_IN(open_bench, error_is_answered_at_the_own_pace)
     b->store = STORE_WELL;
     wait_for(b->config.poll_every);
     assert_true(begins(shown("a"), "O 0 "));
+}
+
+TEST_IN(open_bench, one_change_more_than_a_request_takes_needs_a_second_request)
+{
+    char id[2] = "a", rest[64];
+    for (uint32_t i = 0; i < MEMBERS; i++)
+        b->member[i].live = i == 2;
+    for (uint32_t i = 0; i <= MUSTER_WORK_CHANGES_MAX; i++, id[0]++) {
+        snprintf(rest, sizeof rest, "n2 n %s cache_purge", id);
+        put(id, text_with_intent("O 4 0 0 - 0 0", MUSTER_WORK_INTENTS | (i + 1), rest));
+    }
+    b->standing.leads = true;
+    uint32_t calls = b->calls;
+    wait_for(b->config.poll_every);
+    wait_for(b->config.poll_every);
+    for (uint32_t i = 0; i < b->records; i++)
+        assert_true(begins(b->board[i].text, "A "));
+    assert_int_equal(b->calls, calls + 2);
 }
 
 TEST_IN(open_bench, malformed_records_on_the_board_are_ignored)
