@@ -31,7 +31,7 @@ void steering_begin(struct muster_world *w, muster_time at)
 static const struct event *event_of(const struct muster_world *w, struct muster_queue_entry entry)
 {
     const uint32_t slot = muster_queue_slot(entry);
-    return slot & MUSTER_QUEUE_TIMER ? NULL : &w->pool.event[slot];
+    return (slot & MUSTER_QUEUE_TIMER) ? NULL : &w->pool.event[slot];
 }
 
 static enum muster_step_kind kind_of_input(const struct event *e)
