@@ -9,7 +9,7 @@
 #include "tests/lib/faulty_io.h"
 #include "tests/lib/scratch.h"
 
-#define ANSWERS_MAX 256
+#define ANSWERS_MAX (2 * MUSTER_EFFECTS_MAX)
 
 struct answer {
     uint64_t tag, operation, file;
