@@ -58,7 +58,9 @@ static muster_time calm_since(const struct muster_world *w)
 
 HANDLER(on_fired, void, own)
 {
-    const uint32_t verb = muster_world_scenario(w)->timeline[r->fired.entry].verb;
+    const struct muster_scenario *s = muster_world_scenario(w);
+    const bool is_of_luck = r->fired.entry >= s->entry_count; /* a fault that no entry names */
+    const uint32_t verb = is_of_luck ? MUSTER_DO_CRASH : s->timeline[r->fired.entry].verb;
     const bool is_word = verb == MUSTER_DO_ANOMALY || verb == MUSTER_DO_TRIGGER ||
                          verb == MUSTER_DO_ACKNOWLEDGE || verb == MUSTER_DO_STEP_DOWN ||
                          verb == MUSTER_DO_SWITCHOVER;
