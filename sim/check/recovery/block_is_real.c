@@ -247,6 +247,9 @@ HANDLER(on_health_set, struct process, p)
     forget_subject(w, r->process);
 }
 
+/* A follower does not look at the faults of others. When it leads again, they are new to it. */
+HANDLER_DOES(on_lost_lead, struct process, p, memset(p->until, 0, sizeof p->until))
+
 HANDLER(on_clock, struct process, p)
 {
     if (p) /* else the clock is that of the store */
@@ -259,6 +262,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_SKIPPED), on_skipped},
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEDGER_INHERITED), on_inherited},
+    {NOTE(LEADER_LOST), on_lost_lead},
     {NOTE(JOINED), on_seen_anew},
     {NOTE(HEALTH), on_seen_anew},
     {INPUT(COMMAND), on_command},
