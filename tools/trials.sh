@@ -80,6 +80,9 @@ bare_root() {
     mkdir -p "$2"
     as_root tar -C "$2" -xpf "$work/$1.tar"
     as_root cp /etc/resolv.conf /etc/hosts "$2/etc/"
+    # It reaches npm as this machine does, which may be through a proxy with a CA of its own.
+    [ ! -d /usr/local/share/ca-certificates ] ||
+        as_root cp -RL /usr/local/share/ca-certificates "$2/usr/local/share/"
     # Packages start no services in it, and do not wait for the disk.
     printf '#!/bin/sh\nexit 101\n' | as_root install /dev/stdin "$2/usr/sbin/policy-rc.d"
     echo force-unsafe-io | as_root install -m 644 /dev/stdin "$2/etc/dpkg/dpkg.cfg.d/unsafe-io"
