@@ -57,7 +57,7 @@ static void ledger_found(struct muster_replication *h, muster_time now,
         h->known = one;
         h->publish = true;
     } else if (h->known.version.epoch == 0) {
-        h->known.damaged = v->sequence[0] == 0 && v->damaged > 0;
+        h->known.damaged = v->sequence[0] == 0 && v->damaged > 0 && !v->is_cut_short;
     }
 }
 
