@@ -112,14 +112,25 @@ static muster_time leaderless_since(const struct muster_world *w, uint32_t elect
     return since;
 }
 
+/* A member that has not measured the lease of version 0.1.0 cannot count the votes of that version.
+ * Its attempt is in vain, and an old member leads after it. */
+static muster_dur attempt_in_vain(const struct muster_world *w, const struct muster_config *c)
+{
+    uint32_t old = 0;
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        old += muster_check_config_of(w, p)->release_0_1;
+    bool is_mixed = old > 0 && old < muster_world_members(w);
+    return is_mixed ? muster_check_with_drift(c, c->confirm_timeout) : 0;
+}
+
 static void judge_failover(struct muster_world *w, uint32_t elected)
 {
     const struct muster_config *c = muster_check_slowest_config(w);
     muster_time now = muster_world_now(w);
     if (!c || !muster_check_agrees(w))
         return;
-    muster_dur bound =
-        muster_check_failover_bound(c) + ((const struct state *)muster_shared(w))->set_back;
+    muster_dur bound = muster_check_failover_bound(c) + attempt_in_vain(w, c) +
+                       ((const struct state *)muster_shared(w))->set_back;
     muster_time from = muster_time_max(muster_world_calm_since(w), electable_since(w, c));
     if (muster_time_add(from, bound) > now)
         return;
