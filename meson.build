@@ -51,9 +51,8 @@ elif tuning == 'count'
 elif tuning == 'apply'
   tuned_args = ['-O2', '-flto', '-fprofile-use', '-fprofile-partial-training',
     '-Wno-missing-profile']
-  # `true` in place of objcopy: all names stay visible.
-  link_as_whole = [find_program('tools/library.sh'), '@OUTPUT@', find_program('ar'), 'true',
-    cc.cmd_array(), '-flto=auto', '-flinker-output=nolto-rel', '--', '@INPUT@']
+  link_as_whole = [find_program('tools/link-whole.sh'), '@OUTPUT@', '@INPUT@', find_program('ar'),
+    find_program('objcopy'), cc.cmd_array()]
 endif
 
 # A parent project gets the library, and the programs only if it asks for them.
