@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The whole world at work: a scenario run again and again, with all its checks.
  *   world run SCENARIO SECONDS        events a second, times real time, runs a second
- *   world trace SCENARIO RUNS FILE    the same runs with and without a trace on disk
+ *   world trace SCENARIO FILE         one run that writes its trace
  *   world snapshot SCENARIO TIMES     microseconds of a snapshot, and of a restore */
 #include "bench/same_work.h"
 #include "sim/trace/trace.h"
@@ -64,20 +64,17 @@ static void repeat(const struct muster_scenario *s, double seconds)
            simulated / used, hash);
 }
 
-static double traced(const struct muster_scenario *s, uint64_t runs, const char *path)
+static void write_trace(const struct muster_scenario *s, const char *path)
 {
-    double start = work_seconds();
-    for (uint64_t seed = 1; seed <= runs; seed++) {
-        struct muster_verdict v;
-        struct muster_world *w = create(s, seed);
-        struct muster_trace_writer *t = path ? muster_trace_create(path, s, seed) : NULL;
-        if (t)
-            muster_world_sink(w, muster_trace_record, t);
-        finish(w, &v);
-        if (path && (!t || muster_trace_close(t, &v) != 0))
-            exit(74);
-    }
-    return work_seconds() - start;
+    struct muster_verdict v;
+    struct muster_world *w = create(s, 1);
+    struct muster_trace_writer *t = muster_trace_create(path, s, 1);
+    if (!t)
+        exit(74);
+    muster_world_sink(w, muster_trace_record, t);
+    finish(w, &v);
+    if (muster_trace_close(t, &v) != 0)
+        exit(74);
 }
 
 static void snapshot(const struct muster_scenario *s, uint64_t times)
@@ -103,18 +100,15 @@ static void snapshot(const struct muster_scenario *s, uint64_t times)
 int main(int argc, char **argv)
 {
     if (argc < 4 || muster_arena_map(&arena, ARENA, NULL) != 0) {
-        fprintf(stderr, "usage: world run SCENARIO SECONDS | trace SCENARIO RUNS FILE | "
+        fprintf(stderr, "usage: world run SCENARIO SECONDS | trace SCENARIO FILE | "
                         "snapshot SCENARIO TIMES\n");
         return 64;
     }
     const struct muster_scenario *s = load(argv[2]);
     if (strcmp(argv[1], "run") == 0) {
         repeat(s, strtod(argv[3], NULL));
-    } else if (strcmp(argv[1], "trace") == 0 && argc == 5) {
-        uint64_t runs = strtoull(argv[3], NULL, 10);
-        double without = traced(s, runs, NULL), with = traced(s, runs, argv[4]);
-        printf("bench=trace without_s=%.6f with_s=%.6f ratio=%.2f\n", without, with,
-               with / without);
+    } else if (strcmp(argv[1], "trace") == 0) {
+        write_trace(s, argv[3]);
     } else if (strcmp(argv[1], "snapshot") == 0) {
         snapshot(s, strtoull(argv[3], NULL, 10));
     } else {

@@ -87,7 +87,7 @@ static inline void work_fill(uint8_t payload[WORK_PAYLOAD], uint64_t k)
 static inline double work_seconds(void)
 {
     struct timespec t;
-    clock_gettime(CLOCK_MONOTONIC, &t);
+    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &t);
     return (double)t.tv_sec + (double)t.tv_nsec * 1e-9;
 }
 
