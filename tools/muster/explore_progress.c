@@ -5,6 +5,7 @@
  * structs as they are in memory, because only the program that wrote it may read it. */
 #include "tools/muster/explore_progress.h"
 
+#include "core/base/crc32c.h"
 #include "tools/muster/options.h"
 
 #include <errno.h>
@@ -69,7 +70,8 @@ static void hash_program(XXH64_state_t *sum)
 {
     char block[65536];
     FILE *program = fopen("/proc/self/exe", "rbe");
-    XXH64_update(sum, MUSTER_VERSION, strlen(MUSTER_VERSION));
+    static const char version[64] = MUSTER_VERSION;
+    XXH64_update(sum, version, sizeof version);
     if (!program)
         return;
     for (size_t n; (n = fread(block, 1, sizeof block, program)) > 0;)
@@ -100,12 +102,12 @@ struct head {
 
 struct checked_file {
     FILE *file;
-    XXH64_state_t sum;
+    uint32_t sum;
 };
 
 static void put(struct checked_file *f, const void *data, size_t size)
 {
-    XXH64_update(&f->sum, data, size);
+    f->sum = muster_crc32c(f->sum, data, size);
     fwrite(data, 1, size, f->file);
 }
 
@@ -113,7 +115,7 @@ static bool get(struct checked_file *f, void *data, size_t size)
 {
     if (fread(data, 1, size, f->file) != size)
         return false;
-    XXH64_update(&f->sum, data, size);
+    f->sum = muster_crc32c(f->sum, data, size);
     return true;
 }
 
@@ -121,7 +123,6 @@ static void put_all(struct checked_file *f, const struct muster_exploration *x, 
 {
     const struct head head = {MAGIC, identity, x->trail_count, x->seen ? x->seen->count : 0,
                               x->totals};
-    XXH64_reset(&f->sum, 0);
     put(f, &head, sizeof head);
     for (size_t i = 0; i < x->trail_count; i++)
         put(f, x->trail[i], muster_trail_size(x->trail[i]->depth));
@@ -130,7 +131,7 @@ static void put_all(struct checked_file *f, const struct muster_exploration *x, 
         if (entry[0] != 0)
             put(f, entry, sizeof entry);
     }
-    const uint64_t sum = XXH64_digest(&f->sum);
+    const uint64_t sum = f->sum;
     put(f, &sum, sizeof sum);
 }
 
@@ -181,7 +182,7 @@ static bool get_rest(struct checked_file *f, const struct head *head, struct mus
             return false;
         muster_seen_put(x->seen, entry[0], entry[1]);
     }
-    const uint64_t expected = XXH64_digest(&f->sum);
+    const uint64_t expected = f->sum;
     x->totals = head->totals;
     return get(f, &sum, sizeof sum) && sum == expected;
 }
@@ -197,7 +198,6 @@ int muster_exploration_load(struct muster_exploration *x, uint64_t identity, con
         muster_options_say("cannot read '%s': %s", path, strerror(errno));
         return MUSTER_EXIT_IO;
     }
-    XXH64_reset(&f.sum, 0);
     if (!get(&f, &head, sizeof head) || memcmp(head.magic, MAGIC, sizeof MAGIC) != 0)
         wrong = "was not written by 'muster explore'; name another file";
     else if (head.identity != identity)
