@@ -19,14 +19,14 @@ RENEW = """if redis.call("GET", KEYS[1]) ~= ARGV[1] then return 0 end
            return redis.call("EXPIRE", KEYS[1], ARGV[2])"""
 
 
-def lead(store: "redis.Redis[bytes]", me: str) -> None:
+def lead(store: redis.Redis, me: str) -> None:
     print("became leader")
     try:
         while True:
             for _ in range(TTL // 3):
                 print(f"job {int(time.time())} done")
                 time.sleep(1)
-            if not store.eval(RENEW, 1, KEY, me, TTL):
+            if not store.eval(RENEW, 1, KEY, me, str(TTL)):
                 print("lost the lock: it is no longer ours")
                 return
     except redis.RedisError as error:
@@ -38,7 +38,7 @@ def main() -> None:
     me = os.environ["MUSTER_NODE"]
     while True:
         try:
-            if store.eval(ACQUIRE, 2, KEY, "app:in-use", me, TTL):
+            if store.eval(ACQUIRE, 2, KEY, "app:in-use", me, str(TTL)):
                 lead(store, me)
         except redis.RedisError as error:
             print(f"redis: {error}")
