@@ -75,7 +75,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     switch (i) {
     case OPT_NODES:
         if (!muster_options_number(value, 1, MUSTER_MEMBERS_MAX, &number))
-            return muster_options_invalid(o, i, value, "expected 1 to 64");
+            return muster_options_invalid(o, i, value, "expected 1 to 256");
         r->nodes = (uint32_t)number;
         return 0;
     case OPT_SEEDS:
