@@ -105,7 +105,7 @@ static void load_tls(struct muster_store_tls_config *tls, const struct muster_do
         return;
     *tls = (struct muster_store_tls_config){.on = true};
     if (muster_doc_is_null(node)) {
-        muster_refuse(d, node->key_mark, "'tls' has no value; write true, false or its files");
+        muster_refuse(d, node->key_mark, "'tls' has no value; write true or false, or its files");
         return;
     }
     if (node->kind == MUSTER_NODE_SCALAR) {
