@@ -14,7 +14,7 @@
 
 #define MUSTER_SEEN_SPAN_MAX (72 * 3600 * MUSTER_SECOND) /* the most time that can be left */
 
-/* What is left of a bound. */
+/* The part of its bound that a search may still use up from a state. */
 struct muster_allowance {
     muster_dur span;
     uint8_t faults, late;

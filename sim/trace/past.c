@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the records so far tell about a process: see past.h. */
+/* The past of a process in a trace: see past.h. */
 #include "core/banned.h"
 
 #include "sim/trace/past.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the records up to a position tell about a process, beside its own state. It is brought up to
- * date record by record, so that nobody has to search a long trace for it. Records are named by
- * their numbers; 0: there is none. */
+/* The past of a process up to a position in a trace, beside its own state. The player updates it
+ * record by record, and so need not search a long trace for it. Records are named by their numbers;
+ * 0: there is none. */
 #ifndef MUSTER_SIM_TRACE_PAST_H
 #define MUSTER_SIM_TRACE_PAST_H
 

@@ -53,7 +53,7 @@ int muster_player_renew(struct muster_player *x, struct muster_divergence *diver
 size_t muster_player_position(const struct muster_player *x);
 /* The run hash of the records before the position. */
 uint64_t muster_player_hash(const struct muster_player *x);
-/* What these records tell about a process. Valid until the position changes. */
+/* The past of a process up to the position. Valid until the position changes. */
 const struct muster_process_past *muster_player_past(const struct muster_player *x,
                                                      uint32_t process);
 /* The number of the record at which an entry of the timeline last fired; 0: it has not, or its

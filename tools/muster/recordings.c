@@ -103,7 +103,7 @@ static int write_joined(FILE *out, struct muster_trace *const *recordings, size_
     struct muster_trace_writer *w = muster_trace_rewrite(recordings[0], &output, true);
     if (!w)
         muster_memory_short();
-    /* Nobody judges a recording, however its members ended. */
+    /* A recording gets no verdict, however its members ended. */
     struct muster_trace_end end = {.verdict = "recorded"};
     struct part *parts = muster_memory_need(count * sizeof *parts), *next;
     const muster_time zero = find_beginning(recordings[0]);
