@@ -390,12 +390,22 @@ static void play(struct muster_world *w)
     }
 }
 
+/* A promise can rise only if there was a second election. */
+static bool must_be_judged(const struct muster_world *w, size_t property)
+{
+    size_t elections = 0;
+    for (size_t i = 0; i < w->count; i++)
+        elections += w->moment[i].r.kind == NOTE(LEADER_ELECTED);
+    return judged[property].property == &muster_check_promise_only_rises ? elections > 1
+                                                                         : judged[property].must;
+}
+
 static int sum_up(const struct muster_world *w)
 {
     int code = 0;
     for (size_t i = 0; i < JUDGED; i++) {
         const struct use *u = &w->use[i];
-        bool missing = judged[i].must && u->judged == 0;
+        bool missing = must_be_judged(w, i) && u->judged == 0;
         printf("%-9s  %-22s judged %llu times\n",
                u->violated ? "violated"
                : missing   ? "NOT TRIED"
