@@ -84,6 +84,14 @@ packages_need() {
     rm -f "$log"
 }
 
+# Install what the package.json in the current folder names. Only errors are shown.
+npm_install() {
+    npm install --loglevel=error --prefer-offline --no-package-lock --no-audit --no-fund \
+        --ignore-scripts >/dev/null && return
+    say "could not install the packages of $PWD/package.json"
+    exit $UNAVAILABLE
+}
+
 # While a process runs, show how far it is: the last "[12/400]" in its log. A terminal gets one line
 # that changes, a file or a pipe a new line every 15 s.
 show_progress() {

@@ -83,6 +83,7 @@ bare_root() {
     # It reaches npm as this machine does, which may be through a proxy with a CA of its own.
     [ ! -d /usr/local/share/ca-certificates ] ||
         as_root cp -RL /usr/local/share/ca-certificates "$2/usr/local/share/"
+    [ ! -x "$2/usr/sbin/update-ca-certificates" ] || in_root "$2" update-ca-certificates
     # Packages start no services in it, and do not wait for the disk.
     printf '#!/bin/sh\nexit 101\n' | as_root install /dev/stdin "$2/usr/sbin/policy-rc.d"
     echo force-unsafe-io | as_root install -m 644 /dev/stdin "$2/etc/dpkg/dpkg.cfg.d/unsafe-io"
