@@ -214,11 +214,13 @@ static void measure_old_lease(struct muster_redis_coordinator *c, bool has_leade
     const struct muster_leader_record *r = &c->leader;
     bool is_old = has_leader && !r->released && muster_attempt_length(r->pair.attempt) == 0;
     bool same = is_old && muster_pair_equal(r->pair, c->settings.ttl.pair);
-    if (c->settings.ttl.seen.most > 0 && same)
+    /* A store that has lost its last writes shows an earlier record, whose TTL has run for long. */
+    bool is_earlier = same && r->counter < c->settings.ttl.counter;
+    if (c->settings.ttl.seen.most > 0 && same && !is_earlier)
         (void)muster_old_lease_measured(old, c->settings.ttl.seen);
     c->settings.ttl.seen = (struct muster_old_lease){0, 0};
     bool changed = is_old && (!same || r->counter != c->settings.ttl.counter);
-    if (changed && c->settings.ttl.polled > 0) {
+    if (changed && !is_earlier && c->settings.ttl.polled > 0) {
         c->settings.ttl.ask = true;
         c->settings.ttl.since = c->settings.ttl.polled;
     }

@@ -33,16 +33,25 @@ muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt
     return most > own ? most : own;
 }
 
+/* A shorter lease ends before its renewal is confirmed: that takes a poll of the voters, one of the
+ * leader, and their requests. */
+static muster_dur shortest_usable_length(const struct muster_config *c)
+{
+    return c->margin + c->renew_every + 2 * c->poll_every + c->request_timeout;
+}
+
 /* If the own lease_ttl equals that of the old members, ask for the least that theirs can be. Then
  * their votes count, and this member can go back to version 0.1.0. The measurements of several
- * members differ a little, so round down. */
+ * members differ a little, so round down. If that least is too short to lead with, do without their
+ * votes: an old member leads instead, and is measured again. */
 muster_dur lease_own_length(const struct muster_lease *l)
 {
     muster_dur own = l->cfg->lease_ttl;
     bool is_theirs =
         l->shares_settings && own > l->others.old_lease.least && own <= l->others.old_lease.most;
     muster_dur rounded = l->others.old_lease.least - l->others.old_lease.least % (own / STEPS);
-    return is_theirs ? rounded - rounded % MUSTER_ATTEMPT_UNIT : own;
+    rounded -= rounded % MUSTER_ATTEMPT_UNIT;
+    return is_theirs && rounded >= shortest_usable_length(l->cfg) ? rounded : own;
 }
 
 bool lease_is_awaited(const struct muster_lease *l, const struct muster_lease_view *v,
