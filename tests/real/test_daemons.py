@@ -8,9 +8,8 @@ from real_case import ROOT, RealCase
 # Each lasts a minute at most, and leaves a busy machine some seconds to spare.
 # None depends on which request of a member a fault hits: real daemons keep their own rhythm.
 TEN = ("lease/lost-first-ack", "lease/acquire-refused", "lease/cold-start",
-       "operator/pause-refused", "operator/resume-without-a-pause",
-       "orders/dry-run-handed-on-ends", "recovery/default-target",
-       "stock/handover", "stock/forgetful-store", "stock/lost-disk")
+       "operator/pause-refused", "orders/dry-run-handed-on-ends", "recovery/default-target",
+       "recovery/why-not-said-anew", "stock/handover", "stock/forgetful-store", "stock/lost-disk")
 QUICK = {"lease_ttl": "3s", "poll_interval": "1s"}
 
 
