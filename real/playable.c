@@ -200,7 +200,7 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
 {
     if (!service_config_of(s) && s->process != &muster_process_node)
         return "its members exist only in the simulator";
-    if (s->luck_count > 0)
+    if (s->luck_count > 0 || s->change_count > 0)
         return "only the simulator can order events as `luck` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))
         return server_clock;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The section `luck` of a scenario: spans of time in which the file decides what the seed decides
- * otherwise.
+/* The section `luck` of a scenario: instants from which another seed decides, and spans of time in
+ * which the file decides what the seed decides otherwise.
  *
  * In such a span every latency takes its least value, no datagram is lost, duplicated or reordered
  * by chance, and the events of an instant happen in their usual order. A list of steps says where
@@ -61,6 +61,14 @@ struct muster_luck {
     const struct muster_luck_step *step; /* ordered by time */
     const struct muster_mark *mark;      /* of each step */
     uint32_t step_count;
+};
+
+/* From an instant on, the world draws from a seed that is made of the one so far and this one. What
+ * has been drawn stays: a packet on its way, or a member's own generator. `muster fuzz` writes such
+ * changes where it branches. */
+struct muster_luck_change {
+    muster_time at; /* later than 0 */
+    uint64_t seed;
 };
 
 #endif

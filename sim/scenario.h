@@ -452,6 +452,8 @@ struct muster_scenario {
 
     const struct muster_luck *luck; /* sim/luck.h; ordered by time */
     uint32_t luck_count;
+    const struct muster_luck_change *changes; /* of luck; likewise */
+    uint32_t change_count;
 };
 
 /* The keys of a scenario file. */

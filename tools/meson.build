@@ -1,5 +1,6 @@
 # The command line as a library, for programs with processes of their own, and ours.
 stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'changed-authority',
+  'hour-and-a-half', 'lone-member', 'quiet-day', 'slow-work',
   'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store', 'forgotten-lease',
   'founding', 'handover', 'joining-voter', 'leaving-voter',
   'limits', 'long-actions', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders',
@@ -30,7 +31,8 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/run_scenario.c', 'muster/schema.c', 'muster/schema_json.c', 'muster/schema_page.c',
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
-    'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/outside_state.c',
+    'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/fuzz_world.c',
+    'muster/outside_state.c',
     'muster/temporary_file.c', 'muster/trace_file.c', 'muster/watchdog.c'),
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])

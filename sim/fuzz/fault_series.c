@@ -362,13 +362,66 @@ static void draw_unnoticed(struct muster_plan *p, const struct muster_plan_frame
     add_entry(p, MUSTER_FAULT_STORE_DEMOTE, at, 0, "store: demote");
 }
 
+/* A disk refuses a sync, and its machine loses power before the next one. */
+static void draw_unsynced(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r)
+{
+    const char *who = draw_member(f, r);
+    if (!has_room(p, MUSTER_FAULT_BIT(DISK_ERROR) | MUSTER_FAULT_BIT(CRASH), 2))
+        return;
+    struct muster_plan_entry *error =
+        add_entry(p, MUSTER_FAULT_DISK_ERROR, draw_time(p, r), draw_stay(f, p->pace, p->pace, r),
+                  "disk: error, on: %s", who);
+    struct muster_plan_entry *dark =
+        add_entry(p, MUSTER_FAULT_CRASH, error->at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
+                  "crash: %s", who);
+    error->event = dark->event = MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK;
+    dark->own = true;
+    dark->then = draw_length(r, MUSTER_MILLISECOND, p->pace / 4 + MUSTER_MILLISECOND);
+}
+
+/* All disks fill up while an action runs, so that its record finds no room in the history. */
+static void draw_unrecorded(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    if (!is_everybody(f) || !has_room(p, MUSTER_FAULT_BIT(DISK_FULL), 1))
+        return;
+    const muster_time at = draw_time(p, r);
+    add_entry(p, MUSTER_FAULT_DISK_FULL, at, draw_stay(f, p->pace, 12 * p->pace, r),
+              "disk: full, on: all")
+        ->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED;
+}
+
+/* A member dies as it begins a work item, and meanwhile another one restarts, which may have
+ * submitted the item. */
+static void draw_orphaned(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r)
+{
+    const char *assignee = draw_member(f, r);
+    const char *submitter = draw_member(f, r);
+    if (f->items == 0 || !has_room(p, MUSTER_FAULT_BIT(CRASH), 2))
+        return;
+    const muster_time at = draw_time(p, r);
+    struct muster_plan_entry *dead =
+        add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 4 * p->pace, 16 * p->pace, r),
+                  "crash: %s", assignee);
+    dead->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_WORK_STARTED;
+    dead->own = true;
+    struct muster_plan_entry *back =
+        add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
+                  "crash: %s", submitter);
+    back->event = MUSTER_EVENT_CRASH;
+    back->then = draw_length(r, MUSTER_MILLISECOND, 4 * p->pace);
+}
+
 void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
 {
     static void (*const series[])(struct muster_plan *, const struct muster_plan_frame *,
                                   struct muster_random *) = {
-        draw_alone,  draw_words,      draw_twice, draw_frozen,   draw_held,
-        draw_behind, draw_forgotten,  draw_left,  draw_named,    draw_slept,
-        draw_unread, draw_unreleased, draw_past,  draw_unnoticed};
+        draw_alone,      draw_words,      draw_twice, draw_frozen,    draw_held,
+        draw_behind,     draw_forgotten,  draw_left,  draw_named,     draw_slept,
+        draw_unread,     draw_unreleased, draw_past,  draw_unnoticed, draw_unsynced,
+        draw_unrecorded, draw_orphaned};
     for (uint32_t i = 0; i < sizeof series / sizeof series[0]; i++)
         if (muster_random_below(r, 8) == 0)
             series[i](p, f, r);

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Drawing and mutating scenarios.
-sim_sources += files('changed_settings.c', 'draw.c', 'drawn_config.c', 'drawn_values.c',
+# Drawing, mutating and branching scenarios.
+sim_sources += files('branch_plan.c', 'changed_settings.c',
+  'draw.c', 'drawn_config.c', 'drawn_values.c',
   'entry.c', 'fault_limits.c', 'fault_series.c', 'moment.c', 'mutate.c', 'plan.c', 'repair_plan.c')

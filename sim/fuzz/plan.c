@@ -125,6 +125,8 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
                                                         : NULL;
         if (plan_word_is_one_of(node->key, dropped) || muster_doc_is_null(node))
             continue;
+        if (strcmp(node->key, "luck") == 0 && s->luck_count == 0)
+            continue; /* changes of luck belong to one seed */
         if (part && parts) {
             fits = fits && read_part(node, part);
             continue;
@@ -254,6 +256,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     const struct muster_config *config = own ? s->config : NULL;
     muster_dur still = plan_quiet(s);
     p->seed = s->seed_first;
+    p->orders_events = s->luck_count > 0;
     p->duration = s->duration;
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
     if (f->bounds.until > 0)
@@ -289,6 +292,19 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->allowed &= ~nameless;
 }
 
+static bool read_changes(struct muster_plan *p, const struct muster_scenario *s)
+{
+    if (s->change_count == 0 || p->orders_events)
+        return true;
+    if (s->change_count > MUSTER_PLAN_CHANGES_MAX)
+        return false;
+    p->change_count = s->change_count;
+    memcpy(p->change, s->changes, s->change_count * sizeof *s->changes);
+    p->first_seed = s->seed_first;
+    p->seed = s->changes[s->change_count - 1].seed;
+    return true;
+}
+
 bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_scenario *s)
 {
@@ -303,7 +319,8 @@ bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
         if (strcmp(s->names[i], f->names[i]) != 0)
             return false;
     read_shape(p, f, s);
-    return read_head(p, s, plan_has_own_surroundings(f)) && read_entries(p, f, s, false);
+    return read_changes(p, s) && read_head(p, s, plan_has_own_surroundings(f)) &&
+           read_entries(p, f, s, false);
 }
 
 /* Drop the assumptions that the scenario's own faults break, unless it declares them as true. Its
@@ -439,6 +456,16 @@ static void put_assumptions(struct muster_text *t, const struct muster_plan *p)
         muster_text_add(t, "}\n");
 }
 
+static void put_changes(struct muster_text *t, const struct muster_plan *p)
+{
+    for (uint32_t i = 0; i < p->change_count; i++) {
+        put_time(t, i == 0 ? "luck:\n  - {at: " : "  - {at: ", p->change[i].at);
+        muster_text_add(t, ", seed: ");
+        muster_text_add_u64(t, p->change[i].seed);
+        muster_text_add(t, "}\n");
+    }
+}
+
 /* Crash the member again that stays down for good, after all others were restarted. */
 static void put_crash_for_good(struct muster_text *t, const struct muster_plan *p)
 {
@@ -486,7 +513,7 @@ size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT
     muster_text_add(&t, "-");
     muster_text_add_u64(&t, p->seed);
     muster_text_add(&t, "\nseeds: ");
-    muster_text_add_u64(&t, p->seed);
+    muster_text_add_u64(&t, muster_plan_first_seed(p));
     put_time(&t, "\nduration: ", p->duration);
     put_time(&t, "\nlenient: true\nfuzz: {until: ", p->calm);
     muster_text_add(&t, "}\n");
@@ -495,6 +522,7 @@ size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT
     put_line(&t, p->network);
     put_line(&t, p->clocks);
     put_line(&t, p->disk);
+    put_changes(&t, p);
     if (p->count > 0)
         muster_text_add(&t, "timeline:\n");
     for (uint32_t i = 0; i < p->count; i++)

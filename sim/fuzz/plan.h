@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Plans: the random inputs of `muster fuzz`.
  *
- * A plan is drawn, or mutated from an earlier one, and written as an ordinary scenario. That text
- * is what runs, so every bug that is found has a scenario already.
+ * A plan is drawn, or made from an earlier one, and written as an ordinary scenario. That text is
+ * what runs, so every bug that is found has a scenario already.
  *
  * A plan has two parts. Until `calm`, faults occur. Then all members are restarted, and no further
  * faults occur for as long as liveness properties need. No fault breaks an assumption that the
@@ -15,6 +15,7 @@
 
 #include "core/base/text.h"
 #include "core/random.h"
+#include "sim/luck.h"
 #include "sim/scenario.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
@@ -24,6 +25,7 @@
 #define MUSTER_PLAN_TEXT_MAX      32768 /* bytes of a plan as YAML */
 #define MUSTER_PLAN_ANOMALIES_MAX 6
 #define MUSTER_PLAN_PHASES_MAX    8
+#define MUSTER_PLAN_CHANGES_MAX   8 /* of luck: so often can a branch branch again */
 
 /* Data that all plans of one origin share. */
 struct muster_plan_frame {
@@ -51,8 +53,12 @@ struct muster_plan_entry {
 };
 
 struct muster_plan {
-    const char *name; /* the name of the frame */
-    uint64_t seed;    /* the seed of the run */
+    const char *name;    /* the name of the frame */
+    uint64_t seed;       /* the number of the input; the seed of the run, or of its last change */
+    uint64_t first_seed; /* the seed of the run, if its luck changes */
+    struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
+    uint32_t change_count;
+    bool orders_events; /* its scenario has spans of `luck`, so it has no branches */
     muster_dur duration;
     muster_time calm;
     uint32_t voters, replicas, targets;
@@ -96,6 +102,18 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
 void muster_plan_mutate(struct muster_plan *p, const struct muster_plan_frame *f,
                         const struct muster_plan *from, const struct muster_plan *other,
                         uint64_t seed);
+
+/* Whether a branch can begin at this time: faults are still drawn there. */
+bool muster_plan_can_branch(const struct muster_plan *p, muster_time at);
+/* *p gets a branch of *from: the same run before `at`, and then other faults and other luck. */
+void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f,
+                        const struct muster_plan *from, muster_time at, uint64_t seed);
+
+/* The seed with which the run of a plan begins. */
+static inline uint64_t muster_plan_first_seed(const struct muster_plan *p)
+{
+    return p->change_count > 0 ? p->first_seed : p->seed;
+}
 
 /* Write a plan as YAML. Every plan fits. Returns the length. */
 size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX]);

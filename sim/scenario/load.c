@@ -73,7 +73,7 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_targets_fields),
     FIELD("timeline", MAPPING, "what happens", .form = MUSTER_FIELD_LIST,
           .fields = muster_entry_fields),
-    FIELD("luck", MAPPING, "spans of time in which the file, not the seed, orders the events",
+    FIELD("luck", MAPPING, "where another seed decides, or the file orders the events",
           .form = MUSTER_FIELD_LIST, .fields = muster_luck_fields),
     FIELD("expect", MAPPING, "what must be seen", .form = MUSTER_FIELD_LIST,
           .fields = muster_expect_fields),

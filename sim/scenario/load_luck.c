@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The section `luck:`: spans of time with a chosen order of events (sim/luck.h). */
+/* The section `luck:`: new seeds, and spans with a chosen order of events (sim/luck.h). */
 #include "sim/luck.h"
 #include "sim/scenario/scenario_inside.h"
 
@@ -32,8 +32,12 @@ static const struct muster_field step_fields[] = {
 };
 
 const struct muster_field muster_luck_fields[] = {
-    FIELD("at", TIME, "from here on latencies take their least value, and chance loses nothing",
+    FIELD("at", TIME,
+          "from here on `seed` decides; without it, latencies take their least value and chance "
+          "loses nothing",
           INTO(muster_luck, at), .required = true, .most = TIME_MAX, .example = "3s"),
+    FIELD("seed", NUMBER, "mixed into the seed of the run; not with `until` or `order`",
+          .most = UINT64_MAX, .otherwise = "none"),
     FIELD("until", TIME, "after this time the seed decides again", INTO(muster_luck, until),
           .most = TIME_MAX, .otherwise = "the end"),
     FIELD("order", MAPPING, "steps that differ from that, ordered by time",
@@ -134,13 +138,33 @@ static void load_order(struct loader *l, const struct muster_doc *node, struct m
     }
 }
 
+static void load_change(struct loader *l, const struct muster_doc *node, muster_time at,
+                        struct muster_luck_change *changes)
+{
+    struct muster_luck_change *change = &changes[l->s->change_count];
+    *change = (struct muster_luck_change){.at = at};
+    if (muster_doc_integer(muster_field_value(node, "seed"), 0, UINT64_MAX, &change->seed, l->d))
+        return;
+    if (muster_field_value(node, "until") || muster_field_value(node, "order"))
+        COMPLAIN(l, node->mark, "a new 'seed' holds for good: leave 'until' and 'order' out");
+    else if (at == 0)
+        COMPLAIN(l, node->mark, "at 0s no luck can change yet: say the seed under 'seeds'");
+    else if (l->s->change_count > 0 && at <= change[-1].at)
+        COMPLAIN(l, node->mark, "this seed is not later than the one above it; order them by time");
+    else
+        l->s->change_count++;
+}
+
 void load_luck(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "luck", l->d);
     if (!list)
         return;
     struct muster_luck *spans = muster_memory_take(&l->memory, list->children * sizeof *spans);
+    struct muster_luck_change *changes =
+        muster_memory_take(&l->memory, list->children * sizeof *changes);
     l->s->luck = spans;
+    l->s->changes = changes;
     for (const struct muster_doc *one = list->first; one; one = one->next) {
         struct muster_luck *luck = &spans[l->s->luck_count];
         const uint32_t errors = l->d->errors;
@@ -149,6 +173,10 @@ void load_luck(struct loader *l, const struct muster_doc *root)
                            l->d);
         if (l->d->errors != errors)
             continue;
+        if (muster_field_value(one, "seed")) {
+            load_change(l, one, luck->at, changes);
+            continue;
+        }
         if (luck->at > l->s->duration || luck->until > l->s->duration)
             COMPLAIN(l, one->mark, "this span goes beyond the end of the scenario");
         else if (luck->until < luck->at)

@@ -22,6 +22,13 @@ static bool is_electorate(const struct muster_doc *node)
            node->kind != MUSTER_NODE_SCALAR;
 }
 
+/* A change of luck stays whole, too: without its seed it would be a span. */
+static bool stays_whole(const struct muster_doc *node)
+{
+    return is_electorate(node) ||
+           (!node->key && node->kind == MUSTER_NODE_MAPPING && muster_doc_get(node, "seed"));
+}
+
 /* What the members run is no detail: without it, the scenario is about other code. */
 static bool is_process(const struct muster_doc *node)
 {
@@ -42,7 +49,7 @@ static bool gives_room(const struct muster_doc *node)
 
 static void collect(struct walk *w, const struct muster_doc *node)
 {
-    for (const struct muster_doc *child = node->first; child && !is_electorate(node);
+    for (const struct muster_doc *child = node->first; child && !stays_whole(node);
          child = child->next) {
         if (w->count == NODES)
             return;
@@ -115,8 +122,8 @@ static bool remove_by_other_seeds(struct search *s, const struct muster_doc *nod
  * configuration. */
 bool shrink_fewer_keys_by_other_seeds(struct search *s)
 {
-    static const char *const sections[] = {"network", "clocks",  "store",  "disk",
-                                           "health",  "targets", "config", NULL};
+    static const char *const sections[] = {"luck",   "network", "clocks", "store", "disk",
+                                           "health", "targets", "config", NULL};
     bool took = false;
     for (const char *const *key = sections; *key; key++) {
         for (uint32_t at = 0; !s->over;) {

@@ -167,7 +167,7 @@ uint64_t muster_world_hash(const struct muster_world *w)
 
 uint64_t muster_world_seed(const struct muster_world *w)
 {
-    return w->seed;
+    return w->first_seed;
 }
 
 const struct muster_scenario *muster_world_scenario(const struct muster_world *w)

@@ -36,6 +36,7 @@ static enum source source_of(const struct event *e)
                                                                          : OTHER;
     case EV_FREE:
     case EV_REPLICATE:
+    case EV_LUCK:
     case EV_HEALTH:
     case EV_START:
     case EV_GUARD:

@@ -80,6 +80,7 @@ static enum muster_step_kind kind_of(const struct event *e)
     case EV_ENTRY:
     case EV_ENTRY_END:
     case EV_FAULT_END:
+    case EV_LUCK:
     case EV_HEALTH:
     case EV_START:
     case EV_EXPECT:

@@ -30,14 +30,20 @@ bool timeline_create(struct muster_world *w)
     w->entry = muster_arena_take(w->arena, (s->entry_count + 1) * sizeof *w->entry);
     if (!w->entry)
         return false;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].when != 0)
+            w->interest[kind_index(s->timeline[i].when)] |= 1;
+    return true;
+}
+
+void timeline_schedule(struct muster_world *w, muster_time from, muster_time until)
+{
+    const struct muster_scenario *s = w->scenario;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (e->when == 0)
+        if (e->when == 0 && e->at >= from && e->at < until)
             schedule_entry(w, i, first_time(w, e), EV_ENTRY, 0);
-        else
-            w->interest[kind_index(e->when)] |= 1;
     }
-    return true;
 }
 
 void timeline_on_record(struct muster_world *w, const struct muster_record *r)

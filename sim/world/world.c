@@ -260,6 +260,15 @@ static void clocks_create(struct muster_world *w, struct process *p)
     p->wall = (struct muster_clock){0, (uint64_t)wall, w->scenario->clock[p->member].drift_ppm};
 }
 
+void process_seed(const struct muster_world *w, struct process *x)
+{
+    x->links = muster_random_named(w->seed, x->name, 1);
+    x->to_store = muster_random_named(w->seed, x->name, 2);
+    x->from_store = muster_random_named(w->seed, x->name, 3);
+    x->disks = muster_random_named(w->seed, x->name, 4);
+    x->executor = muster_random_named(w->seed, x->name, 5);
+}
+
 static bool create_process(struct muster_world *w, uint32_t p, uint32_t member)
 {
     struct process *x = &w->process[p];
@@ -275,11 +284,7 @@ static bool create_process(struct muster_world *w, uint32_t p, uint32_t member)
              p < s->members ? 0 : (int)(p - s->members + 1), "''''");
     clocks_create(w, x);
     muster_observed_init(&x->observed);
-    x->links = muster_random_named(w->seed, x->name, 1);
-    x->to_store = muster_random_named(w->seed, x->name, 2);
-    x->from_store = muster_random_named(w->seed, x->name, 3);
-    x->disks = muster_random_named(w->seed, x->name, 4);
-    x->executor = muster_random_named(w->seed, x->name, 5);
+    process_seed(w, x);
     process_electorate(w, p, MUSTER_ELECTORATE_FIRST);
     return process_memory(w, p);
 }
@@ -364,7 +369,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     *w = tables;
     w->scenario = s;
     w->arena = a;
-    w->seed = seed;
+    w->seed = w->first_seed = seed;
     w->end = s->duration;
     w->hash = MUSTER_HASH_START;
     for (uint32_t i = 0; i < MUSTER_BINDINGS_MAX; i++)
@@ -372,7 +377,10 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     if (!members_create(w) || !target_create(w) || !store_create(w))
         return NULL;
     numbers_create(w);
-    if (!network_create(w) || !properties_create(w) || !timeline_create(w) || !expect_create(w))
+    if (!network_create(w) || !properties_create(w) || !timeline_create(w))
+        return NULL;
+    luck_plan_from(w, 0, 0);
+    if (!expect_create(w))
         return NULL;
     health_create(w);
     start_members(w);
@@ -425,6 +433,9 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         break;
     case EV_FAULT_END:
         steering_end_fault(w, e);
+        break;
+    case EV_LUCK:
+        luck_change(w, (uint32_t)e->tag);
         break;
     case EV_HEALTH:
         health_set(w, (uint32_t)e->arg[0], w->scenario->health[e->tag].text);

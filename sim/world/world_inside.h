@@ -50,6 +50,7 @@ enum event_type {
     EV_EXPECT,      /* expectations are checked */
     EV_GUARD,       /* a program or its guard has something to do (programs.h) */
     EV_FAULT_END,   /* the `for` of a fault of `luck` ends (steering.h) */
+    EV_LUCK,        /* another seed decides from now on (branch.h) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -269,7 +270,8 @@ struct steering {
 struct muster_world {
     const struct muster_scenario *scenario;
     struct muster_arena *arena;
-    uint64_t seed;
+    uint64_t first_seed; /* of the run */
+    uint64_t seed;       /* the same, until the luck changes */
     muster_time now;
     uint64_t hash, numbers, messages, events, instant_events, second_events;
     uint32_t connections;    /* to Redis, so far */
@@ -332,6 +334,8 @@ struct muster_world {
 void world_apply_properties(struct muster_world *w, uint32_t process);
 /* How many twins can be started in a world of the scenario. */
 uint32_t world_twins(const struct muster_scenario *s);
+/* Derive the generators of a process from the present seed. */
+void process_seed(const struct muster_world *w, struct process *x);
 /* Create the queue, the events and the scratch memory, without a scenario. */
 bool world_tables(struct muster_world *w, struct muster_arena *a);
 /* run_limits.c: end the run, because a process (or MUSTER_NOBODY) has reached a limit of the
@@ -436,6 +440,8 @@ void entry_remember(struct muster_world *w, struct entry_state *state, const uin
 /* missed_entry.c: say why an entry found nothing to act on, and what to write instead. */
 void entry_explain_miss(struct muster_world *w, uint32_t entry, char *text, size_t size);
 bool timeline_create(struct muster_world *w);
+/* Schedule the entries that wait for a time, if that is `from` or later, and before `until`. */
+void timeline_schedule(struct muster_world *w, muster_time from, muster_time until);
 void timeline_on_record(struct muster_world *w,
                         const struct muster_record *r); /* fires entries with `when` */
 /* cause: number of the record that fires it; 0: its time has come. */
@@ -454,6 +460,10 @@ uint32_t select_leader(const struct muster_world *w, bool valid);
 #define SIDE_MAX (2 * (2 * MUSTER_PROCESSES_MAX + STORES_MAX + MUSTER_TARGETS_MAX))
 uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s,
                           uint16_t found[SIDE_MAX]);
+
+/* branch.c: schedule the entries from a time until a change of luck, and that change. */
+void luck_plan_from(struct muster_world *w, uint32_t change, muster_time from);
+void luck_change(struct muster_world *w, uint32_t change); /* EV_LUCK */
 
 /* expectations.c */
 bool expect_create(struct muster_world *w);

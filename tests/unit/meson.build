@@ -73,6 +73,7 @@ unit_tests = {
   'core_config': config_dep,
   'duty_config': config_dep,
   'document_write': sim_dep,
+  'branch': sim_dep,
   'explore': sim_dep,
   'shrink': sim_dep,
   'shrink_configs': sim_dep,

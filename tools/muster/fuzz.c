@@ -17,6 +17,9 @@
 #define SAME_MAX  5  /* findings of one property that are written to files … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
+#define CHOICES_MAX 8 /* tries to find a kept plan that is not too costly */
+#define BRANCHING   4 /* one in so many groups of inputs are branches */
+
 #define NOTED_EVERY (MUSTER_SECOND / 2)
 
 /* Set by signals between two rounds. During a round muster_jobs_run handles signals itself. */
@@ -31,21 +34,45 @@ static void interrupt(int number)
 /* ---- making a round ---- */
 
 /* Choose a kept plan to mutate: in half of the cases from the newest quarter, where something new
- * was found last. */
+ * was found last. Costly ones are chosen less often. */
 static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x,
                                                   struct muster_random *r)
 {
     uint64_t there =
         x->kept_count < MUSTER_FUZZ_CORPUS_MAX ? x->kept_count : MUSTER_FUZZ_CORPUS_MAX;
     uint64_t newest = there / 4 + 1;
-    bool new = muster_random_below(r, 2) == 0;
-    uint64_t back = muster_random_below(r, new ? newest : there);
-    return &x->kept[(x->kept_count - 1 - back) % MUSTER_FUZZ_CORPUS_MAX];
+    for (uint32_t tries = 1;; tries++) {
+        bool new = muster_random_below(r, 2) == 0;
+        uint64_t back = muster_random_below(r, new ? newest : there);
+        const struct muster_fuzz_kept *kept =
+            &x->kept[(x->kept_count - 1 - back) % MUSTER_FUZZ_CORPUS_MAX];
+        const uint64_t turns = muster_fuzz_turns_of(x, kept->frame);
+        if (turns == 1 || tries == CHOICES_MAX || muster_random_below(r, turns) == 0)
+            return kept;
+    }
+}
+
+/* Make a branch, if the input's group is one of branches. All of them begin at one instant of one
+ * kept plan, so that they can share a snapshot. */
+static bool make_branch(struct muster_fuzz *x, uint32_t i, uint64_t seed)
+{
+    struct muster_random r = {seed / MUSTER_FUZZ_BRANCHES ^ UINT64_C(0x6272616e6368)};
+    if (!x->branches || muster_random_below(&r, BRANCHING) != 0)
+        return false;
+    const struct muster_fuzz_kept *from = choose_kept(x, &r);
+    if (from->instants.count == 0)
+        return false;
+    const muster_time at = from->instants.at[muster_random_below(&r, from->instants.count)];
+    x->frame_of[i] = from->frame;
+    muster_plan_branch(&x->plans[i], &x->frames[from->frame], from->plan, at, seed);
+    return true;
 }
 
 static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
 {
     struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
+    if (make_branch(x, i, seed))
+        return;
     x->frame_of[i] = muster_fuzz_frame_of(x, seed);
     if (x->kept_count == 0 || muster_random_below(&r, 2) == 0) {
         muster_plan_draw(&x->plans[i], &x->frames[x->frame_of[i]], seed);
@@ -167,8 +194,20 @@ static void shrink_findings(struct muster_fuzz *x)
     }
 }
 
-/* Keep a plan for mutation. It replaces the oldest in memory, whose file stays. */
-static void keep_plan(struct muster_fuzz *x, uint32_t i)
+/* Remember the first microsecond after a run has reached a new cell. Later ones are the rarer. */
+static void add_instant(struct muster_fuzz_instants *list, const struct muster_plan *p,
+                        muster_time reached)
+{
+    const muster_time at = (reached / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
+    if (!muster_plan_can_branch(p, at) || (list->count > 0 && list->at[0] == at))
+        return;
+    memmove(&list->at[1], &list->at[0], sizeof list->at - sizeof list->at[0]);
+    list->at[0] = at;
+    list->count += list->count < MUSTER_FUZZ_INSTANTS_MAX;
+}
+
+/* Keep a plan for mutations and branches. It replaces the oldest in memory, whose file stays. */
+static void keep_plan(struct muster_fuzz *x, uint32_t i, struct muster_fuzz_instants instants)
 {
     struct muster_fuzz_kept *place = &x->kept[x->kept_count % MUSTER_FUZZ_CORPUS_MAX];
     if (!place->plan)
@@ -177,6 +216,7 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i)
         return;
     muster_plan_copy(place->plan, &x->plans[i]);
     place->frame = x->frame_of[i];
+    place->instants = instants;
     x->kept_count++;
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
@@ -198,6 +238,7 @@ static void add_judged(struct muster_fuzz *x, uint32_t property)
 static void merge_input(struct muster_fuzz *x, uint32_t i)
 {
     const struct muster_fuzz_told *told = &x->told[i];
+    struct muster_fuzz_instants instants = {0};
     uint32_t fresh = 0;
     if (x->results[i].code == MUSTER_REPORT_INVALID) {
         if (x->invalid++ == 0)
@@ -213,13 +254,17 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     }
     for (uint32_t k = 0; k < told->judged_count; k++)
         add_judged(x, told->judged[k]);
-    for (uint32_t k = 0; k < told->fresh_count; k++)
-        fresh += muster_coverage_add(x->coverage, told->fresh[k]);
+    for (uint32_t k = 0; k < told->fresh_count; k++) {
+        if (!muster_coverage_add(x->coverage, told->fresh[k]))
+            continue;
+        fresh++;
+        add_instant(&instants, &x->plans[i], told->fresh_at[k]);
+    }
     x->cells += fresh;
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
     else if (fresh > 0)
-        keep_plan(x, i);
+        keep_plan(x, i, instants);
 }
 
 static void save_next(struct muster_fuzz *x)
@@ -296,8 +341,13 @@ static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
     x->runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->draws = true;
-    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
+    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x)) {
+        const uint64_t kept_before = x->kept_count;
         end = run_round(x);
+        /* While most inputs reach something new, a new state is not a rare one. */
+        x->branches = !x->request.no_branches && x->kept_count > 0 &&
+                      x->kept_count - kept_before < x->count / 2;
+    }
     return end;
 }
 
@@ -435,12 +485,14 @@ static int prepare_outputs(struct muster_fuzz *x)
 
 /* Findings may not be repeatable with such state, so say it before the work. One scenario is
  * enough: a program wraps one library. */
-static void warn_of_outside_state(const struct muster_fuzz *x)
+static void look_for_outside_state(struct muster_fuzz *x)
 {
     struct muster_outside_state found;
+    x->takes_snapshots = true;
     if (x->suite.count == 0)
         return;
     muster_outside_state_find(x->suite.at[0].scenario, &found);
+    x->takes_snapshots = !found.statics[0] && !found.heap[0];
     if (found.statics[0])
         muster_options_say("warning: %s", found.statics);
     if (found.heap[0])
@@ -459,7 +511,7 @@ static int start_campaign(struct muster_fuzz *x)
     int code = x->suite.code ? x->suite.code : muster_fuzz_make_frames(x);
     if (code || (code = prepare_outputs(x)))
         return code;
-    warn_of_outside_state(x);
+    look_for_outside_state(x);
     uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
     x->next = next > x->request.first ? next : x->request.first;
     x->started = muster_runner_now();

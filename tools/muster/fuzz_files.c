@@ -348,7 +348,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
     const char *text = muster_fuzz_text_of(x, f->input, room);
-    const uint64_t seed = x->plans[f->input].seed;
+    const uint64_t seed = muster_plan_first_seed(&x->plans[f->input]);
     struct muster_memory memory = {0};
     struct muster_shrink_result small = {0};
     struct muster_run_result copy = x->results[f->input];

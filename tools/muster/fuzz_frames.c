@@ -13,7 +13,8 @@
 #include <string.h>
 
 #define ITEMS_MANY    200
-#define TURNS_OF_MANY 8 /* only every eighth turn is used */
+#define TURNS_OF_MANY 8   /* only every eighth turn is used */
+#define RENEWALS_MANY 256 /* a run waits a turn for each so many renewals that it lasts */
 
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
 static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s)
@@ -153,15 +154,22 @@ void muster_fuzz_free_frames(struct muster_fuzz *x)
     free(x->stock);
 }
 
-/* Half of the inputs use the frame with a random config. Frames with hundreds of work items take
- * ten times as long as others, so most of their turns go to that frame, too. */
+uint64_t muster_fuzz_turns_of(const struct muster_fuzz *x, uint32_t frame)
+{
+    const struct muster_plan_frame *f = &x->frames[frame];
+    if (!x->varied || !f->base)
+        return 1;
+    return f->items >= ITEMS_MANY ? TURNS_OF_MANY
+                                  : 1 + f->base->duration / f->base->pace / RENEWALS_MANY;
+}
+
+/* Half of the inputs use the frame with a random config. It also gets the turns that costly frames
+ * leave out. */
 uint32_t muster_fuzz_frame_of(const struct muster_fuzz *x, uint64_t seed)
 {
     if (x->varied && seed % 2 == 0)
         return 0;
     uint64_t turn = seed / (x->varied ? 2 : 1);
     uint32_t frame = (uint32_t)(turn % x->frame_count);
-    bool passes = x->varied && x->frames[frame].items >= ITEMS_MANY &&
-                  turn / x->frame_count % TURNS_OF_MANY != 0;
-    return passes ? 0 : frame;
+    return (turn / x->frame_count + 1) % muster_fuzz_turns_of(x, frame) == 0 ? frame : 0;
 }

@@ -10,30 +10,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#define POISON_FIRST   0  /* the cheapest, for most runs are carried out once */
-#define CHECKED_EVERY  64 /* every 64th input is run twice */
-#define RANGE          4  /* inputs handed to a worker at a time … */
-#define SLOW           (50 * MUSTER_MILLISECOND) /* … unless each takes so long */
+#define CHECKED_EVERY  64                        /* every 64th input is run twice */
+#define SLOW           (50 * MUSTER_MILLISECOND) /* such inputs are handed out one by one */
 #define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
 
 /* ---- in a worker ---- */
-
-struct watch {
-    struct muster_coverage_watch coverage;
-    struct muster_signature signature;
-    struct muster_run_log *log; /* null: the input is run once */
-};
-
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
-{
-    struct watch *x = cookie;
-    if (x->log)
-        muster_run_log_keep(x->log, w, r);
-    if (r->kind < MUSTER_EVENT_WORLD)
-        return; /* most records are inputs and effects, which the others do not need */
-    muster_coverage_record(&x->coverage, w, r);
-    muster_signature_record(&x->signature, r);
-}
 
 static bool open_worker(void *cookie)
 {
@@ -51,19 +32,19 @@ static void report_judged(struct muster_fuzz_told *told, const struct muster_sce
                 muster_fuzz_property_key(s->properties[i].property);
 }
 
-static void run_scenario(struct muster_fuzz *x, const struct muster_scenario *s, uint64_t seed,
+static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint64_t number,
                          struct muster_fuzz_told *told, struct muster_run_result *result)
 {
-    struct watch watch;
+    struct muster_fuzz_watch watch;
     struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
     memset(&watch, 0, sizeof watch);
     watch.coverage.seen = x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
-    watch.log = seed % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
+    watch.told = told;
+    watch.log = number % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
     muster_run_log_begin(&x->runner.log, 1);
-    muster_arena_reset(&x->runner.first, POISON_FIRST);
-    bool ran = muster_runner_once(&x->runner.first, s, seed, on_record, &watch, &v);
+    bool ran = muster_fuzz_run_world(x, s, &watch, &v);
     told->fresh_count = watch.coverage.fresh_count;
     if (!ran) {
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory",
@@ -76,7 +57,7 @@ static void run_scenario(struct muster_fuzz *x, const struct muster_scenario *s,
         muster_signature_write(&watch.signature, s, result->property, result->text,
                                told->signature);
     if (watch.log)
-        muster_runner_repeat(&x->runner, s, seed, result);
+        muster_runner_repeat(&x->runner, s, s->seed_first, result);
     if (result->difference[0])
         snprintf(told->signature, sizeof told->signature, "determinism");
 }
@@ -97,7 +78,7 @@ static void run_input(void *cookie, uint64_t index, struct muster_run_result *re
         return;
     }
     run_scenario(x, s, x->plans[index].seed, &x->told[index], result);
-    muster_scenario_free(s);
+    muster_fuzz_release_scenario(s);
 }
 
 /* ---- in the parent ---- */
@@ -142,10 +123,11 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
     struct muster_jobs_range ranges[MUSTER_FUZZ_ROUND];
     size_t n = 0;
     const muster_dur wall = muster_runner_now() - x->started;
-    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : RANGE;
-    for (uint32_t i = 0; i < x->count; i += range) {
-        uint32_t last = i + range < x->count ? i + range - 1 : x->count - 1;
-        ranges[n++] = (struct muster_jobs_range){0, i, last};
+    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : MUSTER_FUZZ_BRANCHES;
+    for (uint32_t i = 0; i < x->count; i++) { /* the branches of an instant go to one worker */
+        if (i == 0 || x->plans[i].seed / range != x->plans[i - 1].seed / range)
+            ranges[n++] = (struct muster_jobs_range){0, i, i};
+        ranges[n - 1].last = i;
     }
     for (uint32_t i = 0; i < x->count; i++) {
         x->told[i].fresh_count = x->told[i].judged_count = 0;
