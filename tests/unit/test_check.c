@@ -194,6 +194,9 @@ TEST(the_right_twin_refuses)
           "0000000000000007… and both of them joined");
     SEE(S(8), 0, MUSTER_IN_START, 6, 9);
     world.violated = 0;
+    SEE(S(9), 1, NOTE(DUPLICATE_ID), 6, 9); /* it has given way before: it is a newcomer again */
+    holds();
+    SEE(S(9), 1, NOTE(JOINED), 0);
     SEE(S(9), 1, NOTE(DUPLICATE_ID), 6, 9);
     fires("n2 has joined and refuses for n1, which has not");
 }

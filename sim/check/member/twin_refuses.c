@@ -8,6 +8,7 @@ struct process {
     bool joined;         /* in that life */
     muster_time started; /* own clock */
     uint64_t number;     /* of the record with which it started */
+    bool withdrew;       /* it has given way without an answer, and is joining anew */
 };
 
 /* An incarnation that was over when the record with this number came. */
@@ -28,12 +29,18 @@ HANDLER(on_start, struct process, p)
     *p = (struct process){{r->in_start.high, r->in_start.low}, false, r->clock, r->number};
 }
 
-HANDLER_DOES(on_joined, struct process, p, p->joined = true)
+HANDLER(on_joined, struct process, p)
+{
+    p->joined = true;
+    p->withdrew = false;
+}
 
 /* Both live: the one that has joined stays, and between equals the lower incarnation. */
 static void judge_twins(struct muster_world *w, uint32_t process, uint32_t twin)
 {
     const struct process *p = muster_state_of(w, process), *other = muster_state_of(w, twin);
+    if (p->withdrew)
+        return;
     muster_judged(w);
     if (p->joined && !other->joined)
         muster_violated(w, "%s has joined and refuses for %s, which has not",
@@ -67,13 +74,14 @@ static void judge_dead(struct muster_world *w, const struct muster_record *r,
     }
 }
 
-HANDLER(on_refused, void, own)
+HANDLER(on_refused, struct process, own)
 {
     struct muster_incarnation twin = {r->duplicate_id.high, r->duplicate_id.low};
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
         if (muster_incarnation_equal(p->life, twin)) {
             judge_twins(w, r->process, i);
+            own->withdrew = own->joined;
             return;
         }
     }
@@ -89,7 +97,7 @@ static void digest(const void *self, const struct muster_world *w, struct muster
         uint64_t gone_before = 0; /* independent of the order in the ring */
         for (uint64_t k = 0; k < RING_KEPT(&s->past); k++)
             gone_before += s->past.at[k].over <= p->number ? s->past.at[k].life.high : 0;
-        DIGEST_WORDS(d, p->life.high, p->life.low, p->joined, p->started, gone_before);
+        DIGEST_WORDS(d, p->life.high, p->life.low, p->joined, p->withdrew, p->started, gone_before);
     }
 }
 
