@@ -114,6 +114,22 @@ uint64_t muster_check_any(const struct muster_check_intents *s)
     return 0;
 }
 
+void muster_check_find_calls(const struct muster_health *h, const struct muster_config *c,
+                             bool calls[MUSTER_CHECK_FAULTS])
+{
+    const struct muster_recovery_config *limit = &c->recovery;
+    bool too_long =
+        h->open_duration != MUSTER_NEVER && h->open_duration > limit->circuit_open_duration;
+    bool failed = h->failed_components != MUSTER_COUNT_UNKNOWN &&
+                  h->failed_components >= limit->failed_components;
+    bool inaccurate = h->accuracy_ppm != MUSTER_COUNT_UNKNOWN &&
+                      h->accuracy_ppm < limit->min_anomaly_accuracy_ppm;
+    calls[MUSTER_ACTION_CIRCUIT_RESTART] = h->circuit == MUSTER_CIRCUIT_OPEN && too_long;
+    calls[MUSTER_ACTION_CACHE_PURGE] =
+        h->failures_1h != MUSTER_COUNT_UNKNOWN && h->failures_1h > limit->retry_failures_1h;
+    calls[MUSTER_ACTION_SAFE_MODE] = failed || inaccurate;
+}
+
 bool muster_check_damages_disk(const struct muster_record *r)
 {
     return r->disk_fault.what == MUSTER_DISK_FAULT_LOST ||

@@ -159,6 +159,11 @@ struct muster_health_reading {
 const struct muster_health *muster_health_reading_take(struct muster_health_reading *x,
                                                        const struct muster_record *r);
 
+/* Which of the basic orchestrator's actions a health calls for, by their index. */
+#define MUSTER_CHECK_FAULTS (MUSTER_ACTION_SAFE_MODE + 1)
+void muster_check_find_calls(const struct muster_health *h, const struct muster_config *c,
+                             bool calls[MUSTER_CHECK_FAULTS]);
+
 /* The value of `crash.disk` when the process finds an empty disk at its next start. */
 #define DISK_LOST 2
 /* Whether a disk_fault changes what stands on the disk. */
@@ -247,7 +252,8 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(phase_answers) X(attempts_wait) X(success_verified) X(lease_cancels) X(metadata_passed_on) \
     X(history_kept) X(work_once) X(work_for_the_healthy) X(refused_work_void) X(memory_bounded) \
     X(one_program) X(program_within_lease) X(program_restarted) X(roles_told) \
-    X(pause_is_real) X(limit_is_real) X(storm_is_real) X(breaker_is_real) X(history_saved)
+    X(pause_is_real) X(limit_is_real) X(storm_is_real) X(breaker_is_real) X(history_saved) \
+    X(rises_above_targets) X(cause_is_present) X(work_result_kept)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

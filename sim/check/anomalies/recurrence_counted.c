@@ -3,12 +3,18 @@
 #include "core/base/text.h"
 #include "sim/check/orders.h"
 
+/* A report that made the anomaly come. */
+struct coming {
+    muster_time at; /* true time */
+    bool is_sure;   /* false: it was said to stand, and may have been over */
+};
+
 /* The reports of one type, since its process started. */
 struct anomaly {
     char type[MUSTER_NAME_MAX + 1]; /* empty: a free place */
-    uint32_t came, perhaps;         /* perhaps: besides, it was said to stand and was over */
-    muster_time told;               /* true time; of the newest report */
-    bool counted;                   /* the detector has given a number itself */
+    RING(struct coming, MUSTER_RECURRENCE_TIMES_MAX) comings;
+    muster_time told; /* true time; of the newest report */
+    bool counted;     /* the detector has given a number itself */
 };
 
 struct process {
@@ -41,8 +47,8 @@ HANDLER(on_command, struct process, p)
     muster_dur shortest =
         active - (muster_check_with_drift(muster_check_config(w), active) - active);
     bool over = one->told == 0 || muster_time_since(r->time, one->told) >= shortest;
-    one->came += !report.stands;
-    one->perhaps += report.stands && over;
+    if (!report.stands || over)
+        *RING_ADD(&one->comings) = (struct coming){r->time, !report.stands};
     one->counted |= report.counted;
     one->told = r->time;
 }
@@ -55,17 +61,33 @@ static bool is_of(struct muster_bytes text, const char *type)
            (text.size == n || text.at[n] == ':' || text.at[n] == ',');
 }
 
+/* The comings that are at most `window` older than `until`. */
+static uint64_t count_comings(const struct anomaly *one, muster_time until, muster_dur window,
+                              bool only_sure)
+{
+    uint64_t n = 0;
+    for (uint64_t i = 0; i < RING_KEPT(&one->comings); i++) {
+        const struct coming *c = RING_NEWEST(&one->comings, i);
+        n += muster_time_since(until, c->at) <= window && (c->is_sure || !only_sure);
+    }
+    return n;
+}
+
+/* A note may repeat the number of the last report, or count anew. */
 HANDLER(on_anomaly, const struct process, p)
 {
     uint64_t counted = r->anomaly.recurrence;
-    if (p->crowded || r->time >= config_of(w, r)->enhanced->phases.recurrence_window ||
-        counted >= MUSTER_RECURRENCE_TIMES_MAX)
+    const muster_dur window = config_of(w, r)->enhanced->phases.recurrence_window;
+    const muster_dur drift = muster_check_with_drift(muster_check_config(w), window) - window;
+    if (p->crowded || counted >= MUSTER_RECURRENCE_TIMES_MAX)
         return;
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX && p->anomaly[i].type[0]; i++) {
         const struct anomaly *one = &p->anomaly[i];
-        uint64_t least = one->came, most = one->came + one->perhaps;
-        if (one->counted || !is_of(r->data, one->type))
+        if (one->counted || !is_of(r->data, one->type) || one->comings.count == 0)
             continue;
+        const muster_time last = RING_NEWEST(&one->comings, 0)->at;
+        const uint64_t least = count_comings(one, r->time, window - drift, true);
+        const uint64_t most = count_comings(one, last, window + drift, false);
         JUDGE(w, r, counted <= most && counted >= least,
               "counts that %s has come " U64 " times; its detector has said so " U64 " times",
               one->type, counted, counted > most ? most : least);
@@ -87,9 +109,10 @@ const struct muster_property muster_check_recurrence_counted = {
         "A policy answers a fault that comes back otherwise than one that happens once: it gives "
         "up what has not helped, and enters safe mode. A detector that repeats every few seconds "
         "that a fault still stands must not lead to that, nor may a fault that does come back look "
-        "new. Judged by the reports that a process was given since it started, and by the number "
-        "in its notes; not where a detector gives the number itself, nor with more types than a "
-        "process remembers. A violation means that reports are counted, not faults.",
+        "new. Judged by the reports that a process was given within recurrence_window_seconds, and "
+        "by the number in its notes; not where a detector gives the number itself, nor with more "
+        "types than a process remembers. A violation means that reports are counted, not faults, "
+        "or that faults of long ago still count.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -23,6 +23,7 @@ sim_sources += files(
   'own_attempt.c',
   'own_record.c',
   'promise_only_rises.c',
+  'rises_above_targets.c',
   'sealed_first.c',
   'state_kept.c',
   'stuck_leader_leaves.c',

@@ -4,7 +4,7 @@
 #include "core/recovery/intents.h"
 #include "sim/check/check.h"
 
-#define FAULTS 3 /* by the action they call for: circuit_restart, cache_purge, safe_mode */
+#define FAULTS MUSTER_CHECK_FAULTS
 
 /* Times are true time. */
 struct fault {
@@ -121,23 +121,6 @@ static void judge_fault(struct muster_world *w, uint32_t process, uint32_t f)
 
 /* ---- health ---- */
 
-/* Which actions this health calls for. */
-static void find_calls(const struct muster_health *h, const struct muster_config *c,
-                       bool calls[FAULTS])
-{
-    const struct muster_recovery_config *limit = &c->recovery;
-    bool too_long =
-        h->open_duration != MUSTER_NEVER && h->open_duration > limit->circuit_open_duration;
-    bool failed = h->failed_components != MUSTER_COUNT_UNKNOWN &&
-                  h->failed_components >= limit->failed_components;
-    bool inaccurate = h->accuracy_ppm != MUSTER_COUNT_UNKNOWN &&
-                      h->accuracy_ppm < limit->min_anomaly_accuracy_ppm;
-    calls[MUSTER_ACTION_CIRCUIT_RESTART] = h->circuit == MUSTER_CIRCUIT_OPEN && too_long;
-    calls[MUSTER_ACTION_CACHE_PURGE] =
-        h->failures_1h != MUSTER_COUNT_UNKNOWN && h->failures_1h > limit->retry_failures_1h;
-    calls[MUSTER_ACTION_SAFE_MODE] = failed || inaccurate;
-}
-
 /* From when on a circuit is open for too long, where its source does not say for how long it is. */
 static muster_time circuit_due(struct process *p, const struct muster_health *h,
                                const struct muster_config *c, muster_time now)
@@ -154,7 +137,7 @@ HANDLER(on_health_set, struct process, p)
     struct muster_health h;
     bool calls[FAULTS];
     muster_health_parse(&h, r->data);
-    find_calls(&h, c, calls);
+    muster_check_find_calls(&h, c, calls);
     muster_time due = circuit_due(p, &h, c, r->time);
     for (uint32_t f = 0; f < FAULTS; f++) {
         struct fault *fault = &p->fault[f];
@@ -177,7 +160,7 @@ HANDLER(on_reply, struct process, p)
     bool calls[FAULTS];
     if (!heard)
         return;
-    find_calls(heard, c, calls);
+    muster_check_find_calls(heard, c, calls);
     for (uint32_t f = 0; f < FAULTS; f++) {
         struct fault *fault = &p->fault[f];
         fault->quiet = calls[f] ? MUSTER_NEVER : muster_time_min(fault->quiet, r->time);

@@ -5,6 +5,7 @@ sim_sources += files(
   'blast_radius_kept.c',
   'block_is_real.c',
   'breaker_is_real.c',
+  'cause_is_present.c',
   'concurrency_kept.c',
   'cooldown_kept.c',
   'effect_once.c',
