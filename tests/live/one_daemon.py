@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One daemon by itself, what it says, and a config with short times."""
 import atexit
+import itertools
 import json
 import os
 import signal
@@ -26,11 +27,14 @@ cooldowns: {circuit_restart: 500ms}
 class Daemon:
     """One daemon, its lines, what it used."""
 
+    numbers = itertools.count(1)  # each has its own files: two may run in one folder
+
     def __init__(self, musterd, folder, config, *options, env=None):
+        number = next(self.numbers)
         self.folder, self.path = folder, os.path.join(folder, 'musterd.yaml')
         self.write(config)
-        self.log = open(os.path.join(folder, 'log'), 'w+', encoding='utf-8')
-        self.errors = open(os.path.join(folder, 'errors'), 'w+', encoding='utf-8')
+        self.log = open(os.path.join(folder, f'log-{number}'), 'w+', encoding='utf-8')
+        self.errors = open(os.path.join(folder, f'errors-{number}'), 'w+', encoding='utf-8')
         self.process = subprocess.Popen([musterd, '--config', self.path, *options], env=env,
                                         stdout=self.log, stderr=self.errors)
         atexit.register(self.process.kill)  # if the test ends by an exception
