@@ -68,7 +68,7 @@ def main(name, run):
     folder = tempfile.mkdtemp(prefix=f'muster-{name}.')
     run(folder)
     if all(results):
-        shutil.rmtree(folder)
+        shutil.rmtree(folder, ignore_errors=True)  # the action of a killed daemon may still write
     else:
         print(f'{name}: left in {folder}')
     return sum_up(name)
