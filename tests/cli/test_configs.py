@@ -37,8 +37,16 @@ class Configs(Case):
         self.assertEqual(done.stderr, "")
         done = self.muster("lint", "s.yaml", "m.yaml")
         self.assertEqual(done.stdout, "1 scenario, 1 config, 0 invalid\n")
-        self.assertIn("m.yaml:1:1: note: the daemon's own keys are checked by 'musterd --config "
+        self.assertIn("m.yaml:1:1: note: what the daemon needs besides is checked by "
+                      "'musterd --config "
                       "m.yaml --check'", done.stderr)
+
+    def test_lint_looks_into_the_sections_of_the_daemon(self):
+        self.write("m.yaml", "node: n1\nmembers: [n1]\nlog: {level: loud}\n"
+                             "store: {port: banana, pasword: sesame, tls: {ca_fil: ca.pem}}\n")
+        done = self.muster("lint", "m.yaml", code=65)
+        for place in "3:14", "4:15", "4:23", "4:46":
+            self.assertIn(f"m.yaml:{place}: error: ", done.stderr)
 
     def test_lint_prints_the_times_that_follow_from_lease_ttl(self):
         self.write("c.yaml", "lease_ttl: 30s\n")

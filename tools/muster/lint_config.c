@@ -3,6 +3,7 @@
 #include "config/node/daemon_fields.h"
 #include "config/node/include.h"
 #include "config/node/node_config.h"
+#include "config/yaml/fields.h"
 #include "reports/report.h"
 #include "tools/muster/lint.h"
 #include "tools/muster/options.h"
@@ -48,9 +49,11 @@ static int check_config(const char *path, enum muster_file_kind kind, bool verbo
         bool daemon = kind == MUSTER_FILE_DAEMON;
         (void)muster_node_config_load(config, root, daemon ? muster_daemon_fields : NULL, d);
         if (daemon)
-            muster_complain(d, MUSTER_SEVERITY_NOTE, root->mark,
-                            "the daemon's own keys are checked by 'musterd --config %s --check'",
-                            path);
+            muster_fields_check_values(muster_daemon_fields, root, d);
+        if (daemon)
+            muster_complain(
+                d, MUSTER_SEVERITY_NOTE, root->mark,
+                "what the daemon needs besides is checked by 'musterd --config %s --check'", path);
     }
     muster_diagnostics_print(d, stderr);
     if (verbose && doc.root && d->errors == 0)
