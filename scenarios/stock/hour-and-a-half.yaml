@@ -22,6 +22,7 @@ cluster:
     advanced: {max_actions_per_hour: 4, max_safe_mode_entries_per_day: 1, verify_recovery_success: false}
 health:
   n2: [{at: 10m, failed_components: 2}, {at: 80m, healthy: true}]
+disk: {file_kib: 1024}
 targets:
   power: {runs: reduce_power_load, result: fail, takes: 3s}
 timeline:

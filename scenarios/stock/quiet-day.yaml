@@ -26,6 +26,7 @@ cluster:
     advanced: {max_actions_per_hour: 4, max_safe_mode_entries_per_day: 1, verify_recovery_success: false}
 health:
   n2: [{at: 30m, failed_components: 2}]
+disk: {file_kib: 1024}
 targets:
   power: {runs: reduce_power_load, result: fail, takes: 3s}
 timeline:
