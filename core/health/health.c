@@ -218,6 +218,8 @@ uint32_t muster_health_score(const struct muster_health *h)
 uint64_t muster_health_failed(const struct muster_health *h)
 {
     bool healthy = h->system != MUSTER_SYSTEM_FAILED && !h->member_unknown;
+    if (h->failed_components == MUSTER_COUNT_UNKNOWN) /* left out: the system's status decides */
+        return healthy && h->system != MUSTER_SYSTEM_UNKNOWN ? 0 : MUSTER_COUNT_UNKNOWN;
     return h->failed_components == 0 && !healthy ? MUSTER_COUNT_UNKNOWN : h->failed_components;
 }
 

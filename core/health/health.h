@@ -75,7 +75,7 @@ void muster_health_parse(struct muster_health *h, struct muster_bytes text);
 uint32_t muster_health_score(const struct muster_health *h);
 /* The number of failed components that the members tell each other; 0 says that the member is
  * healthy. If the system has FAILED, or the member is unknown, and no component is known to have
- * failed, the number is MUSTER_COUNT_UNKNOWN. */
+ * failed, the number is MUSTER_COUNT_UNKNOWN; also if neither system nor components are given. */
 uint64_t muster_health_failed(const struct muster_health *h);
 enum muster_health_class muster_health_classify(uint32_t score_ppm);
 

@@ -165,7 +165,11 @@ TEST(only_a_member_that_is_known_to_be_well_tells_of_no_failed_components)
         {"system=HEALTHY failed=0 retry=oops", MUSTER_COUNT_UNKNOWN},
         {"system=FAILED failed=3", 3},
         {"failed=3 retry=oops", 3},
-        {"system=HEALTHY", MUSTER_COUNT_UNKNOWN},
+        {"system=HEALTHY", 0},
+        {"system=DEGRADED", 0},
+        {"system=FAILED", MUSTER_COUNT_UNKNOWN},
+        {"system=HEALTHY failed=many", MUSTER_COUNT_UNKNOWN},
+        {"circuit=CLOSED", MUSTER_COUNT_UNKNOWN},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct muster_health h = parsed(rows[i].text);
