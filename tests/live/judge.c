@@ -368,6 +368,24 @@ static void follow_disk(struct muster_world *w, const struct muster_record *r)
     follow_ledger(w, r);
 }
 
+/* The recording of a daemon that is killed lacks its last moments. An action that is open there may
+ * have ended, and the others may know it. So its cooldown is only known to run from its start. */
+static void end_unrecorded_actions(struct muster_world *w, uint16_t process)
+{
+    for (w->judging = w->use; w->judging->property != &muster_check_cooldown_kept;)
+        w->judging++;
+    for (size_t i = 0; i < MUSTER_RUNS_MAX; i++) {
+        const struct muster_open_action *a = &w->observed[process].open[i];
+        const struct muster_record end = {.kind = NOTE(ACTION_ENDED),
+                                          .time = a->since,
+                                          .process = process,
+                                          .arg = {a->intent, a->epoch, MUSTER_RESULT_UNKNOWN,
+                                                  a->action}};
+        if (a->intent != 0)
+            muster_property_ask(w->judging->property, w, &end);
+    }
+}
+
 static void play(struct muster_world *w)
 {
     for (size_t i = 0; i < w->count; i++) {
@@ -384,6 +402,7 @@ static void play(struct muster_world *w)
             w->config[r->process] = w->moment[i].config;
         } else if (r->kind == MUSTER_EVENT_CRASH || r->kind == NOTE(STOPPED)) {
             w->running[r->process] = false;
+            end_unrecorded_actions(w, r->process);
         }
         follow_disk(w, r);
         show(w, r);
