@@ -454,6 +454,16 @@ static void yield(struct muster_node *n, struct muster_effects *out)
         n->kind->yield(touch(n), n->now, out);
 }
 
+/* A process that refuses to take part has no timers any more: end the actions that wait for one. */
+static void end_with_refusal(struct muster_node *n, struct muster_effects *out)
+{
+    if (!standing(n)->refused)
+        return;
+    struct muster_authority a = authority(n);
+    struct muster_turn t = turn_of(n, &a, out);
+    n->plan->drain(n->orchestrator, &t);
+}
+
 /* Shut down in order: let actions end, release the leadership, stop (R12). If the disk refuses the
  * history, wait for it only until drain_by. */
 static void leave(struct muster_node *n, struct muster_effects *out)
@@ -542,6 +552,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     ask_targets(n, out);
     n->kind->advance(touch(n), n->now, out);
     end_with_leadership(n, out);
+    end_with_refusal(n, out);
     seal(n, out);
     if (n->work)
         work(n, NULL, out);

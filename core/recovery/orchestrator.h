@@ -99,7 +99,7 @@ struct muster_orchestrator_kind {
      * malformed. */
     uint64_t (*local_ledger)(const void *self, muster_time now, struct muster_text *t);
     bool (*recall)(void *self, muster_time now, struct muster_bytes text, muster_dur passed);
-    /* The member shuts down: begin nothing any more, and end what only waits. */
+    /* The member shuts down, or gives way to a twin: end what only waits. May be repeated. */
     void (*drain)(void *self, struct muster_turn *t);
     /* True if no action runs under the lease: a planned handover waits for that. */
     bool (*idle)(const void *self);
