@@ -279,10 +279,14 @@ static void leave(void *self, muster_time now, struct muster_effects *out)
 
 /* ---- time ---- */
 
+static bool is_done_with_lock(const struct muster_bridge *b)
+{
+    return !b->side.lock.held && muster_astra_lock_is_idle(&b->side.lock);
+}
+
 static bool is_over(const struct muster_bridge *b)
 {
-    return native_of(b)->life == MUSTER_LIFE_LEFT && !b->side.lock.held &&
-           muster_astra_lock_is_idle(&b->side.lock) &&
+    return native_of(b)->life == MUSTER_LIFE_LEFT && is_done_with_lock(b) &&
            (!b->side.leaving || muster_astra_member_has_left(&b->side));
 }
 
@@ -295,6 +299,8 @@ static void advance(void *self, muster_time now, struct muster_effects *out)
     update_lock(b, now, out);
     native_kind->advance(b->native, now, out);
     update_lock(b, now, out); /* again, because the lease may have new wishes */
+    if (native_of(b)->life == MUSTER_LIFE_REFUSED && is_done_with_lock(b))
+        return; /* vote and health under this name are the twin's */
     b->side.shown_as_leader = native_of(b)->lease.state == MUSTER_LEASE_LEADING;
     muster_astra_member_advance(&b->side, now, out);
 }
