@@ -87,7 +87,7 @@ static bool has_beginning_of(const struct muster_scenario *s, const struct muste
     return true;
 }
 
-/* What a world and its properties learn from the whole timeline when they are created. */
+/* The facts of a whole timeline by which a world and its properties are laid out. */
 struct room {
     uint64_t twins, items, items_whenever;
     uint64_t store_restarts, store_dumps; /* 0 or 1 */

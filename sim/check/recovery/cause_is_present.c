@@ -74,7 +74,7 @@ HANDLER(on_prepared, struct process, p)
     judge_decision(w, r, r->action_prepared.action, r->action_prepared.subject);
 }
 
-/* What was prepared was decided then, and waits for the voters only. */
+/* A prepared action is judged when it is prepared: its start only waits for the voters. */
 HANDLER(on_started, const struct process, p)
 {
     if (!muster_check_has(&p->prepared, r->action_started.intent))
