@@ -11,6 +11,7 @@ struct process {
     muster_time campaigns; /* own clock: when that began */
     bool waits;            /* for the answer to it, and nothing has ended it */
     uint64_t attempt;      /* of the record that it goes by; 0: none */
+    bool runs_program;     /* of `while_leading`: until it has ended the record must stay (R17) */
     uint64_t idle;         /* polls that showed another record of its own, and it did nothing */
     muster_time idle_from; /* the first of them: several can come within milliseconds of a loss */
     struct muster_leader_reading leader;
@@ -40,6 +41,9 @@ HANDLER(on_taken, struct process, p)
 }
 
 HANDLER_DOES(on_given_up, struct process, p, p->attempt = 0)
+
+HANDLER_DOES(on_program_started, struct process, p, p->runs_program = true)
+HANDLER_DOES(on_program_ended, struct process, p, p->runs_program = false)
 
 /* It wants no record any more. */
 HANDLER_DOES(on_leaving, struct process, p, p->waits = false)
@@ -88,7 +92,7 @@ static uint64_t shown_attempt(struct process *p, const struct muster_record *r)
 HANDLER(on_reply, struct process, p)
 {
     uint64_t shown = (r->tag & 0xff) == MUSTER_ASK_POLL ? shown_attempt(p, r) : 0;
-    if (shown == 0 || shown == p->attempt) {
+    if (shown == 0 || shown == p->attempt || p->runs_program) {
         p->idle = 0;
         return;
     }
@@ -118,6 +122,8 @@ static const struct muster_on on[] = {
     {NOTE(LEADER_ELECTED), on_taken},
     {NOTE(ATTEMPT_RELEASED), on_given_up},
     {NOTE(LEADER_LOST), on_given_up},
+    {NOTE(PROGRAM_STARTED), on_program_started},
+    {NOTE(PROGRAM_ENDED), on_program_ended},
     {NOTE(DRAINING), on_leaving},
     {NOTE(DUPLICATE_ID), on_leaving},
     {NOTE(ORIGIN_LOCK), on_legacy_lock},
