@@ -34,8 +34,8 @@ static const struct muster_layout muster_settings_exchange_ttl_layout =
 
 static const struct muster_layout muster_settings_exchange_layout =
     MUSTER_LAYOUT(struct muster_settings_exchange,
-                  KEPT(struct muster_settings_exchange, text, known, life, came, started, asking,
-                       asked, told, at, publish, was_present, lost, is_blank, waits_since,
+                  KEPT(struct muster_settings_exchange, text, known, life, came, was_known, started,
+                       asking, asked, told, at, publish, was_present, lost, is_blank, waits_since,
                        listed_by),
                   PART(struct muster_settings_exchange, memory, muster_memory_file_layout),
                   PART(struct muster_settings_exchange, of, muster_member_settings_layout),

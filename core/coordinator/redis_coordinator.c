@@ -449,6 +449,7 @@ static struct muster_member_view member(const void *self, muster_time now, uint3
         .score = r->score <= MUSTER_PPM ? (uint32_t)r->score : 0,
         .life = r->incarnation.low,
         .maybe_old = m->advances < MUSTER_MEMBER_ADVANCES,
+        .confirms = settings_is_current(c, index),
     };
 }
 

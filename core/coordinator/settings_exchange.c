@@ -72,6 +72,17 @@ static bool runs_old_version(const struct muster_redis_coordinator *c, uint32_t 
            c->settings.asked > c->settings.came[i];
 }
 
+/* A member that restarts writes its settings before its record. Until then its former incarnation
+ * has none, like version 0.1.0; but it had some, or its record does not change any more. */
+bool settings_is_current(const struct muster_redis_coordinator *c, uint32_t member)
+{
+    if (!takes_part(c) || member >= c->place->voters)
+        return false;
+    return member == c->place->index || !runs_old_version(c, member) ||
+           c->settings.was_known[member] ||
+           c->members.at[member].advanced <= c->settings.came[member];
+}
+
 /* True if this voter may lead, or help another member to, by another authority than this one's. A
  * silent voter counts as well: an unchanged record may be a leader's, and a voter that has just
  * restarted has not published its settings yet. */
@@ -248,6 +259,7 @@ static void check_incarnation(struct muster_redis_coordinator *c, muster_time no
     struct muster_settings_exchange *x = &c->settings;
     const struct muster_incarnation life = c->members.voter[i].incarnation;
     x->known[i] = muster_incarnation_equal(x->of[i].incarnation, life);
+    x->was_known[i] = x->known[i] || (x->was_known[i] && x->life[i] == life.low);
     if (x->life[i] == life.low)
         return;
     x->life[i] = life.low;

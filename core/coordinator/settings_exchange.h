@@ -27,6 +27,8 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
 void settings_read(struct muster_redis_coordinator *c, struct muster_bytes reply);
 /* The TTL of the leader record was read, in milliseconds; negative: it has none. */
 void settings_ttl_read(struct muster_redis_coordinator *c, muster_time now, int64_t ttl);
+/* False if a member runs version 0.1.0, or may do so: only voters exchange settings. */
+bool settings_is_current(const struct muster_redis_coordinator *c, uint32_t member);
 /* Send the requests that are due. */
 void settings_advance(struct muster_redis_coordinator *c, muster_time now,
                       struct muster_effects *out);

@@ -112,7 +112,8 @@ static bool may_look(const struct muster_work *w, struct muster_standing s)
 /* Without a store the journal is the board: this member has all three roles for each item. */
 static void step_alone(struct muster_work *w, struct muster_work_turn *t)
 {
-    uint32_t starts = 0;
+    struct work_starts starts;
+    starts.count = 0;
     for (uint32_t i = 0; i < w->cfg->work_items; i++) {
         struct muster_work_entry *e = &w->entry[i];
         struct muster_work_record r = e->record;
@@ -123,6 +124,7 @@ static void step_alone(struct muster_work *w, struct muster_work_turn *t)
         if (work_run(w, t, &r, &starts) || (t->standing.leads && work_assign(w, t, &r)))
             work_compare(w, t, e, &r);
     }
+    work_begin_runs(w, t, &starts);
 }
 
 void muster_work_advance(struct muster_work *w, struct muster_work_turn *t)

@@ -19,6 +19,7 @@
  *   -          submitter    accepted, or the board has lost it     as journaled
  *   OFFERED    leader       a member is live and healthy           ASSIGNED   + 1
  *   ASSIGNED   leader       that member is no longer               ASSIGNED   + 1
+ *   ASSIGNED   assignee     not idempotent; it could begin a run   confirmed
  *   ASSIGNED   submitter    its journal has this number            RUNNING
  *   RUNNING    assignee     its run has ended                      DONE       result
  *   RUNNING    assignee     the run did not begin, shutting down   DONE       cancelled
@@ -29,6 +30,10 @@
  *                           unknown and idempotent                 OFFERED    + 1
  *   DONE       submitter    its terminal record is durable         -
  *   older than the journal's: submitter                            as journaled
+ *
+ * A dead member seems live for some heartbeats, and an item that is granted to it ends as unknown.
+ * So an item that is not idempotent is granted only when its assignee has confirmed it. Version
+ * 0.1.0 neither confirms nor waits, and is not waited for.
  *
  * WORK_ENDED is the one terminal record of an item. Without a store (`coordinator: {type: local}`)
  * the journal is the board.

@@ -7,7 +7,6 @@
 #include <assert.h>
 
 #define SCORE_MIN       (MUSTER_PPM / 2) /* a member with less is FAILED and gets no work */
-#define STARTS_MAX      4                /* runs begun in one input */
 #define ACTION_DATA_MAX 512
 
 /* ---- the assignee ---- */
@@ -66,11 +65,66 @@ static bool end_record(struct muster_work_record *r, enum muster_result result)
     return true;
 }
 
-bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
-              uint32_t *starts)
+bool work_awaits_assignee(const struct muster_work *w, const struct muster_work_turn *t,
+                          const struct muster_work_record *r)
 {
-    bool given =
-        r->state == MUSTER_WORK_RUNNING && r->life == w->life && work_is_me(w, r->assignee);
+    if (r->state != MUSTER_WORK_ASSIGNED || r->idempotent || r->grant == r->number)
+        return false;
+    uint32_t i = work_member(w, r->assignee);
+    return i < w->place->count && t->member[i].confirms;
+}
+
+/* Whether there is a place for one more run. */
+static bool has_place(const struct muster_work *w, const struct work_starts *starts)
+{
+    uint32_t taken = starts->count;
+    for (uint32_t i = 0; i < MUSTER_WORK_RUNS_MAX; i++)
+        taken += w->run[i].intent != 0;
+    return taken < MUSTER_WORK_RUNS_MAX;
+}
+
+/* Of one submitter's items the oldest grants run first. Redis has an order of its own, in which an
+ * item could be overtaken until it counts as forgotten. */
+static void add_start(const struct muster_work *w, const struct muster_work_record *r,
+                      struct work_starts *starts)
+{
+    if (starts->count < WORK_STARTS_MAX && has_place(w, starts)) {
+        starts->record[starts->count++] = *r;
+        return;
+    }
+    struct muster_work_record *newest = NULL;
+    for (uint32_t i = 0; i < starts->count; i++) {
+        struct muster_work_record *other = &starts->record[i];
+        if (other->grant > (newest ? newest : r)->grant &&
+            strcmp(other->submitter, r->submitter) == 0)
+            newest = other;
+    }
+    if (newest)
+        *newest = *r;
+}
+
+void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
+                     const struct work_starts *starts)
+{
+    for (uint32_t i = 0; i < starts->count; i++)
+        if (!find_run(w, starts->record[i].intent)) /* a damaged board can have it twice */
+            begin_run(w, t, &starts->record[i], find_run(w, 0));
+}
+
+/* Confirm an assignment, if its run could begin now. Else it stays free for another member. */
+static bool confirm(const struct muster_work *w, struct muster_work_record *r,
+                    const struct work_starts *starts)
+{
+    if (w->draining || !has_place(w, starts))
+        return false;
+    r->grant = r->number;
+    return true;
+}
+
+bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
+              struct work_starts *starts)
+{
+    bool is_mine = r->life == w->life && work_is_me(w, r->assignee);
     struct muster_work_run *run = find_run(w, r->intent);
     if (run) {
         bool over = r->number > run->number || r->state == MUSTER_WORK_DONE;
@@ -80,7 +134,9 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_w
         }
         return false;
     }
-    if (!given)
+    if (is_mine && work_awaits_assignee(w, t, r))
+        return confirm(w, r, starts);
+    if (!is_mine || r->state != MUSTER_WORK_RUNNING)
         return false;
     struct muster_work_ran *ran = find_ran(w, r);
     if (ran) {
@@ -94,11 +150,7 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_w
         return end_record(r, MUSTER_RESULT_UNKNOWN);
     if (w->draining)
         return end_record(r, MUSTER_RESULT_CANCELLED);
-    run = find_run(w, 0);
-    if (run && *starts < STARTS_MAX) {
-        (*starts)++;
-        begin_run(w, t, r, run);
-    }
+    add_start(w, r, starts);
     return false;
 }
 

@@ -6,10 +6,24 @@
 
 #include "core/work/work_state.h"
 
-/* The assignee: run the item, if it was given to this member, or write the end of its run into the
- * record. starts: runs begun in this input, at most 4. True: the record has changed. */
+#define WORK_STARTS_MAX 4 /* runs begun in one input */
+
+/* The items that will run after this reading of the board. Set `count` to 0 before it. */
+struct work_starts {
+    uint32_t count;
+    struct muster_work_record record[WORK_STARTS_MAX];
+};
+
+/* Whether an assignment must not be granted yet, because its assignee has not confirmed it. */
+bool work_awaits_assignee(const struct muster_work *w, const struct muster_work_turn *t,
+                          const struct muster_work_record *r);
+/* The assignee: confirm an item that was given to this member, add it to `starts`, or write the end
+ * of its run into the record. True: the record has changed. */
 bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
-              uint32_t *starts);
+              struct work_starts *starts);
+/* Begin the runs, after work_run has seen every record. */
+void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
+                     const struct work_starts *starts);
 /* The leader: assign the item to a member when that is needed. True: the record has changed. */
 bool work_assign(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r);
 /* Whether there is another member that may be given work. */

@@ -69,7 +69,7 @@ void work_read(struct muster_work *w, muster_time now, struct muster_effects *ou
 struct changes {
     bool allowed;
     uint32_t count;
-    uint32_t starts;                  /* runs begun in this reading */
+    struct work_starts starts;
     struct muster_member_set members; /* that must read the board after the changes … */
     bool leader;                      /* … and whether the leader must */
     uint64_t ids[ID_BITS / 64];       /* a bit for the hash of each id on the board */
@@ -94,7 +94,7 @@ static void begin_changes(const struct muster_work *w, muster_time now, struct c
 {
     enum muster_script script = remembers(w) ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK;
     c->allowed = w->change_tag == 0 && now >= w->change_from;
-    c->count = c->starts = 0;
+    c->count = c->starts.count = 0;
     c->members = (struct muster_member_set){{0}};
     c->leader = false;
     c->f = muster_flat_writer_in(c->room, sizeof c->room);
@@ -128,20 +128,22 @@ static void add_change(struct changes *c, struct muster_bytes id, struct muster_
 }
 
 /* Note which member has to do something about a changed record. */
-static void add_reader(const struct muster_work *w, struct changes *c,
-                       const struct muster_work_record *r)
+static void add_reader(const struct muster_work *w, const struct muster_work_turn *t,
+                       struct changes *c, const struct muster_work_record *r)
 {
     if (r->state == MUSTER_WORK_OFFERED) {
         c->leader = true;
         return;
     }
-    uint32_t i = work_member(w, r->state == MUSTER_WORK_RUNNING ? r->assignee : r->submitter);
+    bool for_assignee = r->state == MUSTER_WORK_RUNNING || work_awaits_assignee(w, t, r);
+    uint32_t i = work_member(w, for_assignee ? r->assignee : r->submitter);
     if (i < w->place->count && i != w->place->index)
         muster_member_set_add(&c->members, i);
 }
 
-static void put_record(const struct muster_work *w, struct changes *c,
-                       const struct muster_work_record *r, struct muster_bytes head)
+static void put_record(const struct muster_work *w, const struct muster_work_turn *turn,
+                       struct changes *c, const struct muster_work_record *r,
+                       struct muster_bytes head)
 {
     char room[MUSTER_WORK_RECORD_MAX];
     struct muster_text t = muster_text_in(room, sizeof room);
@@ -151,7 +153,7 @@ static void put_record(const struct muster_work *w, struct changes *c,
         muster_work_record_write(r, &t);
     assert(!muster_text_is_cut(&t));
     add_change(c, muster_text_bytes(r->id), head, muster_text_written(&t));
-    add_reader(w, c, r);
+    add_reader(w, turn, c, r);
 }
 
 /* Append a set as one hexadecimal number, in which member i is bit i. */
@@ -231,7 +233,7 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
     if (change == WORK_KEEP || !has_room(c))
         return;
     if (change == WORK_PUT)
-        put_record(w, c, &r, head_of(text));
+        put_record(w, t, c, &r, head_of(text));
     else
         add_change(c, id, head_of(text), (struct muster_bytes){NULL, 0});
 }
@@ -269,7 +271,7 @@ static void put_missing(struct muster_work *w, struct muster_work_turn *t, struc
         work_end_replaced(w, e);
     } else if (*records < MUSTER_WORK_BOARD_MAX && has_room(c)) {
         (*records)++;
-        put_record(w, c, &e->record, (struct muster_bytes){NULL, 0});
+        put_record(w, t, c, &e->record, (struct muster_bytes){NULL, 0});
     }
 }
 
@@ -304,6 +306,7 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
         c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
         read_record(w, t, c, field.bytes, text.bytes);
     }
+    work_begin_runs(w, t, &c->starts);
     for (uint32_t i = 0; i < w->entries_used; i++)
         if (!w->entry[i].seen)
             put_missing(w, t, c, &w->entry[i], board, &records);

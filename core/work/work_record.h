@@ -41,7 +41,8 @@ struct muster_work_record {
     uint64_t number; /* raised by each offer and assignment; a target refuses lower ones */
     uint64_t epoch;  /* of the leader that assigned it; 0 while OFFERED */
     uint64_t life;   /* lower half of the assignee's incarnation; 0 while OFFERED */
-    uint64_t grant;  /* RUNNING: the version of the submitter's journal that has it; rises */
+    uint64_t grant;  /* RUNNING: the version of the submitter's journal that has it; rises.
+                      * ASSIGNED: the same as `number` once the assignee has confirmed. */
     uint64_t intent; /* drawn by the submitter, one for all attempts */
     enum muster_result result; /* DONE: SUCCESS … UNKNOWN */
     bool idempotent;

@@ -385,17 +385,19 @@ void work_end_remembered(struct muster_work *w, struct muster_bytes id)
 }
 
 /* The board shows a newer record than the journal. It counts once the journal has it, too. */
-static void take_newer(struct muster_work *w, muster_time now, struct muster_work_entry *e,
-                       const struct muster_work_record *shown)
+static void take_newer(struct muster_work *w, const struct muster_work_turn *t,
+                       struct muster_work_entry *e, const struct muster_work_record *shown)
 {
     if (shown->state == MUSTER_WORK_DONE) {
-        end_run(w, now, e, shown);
+        end_run(w, t->now, e, shown);
         return;
     }
     if (e->granted && !e->record.idempotent) {
         work_end_replaced(w, e); /* the store has lost that it was to run, and it may have run */
         return;
     }
+    if (work_awaits_assignee(w, t, shown))
+        return;
     e->granted = false;
     copy_changing_part(&e->record, shown);
     if (shown->state == MUSTER_WORK_ASSIGNED)
@@ -417,7 +419,7 @@ enum work_change work_compare(struct muster_work *w, struct muster_work_turn *t,
     e->granted |= shown && shown->state == MUSTER_WORK_RUNNING && shown->number == e->record.number;
     e->put = false; /* this reading shows whether the last change was made */
     if (shown && muster_work_record_older(&e->record, shown)) {
-        take_newer(w, t->now, e, shown);
+        take_newer(w, t, e, shown);
         return WORK_KEEP;
     }
     if (shown && !muster_work_record_older(shown, &e->record))

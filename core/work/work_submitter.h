@@ -7,7 +7,8 @@
  *   ACCEPTING  durable                                             OPEN       WORK_ACCEPTED
  *   ACCEPTING  the disk failed, nothing was written                FREE       WORK_REFUSED
  *   ACCEPTING  the disk failed, and may have it                    VOID       journaled as void
- *   OPEN       the board shows an assignment above its number      OPEN       journaled as RUNNING
+ *   OPEN       the board shows an assignment above its number,
+ *              confirmed if it has to be                           OPEN       journaled as RUNNING
  *   OPEN       the same, but a run it granted may have begun,
  *              and the item is not idempotent                      ENDING     journaled as unknown
  *   OPEN       the former is durable                               OPEN       WORK_GRANTED

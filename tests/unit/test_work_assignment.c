@@ -108,6 +108,90 @@ TEST_IN(open_bench, only_so_many_run_at_once)
     assert_int_equal(b->actions, MUSTER_WORK_RUNS_MAX + 1);
 }
 
+/* Put item fN of a submitter on the board, granted to this member. */
+static void put_granted(uint32_t n, const char *submitter, uint32_t grant)
+{
+    char id[16], head[64], rest[32];
+    snprintf(id, sizeof id, "f%u", n);
+    snprintf(head, sizeof head, "R 1 5 100 n1 %u 0", grant);
+    snprintf(rest, sizeof rest, "%s n %s x", submitter, id);
+    put(id, text_with_intent(head, MUSTER_WORK_INTENTS | (100 + n), rest));
+}
+
+static bool runs(uint32_t n)
+{
+    for (uint32_t i = 0; i < MUSTER_WORK_RUNS_MAX; i++)
+        if (b->work->run[i].intent == (MUSTER_WORK_INTENTS | (100 + n)))
+            return true;
+    return false;
+}
+
+TEST_IN(open_bench, oldest_grants_of_a_submitter_run_first)
+{
+    static const struct {
+        const char *submitter;
+        uint32_t grant;
+        bool runs;
+    } items[] = {{"n2", 30, true}, {"n2", 50, false}, {"n3", 90, true}, {"n2", 20, true},
+                 {"n2", 10, true}, {"n2", 30, false}, {"n2", 60, false}};
+    for (uint32_t i = 0; i < sizeof items / sizeof items[0]; i++)
+        put_granted(i, items[i].submitter, items[i].grant);
+    push("I 1 -");
+    for (uint32_t i = 0; i < sizeof items / sizeof items[0]; i++)
+        assert_int_equal(runs(i), items[i].runs);
+}
+
+TEST_IN(open_bench, item_that_is_on_the_board_twice_runs_once)
+{
+    put("f", text_with_intent("R 1 5 100 n1 3 0", MUSTER_WORK_INTENTS | 7, "n2 n f x"));
+    put("g", text_with_intent("R 1 5 100 n1 3 0", MUSTER_WORK_INTENTS | 7, "n2 n g x"));
+    push("I 1 -");
+    assert_int_equal(b->actions, 1);
+}
+
+TEST_IN(open_bench, assignee_confirms_what_must_not_run_twice)
+{
+    b->member[0].confirms = b->member[2].confirms = true;
+    give("A 2 5 100 n1 1 0"); /* the assignment before was confirmed */
+    assert_true(begins(shown("f"), "A 2 5 100 n1 2 0;"));
+    assert_string_equal(b->message, "I 2 -"); /* for the submitter */
+    assert_int_equal(b->actions, 0);
+    give("A 2 5 99 n1 0 0"); /* of a former life */
+    assert_true(begins(shown("f"), "A 2 5 99 n1 0 0;"));
+    give("A 2 5 100 n3 0 0");
+    assert_true(begins(shown("f"), "A 2 5 100 n3 0 0;"));
+    put("f", foreign("A 2 5 100 n1 0 0", "n2 y f x"));
+    push("I 1 -");
+    assert_true(begins(shown("f"), "A 2 5 100 n1 0 0;"));
+}
+
+TEST_IN(open_bench, assignee_confirms_only_what_could_begin)
+{
+    b->member[0].confirms = true;
+    for (uint32_t i = 0; i < MUSTER_WORK_RUNS_MAX; i++)
+        put_granted(i, "n2", 10 + i);
+    push("I 1 -");
+    give("A 1 5 100 n1 0 0"); /* in this reading the last places are taken */
+    assert_int_equal(b->actions, MUSTER_WORK_RUNS_MAX);
+    assert_true(begins(shown("f"), "A 1 5 100 n1 0 0;"));
+    end_action(MUSTER_RESULT_SUCCESS);
+    settle();
+    assert_true(begins(shown("f"), "A 1 5 100 n1 1 0;"));
+    muster_work_drain(b->work, b->now);
+    give("A 2 5 100 n1 0 0");
+    assert_true(begins(shown("f"), "A 2 5 100 n1 0 0;"));
+}
+
+TEST_IN(open_bench, leader_wakes_the_assignee_that_has_to_confirm)
+{
+    b->standing.leads = true;
+    b->member[0].score = b->member[1].score = 0;
+    b->member[2].confirms = true;
+    give("O 0 0 0 - 0 0");
+    assert_true(begins(shown("f"), "A 1 5 102 n3 0 0;"));
+    assert_string_equal(b->message, "I 4 -");
+}
+
 TEST_IN(open_bench, forgotten_run_that_may_have_happened_is_unknown)
 {
     char id[16], head[64], rest[32];

@@ -21,6 +21,20 @@ TEST_IN(open_bench, submission_is_accepted_when_it_is_durable)
     assert_string_equal(b->message, "I 0 L");
 }
 
+TEST_IN(open_bench, assignment_is_granted_when_its_assignee_has_confirmed)
+{
+    b->member[1].confirms = true;
+    offer(A);
+    const uint64_t intent = noted(NOTE(ACCEPTED))->arg[0];
+    put("a", text_with_intent("A 1 5 101 n2 0 0", intent, "n1 n a cache_purge"));
+    wait_for(b->config.poll_every);
+    assert_int_equal(notes(NOTE(GRANTED)), 0);
+    put("a", text_with_intent("A 1 5 101 n2 1 0", intent, "n1 n a cache_purge"));
+    wait_for(b->config.poll_every);
+    assert_int_equal(notes(NOTE(GRANTED)), 1);
+    assert_true(begins(shown("a"), "R 1 5 101 n2 "));
+}
+
 TEST_IN(open_bench, submission_is_refused_with_its_reason)
 {
     char text[64];
