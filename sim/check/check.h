@@ -218,9 +218,12 @@ struct muster_check_item {
     uint64_t granted, started; /* highest numbers: journaled, accepted by the target */
     uint64_t effects;          /* accepted by the target */
     muster_time accepted;      /* true time; of the submission */
-    uint16_t submitter;
+    muster_time assigned;      /* true time; of the first assignment with the highest number */
+    uint16_t submitter, assignee;
     uint8_t result;
     bool idempotent, ended;
+    bool is_for_the_dead;         /* that number was assigned only to members that were dead … */
+    bool was_granted_to_the_dead; /* … and the last grant was of such a number */
 };
 struct muster_check_items {
     uint32_t mask;
@@ -253,7 +256,8 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(history_kept) X(work_once) X(work_for_the_healthy) X(refused_work_void) X(memory_bounded) \
     X(one_program) X(program_within_lease) X(program_restarted) X(roles_told) \
     X(pause_is_real) X(limit_is_real) X(storm_is_real) X(breaker_is_real) X(history_saved) \
-    X(rises_above_targets) X(cause_is_present) X(work_result_kept)
+    X(rises_above_targets) X(cause_is_present) X(work_result_kept) X(unrun_work_kept) \
+    X(steps_called_for) X(members_take_turns)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

@@ -72,6 +72,12 @@ muster_dur muster_check_time_to_act(const struct muster_config *c)
     return muster_check_with_drift(c, 2 * MUSTER_CHAIN_PAUSE + c->lease_ttl + c->request_timeout);
 }
 
+muster_dur muster_check_time_to_hear(const struct muster_config *c)
+{
+    return muster_check_with_drift(c, 5 * c->heartbeat_every + 2 * c->poll_every +
+                                          2 * c->request_timeout);
+}
+
 bool muster_check_is_obstacle(uint64_t result)
 {
     return result == MUSTER_RESULT_SKIPPED_CONCURRENCY || result == MUSTER_RESULT_SKIPPED_PAUSED ||
@@ -114,7 +120,8 @@ static bool is_type(struct muster_bytes text)
 struct muster_check_report muster_check_read_report(struct muster_bytes text)
 {
     struct muster_check_report report = {.type = muster_text_bytes(MUSTER_ANOMALY_UNKNOWN),
-                                         .severity_ppm = MUSTER_FACT_UNKNOWN};
+                                         .severity_ppm = MUSTER_FACT_UNKNOWN,
+                                         .confidence_ppm = MUSTER_FACT_UNKNOWN};
     const uint8_t *end = text.at + text.size;
     struct muster_bytes value, key;
     uint64_t number;
@@ -126,6 +133,8 @@ struct muster_check_report muster_check_read_report(struct muster_bytes text)
             report.type = value;
         } else if (muster_text_equal(key, "severity_ppm")) {
             report.severity_ppm = good ? (uint32_t)number : MUSTER_FACT_UNKNOWN;
+        } else if (muster_text_equal(key, "confidence_ppm")) {
+            report.confidence_ppm = good ? (uint32_t)number : MUSTER_FACT_UNKNOWN;
         } else if (muster_text_equal(key, "stands")) {
             report.stands = muster_text_equal(value, "yes");
         } else if (muster_text_equal(key, "recurrence")) {
@@ -150,6 +159,27 @@ const struct muster_policy *muster_check_policy(const struct muster_enhanced_con
             other = &e->policy[i];
     }
     return other;
+}
+
+bool muster_check_contains(struct muster_bytes text, const char *part)
+{
+    const size_t size = strlen(part);
+    for (size_t i = 0; i + size <= text.size; i++)
+        if (memcmp(text.at + i, part, size) == 0)
+            return true;
+    return false;
+}
+
+struct muster_bytes muster_check_anomaly_in(struct muster_bytes reason)
+{
+    const struct muster_bytes type = muster_text_token(&reason);
+    const struct muster_bytes second = muster_text_token(&reason);
+    bool is_one = second.size == 0
+                      ? !muster_text_equal(type, "manual")
+                      : muster_text_equal(second, "of") &&
+                            muster_text_equal(muster_text_token(&reason), "severity") &&
+                            !muster_text_equal(type, "manual:");
+    return is_one ? type : (struct muster_bytes){NULL, 0};
 }
 
 bool muster_check_names(struct muster_bytes text, const char *type)

@@ -27,6 +27,8 @@ muster_time muster_check_free_since(const struct muster_world *w, uint32_t proce
                                     uint32_t action);
 /* How long it may take then: a lease, and two pauses of a chain. */
 muster_dur muster_check_time_to_act(const struct muster_config *c);
+/* For how long the last record of a member may be on its way, and count in a decision. */
+muster_dur muster_check_time_to_hear(const struct muster_config *c);
 /* Whether a refusal says that something is in the way which goes away again, and no rule about this
  * action. */
 bool muster_check_is_obstacle(uint64_t result);
@@ -47,11 +49,11 @@ bool muster_check_dates_orders(const struct muster_world *w);
 /* ---- reports of anomalies: the text of the verb ANOMALY ---- */
 
 struct muster_check_report {
-    struct muster_bytes type;     /* unknown_anomaly when it is malformed */
-    struct muster_bytes metadata; /* empty when it is longer than it may be */
-    uint32_t severity_ppm;        /* or MUSTER_FACT_UNKNOWN */
-    bool stands;                  /* the fault has not come again */
-    bool counted;                 /* the detector says how often it has come */
+    struct muster_bytes type;              /* unknown_anomaly when it is malformed */
+    struct muster_bytes metadata;          /* empty when it is longer than it may be */
+    uint32_t severity_ppm, confidence_ppm; /* or MUSTER_FACT_UNKNOWN */
+    bool stands;                           /* the fault has not come again */
+    bool counted;                          /* the detector says how often it has come */
 };
 struct muster_check_report muster_check_read_report(struct muster_bytes text);
 
@@ -60,6 +62,11 @@ struct muster_check_report muster_check_read_report(struct muster_bytes text);
 /* The policy for a type; null: there is none. */
 const struct muster_policy *muster_check_policy(const struct muster_enhanced_config *e,
                                                 const char *type);
+/* Whether the text of a note has this part. */
+bool muster_check_contains(struct muster_bytes text, const char *part);
+/* The type of anomaly in the text of action_started or action_prepared, a span of it; empty: the
+ * action has another cause. */
+struct muster_bytes muster_check_anomaly_in(struct muster_bytes reason);
 /* Whether the text of a note on an action names this type as what it is for. */
 bool muster_check_names(struct muster_bytes text, const char *type);
 

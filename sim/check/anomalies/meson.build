@@ -11,4 +11,5 @@ sim_sources += files(
   'phase_answers.c',
   'phase_restrictions_kept.c',
   'recurrence_counted.c',
+  'steps_called_for.c',
 )

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action for a fault begins only while there is reason to think that it stands. */
-#include "core/coordinator/redis_state.h"
-#include "sim/check/check.h"
+#include "sim/check/orders.h"
 
 struct process {
     struct muster_health_reading health;
@@ -43,18 +42,12 @@ HANDLER_DOES(on_command, struct process, p, p->order = r->number)
 
 /* ---- actions ---- */
 
-/* For how long the last record of a member may be on its way, and count in a decision. */
-static muster_dur time_to_forget(const struct muster_config *c)
-{
-    return muster_check_with_drift(c, 5 * c->heartbeat_every + 2 * c->poll_every +
-                                          2 * c->request_timeout);
-}
-
 static void judge_decision(struct muster_world *w, const struct muster_record *r, uint64_t action,
                            uint64_t subject)
 {
     const struct process *own = muster_state_of(w, r->process);
-    if (action >= MUSTER_CHECK_FAULTS || (r->cause != 0 && r->cause == own->order))
+    if (action >= MUSTER_CHECK_FAULTS || (r->cause != 0 && r->cause == own->order) ||
+        muster_check_anomaly_in(r->data).size > 0)
         return;
     const char *name = config_of(w, r)->recovery.action[action].name;
     if (subject == r->process) {
@@ -63,7 +56,9 @@ static void judge_decision(struct muster_world *w, const struct muster_record *r
     }
     const struct process *other = muster_state_of(w, (uint32_t)subject);
     const muster_time from = muster_time_max(other->told_until, muster_world_calm_since(w));
-    JUDGE(w, r, muster_time_since(r->time, from) <= time_to_forget(muster_check_slowest_config(w)),
+    JUDGE(w, r,
+          muster_time_since(r->time, from) <=
+              muster_check_time_to_hear(muster_check_slowest_config(w)),
           "begins %s for %s, which has told of no fault since " SECONDS, name,
           muster_world_name(w, (uint32_t)subject), SECONDS_OF(other->told_until));
 }
@@ -83,12 +78,6 @@ HANDLER(on_started, const struct process, p)
 
 HANDLER_DOES(on_ended, struct process, p,
              muster_check_replace(&p->prepared, r->action_ended.intent, 0))
-
-/* The enhanced orchestrator runs the same actions for anomalies, too. */
-static bool has_basic_orchestrator(const struct muster_world *w, uint32_t process)
-{
-    return muster_to_members(w, process) && !muster_to_enhanced(w, process);
-}
 
 static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
@@ -114,11 +103,11 @@ const struct muster_property muster_check_cause_is_present = {
         "that a sick one needs. Judged where an action is decided that no operator has ordered. "
         "A member's own must be called for by the health that it read last. One for another member "
         "needs that member to have run with failed components within the last five heartbeats, "
-        "unless a fault was in the way of the news. Members with the enhanced orchestrator are not "
-        "judged. A violation means that a member acts on an old sample or an old record.",
+        "unless a fault was in the way of the news. Actions for anomalies are judged by "
+        "steps_called_for. A violation means that a member acts on an old sample or an old record.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
-    .applies = has_basic_orchestrator,
+    .applies = muster_to_members,
     .per_process = sizeof(struct process),
     .tags = tags,
     .on = on,

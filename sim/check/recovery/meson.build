@@ -18,6 +18,7 @@ sim_sources += files(
   'limit_is_real.c',
   'limits_kept.c',
   'local_not_paused.c',
+  'members_take_turns.c',
   'one_terminal_record.c',
   'pause_held.c',
   'pause_is_real.c',
