@@ -83,16 +83,21 @@ static void pair_stale_addresses(struct muster_plan *p)
     }
 }
 
+static bool takes_down(const struct muster_plan_entry *e)
+{
+    const uint64_t down = MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) |
+                          MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(STOP);
+    return down >> e->fault & 1;
+}
+
 /* Only a member that is down can be restarted. So an earlier restart moves to the first crash or
  * stop, and is removed if there is none. */
 static void pair_restarts(struct muster_plan *p)
 {
-    const uint64_t down = MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) |
-                          MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(STOP);
     muster_time first = MUSTER_NEVER;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < p->count; i++)
-        if (down >> p->entry[i].fault & 1)
+        if (takes_down(&p->entry[i]))
             first = muster_time_min(first, p->entry[i].at);
     for (uint32_t i = 0; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
@@ -103,6 +108,18 @@ static void pair_restarts(struct muster_plan *p)
         p->entry[kept++] = *e;
     }
     p->count = kept;
+}
+
+/* Restarts after every crash, and a crash after every start, can multiply each other without end.
+ * So where crashes repeat, each restart happens once. */
+static void break_restart_loops(struct muster_plan *p)
+{
+    bool repeats = false;
+    for (uint32_t i = 0; i < p->count; i++)
+        repeats |= takes_down(&p->entry[i]) && p->entry[i].whenever;
+    for (uint32_t i = 0; i < p->count && repeats; i++)
+        if (p->entry[i].fault == MUSTER_FAULT_RESTART && !p->entry[i].pinned)
+            p->entry[i].whenever = false;
 }
 
 /* An entry can wait for an event of its own process only if it hits exactly one. */
@@ -144,6 +161,7 @@ void plan_repair(struct muster_plan *p)
     const muster_dur late = SLOWEST * p->pace;
     limit_crashes_for_good(p);
     pair_restarts(p);
+    break_restart_loops(p);
     for (uint32_t i = 0; i < p->count; i++) {
         bool slow = p->entry[i].fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + PLAN_FIRST;
         if (p->entry[i].pinned)

@@ -197,6 +197,31 @@ TEST(a_scenario_keeps_its_own_entries_and_its_bounds)
     muster_scenario_free(s);
 }
 
+TEST(crashes_and_restarts_do_not_both_repeat)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    struct muster_scenario *s = load("version: 1\nname: loops\nduration: 60s\n"
+                                     "cluster: {nodes: 3, configs: {longer: {lease_ttl: 20s}}}\n"
+                                     "fuzz: {faults: [crash, restart], count: 8..12}\n");
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    uint32_t with_crashes = 0, with_restarts = 0;
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        bool crashes = false, restarts = false;
+        muster_plan_draw(&plan, &f, seed);
+        for (const struct muster_plan_entry *e = plan.entry; e < plan.entry + plan.count; e++) {
+            crashes |= e->whenever && e->fault == MUSTER_FAULT_CRASH;
+            restarts |= e->whenever && e->fault == MUSTER_FAULT_RESTART;
+        }
+        assert_false(crashes && restarts);
+        with_crashes += crashes;
+        with_restarts += restarts;
+    }
+    assert_true(with_crashes > 0 && with_restarts > 0);
+    muster_scenario_free(s);
+}
+
 static const char stock[] = "version: 1\nname: stock\nduration: 60s\ncluster: {nodes: 3}\n"
                             "clocks: {n1: {offset: 5s}}\nfuzz: {surroundings: true}\n"
                             "timeline:\n  - {at: 20s, stop: n3}\n  - {at: 21s, restart: n3}\n";
