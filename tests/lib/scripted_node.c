@@ -96,6 +96,7 @@ static void make_peer_record(struct scripted_node *n, uint32_t i, char text[MUST
         .known = p->known,
         .circuit = p->circuit,
         .mode = p->mode,
+        .score = p->score,
         .failed = p->failed,
         .pause = p->pause,
         .ledger = p->ledger,

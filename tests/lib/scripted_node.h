@@ -47,7 +47,7 @@ struct node_peer {
     uint64_t electorate_off; /* added to the digest */
     uint64_t settled;        /* generation that it says is settled */
     uint64_t circuit, mode;
-    uint64_t failed;
+    uint64_t score, failed;
     bool deaf; /* takes neither a pause nor a ledger over, though it votes */
     struct muster_pause pause;
     struct muster_ledger_version ledger;

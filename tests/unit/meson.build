@@ -166,7 +166,7 @@ foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'nod
     'node_leave', 'node_local', 'node_operator', 'node_parts', 'node_pause', 'node_seal',
     'node_frozen', 'node_work', 'node_astra', 'node_bridge', 'node_ledger', 'node_fuzz',
     'node_twin', 'node_voter', 'node_neighbours', 'node_local_ledger', 'node_stuck',
-    'node_duty', 'node_report']
+    'node_settings', 'node_duty', 'node_report']
   program = executable('test_' + name, 'test_' + name + '.c',
     dependencies: [scripted_node_dep, cmocka_dep])
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())

@@ -295,7 +295,72 @@ TEST_IN(set_up, step_waits_for_the_first_count_of_the_healthy_members)
     assert_int_equal(started(), POWER);
 }
 
+TEST_IN(set_up, threshold_of_zero_needs_a_failure_all_the_same)
+{
+    enhanced.escalation_failure_threshold = 0;
+    report(LATER, "type=power_fault severity_ppm=750000");
+    ends(LATER, BASE, MUSTER_RESULT_SUCCESS);
+    advance(LATER + S(2));
+    assert_int_equal(started(), ACTIONS);
+}
+
+TEST_IN(set_up, failure_stays_a_fact_when_another_action_succeeds)
+{
+    add_policy("comm_fault", 0);
+    add_step(POWER, "always");
+    add_step(ALERT, "always");
+    add_step(COOLING, "reduce_power_load_failed");
+    report(LATER, "type=comm_fault severity_ppm=750000");
+    ends(LATER, BASE, MUSTER_RESULT_FAILED);
+    advance(LATER + S(2));
+    ends(LATER + S(2), BASE + 1, MUSTER_RESULT_SUCCESS);
+    advance(LATER + S(4));
+    assert_int_equal(started(), COOLING);
+}
+
+TEST_IN(set_up, mild_anomaly_that_comes_back_is_refused_anew)
+{
+    report(LATER, "type=power_fault severity_ppm=100000");
+    assert_int_equal(skipped(), MUSTER_RESULT_CONDITION_NOT_MET);
+    report(LATER + enhanced.active_for, "type=power_fault severity_ppm=100000");
+    assert_int_equal(skipped(), MUSTER_RESULT_CONDITION_NOT_MET);
+}
+
 /* ---- steps that a cooldown has stopped ---- */
+
+/* The first of two steps had to wait for its cooldown, and runs since LATER + 61 s. */
+static int with_a_step_that_came_again(void **state)
+{
+    (void)set_up(state);
+    add_policy("comm_fault", 0);
+    add_step(COOLING, "always");
+    add_step(ALERT, "always");
+    config.recovery.action[COOLING].cooldown = S(60);
+    event_as(LATER, MUSTER_VERB_TRIGGER, "activate_cooling drill", &leader);
+    ends(LATER + S(1), BASE, MUSTER_RESULT_SUCCESS);
+    report(LATER + S(10), "type=comm_fault severity_ppm=950000");
+    advance(LATER + S(12));
+    assert_int_equal(started(), ALERT);
+    ends(LATER + S(13), BASE + 1, MUSTER_RESULT_SUCCESS);
+    advance(LATER + S(61));
+    assert_int_equal(started(), COOLING);
+    return 0;
+}
+
+TEST_IN(with_a_step_that_came_again, steps_behind_it_are_not_repeated)
+{
+    ends(LATER + S(62), BASE + 2, MUSTER_RESULT_SUCCESS);
+    advance(LATER + S(64));
+    assert_int_equal(started(), ACTIONS);
+}
+
+TEST_IN(with_a_step_that_came_again, new_report_meanwhile_lets_the_chain_go_on)
+{
+    report(LATER + S(61), "type=comm_fault severity_ppm=950000");
+    ends(LATER + S(62), BASE + 2, MUSTER_RESULT_SUCCESS);
+    advance(LATER + S(64));
+    assert_int_equal(started(), ALERT);
+}
 
 /* The anomaly was told at LATER + 10 s, while activate_cooling cools down until LATER + 61 s. */
 static int with_a_blocked_step(void **state)

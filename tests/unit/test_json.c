@@ -200,3 +200,12 @@ TEST(shares_are_exact_to_six_digits)
             fail_msg("%s: %d, %u", all[i].text, error, (unsigned)ppm);
     }
 }
+
+TEST(escape_takes_exactly_the_hexadecimal_digits)
+{
+    char text[32];
+    for (int c = ' '; c <= '~'; c++) {
+        snprintf(text, sizeof text, "{\"a\":\"\\u00a%c\"}", c);
+        assert_int_equal(members_of(text), strchr("0123456789abcdefABCDEF", c) ? 1 : -1);
+    }
+}

@@ -137,3 +137,10 @@ TEST(what_is_wrong_is_named)
         assert_string_equal(word, wrong[i][1]);
     }
 }
+
+TEST(bytes_that_are_all_zero_are_not_written)
+{
+    from = (struct sample){.flag = true};
+    write(&from, 1);
+    assert_string_equal(text, "form=1 sample{ flag=1 }");
+}

@@ -131,6 +131,7 @@ TEST(bounds_of_an_old_lease_get_narrower_until_something_contradicts)
     assert_true(muster_old_lease_measured(&old, (struct muster_old_lease){20, 21}));
     assert_int_equal(old.least, 8);
     assert_int_equal(old.most, 21);
+    assert_false(muster_old_lease_measured(&old, (struct muster_old_lease){8, 21}));
 }
 
 TEST(attempt_says_at_least_the_length_of_its_lease)

@@ -483,3 +483,22 @@ TEST_IN(on_legacy_wire, stopped_member_sends_nothing)
         free(self);
     }
 }
+
+TEST_IN(on_legacy_wire, health_is_written_as_json)
+{
+    node_start(n, false);
+    node_wait(n, S(10));
+    assert_non_null(strstr(node_request(n, "SET " MUSTER_ASTRA_HEALTH)->text, " {\""));
+}
+
+TEST_IN(on_legacy_wire, lock_that_is_won_during_a_shutdown_gives_no_leadership)
+{
+    n->answer[LOCK] = NODE_HANG;
+    node_start(n, false);
+    while (!node_request(n, "EVAL"))
+        node_wait(n, MS(10));
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_release(n, LOCK, NODE_NORMAL);
+    node_wait(n, S(1));
+    assert_null(node_note(n, MUSTER_NOTE_LEADER_ELECTED));
+}

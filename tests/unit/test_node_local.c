@@ -503,3 +503,12 @@ TEST_IN(alone, cooldown_outlives_the_process)
     node_wait(n, S(300));
     assert_int_equal(triggered().kind, MUSTER_OUT_ACTION);
 }
+
+TEST_IN(alone, end_of_its_leadership_names_the_epoch)
+{
+    node_start(n, false);
+    node_wait(n, S(1));
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_wait(n, S(1));
+    assert_int_equal(node_note(n, MUSTER_NOTE_LEADER_LOST)->effect.arg[0], 1);
+}

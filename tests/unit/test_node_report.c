@@ -25,6 +25,13 @@ TEST_IN(settled, a_leader_reports_its_lease_and_the_votes)
     assert_null(muster_report_member(r, "n4"));
 }
 
+TEST_IN(settled, the_score_of_another_member_is_reported)
+{
+    n->peer[2].score = 750000;
+    node_wait(n, S(5));
+    assert_int_equal(muster_report_member(report_at(n->now), "n3")->score_ppm, 750000);
+}
+
 TEST_IN(settled, a_lease_that_has_run_out_since_the_last_input_is_not_reported)
 {
     const muster_time until = report_at(n->now)->lease_until;

@@ -216,3 +216,15 @@ TEST_IN(asked, voter_passes_over_questions_of_no_leader_and_old_ones)
     node_wait(n, S(15));
     assert_true(publishes("answers=1.2"));
 }
+
+TEST_IN(asked, voter_asks_its_targets_only_when_no_action_of_its_own_runs)
+{
+    node_command(n, MUSTER_VERB_TRIGGER, "cache_purge");
+    const uint64_t intent = node_effect(n, MUSTER_OUT_ACTION)->effect.tag;
+    other[1].asks = (struct muster_question){1, 1};
+    node_wait(n, S(8));
+    assert_false(publishes("answers=1.1"));
+    node_end_action(n, intent, 1, MUSTER_RESULT_SUCCESS, 0);
+    node_wait(n, S(8));
+    assert_true(publishes("answers=1.1"));
+}

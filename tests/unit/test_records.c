@@ -367,3 +367,10 @@ TEST(every_error_of_the_store_has_its_reaction)
     for (size_t i = 0; i < sizeof mended / sizeof mended[0]; i++)
         assert_int_equal(reaction(mended[i]), MUSTER_REACTION_OPERATOR);
 }
+
+TEST(incarnation_is_not_below_itself)
+{
+    const struct muster_incarnation a = {5, 7};
+    assert_false(muster_incarnation_below(a, a));
+    assert_true(muster_incarnation_below(a, (struct muster_incarnation){5, 8}));
+}

@@ -433,3 +433,12 @@ TEST_IN(open_bench, lost_board_of_large_items_is_put_back_a_few_at_a_time)
     assert_int_equal(b->records, b->config.work_items);
     assert_int_equal(b->evals, 2);
 }
+
+TEST_IN(open_bench, grant_is_the_version_of_the_journal_that_has_it)
+{
+    assign(offer(A), "1", "101", "n2", "n");
+    settle();
+    const struct muster_work_entry *e = &b->work->entry[0];
+    assert_int_equal(e->record.state, MUSTER_WORK_RUNNING);
+    assert_int_equal(e->record.grant, e->durable_version);
+}
