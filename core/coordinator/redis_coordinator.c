@@ -18,6 +18,7 @@
 #include <assert.h>
 
 #define LEADERLESS_POLLS 4  /* polls in a renew_every while nobody leads */
+#define BACKING_POLLS    5  /* polls in the length of a shorter lease that this voter backs */
 #define CONFIRMING_POLLS 12 /* polls in a renew_every while an attempt waits for its majority */
 
 static size_t size(const struct muster_place *place)
@@ -114,6 +115,22 @@ static void script_answered(struct muster_redis_coordinator *c, const struct mus
     muster_lease_script_done(&c->lease, in->now, record, out);
 }
 
+/* The time from one poll to the next. A leader with a shorter lease than this voter's needs its
+ * echoes sooner than the voter's own times would bring them. */
+static muster_dur poll_pause(const struct muster_redis_coordinator *c)
+{
+    const muster_dur shortest = c->cfg->renew_every / CONFIRMING_POLLS;
+    const muster_dur backed = muster_lease_backed_length(&c->lease);
+    muster_dur pause = c->cfg->poll_every;
+    if (c->lease.state == MUSTER_LEASE_CONFIRMING)
+        pause = shortest;
+    else if (muster_lease_sees_no_leader(&c->lease))
+        pause = c->cfg->renew_every / LEADERLESS_POLLS;
+    else if (c->lease.shares_settings && backed > 0 && backed < c->cfg->lease_ttl)
+        pause = muster_time_max(shortest, backed / BACKING_POLLS);
+    return muster_time_min(pause, c->cfg->poll_every);
+}
+
 static void poll_answered(struct muster_redis_coordinator *c, const struct muster_input *in,
                           bool ok, const struct muster_flat_value *v, struct muster_effects *out)
 {
@@ -124,14 +141,7 @@ static void poll_answered(struct muster_redis_coordinator *c, const struct muste
         c->lease.publish |= c->unpublished && c->life == MUSTER_LIFE_ACTIVE;
         c->unpublished = false;
     }
-    muster_dur every = c->cfg->poll_every;
-    if (c->lease.state == MUSTER_LEASE_CONFIRMING)
-        every = c->cfg->renew_every / CONFIRMING_POLLS;
-    else if (muster_lease_sees_no_leader(&c->lease))
-        every = c->cfg->renew_every / LEADERLESS_POLLS;
-    if (every > c->cfg->poll_every)
-        every = c->cfg->poll_every;
-    c->poll_at = muster_time_add(c->poll_sent, every);
+    c->poll_at = muster_time_add(c->poll_sent, poll_pause(c));
 }
 
 static void reply(struct muster_redis_coordinator *c, const struct muster_input *in,

@@ -165,6 +165,11 @@ static inline muster_time muster_lease_until(const struct muster_lease *l)
 {
     return l->leader.until;
 }
+/* The length of the lease that this voter has promised last; 0: of none, or it does not say. */
+static inline muster_dur muster_lease_backed_length(const struct muster_lease *l)
+{
+    return muster_attempt_length(l->voter.durable.attempt);
+}
 /* The last poll has shown no leader, or a dead one. */
 static inline bool muster_lease_sees_no_leader(const struct muster_lease *l)
 {
