@@ -97,6 +97,9 @@ static void consider_safe_mode(struct muster_basic_recovery *r, struct muster_tu
 {
     bool for_all = r->cfg->action[MUSTER_ACTION_SAFE_MODE].scope == MUSTER_SCOPE_CLUSTER &&
                    t->authority->leads;
+    /* A leader that has stood still needs new echoes. Meanwhile it remembers who waits. */
+    bool leads_again_soon =
+        !t->authority->leads && t->authority->refusal == MUSTER_RESULT_SKIPPED_NO_QUORUM;
     uint32_t count = r->place->count;
     uint32_t first = r->first_subject;
     for (uint32_t i = 0; i < count; i++) {
@@ -107,7 +110,7 @@ static void consider_safe_mode(struct muster_basic_recovery *r, struct muster_tu
         else if (for_all && sight->member[member].fresh)
             consider(r, t,
                      components_trigger(r->cfg, member, sight->member[member].failed_components));
-        else
+        else if (!leads_again_soon)
             muster_why_not_clear(&r->subject[member]);
         if (!served && muster_intents_runs(&r->intents, MUSTER_ACTION_SAFE_MODE, member) != 0)
             r->first_subject = (member + 1) % count;
