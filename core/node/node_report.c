@@ -73,6 +73,15 @@ static void report_other(const struct muster_node *n, const struct muster_node_r
     m->state = known->record.state;
 }
 
+static bool store_refuses(const struct muster_node *n, const struct muster_node_report *r)
+{
+    if (!view_of(n) || n->cfg.wire == MUSTER_WIRE_ASTRA || r->store_is_lost)
+        return false;
+    const muster_time taken = view_of(n)->members(n->coordinator)->at[n->place.index].advanced;
+    return taken != 0 &&
+           muster_time_since(r->now, taken) > 2 * n->cfg.heartbeat_every + n->cfg.poll_every;
+}
+
 /* A voter that was away during an election must wait before it promises (R5). */
 static bool owes_promise(const struct muster_node *n, const struct muster_node_report *r,
                          uint32_t index)
@@ -159,6 +168,7 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     r->is_draining = n->draining;
     r->has_store = !n->cfg.local;
     r->store_is_lost = r->standing.refusal == MUSTER_RESULT_SKIPPED_STORE_LOST;
+    r->store_refuses = store_refuses(n, r);
     r->health = n->health;
     r->has_program = n->cfg.duty.has_program;
     r->program = n->duty.program;

@@ -32,6 +32,21 @@ TEST_IN(settled, the_score_of_another_member_is_reported)
     assert_int_equal(muster_report_member(report_at(n->now), "n3")->score_ppm, 750000);
 }
 
+TEST_IN(following, a_store_that_answers_and_takes_no_heartbeat_is_reported)
+{
+    assert_false(report_at(n->now)->store_refuses);
+    n->error = "OOM command not allowed when used memory > 'maxmemory'.";
+    n->answer[MUSTER_ASK_RECORD] = NODE_ERROR;
+    node_wait(n, n->config.heartbeat_every);
+    assert_false(report_at(n->now)->store_refuses);
+    node_wait(n, 2 * n->config.heartbeat_every);
+    assert_true(report_at(n->now)->store_refuses);
+    assert_false(report_at(n->now + S(11))->store_refuses); /* now it does not even answer */
+    n->answer[MUSTER_ASK_RECORD] = NODE_NORMAL;
+    node_wait(n, 3 * n->config.poll_every);
+    assert_false(report_at(n->now)->store_refuses);
+}
+
 TEST_IN(settled, a_lease_that_has_run_out_since_the_last_input_is_not_reported)
 {
     const muster_time until = report_at(n->now)->lease_until;
@@ -81,6 +96,7 @@ TEST_IN(set_up, the_bridge_reports_as_the_native_wire_does)
     assert_string_equal(report_at(n->now)->leader, "n1");
     assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_LIVE);
     assert_true(report.votes.of[1].counts);
+    assert_false(report.store_refuses);
 }
 
 TEST_IN(set_up, the_legacy_wire_reports_the_own_leadership)
@@ -91,6 +107,7 @@ TEST_IN(set_up, the_legacy_wire_reports_the_own_leadership)
     assert_string_equal(report_at(n->now)->leader, "n1");
     assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_LIVE);
     assert_true(report.votes.of[0].counts);
+    assert_false(report.store_refuses);
 }
 
 TEST_IN(set_up, an_orchestrator_from_outside_is_not_looked_into)
