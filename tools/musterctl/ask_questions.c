@@ -134,6 +134,7 @@ static bool all_are_ready(const struct ctl_survey *s)
 
 enum ctl_exit ctl_ready(struct ctl_survey *s)
 {
+    s->asks_stopped = true; /* or a member that has not started yet would be passed over */
     const enum ctl_exit code = wait_for(s, all_are_ready);
     if (code != CTL_OK)
         return code;

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 
 #define USUAL_FOLDER "/var/lib/muster"
+#define STATE_FILE   "slots" /* every state folder has it (live/disk_files.c) */
 
 static const char *option_or_variable(const char *option, const char *variable)
 {
@@ -40,6 +41,25 @@ static void add_address(struct ctl_survey *s, const char *scheme, const char *ad
         (void)snprintf(s->statuses[s->count++].address, CTL_ADDRESS_ROOM, "%s%s", scheme, address);
 }
 
+/* Add the sockets that are missing beside the state files that a pattern finds. */
+static void add_stopped(struct ctl_survey *s, const char *pattern)
+{
+    glob_t found = {0};
+    const size_t count = glob(pattern, 0, NULL, &found) == 0 ? found.gl_pathc : 0;
+    for (size_t i = 0; i < count; i++) {
+        char path[CTL_ADDRESS_ROOM];
+        const int folder = (int)(strlen(found.gl_pathv[i]) - strlen(STATE_FILE));
+        (void)snprintf(path, sizeof path, "%.*s" MUSTER_ADMIN_SOCKET_NAME, folder,
+                       found.gl_pathv[i]);
+        bool is_added = false;
+        for (size_t k = 0; k < s->count; k++)
+            is_added = is_added || strcmp(s->statuses[k].address, path) == 0;
+        if (!is_added)
+            add_address(s, "", path);
+    }
+    globfree(&found);
+}
+
 /* A state folder, or the folder that has those of several members. */
 static void add_folder(struct ctl_survey *s, const char *folder)
 {
@@ -58,6 +78,9 @@ static void add_folder(struct ctl_survey *s, const char *folder)
             for (size_t k = 0; k < found.gl_pathc; k++)
                 add_address(s, "", found.gl_pathv[k]);
         globfree(&found);
+        (void)snprintf(at, sizeof pattern - (size_t)(at - pattern), "%s" STATE_FILE, places[i]);
+        if (s->asks_stopped)
+            add_stopped(s, pattern);
     }
 }
 
