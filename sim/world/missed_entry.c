@@ -47,7 +47,11 @@ static int explain_no_leader(const struct muster_world *w, const struct muster_e
     char now[32], lease[32] = "";
     write_time(w->now, now);
     int n = snprintf(text, size, "nobody leads at %s", now);
-    if (config && !has_had_leader(w)) {
+    if (config && !has_had_leader(w) && w->now >= config->lease_ttl && !config->local &&
+        w->now < 2 * config->heartbeat_every + config->poll_every) {
+        n += snprintf(text + n, size - (size_t)n,
+                      " yet: new members first look for twins, for two heartbeat_every");
+    } else if (config && !has_had_leader(w)) {
         write_time(config->lease_ttl, lease);
         n += snprintf(text + n, size - (size_t)n,
                       " yet: the first leader is elected after one lease_ttl, which is %s", lease);
