@@ -3,6 +3,7 @@
 #include "sim/check/check.h"
 
 #include "core/coordinator/coordinator.h"
+#include "core/coordinator/redis_state.h"
 #include "core/flat.h"
 #include "core/health/health.h"
 #include "core/lease/electorate.h"
@@ -319,4 +320,13 @@ muster_dur muster_check_failover_bound(const struct muster_config *c)
     else if (c->wire == MUSTER_WIRE_BRIDGE) /* the lock's time, whatever the lease's is */
         bound += MUSTER_ASTRA_LOCK_TTL;
     return muster_check_with_drift(c, bound);
+}
+
+const uint8_t muster_check_heartbeat_tags[] = {MUSTER_ASK_RECORD, 0};
+
+bool muster_check_is_heartbeat_taken(const struct muster_record *r)
+{
+    struct muster_flat_value v;
+    return (r->tag & 0xff) == MUSTER_ASK_RECORD && r->status == MUSTER_STATUS_OK &&
+           muster_check_values(r->data, &v, 1) == 1 && v.type != MUSTER_FLAT_ERROR;
 }

@@ -141,6 +141,10 @@ uint32_t muster_check_values(struct muster_bytes data, struct muster_flat_value 
 /* The value of a request "SET <key> <value> …", a span of it; empty: the request is another. */
 struct muster_bytes muster_check_set_value(struct muster_bytes request);
 
+/* Whether a reply says that the store has taken the member's own record; and the tags of such. */
+bool muster_check_is_heartbeat_taken(const struct muster_record *r);
+extern const uint8_t muster_check_heartbeat_tags[];
+
 /* Whether the record shows a valid state of a voter: as its disk has acknowledged it (durable), as
  * a start has read it (in.disk), or as it is written (out.disk). */
 struct muster_voter_state;

@@ -19,8 +19,9 @@ struct process {
     /* Until when, in true time, a cooldown or another action stops at least what a fault of each
      * member calls for, as the process has said; 0: neither does. */
     muster_time until[MUSTER_MEMBERS_MAX];
-    bool is_ill;    /* so many components of this member have failed that they call for an action */
-    uint64_t order; /* record of the last word of an operator */
+    bool is_ill; /* so many components of this member have failed that they call for an action */
+    muster_time heard; /* true time at which the store has taken its last heartbeat; 0: none */
+    uint64_t order;    /* record of the last word of an operator */
 };
 
 static uint32_t bit_of(uint64_t action)
@@ -98,6 +99,26 @@ HANDLER(on_new_life, struct process, p)
  * health source had not answered. */
 HANDLER_DOES(on_seen_anew, void, own, forget_subject(w, r->process))
 
+/* Whether a heartbeat of a member is overdue. Its record then no longer counts as fresh, and it may
+ * not have fresh ones of the others. */
+static bool is_silent(const struct muster_world *w, uint32_t member)
+{
+    const struct process *p = muster_state_of(w, member);
+    const muster_dur every = muster_check_config_of(w, member)->heartbeat_every;
+    return p->heard != 0 && muster_world_now(w) - p->heard > every + every / 2;
+}
+
+HANDLER(on_reply, struct process, p)
+{
+    if (!muster_check_is_heartbeat_taken(r))
+        return;
+    if (is_silent(w, r->process)) {
+        forget_subject(w, r->process);
+        memset(p->until, 0, sizeof p->until);
+    }
+    p->heard = r->time;
+}
+
 /* A new leader may have read of what others had prepared, and not that they have given it up. */
 HANDLER(on_inherited, void, own)
 {
@@ -140,6 +161,8 @@ static muster_dur free_for(const struct muster_world *w, uint32_t process, uint3
     muster_dur cooldown = c->recovery.action[MUSTER_ACTION_SAFE_MODE].cooldown;
     const struct process *p = muster_state_of(w, process);
     const struct muster_observed *o = muster_world_observed(w, process);
+    if (is_silent(w, subject))
+        return 0;
     muster_time from = muster_time_max(p->until[subject], muster_world_calm_since(w));
     from = muster_time_max(from, o->up_since);
     if (o->last_end > 0)
@@ -266,6 +289,7 @@ static const struct muster_on on[] = {
     {NOTE(JOINED), on_seen_anew},
     {NOTE(HEALTH), on_seen_anew},
     {INPUT(COMMAND), on_command},
+    {INPUT(REPLY), on_reply},
     {EVENT(HEALTH_SET), on_health_set},
     {EVENT(DISK_FAULT), on_disk_fault},
     {EVENT(CLOCK), on_clock},
@@ -290,6 +314,7 @@ const struct muster_property muster_check_block_is_real = {
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),
+    .tags = muster_check_heartbeat_tags,
     .on = on,
     .end = end,
 };

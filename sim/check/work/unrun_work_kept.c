@@ -49,7 +49,7 @@ HANDLER(on_request, struct process, p)
 
 HANDLER(on_reply, struct process, p)
 {
-    p->is_listed |= (r->tag & 0xff) == MUSTER_ASK_RECORD && r->status == MUSTER_STATUS_OK;
+    p->is_listed |= muster_check_is_heartbeat_taken(r);
 }
 
 HANDLER(on_down, struct process, p)
@@ -141,7 +141,6 @@ static const struct muster_on on[] = {
     {NOTE(WORK_ENDED), on_ended},
     {0},
 };
-static const uint8_t tags[] = {MUSTER_ASK_RECORD, 0};
 
 const struct muster_property muster_check_unrun_work_kept = {
     .name = "unrun_work_kept",
@@ -162,6 +161,6 @@ const struct muster_property muster_check_unrun_work_kept = {
     .per_process = sizeof(struct process),
     .size = muster_check_items_size,
     .init = muster_check_items_init,
-    .tags = tags,
+    .tags = muster_check_heartbeat_tags,
     .on = on,
 };
