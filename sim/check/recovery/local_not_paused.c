@@ -14,8 +14,10 @@ HANDLER(on_disk, struct process, p)
 {
     struct muster_durable_view view;
     uint64_t operation = r->in_disk.operation;
-    if (r->status != MUSTER_STATUS_OK)
+    if (r->status != MUSTER_STATUS_OK) {
+        p->written &= r->in_disk.file != MUSTER_VOTER_STATE_FILE; /* it has to be written again */
         return;
+    }
     p->orders_read |= operation == MUSTER_DISK_READ && r->in_disk.file == MUSTER_ORDERS_FILE;
     if (r->in_disk.file != MUSTER_VOTER_STATE_FILE)
         return;
