@@ -3,10 +3,10 @@
 version: 1
 name: stall-forgets-who-waits
 defends: what was blocked is looked at again as soon as the block is over
-seeds: 6
-duration: 30s
-cluster: {nodes: 3, config: {lease_ttl: 9000ms, poll_interval: 2700ms, cooldowns: {safe_mode: 3s}}}
+seeds: 1..5
+duration: 60s
+cluster: {nodes: 3, config: {poll_interval: 5s, cooldowns: {safe_mode: 10s}}}
 timeline:
-  - {at: 10s, health: {n2: {failed_components: 3}}}
-  - {at: 11.9s, for: 10s, pause: leader}
-  - {at: 24s, for: 1s, pause: n1}
+  - {at: 20s, switchover: n1, optional: true}
+  - {at: 28s, health: {n2: {failed_components: 3}}}
+  - {when: action_ended, of: n1, then: 8.6s, pause: n1, for: 1.35s}
