@@ -79,7 +79,7 @@ struct muster_member_view {
     uint32_t score; /* ppm */
     uint64_t life;  /* lower half of its incarnation */
     bool maybe_old; /* its record may be from before an outage, and have come late */
-    bool confirms;  /* it says so when it takes a work item (work/work.h) */
+    bool confirms;  /* the member confirms the work items that it takes (work/work.h) */
 };
 
 /* A decision of the current leader that a quorum of the voters agrees with. */

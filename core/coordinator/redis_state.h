@@ -81,7 +81,7 @@ struct muster_settings_exchange {
     bool known[MUSTER_VOTERS_MAX];       /* `of` belongs to the voter's present incarnation, … */
     uint64_t life[MUSTER_VOTERS_MAX];    /* … of which this is the lower half, … */
     muster_time came[MUSTER_VOTERS_MAX]; /* … first seen then */
-    bool was_known[MUSTER_VOTERS_MAX];   /* the next incarnation may have replaced its settings */
+    bool was_known[MUSTER_VOTERS_MAX];   /* `known` was true at some time in this `life` */
     muster_time started;
     /* The sending of the last read of the keys, and of the last one that was answered. */
     muster_time asking, asked;

@@ -72,8 +72,9 @@ static bool runs_old_version(const struct muster_redis_coordinator *c, uint32_t 
            c->settings.asked > c->settings.came[i];
 }
 
-/* A member that restarts writes its settings before its record. Until then its former incarnation
- * has none, like version 0.1.0; but it had some, or its record does not change any more. */
+/* A member that restarts writes its settings before its record. Meanwhile its former incarnation
+ * has no settings, like a member of version 0.1.0. Such a member differs in two ways: it never had
+ * settings, and its record keeps changing. */
 bool settings_is_current(const struct muster_redis_coordinator *c, uint32_t member)
 {
     if (!takes_part(c) || member >= c->place->voters)
