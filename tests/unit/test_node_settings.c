@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a voter makes of the settings of the others: differences, and whose disk is whose. */
+/* The exchange of settings: a voter reports differences, and remembers the disks of the others. */
 #include "tests/lib/node_fixture.h"
 
 #include <string.h>

@@ -3,7 +3,7 @@
 #include "core/base/text.h"
 #include "sim/check/orders.h"
 
-/* What a member was told of an anomaly, and did about it. Times are of its lease clock. */
+/* An anomaly at one member: its reports, and its failed actions. Times are lease clock. */
 struct anomaly {
     char type[MUSTER_NAME_MAX + 1];
     muster_time first_told, last_told;
