@@ -79,7 +79,7 @@ struct muster_property {
 };
 
 /* The state of the property being judged: what it shares, what it keeps for a process, and the
- * bytes that its size() asked for. */
+ * bytes that its size() asked for. Each is aligned for its type. */
 void *muster_shared(const struct muster_world *w);
 void *muster_state_of(const struct muster_world *w, uint32_t process);
 void *muster_room(const struct muster_world *w);

@@ -5,10 +5,15 @@
 
 #include <string.h>
 
+static size_t room_offset(const struct muster_property *p, const struct muster_world *w)
+{
+    return muster_property_shared(p) +
+           muster_state_aligned(muster_world_places(w) * p->per_process);
+}
+
 size_t muster_property_size(const struct muster_property *p, const struct muster_world *w)
 {
-    return muster_property_shared(p) + muster_world_places(w) * p->per_process +
-           (p->size ? p->size(w) : 0);
+    return room_offset(p, w) + (p->size ? p->size(w) : 0);
 }
 
 void *muster_shared(const struct muster_world *w)
@@ -23,7 +28,7 @@ void *muster_state_of(const struct muster_world *w, uint32_t process)
 
 void *muster_room(const struct muster_world *w)
 {
-    return muster_state_of(w, muster_world_places(w));
+    return (uint8_t *)muster_world_memory(w) + room_offset(muster_world_judging(w), w);
 }
 
 void muster_forget(void *own, struct muster_world *w, const struct muster_record *r)

@@ -8,10 +8,13 @@
 
 #define MUSTER_STATE_ALIGNMENT 16
 
+static inline size_t muster_state_aligned(size_t size)
+{
+    return (size + MUSTER_STATE_ALIGNMENT - 1) / MUSTER_STATE_ALIGNMENT * MUSTER_STATE_ALIGNMENT;
+}
 static inline size_t muster_property_shared(const struct muster_property *p)
 {
-    return (p->shared + MUSTER_STATE_ALIGNMENT - 1) / MUSTER_STATE_ALIGNMENT *
-           MUSTER_STATE_ALIGNMENT;
+    return muster_state_aligned(p->shared);
 }
 static inline void *muster_property_state(const struct muster_property *p, void *memory,
                                           uint32_t process)

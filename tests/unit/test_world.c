@@ -337,3 +337,38 @@ TEST(a_write_past_either_end_of_a_process_is_found)
     }
     muster_arena_unmap(&a);
 }
+
+static size_t one_number(const struct muster_world *w)
+{
+    return sizeof(uint64_t);
+}
+
+static uintptr_t room_at;
+
+static void note_room(void *self, const struct muster_world *w)
+{
+    room_at = (uintptr_t)muster_room(w);
+}
+
+TEST(the_room_of_a_property_is_aligned_behind_states_of_any_size)
+{
+    static const struct muster_on on[] = {{MUSTER_EVENT_CRASH, muster_forget}, {0}};
+    static const struct muster_property odd = {.name = "odd",
+                                               .by_default = true,
+                                               .shared = 1,
+                                               .per_process = 3,
+                                               .size = one_number,
+                                               .init = note_room,
+                                               .on = on};
+    static const struct muster_property *const properties[] = {&odd, NULL};
+    const struct muster_registry registry = {muster_registry_builtin.processes, properties};
+    struct muster_scenario *s =
+        load_with("version: 1\nduration: 1s\ncluster: {nodes: 3}\n", &registry);
+    struct muster_arena a;
+    assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
+    assert_non_null(muster_world_create(&a, s, 1));
+    assert_int_not_equal(room_at, 0);
+    assert_int_equal(room_at % _Alignof(max_align_t), 0);
+    muster_arena_unmap(&a);
+    muster_scenario_free(s);
+}
