@@ -138,7 +138,7 @@ class MiniProject:
             path.write_text(text)
 
     def restore(self):
-        for name, text in {**FILES, 'tests/mutate/harmless.txt': ''}.items():
+        for name, text in {**FILES, 'tests/mutate/harmless/core.txt': ''}.items():
             self.write(name, text)
 
     def start(self, *words, continues=False, **env):

@@ -12,7 +12,7 @@ import unittest
 from mini_project import FILES, MUTATE, MiniProject
 
 BOUNDS = ('core/bounds.c', '--kind', 'bound')
-HARMLESS = 'tests/mutate/harmless.txt'
+HARMLESS = 'tests/mutate/harmless/core.txt'
 project = None
 
 
@@ -102,7 +102,7 @@ class Harmless(InProject):
                       f"{ids['unequal']} core/bounds.c unequal: is never 60\n"
                       '0123456789 core/bounds.c gone: was unused\n')
         done = project.mutate(*BOUNDS)
-        self.assertEqual(re.findall(r'harmless.txt:(\d+): warning', done.stderr), ['4'])
+        self.assertEqual(re.findall(r'harmless/core.txt:(\d+): warning', done.stderr), ['4'])
         self.assertNotIn('unchecked', verdicts(done))
         self.assert_ends(done, 0, 'mutate: 6 passed, 0 failed')
 
@@ -110,7 +110,7 @@ class Harmless(InProject):
         project.write(HARMLESS, '0123456789 core/bounds.c unchecked:\n')
         done = project.mutate()
         self.assertEqual(done.returncode, 70)
-        self.assertIn('harmless.txt:1: write `ID FILE FUNCTION: why', done.stderr)
+        self.assertIn('harmless/core.txt:1: write `ID FILE FUNCTION: why', done.stderr)
 
 
 class StopAndContinue(InProject):

@@ -14,7 +14,7 @@ from .campaign import Campaign
 from .catalogue import core_files, list_changes
 from .change import KINDS, Change
 from .commands import Failure, say, stop_all
-from .harmless import HARMLESS, Entry, outdated_entries, read_harmless
+from .harmless import Entry, outdated_entries, read_harmless
 from .journal import DROPPED
 from .stages import Limits
 from .touched_lines import NoHistory, find_base, touched_lines
@@ -97,8 +97,8 @@ def choose_changes(options: argparse.Namespace, build: BuildFolder, work: Path,
     if touched is not None:
         files = [file for file in files if file in touched]
     changes = list_changes(build, files, work / 'catalogue', options.jobs)
-    for line in outdated_entries(harmless, changes, build.root):
-        say(f'{HARMLESS}:{line}: warning: this change no longer exists; remove the line')
+    for place in outdated_entries(harmless, changes, build.root):
+        say(f'{place}: warning: this change no longer exists; remove the line')
     if touched is not None:
         changes = selection.on_lines(changes, touched)
     if options.kind:

@@ -22,14 +22,14 @@ class Verdict(NamedTuple):
 
 
 def deciding_files(root: Path) -> Iterator[Path]:
-    """The files that a verdict may depend on: all but pages, builds and the harmless list."""
+    """The files that a verdict may depend on: all but pages, builds and the harmless lists."""
     for folder, folders, names in os.walk(root):
         folders[:] = sorted(name for name in folders if not name.startswith(('.', 'build'))
                             and name not in ('__pycache__', 'node_modules')
                             and not Path(folder, name, 'meson-private').exists()
                             and not Path(folder, name, 'verdicts').exists())
         for path in (Path(folder, name) for name in sorted(names)):
-            if path.is_file() and path.suffix != '.md' and path != root / HARMLESS:
+            if path.is_file() and path.suffix != '.md' and path.parent != root / HARMLESS:
                 yield path
 
 

@@ -27,7 +27,8 @@ def print_survivors(outcomes: Outcomes, root: Path) -> None:
     if survivors:
         first = survivors[0]
         print('Add a test that notices each, and try it with --only ID. If one harms nobody, say '
-              f'why in\n{HARMLESS}, as in `{first.id} {first.path} {first.scope}: REASON`.\n')
+              f'why in a list of\n{HARMLESS}/, as in '
+              f'`{first.id} {first.path} {first.scope}: REASON`.\n')
 
 
 def share(count: int, total: int) -> str:
