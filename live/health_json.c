@@ -2,6 +2,7 @@
 /* Turns the health state in JSON (docs/recovery.md) into the core's health text. */
 #include "live/health_file.h"
 
+#include "config/diagnostics.h"
 #include "live/saved_json.h"
 
 #include <stdio.h>
@@ -64,6 +65,13 @@ static const struct field {
     {"fallback", "mode", "fallback", "PRIMARY, HEURISTIC, SAFE or UNKNOWN", mode_words},
     {NULL, "accuracy", "accuracy_ppm", A_SHARE, NULL},
 };
+
+#define FIELDS (sizeof fields / sizeof fields[0])
+
+static const char *const root_keys[] = {"system",   "circuit_breaker", "retry",     "fallback",
+                                        "accuracy", "components",      "anomalies", NULL};
+static const char *const anomaly_keys[] = {"anomaly_type",     "severity_score", "confidence",
+                                           "recurrence_count", "metadata",       NULL};
 
 struct translation {
     struct muster_text *out;
@@ -232,6 +240,39 @@ static bool copy_name(const char *name, char copy[NAME_ROOM])
     return name[0] && name[strspn(name, plain)] == 0;
 }
 
+/* A health state may have keys of its own. Name only those that resemble a key that is missing. */
+static void complain_of_misspelt(struct translation *t, const char *part, json_t *object,
+                                 const char *const *keys)
+{
+    char told[NAME_ROOM], what[NAME_ROOM];
+    const char *name;
+    json_t *value;
+    json_object_foreach(object, name, value)
+    {
+        const char *meant = muster_suggest(name, keys);
+        if (!meant || find(object, meant))
+            continue;
+        (void)copy_name(name, told);
+        (void)snprintf(what, sizeof what, "is ignored: did you mean '%s'?", meant);
+        complain(t, part, told, what);
+    }
+}
+
+static void check_keys(struct translation *t, json_t *root)
+{
+    complain_of_misspelt(t, NULL, root, root_keys);
+    for (const char *const *part = root_keys; *part; part++) {
+        /* The AstraGuard package writes this key, which is no misspelt `failed_components`. */
+        const char *keys[1 + FIELDS + 1] = {"healthy_components"};
+        size_t count = 1;
+        for (size_t i = 0; i < FIELDS; i++)
+            if (fields[i].part && strcmp(fields[i].part, *part) == 0)
+                keys[count++] = fields[i].name;
+        if (count > 1)
+            complain_of_misspelt(t, *part, find(root, *part), keys);
+    }
+}
+
 /* The core counts components and asks for no name, so that any name will do. */
 static void add_component(struct translation *t, const char *name, json_t *component)
 {
@@ -359,6 +400,7 @@ static void read_anomaly(struct translation *t, const char *where, json_t *entry
         complain_of_anomaly(t, where, NULL, entry, "an object");
         return;
     }
+    complain_of_misspelt(t, where, entry, anomaly_keys);
     read_type(t, where, entry, &a);
     a.severity_ppm = read_value(t, where, entry, "severity_score", true);
     a.confidence_ppm = read_value(t, where, entry, "confidence", true);
@@ -391,8 +433,9 @@ static void read_anomalies(struct translation *t, const json_t *anomalies)
 
 static int translate(struct translation *t, json_t *root)
 {
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+    for (size_t i = 0; i < FIELDS; i++)
         add_field(t, &fields[i], root);
+    check_keys(t, root);
     read_anomalies(t, find(root, "anomalies"));
     if (t->is_anomaly_unclear)
         begin_token(t->out, "anomalies=" MALFORMED);

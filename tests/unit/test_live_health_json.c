@@ -412,3 +412,23 @@ TEST(every_prefix_and_random_bytes_never_harm)
         assert_int_equal(translate((struct muster_bytes){(const uint8_t *)sound, size}),
                          MUSTER_E_INVALID);
 }
+
+TEST(a_key_that_resembles_a_missing_one_is_named)
+{
+    assert_becomes("{\"sytem\": {\"status\": \"FAILED\"}}", "",
+                   "sytem is ignored: did you mean 'system'?");
+    assert_becomes("{\"system\": {\"status\": \"OK\", \"failed_component\": 3}}", "system=HEALTHY",
+                   "system.failed_component is ignored: did you mean 'failed_components'?");
+    assert_becomes("{\"circuit_breaker\": {\"status\": \"OPEN\"}}", "",
+                   "circuit_breaker.status is ignored: did you mean 'state'?");
+    assert_becomes("{\"anomalies\": [{\"anomaly_type\": \"a\", \"severity_scor\": 1}]}", "",
+                   "anomalies[0].severity_scor is ignored: did you mean 'severity_score'?");
+}
+
+TEST(keys_of_ones_own_pass_in_silence)
+{
+    assert_becomes(
+        "{\"uptime\": 1, \"system\": {\"healthy_components\": 3, \"TotalComponents\": 3},"
+        " \"retry\": {\"failures_1h\": 1, \"failures_24h\": 2}}",
+        "total=3 failures_1h=1", "");
+}
