@@ -87,8 +87,10 @@ static void write_state(struct local *l, struct muster_effects *out)
     l->writing = l->durable;
     l->writing.cluster = l->replication.cluster;
     l->writing.electorate = electorate(l);
-    l->writing.disk_high = l->formed ? l->durable.disk_high : l->incarnation_high;
-    l->writing.disk_low = l->formed ? l->durable.disk_low : l->incarnation_low;
+    if (!l->formed) {
+        l->writing.disk_high = l->incarnation_high;
+        l->writing.disk_low = l->incarnation_low;
+    }
     l->writing.pause = l->pause;
     if (!l->leading) {
         l->writing.epoch = l->writing.known = ++l->known;
@@ -118,17 +120,16 @@ static bool is_sure(const struct local *l)
  * than the voter state. */
 static void restore(struct local *l, muster_time now, struct muster_effects *out)
 {
-    bool ours = l->found == 0 && l->durable.cluster == l->replication.cluster &&
-                l->durable.electorate == electorate(l);
-    l->formed = ours;
-    if (!ours)
-        l->durable = (struct muster_voter_state){.epoch = 0};
-    if (l->durable.known > l->known)
+    const bool of_this_cluster = l->found == 0 && l->durable.cluster == l->replication.cluster;
+    if (of_this_cluster && l->durable.known > l->known) /* also if other voters have led it */
         l->known = l->durable.known;
     if (l->replication.disk.epoch > l->known)
         l->known = l->replication.disk.epoch;
+    l->formed = of_this_cluster && l->durable.electorate == electorate(l);
+    if (!l->formed)
+        l->durable = (struct muster_voter_state){.epoch = 0};
     l->pause = l->durable.pause;
-    if (ours || l->found == MUSTER_E_NOTFOUND)
+    if (l->formed || l->found == MUSTER_E_NOTFOUND)
         join(l, now, out);
     else
         muster_put_note(out, MUSTER_NOTE_VOTER_UNFIT, 0);
@@ -264,6 +265,8 @@ static void disk_ended(struct local *l, const struct muster_input *in, struct mu
 /* Begin the disk effects that are due. */
 static void advance_disk(struct local *l, muster_time now, struct muster_effects *out)
 {
+    if (l->leaving)
+        l->write_at = MUSTER_NEVER;
     if (muster_durable_advance(&l->voter_file, now, out) && now >= l->write_at)
         write_state(l, out);
     if (l->cfg->hold_history)
@@ -377,7 +380,7 @@ static void leave(void *self, muster_time now, struct muster_effects *out)
     struct local *l = self;
     (void)now;
     l->leaving = l->draining = true;
-    l->write_at = l->heartbeat_at = MUSTER_NEVER;
+    l->heartbeat_at = MUSTER_NEVER;
     step_down(l, MUSTER_LOST_SHUTDOWN, out);
 }
 

@@ -5,6 +5,13 @@
 #define PATIENCE  2   /* heartbeats to wait before the log says that it waits */
 #define NAMES_MAX 160 /* bytes of the list of names in the log */
 
+#define KNOWN_WITH_ANOTHER_DISK                                                                    \
+    "the others remember this voter with another disk: if that is lost, an operator's voter_init " \
+    "gives it its vote back"
+#define ALONE_WITHOUT_STATE                                                                        \
+    "the only voter has no state, and may not found the cluster: an operator's voter_init gives "  \
+    "it its vote"
+
 /* How many of the other voters remember this one. */
 struct listing {
     uint32_t with_this_disk, with_another;
@@ -50,11 +57,12 @@ void newcomer_check(struct muster_redis_coordinator *c, muster_time now, struct 
         return;
     const struct listing l = count_listings(c);
     uint32_t others = muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW) - 1;
-    if ((others == 0 && !c->bootstrap) || l.with_another > others - votes_needed(c)) {
+    if (others == 0 && c->bootstrap)
+        return; /* no other voter can admit it: it founds the cluster, or has lost its disk */
+    if (others == 0 || l.with_another > others - votes_needed(c)) {
         x->is_blank = c->bootstrap = false; /* this voter has lost its disk */
         muster_effects_note(out, MUSTER_NOTE_VOTER_UNFIT, (const uint64_t[4]){0},
-                            "the others remember this voter with another disk: if that is lost, "
-                            "an operator's voter_init gives it its vote back");
+                            others == 0 ? ALONE_WITHOUT_STATE : KNOWN_WITH_ANOTHER_DISK);
         return;
     }
     bool founds = c->cfg->bootstrap == MUSTER_BOOTSTRAP_ALL || c->lease.known > 0;

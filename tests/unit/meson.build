@@ -66,6 +66,21 @@ unit_tests = {
   'work_board': core_dep,
   'work_assignment': core_dep,
   'work_random': core_dep,
+  'ledger_replication': core_dep,
+  'local_epoch': core_dep,
+  'local_leadership': core_dep,
+  'member_liveness': core_dep,
+  'memory_file': core_dep,
+  'neighbours_messages': core_dep,
+  'newcomer_admission': core_dep,
+  'old_lease_measuring': core_dep,
+  'redis_disk': core_dep,
+  'settings_differences': core_dep,
+  'settings_of_others': core_dep,
+  'settings_publishing': core_dep,
+  'stuck_leader_questions': core_dep,
+  'subscription': core_dep,
+  'wrapped_errors': core_dep,
   'records': sim_dep,
   'member_names': config_dep,
   'document': config_dep,
@@ -166,7 +181,10 @@ foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'nod
     'node_leave', 'node_local', 'node_operator', 'node_parts', 'node_pause', 'node_seal',
     'node_frozen', 'node_work', 'node_astra', 'node_bridge', 'node_ledger', 'node_fuzz',
     'node_twin', 'node_voter', 'node_neighbours', 'node_local_ledger', 'node_stuck',
-    'node_settings', 'node_duty', 'node_report']
+    'node_settings', 'node_duty', 'node_report', 'coordinator_channel', 'coordinator_decisions',
+    'coordinator_first_state', 'coordinator_life', 'coordinator_outage', 'coordinator_polls',
+    'coordinator_requests', 'known_leader', 'node_first_state', 'node_handover', 'node_ledger_keys',
+    'twin_questions', 'twin_record']
   program = executable('test_' + name, 'test_' + name + '.c',
     dependencies: [scripted_node_dep, cmocka_dep])
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())

@@ -237,3 +237,40 @@ TEST_IN(alone, voter_init_is_refused_with_a_valid_state)
     command(MUSTER_VERB_VOTER_INIT, "floor=9");
     assert_notes({MUSTER_NOTE_VOTER_INIT_REFUSED, {MUSTER_INIT_NEEDLESS, 9, 1}});
 }
+
+TEST_IN(alone, state_of_this_cluster_with_other_voters_tells_its_epoch)
+{
+    struct muster_voter_state s = former_state(); /* knows epoch 6 */
+    s.electorate++;
+    put_state(s);
+    start(0);
+    command(MUSTER_VERB_VOTER_INIT, "floor=0");
+    assert_says("known=6 fit=no");
+}
+
+TEST_IN(alone, failed_write_is_not_repeated_after_leaving)
+{
+    start(0);
+    voter_file.hangs = true;
+    hear(20);
+    kind->drain(coordinator);
+    kind->leave(coordinator, now, &out);
+    voter_file.status = MUSTER_STATUS_IOERROR;
+    release(&voter_file);
+    assert_true(standing().left);
+    voter_file.writes = 0;
+    advance_by(config.renew_every);
+    assert_int_equal(voter_file.writes, 0);
+}
+
+TEST_IN(alone, disk_that_answers_after_leaving_starts_nothing)
+{
+    voter_file.hangs = true;
+    start(0);
+    kind->drain(coordinator);
+    kind->leave(coordinator, now, &out);
+    advance();
+    assert_true(standing().left);
+    release(&voter_file);
+    assert_int_equal(voter_file.writes, 0);
+}
