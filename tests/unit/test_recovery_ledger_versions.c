@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* When the ledger and the local ledger get a new version, and which version an action waits for. */
+#include "tests/lib/intents_fixture.h"
+
+#define TIMEOUT  S(10) /* of safe_mode */
+#define NO_LIMIT " storm 0 0 limits actions 0 safe_mode 0"
+
+static int set_up_ledger(void **state)
+{
+    (void)set_up_options(state);
+    leader.holds = true;
+    return 0;
+}
+
+static void prepare(uint32_t subject, uint64_t version)
+{
+    (void)start(LATER, SAFE, subject);
+    assert_string_not_equal(next_ledger(LATER, version), "");
+}
+
+static void give_up_at_the_timeout(const struct muster_authority *a)
+{
+    advance(LATER + TIMEOUT, a);
+    assert_ended(BASE, leader.epoch, MUSTER_RESULT_CANCELLED, SAFE);
+}
+
+/* ---- which version an action waits for ---- */
+
+TEST_AFTER(set_up_ledger, a_prepared_action_does_not_wait_for_later_versions)
+{
+    prepare(0, 7);
+    prepare(1, 8);
+    leader.held = 7;
+    advance(LATER, &leader);
+    assert_int_equal(count_notes(MUSTER_NOTE_ACTION_STARTED), 1);
+    assert_started(BASE, SAFE, 0);
+}
+
+TEST_AFTER(set_up_ledger, an_action_starts_if_its_version_is_stored_at_the_moment_of_its_timeout)
+{
+    prepare(0, 7);
+    leader.held = 7;
+    advance(LATER + TIMEOUT, &leader);
+    assert_started(BASE, SAFE, 0);
+}
+
+TEST_AFTER(set_up_ledger, a_version_of_another_epoch_does_not_end_the_wait)
+{
+    prepare(0, 7);
+    leader.epoch++;
+    leader.held = 7;
+    advance(LATER, &leader);
+    assert_int_equal(kind->deadline(&r), LATER + TIMEOUT);
+}
+
+TEST_AFTER(set_up_ledger, the_first_version_that_is_stored_after_a_timeout_allows_actions_again)
+{
+    prepare(0, 7);
+    give_up_at_the_timeout(&leader);
+    (void)next_ledger(LATER + TIMEOUT, 8);
+    kind->entrusted(&r, 9);
+    leader.held = 7;
+    assert_int_equal(ask(LATER + TIMEOUT, SAFE).result, MUSTER_RESULT_SKIPPED_NO_QUORUM);
+    leader.held = 8;
+    assert_int_equal(ask(LATER + TIMEOUT, SAFE).result, MUSTER_RESULT_SUCCESS);
+}
+
+TEST_AFTER(set_up_ledger, a_new_epoch_does_not_wait_for_a_version_of_the_last_one)
+{
+    prepare(0, 7);
+    give_up_at_the_timeout(&leader);
+    leader.epoch++;
+    assert_int_equal(ask(LATER + TIMEOUT, SAFE).result, MUSTER_RESULT_SUCCESS);
+}
+
+TEST_AFTER(set_up_ledger, an_action_that_a_rule_cancels_does_not_make_the_next_one_wait)
+{
+    prepare(0, 7);
+    leader.held = 7;
+    leader.paused = true;
+    advance(LATER, &leader);
+    assert_ended(BASE, leader.epoch, MUSTER_RESULT_CANCELLED, SAFE);
+    leader.paused = false;
+    assert_int_equal(ask(LATER, SAFE).result, MUSTER_RESULT_SUCCESS);
+}
+
+TEST_AFTER(set_up_ledger, a_timeout_without_a_valid_lease_does_not_make_the_next_action_wait)
+{
+    prepare(0, 7);
+    give_up_at_the_timeout(&follower);
+    assert_int_equal(ask(LATER + TIMEOUT, SAFE).result, MUSTER_RESULT_SUCCESS);
+}
+
+TEST_AFTER(set_up_ledger, nothing_is_withdrawn_once_a_version_without_the_action_is_handed_in)
+{
+    char room[256];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    prepare(0, 7);
+    give_up_at_the_timeout(&leader);
+    assert_string_equal(next_ledger(LATER + TIMEOUT, 8), "ended 0 open 0" NO_LIMIT);
+    assert_false(kind->withdraw(&r, LATER + TIMEOUT, &t));
+    assert_int_equal(t.length, 0);
+}
+
+/* ---- the end of a cooldown ---- */
+
+TEST_AFTER(set_up_options, the_end_of_a_cooldown_brings_one_version)
+{
+    const muster_time end = LATER + COOLDOWN;
+    advance(LATER - 1, &leader);
+    succeed(LATER, start(LATER, SAFE, 0));
+    advance(LATER, &leader);
+    assert_string_equal(next_ledger(LATER, 1), "ended 1 safe_mode 0 open 0" NO_LIMIT);
+    assert_int_equal(kind->deadline(&r), end);
+    advance(end - 1, &leader);
+    assert_string_equal(next_ledger(end - 1, 2), "");
+    advance(end, &leader);
+    assert_string_equal(next_ledger(end, 2), "ended 1 safe_mode 300000 open 0" NO_LIMIT);
+    succeed(end, start(end, PURGE, 0));
+    advance(end, &leader);
+    assert_string_equal(next_ledger(end, 3), "");
+}
+
+TEST_AFTER(set_up_options, a_new_leader_wakes_at_the_end_of_an_inherited_cooldown)
+{
+    advance(LATER, &follower);
+    take_over(LATER, "ended 1 safe_mode 100000 open 0" NO_LIMIT);
+    advance(LATER, &leader);
+    assert_int_equal(kind->deadline(&r), LATER + COOLDOWN - S(100));
+}
+
+/* ---- a new config ---- */
+
+/* safe_mode ends at LATER, and the ledger says so. Returns the config. */
+static struct muster_recovery_config cool_down(void)
+{
+    succeed(LATER, start(LATER, SAFE, 0));
+    advance(LATER, &leader);
+    (void)next_ledger(LATER, 1);
+    return config.recovery;
+}
+
+TEST_AFTER(set_up_options, a_shorter_cooldown_brings_a_version_and_an_earlier_deadline)
+{
+    const struct muster_recovery_config before = cool_down();
+    config.recovery.action[SAFE].cooldown = S(20);
+    muster_basic_recovery_adapt(&r, &before, LATER + S(1));
+    advance(LATER + S(1), &leader);
+    assert_int_equal(kind->deadline(&r), LATER + S(20));
+    assert_string_equal(next_ledger(LATER + S(1), 2), "ended 1 safe_mode 1000 open 0" NO_LIMIT);
+}
+
+TEST_AFTER(set_up_options, a_config_that_only_adds_an_action_brings_no_version)
+{
+    const struct muster_recovery_config before = cool_down();
+    (void)add_action("reboot", MUSTER_SCOPE_CLUSTER);
+    muster_basic_recovery_adapt(&r, &before, LATER + S(1));
+    advance(LATER + S(1), &leader);
+    assert_string_equal(next_ledger(LATER + S(1), 2), "");
+}
+
+/* ---- the local ledger ---- */
+
+TEST_AFTER(set_up_options, the_local_ledger_changes_with_local_actions_alone)
+{
+    (void)start(LATER, SAFE, 0);
+    assert_int_equal(local_version(), 0);
+    assert_string_equal(local_ledger(LATER), "ended 0 open 0");
+    uint64_t intent = start(LATER, RESTART, 0);
+    assert_int_equal(local_version(), 1);
+    assert_string_equal(local_ledger(LATER), "ended 0 open 1 circuit_restart 1001");
+    succeed(LATER, intent);
+    assert_int_equal(local_version(), 2);
+    assert_string_equal(local_ledger(LATER + S(1)), "ended 1 circuit_restart 1000 open 0");
+}
+
+/* ---- texts of others ---- */
+
+TEST_AFTER(set_up_options, one_wrong_word_in_a_ledger_cools_down_the_cluster_actions_alone)
+{
+    static const char *const texts[] = {
+        "begun 0 open 0" NO_LIMIT,
+        "ended 0 shut 0" NO_LIMIT,
+        "ended 0 open 0 calm 0 0 limits actions 0 safe_mode 0",
+        "ended 0 open 0 storm 0 0 bounds actions 0 safe_mode 0",
+    };
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        restart_at(&place);
+        take_over(LATER, texts[i]);
+        assert_int_equal(ask(LATER, SAFE).until, LATER + COOLDOWN);
+        assert_int_equal(ask(LATER, PURGE).result, MUSTER_RESULT_SUCCESS);
+    }
+}
+
+TEST_AFTER(set_up_options, an_age_of_months_is_believed_and_one_beyond_every_clock_is_not)
+{
+    take_over(LATER, "ended 1 safe_mode 9007199254 open 0" NO_LIMIT); /* 2^53 ns */
+    assert_int_equal(ask(LATER, SAFE).result, MUSTER_RESULT_SUCCESS);
+    take_over(LATER, "ended 1 safe_mode 20000000000000 open 0" NO_LIMIT); /* more than 2^64 ns */
+    assert_int_equal(ask(LATER, SAFE).until, LATER + COOLDOWN);
+}
