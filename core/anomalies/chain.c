@@ -203,15 +203,24 @@ static bool take_step(struct muster_enhanced_recovery *e, struct muster_turn *t,
     return false;
 }
 
+static bool is_run_for(const struct muster_run *run, const struct muster_anomaly *x)
+{
+    return run->state != MUSTER_RUN_NONE && run->record.cause == MUSTER_CAUSE_ANOMALY &&
+           strcmp(run->record.text, x->name) == 0;
+}
+
+void chain_mark_dropped(struct muster_enhanced_recovery *e, const struct muster_anomaly *x)
+{
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        e->base.intents.run[i].is_cause_dropped |= is_run_for(&e->base.intents.run[i], x);
+}
+
 static bool is_under_recovery(const struct muster_enhanced_recovery *e,
                               const struct muster_anomaly *x)
 {
-    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++) {
-        const struct muster_run *run = &e->base.intents.run[i];
-        if (run->state != MUSTER_RUN_NONE && run->record.cause == MUSTER_CAUSE_ANOMALY &&
-            strcmp(run->record.text, x->name) == 0)
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        if (is_run_for(&e->base.intents.run[i], x))
             return true;
-    }
     return false;
 }
 
@@ -394,7 +403,7 @@ enum muster_look chain_look(const struct muster_enhanced_recovery *e, const stru
             return x->last_seen > run->since ? MUSTER_LOOK_PERSISTS : MUSTER_LOOK_GONE;
     }
     /* The anomaly is over, unless it was dropped to make room for others. */
-    return e->crowded_out > run->record.began ? MUSTER_LOOK_UNKNOWN : MUSTER_LOOK_GONE;
+    return run->is_cause_dropped ? MUSTER_LOOK_UNKNOWN : MUSTER_LOOK_GONE;
 }
 
 void chain_describe(const struct muster_enhanced_recovery *e, struct muster_text *t)

@@ -29,6 +29,8 @@ void chain_done(struct muster_enhanced_recovery *e, struct muster_turn *t,
 /* An intent ended. */
 void chain_ended(struct muster_enhanced_recovery *e, struct muster_turn *t,
                  const struct muster_end *end);
+/* The anomaly is dropped to make room, so the actions that it called for cannot be verified. */
+void chain_mark_dropped(struct muster_enhanced_recovery *e, const struct muster_anomaly *x);
 /* Whether the anomaly that called for this action is still there. */
 enum muster_look chain_look(const struct muster_enhanced_recovery *e, const struct muster_run *run);
 /* " anomaly=power_fault step=2 …" for people; step 0: at rest. */

@@ -59,8 +59,8 @@
  * only if the anomaly is no longer known.
  *
  * Verification looks at a health sample. A fault is gone when the condition that called for the
- * action is false. An anomaly is gone when it was not reported since the success or the last look,
- * and the own system is not FAILED.
+ * action is false. An anomaly is gone when it is over, or was not reported since the success or the
+ * last look, and the own system is not FAILED.
  *
  * When enter_safe_mode has succeeded at its target, the phase becomes SAFE_MODE, if there is one,
  * without waiting for verification. Phase and dry run are standing orders (standing_orders.h): they
@@ -129,7 +129,6 @@ struct muster_enhanced_recovery {
     struct muster_anomaly anomaly[MUSTER_ANOMALIES_MAX];
     struct muster_health health; /* the newest sample */
     muster_time asked_at;        /* when a look last asked for health */
-    muster_time crowded_out;     /* when an active anomaly was last dropped; 0: never */
 };
 
 #endif

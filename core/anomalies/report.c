@@ -62,7 +62,7 @@ static void drop(struct muster_enhanced_recovery *e, struct muster_turn *t,
     uint32_t step = x->step + (x->chain == MUSTER_CHAIN_WAITS);
     if (rests && x->blocked != 0)
         step = (uint32_t)__builtin_ctzll(x->blocked);
-    e->crowded_out = t->now;
+    chain_mark_dropped(e, x);
     if (x->answer != MUSTER_NAME_NONE) {
         struct muster_trigger answer = chain_trigger(e, x, x->answer);
         answer.remedy = "fewer anomalies at a time";

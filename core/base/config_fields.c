@@ -80,7 +80,7 @@ const struct muster_field muster_config_fields[] = {
           .usual = MUSTER_SECOND, .least = 1, .otherwise = "`lease_ttl` / 15"),
     FIELD("poll_every", TIME, "between two polls of Redis; at most half of `renew_every`",
           INTO(muster_config, poll_every), .usual = 1500 * MUSTER_MILLISECOND, .least = 1,
-          .otherwise = "`lease_ttl` / 10, up to `heartbeat_every`"),
+          .otherwise = "`lease_ttl` / 10, up to the longer of 1.5s and `heartbeat_every`"),
     FIELD("jitter", TIME, "a candidate waits a random time of up to this",
           INTO(muster_config, jitter), .otherwise = "`renew_every` / 4"),
     FIELD("confirm_timeout", TIME, "an attempt to lead that has no majority by then is given up",

@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-#define EXPONENT_MAX 20 /* a smaller ratio rounds to 0 */
+#define EXPONENT_MAX 100000000 /* far more than a text has digits */
 
 static void skip_blanks(struct muster_json *j)
 {
@@ -208,16 +208,15 @@ int muster_json_next(struct muster_json *j, struct muster_json_member *ret_membe
     return read_value(j, ret_member) ? 0 : MUSTER_E_INVALID;
 }
 
-/* Read the exponent after its letter. False: it is so low that the number is 0. */
-static bool read_exponent(struct muster_json *j, int *ret_exponent)
+/* Read the exponent after its letter. Further digits of a huge one change nothing. */
+static int read_exponent(struct muster_json *j)
 {
     bool negative = take(j, '-');
     (void)take(j, '+');
     int value = 0;
     for (; is_digit(j); j->at++)
         value = value > EXPONENT_MAX ? value : value * 10 + (*j->at - '0');
-    *ret_exponent = negative ? -value : value;
-    return value <= EXPONENT_MAX;
+    return negative ? -value : value;
 }
 
 int muster_json_ppm(struct muster_bytes number, uint32_t *ret_ppm)
@@ -226,7 +225,7 @@ int muster_json_ppm(struct muster_bytes number, uint32_t *ret_ppm)
     if (number.size == 0 || number.at[0] == '-' || !skip_number(&j) || j.at != j.end)
         return MUSTER_E_INVALID;
     uint64_t digits = 0;
-    int scale = 6, exponent = 0; /* value * 10^scale parts per million */
+    int scale = 6; /* value * 10^scale parts per million */
     bool behind = false;
     j.at = number.at;
     for (; j.at < j.end && *j.at != 'e' && *j.at != 'E'; j.at++) {
@@ -241,10 +240,9 @@ int muster_json_ppm(struct muster_bytes number, uint32_t *ret_ppm)
     }
     if (j.at < j.end) {
         j.at++;
-        if (!read_exponent(&j, &exponent) && exponent > 0 && digits > 0)
-            return MUSTER_E_INVALID;
+        scale += read_exponent(&j);
     }
-    for (scale += exponent; scale > 0 && digits <= MUSTER_PPM && digits > 0; scale--)
+    for (; scale > 0 && digits <= MUSTER_PPM && digits > 0; scale--)
         digits *= 10;
     for (; scale < 0 && digits > 0; scale++)
         digits /= 10;

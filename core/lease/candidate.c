@@ -31,9 +31,15 @@ static bool names_successor(const struct muster_lease_view *v)
     return v->has_leader && v->leader.released && v->leader.successor[0];
 }
 
+static bool names_another(const struct muster_lease *l, const struct muster_lease_view *v)
+{
+    return names_successor(v) && strcmp(v->leader.successor, l->place->names[l->place->index]) != 0;
+}
+
+/* A tombstone that is older than our own leadership does not count. */
 static bool names_us(const struct muster_lease *l, const struct muster_lease_view *v)
 {
-    return names_successor(v) && strcmp(v->leader.successor, l->place->names[l->place->index]) == 0;
+    return names_successor(v) && !names_another(l, v) && v->leader.pair.epoch >= l->pair.epoch;
 }
 
 static void note_vacancy(struct muster_lease *l, muster_time now)
@@ -48,8 +54,7 @@ static void note_vacancy(struct muster_lease *l, muster_time now)
 static void note_handover(struct muster_lease *l, muster_time now,
                           const struct muster_lease_view *v)
 {
-    if (!names_successor(v) || names_us(l, v) ||
-        muster_pair_equal(v->leader.pair, l->candidate.handed))
+    if (!names_another(l, v) || muster_pair_equal(v->leader.pair, l->candidate.handed))
         return;
     l->candidate.handed = v->leader.pair;
     l->candidate.handed_at = now;
@@ -63,12 +68,12 @@ static muster_time earliest_campaign(const struct muster_lease *l,
     muster_time from = muster_time_max(l->candidate.from, l->candidate.stand_back_until);
     if (!l->candidate.led_last)
         from = muster_time_max(from, l->candidate.yields_until);
-    if (names_us(l, v)) /* an older tombstone than our own leadership does not count */
-        return v->leader.pair.epoch >= l->pair.epoch ? l->candidate.from : from;
+    if (names_us(l, v))
+        return l->candidate.from;
     if (l->is_stuck) /* any other member can do more */
         from = muster_time_max(from,
                                muster_time_add(l->candidate.vacant_since, l->cfg->confirm_timeout));
-    if (!names_successor(v))
+    if (!names_another(l, v))
         return from;
     return muster_time_max(from, muster_time_add(l->candidate.handed_at, l->cfg->confirm_timeout));
 }

@@ -43,7 +43,7 @@ void lease_confirm(struct muster_lease *l, muster_time now, uint64_t counter,
 static void count_echoes(struct muster_lease *l, muster_time now, const struct muster_lease_view *v,
                          struct muster_effects *out)
 {
-    uint64_t counter;
+    uint64_t counter = 0;
     if (!muster_pair_equal(muster_lease_promise(l), l->pair) || !lease_has_majority(l, v, &counter))
         return;
     lease_confirm(l, now, counter, out);

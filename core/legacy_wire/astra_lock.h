@@ -68,7 +68,7 @@ bool muster_astra_lock_is_idle(const struct muster_astra_lock *l);
 /* Ask for the lock. Only while idle and not held. */
 void muster_astra_lock_take(struct muster_astra_lock *l);
 /* Stop holding the lock, and release it `at` that time. MUSTER_NEVER: the store does not have it
- * any more. */
+ * any more, or it is left to expire. */
 void muster_astra_lock_drop(struct muster_astra_lock *l, muster_time at);
 /* The lock has the own name, but this member does not lead with it: release it. Only while idle and
  * not held. */

@@ -8,6 +8,7 @@
 
 #include <assert.h>
 
+#define DATE_DIGITS        8
 #define ORDER_DIGITS       17 /* from the year to the millisecond */
 #define ORDER_DIGITS_LEAST 14 /* Python omits a fraction of 0 */
 
@@ -32,7 +33,7 @@ static uint64_t order_of(struct muster_bytes timestamp)
         if (c >= '0' && c <= '9') {
             order = order * 10 + (uint64_t)(c - '0');
             digits++;
-        } else if (!strchr("-T:. ", c)) {
+        } else if (!strchr(digits < DATE_DIGITS ? "-" : "T:. ", c)) {
             break; /* a time zone: not part of the number */
         }
     }

@@ -89,15 +89,25 @@ static bool is_wanted(const struct muster_bridge *b, muster_time now)
 {
     const struct muster_redis_coordinator *c = native_of(b);
     const struct muster_lease *l = &c->lease;
-    return !b->settled && l->lock.wanted &&
+    return !b->settled && c->life == MUSTER_LIFE_ACTIVE && l->lock.wanted &&
            (l->trusts_store || count_native_voters(c, now, true) > voters_of(c) / 2);
 }
 
-/* True while the lease lasts, or its actions may still be ending. */
+/* True from a campaign until the lease is released. */
 static bool is_needed(const struct muster_bridge *b, muster_time now)
 {
-    const struct muster_lease *l = &native_of(b)->lease;
-    return !b->settled && (is_wanted(b, now) || !muster_lease_is_released(l));
+    const struct muster_redis_coordinator *c = native_of(b);
+    return !b->settled && c->life != MUSTER_LIFE_REFUSED &&
+           (is_wanted(b, now) || !muster_lease_is_released(&c->lease));
+}
+
+/* When to release a lock that is not needed: after the actions of the lease have stopped. A process
+ * that refuses for a twin has no timers to wait for them, so it lets the lock expire. */
+static muster_time release_time(const struct muster_redis_coordinator *c, muster_time now)
+{
+    if (c->life == MUSTER_LIFE_REFUSED)
+        return MUSTER_NEVER;
+    return muster_time_max(now, c->lease.record.release_from);
 }
 
 static void end_lease(struct muster_bridge *b, muster_time now, struct muster_effects *out)
@@ -160,7 +170,7 @@ static void update_lock(struct muster_bridge *b, muster_time now, struct muster_
         muster_astra_lock_drop(lock, muster_time_add(now, native(b)->cfg->stop_time));
         end_lease(b, now, out);
     } else if (lock->held && !is_needed(b, now)) {
-        muster_astra_lock_drop(lock, now);
+        muster_astra_lock_drop(lock, release_time(native(b), now));
         muster_put_note(out, MUSTER_NOTE_ORIGIN_LOCK, false);
         native(b)->lease.lock.until = b->settled ? MUSTER_NEVER : 0;
     } else if (!lock->held && b->side.read && !lock->must_read && muster_astra_lock_is_idle(lock)) {

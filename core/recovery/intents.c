@@ -40,10 +40,15 @@ void muster_intents_init(struct muster_intents *intents, const struct muster_rec
         muster_limits_init(&intents->limits, &options->limits);
     if (options->bounded)
         muster_blast_init(&intents->blast, &options->blast, place->count, NULL);
-    struct muster_breaker_config breaker = options->breaker;
+    intents_init_breakers(intents, 0);
+}
+
+void intents_init_breakers(struct muster_intents *intents, uint32_t first)
+{
+    struct muster_breaker_config breaker = intents->options.breaker;
     if (breaker.probe_timeout == 0)
         breaker.probe_timeout = MUSTER_INTEGER_MAX; /* every attempt ends by its own timeout */
-    for (uint32_t i = 0; options->breaks && i < cfg->action_count; i++)
+    for (uint32_t i = first; intents->options.breaks && i < intents->cfg->action_count; i++)
         muster_breaker_init(&intents->breaker[i], &breaker, 0);
 }
 
@@ -225,7 +230,6 @@ static void finish(struct muster_intents *intents, struct muster_turn *t, struct
     else
         muster_cooldown_start(&intents->cooldowns, r->action, t->now,
                               intents->cfg->action[r->action].cooldown);
-    intents->free_at = 0;
     if (is_cluster(intents, run))
         intents->news = true;
     else

@@ -95,7 +95,8 @@ struct muster_run {
     uint64_t ticket; /* the breaker's, of the newest attempt */
     bool probe;      /* the newest attempt is the breaker's probe */
     bool cancelled;
-    uint32_t looks; /* taken so far */
+    bool is_cause_dropped; /* its anomaly was dropped to make room; the orchestrator sets this */
+    uint32_t looks;        /* taken so far */
 };
 
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
@@ -113,8 +114,7 @@ struct muster_intents {
      * prepared in this epoch until this version is stored. 0: no such action. */
     uint64_t unstored_epoch, unstored;
     uint64_t local_version; /* of the local ledger: how often it has changed */
-    uint32_t cooling;       /* bit i: the newest ledger says that action i cools down … */
-    muster_time free_at;    /* … and when the first of them is free; 0: to be looked up */
+    uint32_t cooling;       /* bit i: the newest ledger says that action i cools down */
     struct muster_run run[MUSTER_RUNS_MAX];
     struct muster_cooldowns cooldowns;
     struct muster_limits limits;

@@ -21,6 +21,8 @@ static inline bool is_cluster(const struct muster_intents *intents, const struct
 
 /* ---- intents.c ---- */
 
+/* Give a closed breaker to each action from this one on. */
+void intents_init_breakers(struct muster_intents *intents, uint32_t first);
 /* Fill the record that an intent on this trigger begins with, or that tells what stopped it. */
 void intents_record(struct muster_history_record *record, const struct muster_trigger *trigger,
                     muster_time now);

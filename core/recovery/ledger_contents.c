@@ -51,7 +51,8 @@ static void write_ends(const struct muster_intents *intents, muster_time now,
     muster_text_add_number(t, " ", ended);
     for (uint32_t i = 0; i < intents->cfg->action_count; i++)
         if (age[i] != MUSTER_NEVER)
-            add_entry(intents, t, i, age[i] / MUSTER_MILLISECOND);
+            add_entry(intents, t, i,
+                      muster_time_min(age[i], MUSTER_INTEGER_MAX) / MUSTER_MILLISECOND);
 }
 
 static void write_open(const struct muster_intents *intents, enum muster_scope scope,
@@ -127,15 +128,13 @@ bool muster_intents_withdraw(struct muster_intents *intents, muster_time now, st
 
 muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time now, bool leads)
 {
-    if (now < intents->free_at)
-        return intents->free_at;
-    intents->free_at = MUSTER_NEVER;
+    muster_time free_at = MUSTER_NEVER;
     for (uint32_t i = 0; i < intents->cfg->action_count; i++) {
         bool local = has_scope(intents, i, MUSTER_SCOPE_LOCAL);
         muster_time until = local || leads ? intents->cooldowns.until[i] : 0;
         uint32_t bit = UINT32_C(1) << i;
         if (until > now) {
-            intents->free_at = muster_time_min(intents->free_at, until);
+            free_at = muster_time_min(free_at, until);
             intents->cooling |= bit;
         } else if (intents->cooling & bit) {
             intents->news |= !local;
@@ -143,7 +142,7 @@ muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time
             intents->cooling &= ~bit;
         }
     }
-    return intents->free_at;
+    return free_at;
 }
 
 void muster_intents_entrusted(struct muster_intents *intents, uint64_t version)
@@ -212,7 +211,6 @@ static bool inherit(struct muster_intents *intents, muster_time now, struct must
 void muster_intents_take_over(struct muster_intents *intents, muster_time now,
                               struct muster_bytes text, muster_dur passed)
 {
-    intents->free_at = 0;
     if (inherit(intents, now, text, passed))
         return;
     for (uint32_t i = 0; i < intents->cfg->action_count; i++)
@@ -228,7 +226,6 @@ void muster_intents_take_over(struct muster_intents *intents, muster_time now,
 bool muster_intents_recall(struct muster_intents *intents, muster_time now,
                            struct muster_bytes text, muster_dur passed)
 {
-    intents->free_at = 0;
     intents->local_version++;
     return inherit_list(intents, now, &text, "ended", true, passed) &&
            inherit_list(intents, now, &text, "open", false, passed);

@@ -2,6 +2,8 @@
 /* The state of recovery when its config has been replaced: see recovery_adapt.h. */
 #include "core/recovery/recovery_adapt.h"
 
+#include "core/recovery/intents_inside.h"
+
 #include <assert.h>
 
 static void adapt_cooldown(struct muster_intents *intents, uint32_t action, muster_dur old_length)
@@ -12,13 +14,12 @@ static void adapt_cooldown(struct muster_intents *intents, uint32_t action, must
         return;
     const muster_time moved = muster_time_since(muster_time_add(*until, length), old_length);
     *until = muster_time_max(moved, 1); /* 0 would say that the action never ran */
-    intents->free_at = 0;
     intents->news = true;
 }
 
 static void adapt_retries(const struct muster_intents *intents, struct muster_run *run)
 {
-    if (run->state != MUSTER_RUN_NONE && intents->options.backs_off)
+    if (run->state != MUSTER_RUN_NONE)
         run->retry.cfg.max_attempts = 1 + intents->cfg->action[run->record.action].max_retries;
 }
 
@@ -30,6 +31,7 @@ void muster_basic_recovery_adapt(struct muster_basic_recovery *r,
         assert(before->action[i].scope == r->cfg->action[i].scope);
         adapt_cooldown(&r->intents, i, before->action[i].cooldown);
     }
+    intents_init_breakers(&r->intents, before->action_count);
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
         adapt_retries(&r->intents, &r->intents.run[i]);
     r->next_poll = muster_time_min(r->next_poll, now);

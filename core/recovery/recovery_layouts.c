@@ -20,6 +20,7 @@ static const struct muster_layout muster_run_layout =
     MUSTER_LAYOUT(struct muster_run,
                   KEPT(struct muster_run, state, due, params, metadata, timeout, since,
                        ledger_version, counted, ticket, probe, cancelled, looks),
+                  KEPT(struct muster_run, is_cause_dropped),
                   PART(struct muster_run, record, muster_history_record_layout),
                   PART(struct muster_run, retry, muster_retry_layout));
 
@@ -48,7 +49,7 @@ static const struct muster_layout muster_history_layout =
 static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents, LEFT_OUT(struct muster_intents, cfg, place, options),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
-                       unstored, local_version, cooling, free_at, counts),
+                       unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),
                   PART(struct muster_intents, run, muster_run_layout),
                   PART(struct muster_intents, cooldowns, muster_cooldowns_layout),

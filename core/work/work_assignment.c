@@ -68,7 +68,7 @@ static bool end_record(struct muster_work_record *r, enum muster_result result)
 bool work_awaits_assignee(const struct muster_work *w, const struct muster_work_turn *t,
                           const struct muster_work_record *r)
 {
-    if (r->state != MUSTER_WORK_ASSIGNED || r->idempotent || r->grant == r->number)
+    if (r->state != MUSTER_WORK_ASSIGNED || r->idempotent || r->grant >= r->number)
         return false;
     uint32_t i = work_member(w, r->assignee);
     return i < w->place->count && t->member[i].confirms;
@@ -111,14 +111,35 @@ void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
             begin_run(w, t, &starts->record[i], find_run(w, 0));
 }
 
+/* The highest grant of this submitter that has run here. A submitter with a new disk counts from 1
+ * again; it must go on above this one, or its items would be taken for forgotten runs. */
+static uint64_t highest_grant(const struct muster_work *w, uint32_t submitter)
+{
+    uint64_t highest = w->forgotten[submitter];
+    for (uint32_t i = 0; i < MUSTER_WORK_RAN_MAX; i++)
+        if (w->ran[i].submitter == submitter && w->ran[i].grant > highest)
+            highest = w->ran[i].grant;
+    return highest;
+}
+
 /* Confirm an assignment, if its run could begin now. Else it stays free for another member. */
 static bool confirm(const struct muster_work *w, struct muster_work_record *r,
                     const struct work_starts *starts)
 {
-    if (w->draining || !has_place(w, starts))
+    const uint32_t submitter = work_member(w, r->submitter);
+    if (w->draining || !has_place(w, starts) || submitter == w->place->count)
         return false;
-    r->grant = r->number;
+    const uint64_t highest = highest_grant(w, submitter);
+    r->grant = highest > r->number ? highest : r->number;
     return true;
+}
+
+static bool end_as_forgotten(const struct muster_work *w, struct muster_work_record *r,
+                             uint32_t submitter)
+{
+    if (w->tells_grants)
+        r->grant = highest_grant(w, submitter);
+    return end_record(r, MUSTER_RESULT_UNKNOWN);
 }
 
 bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
@@ -147,7 +168,7 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_w
     if (submitter == w->place->count)
         return false;
     if (r->grant <= w->forgotten[submitter])
-        return end_record(r, MUSTER_RESULT_UNKNOWN);
+        return end_as_forgotten(w, r, submitter);
     if (w->draining)
         return end_record(r, MUSTER_RESULT_CANCELLED);
     add_start(w, r, starts);
@@ -208,6 +229,8 @@ static bool assign_to_best(struct muster_work *w, const struct muster_work_turn 
     const char *name = candidate[at].name;
     r->state = MUSTER_WORK_ASSIGNED;
     r->number++;
+    if (!r->idempotent)
+        r->grant = 0; /* the confirmation of a former assignee */
     r->epoch = t->standing.epoch;
     r->life = life_of(w, t, index[at]);
     memcpy(r->assignee, name, strlen(name) + 1);

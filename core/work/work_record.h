@@ -42,7 +42,8 @@ struct muster_work_record {
     uint64_t epoch;  /* of the leader that assigned it; 0 while OFFERED */
     uint64_t life;   /* lower half of the assignee's incarnation; 0 while OFFERED */
     uint64_t grant;  /* RUNNING: the version of the submitter's journal that has it; rises.
-                      * ASSIGNED: the same as `number` once the assignee has confirmed. */
+                      * ASSIGNED: at least `number` once the assignee has confirmed. The
+                      * submitter's next grant is above any that an assignee writes here. */
     uint64_t intent; /* drawn by the submitter, one for all attempts */
     enum muster_result result; /* DONE: SUCCESS … UNKNOWN */
     bool idempotent;

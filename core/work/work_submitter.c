@@ -6,6 +6,8 @@
 
 #include <assert.h>
 
+#define VERSION_MAX (MUSTER_INTEGER_MAX / 2) /* that a damaged board can raise the journal to */
+
 struct muster_work_entry *work_entry(struct muster_work *w, uint64_t intent)
 {
     for (uint32_t i = 0; i < w->entries_used; i++) {
@@ -388,6 +390,8 @@ void work_end_remembered(struct muster_work *w, struct muster_bytes id)
 static void take_newer(struct muster_work *w, const struct muster_work_turn *t,
                        struct muster_work_entry *e, const struct muster_work_record *shown)
 {
+    if (shown->grant > w->version && shown->grant <= VERSION_MAX)
+        w->version = shown->grant; /* of a former disk */
     if (shown->state == MUSTER_WORK_DONE) {
         end_run(w, t->now, e, shown);
         return;

@@ -81,6 +81,63 @@ unit_tests = {
   'stuck_leader_questions': core_dep,
   'subscription': core_dep,
   'wrapped_errors': core_dep,
+  'anomaly_answers': core_dep,
+  'anomaly_blocked_steps': core_dep,
+  'anomaly_facts': core_dep,
+  'anomaly_places': core_dep,
+  'anomaly_reports': core_dep,
+  'astra_leadership': core_dep,
+  'astra_lock_races': core_dep,
+  'astra_requests': core_dep,
+  'astra_scripts': sim_dep,
+  'astra_timestamps': core_dep,
+  'astra_votes': core_dep,
+  'condition_tokens': core_dep,
+  'config_check': core_dep,
+  'durable_places': core_dep,
+  'duty': core_dep,
+  'enhanced_orders': core_dep,
+  'enhanced_reload': core_dep,
+  'enhanced_storm': core_dep,
+  'fingerprint': core_dep,
+  'flat_reader': core_dep,
+  'health_bounds': core_dep,
+  'history_unsaved': core_dep,
+  'json_grammar': core_dep,
+  'layout_bounds': core_dep,
+  'lease_attempt': core_dep,
+  'lease_campaign': core_dep,
+  'lease_majority': core_dep,
+  'lease_promise': core_dep,
+  'lease_release': core_dep,
+  'lease_renewal': core_dep,
+  'lease_times_room': core_dep,
+  'lease_voter_writes': core_dep,
+  'limits_undo': core_dep,
+  'local_ledger_file': core_dep,
+  'phase_defaults': core_dep,
+  'recovery_cycles': core_dep,
+  'recovery_ledger_versions': core_dep,
+  'recovery_options': core_dep,
+  'recovery_remedies': core_dep,
+  'recovery_trigger': core_dep,
+  'seal': core_dep,
+  'standing_orders_file': core_dep,
+  'store_errors_replies': core_dep,
+  'storm_handover': core_dep,
+  'text_milliseconds': core_dep,
+  'record_fields': core_dep,
+  'settings_text': core_dep,
+  'store_scripts': sim_dep,
+  'work_bounds': core_dep,
+  'work_grants': core_dep,
+  'work_journal': core_dep,
+  'work_local': core_dep,
+  'work_members': core_dep,
+  'work_notes': core_dep,
+  'work_requests': core_dep,
+  'work_runs': core_dep,
+  'work_shutdown': core_dep,
   'records': sim_dep,
   'member_names': config_dep,
   'document': config_dep,
@@ -175,8 +232,9 @@ foreach name, dependencies : short_memory_tests
 endforeach
 
 # One real member, with a store, a disk and other members that the test plays.
-scripted_node_dep = declare_dependency(sources: files('../lib/scripted_node.c'),
-  dependencies: core_dep)
+scripted_node_dep = declare_dependency(dependencies: core_dep,
+  link_with: static_library('scripted_node', '../lib/scripted_node.c',
+    dependencies: [core_dep, cmocka]))
 foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'node_store',
     'node_leave', 'node_local', 'node_operator', 'node_parts', 'node_pause', 'node_seal',
     'node_frozen', 'node_work', 'node_astra', 'node_bridge', 'node_ledger', 'node_fuzz',
@@ -184,15 +242,18 @@ foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'nod
     'node_settings', 'node_duty', 'node_report', 'coordinator_channel', 'coordinator_decisions',
     'coordinator_first_state', 'coordinator_life', 'coordinator_outage', 'coordinator_polls',
     'coordinator_requests', 'known_leader', 'node_first_state', 'node_handover', 'node_ledger_keys',
-    'twin_questions', 'twin_record']
+    'twin_questions', 'twin_record', 'bridge_lock', 'bridge_settling', 'node_authority',
+    'node_health_samples', 'node_local_ledger_times', 'node_report_members', 'node_routing']
   program = executable('test_' + name, 'test_' + name + '.c',
     dependencies: [scripted_node_dep, cmocka_dep])
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())
 endforeach
 
-test('node_reconfigure', executable('test_node_reconfigure', 'test_node_reconfigure.c',
-    '../lib/next_config.c', dependencies: [scripted_node_dep, config_dep, cmocka_dep]),
-  suite: 'unit', timeout: 120)
+foreach name : ['node_reconfigure', 'node_report_recovery', 'node_saved_state']
+  program = executable('test_' + name, 'test_' + name + '.c', '../lib/next_config.c',
+    dependencies: [scripted_node_dep, config_dep, cmocka_dep])
+  test(name, program, suite: 'unit', timeout: 120)
+endforeach
 
 # The ports of a real machine, on loops of their own.
 if live_dep.found()

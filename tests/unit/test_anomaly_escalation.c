@@ -278,7 +278,6 @@ TEST_IN(set_up, one_at_rest_gives_way_before_one_under_way)
     crowd(LATER + 2, 90, 1, "100000");
     assert_true(says("anomaly=power_fault step=1"));
     assert_false(says("anomaly=odd_0 "));
-    assert_true(e->crowded_out == LATER + 2);
 }
 
 TEST_IN(set_up, crowded_out_anomaly_is_noted_and_not_verified)
@@ -425,5 +424,4 @@ TEST_IN(set_up, place_of_one_that_is_over_is_taken_before_all_others)
     report(LATER + S(302), "type=odd_2");
     assert_string_equal(e->anomaly[0].name, "odd_2");
     assert_true(says("anomaly=odd_1 "));
-    assert_true(e->crowded_out == 0);
 }

@@ -226,3 +226,28 @@ TEST_IN(with_one_policy, orchestrator_stays_within_the_size_that_it_asks_for)
     assert_int_equal(munmap(at, room + page), 0);
     assert_false(has_anomalies);
 }
+
+TEST_IN(with_one_policy, anomaly_that_gives_way_at_the_instant_of_its_action_is_not_verified)
+{
+    add_step(POWER, "always");
+    start_verifying(S(300));
+    power_fault(T(0), HIGH);
+    crowd_out_the_oldest(T(0));
+    succeeds(T(3), POWER);
+    assert_int_equal(verified_as(T(33)), MUSTER_RESULT_UNVERIFIED);
+}
+
+TEST_IN(with_one_policy, anomaly_that_gives_way_while_its_action_is_prepared_is_not_verified)
+{
+    add_step(POWER, "always");
+    start_verifying(S(300));
+    leader.holds = true;
+    power_fault(T(0), HIGH);
+    table->entrusted(e, 1);
+    crowd_out_the_oldest(T(1));
+    leader.held = 1;
+    advance(T(2));
+    leader.holds = false;
+    succeeds(T(3), POWER);
+    assert_int_equal(verified_as(T(33)), MUSTER_RESULT_UNVERIFIED);
+}

@@ -20,6 +20,7 @@ static uint64_t order_of(const char *timestamp)
 TEST(digits_of_a_time_zone_are_no_fraction_of_a_second)
 {
     assert_int_equal(order_of("2026-01-01T00:00:01+05:30"), order_of("2026-01-01T00:00:01"));
+    assert_int_equal(order_of("2026-01-01T00:00:01-05:30"), order_of("2026-01-01T00:00:01"));
 }
 
 /* The text ends at a page that cannot be read. */

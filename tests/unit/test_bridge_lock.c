@@ -184,27 +184,6 @@ TEST_IN(bridge_waiting, bridge_that_refuses_for_a_twin_publishes_nothing_on_late
     assert_null(node_effect(n, MUSTER_OUT_REQUEST));
 }
 
-TEST_IN(bridge_leading, bridge_that_refuses_for_a_twin_still_releases_its_expired_lock)
-{
-    refuse_for_twin();
-    node_run(n, node_note(n, MUSTER_NOTE_ORIGIN_LOCK)->effect.arg[1]);
-    node_push(n, "W n2");
-    node_wait(n, n->config.stop_time);
-    node_push(n, "W n2"); /* it has no timers any more */
-    node_wait(n, MS(10));
-    assert_string_equal(n->lock, "");
-}
-
-TEST_IN(bridge_leading, bridge_that_refuses_for_a_twin_releases_its_expired_lock_before_it_stops)
-{
-    refuse_for_twin();
-    node_run(n, node_note(n, MUSTER_NOTE_ORIGIN_LOCK)->effect.arg[1]);
-    node_command(n, MUSTER_VERB_SHUTDOWN, "");
-    node_wait(n, S(1));
-    assert_string_equal(n->lock, "");
-    assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
-}
-
 /* ---- what a bridge says ---- */
 
 TEST_IN(bridge_waiting, bridge_votes_with_its_health_on_both_wires)
@@ -244,4 +223,65 @@ TEST_IN(bridge_leading, state_as_text_keeps_both_the_lease_and_the_lock)
     node_wait(n, S(3));
     assert_true(node_says(n, "lease=leading"));
     assert_true(node_says(n, "lock=held"));
+}
+
+/* ---- a lock that no lease needs ---- */
+
+static void shut_down_during_take(void)
+{
+    n->lock[0] = 0;
+    n->answer[LEGACY_LOCK] = NODE_HANG;
+    await_request(LOCK_WORDS);
+    n->answer[LEGACY_LOCK] = NODE_NORMAL;
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_release(n, LEGACY_LOCK, NODE_NORMAL);
+}
+
+TEST_IN(bridge_waiting, lock_that_arrives_after_the_shutdown_is_released_at_once)
+{
+    shut_down_during_take();
+    node_wait(n, S(5));
+    assert_string_equal(n->lock, "");
+    assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
+}
+
+TEST_IN(bridge, lock_that_arrives_after_the_shutdown_is_released_with_authority_store)
+{
+    n->config.authority = MUSTER_AUTHORITY_STORE;
+    strcpy(n->lock, "n3");
+    node_start(n, true);
+    node_wait(n, S(20));
+    shut_down_during_take();
+    node_wait(n, S(300));
+    assert_string_equal(n->lock, "");
+    assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
+}
+
+TEST_IN(bridge_leading, leader_that_refuses_for_a_twin_renews_nothing_on_later_inputs)
+{
+    refuse_for_twin();
+    node_mark(n);
+    for (int i = 0; i < 120; i++) {
+        node_wait(n, S(1));
+        node_push(n, "W n2");
+    }
+    assert_false(node_says(n, "lock=held"));
+}
+
+TEST_IN(bridge_leading, leader_that_refuses_for_a_twin_can_be_stopped)
+{
+    refuse_for_twin();
+    node_command(n, MUSTER_VERB_SHUTDOWN, "");
+    node_wait(n, S(300));
+    assert_non_null(node_note(n, MUSTER_NOTE_STOPPED));
+}
+
+TEST_IN(bridge_leading, lock_is_kept_for_a_stop_time_although_the_leader_record_is_unknown)
+{
+    n->answer[MUSTER_ASK_SCRIPT] = NODE_LOSE;
+    n->answer[MUSTER_ASK_POLL] = NODE_LOSE;
+    while (!node_note(n, MUSTER_NOTE_LEADER_LOST))
+        node_wait(n, MS(10));
+    node_run(n, node_note(n, MUSTER_NOTE_LEADER_LOST)->at + n->config.stop_time - 1);
+    assert_string_equal(n->lock, "n1");
 }

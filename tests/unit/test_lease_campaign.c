@@ -410,3 +410,15 @@ TEST_AFTER(under_voters, an_attempt_that_ends_for_another_reason_does_not_give_w
     tick_at(now + CONFIRM_TIMEOUT);
     assert_true(would_campaign(now));
 }
+
+TEST_AFTER(under_voters, an_old_tombstone_does_not_let_a_stuck_member_go_first)
+{
+    store_epoch = 4;
+    lead();
+    step_down(MUSTER_LOST_STUCK, 0);
+    release();
+    l.is_stuck = true;
+    assert_false(would_campaign(now));
+    put_others_tombstone(4, "n1");
+    assert_false(would_campaign_within(now, 0));
+}

@@ -208,3 +208,16 @@ TEST_IN(set_up, dry_run_mode_counts_when_it_changes_and_not_otherwise)
     reload(ENHANCED "dry_run_mode: true\npoll_interval: 1");
     assert_true(can_trigger("pump"));
 }
+
+TEST_IN(set_up, an_action_that_a_reload_adds_has_a_breaker)
+{
+#define BREAKS                                                                                     \
+    COMMON "advanced: {verify_recovery_success: false}\naction_breaker: {failure_threshold: 1}\n"
+    lead_with(BREAKS "recovery_actions: {fan: {}}\n");
+    reload(BREAKS "recovery_actions: {fan: {}, pump: {}}\ncooldowns: {pump: 1s}\n");
+    assert_true(can_trigger("pump"));
+    end_action(running_action(), MUSTER_RESULT_UNKNOWN);
+    node_wait(n, S(2));
+    assert_false(can_trigger("pump"));
+    assert_true(node_says(n, "pump=skipped_circuit_open"));
+}

@@ -199,3 +199,23 @@ TEST_AFTER(set_up_options, an_age_of_months_is_believed_and_one_beyond_every_clo
     take_over(LATER, "ended 1 safe_mode 20000000000000 open 0" NO_LIMIT); /* more than 2^64 ns */
     assert_int_equal(ask(LATER, SAFE).until, LATER + COOLDOWN);
 }
+
+/* A member inherits as soon as its lease is valid, but may act only when the seal is over. */
+TEST_AFTER(set_up_options, a_leader_that_inherits_while_it_seals_tells_the_end_of_the_cooldown)
+{
+    take_over(LATER, "ended 1 safe_mode 100000 open 0" NO_LIMIT);
+    advance(LATER, &follower);
+    advance(LATER + S(1), &leader);
+    advance(LATER + S(200), &leader);
+    assert_string_equal(next_ledger(LATER + S(200), 1), "ended 1 safe_mode 300000 open 0" NO_LIMIT);
+}
+
+TEST_AFTER(set_up_options, an_action_that_ended_105_days_ago_is_free_at_the_next_leader)
+{
+    static char ledger[sizeof text_room];
+    succeed(LATER, start(LATER, SAFE, 0));
+    strcpy(ledger, next_ledger(LATER + 105 * DAY, 1));
+    restart_at(&place);
+    take_over(LATER, ledger);
+    assert_int_equal(ask(LATER, SAFE).result, MUSTER_RESULT_SUCCESS);
+}

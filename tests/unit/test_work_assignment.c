@@ -176,7 +176,7 @@ TEST_IN(open_bench, assignee_confirms_only_what_could_begin)
     assert_true(begins(shown("f"), "A 1 5 100 n1 0 0;"));
     end_action(MUSTER_RESULT_SUCCESS);
     settle();
-    assert_true(begins(shown("f"), "A 1 5 100 n1 1 0;"));
+    assert_true(begins(shown("f"), "A 1 5 100 n1 17 0;")); /* the grant of the run that has ended */
     muster_work_drain(b->work, b->now);
     give("A 2 5 100 n1 0 0");
     assert_true(begins(shown("f"), "A 2 5 100 n1 0 0;"));
