@@ -27,7 +27,6 @@ void muster_fallback_init(struct muster_fallback *f)
 {
     memset(f, 0, sizeof *f);
     assert(f->mode == MUSTER_MODE_UNKNOWN);
-    assert(f->cause == MUSTER_FALLBACK_NONE);
 }
 
 /* Whether the number of failed components is exact, and not only a lower bound. */
@@ -79,7 +78,6 @@ static void set_mode(struct muster_fallback *f, muster_time now, enum muster_fal
     muster_put_note_text(out, MUSTER_NOTE_FALLBACK, muster_fallback_cause_text(cause), mode,
                          f->mode, cause);
     f->mode = mode;
-    f->cause = cause;
     f->since = now;
     f->transitions++;
 }

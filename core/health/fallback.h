@@ -36,8 +36,6 @@ struct muster_fallback {
     uint64_t transitions; /* of the mode in force */
     enum muster_fallback_mode local;
     enum muster_fallback_mode mode;
-    enum muster_fallback_cause cause; /* of the mode in force */
-    uint32_t reserved;
 };
 
 /* Both modes are UNKNOWN until the first health sample. */

@@ -30,4 +30,4 @@ const struct muster_layout muster_breaker_layout =
 
 const struct muster_layout muster_fallback_layout =
     MUSTER_LAYOUT(struct muster_fallback,
-                  KEPT(struct muster_fallback, since, transitions, local, mode, cause, reserved));
+                  KEPT(struct muster_fallback, since, transitions, local, mode));

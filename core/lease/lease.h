@@ -132,6 +132,8 @@ void muster_lease_hand_over(struct muster_lease *l, muster_time now, enum muster
                             struct muster_effects *out);
 /* True if this member has no record in the store, and no script on its way. For the shutdown. */
 bool muster_lease_is_released(const struct muster_lease *l);
+/* When the actions of this member's last leadership have stopped; 0: it has not led. */
+muster_time muster_lease_actions_end(const struct muster_lease *l);
 
 /* ---- pausing recovery ---- */
 

@@ -91,3 +91,8 @@ bool muster_lease_is_released(const struct muster_lease *l)
     return l->state == MUSTER_LEASE_IDLE && l->script.wanted == MUSTER_LEASE_NOTHING &&
            l->record.release_at == MUSTER_NEVER;
 }
+
+muster_time muster_lease_actions_end(const struct muster_lease *l)
+{
+    return l->record.release_from;
+}

@@ -107,7 +107,7 @@ static muster_time release_time(const struct muster_redis_coordinator *c, muster
 {
     if (c->life == MUSTER_LIFE_REFUSED)
         return MUSTER_NEVER;
-    return muster_time_max(now, c->lease.record.release_from);
+    return muster_time_max(now, muster_lease_actions_end(&c->lease));
 }
 
 static void end_lease(struct muster_bridge *b, muster_time now, struct muster_effects *out)

@@ -218,7 +218,6 @@ static void shut_down(struct muster_node *n, struct muster_effects *out)
 {
     n->draining = true;
     n->kind->drain(touch(n));
-    n->drain_by = MUSTER_NEVER;
     muster_put_note(out, MUSTER_NOTE_DRAINING, 0);
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
@@ -540,7 +539,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
         sample(n, out);
     apply_decision(n, out);
     inherit(n, out);
-    if (n->plan->advance && !standing(n)->refused && !n->stopped) {
+    if (n->plan->advance && !standing(n)->refused) {
         struct muster_authority a = authority(n);
         struct muster_turn t = turn_of(n, &a, out);
         n->plan->advance(n->orchestrator, &t);

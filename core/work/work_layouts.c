@@ -36,8 +36,8 @@ static const struct muster_layout muster_work_record_layout =
 
 static const struct muster_layout muster_work_entry_layout =
     MUSTER_LAYOUT(struct muster_work_entry,
-                  KEPT(struct muster_work_entry, state, dirty, writing, seen, restated, put,
-                       granted, late, durable_version, newest_version, offer_from),
+                  KEPT(struct muster_work_entry, state, dirty, writing, seen, put, granted, late,
+                       durable_version, newest_version, offer_from),
                   PART(struct muster_work_entry, record, muster_work_record_layout));
 
 void muster_work_state(struct muster_work *w, struct muster_state *s)

@@ -26,13 +26,12 @@ enum muster_work_entry_state {
 /* A submitter's item, with its slot in the journal. The states are in work_submitter.h. */
 struct muster_work_entry {
     enum muster_work_entry_state state;
-    bool dirty;    /* the journal does not have `record` yet … */
-    bool writing;  /* … and it is on its way to the disk, so it must not change */
-    bool seen;     /* the reading of the board that is under way shows it */
-    bool restated; /* read from the journal by this life */
-    bool put;      /* was put on the board as RUNNING; the next reading tells whether it is there */
-    bool granted;  /* it was there, or may have been, so the assignee may have run it */
-    bool late;     /* submitted while this member shuts down, which waits for its end */
+    bool dirty;   /* the journal does not have `record` yet … */
+    bool writing; /* … and it is on its way to the disk, so it must not change */
+    bool seen;    /* the reading of the board that is under way shows it */
+    bool put;     /* was put on the board as RUNNING; the next reading tells whether it is there */
+    bool granted; /* it was there, or may have been, so the assignee may have run it */
+    bool late;    /* submitted while this member shuts down, which waits for its end */
     uint64_t durable_version; /* of the journal's slot: acknowledged by the disk */
     uint64_t newest_version;  /* … and written last */
     muster_time offer_from;   /* after a run that came to nothing: not on the board before */

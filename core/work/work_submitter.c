@@ -93,7 +93,7 @@ void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struc
             MUSTER_WORK_INTENTS | (muster_random_next(&w->random) & MUSTER_WORK_INTENTS_MASK);
         e->record = r;
         e->state = MUSTER_WORK_ENTRY_ACCEPTING;
-        e->restated = e->put = e->granted = false;
+        e->put = e->granted = false;
         e->late = w->draining;
         e->offer_from = 0;
         w->entries_used += e == &w->entry[w->entries_used]; /* e was the first free one */
@@ -128,7 +128,6 @@ static void restore(const struct muster_work *w, struct muster_work_entry *e,
         free_slot(e);
         return;
     }
-    e->restated = true;
     e->granted = e->record.state == MUSTER_WORK_RUNNING;
     if (r->state == MUSTER_WORK_DONE) {
         e->state = MUSTER_WORK_ENTRY_ENDED;

@@ -108,8 +108,9 @@ struct muster_fuzz {
     struct muster_plan *bases;
     struct muster_scenario **stock; /* scenarios of stock configs that frames use; ends with null */
     uint32_t frame_count;
-    bool varied;          /* the first frame has a random config */
-    bool takes_snapshots; /* false if members keep state outside of the world */
+    bool varied;           /* the first frame has a random config */
+    uint32_t legacy_frame; /* with `varied`: that of the stock config of the legacy wire; 0: none */
+    bool takes_snapshots;  /* false if members keep state outside of the world */
 
     /* The current round. */
     struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */

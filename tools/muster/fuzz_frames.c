@@ -16,6 +16,10 @@
 #define TURNS_OF_MANY 8   /* only every eighth turn is used */
 #define RENEWALS_MANY 256 /* a run waits a turn for each so many renewals that it lasts */
 
+/* No other frame runs the coordinator of the legacy wire alone, so this one gets more turns. */
+#define LEGACY_STOCK "astra"
+#define LEGACY_EVERY 16 /* inputs */
+
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
 static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s)
 {
@@ -79,6 +83,8 @@ static int add_stock(struct muster_fuzz *x, const struct muster_stock *stock, ui
     snprintf(path, sizeof path, "%s.yaml", stock->name);
     snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)x->request.nodes);
     x->stock[place] = muster_fuzz_load_text(x, path, text, d);
+    if (x->stock[place] && strcmp(stock->name, LEGACY_STOCK) == 0)
+        x->legacy_frame = x->frame_count;
     if (x->stock[place])
         add_frame(x, path, x->stock[place]);
     else if (x->request.stock)
@@ -163,12 +169,12 @@ uint64_t muster_fuzz_turns_of(const struct muster_fuzz *x, uint32_t frame)
                                   : 1 + f->base->duration / f->base->pace / RENEWALS_MANY;
 }
 
-/* Half of the inputs use the frame with a random config. It also gets the turns that costly frames
- * leave out. */
+/* About half of the inputs use the frame with a random config. It also gets the turns that costly
+ * frames leave out. */
 uint32_t muster_fuzz_frame_of(const struct muster_fuzz *x, uint64_t seed)
 {
     if (x->varied && seed % 2 == 0)
-        return 0;
+        return seed % LEGACY_EVERY == 0 ? x->legacy_frame : 0;
     uint64_t turn = seed / (x->varied ? 2 : 1);
     uint32_t frame = (uint32_t)(turn % x->frame_count);
     return (turn / x->frame_count + 1) % muster_fuzz_turns_of(x, frame) == 0 ? frame : 0;
