@@ -138,6 +138,7 @@ unit_tests = {
   'work_requests': core_dep,
   'work_runs': core_dep,
   'work_shutdown': core_dep,
+  'work_new_disk': core_dep,
   'records': sim_dep,
   'member_names': config_dep,
   'document': config_dep,

@@ -259,13 +259,15 @@ TEST_IN(bridge, lock_that_arrives_after_the_shutdown_is_released_with_authority_
 
 TEST_IN(bridge_leading, leader_that_refuses_for_a_twin_renews_nothing_on_later_inputs)
 {
-    refuse_for_twin();
     node_mark(n);
+    refuse_for_twin();
     for (int i = 0; i < 120; i++) {
         node_wait(n, S(1));
         node_push(n, "W n2");
     }
     assert_false(node_says(n, "lock=held"));
+    assert_int_equal(scripts(),
+                     0); /* it expires: nobody waits here until its actions have stopped */
 }
 
 TEST_IN(bridge_leading, leader_that_refuses_for_a_twin_can_be_stopped)

@@ -281,3 +281,10 @@ TEST_IN(blank_among_three, former_voter_leaves_its_memory_as_it_is)
     newcomer_has_vote(c);
     assert_memory_equal(&c->settings.memory.known, &before, sizeof before);
 }
+
+TEST_IN(blank_among_three, voter_that_may_found_the_cluster_is_admitted_like_any_other)
+{
+    c->bootstrap = true;
+    remember(N2, N3, own_disk());
+    assert_true(is_admitted());
+}
