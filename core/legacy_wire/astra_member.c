@@ -326,7 +326,7 @@ enum muster_astra_news muster_astra_member_reply(struct muster_astra_member *s,
                           ask == MUSTER_ASTRA_ASK_HEALTH ? MUSTER_BULK_HEALTH : MUSTER_BULK_STATE,
                           ok && !error, out);
     }
-    if (s->leaving && s->lock.must_read)
+    if (s->leaving && s->lock.must_read && !s->gave_up)
         s->poll_at = in->now;
     return news;
 }
