@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-#define EXPONENT_MAX 100000000 /* far more than a text has digits */
+#define EXPONENT_MAX 100000 /* more than any number has digits */
 
 static void skip_blanks(struct muster_json *j)
 {
