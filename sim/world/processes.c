@@ -281,6 +281,7 @@ void process_arm(struct muster_world *w, uint32_t p)
     if (t >= x->wake)
         return; /* the pending timer comes first and sets the next one */
     x->wake = t;
+    x->wakes_late = x->slow > 0;
     x->wake_sequence = w->queue.sequence;
     world_push(w, t, x->timers_first ? MUSTER_CLASS_EARLY : MUSTER_CLASS_TIMER,
                MUSTER_QUEUE_TIMER | p);

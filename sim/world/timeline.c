@@ -93,8 +93,8 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
     }
 }
 
-/* The time when the consequences of a fault are over: delayed inputs, disk operations and packets
- * have arrived. */
+/* The time when the consequences of a fault are over: delayed inputs and timers, disk operations
+ * and packets have arrived. */
 static muster_time calm_from(const struct muster_world *w)
 {
     muster_time from = w->now;
@@ -102,6 +102,8 @@ static muster_time calm_from(const struct muster_world *w)
         const struct process *x = &w->process[p];
         muster_time inside = muster_time_max(x->slow_until, x->disk_free);
         from = muster_time_max(from, inside);
+        if (x->wakes_late && x->wake != MUSTER_NEVER)
+            from = muster_time_max(from, x->wake);
         from = muster_time_max(from, store_client_sent(x));
         for (uint32_t i = 0; i < CONNECTIONS_MAX; i++)
             from = muster_time_max(from, x->to[i].received_until);

@@ -142,8 +142,9 @@ struct process {
     uint32_t incarnation;      /* number of starts so far */
     uint32_t power_cuts;       /* of its machine: the name of the boot */
     bool running, paused, timers_first;
-    bool begun;   /* it has received START */
-    bool stopped; /* it has noted STOPPED after an orderly shutdown */
+    bool wakes_late; /* its timer was set while it was slow */
+    bool begun;      /* it has received START */
+    bool stopped;    /* it has noted STOPPED after an orderly shutdown */
     char name[MUSTER_NAME_MAX + 5];
     struct muster_clock lease, wall;
     struct muster_disk disk;
