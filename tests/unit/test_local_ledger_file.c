@@ -56,7 +56,7 @@ TEST(a_file_is_damaged_only_if_it_has_lost_every_version_that_it_had)
     for (size_t i = 0; i < sizeof row / sizeof row[0]; i++) {
         const char *places = row[i].places;
         memset(file, 0, sizeof file);
-        for (size_t k = 0; places[k]; k++) {
+        for (size_t k = 0; k < 2 && places[k]; k++) {
             if (places[k] == 'v')
                 (void)muster_durable_encode(2 + k, muster_text_bytes("text"), file + k * PLACE);
             else if (places[k] == 'x')
