@@ -150,7 +150,8 @@ class Refusals(InProject):
         for words, status, message in (
                 (['--sample', '0'], 64, '--sample: must be at least 1'),
                 (['--kind', 'typo'], 64, "invalid choice: 'typo'"),
-                (['sim'], 70, "'sim' has no code of the core"),
+                (['tests'], 70, "'tests' has no code of the core"),
+                (['core/bouds.c'], 70, "'core/bouds.c': no such file or folder"),
                 (['--only', 'abc'], 70, "no change has the id 'abc'"),
                 (['--since', 'HEAD'], 70, "cannot compare with 'HEAD'"),
                 (['--build', project.folder], 70, 'is no build folder')):

@@ -115,18 +115,21 @@ def mutate(options: argparse.Namespace, build: BuildFolder, work: Path) -> int:
     changes = choose_changes(options, build, work, harmless)
     if options.list:
         for change in summary.in_order(changes[:options.sample]):
-            summary.print_change(change, build.root)
+            summary.print_change(change, build.root,
+                                 ': listed as harmless' if change.id in harmless else '')
         return 0
     if options.only:
         harmless = {}
     limits = Limits(tuple(options.scenarios or SCENARIOS), options.runs, options.fuzz)
     campaign = Campaign(build, work, limits, options.table, options.jobs)
     drawn = campaign.draw(changes, options.sample or len(changes))
-    campaign.try_all(drawn, harmless)
-    outcomes = {change: campaign.verdicts[change.id].outcome for change in drawn}
-    outcomes.update({change: 'harmless' for change, outcome in outcomes.items()
-                     if change.id in harmless and outcome not in DROPPED})
-    summary.print_survivors(outcomes, build.root)
+    try:
+        campaign.try_all(drawn, harmless)
+    finally:  # a campaign that is stopped shows its survivors so far
+        outcomes = {change: campaign.verdicts[change.id].outcome for change in drawn}
+        outcomes.update({change: 'harmless' for change, outcome in outcomes.items()
+                         if change.id in harmless and outcome not in DROPPED})
+        summary.print_survivors(outcomes, build.root)
     if options.table:
         summary.print_table(outcomes)
     return EXIT_SURVIVORS if summary.print_counts(outcomes) else 0
@@ -148,7 +151,7 @@ def main() -> int:
             return mutate(options, build, work)
     except BrokenPipeError:  # as with `--list | head`
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        return EXIT_FAILURE
+        return 0 if options.list else EXIT_FAILURE
     except (Failure, OSError) as failure:
         say(f'tools/mutate: {failure}')
         return EXIT_FAILURE

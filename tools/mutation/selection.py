@@ -14,6 +14,8 @@ def files_below(files: list[str], paths: list[str], root: Path) -> list[str]:
     for path in paths:
         names = (os.path.relpath(Path(path).resolve(), root), os.path.normpath(path))
         found = [file for file in files if any(Path(file).is_relative_to(name) for name in names)]
+        if not found and not any((root / name).exists() for name in names):
+            raise Failure(f"'{path}': no such file or folder")
         if not found:
             raise Failure(f"'{path}' has no code of the core; name a file or a folder of core/")
         chosen.update(found)
@@ -24,7 +26,8 @@ def with_ids(changes: list[Change], ids: list[str]) -> list[Change]:
     by_id = {change.id: change for change in changes}
     for change_id in ids:
         if change_id not in by_id:
-            raise Failure(f"no change has the id '{change_id}'; --list prints the ids")
+            raise Failure(f"no change has the id '{change_id}' in the files that are looked at; "
+                          '--list prints the ids')
     return [by_id[change_id] for change_id in dict.fromkeys(ids)]
 
 

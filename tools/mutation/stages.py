@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from .build_folder import MUSTER, UnitTest
 from .change import Change
-from .commands import Exit, Failure, Once, in_parallel, run, run_checked
+from .commands import Exit, Failure, Once, in_parallel, run, run_checked, say
 from .switch_build import SwitchBuild
 
 SKIPPED = 77  # the exit status of a unit test that cannot run here
@@ -135,6 +135,7 @@ class Stages:
         muster = self.switched.program(MUSTER)
         listed = run_checked([muster, 'list', *paths], self.root)
         files = re.findall(r'^(.+?\.ya?ml) ', listed, re.M)
+        say(f'running {len(files)} scenarios without a change, once for this build')
         return dict(zip(files, in_parallel(
             lambda file: self.measure(file, [muster, 'run', '-q', '-j1', file], self.root, {}),
             files, self.jobs)))
