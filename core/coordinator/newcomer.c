@@ -8,6 +8,7 @@
 #define KNOWN_WITH_ANOTHER_DISK                                                                    \
     "the others remember this voter with another disk: if that is lost, an operator's voter_init " \
     "gives it its vote back"
+#define NOT_FOUNDED "no vote yet; the cluster has never had a leader, and needs `bootstrap`"
 #define ALONE_WITHOUT_STATE                                                                        \
     "the only voter has no state, and may not found the cluster: an operator's voter_init gives "  \
     "it its vote"
@@ -81,7 +82,9 @@ void newcomer_check(struct muster_redis_coordinator *c, muster_time now, struct 
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add(&t, "no vote yet; waits for ");
     muster_text_add(&t, l.missing);
-    muster_put_note_text(out, MUSTER_NOTE_NEWCOMER_WAITS, room, l.with_this_disk, votes_needed(c));
+    muster_put_note_text(out, MUSTER_NOTE_NEWCOMER_WAITS,
+                         l.missing[0] || founds ? room : NOT_FOUNDED, l.with_this_disk,
+                         votes_needed(c));
 }
 
 void newcomer_has_vote(struct muster_redis_coordinator *c)

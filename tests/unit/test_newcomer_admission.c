@@ -288,3 +288,16 @@ TEST_IN(blank_among_three, voter_that_may_found_the_cluster_is_admitted_like_any
     remember(N2, N3, own_disk());
     assert_true(is_admitted());
 }
+
+TEST_IN(blank_among_three, newcomer_that_all_remember_says_that_the_cluster_needs_a_founder)
+{
+    start();
+    load_disk(0, true);
+    write_memory();
+    remember(N2, N3, own_disk());
+    assert_false(is_admitted());
+    check_after(S(60));
+    assert_int_equal(out.count, 1);
+    assert_true(muster_text_equal(
+        out.at[0].data, "no vote yet; the cluster has never had a leader, and needs `bootstrap`"));
+}

@@ -5,6 +5,7 @@
 
 struct process {
     bool unfit;     /* it has no vote: here, with a state that version 0.1.0 cannot read */
+    bool is_new;    /* it waits for its first vote */
     bool ails;      /* nobody gives it an item */
     bool yields;    /* it leads, and a switchover waits for what it runs: it gives out none */
     uint64_t asked; /* record of the last word of an operator */
@@ -14,6 +15,8 @@ struct process {
 /* ---- members ---- */
 
 HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
+HANDLER_DOES(on_waits, struct process, p, p->is_new = true)
+HANDLER_DOES(on_first_state, struct process, p, p->is_new = false)
 
 HANDLER(on_health, struct process, p)
 {
@@ -78,7 +81,7 @@ static muster_time assignable_since(const struct muster_world *w, const struct m
         const struct muster_observed *o = muster_world_observed(w, i);
         if (!muster_is_up(w, i))
             continue;
-        up += i < voters && !p->unfit;
+        up += i < voters && !p->unfit && !p->is_new;
         if (!o->drains && !p->ails && !o->refuses)
             fit = muster_time_min(fit, muster_time_max(o->up_since, p->fit_since));
         from = muster_time_max(from, p->yields ? MUSTER_NEVER : p->free_since);
@@ -123,6 +126,9 @@ static const struct muster_on on[] = {
     {NOTE(WORK_ENDED), on_ended},
     {INPUT(COMMAND), on_command},
     {NOTE(VOTER_UNFIT), on_unfit},
+    {NOTE(NEWCOMER_WAITS), on_waits},
+    {NOTE(VOTER_ADMITTED), on_first_state},
+    {NOTE(VOTER_INITIALISED), on_first_state},
     {NOTE(HEALTH), on_health},
     {NOTE(HANDOVER), on_handover},
     {NOTE(HANDOVER_REFUSED), on_handover_refused},
