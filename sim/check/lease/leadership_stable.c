@@ -8,6 +8,10 @@ static const char *const reasons[] = {
 #undef X
 };
 
+struct process {
+    uint64_t hands_over; /* the epoch that it decided to hand over during a fault; 0: none */
+};
+
 /* When the last fault and what it has left behind are over. */
 static muster_time settled_from(const struct muster_world *w)
 {
@@ -25,10 +29,18 @@ static bool has_steady_majority(const struct muster_world *w)
     return steady > voters / 2;
 }
 
-HANDLER(on_lost, void, none)
+/* A leader that cannot act lets its running action end before it hands over. */
+HANDLER(on_stuck, struct process, p)
+{
+    if (r->stuck.hands_over && r->time < settled_from(w))
+        p->hands_over = r->stuck.epoch;
+}
+
+HANDLER(on_lost, struct process, p)
 {
     uint64_t reason = r->leader_lost.reason;
-    if (r->time < settled_from(w) || !has_steady_majority(w))
+    if (r->time < settled_from(w) || !has_steady_majority(w) ||
+        (reason == MUSTER_LOST_STUCK && r->leader_lost.epoch == p->hands_over))
         return;
     JUDGE(w, r,
           reason == MUSTER_LOST_SHUTDOWN || reason == MUSTER_LOST_STEP_DOWN ||
@@ -44,7 +56,7 @@ static void end(void *self, struct muster_world *w)
         muster_judged(w);
 }
 
-static const struct muster_on on[] = {{NOTE(LEADER_LOST), on_lost}, {0}};
+static const struct muster_on on[] = {{NOTE(STUCK), on_stuck}, {NOTE(LEADER_LOST), on_lost}, {0}};
 
 const struct muster_property muster_check_leadership_stable = {
     .name = "leadership_stable",
@@ -60,6 +72,7 @@ const struct muster_property muster_check_leadership_stable = {
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .applies = muster_to_members,
+    .per_process = sizeof(struct process),
     .on = on,
     .end = end,
 };
