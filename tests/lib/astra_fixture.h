@@ -43,7 +43,7 @@ static struct request {
 static struct muster_effect notes[64];
 static uint32_t note_count;
 
-/* What polls show; "": there is no such key. */
+/* The values of the keys in Redis, as a poll reads them; "": there is no such key. */
 static struct {
     const char *lock, *attempt;
     char vote[4][160];

@@ -37,7 +37,7 @@ static const struct muster_place changing_voters = {.count = 4,
                                                     .joining = 1 << N4,
                                                     .leaving = 1 << N3};
 
-/* What the store has beside `stored`. */
+/* The other contents of the store, beside `stored`. */
 static struct muster_member_record member[MEMBERS];
 static bool is_there[MEMBERS], has_settings[MEMBERS];
 static uint64_t store_epoch;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the scripts of the legacy wire's lock do to its two keys in Redis. */
+/* The scripts of the legacy wire's lock, run on its two keys in Redis. */
 #include "core/legacy_wire/astra_wire.h"
 #include "tests/lib/redis_fixture.h"
 

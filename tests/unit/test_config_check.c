@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a config derives and refuses with the legacy wire or with programs, and the order in which
- * it is told. */
+/* A config with the legacy wire or with programs: its derived values, its errors, and the order of
+ * these errors. */
 #include "core/base/field.h"
 #include "core/config.h"
 #include "tests/lib/unit_test.h"

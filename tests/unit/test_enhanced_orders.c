@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the enhanced orchestrator notes of standing orders, and what it writes to the ledger. */
+/* The enhanced orchestrator reports standing orders in notes, and writes them to the ledger. */
 #include "tests/lib/anomaly_fixture.h"
 
 static void order_dry_run(const char *text, const struct muster_authority *a)

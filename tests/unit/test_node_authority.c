@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What follows from a member's standing: its rights, seals and probes, the ledger, work, and the
- * user's programs. */
+/* A member's standing decides its rights, its seals and probes, the ledger, work, and the user's
+ * programs. */
 #include "core/base/lease_times.h"
 #include "tests/lib/played_parts_fixture.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the report of a member says about the member itself, the others, and their votes. */
+/* The report of a member describes the member itself, the others, and their votes. */
 #include "core/base/lease_times.h"
 #include "core/node/node_report.h"
 #include "tests/lib/played_parts_fixture.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the report of a member says about its actions, phases and orders. */
+/* The report of a member describes its actions, phases and orders. */
 #include "core/node/node_report.h"
 #include "tests/lib/next_config.h"
 #include "tests/lib/played_parts_fixture.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What an operator is told would clear the rule that stops an action. */
+/* A rule that stops an action tells the operator how to clear it. */
 #include "core/recovery/rules.h"
 #include "tests/lib/unit_test.h"
 

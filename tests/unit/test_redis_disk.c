@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the Redis coordinator makes of its files, before Redis has answered a poll. */
+/* The Redis coordinator reads its files before Redis has answered a poll. */
 #include "tests/lib/coordinator_fixture.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a voter concludes from the other voters' settings: their version, the longest lease, the
- * authority, and what its disk must remember. */
+/* A voter learns from the other voters' settings: their version, the longest lease, the authority,
+ * and the facts that its disk must remember. */
 #include "tests/lib/settings_fixture.h"
 
 static const struct muster_cluster_memory *remembered(void)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What work tells the log and the executor about an item. */
+/* The notes and the action of a work item, as the log and the executor get them. */
 #include "tests/lib/work_steps_fixture.h"
 
 /* ---- the submitter ---- */

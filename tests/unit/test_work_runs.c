@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What an assignee keeps of its runs: while they run, after they have ended, and in the text of its
+/* An assignee remembers its runs: while they run, after they have ended, and in the text of its
  * state. */
 #include "core/base/layout.h"
 #include "core/work/work_assignment.h"
