@@ -187,8 +187,19 @@ static void on_lease_watch(uv_check_t *watch)
         return;
     configure_ports(r);
     muster_live_log_say(r->parts.log, MUSTER_LIVE_INFO, "reloaded",
-                        "the leadership has ended, so the new times of the lease apply");
+                        "the lease has ended, so its new times apply");
     muster_live_host_wake(r->parts.host);
+}
+
+/* Say why the new times of the lease do not apply yet. */
+static void add_reason_to_wait(struct muster_text *result, const struct muster_node *self)
+{
+    if (muster_node_has_leadership(self))
+        muster_text_add(result, "; this member leads, and keeps the times of its lease until that "
+                                "ends, for instance by a switchover");
+    else
+        muster_text_add(result, "; this member is asking for a lease or releasing one, and takes "
+                                "the new times when it has none");
 }
 
 /* Take a config that has passed the checks, and own it. log_fd: its log file, or -1. */
@@ -212,8 +223,7 @@ static bool take(struct muster_live_reload *r, struct muster_live_config *next, 
     uv_check_stop(&r->lease_watch);
     if (waits) {
         uv_check_start(&r->lease_watch, on_lease_watch);
-        muster_text_add(result, "; this member leads, and keeps the times of its lease until that "
-                                "ends, for instance by a switchover");
+        add_reason_to_wait(result, muster_live_host_self(r->parts.host));
     }
     return true;
 }

@@ -14,6 +14,12 @@ bool muster_node_has_lease(const struct muster_node *n)
     return n->kind->has_lease && n->kind->has_lease(n->coordinator);
 }
 
+bool muster_node_has_leadership(const struct muster_node *n)
+{
+    assert(n->started);
+    return n->kind->standing(n->coordinator, n->now).leadership_lasts;
+}
+
 void muster_node_adapt(struct muster_node *n, const struct muster_config *before)
 {
     assert(n->started);

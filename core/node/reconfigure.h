@@ -14,6 +14,9 @@
  * the length that this lease had at its beginning, so its times must not change meanwhile. */
 bool muster_node_has_lease(const struct muster_node *n);
 
+/* True if the member led at its last input. */
+bool muster_node_has_leadership(const struct muster_node *n);
+
 /* Adapt the state that n has read from a node with the config `before`: cooldowns, retries, and the
  * policies of active anomalies. n has the parts that its config asks for. Give it a TIMER input
  * next, because its deadline may have moved. */

@@ -71,8 +71,9 @@ static bool can_trigger(const char *action)
 TEST_IN(set_up, a_member_has_a_lease_until_it_has_released_its_record)
 {
     lead_with(COMMON);
-    assert_true(muster_node_has_lease(n->node));
+    assert_true(muster_node_has_lease(n->node) && muster_node_has_leadership(n->node));
     node_command(n, MUSTER_VERB_STEP_DOWN, "");
+    assert_false(muster_node_has_leadership(n->node));
     assert_true(node_says(n, "lease=idle") && muster_node_has_lease(n->node));
     node_wait(n, S(1));
     assert_false(muster_node_has_lease(n->node));
