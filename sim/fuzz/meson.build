@@ -2,4 +2,5 @@
 # Drawing, mutating and branching scenarios.
 sim_sources += files('branch_plan.c', 'changed_settings.c',
   'draw.c', 'drawn_config.c', 'drawn_values.c',
-  'entry.c', 'fault_limits.c', 'fault_series.c', 'moment.c', 'mutate.c', 'plan.c', 'repair_plan.c')
+  'entry.c', 'fault_limits.c', 'fault_series.c', 'moment.c', 'mutate.c', 'plan.c', 'repair_plan.c',
+  'turns.c')

@@ -191,6 +191,7 @@ unit_tests = {
   'check_operator_orders': sim_dep,
   'check_work': sim_dep,
   'plan': sim_dep,
+  'turns': sim_dep,
   'numbers': sim_dep,
   'comparison': reports_dep,
 }

@@ -17,8 +17,8 @@
 #define SAME_MAX  5  /* findings of one property that are written to files … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
-#define CHOICES_MAX 8 /* tries to find a kept plan that is not too costly */
-#define BRANCHING   4 /* one in so many groups of inputs are branches */
+#define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
+#define BRANCHING   4   /* one in so many groups of inputs are branches */
 
 #define NOTED_EVERY (MUSTER_SECOND / 2)
 
@@ -33,38 +33,45 @@ static void interrupt(int number)
 
 /* ---- making a round ---- */
 
-/* Choose a kept plan to mutate: in half of the cases from the newest quarter, where something new
- * was found last. Costly ones are chosen less often. */
-static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x,
+/* A kept plan by its age; 0: the newest. */
+static const struct muster_fuzz_kept *kept_at(const struct muster_fuzz *x, uint64_t age)
+{
+    return &x->kept[(x->kept_count - 1 - age) % MUSTER_FUZZ_CORPUS_MAX];
+}
+
+/* Choose a kept plan of a frame: in half of the cases from its newest quarter, where something new
+ * was found last. Null if the frame has none, or is too young. */
+static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, uint32_t frame,
                                                   struct muster_random *r)
 {
-    uint64_t there =
-        x->kept_count < MUSTER_FUZZ_CORPUS_MAX ? x->kept_count : MUSTER_FUZZ_CORPUS_MAX;
-    uint64_t newest = there / 4 + 1;
-    for (uint32_t tries = 1;; tries++) {
-        bool new = muster_random_below(r, 2) == 0;
-        uint64_t back = muster_random_below(r, new ? newest : there);
-        const struct muster_fuzz_kept *kept =
-            &x->kept[(x->kept_count - 1 - back) % MUSTER_FUZZ_CORPUS_MAX];
-        const uint64_t turns = muster_fuzz_turns_of(x, kept->frame);
-        if (turns == 1 || tries == CHOICES_MAX || muster_random_below(r, turns) == 0)
-            return kept;
-    }
+    uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
+    uint32_t count = 0;
+    if (x->turns[frame].runs < DRAWN_FIRST)
+        return NULL;
+    for (uint16_t age = 0; age < x->kept_count && age < MUSTER_FUZZ_CORPUS_MAX; age++)
+        if (kept_at(x, age)->frame == frame)
+            ages[count++] = age;
+    if (count == 0)
+        return NULL;
+    const bool new = muster_random_below(r, 2) == 0;
+    return kept_at(x, ages[muster_random_below(r, new ? count / 4 + 1 : count)]);
 }
 
 /* Make a branch, if the input's group is one of branches. All of them begin at one instant of one
  * kept plan, so that they can share a snapshot. */
 static bool make_branch(struct muster_fuzz *x, uint32_t i, uint64_t seed)
 {
-    struct muster_random r = {seed / MUSTER_FUZZ_BRANCHES ^ UINT64_C(0x6272616e6368)};
+    const uint64_t group = seed / MUSTER_FUZZ_BRANCHES;
+    struct muster_random r = {group ^ UINT64_C(0x6272616e6368)};
     if (!x->branches || muster_random_below(&r, BRANCHING) != 0)
         return false;
-    const struct muster_fuzz_kept *from = choose_kept(x, &r);
-    if (from->instants.count == 0)
+    const uint32_t frame = muster_turns_choose(x->turns, x->frame_count, group);
+    const struct muster_fuzz_kept *from = choose_kept(x, frame, &r);
+    if (!from || from->instants.count == 0)
         return false;
     const muster_time at = from->instants.at[muster_random_below(&r, from->instants.count)];
-    x->frame_of[i] = from->frame;
-    muster_plan_branch(&x->plans[i], &x->frames[from->frame], from->plan, at, seed);
+    x->frame_of[i] = frame;
+    muster_plan_branch(&x->plans[i], &x->frames[frame], from->plan, at, seed);
     return true;
 }
 
@@ -73,16 +80,15 @@ static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
     struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
     if (make_branch(x, i, seed))
         return;
-    x->frame_of[i] = muster_fuzz_frame_of(x, seed);
-    if (x->kept_count == 0 || muster_random_below(&r, 2) == 0) {
-        muster_plan_draw(&x->plans[i], &x->frames[x->frame_of[i]], seed);
+    const uint32_t frame = x->frame_of[i] = muster_turns_choose(x->turns, x->frame_count, seed);
+    const struct muster_fuzz_kept *from =
+        muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
+    if (!from) {
+        muster_plan_draw(&x->plans[i], &x->frames[frame], seed);
         return;
     }
-    const struct muster_fuzz_kept *from = choose_kept(x, &r), *other = choose_kept(x, &r);
-    if (other->frame != from->frame)
-        other = from;
-    x->frame_of[i] = from->frame;
-    muster_plan_mutate(&x->plans[i], &x->frames[from->frame], from->plan, other->plan, seed);
+    const struct muster_fuzz_kept *other = choose_kept(x, frame, &r);
+    muster_plan_mutate(&x->plans[i], &x->frames[frame], from->plan, other->plan, seed);
 }
 
 static uint64_t shard_of(const struct muster_fuzz *x, uint64_t seed)
@@ -252,6 +258,8 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         x->others++;
         return;
     }
+    if (!x->text[i])
+        muster_turns_charge(&x->turns[x->frame_of[i]], x->results[i].events);
     for (uint32_t k = 0; k < told->judged_count; k++)
         add_judged(x, told->judged[k]);
     for (uint32_t k = 0; k < told->fresh_count; k++) {

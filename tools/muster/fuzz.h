@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster fuzz`: a campaign of random plans, mutations and branches, in rounds.
  *
- * Input n of a campaign depends only on its number and on the corpus after the previous round. The
+ * Input n of a campaign depends only on its number and on the results of the previous rounds. The
  * results of a round are merged in the order of its inputs. So the number of workers does not
  * matter.
  */
@@ -11,6 +11,7 @@
 #include "core/base/crc32c.h"
 #include "sim/coverage/coverage.h"
 #include "sim/fuzz/plan.h"
+#include "sim/fuzz/turns.h"
 #include "sim/shrink/search.h"
 #include "tools/muster/jobs.h"
 #include "tools/muster/options.h"
@@ -107,10 +108,9 @@ struct muster_fuzz {
     struct muster_plan_frame *frames;
     struct muster_plan *bases;
     struct muster_scenario **stock; /* scenarios of stock configs that frames use; ends with null */
+    struct muster_turns *turns;     /* of each frame */
     uint32_t frame_count;
-    bool varied;           /* the first frame has a random config */
-    uint32_t legacy_frame; /* with `varied`: that of the stock config of the legacy wire; 0: none */
-    bool takes_snapshots;  /* false if members keep state outside of the world */
+    bool takes_snapshots; /* false if members keep state outside of the world */
 
     /* The current round. */
     struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */
@@ -157,10 +157,6 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_request *r,
  * random and stock configs. Returns 0, or an exit code after a message. */
 int muster_fuzz_make_frames(struct muster_fuzz *x);
 void muster_fuzz_free_frames(struct muster_fuzz *x);
-/* A frame whose runs are costly is used at only one in so many of its turns. */
-uint64_t muster_fuzz_turns_of(const struct muster_fuzz *x, uint32_t frame);
-/* The index of the frame for a new input. */
-uint32_t muster_fuzz_frame_of(const struct muster_fuzz *x, uint64_t seed);
 
 /* fuzz_run.c: run the plans of the round, and fill results and told. */
 enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);

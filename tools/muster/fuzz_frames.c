@@ -12,22 +12,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ITEMS_MANY    200
-#define TURNS_OF_MANY 8   /* only every eighth turn is used */
-#define RENEWALS_MANY 256 /* a run waits a turn for each so many renewals that it lasts */
-
-/* No other frame runs the coordinator of the legacy wire alone, so this one gets more turns. */
-#define LEGACY_STOCK "astra"
-#define LEGACY_EVERY 16 /* inputs */
+/* The shares of the time; that of a scenario or a stock config is 1. No other frame runs the
+ * coordinator of the legacy wire alone, so its stock config gets more. */
+#define DRAWN_WEIGHT  12
+#define LEGACY_WEIGHT 4
+#define LEGACY_STOCK  "astra"
 
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
-static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s)
+static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s,
+                      uint32_t weight)
 {
     const char *problem = "it expects a failure";
     struct muster_plan_frame *f = &x->frames[x->frame_count];
     struct muster_plan *base = &x->bases[x->frame_count];
     if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem))
-        x->frame_count++;
+        x->turns[x->frame_count++].weight = weight;
     else if (!x->request.quiet)
         muster_options_say("'%s' is left out: %s", path, problem);
 }
@@ -83,10 +82,9 @@ static int add_stock(struct muster_fuzz *x, const struct muster_stock *stock, ui
     snprintf(path, sizeof path, "%s.yaml", stock->name);
     snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)x->request.nodes);
     x->stock[place] = muster_fuzz_load_text(x, path, text, d);
-    if (x->stock[place] && strcmp(stock->name, LEGACY_STOCK) == 0)
-        x->legacy_frame = x->frame_count;
     if (x->stock[place])
-        add_frame(x, path, x->stock[place]);
+        add_frame(x, path, x->stock[place],
+                  strcmp(stock->name, LEGACY_STOCK) == 0 ? LEGACY_WEIGHT : 1);
     else if (x->request.stock)
         muster_diagnostics_print(d, stderr);
     free(d);
@@ -136,13 +134,15 @@ int muster_fuzz_make_frames(struct muster_fuzz *x)
     x->frames = calloc(most, sizeof *x->frames);
     x->bases = calloc(most, sizeof *x->bases);
     x->stock = calloc(most, sizeof *x->stock);
-    if (!x->frames || !x->bases || !x->stock)
+    x->turns = calloc(most, sizeof *x->turns);
+    if (!x->frames || !x->bases || !x->stock || !x->turns)
         return MUSTER_EXIT_INTERNAL;
     for (uint32_t i = 0; i < x->suite.count; i++)
-        add_frame(x, x->suite.at[i].path, x->suite.at[i].scenario);
-    x->varied = x->suite.count == 0 && (!x->request.stock || is_listed(x->request.stock, "none"));
-    if (x->varied)
-        muster_plan_frame_empty(&x->frames[x->frame_count++], x->request.nodes);
+        add_frame(x, x->suite.at[i].path, x->suite.at[i].scenario, 1);
+    if (x->suite.count == 0 && (!x->request.stock || is_listed(x->request.stock, "none"))) {
+        muster_plan_frame_empty(&x->frames[x->frame_count], x->request.nodes);
+        x->turns[x->frame_count++].weight = DRAWN_WEIGHT;
+    }
     if (x->suite.count == 0)
         code = add_stocks(x);
     if (code || x->frame_count > 0)
@@ -158,24 +158,5 @@ void muster_fuzz_free_frames(struct muster_fuzz *x)
     free(x->frames);
     free(x->bases);
     free(x->stock);
-}
-
-uint64_t muster_fuzz_turns_of(const struct muster_fuzz *x, uint32_t frame)
-{
-    const struct muster_plan_frame *f = &x->frames[frame];
-    if (!x->varied || !f->base)
-        return 1;
-    return f->items >= ITEMS_MANY ? TURNS_OF_MANY
-                                  : 1 + f->base->duration / f->base->pace / RENEWALS_MANY;
-}
-
-/* About half of the inputs use the frame with a random config. It also gets the turns that costly
- * frames leave out. */
-uint32_t muster_fuzz_frame_of(const struct muster_fuzz *x, uint64_t seed)
-{
-    if (x->varied && seed % 2 == 0)
-        return seed % LEGACY_EVERY == 0 ? x->legacy_frame : 0;
-    uint64_t turn = seed / (x->varied ? 2 : 1);
-    uint32_t frame = (uint32_t)(turn % x->frame_count);
-    return (turn / x->frame_count + 1) % muster_fuzz_turns_of(x, frame) == 0 ? frame : 0;
+    free(x->turns);
 }

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Shares the time of a campaign among its frames.
+ *
+ * A run of one frame may cost a hundred times as much as that of another. So a frame gets inputs in
+ * proportion to its weight, and in inverse proportion to the mean cost of its runs so far. Cost is
+ * counted in events, so that the choice is the same on every machine. */
+#ifndef MUSTER_SIM_FUZZ_TURNS_H
+#define MUSTER_SIM_FUZZ_TURNS_H
+
+#include "core/types.h"
+
+#define MUSTER_TURNS_WEIGHT_MAX 1024
+
+/* The account of one frame. Zero it, and set the weight. */
+struct muster_turns {
+    uint32_t weight; /* 1..MUSTER_TURNS_WEIGHT_MAX: its share of the time */
+    uint64_t runs, events;
+};
+
+/* Count a run of the frame. */
+void muster_turns_charge(struct muster_turns *frame, uint64_t events);
+
+/* The index of the frame whose turn this is. Consecutive turns are spread evenly over the frames,
+ * wherever they begin. count: at least 1. */
+uint32_t muster_turns_choose(const struct muster_turns *frames, uint32_t count, uint64_t turn);
+
+#endif
