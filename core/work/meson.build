@@ -4,6 +4,7 @@ core_sources += files(
   'work.c',
   'work_assignment.c',
   'work_board.c',
+  'work_cache.c',
   'work_choose.c',
   'work_journal.c',
   'work_layouts.c',

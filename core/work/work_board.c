@@ -206,12 +206,9 @@ static struct muster_bytes head_of(struct muster_bytes text)
 
 /* Ask every role about a record of the board. The first one that wants to change it does. */
 static void read_record(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        struct muster_bytes id, struct muster_bytes text)
+                        struct muster_work_record r, struct muster_bytes text)
 {
-    struct muster_work_record r;
     enum work_change change = WORK_KEEP;
-    if (muster_work_record_parse(&r, text) != 0 || !muster_text_equal(id, r.id))
-        return;
     bool own = work_is_me(w, r.submitter);
     struct muster_work_entry *e = own ? work_entry(w, r.intent) : NULL;
     if (e) {
@@ -235,15 +232,15 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
     if (change == WORK_PUT)
         put_record(w, t, c, &r, head_of(text));
     else
-        add_change(c, id, head_of(text), (struct muster_bytes){NULL, 0});
+        add_change(c, muster_text_bytes(r.id), head_of(text), (struct muster_bytes){NULL, 0});
 }
 
-/* A hash of an id. Ids with a counter differ at their ends. */
+/* A hash of an id. Ids that end with consecutive numbers get consecutive hashes. */
 static uint32_t id_bit(struct muster_bytes id)
 {
     uint32_t hash = (uint32_t)id.size;
     for (size_t i = id.size > 3 ? id.size - 3 : 0; i < id.size; i++)
-        hash = hash * 31 + id.at[i];
+        hash = hash * 10 + id.at[i];
     return hash % ID_BITS;
 }
 
@@ -304,7 +301,10 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
     while (muster_flat_next(&r, &field) == 0 && muster_flat_next(&r, &text) == 0) {
         uint32_t bit = id_bit(field.bytes);
         c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
-        read_record(w, t, c, field.bytes, text.bytes);
+        const struct muster_work_record *record =
+            muster_work_cache_parse(&w->cache, bit, text.bytes);
+        if (record && muster_text_equal(field.bytes, record->id))
+            read_record(w, t, c, *record, text.bytes);
     }
     work_begin_runs(w, t, &c->starts);
     for (uint32_t i = 0; i < w->entries_used; i++)

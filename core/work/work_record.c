@@ -122,7 +122,7 @@ static bool parse_state(struct muster_work_record *r, struct muster_bytes rest)
 int muster_work_record_parse(struct muster_work_record *r, struct muster_bytes text)
 {
     struct muster_bytes changing, yes, rest = text;
-    r->params[0] = 0; /* the other fields are set below; clearing all 600 bytes is slow */
+    *r = (struct muster_work_record){0}; /* equal records are equal bytes, also behind a name */
     if (text.size >= MUSTER_WORK_RECORD_MAX || !is_printable(text) ||
         !muster_text_split(&rest, ';', &changing) || !parse_state(r, changing) ||
         !take_hex(&rest, &r->intent) || !muster_work_is_intent(r->intent) ||

@@ -6,6 +6,7 @@
 #include "core/coordinator/coordinator.h"
 #include "core/notes.h"
 #include "core/random.h"
+#include "core/work/work_cache.h"
 #include "core/work/work_choose.h"
 #include "core/work/work_journal.h"
 
@@ -92,6 +93,7 @@ struct muster_work {
     muster_time change_from;        /* after a change that failed: none before */
     bool read_again;                /* something happened while a reading was under way */
     bool whole_script;              /* the store does not have the script: send its text */
+    struct muster_work_cache cache;
 
     /* the assignee's runs */
     struct muster_work_run run[MUSTER_WORK_RUNS_MAX];

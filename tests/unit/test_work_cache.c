@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The cache of parsed work records: it gives the parser's result, whatever it has seen before. */
+#include "core/work/work_cache.h"
+#include "tests/lib/unit_test.h"
+
+#include <string.h>
+
+#define RUNNING "R 3 7 beef n2 12 0;18000000000abc n1 y a x all of it"
+
+static struct muster_work_cache cache;
+
+static const struct muster_work_record *parse(uint32_t hash, const char *text)
+{
+    return muster_work_cache_parse(&cache, hash, muster_text_bytes(text));
+}
+
+/* Compares bytes, as explore does: the rest of a longer name must not stay behind a shorter one. */
+static void assert_as_parsed(const char *text)
+{
+    struct muster_work_record expected;
+    memset(&expected, 0, sizeof expected);
+    const struct muster_work_record *r = parse(0, text);
+    if (muster_work_record_parse(&expected, muster_text_bytes(text)) != 0) {
+        assert_null(r);
+        return;
+    }
+    assert_non_null(r);
+    assert_memory_equal(r, &expected, sizeof expected);
+}
+
+TEST(result_does_not_depend_on_earlier_texts)
+{
+    static const char *const texts[] = {
+        RUNNING,
+        RUNNING " and more",
+        "R 3 7 beef n2 12 0;18000000000abc n1 y a x all of us", /* only the end differs */
+        "D 3 7 beef n2 12 0;18000000000abc n1 y a x all of it", /* only the first byte does */
+        "R 3 7 beef a-long-name 12 0;18000000000abc n1 y a x",
+        "O 0 0 0 - 0 0;18000000000abc n1 n a x",
+        "A 4 8 cafe n3 0 0;18000000000abc n1 ? a x", /* refused after most fields were read */
+        "",
+    };
+    const size_t count = sizeof texts / sizeof texts[0];
+    for (size_t i = 0; i < count * count; i++) {
+        memset(&cache, 0, sizeof cache);
+        assert_as_parsed(texts[i / count]);
+        assert_as_parsed(texts[i % count]);
+        assert_as_parsed(texts[i / count]);
+    }
+}
+
+TEST(same_text_is_parsed_once_in_each_slot)
+{
+    memset(&cache, 0, sizeof cache);
+    for (uint32_t i = 0; i < MUSTER_WORK_CACHE_SLOTS; i++) {
+        assert_ptr_equal(parse(i, RUNNING), &cache.slot[i].record);
+        cache.slot[i].record.epoch = 100 + i; /* the parser would overwrite it */
+    }
+    for (uint32_t i = 0; i < MUSTER_WORK_CACHE_SLOTS; i++)
+        assert_int_equal(parse(MUSTER_WORK_CACHE_SLOTS + i, RUNNING)->epoch, 100 + i);
+}
