@@ -6,6 +6,8 @@
 
 #include <assert.h>
 
+#define BLOCK 16 /* bytes of a vector register */
+
 static const char letters[] = "OARD"; /* by state */
 
 /* ---- writing ---- */
@@ -52,30 +54,45 @@ static bool copy(char *to, size_t size, struct muster_bytes from)
     return true;
 }
 
-static bool is_printable(struct muster_bytes text)
+static inline bool has_control(const uint8_t *at, size_t size)
 {
-    uint8_t bad = 0; /* without an early end the compiler does many bytes at a time */
-    for (size_t i = 0; i < text.size; i++)
-        bad |= (uint8_t)((text.at[i] < ' ') | (text.at[i] == 0x7f));
-    return bad == 0;
+    uint8_t found = 0;
+    for (size_t i = 0; i < size; i++)
+        found |= (uint8_t)((at[i] < ' ') | (at[i] == 0x7f));
+    return found != 0;
 }
 
-static bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
+/* The compiler checks a block of a constant size at once. The last block may overlap another. */
+static bool is_printable(struct muster_bytes text)
 {
-    struct muster_bytes field;
-    muster_text_split(rest, ' ', &field);
-    return copy(name, MUSTER_NAME_MAX + 1, field);
+    if (text.size < BLOCK)
+        return !has_control(text.at, text.size);
+    for (size_t i = 0; i < text.size - BLOCK; i += BLOCK)
+        if (has_control(text.at + i, BLOCK))
+            return false;
+    return !has_control(text.at + text.size - BLOCK, BLOCK);
 }
 
 /* Skip a field that ends at `at` and the blank behind it; false when something else stands there.
- * Every member reads the whole board again and again, so numbers are parsed in place. */
-static bool step(struct muster_bytes *rest, const uint8_t *at)
+ * Every member reads the whole board again and again, so fields are parsed in place. */
+static inline bool step(struct muster_bytes *rest, const uint8_t *at)
 {
     const uint8_t *end = rest->at + rest->size;
     bool whole = at > rest->at && (at == end || *at == ' ');
     at += at < end;
     *rest = (struct muster_bytes){at, (size_t)(end - at)};
     return whole;
+}
+
+/* name comes zeroed. */
+static bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
+{
+    const uint8_t *at = rest->at;
+    const size_t most = rest->size < MUSTER_NAME_MAX ? rest->size : MUSTER_NAME_MAX;
+    size_t i = 0;
+    for (; i < most && at[i] != ' '; i++)
+        name[i] = (char)at[i];
+    return step(rest, at + i);
 }
 
 static bool take_number(struct muster_bytes *rest, uint64_t *value)
@@ -101,11 +118,9 @@ static bool take_hex(struct muster_bytes *rest, uint64_t *value)
 /* Read the changing part, which is before the semicolon. */
 static bool parse_state(struct muster_work_record *r, struct muster_bytes rest)
 {
-    struct muster_bytes letter;
     uint64_t result;
-    muster_text_split(&rest, ' ', &letter);
-    const char *at = letter.size == 1 ? memchr(letters, letter.at[0], sizeof letters - 1) : NULL;
-    if (!at)
+    const char *at = rest.size > 0 ? memchr(letters, rest.at[0], sizeof letters - 1) : NULL;
+    if (!at || !step(&rest, rest.at + 1))
         return false;
     r->state = (enum muster_work_state)(at - letters);
     if (!take_number(&rest, &r->number) || !take_number(&rest, &r->epoch) ||

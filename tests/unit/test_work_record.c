@@ -128,6 +128,23 @@ TEST(malformed_record_is_refused)
                          MUSTER_E_INVALID);
 }
 
+TEST(control_character_is_refused_at_every_place_and_length)
+{
+    static const char head[] = "id=a action=x ";
+    char text[sizeof head + 50];
+    struct muster_work_record r;
+    for (size_t size = sizeof head; size <= sizeof text; size++)
+        for (size_t bad = sizeof head - 1; bad < sizeof text; bad++) {
+            memset(&r, 0, sizeof r);
+            memset(text, 'p', sizeof text);
+            memcpy(text, head, sizeof head - 1);
+            text[bad] = 1;
+            const struct muster_bytes bytes = {(const uint8_t *)text, size};
+            assert_int_equal(muster_work_record_submit(&r, bytes),
+                             bad < size ? MUSTER_E_INVALID : 0);
+        }
+}
+
 TEST(older_is_by_number_then_by_state)
 {
     struct muster_work_record a = running, b = running;
