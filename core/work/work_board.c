@@ -92,12 +92,17 @@ static bool remembers(const struct muster_work *w)
 
 static void begin_changes(const struct muster_work *w, muster_time now, struct changes *c)
 {
-    enum muster_script script = remembers(w) ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK;
     c->allowed = w->change_tag == 0 && now >= w->change_from;
     c->count = c->starts.count = 0;
     c->members = (struct muster_member_set){{0}};
     c->leader = false;
     c->f = muster_flat_writer_in(c->room, sizeof c->room);
+}
+
+/* The arguments before the first change. Half of all polls change nothing, and need none. */
+static void put_call(const struct muster_work *w, struct changes *c)
+{
+    enum muster_script script = remembers(w) ? MUSTER_SCRIPT_WORK_ONCE : MUSTER_SCRIPT_WORK;
     muster_flat_array(&c->f, 0); /* how many is known at the end */
     put_text(&c->f, w->whole_script ? "EVAL" : "EVALSHA");
     put_text(&c->f, w->whole_script ? muster_script_text(script) : muster_script_sha1(script));
@@ -116,9 +121,11 @@ static bool has_room(const struct changes *c)
            c->f.size - c->f.used >= CHANGE_MAX + CHANGES_END;
 }
 
-static void add_change(struct changes *c, struct muster_bytes id, struct muster_bytes expected,
-                       struct muster_bytes written)
+static void add_change(const struct muster_work *w, struct changes *c, struct muster_bytes id,
+                       struct muster_bytes expected, struct muster_bytes written)
 {
+    if (c->count == 0)
+        put_call(w, c);
     assert(has_room(c));
     muster_flat_bytes(&c->f, MUSTER_FLAT_BULK, id.at, id.size);
     muster_flat_bytes(&c->f, MUSTER_FLAT_BULK, expected.at, expected.size);
@@ -152,7 +159,7 @@ static void put_record(const struct muster_work *w, const struct muster_work_tur
     else
         muster_work_record_write(r, &t);
     assert(!muster_text_is_cut(&t));
-    add_change(c, muster_text_bytes(r->id), head, muster_text_written(&t));
+    add_change(w, c, muster_text_bytes(r->id), head, muster_text_written(&t));
     add_reader(w, turn, c, r);
 }
 
@@ -232,7 +239,7 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
     if (change == WORK_PUT)
         put_record(w, t, c, &r, head_of(text));
     else
-        add_change(c, muster_text_bytes(r.id), head_of(text), (struct muster_bytes){NULL, 0});
+        add_change(w, c, muster_text_bytes(r.id), head_of(text), (struct muster_bytes){NULL, 0});
 }
 
 /* A hash of an id. Ids that end with consecutive numbers get consecutive hashes. */
