@@ -54,14 +54,14 @@ static struct muster_bytes digits_of(struct muster_bytes number, uint32_t member
 
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data)
 {
-    struct muster_flat_value v;
+    struct muster_flat_value array, kind, channel, payload;
     uint64_t whom;
     struct muster_flat_reader r = muster_flat_reader_of(data);
-    /* array: "message", channel, payload */
-    if (muster_flat_next(&r, &v) != 0 || v.count != 3 || muster_flat_skip(&r) != 0 ||
-        muster_flat_skip(&r) != 0 || muster_flat_next(&r, &v) != 0 || !muster_flat_is_text(&v))
+    if (muster_flat_next(&r, &array) != 0 || array.count != 3 || muster_flat_next(&r, &kind) != 0 ||
+        muster_flat_next(&r, &channel) != 0 || muster_flat_next(&r, &payload) != 0 ||
+        !muster_flat_is_text(&payload))
         return;
-    struct muster_bytes rest = v.bytes;
+    struct muster_bytes rest = payload.bytes;
     if (!muster_text_equal(muster_text_token(&rest), "I") ||
         muster_text_parse_hex(digits_of(muster_text_token(&rest), w->place->index), &whom) != 0)
         return;

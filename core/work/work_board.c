@@ -213,9 +213,11 @@ static struct muster_bytes head_of(struct muster_bytes text)
 
 /* Ask every role about a record of the board. The first one that wants to change it does. */
 static void read_record(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        struct muster_work_record r, struct muster_bytes text)
+                        const struct muster_work_record *shown, struct muster_bytes text)
 {
+    struct muster_work_record r;
     enum work_change change = WORK_KEEP;
+    muster_work_record_copy(&r, shown);
     bool own = work_is_me(w, r.submitter);
     struct muster_work_entry *e = own ? work_entry(w, r.intent) : NULL;
     if (e) {
@@ -311,7 +313,7 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
         const struct muster_work_record *record =
             muster_work_cache_parse(&w->cache, bit, text.bytes);
         if (record && muster_text_equal(field.bytes, record->id))
-            read_record(w, t, c, *record, text.bytes);
+            read_record(w, t, c, record, text.bytes);
     }
     work_begin_runs(w, t, &c->starts);
     for (uint32_t i = 0; i < w->entries_used; i++)

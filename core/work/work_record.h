@@ -51,7 +51,7 @@ struct muster_work_record {
     char submitter[MUSTER_NAME_MAX + 1];
     char id[MUSTER_NAME_MAX + 1];
     char action[MUSTER_NAME_MAX + 1];
-    char params[MUSTER_WORK_PARAMS_MAX + 1];
+    char params[MUSTER_WORK_PARAMS_MAX + 1]; /* last, for muster_work_record_copy */
 };
 
 /* Errors: MUSTER_E_INVALID for anything but exactly such a line; then *r must not be used. */
@@ -60,6 +60,13 @@ void muster_work_record_write(const struct muster_work_record *r, struct muster_
 /* The beginning of the line, up to the blank behind the intent: the part that a script compares and
  * replaces. */
 void muster_work_record_head(const struct muster_work_record *r, struct muster_text *t);
+
+/* Copy a record without the unused room for parameters, which is more than half of it. */
+static inline void muster_work_record_copy(struct muster_work_record *to,
+                                           const struct muster_work_record *from)
+{
+    memcpy(to, from, offsetof(struct muster_work_record, params) + strlen(from->params) + 1);
+}
 
 /* Whether a is older than b; both have the same intent. */
 static inline bool muster_work_record_older(const struct muster_work_record *a,

@@ -79,6 +79,14 @@ TEST(longest_record_fits)
     assert_false(muster_text_is_cut(&t));
 }
 
+TEST(copy_has_every_field)
+{
+    struct muster_work_record r;
+    memset(&r, 'x', sizeof r);
+    muster_work_record_copy(&r, &running);
+    assert_string_equal(written(&r), line);
+}
+
 TEST(head_ends_behind_the_intent)
 {
     char room[MUSTER_WORK_HEAD_MAX];
