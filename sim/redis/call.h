@@ -346,13 +346,8 @@ static inline bool muster_bytes_same(struct muster_bytes a, struct muster_bytes 
 }
 /* < 0, 0, > 0, as memcmp; of two that begin alike the shorter one is less. */
 int muster_bytes_compare(struct muster_bytes a, struct muster_bytes b);
-/* Whether the bytes are the lower-case text, in any case. */
-bool muster_text_matches(const uint8_t *at, const char *lower, size_t size);
-/* The same for a whole word: most differ in length from what they are compared with. */
-static inline bool muster_text_is(struct muster_bytes b, const char *lower)
-{
-    return b.size == strlen(lower) && muster_text_matches(b.at, lower, b.size);
-}
+/* Whether the bytes are the lower-case word, in any case. */
+bool muster_text_is(struct muster_bytes b, const char *word);
 bool muster_text_integer(struct muster_bytes b, int64_t *v); /* as strict as Redis */
 /* As Redis reads numbers with a point; not a number is none. */
 bool muster_text_decimal(struct muster_bytes b, double *v);

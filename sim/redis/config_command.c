@@ -70,7 +70,8 @@ static struct muster_bytes in_bytes(const struct parameter *p, struct muster_byt
     for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
         size_t size = strlen(units[i].name);
         struct muster_bytes number = {value.at, value.size - size};
-        if (value.size > size && muster_text_matches(value.at + number.size, units[i].name, size) &&
+        if (value.size > size &&
+            muster_text_is((struct muster_bytes){value.at + number.size, size}, units[i].name) &&
             muster_text_integer(number, &v) && v < INT64_MAX / units[i].factor)
             return muster_integer_text(v * units[i].factor, room);
     }

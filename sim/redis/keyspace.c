@@ -177,8 +177,8 @@ struct muster_bytes muster_keyspace_value(const struct muster_keyspace *k, uint3
 
 /* --- the table --- */
 
-static uint32_t find_hashed(const struct muster_keyspace *k, uint32_t owner,
-                            struct muster_bytes key, uint32_t hash)
+static inline uint32_t find_hashed(const struct muster_keyspace *k, uint32_t owner,
+                                   struct muster_bytes key, uint32_t hash)
 {
     const uint32_t *slots = slots_of(k);
     uint32_t mask = k->slots - 1;

@@ -18,12 +18,13 @@ int muster_bytes_compare(struct muster_bytes a, struct muster_bytes b)
     return order ? order : (a.size > b.size) - (a.size < b.size);
 }
 
-bool muster_text_matches(const uint8_t *at, const char *text, size_t size)
+bool muster_text_is(struct muster_bytes b, const char *word)
 {
     size_t i = 0;
-    while (i < size && lower(at[i]) == (uint8_t)text[i])
-        i++;
-    return i == size;
+    for (; word[i]; i++)
+        if (i == b.size || lower(b.at[i]) != (uint8_t)word[i])
+            return false;
+    return i == b.size;
 }
 
 bool muster_text_integer(struct muster_bytes b, int64_t *v)
