@@ -3,6 +3,7 @@
 #include "sim/check/check.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
+#include "sim/world/entry_reach.h"
 
 #define WHENEVER_ROUNDS 64 /* how often an entry that fires each time is reckoned with */
 #define ITEMS_MAX       (UINT64_C(1) << 18)
@@ -14,8 +15,10 @@ static uint64_t places(const struct muster_world *w)
     uint64_t items = 0, size = 1;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (e->verb == MUSTER_DO_WORK)
-            items += (uint64_t)e->count * s->members * (e->whenever ? WHENEVER_ROUNDS : 1);
+        if (e->verb != MUSTER_DO_WORK)
+            continue;
+        const uint64_t reach = muster_entry_reaches_one(e) && !e->whenever ? 1 : s->members;
+        items += e->count * reach * (e->whenever ? WHENEVER_ROUNDS : 1);
     }
     while (size < 2 * items && size < ITEMS_MAX)
         size *= 2;

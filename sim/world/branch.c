@@ -4,6 +4,7 @@
 
 #include "config/document.h"
 #include "sim/luck.h"
+#include "sim/world/entry_reach.h"
 #include "sim/world/world_inside.h"
 
 /* ---- changes of luck ---- */
@@ -89,7 +90,7 @@ static bool has_beginning_of(const struct muster_scenario *s, const struct muste
 
 /* The facts of a whole timeline by which a world and its properties are laid out. */
 struct room {
-    uint64_t twins, items, items_whenever;
+    uint64_t twins, items, items_of_one, items_whenever;
     uint64_t store_restarts, store_dumps; /* 0 or 1 */
     uint64_t target_changes;
 };
@@ -98,8 +99,10 @@ static struct room room_of(const struct muster_scenario *s)
 {
     struct room room = {.twins = world_twins(s)};
     for (const struct muster_entry *e = s->timeline; e < s->timeline + s->entry_count; e++) {
-        if (e->verb == MUSTER_DO_WORK)
-            *(e->whenever ? &room.items_whenever : &room.items) += e->count;
+        if (e->verb == MUSTER_DO_WORK && e->whenever)
+            room.items_whenever += e->count;
+        else if (e->verb == MUSTER_DO_WORK)
+            *(muster_entry_reaches_one(e) ? &room.items_of_one : &room.items) += e->count;
         if (e->verb == MUSTER_DO_TARGET &&
             (!e->target.config.fences || e->target.config.busy == MUSTER_BUSY_NEVER))
             room.target_changes |= UINT64_C(1) << e->target.index;
