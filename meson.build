@@ -51,6 +51,8 @@ elif tuning == 'count'
 elif tuning == 'apply'
   tuned_args = ['-O2', '-flto', '-fprofile-use', '-fprofile-partial-training',
     '-Wno-missing-profile']
+  # Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
+  tuned_args += cc.get_supported_arguments('-mstringop-strategy=libcall')
   link_as_whole = [find_program('tools/link-whole.sh'), '@OUTPUT@', '@INPUT@', find_program('ar'),
     find_program('objcopy'), cc.cmd_array()]
 endif
