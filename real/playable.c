@@ -33,12 +33,25 @@ bool changes_clock(const struct muster_scenario *s, enum muster_clock_which whic
 
 /* These need the instant at which Redis executes a command, an executor reads its clock, or a
  * client reconnects; or timers that are never a millisecond late. */
-static bool needs_simulator(const struct muster_property *p)
+static bool needs_instants(const struct muster_property *p)
 {
     return p == &muster_check_leader_record_kept || p == &muster_check_decided_with_quorum ||
            p == &muster_check_decision_agreed || p == &muster_check_reconnects_paced ||
            p == &muster_check_no_late_effect || p == &muster_check_steps_down_in_time ||
            strcmp(p->name, "lock_not_left") == 0;
+}
+
+/* These rest on a bound for round trips and syncs, which a busy machine does not keep. */
+static bool needs_bounds(const struct muster_property *p)
+{
+    return p == &muster_check_majority_keeps_leader || p == &muster_check_program_goes_round ||
+           p == &muster_check_stuck_member_waits || p == &muster_check_handover_helps ||
+           p == &muster_check_cooldown_ends || p == &muster_check_work_taken;
+}
+
+static bool needs_simulator(const struct muster_property *p)
+{
+    return needs_instants(p) || needs_bounds(p);
 }
 
 static bool is_unseen(uint16_t kind)

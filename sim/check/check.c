@@ -323,6 +323,7 @@ muster_dur muster_check_failover_bound(const struct muster_config *c)
 }
 
 const uint8_t muster_check_heartbeat_tags[] = {MUSTER_ASK_RECORD, 0};
+const uint8_t muster_check_ledger_tags[] = {MUSTER_ASK_LEDGER_GET, 0};
 
 bool muster_check_is_heartbeat_taken(const struct muster_record *r)
 {

@@ -144,6 +144,8 @@ struct muster_bytes muster_check_set_value(struct muster_bytes request);
 /* Whether a reply says that the store has taken the member's own record; and the tags of such. */
 bool muster_check_is_heartbeat_taken(const struct muster_record *r);
 extern const uint8_t muster_check_heartbeat_tags[];
+/* The one tag of the requests that read the ledgers of other voters. */
+extern const uint8_t muster_check_ledger_tags[];
 
 /* Whether the record shows a valid state of a voter: as its disk has acknowledged it (durable), as
  * a start has read it (in.disk), or as it is written (out.disk). */
@@ -261,7 +263,10 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(one_program) X(program_within_lease) X(program_restarted) X(roles_told) \
     X(pause_is_real) X(limit_is_real) X(storm_is_real) X(breaker_is_real) X(history_saved) \
     X(rises_above_targets) X(cause_is_present) X(work_result_kept) X(unrun_work_kept) \
-    X(steps_called_for) X(members_take_turns)
+    X(steps_called_for) X(members_take_turns) X(storm_noticed) X(cooldown_ends) \
+    X(blocked_steps_return) X(handover_helps) X(stuck_member_waits) X(majority_keeps_leader) \
+    X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
+    X(twin_leaves_lock)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

@@ -5,6 +5,7 @@ sim_sources += files(
   'campaigns_spread.c',
   'effect_epoch.c',
   'electorate_kept.c',
+  'handover_helps.c',
   'handover_kept.c',
   'init_informed.c',
   'leader_record_kept.c',
@@ -13,6 +14,7 @@ sim_sources += files(
   'lease_cancels.c',
   'lease_from_sending.c',
   'lease_has_majority.c',
+  'majority_keeps_leader.c',
   'new_state_above.c',
   'no_late_effect.c',
   'no_stale_effect.c',
@@ -28,6 +30,7 @@ sim_sources += files(
   'state_kept.c',
   'stuck_leader_leaves.c',
   'steps_down_in_time.c',
+  'stuck_member_waits.c',
   'unknown_read_first.c',
   'voter_waits.c',
 )

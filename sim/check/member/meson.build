@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # A member's id, memory, pace and complaints.
 sim_sources += files(
+  'errors_told_once.c',
   'limits_said.c',
   'members_listed.c',
   'memory_bounded.c',
   'reconnects_paced.c',
+  'room_kept.c',
   'store_reached.c',
   'store_spared.c',
   'twin_refuses.c',

@@ -7,6 +7,7 @@ sim_sources += files(
   'breaker_is_real.c',
   'cause_is_present.c',
   'concurrency_kept.c',
+  'cooldown_ends.c',
   'cooldown_kept.c',
   'effect_once.c',
   'faults_answered.c',
@@ -24,5 +25,6 @@ sim_sources += files(
   'pause_is_real.c',
   'pause_kept.c',
   'storm_is_real.c',
+  'storm_noticed.c',
   'success_verified.c',
 )
