@@ -1,0 +1,23 @@
+# Members are started a second time by mistake, where the legacy lock counts: on the legacy wire, or as bridges beside it.
+version: 1
+name: stock-legacy-twins
+defends: what muster fuzz starts from holds without faults
+duration: 300s
+tags: [stock]
+lenient: true
+assumptions: {unique_ids: false}
+cluster:
+  process: muster
+  nodes: ${NODES:3}
+  config: {coordinator: {type: redis, wire: astra}}
+  configs:
+    bridge: {coordinator: {wire: bridge}}
+timeline:
+  - {at: 1s, stop: [n2, n3]}
+  - {at: 3s, restart: [n2, n3], config: bridge, bootstrap: true}
+fuzz:
+  surroundings: true
+  count: 1..4
+  length: 1s..60s
+  faults: [twin, crash, stop, step_down]
+  often: [twin]
