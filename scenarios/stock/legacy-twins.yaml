@@ -1,4 +1,5 @@
 # Members are started a second time by mistake, where the legacy lock counts: on the legacy wire, or as bridges beside it.
+# The seed decides whether n1 or a bridge takes the lock first.
 version: 1
 name: stock-legacy-twins
 defends: what muster fuzz starts from holds without faults
@@ -13,8 +14,9 @@ cluster:
   configs:
     bridge: {coordinator: {wire: bridge}}
 timeline:
-  - {at: 1s, stop: [n2, n3]}
+  - {at: 1s, stop: all}
   - {at: 3s, restart: [n2, n3], config: bridge, bootstrap: true}
+  - {at: 3s..40s, restart: n1}
 fuzz:
   surroundings: true
   count: 1..4
