@@ -109,16 +109,28 @@ static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn
     if (e->heard_from == 0)
         e->heard_from = muster_time_add(t->now, e->vote_ttl);
     /* A member that has just started, or was cut off from the store, has not heard the others yet.
-     * Do not take that for a storm. Once the store is back, do not act on the old count either. */
+     * Do not take that for a storm. */
     if (healthy < muster_blast_needed(b) && t->now < e->heard_from) {
         b->seen = b->seen && is_blind(t);
         return;
     }
     muster_blast_see(b, t->now, healthy);
+    e->was_blind = is_blind(t);
     if (b->storm == before)
         return;
     e->base.intents.news = true;
     muster_put_note(t->out, MUSTER_NOTE_STORM, b->storm, healthy, muster_blast_needed(b));
+}
+
+/* Members may fail while the store is away. Once it is back, nothing starts on the old count. */
+static void watch_outage(struct muster_enhanced_recovery *e, const struct muster_turn *t)
+{
+    if (is_blind(t)) {
+        e->heard_from = muster_time_add(t->now, e->vote_ttl);
+        e->was_blind = true;
+    } else if (e->was_blind) {
+        e->base.intents.blast.seen = false;
+    }
 }
 
 static void cycle(void *self, struct muster_turn *t, const struct muster_sight *sight)
@@ -178,9 +190,9 @@ static enum muster_fallback_mode observe(void *self, struct muster_turn *t,
     e->health = *sight->own;
     muster_fallback_observe(&e->base.fallback, t->now, sight->own, t->out);
     verify(e, t, sight);
-    /* The end of a storm must not wait for the next cycle. */
+    /* Neither the end of a storm nor the count after an outage waits for the next cycle. */
     enum muster_storm storm = e->base.intents.blast.storm;
-    if (storm == MUSTER_STORM_ON || storm == MUSTER_STORM_OVER)
+    if (storm == MUSTER_STORM_ON || storm == MUSTER_STORM_OVER || (e->was_blind && !is_blind(t)))
         count_healthy(e, t, sight);
     return e->base.fallback.local;
 }
@@ -245,8 +257,7 @@ static void advance(void *self, struct muster_turn *t)
     struct muster_enhanced_recovery *e = self;
     struct muster_intents *intents = &e->base.intents;
     struct muster_end end;
-    if (is_blind(t)) /* also between two cycles: see count_healthy */
-        e->heard_from = muster_time_add(t->now, e->vote_ttl);
+    watch_outage(e, t);
     orders_advance(e, t);
     if (!muster_intents_rests(intents)) {
         muster_intents_release(intents, t);

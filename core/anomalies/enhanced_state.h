@@ -122,6 +122,7 @@ struct muster_enhanced_recovery {
     bool phase_ordered, dry_run_ordered; /* in this life */
     uint64_t changes;       /* how often phase, forbidden actions or dry run have changed */
     muster_time heard_from; /* by then each live member has been heard; 0: no cycle yet */
+    bool was_blind;         /* the store was away, and the members were not counted since */
     muster_dur vote_ttl;
     bool dry_run_by_config;  /* and no operator has ended it in this life */
     bool orders_unsent;      /* this leader's ledger does not have the orders yet … */

@@ -125,7 +125,7 @@ const struct muster_layout muster_agreement_layout =
 const struct muster_layout muster_member_layout =
     MUSTER_LAYOUT(struct muster_member,
                   KEPT(struct muster_member, liveness, present, advances, advanced, advanced_after,
-                       text),
+                       newest, failed, text),
                   PART(struct muster_member, record, muster_member_record_layout),
                   INDEX(struct muster_member, size, MUSTER_RECORD_MAX));
 

@@ -27,8 +27,12 @@ void muster_members_update(struct muster_members *m, muster_time now, uint32_t i
         m->present[index] = x->present;
     if (!r)
         return;
-    bool advanced = !muster_incarnation_equal(r->incarnation, x->record.incarnation) ||
-                    r->sequence > x->record.sequence;
+    const bool restarted = !muster_incarnation_equal(r->incarnation, x->record.incarnation);
+    const bool advanced = restarted || r->sequence > x->record.sequence;
+    if (restarted || r->sequence > x->newest) {
+        x->newest = r->sequence;
+        x->failed = r->failed;
+    }
     x->record = *r;
     if (index < MUSTER_VOTERS_MAX)
         m->voter[index] = *r;

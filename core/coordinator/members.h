@@ -26,7 +26,10 @@ struct muster_member {
     muster_time advanced;               /* own clock, when a poll last showed an advance */
     muster_time advanced_after;         /* sending of the poll before that one; 0: unknown */
     struct muster_member_record record; /* the last valid one */
-    uint16_t size;                      /* of `text`, the last valid record as it was read */
+    /* The highest sequence of its incarnation, and the failed components of that record. A write
+     * that the network has held back may replace a newer one in the store. */
+    uint64_t newest, failed;
+    uint16_t size; /* of `text`, the last valid record as it was read */
     char text[MUSTER_RECORD_MAX];
 };
 

@@ -451,7 +451,7 @@ static struct muster_member_view member(const void *self, muster_time now, uint3
     const struct muster_member_record *r = &m->record;
     return (struct muster_member_view){
         .fresh = muster_members_fresh(&c->members, now, index),
-        .failed_components = r->failed,
+        .failed_components = m->failed,
         .seen = m->liveness != MUSTER_MEMBER_UNSEEN,
         .live = m->liveness == MUSTER_MEMBER_LIVE,
         .gone = m->liveness == MUSTER_MEMBER_GONE,

@@ -27,7 +27,7 @@ timeline:
   - {at: 22s, for: 49s, disk: read_only, of: n1}
 fuzz:
   surroundings: true
-  length: 4s..16s
+  length: 4s..30s
   faults: [disk_read_only, partition, crash, stop, step_down]
   often: [stop]
   config: {authority: [voters, store]}

@@ -1,11 +1,9 @@
 # n1 has counted three healthy members before it is cut off from the store. Meanwhile n2 stops and n3 falls ill. When the
-# store is back n1 is elected, and starts the step that waited for it before its next cycle has counted the members anew.
-# This is a fault of the core: count_healthy drops the old count only in a cycle.
+# store is back n1 is elected. The step that waited for it must not start before n1 has counted the members anew.
 version: 1
 name: action-on-the-count-before-an-outage
-defends: storm_noticed finds an action that starts on a count from before an outage
-seeds: 1
-expect_failure: storm_noticed
+defends: no action starts on a count of the healthy members from before an outage
+seeds: 1..20
 duration: 40s
 cluster:
   nodes: 3

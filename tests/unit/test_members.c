@@ -113,6 +113,26 @@ TEST_AFTER(set_up, record_that_stands_still_is_no_advance)
     assert_int_equal(memory[2].advanced, S(1));
 }
 
+static uint64_t failed_after(uint64_t incarnation, uint64_t sequence, uint64_t failed)
+{
+    const struct muster_member_record r = {.incarnation = {0, incarnation},
+                                           .sequence = sequence,
+                                           .failed = failed};
+    muster_members_update(&m, S(1), 2, &r);
+    return m.at[2].failed;
+}
+
+TEST_AFTER(set_up, late_write_does_not_bring_an_old_health_back)
+{
+    assert_int_equal(failed_after(1, 70, 3), 3);
+    assert_int_equal(failed_after(1, 50, 0), 3);
+    assert_int_equal(failed_after(1, 51, 0), 3);
+    assert_int_equal(failed_after(1, 70, 0), 3);
+    assert_int_equal(failed_after(1, 71, 1), 1);
+    assert_int_equal(failed_after(2, 1, 0), 0);
+    assert_int_equal(failed_after(2, 2, 4), 4);
+}
+
 TEST_AFTER(set_up, new_incarnation_is_an_advance)
 {
     see(S(1), 2, 1, 9);
