@@ -381,6 +381,7 @@ struct muster_fuzz_bounds {
     };
     uint32_t low, high;           /* number of new entries */
     muster_dur shortest, longest; /* how long a fault lasts */
+    muster_time from;             /* the earliest time of a fault; 0: as early as possible */
     muster_time until;            /* the end of the last fault; 0: as late as liveness allows */
     bool surroundings;            /* also change network, clocks, disks and assumptions */
     /* Keys of the process's config that are drawn; null: none. */

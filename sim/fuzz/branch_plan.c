@@ -14,7 +14,7 @@ static uint32_t changes_before(const struct muster_plan *p, muster_time at)
 
 bool muster_plan_can_branch(const struct muster_plan *p, muster_time at)
 {
-    return !p->orders_events && at >= PLAN_FIRST && at < p->calm &&
+    return !p->orders_events && at >= p->first && at < p->calm &&
            changes_before(p, at) < MUSTER_PLAN_CHANGES_MAX;
 }
 

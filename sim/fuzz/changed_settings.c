@@ -93,7 +93,7 @@ static void change_in_turn(struct muster_plan *p, const struct muster_plan_frame
     uint32_t first = (uint32_t)muster_random_below(r, f->members);
     uint32_t most = f->members < ALL ? f->members : ALL;
     uint32_t some = muster_random_below(r, 2) ? most : 1 + (uint32_t)muster_random_below(r, most);
-    muster_time at = muster_random_between(r, PLAN_FIRST, p->calm / 2);
+    muster_time at = muster_random_between(r, p->first, (p->first + p->calm) / 2);
     bool back = muster_random_below(r, 4) == 0;
     for (uint32_t i = 0; i < some + back && at < p->calm && has_room(p, 2); i++) {
         restart_member(p, at, f->names[(first + i % some) % f->members],
@@ -113,7 +113,7 @@ static void forget_leader(struct muster_plan *p, const struct muster_plan_frame 
     bool restarts = muster_random_below(r, 2) == 0;
     if ((p->allowed & needed) != needed || !is_everybody(f) || !has_room(p, 5))
         return;
-    muster_time at = muster_random_between(r, p->calm / 3, p->calm);
+    muster_time at = muster_random_between(r, p->first + (p->calm - p->first) / 3, p->calm);
     muster_dur stay = muster_random_between(r, 5 * p->pace, (LONG + 1) * p->pace);
     stay = muster_time_min(stay, f->bounds.longest) / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
     if (switches)

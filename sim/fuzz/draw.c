@@ -202,6 +202,7 @@ static void draw_conditions(struct muster_plan *p, const struct muster_plan_fram
         lease = change->lease + change->other_lease;
     muster_dur still = plan_quiet_time(lease * p->pace, p->pace, 2 * p->pace, p->pace / 2);
     p->duration = change ? 50 * p->pace : DURATION;
+    p->first = PLAN_FIRST;
     p->calm = p->duration - still;
     p->calm -= muster_random_below(r, p->calm / 3) / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
     p->calm = p->calm / MUSTER_MILLISECOND * MUSTER_MILLISECOND;

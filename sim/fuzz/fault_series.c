@@ -78,7 +78,7 @@ static void draw_words(struct muster_plan *p, const struct muster_plan_frame *f,
     bool twice = muster_random_below(r, 3) == 0 && (p->allowed & MUSTER_FAULT_BIT(PAUSE)) != 0;
     if (!is_everybody(f) || !has_room(p, MUSTER_FAULT_BIT(DRY_RUN) | MUSTER_FAULT_BIT(CRASH), 6))
         return;
-    muster_time at = early ? PLAN_FIRST : draw_time(p, r) / 2 + PLAN_FIRST;
+    muster_time at = early ? p->first : (draw_time(p, r) + p->first) / 2;
     for (uint32_t i = 0; i < 2; i++) {
         bool led = i > 0 || !early;
         add_entry(p, MUSTER_FAULT_DRY_RUN, at, 0, "dry_run: %s, on: %s", on ? "true" : "false",
@@ -195,18 +195,18 @@ static void draw_forgotten(struct muster_plan *p, const struct muster_plan_frame
     if (!is_everybody(f) || !strstr(p->head, "persistence: everysec") || !has_room(p, needed, 3))
         return;
     struct muster_plan_entry *work =
-        add_entry(p, MUSTER_FAULT_WORK, PLAN_FIRST, 0, /* there is no leader yet */
+        add_entry(p, MUSTER_FAULT_WORK, p->first, 0, /* there is no leader yet */
                   "work: {id: w%u, action: cache_purge}, on: any",
                   (unsigned)muster_random_below(r, 1000));
     work->every = 50 * MUSTER_MILLISECOND;
     work->count = 4;
     struct muster_plan_entry *crash =
-        add_entry(p, MUSTER_FAULT_STORE_CRASH, PLAN_FIRST, draw_stay(f, p->pace / 2, p->pace, r),
+        add_entry(p, MUSTER_FAULT_STORE_CRASH, p->first, draw_stay(f, p->pace / 2, p->pace, r),
                   "store: crash");
     crash->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_WORK_STARTED;
     crash->then = draw_length(r, MUSTER_MILLISECOND, p->pace / 10);
     struct muster_plan_entry *pause =
-        add_entry(p, MUSTER_FAULT_PAUSE, PLAN_FIRST, draw_stay(f, 6 * p->pace, 10 * p->pace, r),
+        add_entry(p, MUSTER_FAULT_PAUSE, p->first, draw_stay(f, 6 * p->pace, 10 * p->pace, r),
                   "pause: leader");
     pause->event = crash->event;
     pause->then = crash->then + draw_length(r, MUSTER_MILLISECOND, p->pace / 2);
@@ -263,13 +263,13 @@ static void draw_slept(struct muster_plan *p, const struct muster_plan_frame *f,
         muster_dur stay = i == who ? draw_stay(f, 8 * p->pace, 12 * p->pace, r)
                                    : draw_stay(f, 12 * p->pace, 16 * p->pace, r);
         struct muster_plan_entry *pause =
-            add_entry(p, MUSTER_FAULT_PAUSE, PLAN_FIRST, stay, "pause: %s", f->names[i]);
+            add_entry(p, MUSTER_FAULT_PAUSE, p->first, stay, "pause: %s", f->names[i]);
         pause->event =
             MUSTER_EVENT_NOTE + (i == who ? MUSTER_NOTE_CAMPAIGN : MUSTER_NOTE_LEADER_ELECTED);
         pause->then = i == who ? MUSTER_MICROSECOND : led;
     }
     struct muster_plan_entry *evict =
-        add_entry(p, MUSTER_FAULT_STORE_EVICT, PLAN_FIRST, 0, "store: evict, key: epoch");
+        add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, "store: evict, key: epoch");
     evict->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
     evict->then = led + p->pace;
 }
@@ -284,7 +284,7 @@ static void draw_unread(struct muster_plan *p, const struct muster_plan_frame *f
         MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(SWITCHOVER) | MUSTER_FAULT_BIT(CRASH);
     uint32_t who = (uint32_t)muster_random_below(r, f->members);
     muster_dur stay = muster_time_min(2 * p->pace, f->bounds.longest);
-    if (!is_everybody(f) || f->members < 3 || p->calm < PLAN_FIRST + stay ||
+    if (!is_everybody(f) || f->members < 3 || p->calm < p->first + stay ||
         !has_room(p, needed, 4))
         return;
     muster_time at = p->calm - stay;
@@ -331,7 +331,7 @@ static void draw_past(struct muster_plan *p, const struct muster_plan_frame *f,
         !has_room(p, needed, 7))
         return;
     muster_time at = draw_time(p, r);
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, PLAN_FIRST, p->pace, "store: failover, replica: 1");
+    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, p->first, p->pace, "store: failover, replica: 1");
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[leader], [store]]");
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay + p->pace, "partition: [[store.1], [store.2]]");
     add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, "store: lose_reply")->event =

@@ -90,12 +90,12 @@ static uint16_t draw_moment(const struct muster_plan *p, struct muster_random *r
  * coincide do most harm. */
 muster_time draw_time(const struct muster_plan *p, struct muster_random *r)
 {
-    muster_time at = muster_random_between(r, PLAN_FIRST, p->calm);
+    muster_time at = muster_random_between(r, p->first, p->calm);
     if (p->count > 0 && muster_random_below(r, 2) == 0) {
         at = p->entry[muster_random_below(r, p->count)].at;
         at += draw_length(r, MUSTER_MICROSECOND, p->pace * 2);
     }
-    at = at < PLAN_FIRST ? PLAN_FIRST : at;
+    at = at < p->first ? p->first : at;
     return at < p->calm ? at / MUSTER_MICROSECOND * MUSTER_MICROSECOND : p->calm;
 }
 

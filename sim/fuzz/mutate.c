@@ -37,7 +37,7 @@ static void add_entry(struct muster_plan *p, const struct muster_plan_frame *f,
 static void splice_in(struct muster_plan *p, const struct muster_plan *other,
                       struct muster_random *r)
 {
-    muster_time cut = muster_random_between(r, PLAN_FIRST, p->calm);
+    muster_time cut = muster_random_between(r, p->first, p->calm);
     for (uint32_t i = p->count; i > 0; i--)
         if (!p->entry[i - 1].pinned && p->entry[i - 1].at >= cut)
             remove_entry(p, i - 1);

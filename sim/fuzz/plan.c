@@ -258,6 +258,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->seed = s->seed_first;
     p->orders_events = s->luck_count > 0;
     p->duration = s->duration;
+    p->first = muster_time_max(PLAN_FIRST, f->bounds.from);
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
     if (f->bounds.until > 0)
         p->calm = f->bounds.until;
@@ -377,7 +378,10 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     if ((s->fuzz.surroundings ? base->possible : base->allowed) == 0)
         return false;
     *problem = "its faults would end before 2s, the earliest time for a fault";
-    return base->calm > PLAN_FIRST;
+    if (base->calm <= PLAN_FIRST)
+        return false;
+    *problem = "its faults would end before the 'from' of its 'fuzz'";
+    return base->calm > base->first;
 }
 
 /* ---- as YAML ---- */

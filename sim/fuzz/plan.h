@@ -60,7 +60,7 @@ struct muster_plan {
     uint32_t change_count;
     bool orders_events; /* its scenario has spans of `luck`, so it has no branches */
     muster_dur duration;
-    muster_time calm;
+    muster_time first, calm; /* faults are drawn between these times */
     uint32_t voters, replicas, targets;
     uint32_t assumptions;     /* the assumptions (MUSTER_ASSUME_*) that hold … */
     uint32_t upheld;          /* … and those that the scenario declares as true */

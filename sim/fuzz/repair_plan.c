@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-static void fit_times(struct muster_plan_entry *e, muster_time calm)
+static void fit_times(struct muster_plan_entry *e, muster_time first, muster_time calm)
 {
-    e->at = e->at < PLAN_FIRST ? PLAN_FIRST : e->at > calm ? calm : e->at;
+    e->at = e->at < first ? first : e->at > calm ? calm : e->at;
     muster_dur room = calm - e->at;
     if (e->event != 0) {
         e->then = e->then > room / 4 ? room / 4 / MUSTER_MICROSECOND * MUSTER_MICROSECOND : e->then;
@@ -163,11 +163,11 @@ void plan_repair(struct muster_plan *p)
     pair_restarts(p);
     break_restart_loops(p);
     for (uint32_t i = 0; i < p->count; i++) {
-        bool slow = p->entry[i].fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + PLAN_FIRST;
+        bool slow = p->entry[i].fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + p->first;
         if (p->entry[i].pinned)
             continue;
         check_own(&p->entry[i]);
-        fit_times(&p->entry[i], slow ? p->calm - late : p->calm);
+        fit_times(&p->entry[i], p->first, slow ? p->calm - late : p->calm);
         fit_repetitions(&p->entry[i], slow ? p->calm - late : p->calm);
     }
     sort(p);

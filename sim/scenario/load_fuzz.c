@@ -18,6 +18,8 @@ const struct muster_field muster_fuzz_fields[] = {
           .otherwise = "1..24", .example = "1..24"),
     FIELD("count", NUMBER, "the same, when it is one number", .least = 1, .most = COUNT_MAX),
     FIELD("length", RANGE, "how long a fault lasts", .otherwise = "1ms..20s"),
+    FIELD("from", TIME, "no fault begins earlier", INTO(muster_fuzz_bounds, from),
+          .otherwise = "2s, which is the earliest"),
     FIELD("until", TIME, "no fault lasts longer than up to here", INTO(muster_fuzz_bounds, until),
           .least = 1, .otherwise = "as late as liveness can still be judged"),
     FIELD("surroundings", BOOLEAN, "network, clocks, disk and assumptions are drawn, too",
