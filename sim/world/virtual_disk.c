@@ -99,14 +99,18 @@ static void make_durable(struct muster_disk_file *f, uint32_t share)
 }
 
 /* Choose how many dirty bytes become durable: nothing, all or a random part, each in a third of the
- * cases. A uniform choice would almost never be all. */
+ * cases. A uniform choice would almost never be all. The part ends after the gap that a write
+ * beyond the end of the file leaves, which may be far longer than the data. */
 static uint32_t choose_share(const struct muster_disk_file *f, struct muster_random *r)
 {
     uint32_t dirty = f->dirty_high - f->dirty_low;
     uint64_t which = muster_random_below(r, 3);
     if (which < 2)
         return which == 0 ? 0 : dirty;
-    return (uint32_t)muster_random_below(r, (uint64_t)dirty + 1);
+    uint32_t gap = 0;
+    while (f->dirty_low >= f->durable_size && gap < dirty && f->cached[f->dirty_low + gap] == 0)
+        gap++;
+    return gap + (uint32_t)muster_random_below(r, (uint64_t)dirty - gap + 1);
 }
 
 void muster_disk_cut(struct muster_disk *d, uint32_t file, size_t size)

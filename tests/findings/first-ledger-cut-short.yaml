@@ -3,7 +3,7 @@
 version: 1
 name: first-ledger-cut-short
 defends: limit_is_real, a first write that is cut short is no damage
-seeds: 1860025772
+seeds: 1..20
 duration: 20s
 cluster:
   nodes: 2

@@ -75,6 +75,22 @@ TEST_IN(fresh, a_torn_crash_leaves_a_prefix_of_what_was_dirty)
     fresh(state);
 }
 
+TEST_IN(fresh, a_write_beyond_the_end_is_torn_as_often_as_any_other)
+{
+    enum { GAP = 1000 };
+    uint32_t torn = 0;
+    for (uint64_t seed = 1; seed <= 200; seed++) {
+        tear_down(state);
+        fresh(state);
+        source.state = seed;
+        write_text(GAP, "0123456789");
+        muster_disk_crash(&disk, MUSTER_DISK_TORN, &source);
+        size_t left = muster_disk_read(&disk, 0, 0).size;
+        torn += left > GAP && left < GAP + 10;
+    }
+    assert_in_range(torn, 30, 80);
+}
+
 TEST_IN(fresh, a_copy_holds_what_was_synced_and_nothing_else)
 {
     struct muster_disk backup = {0};
