@@ -128,6 +128,15 @@ static bool has_looked(const struct process *p, const struct state *s,
     return !p->disturbed && s->handed_at - s->elected > muster_check_with_drift(c, look);
 }
 
+/* For how long a member lets the successor pass. The legacy lock keeps the successor's name for as
+ * long as the leader has chosen, and a tombstone expires after the leader's lease_ttl. */
+static muster_dur turn_of(const struct muster_config *own, const struct muster_config *leader)
+{
+    if (own->wire == MUSTER_WIRE_ASTRA)
+        return leader->confirm_timeout;
+    return muster_time_min(own->confirm_timeout, leader->lease_ttl);
+}
+
 HANDLER(on_campaign, struct process, p)
 {
     const struct state *s = muster_shared(w);
@@ -145,7 +154,7 @@ HANDLER(on_campaign, struct process, p)
     if (s->from == MUSTER_NOBODY || r->process == s->to || !s->named || s->two_stores ||
         !has_looked(p, s, c))
         return;
-    JUDGE(w, r, muster_check_with_drift(c, age) >= c->confirm_timeout,
+    JUDGE(w, r, muster_check_with_drift(c, age) >= turn_of(c, muster_check_config_of(w, s->from)),
           "campaigns " SECONDS " after %s gave the leadership up to %s, which has not had its turn",
           SECONDS_OF(age), muster_world_name(w, s->from), muster_world_name(w, s->to));
 }
