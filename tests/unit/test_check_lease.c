@@ -478,6 +478,21 @@ TEST(a_new_state_needs_a_majority_of_the_others)
           "other voters since it was asked to");
 }
 
+TEST(what_a_voter_heard_after_a_refused_order_does_not_count_for_the_next)
+{
+    const struct muster_bytes nobody = {NULL, 0};
+    open_world(&muster_check_init_informed);
+    start(S(1), 2);
+    ask_for_new_state(S(2), 2);
+    SEE(S(2), 2, NOTE(VOTER_INIT_REFUSED), 0);
+    for (uint64_t i = 1; i <= 3; i++)
+        read_store(S(16 + i), 2, nobody, (const struct said[MEMBERS]){{1, i, 1}, {2, i, 1}, {0}});
+    ask_for_new_state(S(21), 2);
+    SEE(S(22), 2, NOTE(VOTER_INITIALISED), 9);
+    fires("n3 has formed a new state, free to promise from epoch 10 on, and has heard 0 of 2 "
+          "other voters since it was asked to");
+}
+
 /* ---- twins ---- */
 
 TEST(two_of_one_name_do_not_both_work)

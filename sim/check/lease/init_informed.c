@@ -62,19 +62,36 @@ HANDLER(on_reply, struct process, p)
             hear(&p->other[i - BEFORE_MEMBERS], v.bytes, r->clock >= p->from);
 }
 
+/* The number of the other voters that have told this one their epochs. */
+static uint32_t count_heard(const struct muster_world *w, uint32_t process, uint32_t *ret_others)
+{
+    const struct process *p = muster_state_of(w, process);
+    const struct muster_place *place = muster_world_place(w, process);
+    uint32_t heard = 0;
+    *ret_others = 0;
+    for (uint32_t i = 0; i < place->voters; i++) {
+        if (i == process || !muster_electorate_has(place, MUSTER_ELECTORATE_NOW, i))
+            continue;
+        ++*ret_others;
+        heard += p->other[i].told;
+    }
+    return heard;
+}
+
+/* The next order begins anew, unless the voter may be writing its state for an earlier one. */
+HANDLER(on_refused, struct process, p)
+{
+    uint32_t others, heard = count_heard(w, r->process, &others);
+    p->asked &= heard > others / 2;
+}
+
 HANDLER(on_initialised, struct process, p)
 {
     const struct muster_place *place = muster_world_place(w, r->process);
-    uint32_t others = 0, heard = 0;
+    uint32_t others, heard = count_heard(w, r->process, &others);
     p->asked = false;
     if (p->settled && !muster_electorate_has(place, MUSTER_ELECTORATE_NOW, r->process))
         return; /* nobody counts its promises any more */
-    for (uint32_t i = 0; i < place->voters; i++) {
-        if (i == r->process || !muster_electorate_has(place, MUSTER_ELECTORATE_NOW, i))
-            continue;
-        others++;
-        heard += p->other[i].told;
-    }
     JUDGE(w, r, others == 0 || heard > others / 2,
           "has formed a new state, free to promise from epoch " U64
           " on, and has heard %u of %u other voters since it was asked to",
@@ -86,6 +103,7 @@ static const struct muster_on on[] = {
     {INPUT(START), on_start},
     {INPUT(COMMAND), on_command},
     {NOTE(ELECTORATE_SETTLED), on_settled},
+    {NOTE(VOTER_INIT_REFUSED), on_refused},
     {NOTE(VOTER_INITIALISED), on_initialised},
     {0},
 };
