@@ -3,12 +3,15 @@
 #include "sim/check/check.h"
 #include "sim/world/digest_words.h"
 
+#include <stdio.h>
+
 struct process {
     struct muster_incarnation life;
     bool joined;         /* in that life */
     muster_time started; /* own clock */
     uint64_t number;     /* of the record with which it started */
     bool withdrew;       /* it has given way without an answer, and is joining anew */
+    muster_time heard;   /* own clock: when its own question for a twin came back; 0: never */
 };
 
 /* An incarnation that was over when the record with this number came. */
@@ -35,6 +38,21 @@ HANDLER(on_joined, struct process, p)
     p->withdrew = false;
 }
 
+HANDLER(on_push, struct process, p)
+{
+    char life[2 * 16 + 1];
+    struct muster_flat_value v[4]; /* the array, "message", the channel, the text */
+    if (muster_check_values(r->data, v, 4) < 4 || v[3].type != MUSTER_FLAT_BULK)
+        return;
+    struct muster_bytes message = v[3].bytes;
+    if (!muster_text_equal(muster_text_token(&message), "Q"))
+        return;
+    (void)muster_text_token(&message); /* the name */
+    snprintf(life, sizeof life, "%016" PRIx64 "%016" PRIx64, p->life.high, p->life.low);
+    if (muster_text_equal(muster_text_token(&message), life))
+        p->heard = r->clock;
+}
+
 /* Both live: the one that has joined stays, and between equals the lower incarnation. */
 static void judge_twins(struct muster_world *w, uint32_t process, uint32_t twin)
 {
@@ -55,13 +73,14 @@ static void judge_twins(struct muster_world *w, uint32_t process, uint32_t twin)
 
 /* A dead process's datagrams may arrive for a while, and are no reason to refuse: nobody answers.
  * When they go on for a vote_ttl, nobody can tell them from those of a twin that hears no
- * question. */
+ * question. But a process that hears its own question knows that a twin would hear it, too. */
 static void judge_dead(struct muster_world *w, const struct muster_record *r,
                        const struct process *p, struct muster_incarnation twin)
 {
     const struct muster_config *c = config_of(w, r);
     const struct state *s = muster_shared(w);
     muster_dur age = muster_time_since(clock_of(w, r), p->started);
+    muster_dur silence = muster_time_since(clock_of(w, r), p->heard);
     for (uint64_t i = 0; c && i < RING_KEPT(&s->past); i++) {
         const struct past *past = &s->past.at[i];
         if (!muster_incarnation_equal(past->life, twin) || past->over > p->number)
@@ -71,6 +90,10 @@ static void judge_dead(struct muster_world *w, const struct muster_record *r,
               " after its start for a process that was gone before it; what that one has sent may "
               "go on arriving for " SECONDS,
               SECONDS_OF(age), SECONDS_OF(c->vote_ttl));
+        JUDGE(w, r, p->heard == 0 || silence >= c->vote_ttl,
+              "refuses for a process that was gone before it, though the channel worked " SECONDS
+              " ago and nobody has answered its question",
+              SECONDS_OF(silence));
     }
 }
 
@@ -97,12 +120,14 @@ static void digest(const void *self, const struct muster_world *w, struct muster
         uint64_t gone_before = 0; /* independent of the order in the ring */
         for (uint64_t k = 0; k < RING_KEPT(&s->past); k++)
             gone_before += s->past.at[k].over <= p->number ? s->past.at[k].life.high : 0;
-        DIGEST_WORDS(d, p->life.high, p->life.low, p->joined, p->withdrew, p->started, gone_before);
+        DIGEST_WORDS(d, p->life.high, p->life.low, p->joined, p->withdrew, p->started, p->heard,
+                     gone_before);
     }
 }
 
 static const struct muster_on on[] = {
     {INPUT(START), on_start},
+    {INPUT(PUSH), on_push},
     {NOTE(JOINED), on_joined},
     {NOTE(DUPLICATE_ID), on_refused},
     {0},
@@ -118,7 +143,8 @@ const struct muster_property muster_check_twin_refuses = {
         "incarnations, 128 random bits each, tell them apart, so there is an order that both can "
         "see: a member that has joined stays, between equals the lower incarnation (rule R9). A "
         "process that is alone refuses for nobody: what a dead one has sent may still arrive, and "
-        "must have gone on for a vote_ttl to count as a twin's. A violation means that a newcomer "
+        "must have gone on for a vote_ttl to count as a twin's, while the channel was "
+        "silent, on which a twin would answer. A violation means that a newcomer "
         "drives out a member that works, or that two that start together refuse for each other, "
         "and none is left.",
     .by_default = true,
