@@ -249,6 +249,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(one_leader) X(one_leader_per_epoch) X(one_valid_lease) X(lease_has_majority) \
     X(promise_only_rises) X(own_attempt) X(leader_record_kept) X(own_record) X(lease_from_sending) \
     X(campaign_above) X(campaigns_spread) X(voter_waits) X(state_kept) X(new_state_above) \
+    X(newcomer_is_new) \
     X(electorate_kept) X(init_informed) X(twin_refuses) X(limits_said) X(unknown_read_first) \
     X(store_spared) X(reconnects_paced) X(steps_down_in_time) X(effect_epoch) X(no_late_effect) \
     X(no_stale_effect) X(sealed_first) X(effect_once) X(decided_with_quorum) X(decision_agreed) \
@@ -270,7 +271,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \
-    X(work_ends)
+    X(work_ends) X(campaign_repeated)
 /* clang-format on */
 
 #define X(name) extern const struct muster_property muster_check_##name;

@@ -2,6 +2,7 @@
 # Who may lead, promises, epochs.
 sim_sources += files(
   'campaign_above.c',
+  'campaign_repeated.c',
   'campaigns_spread.c',
   'effect_epoch.c',
   'electorate_kept.c',
@@ -16,6 +17,7 @@ sim_sources += files(
   'lease_has_majority.c',
   'majority_keeps_leader.c',
   'new_state_above.c',
+  'newcomer_is_new.c',
   'no_late_effect.c',
   'no_stale_effect.c',
   'one_leader_at_target.c',
