@@ -85,14 +85,13 @@ static void restart_member(struct muster_plan *p, muster_time at, const char *wh
     write_restart(e, who, config);
 }
 
-/* Restart members one after the other, as operators do: all or some of them; sometimes the first
- * one is changed back. */
-static void change_in_turn(struct muster_plan *p, const struct muster_plan_frame *f,
-                           const char *config, struct muster_random *r)
+/* Restart members one after the other from `first` on, as operators do: all or some of them;
+ * sometimes the first one is changed back. Returns the time at which that is over. */
+static muster_time change_in_turn(struct muster_plan *p, const struct muster_plan_frame *f,
+                                  uint32_t first, const char *config, struct muster_random *r)
 {
-    uint32_t first = (uint32_t)muster_random_below(r, f->members);
     uint32_t most = f->members < ALL ? f->members : ALL;
-    uint32_t some = muster_random_below(r, 2) ? most : 1 + (uint32_t)muster_random_below(r, most);
+    uint32_t some = muster_random_below(r, 4) ? 1 + (uint32_t)muster_random_below(r, most) : most;
     muster_time at = muster_random_between(r, p->first, (p->first + p->calm) / 2);
     bool back = muster_random_below(r, 4) == 0;
     for (uint32_t i = 0; i < some + back && at < p->calm && has_room(p, 2); i++) {
@@ -100,25 +99,51 @@ static void change_in_turn(struct muster_plan *p, const struct muster_plan_frame
                        i < some ? config : "first", r);
         at += draw_length(r, p->pace / 2, 6 * p->pace);
     }
+    return at;
+}
+
+static void add_switchover(struct muster_plan *p, muster_time at, const char *who)
+{
+    if (p->allowed & MUSTER_FAULT_BIT(SWITCHOVER))
+        snprintf(add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0)->what, MUSTER_PLAN_WHAT_MAX,
+                 "switchover: %s", who);
+}
+
+/* A member leads, and crashes for good. The member before it, which is the last to be changed, is
+ * paused from then until faults are over. The rest must elect a leader with the settings that they
+ * have by then. */
+static void lose_leader(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t who,
+                        struct muster_random *r)
+{
+    muster_dur stay =
+        muster_time_min(draw_length(r, 10 * p->pace, 16 * p->pace), f->bounds.longest);
+    if (!(p->allowed & MUSTER_FAULT_BIT(PAUSE)) || !is_everybody(f) || !has_room(p, 3))
+        return;
+    muster_time at = muster_time_since(p->calm, stay);
+    add_switchover(p, muster_time_since(at, 3 * p->pace), f->names[who]);
+    snprintf(add_entry(p, MUSTER_FAULT_CRASH, at, 0)->what, MUSTER_PLAN_WHAT_MAX, "crash: %s",
+             f->names[who]);
+    snprintf(add_entry(p, MUSTER_FAULT_PAUSE, at, stay)->what, MUSTER_PLAN_WHAT_MAX, "pause: %s",
+             f->names[(who + f->members - 1) % f->members]);
 }
 
 /* Pause the leader for about as long as its lease, and remove its record from Redis. Only what the
  * other members know about that lease keeps them from leading, and some of them may have other
- * settings by now. */
-static void forget_leader(struct muster_plan *p, const struct muster_plan_frame *f,
-                          const char *config, struct muster_random *r)
+ * settings by now. Mostly `who` is made the leader before, not earlier than `from`. */
+static void forget_leader(struct muster_plan *p, const struct muster_plan_frame *f, const char *who,
+                          muster_time from, const char *config, struct muster_random *r)
 {
     const uint64_t needed = MUSTER_FAULT_BIT(PAUSE) | MUSTER_FAULT_BIT(STORE_EVICT);
-    bool switches = p->allowed & MUSTER_FAULT_BIT(SWITCHOVER) && muster_random_below(r, 2) == 0;
+    bool switches = muster_random_below(r, 4) != 0;
     bool restarts = muster_random_below(r, 2) == 0;
     if ((p->allowed & needed) != needed || !is_everybody(f) || !has_room(p, 5))
         return;
-    muster_time at = muster_random_between(r, p->first + (p->calm - p->first) / 3, p->calm);
     muster_dur stay = muster_random_between(r, 5 * p->pace, (LONG + 1) * p->pace);
     stay = muster_time_min(stay, f->bounds.longest) / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+    muster_time last = muster_time_max(p->first, muster_time_since(p->calm, stay));
+    muster_time at = muster_random_between(r, muster_time_min(from + 6 * p->pace, last), last);
     if (switches)
-        snprintf(add_entry(p, MUSTER_FAULT_SWITCHOVER, muster_time_since(at, 3 * p->pace), 0)->what,
-                 MUSTER_PLAN_WHAT_MAX, "switchover: %s", draw_member(f, r));
+        add_switchover(p, muster_time_since(at, 3 * p->pace), who);
     snprintf(add_entry(p, MUSTER_FAULT_PAUSE, at, stay)->what, MUSTER_PLAN_WHAT_MAX,
              "pause: leader");
     at += draw_length(r, MUSTER_MILLISECOND, p->pace);
@@ -140,10 +165,14 @@ void settings_change_add(struct muster_plan *p, const struct muster_plan_frame *
     char config[MUSTER_NAME_MAX + 1]; /* a copy, because new entries are written to the same plan */
     memcpy(config, p->config[muster_random_below(r, p->configs)], sizeof config);
     bool back = muster_random_below(r, 3) == 0;
+    uint32_t first = (uint32_t)muster_random_below(r, f->members);
+    muster_time changed = p->first;
     if (back || muster_random_below(r, 4) != 0)
-        change_in_turn(p, f, config, r);
+        changed = change_in_turn(p, f, first, config, r);
     if (muster_random_below(r, 2) == 0)
-        forget_leader(p, f, back ? "first" : config, r);
+        forget_leader(p, f, f->names[first], changed, back ? "first" : config, r);
+    else if (muster_random_below(r, 2) == 0)
+        lose_leader(p, f, first, r);
 }
 
 int settings_write_restart(const struct muster_plan *p, const char *who, struct muster_random *r,

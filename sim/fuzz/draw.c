@@ -106,6 +106,7 @@ static void draw_cluster(struct muster_plan *p, const struct muster_plan_frame *
     unsigned renew = change ? QUICK : renewals[below(r, 4)];
     unsigned poll = below(r, 4) ? renew / 2 : renew / 4, beat = renew * (1 + below(r, 2));
     p->pace = renew * MUSTER_MILLISECOND;
+    p->deadline = (change && change->lease ? change->lease : SETTINGS_LEASE) * p->pace * 2 / 3;
     p->drift_ppm = 500;
     append(o, "cluster: {process: muster, nodes: %u, voters: %u, config: {", (unsigned)f->members,
            (unsigned)p->voters);
@@ -233,9 +234,17 @@ static void draw_victim(struct muster_plan_frame *f, struct muster_random *r)
     f->bounds.named = victim;
 }
 
+/* Generators whose states are a few steps apart draw the same numbers, and plans then share most of
+ * their faults. So the state is drawn from the seed, not computed from it. */
+static struct muster_random generator_of(uint64_t seed)
+{
+    struct muster_random mixer = {seed};
+    return (struct muster_random){muster_random_next(&mixer)};
+}
+
 void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
 {
-    struct muster_random random = {seed * UINT64_C(0x9e3779b97f4a7c15) + 1}, *r = &random;
+    struct muster_random random = generator_of(seed), *r = &random;
     static const struct muster_plan empty;
     uint64_t enabled = f->bounds.often;
     muster_plan_copy(p, f->base ? f->base : &empty);
@@ -259,6 +268,7 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
     }
     if (plan_has_own_surroundings(f))
         series_draw(p, &aimed, r);
-    settings_change_add(p, f, r);
+    if (!plan_has_own_surroundings(f) || !series_draw_delicate(p, f, r))
+        settings_change_add(p, f, r);
     plan_repair(p);
 }

@@ -1,41 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Series of faults that do harm only one after the other, and would hardly ever be drawn like this.
  * A plan sometimes gets such a series, if it has room and allows the faults. */
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/series.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
-
-/* Add an entry: a fault, its time and its length. */
-static struct muster_plan_entry *add_entry(struct muster_plan *p, uint32_t fault, muster_time at,
-                                           muster_dur lasts, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
-
-static struct muster_plan_entry *add_entry(struct muster_plan *p, uint32_t fault, muster_time at,
-                                           muster_dur lasts, const char *format, ...)
-{
-    struct muster_plan_entry *e = &p->entry[p->count++];
-    va_list ap;
-    *e = (struct muster_plan_entry){.fault = (uint8_t)fault, .at = at, .lasts = lasts};
-    va_start(ap, format);
-    vsnprintf(e->what, sizeof e->what, format, ap);
-    va_end(ap);
-    return e;
-}
-
-static bool has_room(const struct muster_plan *p, uint64_t faults, uint32_t entries)
-{
-    return (p->allowed & faults) == faults && p->count + entries <= MUSTER_PLAN_ENTRIES_MAX;
-}
-
-/* Draw a length from `least` to `most`, but no longer than faults may last. */
-static muster_dur draw_stay(const struct muster_plan_frame *f, muster_dur least, muster_dur most,
-                            struct muster_random *r)
-{
-    const muster_dur longest = f->bounds.longest;
-    return draw_length(r, muster_time_min(least, longest), muster_time_min(most, longest));
-}
 
 /* The leader is separated from all others, and crashes before it can tell them what it knows. */
 static void draw_alone(struct muster_plan *p, const struct muster_plan_frame *f,
@@ -284,8 +252,7 @@ static void draw_unread(struct muster_plan *p, const struct muster_plan_frame *f
         MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(SWITCHOVER) | MUSTER_FAULT_BIT(CRASH);
     uint32_t who = (uint32_t)muster_random_below(r, f->members);
     muster_dur stay = muster_time_min(2 * p->pace, f->bounds.longest);
-    if (!is_everybody(f) || f->members < 3 || p->calm < p->first + stay ||
-        !has_room(p, needed, 4))
+    if (!is_everybody(f) || f->members < 3 || p->calm < p->first + stay || !has_room(p, needed, 4))
         return;
     muster_time at = p->calm - stay;
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[who]);
@@ -315,35 +282,6 @@ static void draw_unreleased(struct muster_plan *p, const struct muster_plan_fram
     struct muster_plan_entry *reset = add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, "store: reset");
     reset->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_ZOMBIE_RELEASED;
     reset->whenever = true;
-}
-
-/* A leader that was cut off releases its old record and tries to lead again, but gets neither
- * reply. Then a replica that gets no updates shows the old record once more, for a moment. */
-static void draw_past(struct muster_plan *p, const struct muster_plan_frame *f,
-                      struct muster_random *r)
-{
-    const uint64_t needed = MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(STORE_LOSE_REPLY) |
-                            MUSTER_FAULT_BIT(STORE_FAILOVER);
-    const uint16_t bid = MUSTER_EVENT_NOTE + MUSTER_NOTE_CAMPAIGN;
-    muster_dur deadline = 10 * p->pace / 3; /* renew_deadline; the lease lasts for 15 / 3 */
-    muster_dur stay = deadline + muster_random_between(r, p->pace / 10, p->pace / 3);
-    if (!is_everybody(f) || p->replicas < 2 || stay + p->pace > f->bounds.longest ||
-        !has_room(p, needed, 7))
-        return;
-    muster_time at = draw_time(p, r);
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, p->first, p->pace, "store: failover, replica: 1");
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[leader], [store]]");
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay + p->pace, "partition: [[store.1], [store.2]]");
-    add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, "store: lose_reply")->event =
-        MUSTER_EVENT_NOTE + MUSTER_NOTE_ZOMBIE_RELEASED;
-    add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, "store: lose_reply")->event = bid;
-    for (uint32_t replica = 2; replica > 0; replica--) {
-        struct muster_plan_entry *failover =
-            add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace, "store: failover, replica: %u",
-                      (unsigned)replica);
-        failover->event = bid;
-        failover->then = (replica == 2 ? 5 : 40) * MUSTER_MILLISECOND;
-    }
 }
 
 /* A planned failover behind a proxy. All connections are closed, and members that reconnect before
@@ -418,10 +356,9 @@ void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struc
 {
     static void (*const series[])(struct muster_plan *, const struct muster_plan_frame *,
                                   struct muster_random *) = {
-        draw_alone,      draw_words,      draw_twice, draw_frozen,    draw_held,
-        draw_behind,     draw_forgotten,  draw_left,  draw_named,     draw_slept,
-        draw_unread,     draw_unreleased, draw_past,  draw_unnoticed, draw_unsynced,
-        draw_unrecorded, draw_orphaned};
+        draw_alone,     draw_words,    draw_twice,      draw_frozen,  draw_held,   draw_behind,
+        draw_forgotten, draw_left,     draw_named,      draw_slept,   draw_unread, draw_unreleased,
+        draw_unnoticed, draw_unsynced, draw_unrecorded, draw_orphaned};
     for (uint32_t i = 0; i < sizeof series / sizeof series[0]; i++)
         if (muster_random_below(r, 8) == 0)
             series[i](p, f, r);

@@ -137,6 +137,11 @@ static void draw_repetition(struct muster_plan_entry *e, const struct muster_pla
                             const struct muster_random *r)
 {
     struct muster_random own = {r->state ^ UINT64_C(0xd1b54a32d192ed03)};
+    if (e->fault == MUSTER_FAULT_STORE_EVICT && e->event == 0 && muster_random_below(&own, 2)) {
+        /* A Redis that is short of memory evicts a key as often as it is written. */
+        e->count = (uint32_t)muster_random_between(&own, 8, 32);
+        e->every = draw_length(&own, p->pace / 16, p->pace / 4);
+    }
     if (e->lasts == 0 || e->event != 0 || muster_random_below(&own, REPEATED) != 0)
         return;
     e->count = (uint32_t)muster_random_between(&own, 2, 5);

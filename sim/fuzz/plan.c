@@ -271,6 +271,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->upheld = read_upheld(s);
     p->drift_ppm = config ? config->max_clock_drift_ppm : 500;
     p->pace = config ? config->renew_every : s->duration / 30;
+    p->deadline = config ? config->renew_deadline : 3 * p->pace;
     p->possible = f->base ? f->base->possible : plan_possible(s, f);
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
     if (!plan_has_own_surroundings(f))

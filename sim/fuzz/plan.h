@@ -66,6 +66,7 @@ struct muster_plan {
     uint32_t upheld;          /* … and those that the scenario declares as true */
     uint32_t drift_ppm;       /* the largest drift that the assumption allows */
     muster_dur pace;          /* renew_every, or a 30th of the duration: the scale of all times */
+    muster_dur deadline;      /* renew_deadline */
     uint64_t possible;        /* a bit for each enum muster_fault that makes sense … */
     uint64_t allowed;         /* … and for each that breaks no assumption: these are drawn */
     const char *const *notes; /* notes of a process other than `muster`; ends with null */

@@ -28,6 +28,10 @@ bool entry_draw(struct muster_plan_entry *e, const struct muster_plan *p,
                 const struct muster_plan_frame *f, uint32_t fault, struct muster_random *r);
 /* fault_series.c: sometimes add a series of faults that do harm only together. */
 void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
+/* series.c: sometimes add one of the series that most other faults would spoil. True if it has
+ * dropped other faults, and the plan should get no more. */
+bool series_draw_delicate(struct muster_plan *p, const struct muster_plan_frame *f,
+                          const struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);

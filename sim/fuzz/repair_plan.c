@@ -25,10 +25,10 @@ static void fit_times(struct muster_plan_entry *e, muster_time first, muster_tim
         e->until = calm - e->then - e->lasts;
 }
 
-/* Repetitions of a fault that lasts must not overlap, nor come after `calm`. */
+/* Repetitions of an eviction, or of a fault that lasts, must not overlap, nor come after `calm`. */
 static void fit_repetitions(struct muster_plan_entry *e, muster_time calm)
 {
-    if (e->lasts == 0 || e->count <= 1)
+    if ((e->lasts == 0 && e->fault != MUSTER_FAULT_STORE_EVICT) || e->count <= 1)
         return;
     muster_dur room = calm - e->at - e->lasts;
     if (e->event != 0 || e->every <= e->lasts || e->every > room)

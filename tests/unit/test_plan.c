@@ -117,6 +117,23 @@ TEST(the_same_seed_draws_the_same_plan)
     assert_string_equal(text, second);
 }
 
+TEST(neighbouring_seeds_share_no_faults)
+{
+    struct muster_plan_frame f;
+    uint32_t shared = 0;
+    muster_plan_frame_empty(&f, 3);
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&plan, &f, seed);
+        muster_plan_draw(&other, &f, seed + 1);
+        for (const struct muster_plan_entry *a = plan.entry; a < plan.entry + plan.count; a++)
+            for (const struct muster_plan_entry *b = other.entry; b < other.entry + other.count;
+                 b++)
+                shared += a->lasts % MUSTER_MILLISECOND != 0 && a->lasts == b->lasts &&
+                          strcmp(a->what, b->what) == 0;
+    }
+    assert_in_range(shared, 0, 2);
+}
+
 TEST(every_kind_of_fault_that_can_be_had_is_drawn)
 {
     struct muster_plan_frame f;
@@ -249,6 +266,28 @@ TEST(what_surrounds_a_scenario_is_drawn_where_it_says_so)
     assert_in_range(networks, DRAWS / 2, DRAWS);
     muster_plan_write(&plan, text);
     assert_non_null(strstr(text, "name: stock-1499\n"));
+    muster_scenario_free(s);
+}
+
+TEST(no_fault_begins_before_the_scenario_allows_it)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    struct muster_scenario *s = load("version: 1\nname: late\nduration: 120s\ncluster: {nodes: 3}\n"
+                                     "assumptions: {durable_voters: false}\n"
+                                     "timeline: [{at: 31s, voter_init: n3, floor: 9}]\n"
+                                     "fuzz: {surroundings: true, from: 30s}\n");
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&other, &f, seed);
+        plan = other;
+        if (seed % 2)
+            muster_plan_mutate(&plan, &f, &other, &other, seed);
+        for (uint32_t i = 0; i < plan.count; i++)
+            assert_true(plan.entry[i].at >= 30 * MUSTER_SECOND);
+        assert_round_trip(&f);
+    }
     muster_scenario_free(s);
 }
 

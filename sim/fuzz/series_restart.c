@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Series of faults in which members restart at a bad time for themselves or for another member. */
+#include "sim/fuzz/series.h"
+
+#define OTHERS_MAX 4
+
+/* A member restarts, and is shut down within its first round trips. */
+void series_short_life(struct muster_plan *p, const struct muster_plan_frame *f,
+                       struct muster_random *r)
+{
+    if (!has_room(p, MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(STOP), 2))
+        return;
+    const char *who = draw_member(f, r);
+    const muster_time at = draw_start(p, 4 * p->pace, r);
+    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r), "crash: %s",
+              who);
+    struct muster_plan_entry *stop =
+        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, 2 * p->pace, r), "stop: %s", who);
+    stop->event = MUSTER_EVENT_RESTART;
+    stop->own = true;
+    stop->then = draw_length(r, 100 * MUSTER_MICROSECOND, p->pace / 50 + MUSTER_MILLISECOND);
+}
+
+/* While one member is away, the others may fall ill, and then crash. It comes back to records that
+ * are new to it, and whose writers are dead. */
+void series_missed_crashes(struct muster_plan *p, const struct muster_plan_frame *f,
+                           struct muster_random *r)
+{
+    if (!is_everybody(f) || f->members < 2 || f->members > 1 + OTHERS_MAX || !(p->allowed & AWAY) ||
+        !has_room(p, MUSTER_FAULT_BIT(CRASH), 2 * f->members))
+        return;
+    const uint32_t who = draw_index(f, r);
+    const bool ill = p->allowed & MUSTER_FAULT_BIT(HEALTH) && muster_random_below(r, 3) != 0;
+    const muster_dur stay = draw_stay(f, 8 * p->pace, 14 * p->pace, r);
+    const muster_dur lives = draw_length(r, p->pace, 4 * p->pace);
+    const muster_time at = draw_start(p, stay + lives, r);
+    add_absence(p, f->names[who], at, stay, r);
+    for (uint32_t i = 1; i < f->members; i++) {
+        const char *other = f->names[(who + i) % f->members];
+        if (ill)
+            add_entry(p, MUSTER_FAULT_HEALTH, at, stay, "health: {%s: {failed_components: 2}}",
+                      other);
+        add_entry(p, MUSTER_FAULT_CRASH, at + lives, stay, "crash: %s", other);
+    }
+}
