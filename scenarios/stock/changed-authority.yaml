@@ -24,9 +24,9 @@ cluster:
 timeline:
   - {at: 12s, crash: n3}
   - {at: 12s, restart: n3, config: store}
-  - {after: 12s, when: setting_differs, then: 500ms, for: 5s, pause: leader}
+  - {after: 12s, when: setting_differs, for: 5s, pause: leader}
   - {after: 12s, when: setting_differs, then: 600ms, store: evict, key: leader}
   - {at: 30s, crash: [n1, n2]}
   - {at: 30s, restart: [n1, n2], config: store}
-fuzz: {surroundings: true, count: 1..8}
+fuzz: {surroundings: true, from: 11s, often: [crash, pause], length: 500ms..10s, count: 1..8}
 eventually: [leader_returns, members_listed]

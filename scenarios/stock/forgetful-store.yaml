@@ -1,5 +1,6 @@
-# Redis says who leads, and restarts without its data while the leader stands still. No fault keeps a member
-# from reading the very first epoch before: as long as nobody has read any, such a Redis gives it out again.
+# Redis says who leads, and restarts without its data while a new leader stands still. The others may have read its
+# epoch or not. No fault keeps a member from reading the very first epoch before: as long as nobody has read any,
+# such a Redis gives it out again.
 version: 1
 name: stock-forgetful-store
 defends: what muster fuzz starts from holds without faults
@@ -21,8 +22,8 @@ cluster:
     health_ttl: 16s
 store: {persistence: none}
 timeline:
-  - {at: 20s, pause: leader, for: 5s}
-  - {at: 20100ms, store: crash}
-  - {at: 20300ms, store: restart}
+  - {at: 20s, step_down: leader}
+  - {after: 20s, when: leader_elected, pause: leader, for: 10s}
+  - {after: 20s, when: leader_elected, then: 2ms, store: crash, for: 1s}
 fuzz: {surroundings: true, faults: [reset, health], count: 1..8}
 eventually: [leader_returns, members_listed]

@@ -27,10 +27,17 @@ timeline:
   - {at: 13s, stop: n3, for: 7s}
   - {at: 14s, switchover: n1, optional: true}
   - {at: 20s, crash: n2, disk: lost}
-  - {at: 20s, partition: [[store], [n1]], one_way: true, for: 18s}
+  - {at: 20s, link: n1-store, latency: 190ms, for: 18s}  # its requests arrive; the answers are too late for it
   - {at: 20100ms, store: flushall}
   - {at: 20300ms, restart: n2}
   - {at: 20500ms, voter_init: n2, floor: 1000}
-fuzz: {surroundings: true, length: 1ms..4s, count: 1..8}
+fuzz:
+  surroundings: true
+  from: 20s
+  until: 38s
+  faults: [crash, pause, partition, store_evict, store_slow, store_flushall, disk_slow]
+  nodes: [n2, n3]
+  length: 1ms..4s
+  count: 1..8
 eventually: [leader_returns, members_listed]
 assumptions: {durable_voters: true}  # it holds all the same

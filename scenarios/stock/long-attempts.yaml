@@ -18,5 +18,5 @@ cluster:
     heartbeat_every: 1200ms
     vote_ttl: 8s
     health_ttl: 16s
-fuzz: {surroundings: true, faults: [store_answer, crash, trigger]}
-eventually: [leader_returns]
+fuzz: {surroundings: true, faults: [store_answer, store_forget_scripts, crash, reset, trigger], count: 1..12}
+eventually: [leader_returns, campaign_repeated]

@@ -38,7 +38,10 @@ timeline:
   - {at: 35s, restart: n3, electorate: next}
 fuzz:
   surroundings: true
-  until: 60s
+  from: 35s
+  until: 42s
+  count: 2..8
+  length: 1ms..6s
   faults: [crash, partition, store_flushall, store_evict, pause]
-  often: [crash, partition, store_flushall]
+  often: [store_evict]
 eventually: [leader_returns]

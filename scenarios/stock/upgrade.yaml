@@ -21,5 +21,10 @@ cluster:
   configs:
     newer: {release: this}
     longer: {release: this, lease_ttl: 8s, renew_deadline: 5s}
-fuzz: {surroundings: true, often: [restart, switchover, crash]}
-eventually: [leader_returns, members_listed]
+fuzz:
+  surroundings: true
+  faults: [crash, stop, pause, partition, store_evict, store_flushall, clock_store]
+  often: [restart, switchover]
+  length: 1ms..10s
+  count: 1..3
+eventually: [leader_returns, members_listed, leadership_stable]

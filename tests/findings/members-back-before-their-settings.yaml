@@ -3,7 +3,7 @@
 version: 1
 name: members-back-before-their-settings
 defends: R5, a voter with a new state waits for the longest lease that it may have backed
-seeds: 641
+seeds: 1..100
 duration: 40s
 cluster:
   nodes: 3
