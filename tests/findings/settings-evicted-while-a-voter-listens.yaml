@@ -1,0 +1,24 @@
+# An open fault of the core. Redis keeps evicting the settings while a voter without a state listens to the others. It takes
+# them for members of version 0.1.0, and waits for twice its own lease_ttl, not for the longer lease that it has backed.
+# Found by muster fuzz.
+version: 1
+name: settings-evicted-while-a-voter-listens
+defends: R7, a new state waits for a longer lease only if the voter has read of it
+seeds: 1..10
+duration: 40s
+cluster:
+  nodes: 3
+  config: {lease_ttl: 3s, heartbeat_every: 600ms}
+  configs: {longer: {lease_ttl: 20s}}
+assumptions: {durable_voters: true}
+timeline:
+  - {at: 8s, crash: n1}
+  - {at: 8s, restart: n1, config: longer}
+  - {at: 14s, switchover: n1, optional: true}
+  - {at: 20s, crash: n2, disk: lost}
+  - {at: 20s, for: 4s, partition: [[n2], [store]]}
+  - {at: 20s, store: flushall}
+  - {at: 20s, restart: n2}
+  - {at: 21s, voter_init: n2, floor: 1000}
+  - {at: 22s, every: 100ms, count: 32, store: evict, key: settings}
+expect_failure: {voter_waits: sometimes}
