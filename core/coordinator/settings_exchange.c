@@ -308,6 +308,10 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
                 muster_time_max(l->others.longest, muster_time_max(s->longest, s->memory.leases));
         else if (runs_old_version(c, i))
             l->others.longest = muster_time_max(l->others.longest, muster_lease_length_of(l, 0));
+        /* Settings may be lost, but the attempt that a member has promised tells its length. */
+        if (!muster_lease_is_fit(l) && c->members.present[i])
+            l->others.longest = muster_time_max(
+                l->others.longest, muster_attempt_length(c->members.voter[i].promise.attempt));
         l->others.authority_differs |= may_trust_another(c, now, i);
         if (c->members.present[i]) {
             remember_lease(c, i);

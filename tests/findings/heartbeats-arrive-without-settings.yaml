@@ -1,8 +1,8 @@
-# An open fault of the core, as in settings-evicted-while-a-voter-listens.yaml. Redis has lost the settings, the leader hears
+# As in settings-evicted-while-a-voter-listens.yaml. Redis has lost the settings, the leader hears
 # nothing, and the third voter stands still while its delayed heartbeats arrive. Found by muster fuzz.
 version: 1
 name: heartbeats-arrive-without-settings
-defends: R7, a new state waits for a longer lease only if the voter has read of it
+defends: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10
 duration: 40s
 cluster:
@@ -21,4 +21,3 @@ timeline:
   - {at: 20s, restart: n2}
   - {at: 21s, voter_init: n2, floor: 1000}
   - {at: 22.28s, for: 3.42s, pause: n3}
-expect_failure: {voter_waits: sometimes}

@@ -1,9 +1,9 @@
-# An open fault of the core. Redis keeps evicting the settings while a voter without a state listens to the others. It takes
+# Redis keeps evicting the settings while a voter without a state listens to the others. It takes
 # them for members of version 0.1.0, and waits for twice its own lease_ttl, not for the longer lease that it has backed.
 # Found by muster fuzz.
 version: 1
 name: settings-evicted-while-a-voter-listens
-defends: R7, a new state waits for a longer lease only if the voter has read of it
+defends: R7, a new state waits for the longest lease that the others have promised
 seeds: 1..10
 duration: 40s
 cluster:
@@ -21,4 +21,3 @@ timeline:
   - {at: 20s, restart: n2}
   - {at: 21s, voter_init: n2, floor: 1000}
   - {at: 22s, every: 100ms, count: 32, store: evict, key: settings}
-expect_failure: {voter_waits: sometimes}
