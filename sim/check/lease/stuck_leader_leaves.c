@@ -14,6 +14,7 @@ struct process {
     bool refused;      /* … or before the last sync that ended well */
     bool ill;          /* its disk is disturbed */
     bool unfit;        /* it has said that it has no voter's state */
+    bool is_cut_off;   /* it has said that Redis does not answer, so it cannot vote */
     bool unanswered;   /* an action had no answer since the links have last changed */
     muster_time since; /* it leads, and cannot act where another one could; 0: this is not so */
     muster_time seen;  /* its last renewal … */
@@ -51,7 +52,8 @@ static bool is_able(const struct muster_world *w, const struct muster_config *c,
 {
     const struct process *p = muster_state_of(w, q);
     return muster_is_up(w, q) && !p->failed && !p->refused && !p->ill && !p->unfit &&
-           muster_world_observed(w, q)->joined > 0 && !muster_world_observed(w, q)->drains &&
+           !p->is_cut_off && muster_world_observed(w, q)->joined > 0 &&
+           !muster_world_observed(w, q)->drains &&
            muster_world_round_trip(w, q) <= c->renew_every / ROUND_TRIPS;
 }
 
@@ -151,6 +153,8 @@ HANDLER(on_links, void, own)
 }
 
 HANDLER_DOES(on_disturbance, void, own, disturb(w, r))
+HANDLER_DOES(on_store_lost, struct process, p, p->is_cut_off = true, disturb(w, r))
+HANDLER_DOES(on_store_back, struct process, p, p->is_cut_off = false)
 HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
 HANDLER_DOES(on_fit, struct process, p, p->unfit = false)
 
@@ -187,7 +191,8 @@ static const struct muster_on on[] = {
     {EVENT(CLOCK), on_disturbance},
     {EVENT(RESET), on_disturbance},
     {EVENT(STORE), on_disturbance},
-    {NOTE(STORE_LOST), on_disturbance},
+    {NOTE(STORE_LOST), on_store_lost},
+    {NOTE(STORE_BACK), on_store_back},
     {NOTE(LEADER_ELECTED), on_disturbance},
     {NOTE(VOTER_UNFIT), on_unfit},
     {NOTE(NEWCOMER_WAITS), on_unfit},
