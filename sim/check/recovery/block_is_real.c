@@ -15,6 +15,7 @@ struct process {
     struct prepared prepared[MUSTER_RUNS_MAX];
     uint32_t given_up; /* prepared and never started: the ledger of another member may tell of it */
     uint32_t ran;      /* local actions that this process has started */
+    uint32_t cooled;   /* no cooldown ran when it was prepared, and nothing can have begun one */
     uint32_t cluster;  /* of its cluster: started, or nobody knows whether they were */
     /* Until when, in true time, a cooldown or another action stops at least what a fault of each
      * member calls for, as the process has said; 0: neither does. */
@@ -53,8 +54,18 @@ static uint32_t replace(struct process *p, uint64_t old, struct prepared new)
 static void answered(struct process *p, struct muster_world *w, const struct muster_record *r,
                      uint64_t action, uint64_t subject);
 
+static bool has_started_action(const struct muster_observed *o)
+{
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        if (o->open[i].intent != 0 && o->open[i].started)
+            return true;
+    return false;
+}
+
 HANDLER(on_prepared, struct process, p)
 {
+    if (!has_started_action(muster_world_observed(w, r->process))) /* its end begins a cooldown */
+        p->cooled |= bit_of(r->action_prepared.action);
     answered(p, w, r, r->action_prepared.action, r->action_prepared.subject);
     (void)replace(p, 0, (struct prepared){r->action_prepared.intent, r->action_prepared.action});
 }
@@ -62,6 +73,7 @@ HANDLER(on_prepared, struct process, p)
 HANDLER(on_started, struct process, p)
 {
     uint32_t action = bit_of(r->action_started.action);
+    p->cooled &= ~action;
     if (replace(p, r->action_started.intent, (struct prepared){0}) == 0)
         answered(p, w, r, r->action_started.action, r->action_started.subject);
     if (r->action_started.epoch > 0)
@@ -92,7 +104,7 @@ HANDLER(on_new_life, struct process, p)
     memset(p->prepared, 0, sizeof p->prepared);
     memset(p->until, 0, sizeof p->until);
     forget_subject(w, r->process);
-    p->given_up = 0;
+    p->given_up = p->cooled = 0;
 }
 
 /* The others may not have seen this member as sick for a while: it had not joined yet, or its
@@ -120,9 +132,10 @@ HANDLER(on_reply, struct process, p)
 }
 
 /* A new leader may have read of what others had prepared, and not that they have given it up. */
-HANDLER(on_inherited, void, own)
+HANDLER(on_inherited, struct process, p)
 {
     struct process *cluster = cluster_of(w, r->process);
+    p->cooled = 0;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         struct process *other = muster_state_of(w, i);
         if (i == r->process)
@@ -257,6 +270,9 @@ HANDLER(on_skipped, struct process, p)
     uint32_t may_have_run = local ? ran_here(w, r->process) : cluster_of(w, r->process)->cluster;
     JUDGE(w, r, (may_have_run & bit_of(action)) != 0,
           "waits for the cooldown of %s, which never ran", c->recovery.action[action].name);
+    JUDGE(w, r, (p->cooled & bit_of(action)) == 0,
+          "waits for the cooldown of %s, which has not run since its last cooldown ended",
+          c->recovery.action[action].name);
 }
 
 HANDLER_DOES(on_command, struct process, p, p->order = r->number)
