@@ -176,8 +176,7 @@ HANDLER(on_handed_out, struct process, p)
     judge_entering(w, r, action, safe_mode);
     if (muster_text_equal(muster_check_action_name(r), "enter_safe_mode")) {
         *RING_ADD(&p->entering) = r->tag;
-        if (r->out_action.epoch != 0 && p->known && !p->inherited &&
-            safe_mode != MUSTER_NAME_NONE &&
+        if (r->out_action.epoch != 0 && p->known && safe_mode != MUSTER_NAME_NONE &&
             muster_phase_may_follow(&c->phases, p->phase, safe_mode)) {
             cluster_of(w, r)->entering = r->out_action.epoch;
             cluster_of(w, r)->enters = c;
