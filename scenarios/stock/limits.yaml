@@ -28,12 +28,14 @@ cluster:
     recovery_actions:
       reduce_power_load: {timeout: 3, max_retries: 2}
     action_backoff: false
-    cooldowns: {reduce_power_load: 1, enter_safe_mode: 1, safe_mode: 1, circuit_restart: 1, cache_purge: 1}
+    cooldowns: {reduce_power_load: 1, enter_safe_mode: 1, safe_mode: 1, circuit_restart: 1, cache_purge: 1, alert_ground: 1}
     advanced: {max_actions_per_hour: 5, max_safe_mode_entries_per_day: 1, verify_recovery_success: false,
                max_concurrent_actions: 3}
     blast_radius: {share: 10%, min_healthy_share: 60%, clear_after: 4}
 targets:
   things: {runs: default, takes: 300ms}
   power: {runs: reduce_power_load, result: fail, takes: 300ms}
-fuzz: {surroundings: true, often: [anomaly, health]}
-eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]
+timeline:
+  - {at: 20s..30s, every: 2s, count: 6, trigger: alert_ground}
+fuzz: {surroundings: true, count: 1..12, often: [anomaly, health]}
+eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered, anomalies_answered, chains_followed]

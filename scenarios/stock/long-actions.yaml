@@ -2,7 +2,7 @@
 version: 1
 name: stock-long-actions
 defends: what muster fuzz starts from holds without faults
-duration: 90s
+duration: 80s
 tags: [stock]
 lenient: true
 cluster:
@@ -21,6 +21,8 @@ targets:
   modes: {runs: safe_mode, takes: 9s}
 fuzz:
   surroundings: true
-  length: 100ms..20s
+  count: 1..4
+  length: 5s..25s
   faults: [crash, stop, pause, partition, link, reset_silent, store_crash, target, step_down, switchover]
+  often: [partition]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

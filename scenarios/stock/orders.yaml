@@ -51,6 +51,7 @@ targets:
   modes: {runs: default, takes: 200ms}
   safety: {runs: enter_safe_mode, takes: 3s}
 timeline:
+  - {at: 8s..40s, phase: ECLIPSE}
   - {at: 20s, stop: n2}
   - {at: 21s, restart: n2, config: older}
 fuzz:

@@ -43,11 +43,14 @@ cluster:
       reduce_power_load: {timeout: 5, max_retries: 2, phase_restrictions: {SAFE_MODE: false}}
       activate_cooling: {timeout: 5, max_retries: 3, phase_restrictions: {PAYLOAD_OPS: false, SAFE_MODE: false}}
       alert_ground: {phase_restrictions: {SAFE_MODE: false}}
-    advanced: {verification_delay_seconds: 6, max_verification_attempts: 2}
+    advanced: {verification_delay_seconds: 6, max_verification_attempts: 2, max_actions_per_hour: 64}
     action_backoff: {base: 1, cap: 4, jitter: equal}
 targets:
   things: {runs: default, takes: 100ms}
   power: {runs: reduce_power_load, takes: 1500ms}
   cooling: {runs: activate_cooling, result: fail, takes: 500ms}
-fuzz: {surroundings: true, often: [anomaly, phase, dry_run]}
-eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered]
+timeline:
+  - {at: 8s..25s, anomaly: {type: power_fault, severity: 0.75, confidence: 0.9}}
+  - {at: 8s..35s, anomaly: {type: thermal_fault, severity: 0.75, confidence: 0.9}}
+fuzz: {surroundings: true, often: [anomaly, phase, dry_run, crash_torn]}
+eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered, anomalies_answered]

@@ -54,5 +54,10 @@ targets:
   radio: {runs: restart_radio, result: fail, takes: 200ms}
   backup: {runs: switch_to_backup_radio, result: fail, takes: 200ms}
 health: {n1: [{at: 15s, system: FAILED}]}
-fuzz: {surroundings: true, often: [anomaly, target, pause]}
-eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]
+fuzz:
+  surroundings: true
+  often: [anomaly, target, pause]
+  config:
+    advanced: {escalation_failure_threshold: [1, 3]}
+    global: {recurrence_window_seconds: [5, 3600]}
+eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered, anomalies_answered, chains_followed]

@@ -1,8 +1,8 @@
-# So many work items that nobody remembers all that has been run.
+# Work items that take a while, and then so many quick ones that no member remembers all that it has run.
 version: 1
 name: stock-work-load
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 52s
 tags: [stock]
 lenient: true
 cluster:
@@ -21,11 +21,13 @@ cluster:
     work_timeout: 1s
 targets:
   things: {runs: default, takes: 20ms}
+  slow: {runs: circuit_restart, takes: 400ms}
 timeline:
-  - {at: 6s, work: {id: once, action: cache_purge}, on: all, every: 60ms, count: 240}
+  - {at: 5s, work: {id: steady, action: circuit_restart}, on: all, every: 200ms, count: 50}
+  - {at: 15s, work: {id: burst, action: cache_purge}, on: all, every: 40ms, count: 160}
 fuzz:
   surroundings: true
-  length: 1s..20s
+  length: 8s..25s
   count: 1..8
   faults: [crash, stop, pause, partition, store_flushall]
 eventually: [leader_returns, work_ends]

@@ -15,10 +15,11 @@ cluster:
     request_timeout: 250ms
     poll_every: 400ms
     heartbeat_every: 800ms
-    vote_ttl: 4800ms
+    vote_ttl: 7200ms
     health_ttl: 9600ms
     work_items: 16
     work_timeout: 2s
+store: {persistence: everysec}
 health:
   n1: [{at: 15s, system: FAILED, circuit_breaker: HALF_OPEN}, {at: 35s, healthy: true}]
 targets:
@@ -29,5 +30,6 @@ timeline:
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, store_restore, store_dump, store_lose_reply, disk_full, disk_error]
+  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, store_crash, store_restore, store_dump, store_lose_reply, disk_full, disk_error, work]
+  often: [partition]
 eventually: [leader_returns, members_listed, leadership_stable, work_ends]
