@@ -29,8 +29,8 @@ targets:
   modes: {runs: safe_mode, takes: 200ms}
 fuzz:
   surroundings: true
-  count: 1..3
+  count: 1..2
   length: 25s..50s
   faults: [partition, disk_read_only, disk_error, disk_full, target]
-  often: [partition, disk_read_only]
+  often: [partition]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -219,7 +219,7 @@ static const struct series {
      FAULT(HEALTH) | FAULT(SWITCHOVER) | FAULT(TRIGGER) | FAULT(TARGET) | FAULT(STEP_DOWN)},
     /* Scenarios with work items are costly and get few plans, so these series have more shares. */
     {draw_absent, 4, FAULT(PAUSE) | FAULT(STORE_FLUSHALL), 0, true},
-    {draw_reassigned, 3, FAULT(PAUSE) | FAULT(STORE_CRASH) | FAULT(WORK), 0, true},
+    {draw_reassigned, 5, FAULT(PAUSE) | FAULT(STORE_CRASH) | FAULT(WORK), 0, true},
 };
 
 /* Draw a series by its shares; null: the plan gets none. */
