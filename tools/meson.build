@@ -1,13 +1,13 @@
 # The command line as a library, for programs with processes of their own, and ours.
-stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'changed-authority',
-  'hour-and-a-half', 'lone-member', 'quiet-day', 'slow-work',
-  'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store', 'forgotten-lease',
-  'founding', 'handover', 'joining-voter', 'leaving-voter',
-  'limits', 'long-actions', 'long-attempts', 'lost-disk', 'migration', 'operator', 'orders',
-  'phases', 'program',
-  'policies', 'replaced-voter', 'several-at-once', 'smaller-electorate', 'trusted-lease',
-  'trusted-operator', 'trusted-store', 'twin', 'upgrade', 'votes', 'wider-drift',
-  'without-vote', 'work', 'work-load', 'zones']
+stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'changed-authority',
+  'changing-leaders', 'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store',
+  'forgotten-lease', 'founding', 'handover', 'hour-and-a-half', 'joining-voter', 'lasting-faults',
+  'lasting-storm', 'leaving-voter', 'legacy-twins', 'limits', 'lone-member', 'long-actions',
+  'long-attempts', 'lost-disk', 'lost-journal', 'lowered-lease', 'migration', 'mixed-leases',
+  'operator', 'orders', 'past-store', 'phases', 'policies', 'program', 'quiet-day',
+  'raised-lease', 'replaced-voter', 'several-at-once', 'slow-work', 'smaller-electorate',
+  'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
+  'twin', 'upgrade', 'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
 stock_files = []
 foreach name : stock_names
   stock_files += files('..' / 'scenarios' / 'stock' / name + '.yaml')

@@ -266,8 +266,10 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
         if (fault != MUSTER_FAULT_NONE && entry_draw(&p->entry[p->count], p, &aimed, fault, r))
             p->count++;
     }
-    if (plan_has_own_surroundings(f))
+    if (plan_has_own_surroundings(f)) {
         series_draw(p, &aimed, r);
+        series_draw_recovery(p, f, r);
+    }
     if (!plan_has_own_surroundings(f) || !series_draw_delicate(p, f, r))
         settings_change_add(p, f, r);
     plan_repair(p);

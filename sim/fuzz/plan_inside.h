@@ -32,6 +32,9 @@ void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struc
  * dropped other faults, and the plan should get no more. */
 bool series_draw_delicate(struct muster_plan *p, const struct muster_plan_frame *f,
                           const struct muster_random *r);
+/* series_recovery.c: sometimes put a series around actions, orders or work in place of faults. */
+void series_draw_recovery(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
