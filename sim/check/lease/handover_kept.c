@@ -20,6 +20,7 @@ struct state {
     uint16_t from, to;     /* from: MUSTER_NOBODY while nobody is waited for */
     bool named;            /* the record names the successor */
     muster_time handed_at; /* true time at which the leadership was given up */
+    muster_dur lasts;      /* for how long the name stays in the store, by the config of then */
 };
 
 static void reset(struct process *p, muster_dur slow_by)
@@ -68,6 +69,13 @@ HANDLER(on_handed_out, struct process, p)
 
 HANDLER_DOES(on_came_back, struct process, p, muster_check_replace(&p->runs, r->tag, 0))
 
+/* The legacy lock keeps the successor's name for as long as the leader has chosen, and a tombstone
+ * expires after the leader's lease_ttl. */
+static muster_dur name_lasts(const struct muster_config *leader)
+{
+    return leader->wire == MUSTER_WIRE_ASTRA ? leader->confirm_timeout : leader->lease_ttl;
+}
+
 HANDLER(on_lost, struct process, p)
 {
     struct state *s = muster_shared(w);
@@ -84,6 +92,7 @@ HANDLER(on_lost, struct process, p)
     s->to = p->successor;
     s->named = false;
     s->handed_at = r->time;
+    s->lasts = name_lasts(config_of(w, r));
     ((struct process *)muster_state_of(w, s->to))->stands_back = 0; /* it is asked to lead now */
 }
 
@@ -128,13 +137,11 @@ static bool has_looked(const struct process *p, const struct state *s,
     return !p->disturbed && s->handed_at - s->elected > muster_check_with_drift(c, look);
 }
 
-/* For how long a member lets the successor pass. The legacy lock keeps the successor's name for as
- * long as the leader has chosen, and a tombstone expires after the leader's lease_ttl. */
-static muster_dur turn_of(const struct muster_config *own, const struct muster_config *leader)
+/* For how long a member lets the successor pass. */
+static muster_dur turn_of(const struct muster_config *own, const struct state *s)
 {
-    if (own->wire == MUSTER_WIRE_ASTRA)
-        return leader->confirm_timeout;
-    return muster_time_min(own->confirm_timeout, leader->lease_ttl);
+    return own->wire == MUSTER_WIRE_ASTRA ? s->lasts
+                                          : muster_time_min(own->confirm_timeout, s->lasts);
 }
 
 HANDLER(on_campaign, struct process, p)
@@ -154,7 +161,7 @@ HANDLER(on_campaign, struct process, p)
     if (s->from == MUSTER_NOBODY || r->process == s->to || !s->named || s->two_stores ||
         !has_looked(p, s, c))
         return;
-    JUDGE(w, r, muster_check_with_drift(c, age) >= turn_of(c, muster_check_config_of(w, s->from)),
+    JUDGE(w, r, muster_check_with_drift(c, age) >= turn_of(c, s),
           "campaigns " SECONDS " after %s gave the leadership up to %s, which has not had its turn",
           SECONDS_OF(age), muster_world_name(w, s->from), muster_world_name(w, s->to));
 }

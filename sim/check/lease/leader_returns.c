@@ -15,6 +15,8 @@ struct process {
 
 struct state {
     muster_dur set_back; /* the steps back of the store's clock, where version 0.1.0 takes part */
+    uint64_t highest;    /* epoch that the store has given out */
+    bool is_used;        /* since the last election it has given out one that is not above that */
 };
 
 /* ---- who can vote ---- */
@@ -123,6 +125,15 @@ static muster_dur attempt_in_vain(const struct muster_world *w, const struct mus
     return is_mixed ? muster_check_with_drift(c, c->confirm_timeout) : 0;
 }
 
+/* An attempt with a used epoch is in vain as well. The bound has room for one of the default length. */
+static muster_dur attempt_with_used_epoch(const struct muster_world *w,
+                                          const struct muster_config *c)
+{
+    const struct state *s = muster_shared(w);
+    const muster_dur more = muster_time_since(c->confirm_timeout, 2 * c->renew_every);
+    return s->is_used && more > 0 ? muster_check_with_drift(c, more) : 0;
+}
+
 static void judge_failover(struct muster_world *w, uint32_t elected)
 {
     const struct muster_config *c = muster_check_slowest_config(w);
@@ -130,6 +141,7 @@ static void judge_failover(struct muster_world *w, uint32_t elected)
     if (!c || !muster_check_agrees(w))
         return;
     muster_dur bound = muster_check_failover_bound(c) + attempt_in_vain(w, c) +
+                       attempt_with_used_epoch(w, c) +
                        ((const struct state *)muster_shared(w))->set_back;
     muster_time from = muster_time_max(muster_world_calm_since(w), electable_since(w, c));
     if (muster_time_add(from, bound) > now)
@@ -147,7 +159,21 @@ static void judge_failover(struct muster_world *w, uint32_t elected)
 
 /* ---- records ---- */
 
-HANDLER_DOES(on_elected, void, own, judge_failover(w, r->process))
+HANDLER(on_acquired, void, own)
+{
+    struct state *s = muster_shared(w);
+    if (r->acquired.epoch > s->highest)
+        s->highest = r->acquired.epoch;
+    else
+        s->is_used = true;
+}
+
+HANDLER(on_elected, void, own)
+{
+    judge_failover(w, r->process);
+    ((struct state *)muster_shared(w))->is_used = false;
+}
+
 HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
 
 HANDLER(on_durable, struct process, p)
@@ -185,10 +211,15 @@ static void end(void *self, struct muster_world *w)
 }
 
 static const struct muster_on on[] = {
-    {EVENT(DURABLE), on_durable},     {EVENT(CRASH), on_crash},
-    {EVENT(CLOCK), on_clock},         {NOTE(LEADER_ELECTED), on_elected},
-    {NOTE(VOTER_UNFIT), on_unfit},    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
-    {NOTE(NEWCOMER_WAITS), on_unfit}, {0},
+    {EVENT(DURABLE), on_durable},
+    {EVENT(CRASH), on_crash},
+    {EVENT(CLOCK), on_clock},
+    {NOTE(LEADER_ELECTED), on_elected},
+    {NOTE(VOTER_UNFIT), on_unfit},
+    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
+    {NOTE(NEWCOMER_WAITS), on_unfit},
+    {NOTE(ACQUIRED), on_acquired},
+    {0},
 };
 
 const struct muster_property muster_check_leader_returns = {

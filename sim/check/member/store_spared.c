@@ -9,6 +9,7 @@
 #define BY_HEARTBEAT    4 /* record, health, state, decision */
 #define BY_ORDER        16 /* more: an order is published, answered, looked at, led by */
 #define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
+#define BY_STALL        4 /* the leader record read and renewed, the own one, the question for a twin */
 
 /* Commands that a process has sent since `from`, by its own clock. */
 struct process {
@@ -60,6 +61,9 @@ static void allow(const struct muster_world *w, uint64_t more)
 
 HANDLER_DOES(on_command, void, own, allow(w, BY_ORDER))
 
+/* After a stall a member trusts nothing that it knew (R13). */
+HANDLER_DOES(on_stalled, struct process, p, p->more += BY_STALL)
+
 /* It joins, votes, and leads perhaps. */
 HANDLER(on_restart, void, own)
 {
@@ -84,13 +88,10 @@ HANDLER(on_ended, void, own)
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(REQUEST), on_request},
-    {INPUT(COMMAND), on_command},
-    {NOTE(ACTION_PREPARED), on_ledger},
-    {NOTE(ACTION_ENDED), on_ended},
-    {NOTE(LEADER_ELECTED), on_elected},
-    {EVENT(RESTART), on_restart},
-    {0},
+    {EFFECT(REQUEST), on_request},      {INPUT(COMMAND), on_command},
+    {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
+    {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
+    {EVENT(RESTART), on_restart},       {0},
 };
 
 const struct muster_property muster_check_store_spared = {
@@ -107,7 +108,7 @@ const struct muster_property muster_check_store_spared = {
         "and 4 for each heartbeat. With the defaults and three members that is 76 in 3 s; a retry "
         "without a pace makes hundreds. Each begin and end of a cluster action, and each new "
         "leader, allows 4 more, for a version of the ledger, and 2 for each member; an operator's "
-        "order 16, and a member that starts again 4, in that span and in the next. What work items "
+        "order 16, and a member that starts again or has stalled 4, in that span and in the next. What work items "
         "ask is not counted. A violation means that a failed command is sent again as soon as its "
         "answer is there.",
     .by_default = true,
