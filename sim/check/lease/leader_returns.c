@@ -125,7 +125,7 @@ static muster_dur attempt_in_vain(const struct muster_world *w, const struct mus
     return is_mixed ? muster_check_with_drift(c, c->confirm_timeout) : 0;
 }
 
-/* An attempt with a used epoch is in vain as well. The bound has room for one of the default length. */
+/* An attempt with a used epoch is in vain, too. The bound has room for one of default length. */
 static muster_dur attempt_with_used_epoch(const struct muster_world *w,
                                           const struct muster_config *c)
 {

@@ -9,7 +9,7 @@
 #define BY_HEARTBEAT    4 /* record, health, state, decision */
 #define BY_ORDER        16 /* more: an order is published, answered, looked at, led by */
 #define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
-#define BY_STALL        4 /* the leader record read and renewed, the own one, the question for a twin */
+#define BY_STALL        4 /* leader record read and renewed, own record, question for a twin */
 
 /* Commands that a process has sent since `from`, by its own clock. */
 struct process {
@@ -108,9 +108,9 @@ const struct muster_property muster_check_store_spared = {
         "and 4 for each heartbeat. With the defaults and three members that is 76 in 3 s; a retry "
         "without a pace makes hundreds. Each begin and end of a cluster action, and each new "
         "leader, allows 4 more, for a version of the ledger, and 2 for each member; an operator's "
-        "order 16, and a member that starts again or has stalled 4, in that span and in the next. What work items "
-        "ask is not counted. A violation means that a failed command is sent again as soon as its "
-        "answer is there.",
+        "order 16, and a member that starts again or has stalled 4, in that span and in the next. "
+        "What work items ask is not counted. A violation means that a failed command is sent again "
+        "as soon as its answer is there.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),
