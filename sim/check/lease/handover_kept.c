@@ -17,10 +17,10 @@ struct state {
     muster_time elected; /* true time of the last election */
     bool two_stores;     /* which member asks which is not known */
     /* From when a leader releases the record until its successor leads or gives up. */
-    uint16_t from, to;     /* from: MUSTER_NOBODY while nobody is waited for */
-    bool named;            /* the record names the successor */
-    muster_time handed_at; /* true time at which the leadership was given up */
-    muster_dur lasts;      /* for how long the name stays in the store, by the config of then */
+    uint16_t from, to;                     /* from: MUSTER_NOBODY while nobody is waited for */
+    bool named;                            /* the record names the successor */
+    muster_time handed_at;                 /* true time at which the leadership was given up */
+    muster_dur confirm_timeout, lease_ttl; /* of the leader, at that time */
 };
 
 static void reset(struct process *p, muster_dur slow_by)
@@ -69,13 +69,6 @@ HANDLER(on_handed_out, struct process, p)
 
 HANDLER_DOES(on_came_back, struct process, p, muster_check_replace(&p->runs, r->tag, 0))
 
-/* The legacy lock keeps the successor's name for as long as the leader has chosen, and a tombstone
- * expires after the leader's lease_ttl. */
-static muster_dur name_lasts(const struct muster_config *leader)
-{
-    return leader->wire == MUSTER_WIRE_ASTRA ? leader->confirm_timeout : leader->lease_ttl;
-}
-
 HANDLER(on_lost, struct process, p)
 {
     struct state *s = muster_shared(w);
@@ -92,7 +85,8 @@ HANDLER(on_lost, struct process, p)
     s->to = p->successor;
     s->named = false;
     s->handed_at = r->time;
-    s->lasts = name_lasts(config_of(w, r));
+    s->confirm_timeout = config_of(w, r)->confirm_timeout;
+    s->lease_ttl = config_of(w, r)->lease_ttl;
     ((struct process *)muster_state_of(w, s->to))->stands_back = 0; /* it is asked to lead now */
 }
 
@@ -137,11 +131,13 @@ static bool has_looked(const struct process *p, const struct state *s,
     return !p->disturbed && s->handed_at - s->elected > muster_check_with_drift(c, look);
 }
 
-/* For how long a member lets the successor pass. */
+/* For how long a member lets the successor pass. The legacy lock keeps the successor's name for as
+ * long as the leader has chosen, and a tombstone expires after the leader's lease_ttl. */
 static muster_dur turn_of(const struct muster_config *own, const struct state *s)
 {
-    return own->wire == MUSTER_WIRE_ASTRA ? s->lasts
-                                          : muster_time_min(own->confirm_timeout, s->lasts);
+    if (own->wire == MUSTER_WIRE_ASTRA)
+        return s->confirm_timeout;
+    return muster_time_min(own->confirm_timeout, s->lease_ttl);
 }
 
 HANDLER(on_campaign, struct process, p)
