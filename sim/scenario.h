@@ -381,13 +381,13 @@ struct muster_fuzz_bounds {
     };
     uint32_t low, high;           /* number of new entries */
     muster_dur shortest, longest; /* how long a fault lasts */
-    muster_time from;             /* the earliest time of a fault; 0: as early as possible */
     muster_time until;            /* the end of the last fault; 0: as late as liveness allows */
     bool surroundings;            /* also change network, clocks, disks and assumptions */
     /* Keys of the process's config that are drawn; null: none. */
     const struct muster_doc *config;
     const struct muster_fuzz_choice *choices; /* the lists and ranges in it */
     uint32_t choice_count;
+    muster_time from; /* the earliest time of a fault; 0: as early as possible */
 };
 
 /* The electorate that a member is started with. */
