@@ -22,23 +22,27 @@ const char *const muster_line_statuses[MUSTER_LINE_STATUSES] = {
 
 static const char hex_digits[] = "0123456789abcdef";
 
-/* Two digits at a time, starting with the last. */
+/* The eight digits of a value below 10^8, the first in the lowest byte. The value is split into two
+ * fours, four pairs and eight digits; each product and shift divides all parts at once. */
+static uint64_t eight_digits(uint32_t value)
+{
+    const uint64_t fours = value / 10000 | (uint64_t)(value % 10000) << 32;
+    const uint64_t hundreds = fours * 10486 >> 20 & UINT64_C(0x0000007f0000007f);
+    const uint64_t pairs = hundreds | (fours - 100 * hundreds) << 16;
+    const uint64_t tens = pairs * 103 >> 10 & UINT64_C(0x000f000f000f000f);
+    return tens | (pairs - 10 * tens) << 8;
+}
+
 char *muster_line_decimal(char *at, uint64_t value)
 {
-    static const char pairs[] = "00010203040506070809101112131415161718192021222324"
-                                "25262728293031323334353637383940414243444546474849"
-                                "50515253545556575859606162636465666768697071727374"
-                                "75767778798081828384858687888990919293949596979899";
-    char digit[20];
-    uint32_t first = sizeof digit;
-    for (; value >= 100; value /= 100)
-        memcpy(digit + (first -= 2), pairs + 2 * (value % 100), 2);
-    if (value >= 10)
-        memcpy(digit + (first -= 2), pairs + 2 * value, 2);
+    const uint64_t digits = eight_digits((uint32_t)(value % 100000000));
+    uint32_t zeros = 0; /* the leading ones, which are left out */
+    if (value >= 100000000)
+        at = muster_line_decimal(at, value / 100000000);
     else
-        digit[--first] = (char)('0' + value);
-    memcpy(at, digit + first, sizeof digit - first);
-    return at + (sizeof digit - first);
+        zeros = value > 0 ? (uint32_t)__builtin_ctzll(digits) / 8 : 7;
+    muster_word_put((uint8_t *)at, (digits | UINT64_C(0x0101010101010101) * '0') >> 8 * zeros);
+    return at + 8 - zeros;
 }
 
 static char *put_hex(char *at, uint64_t value)
@@ -81,21 +85,31 @@ static char *put_escaped(char *at, uint8_t c)
     return at;
 }
 
+/* Copy eight bytes, if none of them needs an escape. */
+static bool copy_plain(char *to, const uint8_t *from)
+{
+    uint64_t word;
+    memcpy(&word, from, sizeof word);
+    if (muster_line_plain_bytes(word) < sizeof word)
+        return false;
+    memcpy(to, &word, sizeof word);
+    return true;
+}
+
 char *muster_line_text(char *at, struct muster_bytes text)
 {
     *at++ = '"';
-    for (size_t i = 0; i < text.size;) {
-        uint64_t word;
-        if (text.size - i >= sizeof word) {
-            memcpy(&word, text.at + i, sizeof word);
-            if (muster_line_plain_bytes(word) == sizeof word) {
-                memcpy(at, &word, sizeof word);
-                at += sizeof word;
-                i += sizeof word;
-                continue;
-            }
+    for (size_t done = 0; done < text.size;) {
+        for (; text.size - done >= 8 && copy_plain(at, text.at + done); done += 8)
+            at += 8;
+        /* The last eight bytes overlap those before. If they are plain, that changes nothing. */
+        const size_t left = text.size - done;
+        if (left < 8 && text.size >= 8 && copy_plain(at + left - 8, text.at + text.size - 8)) {
+            at += left;
+            break;
         }
-        at = put_escaped(at, text.at[i++]);
+        if (left > 0)
+            at = put_escaped(at, text.at[done++]);
     }
     *at++ = '"';
     return at;

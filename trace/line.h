@@ -25,7 +25,7 @@ char *muster_line_record(char *at, const struct muster_record *r, const char *na
 /* Insert the names behind the numbers of the record before the last brace, as `names`. */
 #define MUSTER_LINE_NAMES 1024 /* the most bytes that they take */
 char *muster_line_names(char *at, const struct muster_record *r, const struct muster_words *words);
-/* Write a number of any size as decimal digits, at most 20. */
+/* Write a number of any size as decimal digits, at most 20. It needs room for at least 8. */
 char *muster_line_decimal(char *at, uint64_t value);
 /* Write a number up to 2^53-1 as such, a larger one as a string "0x…". */
 char *muster_line_number(char *at, uint64_t value);

@@ -4,12 +4,7 @@
 #define MUSTER_CORE_BASE_LITTLE_ENDIAN_H
 
 #include <stdint.h>
-
-static inline void muster_word_put(uint8_t at[static 8], uint64_t word)
-{
-    for (int i = 0; i < 8; i++)
-        at[i] = (uint8_t)(word >> 8 * i);
-}
+#include <string.h>
 
 /* Written without a loop, because compilers turn this into one load, and a loop into eight. */
 static inline uint64_t muster_word_get(const uint8_t at[static 8])
@@ -23,6 +18,12 @@ static inline uint64_t muster_word_get(const uint8_t at[static 8])
 static inline uint64_t muster_word_little(uint64_t word)
 {
     return __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__ ? word : __builtin_bswap64(word);
+}
+
+static inline void muster_word_put(uint8_t at[static 8], uint64_t word)
+{
+    word = muster_word_little(word);
+    memcpy(at, &word, sizeof word);
 }
 
 #endif

@@ -79,8 +79,10 @@ static void check_number(uint64_t value)
 
 TEST(numbers_of_every_length_have_all_their_digits)
 {
-    for (uint64_t value = 0; value <= 10100; value++)
+    for (uint64_t value = 0; value <= 10100; value++) {
         check_number(value);
+        check_number(value * 1000100010001); /* in every group of four digits */
+    }
     for (uint64_t power = 10; power <= UINT64_MAX / 10; power *= 10) {
         check_number(power - 1);
         check_number(power);
