@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define KEPT_LEAST ((size_t)1 << 20)
 #define KEPT_MOST  ((size_t)32 << 20) /* a quarter of a million records */
@@ -108,6 +109,17 @@ static void write_difference(struct muster_run_log *log, const struct muster_sce
         add_data(&t, first->data, second->data);
 }
 
+/* Compare all that the run hash covers. */
+static bool are_equal(const struct muster_record *a, const struct muster_record *b)
+{
+    return a->number == b->number && a->time == b->time && a->clock == b->clock &&
+           a->wall == b->wall && a->message == b->message && a->cause == b->cause &&
+           a->tag == b->tag && a->kind == b->kind && a->process == b->process &&
+           a->status == b->status && memcmp(a->arg, b->arg, sizeof a->arg) == 0 &&
+           a->data.size == b->data.size &&
+           (a->data.size == 0 || memcmp(a->data.at, b->data.at, a->data.size) == 0);
+}
+
 void muster_run_log_compare(void *cookie, const struct muster_world *w,
                             const struct muster_record *r)
 {
@@ -118,7 +130,7 @@ void muster_run_log_compare(void *cookie, const struct muster_world *w,
     if (!take_kept(log, &kept)) {
         if (!log->full)
             write_difference(log, muster_world_scenario(w), NULL, r);
-    } else if (muster_record_hash(0, &kept) != muster_record_hash(0, r)) {
+    } else if (!are_equal(&kept, r)) {
         write_difference(log, muster_world_scenario(w), &kept, r);
     }
 }
