@@ -149,15 +149,10 @@ static uint32_t granule_of(const struct muster_heap *h, const void *p)
     return (uint32_t)(offset / GRANULE);
 }
 
-void *muster_heap_take(struct muster_heap *h, size_t size)
+/* For a class without a free block. Not inline, so that the frequent case stays short. */
+__attribute__((noinline)) static void *take_elsewhere(struct muster_heap *h, uint32_t class)
 {
-    if (size == 0 || size / GRANULE >= h->end)
-        return NULL;
-    uint32_t class = class_of_bytes(size);
-    assert(class < CLASSES);
-    uint32_t at = pop(h, class);
-    if (!at)
-        at = take_fresh(h, class_size(class));
+    uint32_t at = take_fresh(h, class_size(class));
     if (!at)
         at = split(h, class);
     if (!at) {
@@ -167,6 +162,16 @@ void *muster_heap_take(struct muster_heap *h, size_t size)
     if (!at)
         at = split(h, class);
     return at ? block_at(h, at) : NULL;
+}
+
+void *muster_heap_take(struct muster_heap *h, size_t size)
+{
+    if (size == 0 || size / GRANULE >= h->end)
+        return NULL;
+    uint32_t class = class_of_bytes(size);
+    assert(class < CLASSES);
+    uint32_t at = pop(h, class);
+    return at ? block_at(h, at) : take_elsewhere(h, class);
 }
 
 void muster_heap_give(struct muster_heap *h, void *p, size_t size)
