@@ -85,36 +85,33 @@ static void make_room(struct muster_lua *lua)
     lua_settop(lua->state, 0);
 }
 
-static void push_arguments(lua_State *l, const struct muster_bytes *argv, uint32_t count)
+/* The upvalues of run_script: the real table of globals, and two names in it. */
+#define GLOBALS lua_upvalueindex(1)
+#define KEYS    lua_upvalueindex(2)
+#define ARGV    lua_upvalueindex(3)
+
+static void set_arguments(lua_State *l, int name, const struct muster_bytes *argv, uint32_t count)
 {
+    lua_pushvalue(l, name);
     lua_createtable(l, (int)count, 0);
     for (uint32_t i = 0; i < count; i++) {
         lua_pushlstring(l, (const char *)argv[i].at, argv[i].size);
         lua_rawseti(l, -2, (int)i + 1);
     }
+    lua_rawset(l, GLOBALS);
 }
 
-/* KEYS and ARGV, the function, its result as the reply. Called protected: all of it may run out of
- * memory. */
+/* KEYS and ARGV, the function, its result as the reply. Called protected: the script may fail, and
+ * all of it may run out of memory. */
 static int run_script(lua_State *l)
 {
-    struct muster_lua *lua = muster_lua_of(l);
-    struct muster_lua_run *run = lua->run;
+    const struct muster_lua_run *run = muster_lua_of(l)->run;
     struct muster_call *c = run->call;
-    lua_rawgeti(l, LUA_REGISTRYINDEX, lua->globals);
-    push_arguments(l, c->argv + 3, run->keys);
-    lua_setfield(l, -2, "KEYS");
-    push_arguments(l, c->argv + 3 + run->keys, c->argc - 3 - run->keys);
-    lua_setfield(l, -2, "ARGV");
-    lua_rawgeti(l, LUA_REGISTRYINDEX, lua->handler);
+    set_arguments(l, KEYS, c->argv + 3, run->keys);
+    set_arguments(l, ARGV, c->argv + 3 + run->keys, c->argc - 3 - run->keys);
     lua_rawgeti(l, LUA_REGISTRYINDEX, run->function);
-    int error = lua_pcall(l, 0, 1, -2);
-    if (error == LUA_ERRMEM)
-        muster_reply_error(c, "ERR not enough memory");
-    else if (error)
-        reply_failure(run);
-    else
-        muster_lua_reply(l, c);
+    lua_call(l, 0, 1);
+    muster_lua_reply(l, c);
     return 0;
 }
 
@@ -142,11 +139,15 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     lua_sethook(l, count_steps, LUA_MASKCOUNT, STEPS_SLICE);
     size_t mark = c->reply->used;
     uint32_t database = c->r->database; /* a script's SELECT is its own */
+    lua_rawgeti(l, LUA_REGISTRYINDEX, lua->handler);
     lua_rawgeti(l, LUA_REGISTRYINDEX, lua->runner);
-    if (lua_pcall(l, 0, 0, 0)) {
+    int error = lua_pcall(l, 0, 0, -2);
+    if (error)
         c->reply->used = mark;
+    if (error == LUA_ERRMEM)
         muster_reply_error(c, "ERR not enough memory");
-    }
+    else if (error)
+        reply_failure(&run);
     lua_settop(l, 0);
     lua->run = NULL;
     c->r->database = database;
@@ -161,10 +162,17 @@ struct compile {
 static int compile(lua_State *l)
 {
     struct compile *job = lua_touserdata(l, 1);
-    if (luaL_loadbuffer(l, (const char *)job->source.at, job->source.size, "@user_script"))
+    if (luaL_loadbuffer(l, (const char *)job->source.at, job->source.size, "@user_script")) {
         (void)snprintf(job->error, 256, "%s", lua_tostring(l, -1));
-    else
-        job->function = luaL_ref(l, LUA_REGISTRYINDEX);
+        return 0;
+    }
+    /* Reading a global through the read-only view takes three searches instead of one. A script
+     * that assigns none may have the real table: getfenv is gone, and `_G` is still the view. */
+    if (!muster_lua_may_assign_globals(l)) {
+        lua_rawgeti(l, LUA_REGISTRYINDEX, muster_lua_of(l)->globals);
+        (void)lua_setfenv(l, -2);
+    }
+    job->function = luaL_ref(l, LUA_REGISTRYINDEX);
     return 0;
 }
 
@@ -196,8 +204,11 @@ static int make(lua_State *l)
 {
     struct muster_lua *lua = muster_lua_of(l);
     muster_lua_sandbox(l);
+    lua_pushvalue(l, -1);
     lua->globals = luaL_ref(l, LUA_REGISTRYINDEX);
-    lua_pushcfunction(l, run_script);
+    lua_pushliteral(l, "KEYS");
+    lua_pushliteral(l, "ARGV");
+    lua_pushcclosure(l, run_script, 3);
     lua->runner = luaL_ref(l, LUA_REGISTRYINDEX);
     lua_pushcfunction(l, handle_error);
     lua->handler = luaL_ref(l, LUA_REGISTRYINDEX);

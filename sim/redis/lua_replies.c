@@ -7,6 +7,8 @@
 #include <string.h>
 
 #define NESTING_SIMULATED 6 /* flat.h bounds what simulated readers must follow */
+/* For a table under way (4) and a value that holds no others (4). A C function begins with more. */
+#define STACK_OF_LEVEL 8
 
 void muster_lua_push_tagged(lua_State *l, const char *tag, const char *text, size_t size)
 {
@@ -201,6 +203,7 @@ static void push_next(lua_State *l, struct muster_bytes *left);
 
 static void push_array(lua_State *l, struct muster_bytes *left, uint32_t count)
 {
+    luaL_checkstack(l, STACK_OF_LEVEL, "reply");
     lua_createtable(l, (int)count, 0);
     for (uint32_t i = 0; i < count; i++) {
         push_next(l, left);
@@ -211,6 +214,7 @@ static void push_array(lua_State *l, struct muster_bytes *left, uint32_t count)
 /* {map={key=value}} or {set={member=true}} */
 static void push_pairs(lua_State *l, struct muster_bytes *left, uint32_t count, bool is_map)
 {
+    luaL_checkstack(l, STACK_OF_LEVEL, "reply");
     lua_newtable(l);
     lua_pushstring(l, is_map ? "map" : "set");
     lua_newtable(l);
@@ -266,7 +270,6 @@ static void push_next(lua_State *l, struct muster_bytes *left)
 {
     struct muster_bytes content;
     uint32_t count;
-    luaL_checkstack(l, 5, "reply");
     uint8_t type = next(left, &content, &count);
     const char *text = (const char *)content.at;
     if (type == MUSTER_FLAT_BULK)

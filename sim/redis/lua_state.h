@@ -54,6 +54,8 @@ static inline struct muster_lua *muster_lua_of(lua_State *l)
 
 /* Fill a new state with the libraries that scripts may use. Raises Lua errors. */
 void muster_lua_sandbox(lua_State *l);
+/* False if the Lua function on top of the stack certainly assigns no global variable. */
+bool muster_lua_may_assign_globals(lua_State *l);
 /* Give the table on top of the stack random and randomseed. */
 void muster_lua_add_random(lua_State *l);
 /* redis.call and its kind, as a table on the stack. */

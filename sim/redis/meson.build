@@ -23,6 +23,7 @@ sim_sources += files(
   'lookup.c',
   'lua.c',
   'lua_bit.c',
+  'lua_bytecode.c',
   'lua_json.c',
   'lua_json_decode.c',
   'lua_json_encode.c',
