@@ -16,6 +16,7 @@
 #define MUSTER_REDIS_ARGUMENTS 4096  /* a longer command is refused */
 #define MUSTER_REDIS_QUEUE     16384 /* bytes for the commands of all open MULTIs */
 #define MUSTER_REDIS_WATCHES   64
+#define MUSTER_REDIS_GUESSES   32
 #define MUSTER_REDIS_LEVELS    3 /* of commands under way: a client's, of its EXEC, of a script */
 
 #define MUSTER_REDIS_VERSION "7.0.15"
@@ -83,10 +84,11 @@ struct muster_redis {
     struct muster_redis_client *clients;
     struct muster_redis_script *scripts;
     uint64_t scripts_loaded;
-    bool ending;       /* a client has begun to end */
-    bool shut;         /* by SHUTDOWN */
-    uint64_t saved_ms; /* when SAVE was said last */
-    uint64_t since_ms; /* of its first command, or of its restart */
+    bool ending;        /* a client has begun to end */
+    bool shut;          /* by SHUTDOWN */
+    bool has_no_stream; /* see muster_redis_omit_stream */
+    uint64_t saved_ms;  /* when SAVE was said last */
+    uint64_t since_ms;  /* of its first command, or of its restart */
     uint64_t run_id;
     uint64_t connected;            /* clients so far */
     uint64_t commands;             /* the same */
@@ -99,6 +101,7 @@ struct muster_redis {
     uint64_t queue_used;
     uint32_t watch_count;
     struct muster_redis_watch *watches;
+    uint32_t guesses[MUSTER_REDIS_GUESSES]; /* the entries that MGET found last, by argument */
 };
 
 /* One command under way. */
@@ -115,7 +118,7 @@ struct muster_call {
     const struct muster_bytes
         *only; /* the key that has data, for a client that has waited for it */
     struct muster_flat_writer *reply;
-    struct muster_flat_writer *stream; /* null when applied */
+    struct muster_flat_writer *stream; /* null when applied, or nobody reads it */
     struct muster_flat_writer *pushes; /* null when applied */
 };
 
@@ -182,7 +185,8 @@ enum {
 
 struct muster_command {
     const char *name; /* lower case; of a subcommand: container|name */
-    int16_t arity;    /* with the name; negative: at least so many */
+    uint16_t name_size;
+    int16_t arity; /* with the name; negative: at least so many */
     uint32_t flags;
     uint32_t groups;          /* categories of the ACL that do not follow from the flags */
     int8_t first, last, step; /* where its keys are; last counts from the end when negative */
@@ -192,7 +196,13 @@ struct muster_command {
 /* The command or subcommand that the first two arguments name, in any case; the container when the
  * subcommand is unknown or missing; null when there is none. */
 const struct muster_command *muster_command_find(const struct muster_bytes *argv, uint32_t argc);
-bool muster_command_arity(const struct muster_command *command, uint32_t argc);
+static inline bool muster_command_arity(const struct muster_command *command, uint32_t argc)
+{
+    assert(command->arity != 0);
+    if (command->arity > 0)
+        return argc == (uint32_t)command->arity;
+    return argc >= (uint32_t)-command->arity;
+}
 /* Whether it is a container although there is a second argument: no subcommand has that name. */
 static inline bool muster_command_is_vague(const struct muster_command *command, uint32_t argc)
 {
@@ -210,7 +220,11 @@ const char *muster_refusal_of_state(const struct muster_call *c);
 const char *muster_refusal_of_script(const struct muster_call *c, uint32_t flags);
 const char *muster_refusal_in_script(const struct muster_call *c, bool has_written);
 /* Run a command that has passed the gates; leaves one value in c->reply. */
-void muster_call_run(struct muster_call *c);
+static inline void muster_call_run(struct muster_call *c)
+{
+    assert(muster_command_arity(c->command, c->argc));
+    c->command->run(c);
+}
 /* Split a flat argument vector into at most `most` arguments. Returns their number, 0 when it is
  * not one. */
 uint32_t muster_argv_split(struct muster_bytes flat, struct muster_bytes *argv, uint32_t most);
@@ -250,7 +264,10 @@ void muster_reply_boolean(struct muster_call *c, bool v);
 /* Values that are written already, or the next bytes of a text. */
 void muster_reply_flat(struct muster_call *c, struct muster_bytes flat);
 void muster_reply_ok(struct muster_call *c);
-void muster_reply_bulk(struct muster_call *c, struct muster_bytes data);
+static inline void muster_reply_bulk(struct muster_call *c, struct muster_bytes data)
+{
+    muster_flat_bytes(c->reply, MUSTER_FLAT_BULK, data.at, data.size);
+}
 /* The head of a map of pairs, a set, a push; an array for those who know no better. */
 void muster_reply_many(struct muster_call *c, enum muster_reply_type type, uint32_t count);
 /* A head of which the length is told at the end: of an array the number of values. */
@@ -264,7 +281,13 @@ void muster_reply_end_text(struct muster_call *c, size_t mark);
 /* Nil in place of an array. */
 void muster_reply_no_array(struct muster_call *c);
 /* A value of the keyspace, or nil when n is 0. */
-void muster_reply_value(struct muster_call *c, uint32_t n);
+static inline void muster_reply_value(struct muster_call *c, uint32_t n)
+{
+    if (n)
+        muster_reply_bulk(c, muster_keyspace_value(c->r->keys, n));
+    else
+        muster_flat_nil(c->reply);
+}
 static inline void muster_reply_integer(struct muster_call *c, int64_t v)
 {
     muster_flat_integer(c->reply, v);
@@ -294,8 +317,20 @@ void muster_stream_expired(struct muster_redis *r, struct muster_flat_writer *st
 
 /* --- the keyspace as a command sees it --- */
 
+static inline bool muster_entry_expired(const struct muster_keyspace_entry *e, uint64_t now_ms)
+{
+    return e->expires && now_ms > e->expires;
+}
+/* The result of muster_lookup for a key whose entry n has expired. */
+uint32_t muster_lookup_expired(struct muster_call *c, struct muster_bytes key, uint32_t n);
 /* The entry of a live key, 0 if none. On a master an expired one is removed on the way. */
-uint32_t muster_lookup(struct muster_call *c, struct muster_bytes key);
+static inline uint32_t muster_lookup(struct muster_call *c, struct muster_bytes key)
+{
+    const struct muster_redis *r = c->r;
+    uint32_t n = muster_keyspace_find(r->keys, r->database, key);
+    bool expired = n && muster_entry_expired(muster_entry(r->keys, n), r->now_ms);
+    return expired ? muster_lookup_expired(c, key, n) : n;
+}
 /* The same for a key whose value must be of the type that the command is for; replies WRONGTYPE and
  * returns false when it is not. */
 bool muster_lookup_own(struct muster_call *c, struct muster_bytes key, uint32_t *n);
@@ -319,7 +354,6 @@ uint32_t muster_result_open(struct muster_call *c, enum muster_entry_type type);
 void muster_result_store(struct muster_call *c, uint32_t n, struct muster_bytes key);
 /* A key that holds nothing any more is removed: Redis has no empty lists, hashes or sets. */
 void muster_drop_empty(struct muster_call *c, uint32_t n);
-bool muster_entry_expired(const struct muster_keyspace_entry *e, uint64_t now_ms);
 /* Whoever watches the key, in the database of the command under way, will see EXEC fail. */
 void muster_touch(struct muster_redis *r, struct muster_bytes key);
 /* The value of the first argument has changed, and replicas are told so by the command itself. */
@@ -346,6 +380,10 @@ static inline bool muster_bytes_same(struct muster_bytes a, struct muster_bytes 
 }
 /* < 0, 0, > 0, as memcmp; of two that begin alike the shorter one is less. */
 int muster_bytes_compare(struct muster_bytes a, struct muster_bytes b);
+static inline uint8_t muster_lower_case(uint8_t c)
+{
+    return c >= 'A' && c <= 'Z' ? (uint8_t)(c + 'a' - 'A') : c;
+}
 /* Whether the bytes are the lower-case word, in any case. */
 bool muster_text_is(struct muster_bytes b, const char *word);
 bool muster_text_integer(struct muster_bytes b, int64_t *v); /* as strict as Redis */

@@ -19,11 +19,12 @@ static void add(struct muster_call *c, uint32_t step)
     bool changed = false;
     uint32_t i = 2;
     for (; n && i < c->argc; i += step) {
-        bool is_new = !muster_member(c, n, c->argv[i]);
+        const uint32_t before = muster_count(c, n);
         struct muster_bytes value = step == 2 ? c->argv[i + 1] : MUSTER_NOTHING;
-        if ((is_new || step == 2) &&
-            !muster_keyspace_put(k, n, c->argv[i], MUSTER_ENTRY_STRING, value))
+        bool stays = step == 1 && muster_member(c, n, c->argv[i]);
+        if (!stays && !muster_keyspace_put(k, n, c->argv[i], MUSTER_ENTRY_STRING, value))
             break;
+        bool is_new = muster_count(c, n) > before;
         added += is_new;
         changed = changed || is_new || step == 2;
     }
@@ -93,10 +94,13 @@ static void list(struct muster_call *c, bool values)
     uint32_t count = muster_count(c, n);
     muster_reply_many(c, values ? MUSTER_REPLY_MAP : MUSTER_REPLY_SET, values ? 2 * count : count);
     uint32_t m = n ? muster_keyspace_entry(k, n)->first : 0;
-    for (; m; m = muster_keyspace_entry(k, m)->next) {
-        muster_reply_bulk(c, muster_keyspace_key(k, m));
+    while (m) {
+        const struct muster_bytes name = muster_keyspace_key(k, m);
+        const struct muster_bytes value = muster_keyspace_value(k, m);
+        m = muster_keyspace_entry(k, m)->next;
+        muster_reply_bulk(c, name);
         if (values)
-            muster_reply_bulk(c, muster_keyspace_value(k, m));
+            muster_reply_bulk(c, value);
     }
 }
 

@@ -16,7 +16,7 @@ enum { /* short names for the rows */
 
 const struct muster_command muster_commands[] = {
 #define X(name, arity, flags, groups, first, last, step, function)                                 \
-    {name, arity, flags, groups, first, last, step, muster_run_##function},
+    {name, sizeof(name) - 1, arity, flags, groups, first, last, step, muster_run_##function},
 #include "sim/redis/command_rows.h"
 #undef X
 };
@@ -24,7 +24,7 @@ const struct muster_command muster_commands[] = {
 const uint32_t muster_command_count = sizeof(muster_commands) / sizeof(muster_commands[0]);
 
 /* As index-commands computes it. */
-static uint32_t slot_of(const uint8_t *name, size_t size)
+static inline uint32_t slot_of(const uint8_t *name, size_t size)
 {
     uint32_t factor = muster_command_factor;
     uint32_t h = (uint32_t)size;
@@ -34,7 +34,17 @@ static uint32_t slot_of(const uint8_t *name, size_t size)
     return h * factor + (name[size - 1] | 32);
 }
 
-static const struct muster_command *find(struct muster_bytes name)
+static inline bool is_named(const struct muster_command *command, struct muster_bytes name)
+{
+    if (name.size != command->name_size)
+        return false;
+    for (size_t i = 0; i < name.size; i++)
+        if (muster_lower_case(name.at[i]) != (uint8_t)command->name[i])
+            return false;
+    return true;
+}
+
+static inline const struct muster_command *find(struct muster_bytes name)
 {
     if (name.size < 2)
         return NULL;
@@ -42,26 +52,32 @@ static const struct muster_command *find(struct muster_bytes name)
         uint32_t n = muster_command_slots[i % MUSTER_COMMAND_SLOTS];
         if (!n)
             return NULL;
-        if (muster_text_is(name, muster_commands[n - 1].name))
+        if (is_named(&muster_commands[n - 1], name))
             return &muster_commands[n - 1];
     }
 }
 
-const struct muster_command *muster_command_find(const struct muster_bytes *argv, uint32_t argc)
+/* The container itself if it has no such subcommand. Not inline: most commands have none, and need
+ * no room for the full name. */
+__attribute__((noinline)) static const struct muster_command *find_subcommand(
+    const struct muster_command *container, struct muster_bytes name)
 {
     uint8_t full[32];
-    const struct muster_command *c = find(argv[0]);
-    if (!c || !muster_command_is_vague(c, argc))
-        return c;
-    size_t size = strlen(c->name);
-    if (argv[1].size > sizeof(full) - size - 1 || memchr(argv[1].at, '|', argv[1].size))
-        return c;
-    memcpy(full, c->name, size);
+    size_t size = container->name_size;
+    if (name.size > sizeof(full) - size - 1 || memchr(name.at, '|', name.size))
+        return container;
+    memcpy(full, container->name, size);
     full[size] = '|';
-    if (argv[1].size)
-        memcpy(full + size + 1, argv[1].at, argv[1].size);
-    const struct muster_command *sub = find((struct muster_bytes){full, size + 1 + argv[1].size});
-    return sub ? sub : c;
+    if (name.size)
+        memcpy(full + size + 1, name.at, name.size);
+    const struct muster_command *sub = find((struct muster_bytes){full, size + 1 + name.size});
+    return sub ? sub : container;
+}
+
+const struct muster_command *muster_command_find(const struct muster_bytes *argv, uint32_t argc)
+{
+    const struct muster_command *c = find(argv[0]);
+    return c && muster_command_is_vague(c, argc) ? find_subcommand(c, argv[1]) : c;
 }
 
 /* Of a container without a subcommand; the gates let none pass. */
@@ -71,48 +87,24 @@ void muster_run_NONE(struct muster_call *c)
     assert(false);
 }
 
-bool muster_command_arity(const struct muster_command *command, uint32_t argc)
-{
-    assert(command->arity != 0);
-    if (command->arity > 0)
-        return argc == (uint32_t)command->arity;
-    return argc >= (uint32_t)-command->arity;
-}
-
-/* The bytes of a BULK at *left, which then begins behind it. The format of flat.h read by hand:
- * this is where a command's time went. */
-static inline bool split_one(struct muster_bytes *left, struct muster_bytes *part)
-{
-    const uint8_t *at = left->at;
-    if (left->size < MUSTER_FLAT_HEAD || at[0] != MUSTER_FLAT_BULK)
-        return false;
-    uint32_t size =
-        (uint32_t)at[1] | (uint32_t)at[2] << 8 | (uint32_t)at[3] << 16 | (uint32_t)at[4] << 24;
-    if (size > left->size - MUSTER_FLAT_HEAD)
-        return false;
-    *part = (struct muster_bytes){at + MUSTER_FLAT_HEAD, size};
-    left->at += MUSTER_FLAT_HEAD + size;
-    left->size -= MUSTER_FLAT_HEAD + size;
-    return true;
-}
-
+/* Reads the format of flat.h by hand, because every argument of every command passes here. */
 uint32_t muster_argv_split(struct muster_bytes flat, struct muster_bytes *argv, uint32_t most)
 {
-    struct muster_flat_value v;
-    struct muster_flat_reader reader = muster_flat_reader_of(flat);
-    if (muster_flat_next(&reader, &v) || v.type != MUSTER_FLAT_ARRAY)
+    if (flat.size < MUSTER_FLAT_HEAD || flat.at[0] != MUSTER_FLAT_ARRAY)
         return 0;
-    if (v.count == 0 || v.count > most)
+    const uint32_t count = muster_flat_u32(flat.at + 1);
+    if (count > most)
         return 0;
-    struct muster_bytes left = reader.left;
-    for (uint32_t i = 0; i < v.count; i++)
-        if (!split_one(&left, &argv[i]))
+    const uint8_t *at = flat.at + MUSTER_FLAT_HEAD, *end = flat.at + flat.size;
+    for (uint32_t i = 0; i < count; i++) {
+        if (end - at < MUSTER_FLAT_HEAD || at[0] != MUSTER_FLAT_BULK)
             return 0;
-    return v.count;
-}
-
-void muster_call_run(struct muster_call *c)
-{
-    assert(muster_command_arity(c->command, c->argc));
-    c->command->run(c);
+        const size_t size = muster_flat_u32(at + 1);
+        at += MUSTER_FLAT_HEAD;
+        if (size > (size_t)(end - at))
+            return 0;
+        argv[i] = (struct muster_bytes){at, size};
+        at += size;
+    }
+    return count;
 }

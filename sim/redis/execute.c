@@ -70,7 +70,7 @@ static bool refused(struct muster_call *c)
     if (!c->command)
         return refuse_unknown(c);
     c->r->clients[c->client].command = c->command;
-    struct muster_bytes name = muster_text(c->command->name);
+    const struct muster_bytes name = {(const uint8_t *)c->command->name, c->command->name_size};
     if (!muster_command_arity(c->command, c->argc))
         return refuse(c, "ERR wrong number of arguments for '%s' command", name);
     if (muster_command_is_vague(c->command, c->argc))
@@ -79,7 +79,8 @@ static bool refused(struct muster_call *c)
         return refuse_text(c, "ERR Command not allowed inside a transaction");
     if (c->r->mode == MUSTER_REDIS_NOPERM && !(c->command->flags & MUSTER_COMMAND_NO_AUTH))
         return refuse(c, "NOPERM this user has no permissions to run the '%s' command", name);
-    const char *why = muster_refusal_of_command(c);
+    const bool is_well = c->r->mode == MUSTER_REDIS_MASTER;
+    const char *why = is_well ? NULL : muster_refusal_of_command(c);
     if (why)
         return refuse_text(c, why);
     bool subscribed = client->protocol != 3 && (client->channels || client->shards);
@@ -89,7 +90,7 @@ static bool refused(struct muster_call *c)
             "ERR Can't execute '%s': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT "
             "/ RESET are allowed in this context",
             name);
-    why = muster_refusal_of_state(c);
+    why = is_well ? NULL : muster_refusal_of_state(c);
     return why && refuse_text(c, why);
 }
 
@@ -142,7 +143,7 @@ void muster_redis_execute(struct muster_redis *r, uint64_t now_ms, uint32_t clie
                             .argv = r->argv[0],
                             .client = client,
                             .reply = &out->reply,
-                            .stream = &out->stream,
+                            .stream = r->has_no_stream ? NULL : &out->stream,
                             .pushes = &out->pushes};
     r->now_ms = now_ms;
     c.argc = muster_argv_split(flat, r->argv[0], r->limits.arguments);
@@ -159,7 +160,7 @@ void muster_redis_execute_argv(struct muster_redis *r, uint64_t now_ms, uint32_t
                             .argc = argc,
                             .client = client,
                             .reply = &out->reply,
-                            .stream = &out->stream,
+                            .stream = r->has_no_stream ? NULL : &out->stream,
                             .pushes = &out->pushes};
     r->now_ms = now_ms;
     execute(&c);

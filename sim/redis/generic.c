@@ -159,12 +159,14 @@ void muster_run_keys(struct muster_call *c)
 {
     uint32_t last = muster_keyspace_last(c->r->keys);
     uint32_t count = 0;
-    for (uint32_t n = 1; n <= last; n++)
-        count += listed(c, n, c->argv[1]);
-    muster_flat_array(c->reply, count);
-    for (uint32_t n = 1; n <= last; n++)
-        if (listed(c, n, c->argv[1]))
-            muster_reply_bulk(c, muster_keyspace_key(c->r->keys, n));
+    size_t mark = muster_reply_begin(c, MUSTER_FLAT_ARRAY);
+    for (uint32_t n = 1; n <= last; n++) {
+        if (!listed(c, n, c->argv[1]))
+            continue;
+        muster_reply_bulk(c, muster_keyspace_key(c->r->keys, n));
+        count++;
+    }
+    muster_reply_end(c, mark, count);
 }
 
 MUSTER_COMMAND(dbsize, muster_reply_integer(c, muster_keyspace_keys(c->r->keys, c->r->database)))

@@ -9,10 +9,10 @@
 
 #define ENTRIES_MAX   (UINT32_C(1) << 28)
 #define SLOTS_FIRST   (UINT32_C(1) << 17) /* more are taken into use when they are needed */
-#define UNIT          16                  /* of a record's place */
+#define UNIT          MUSTER_KEYSPACE_UNIT
 #define DATA_MAX      ((uint64_t)UINT32_MAX * UNIT / 5 * 4)
 #define RECORD_MAX    (UINT32_C(1) << 30)
-#define RECORD_HEAD   8 /* number of the entry, capacity */
+#define RECORD_HEAD   MUSTER_KEYSPACE_HEAD
 #define GARBAGE_LEAST 4096
 #define GROWS_FROM    1024 /* a value of this size that grows gets more than it asks for */
 
@@ -37,13 +37,6 @@ static uint8_t *record(const struct muster_keyspace *k, uint32_t at)
 static struct muster_keyspace_entry *entry(const struct muster_keyspace *k, uint32_t n)
 {
     return muster_entry(k, n);
-}
-
-struct muster_keyspace_entry *muster_keyspace_entry(const struct muster_keyspace *k, uint32_t n)
-{
-    assert(n > 0);
-    assert(n <= k->last);
-    return entry(k, n);
 }
 
 uint32_t muster_keyspace_last(const struct muster_keyspace *k)
@@ -146,7 +139,7 @@ static uint64_t load_le(const uint8_t *at, size_t size)
     return v;
 }
 
-uint64_t muster_bytes_hash(uint64_t seed, struct muster_bytes data)
+static inline uint64_t hash_of(uint64_t seed, struct muster_bytes data)
 {
     uint64_t h = (seed + data.size + 1) * UINT64_C(0x9e3779b97f4a7c15);
     const uint8_t *at = data.at;
@@ -163,16 +156,9 @@ uint64_t muster_bytes_hash(uint64_t seed, struct muster_bytes data)
     return h ^ h >> 29;
 }
 
-struct muster_bytes muster_keyspace_key(const struct muster_keyspace *k, uint32_t n)
+uint64_t muster_bytes_hash(uint64_t seed, struct muster_bytes data)
 {
-    const struct muster_keyspace_entry *e = entry(k, n);
-    return (struct muster_bytes){record(k, e->at) + RECORD_HEAD, e->key_size};
-}
-
-struct muster_bytes muster_keyspace_value(const struct muster_keyspace *k, uint32_t n)
-{
-    const struct muster_keyspace_entry *e = entry(k, n);
-    return (struct muster_bytes){record(k, e->at) + RECORD_HEAD + e->key_size, e->value_size};
+    return hash_of(seed, data);
 }
 
 /* --- the table --- */
@@ -198,7 +184,7 @@ static inline uint32_t find_hashed(const struct muster_keyspace *k, uint32_t own
 uint32_t muster_keyspace_find(const struct muster_keyspace *k, uint32_t owner,
                               struct muster_bytes key)
 {
-    return find_hashed(k, owner, key, (uint32_t)muster_bytes_hash(owner, key));
+    return find_hashed(k, owner, key, (uint32_t)hash_of(owner, key));
 }
 
 static void table_insert(struct muster_keyspace *k, uint32_t n)
@@ -502,13 +488,14 @@ static void place(struct muster_keyspace *k, uint32_t n)
 uint32_t muster_keyspace_put(struct muster_keyspace *k, uint32_t owner, struct muster_bytes key,
                              enum muster_entry_type type, struct muster_bytes value)
 {
-    uint32_t hash = (uint32_t)muster_bytes_hash(owner, key);
+    uint32_t hash = (uint32_t)hash_of(owner, key);
     uint32_t n = find_hashed(k, owner, key, hash);
     assert(type < MUSTER_ENTRY_NAMELESS);
     if (!fits(k, n ? entry(k, n)->capacity : 0, key.size + value.size))
         return 0;
     if (n) {
-        drop_contents(k, n);
+        if (entry(k, n)->type != MUSTER_ENTRY_STRING || entry(k, n)->child)
+            drop_contents(k, n);
         entry(k, n)->type = type;
         record_store(k, n, key, value);
         return n;
@@ -527,7 +514,7 @@ uint32_t muster_keyspace_put(struct muster_keyspace *k, uint32_t owner, struct m
 uint32_t muster_keyspace_put_like(struct muster_keyspace *k, uint32_t owner, uint32_t other)
 {
     struct muster_bytes key = muster_keyspace_key(k, other);
-    uint32_t hash = (uint32_t)muster_bytes_hash(owner, key);
+    uint32_t hash = (uint32_t)hash_of(owner, key);
     uint32_t n = find_hashed(k, owner, key, hash);
     if (n || !fits(k, 0, key.size))
         return n;
@@ -570,7 +557,7 @@ bool muster_keyspace_rename(struct muster_keyspace *k, uint32_t n, uint32_t data
     (*keys_of(k, e->owner))--;
     (*keys_of(k, database))++;
     e->owner = database;
-    e->hash = (uint32_t)muster_bytes_hash(database, key);
+    e->hash = (uint32_t)hash_of(database, key);
     table_insert(k, n);
     return true;
 }

@@ -68,8 +68,59 @@ static inline uint32_t muster_entry_is_key(const struct muster_keyspace_entry *e
     return e->type != MUSTER_ENTRY_FREE && muster_is_database(e->owner);
 }
 
+/* The fields are for the files of the keyspace. Others use the functions below, of which those that
+ * every command calls are inline. */
+struct muster_keyspace {
+    uint32_t entries;    /* capacity */
+    uint32_t slots;      /* in use, a power of two, at least twice the entries taken */
+    uint32_t slots_most; /* for which there is room */
+    uint32_t index_mask; /* of a slot: the entry's number; the rest is a tag of the hash */
+    uint64_t data;       /* bytes that live records may take */
+    uint64_t room;       /* bytes there are: a quarter more, so that compaction stays cheap */
+    uint64_t entries_at, data_at; /* offsets in the block */
+    uint64_t fresh;               /* data from here on is unused */
+    uint64_t live;                /* bytes of live records */
+    uint64_t soonest;
+    uint32_t last;  /* highest entry ever used */
+    uint32_t free;  /* first free entry at or below last */
+    uint32_t taken; /* entries in use */
+    uint32_t keys[MUSTER_DATABASE_SCRATCH + 1];
+    uint64_t block[]; /* slots, entries, data */
+};
+
+#define MUSTER_KEYSPACE_UNIT 16 /* of a record's place */
+#define MUSTER_KEYSPACE_HEAD 8  /* of a record: number of the entry, capacity */
+
+/* Entry by number, unchecked. */
+static inline struct muster_keyspace_entry *muster_entry(const struct muster_keyspace *k,
+                                                         uint32_t n)
+{
+    uint8_t *entries = (uint8_t *)(uintptr_t)k->block + k->entries_at;
+    return (struct muster_keyspace_entry *)(void *)entries + n;
+}
+
 /* Entry by number; 1 <= n <= muster_keyspace_last(). May be a free one. */
-struct muster_keyspace_entry *muster_keyspace_entry(const struct muster_keyspace *k, uint32_t n);
+static inline struct muster_keyspace_entry *muster_keyspace_entry(const struct muster_keyspace *k,
+                                                                  uint32_t n)
+{
+    assert(n > 0 && n <= k->last);
+    return muster_entry(k, n);
+}
+
+static inline struct muster_bytes muster_keyspace_key(const struct muster_keyspace *k, uint32_t n)
+{
+    const struct muster_keyspace_entry *e = muster_entry(k, n);
+    const uint8_t *record =
+        (const uint8_t *)k->block + k->data_at + (uint64_t)e->at * MUSTER_KEYSPACE_UNIT;
+    return (struct muster_bytes){record + MUSTER_KEYSPACE_HEAD, e->key_size};
+}
+
+static inline struct muster_bytes muster_keyspace_value(const struct muster_keyspace *k, uint32_t n)
+{
+    const struct muster_bytes key = muster_keyspace_key(k, n);
+    return (struct muster_bytes){key.at + key.size, muster_entry(k, n)->value_size};
+}
+
 uint32_t muster_keyspace_last(const struct muster_keyspace *k);
 /* The number of keys in a database, of which some may have expired. */
 uint32_t muster_keyspace_keys(const struct muster_keyspace *k, uint32_t database);
@@ -79,6 +130,17 @@ uint64_t muster_keyspace_used(const struct muster_keyspace *k);
 /* 0 when there is none. Expired keys are found like any other. */
 uint32_t muster_keyspace_find(const struct muster_keyspace *k, uint32_t owner,
                               struct muster_bytes key);
+
+/* Whether n, which may be any number, is the entry of this key of a database. */
+static inline bool muster_keyspace_is_key(const struct muster_keyspace *k, uint32_t n,
+                                          uint32_t database, struct muster_bytes key)
+{
+    if (n == 0 || n > k->last)
+        return false;
+    const struct muster_keyspace_entry *e = muster_entry(k, n);
+    return e->type != MUSTER_ENTRY_FREE && e->owner == database && e->key_size == key.size &&
+           (key.size == 0 || memcmp(muster_keyspace_key(k, n).at, key.at, key.size) == 0);
+}
 
 /* Find or create, and store a value; what the entry held is removed. Returns 0 when full, and then
  * nothing has changed. The expiry stays as it is. What is created in a hash or set is its last; in
@@ -107,9 +169,6 @@ uint32_t muster_keyspace_copy_key(struct muster_keyspace *k, uint32_t n, uint32_
 void muster_keyspace_remove(struct muster_keyspace *k, uint32_t n);
 void muster_keyspace_clear(struct muster_keyspace *k);
 void muster_keyspace_expire(struct muster_keyspace *k, uint32_t n, uint64_t expires);
-
-struct muster_bytes muster_keyspace_key(const struct muster_keyspace *k, uint32_t n);
-struct muster_bytes muster_keyspace_value(const struct muster_keyspace *k, uint32_t n);
 
 /* A lower bound of all expiries: nothing expires before. UINT64_MAX: nothing at all. */
 uint64_t muster_keyspace_soonest(const struct muster_keyspace *k);

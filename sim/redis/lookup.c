@@ -2,18 +2,12 @@
 /* The keyspace as a command sees it: see call.h. */
 #include "sim/redis/call.h"
 
-bool muster_entry_expired(const struct muster_keyspace_entry *e, uint64_t now_ms)
-{
-    return e->expires && now_ms > e->expires;
-}
-
 /* A replica hides what has expired and waits for the master's DEL; a master removes it and says
  * so. */
-uint32_t muster_lookup(struct muster_call *c, struct muster_bytes key)
+uint32_t muster_lookup_expired(struct muster_call *c, struct muster_bytes key, uint32_t n)
 {
     struct muster_redis *r = c->r;
-    uint32_t n = muster_keyspace_find(r->keys, r->database, key);
-    if (!n || c->applied || !muster_entry_expired(muster_keyspace_entry(r->keys, n), r->now_ms))
+    if (c->applied)
         return n;
     if (muster_redis_is_replica(r))
         return 0;

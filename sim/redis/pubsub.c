@@ -22,11 +22,13 @@ static uint32_t *count_of(struct muster_redis *r, uint32_t client, const struct 
     return kind == &shards ? &state->shards : &state->channels;
 }
 
-static void put_many(struct muster_flat_writer *w, uint8_t protocol, uint32_t count)
+/* The head of a push, and room for `size` bytes behind it; null: they do not fit. */
+static uint8_t *put_many(struct muster_flat_writer *w, uint8_t protocol, uint32_t count,
+                         size_t size)
 {
     enum muster_flat_type type =
         protocol == 3 ? (enum muster_flat_type)MUSTER_REPLY_PUSH : MUSTER_FLAT_ARRAY;
-    (void)muster_flat_put_head(w, type, count, 0);
+    return muster_flat_put_head(w, type, count, size);
 }
 
 /* Confirm a change of subscription. */
@@ -39,7 +41,7 @@ static void confirm(struct muster_call *c, const struct kind *kind, bool first, 
         return;
     if (!in_reply)
         muster_flat_integer(w, c->client);
-    put_many(w, c->protocol, 3);
+    (void)put_many(w, c->protocol, 3, 0);
     muster_flat_text(w, MUSTER_FLAT_BULK, what);
     if (channel)
         muster_flat_bytes(w, MUSTER_FLAT_BULK, channel->at, channel->size);
@@ -140,24 +142,40 @@ MUSTER_COMMAND(sunsubscribe, unsubscribe(c, &shards))
 
 /* --- messages --- */
 
-/* Push a message to everybody who has subscribed to entry n of a kind. Returns how many. */
+/* The values of a message to the subscribers of entry n, without the head of their array. */
+static struct muster_bytes put_message(struct muster_flat_writer *pushes,
+                                       const struct muster_keyspace *k, const struct kind *kind,
+                                       uint32_t n, const struct muster_bytes parts[2])
+{
+    const size_t mark = pushes->used;
+    muster_flat_text(pushes, MUSTER_FLAT_BULK, kind->message);
+    if (kind == &patterns) {
+        struct muster_bytes pattern = muster_keyspace_key(k, n);
+        muster_flat_bytes(pushes, MUSTER_FLAT_BULK, pattern.at, pattern.size);
+    }
+    muster_flat_bytes(pushes, MUSTER_FLAT_BULK, parts[0].at, parts[0].size);
+    muster_flat_bytes(pushes, MUSTER_FLAT_BULK, parts[1].at, parts[1].size);
+    return (struct muster_bytes){pushes->at + mark, pushes->used - mark};
+}
+
+/* Push a message to everybody who has subscribed to entry n of a kind. Returns how many. The
+ * message is written for the first subscriber, and copied for the others. */
 static uint32_t push(struct muster_redis *r, struct muster_flat_writer *pushes,
                      const struct kind *kind, uint32_t n, const struct muster_bytes parts[2])
 {
-    struct muster_keyspace *k = r->session;
+    const struct muster_keyspace *k = r->session;
+    struct muster_bytes message = MUSTER_NOTHING;
     for (uint32_t m = muster_keyspace_entry(k, n)->first; m && pushes;
          m = muster_keyspace_entry(k, m)->next) {
         uint32_t client;
         memcpy(&client, muster_keyspace_key(k, m).at, sizeof(client));
         muster_flat_integer(pushes, client);
-        put_many(pushes, r->clients[client].protocol, kind == &patterns ? 4 : 3);
-        muster_flat_text(pushes, MUSTER_FLAT_BULK, kind->message);
-        if (kind == &patterns) {
-            struct muster_bytes pattern = muster_keyspace_key(k, n);
-            muster_flat_bytes(pushes, MUSTER_FLAT_BULK, pattern.at, pattern.size);
-        }
-        muster_flat_bytes(pushes, MUSTER_FLAT_BULK, parts[0].at, parts[0].size);
-        muster_flat_bytes(pushes, MUSTER_FLAT_BULK, parts[1].at, parts[1].size);
+        uint8_t *copy =
+            put_many(pushes, r->clients[client].protocol, kind == &patterns ? 4 : 3, message.size);
+        if (!message.at)
+            message = put_message(pushes, k, kind, n, parts);
+        else if (copy)
+            memcpy(copy, message.at, message.size);
     }
     return muster_keyspace_entry(k, n)->count;
 }

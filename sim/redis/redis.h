@@ -67,6 +67,10 @@ struct muster_redis *muster_redis_create(struct muster_arena *a,
                                          const struct muster_redis_limits *limits,
                                          struct muster_lua *lua);
 
+/* Commands write nothing to muster_redis_out.stream from now on: for a server without readers of
+ * its stream. */
+void muster_redis_omit_stream(struct muster_redis *r);
+
 /* Roles and states that the world scripts. */
 enum muster_redis_mode {
     MUSTER_REDIS_MASTER,

@@ -6,11 +6,6 @@
 
 #define GLOB_STEPS 100000 /* a pattern of many stars ends as "no match", not as a stall */
 
-static uint8_t lower(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z' ? (uint8_t)(c + 'a' - 'A') : c;
-}
-
 int muster_bytes_compare(struct muster_bytes a, struct muster_bytes b)
 {
     size_t shorter = a.size < b.size ? a.size : b.size;
@@ -22,7 +17,7 @@ bool muster_text_is(struct muster_bytes b, const char *word)
 {
     size_t i = 0;
     for (; word[i]; i++)
-        if (i == b.size || lower(b.at[i]) != (uint8_t)word[i])
+        if (i == b.size || muster_lower_case(b.at[i]) != (uint8_t)word[i])
             return false;
     return i == b.size;
 }

@@ -61,8 +61,6 @@ static bool takes_memory(const struct muster_call *c, const struct demand *d)
 const char *muster_refusal_of_command(const struct muster_call *c)
 {
     const enum muster_redis_mode mode = c->r->mode;
-    if (mode == MUSTER_REDIS_MASTER)
-        return NULL;
     const struct demand d = demand_of(c);
     if (mode == MUSTER_REDIS_NOAUTH && !(c->command->flags & MUSTER_COMMAND_NO_AUTH))
         return "NOAUTH Authentication required.";

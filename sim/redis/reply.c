@@ -76,11 +76,6 @@ void muster_reply_ok(struct muster_call *c)
     muster_flat_bytes(c->reply, MUSTER_FLAT_STATUS, "OK", 2);
 }
 
-void muster_reply_bulk(struct muster_call *c, struct muster_bytes data)
-{
-    muster_flat_bytes(c->reply, MUSTER_FLAT_BULK, data.at, data.size);
-}
-
 void muster_reply_many(struct muster_call *c, enum muster_reply_type type, uint32_t count)
 {
     bool knows = c->protocol == 3;
@@ -136,14 +131,6 @@ void muster_reply_print(struct muster_call *c, const char *format, ...)
         w->full = true;
     else
         w->used += (size_t)used;
-}
-
-void muster_reply_value(struct muster_call *c, uint32_t n)
-{
-    if (n)
-        muster_reply_bulk(c, muster_keyspace_value(c->r->keys, n));
-    else
-        muster_flat_nil(c->reply);
 }
 
 bool muster_argument_decimal(struct muster_call *c, uint32_t i, double *v)

@@ -47,6 +47,11 @@ struct muster_redis *muster_redis_create(struct muster_arena *a,
     return complete ? r : NULL;
 }
 
+void muster_redis_omit_stream(struct muster_redis *r)
+{
+    r->has_no_stream = true;
+}
+
 struct muster_keyspace *muster_redis_keyspace(struct muster_redis *r)
 {
     return r->keys;

@@ -37,7 +37,7 @@ static bool store(struct muster_call *c, struct muster_bytes key, struct muster_
         muster_keyspace_expire(c->r->keys, n, expires);
     muster_touch(c->r, key);
     if (!c->stream)
-        return true; /* a replica's */
+        return true;
     char room[24];
     struct muster_bytes argv[5] = {muster_text("SET"), key, value};
     uint32_t argc = 3;
@@ -73,13 +73,13 @@ static uint32_t option_flag(struct muster_bytes word, uint32_t *forbids)
         const char *word;
         uint32_t flag, forbids;
     } options[] = {
+        {"px", OPTION_PX, OPTION_LIFES}, /* the most frequent */
         {"nx", OPTION_NX, OPTION_XX},
         {"xx", OPTION_XX, OPTION_NX},
         {"get", OPTION_GET, 0},
         {"keepttl", OPTION_KEEPTTL, OPTION_LIFES},
         {"persist", OPTION_PERSIST, OPTION_LIFES},
         {"ex", OPTION_EX, OPTION_LIFES},
-        {"px", OPTION_PX, OPTION_LIFES},
         {"exat", OPTION_EXAT, OPTION_LIFES},
         {"pxat", OPTION_PXAT, OPTION_LIFES},
     };
@@ -190,12 +190,24 @@ MUSTER_VALUE_COMMAND(getdel)
     muster_stream_del(c->r, c->stream, c->argv[1]);
 }
 
+/* muster_lookup for argument i. Clients poll the same keys in the same order, so the entry that
+ * this argument named last time is tried before the table. */
+static uint32_t lookup_again(struct muster_call *c, uint32_t i)
+{
+    struct muster_redis *r = c->r;
+    uint32_t *guess = &r->guesses[i % MUSTER_REDIS_GUESSES];
+    if (!muster_keyspace_is_key(r->keys, *guess, r->database, c->argv[i]) ||
+        muster_entry_expired(muster_entry(r->keys, *guess), r->now_ms))
+        *guess = muster_lookup(c, c->argv[i]);
+    return *guess;
+}
+
 void muster_run_mget(struct muster_call *c)
 {
     muster_flat_array(c->reply, c->argc - 1);
     for (uint32_t i = 1; i < c->argc; i++) {
-        uint32_t n = muster_lookup(c, c->argv[i]);
-        if (n && muster_keyspace_entry(c->r->keys, n)->type != MUSTER_ENTRY_STRING)
+        uint32_t n = lookup_again(c, i);
+        if (n && muster_entry(c->r->keys, n)->type != MUSTER_ENTRY_STRING)
             n = 0;
         muster_reply_value(c, n);
     }

@@ -165,6 +165,7 @@ unit_tests = {
   'arena': sim_dep,
   'redis': sim_dep,
   'redis_garbage': sim_dep,
+  'redis_shortcuts': sim_dep,
   'record': sim_dep,
   'state_text': sim_dep,
   'line': sim_dep,
