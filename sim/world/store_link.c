@@ -87,7 +87,12 @@ bool store_create(struct muster_world *w)
             muster_redis_set_mode(st->at[i].redis, MUSTER_REDIS_REPLICA);
         st->at[i].detached = s->store.masters > 1; /* independent masters have no replicas */
     }
-    return copies_create(w, &l);
+    if (!copies_create(w, &l))
+        return false;
+    /* The stream is read by replicas, by the AOF, and by record_expired. */
+    if (st->count == 1 && !st->image && !muster_process_is_script(s->process))
+        muster_redis_omit_stream(st->at[0].redis);
+    return true;
 }
 
 uint64_t store_wall_ms(const struct muster_world *w)
