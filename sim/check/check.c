@@ -150,16 +150,6 @@ bool muster_check_read_state(const struct muster_record *r, struct muster_voter_
            r->status == MUSTER_STATUS_OK && muster_voter_state_decode(ret, r->data) == 0;
 }
 
-struct muster_bytes muster_check_set_value(struct muster_bytes request)
-{
-    struct muster_flat_value v[4]; /* the array's head is the first */
-    struct muster_flat_reader r = muster_flat_reader_of(request);
-    for (uint32_t i = 0; i < 4; i++)
-        if (muster_flat_next(&r, &v[i]) != 0)
-            return (struct muster_bytes){0};
-    return muster_text_equal(v[1].bytes, "SET") ? v[3].bytes : (struct muster_bytes){0};
-}
-
 void muster_elections_add(struct muster_elections *e, const struct muster_record *elected)
 {
     struct muster_election *slot = &e->at[elected->arg[0] % MUSTER_ELECTIONS_KEPT];
@@ -173,23 +163,6 @@ const struct muster_election *muster_elections_find(const struct muster_election
     const struct muster_election *slot = &e->at[epoch % MUSTER_ELECTIONS_KEPT];
     *ret_forgotten = slot->epoch > epoch;
     return slot->epoch == epoch && epoch != 0 ? slot : NULL;
-}
-
-const struct muster_leader_record *muster_leader_reading_take(struct muster_leader_reading *x,
-                                                              struct muster_bytes reply)
-{
-    struct muster_flat_value v;
-    struct muster_flat_reader reader = muster_flat_reader_of(reply);
-    if (muster_flat_next(&reader, &v) != 0 || v.type != MUSTER_FLAT_ARRAY ||
-        muster_flat_next(&reader, &v) != 0 || v.type != MUSTER_FLAT_BULK || v.bytes.size == 0 ||
-        v.bytes.size > sizeof x->text)
-        return NULL;
-    if (v.bytes.size != x->size || memcmp(v.bytes.at, x->text, x->size) != 0) {
-        x->size = v.bytes.size;
-        memcpy(x->text, v.bytes.at, x->size);
-        x->is_record = muster_leader_record_parse(&x->record, v.bytes) == 0;
-    }
-    return x->is_record ? &x->record : NULL;
 }
 
 const struct muster_health *muster_health_reading_take(struct muster_health_reading *x,

@@ -180,18 +180,6 @@ bool muster_check_shows_past(const struct muster_world *w, const struct muster_r
 /* Whether the lease clock of a process was set back: it says nothing then of what came before. */
 bool muster_check_lease_clock_went_back(const struct muster_record *r);
 
-/* The leader record as a process reads it at every poll: nearly always the same text as before. */
-struct muster_leader_reading {
-    uint8_t text[MUSTER_RECORD_MAX];
-    size_t size; /* 0: nothing was read */
-    bool is_record;
-    struct muster_leader_record record;
-};
-/* The record that a reply to a poll begins with; null when there is none. Lives until the next
- * call. */
-const struct muster_leader_record *muster_leader_reading_take(struct muster_leader_reading *x,
-                                                              struct muster_bytes reply);
-
 /* ---- tables ---- */
 
 /* The winners of epochs: of those that share a place the newest is kept. */

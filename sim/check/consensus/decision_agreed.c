@@ -3,7 +3,7 @@
 #include "core/coordinator/redis_state.h"
 #include "core/lease/electorate.h"
 #include "core/legacy_wire/astra_member.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 #include "sim/scenario.h"
 #include "sim/world/digest_words.h"
 #include "sim/world/open_requests.h"
@@ -34,8 +34,6 @@ struct state {
 
 /* ---- what is said ---- */
 
-#define WORDS_BEFORE 5 /* of a member record, between its head and the circuit: see records.h */
-
 /* Read the vote of a record, on either wire. Parsing the whole record would take long. */
 static bool read_vote(struct muster_bytes data, bool legacy, struct vote *ret_vote)
 {
@@ -49,14 +47,9 @@ static bool read_vote(struct muster_bytes data, bool legacy, struct vote *ret_vo
         ret_vote->mode = vote.mode;
         return well;
     }
-    if (text.size < MUSTER_MEMBER_HEAD)
-        return false;
-    text = (struct muster_bytes){text.at + MUSTER_MEMBER_HEAD, text.size - MUSTER_MEMBER_HEAD};
-    for (uint32_t i = 0; i < WORDS_BEFORE; i++)
-        (void)muster_text_token(&text);
-    return muster_text_parse_u64(muster_text_token(&text), &ret_vote->circuit) == 0 &&
-           muster_text_parse_u64(muster_text_token(&text), &ret_vote->mode) == 0 &&
-           ret_vote->circuit < ANSWERS && ret_vote->mode < ANSWERS;
+    text = muster_check_member_from(text, MUSTER_FIELD_CIRCUIT);
+    return muster_text_take_u64(&text, ANSWERS - 1, &ret_vote->circuit) &&
+           muster_text_take_u64(&text, ANSWERS - 1, &ret_vote->mode);
 }
 
 HANDLER(on_request, struct voter, v)

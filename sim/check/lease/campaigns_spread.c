@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: candidates do not campaign in the very moment in which they read that they may. */
 #include "core/records/records.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 #include "sim/world/digest_words.h"
 
 #define IN_A_ROW 3 /* campaigns: one may be late by chance, and meet a poll */
@@ -17,15 +17,13 @@ struct process {
 
 HANDLER(on_reply, struct process, p)
 {
-    struct muster_flat_value v[2]; /* the array, the leader record */
     struct muster_leader_record record;
-    if (r->in_reply.endpoint != MUSTER_ENDPOINT_STORE || muster_check_values(r->data, v, 2) == 0 ||
-        v[0].type != MUSTER_FLAT_ARRAY ||
-        v[0].count != 3 + muster_world_place(w, r->process)->count)
+    if (!muster_check_is_poll_reply(w, r))
         return;
+    const struct muster_bytes leader = muster_check_word(r->data, 0);
     p->poll = r->number;
-    p->named = v[1].type == MUSTER_FLAT_BULK && v[1].bytes.size > 0 && v[1].bytes.at[0] == 'R' &&
-               muster_leader_record_parse(&record, v[1].bytes) == 0 && record.successor[0];
+    p->named = leader.size > 0 && leader.at[0] == 'R' &&
+               muster_leader_record_parse(&record, leader) == 0 && record.successor[0];
 }
 
 HANDLER_DOES(on_resume, struct process, p, p->resumed = r->time)

@@ -41,6 +41,7 @@ struct state {
 /* Only scripts change a record: messages of those on their way, and which record they change. */
 struct process {
     uint64_t script[SCRIPTS], scripts;
+    uint32_t used; /* the places from here on have always been 0 */
 };
 
 /* ---- what stands in the store ---- */
@@ -130,6 +131,8 @@ HANDLER(on_request, struct process, p)
         i++;
     p->script[i < SCRIPTS ? i : p->scripts++ % SCRIPTS] =
         r->message << 1 | (ask == MUSTER_ASK_SCRIPT ? RECORD_LEASE : RECORD_LOCK);
+    if (i == p->used && i < SCRIPTS)
+        p->used++;
 }
 
 static void judge_script(struct muster_world *w, const struct muster_record *r, enum record which)
@@ -159,7 +162,7 @@ static void judge_script(struct muster_world *w, const struct muster_record *r, 
 
 HANDLER(on_executed, struct process, p)
 {
-    for (uint32_t i = 0; i < SCRIPTS; i++) {
+    for (uint32_t i = 0; i < p->used; i++) {
         if (p->script[i] == 0 || p->script[i] >> 1 != r->message)
             continue;
         if (!muster_world_follows(

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process leads with the attempt of its own last campaign, and with no other. */
 #include "core/coordinator/redis_state.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 
 #define POLLS_MOST 5 /* while a command of its own is under way there are one or two */
 
@@ -14,7 +14,6 @@ struct process {
     bool runs_program;     /* of `while_leading`: until it has ended the record must stay (R17) */
     uint64_t idle;         /* polls that showed another record of its own, and it did nothing */
     muster_time idle_from; /* the first of them: several can come within milliseconds of a loss */
-    struct muster_leader_reading leader;
 };
 
 HANDLER(on_start, struct process, p)
@@ -80,9 +79,10 @@ HANDLER(on_released, const struct process, p)
 /* ---- a record of its own that it does not know ---- */
 
 /* The attempt of its own that the leader record shows; 0: it is another's, or released. */
-static uint64_t shown_attempt(struct process *p, const struct muster_record *r)
+static uint64_t shown_attempt(const struct process *p, const struct muster_world *w,
+                              const struct muster_record *r)
 {
-    const struct muster_leader_record *leader = muster_leader_reading_take(&p->leader, r->data);
+    const struct muster_leader_record *leader = muster_check_polled_leader(w, r);
     return r->status == MUSTER_STATUS_OK && leader && !leader->released &&
                    muster_incarnation_equal(leader->incarnation, p->incarnation)
                ? leader->pair.attempt
@@ -91,7 +91,7 @@ static uint64_t shown_attempt(struct process *p, const struct muster_record *r)
 
 HANDLER(on_reply, struct process, p)
 {
-    uint64_t shown = (r->tag & 0xff) == MUSTER_ASK_POLL ? shown_attempt(p, r) : 0;
+    uint64_t shown = (r->tag & 0xff) == MUSTER_ASK_POLL ? shown_attempt(p, w, r) : 0;
     if (shown == 0 || shown == p->attempt || p->runs_program) {
         p->idle = 0;
         return;
@@ -150,6 +150,7 @@ const struct muster_property muster_check_own_attempt = {
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),
+    .size = muster_check_polled_leader_size,
     .tags = tags,
     .on = on,
 };

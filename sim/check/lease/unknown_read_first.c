@@ -4,7 +4,7 @@
 #include "core/coordinator/redis_state.h"
 #include "core/legacy_wire/astra_member.h"
 #include "core/work/work.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 
 /* The lease and the legacy lock are read with MGET, each its keys, work items with HGETALL. */
 enum lane { LANE_LEASE, LANE_LOCK, LANE_WORK, LANES };
@@ -40,10 +40,7 @@ static void run_script(struct lane_state *lane, struct muster_world *w,
 
 HANDLER(on_request, struct process, p)
 {
-    struct muster_flat_value v[2]; /* the array, the command's name */
-    if (muster_check_values(r->data, v, 2) < 2 || v[0].type != MUSTER_FLAT_ARRAY)
-        return;
-    const struct muster_bytes command = v[1].bytes;
+    const struct muster_bytes command = muster_check_word(r->data, 0);
     const uint64_t ask = r->tag & 0xff;
     /* Ledgers and settings tell nothing of a script. */
     bool tells = ask != MUSTER_ASK_LEDGER_GET && ask != MUSTER_ASK_SETTINGS_GET;

@@ -3,7 +3,7 @@
 #include "core/coordinator/redis_state.h"
 #include "core/lease/voter_state.h"
 #include "core/records/records.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 
 struct voter {
     muster_time from;    /* own clock: its last promise or start, or when it read what it echoes */
@@ -19,7 +19,6 @@ struct process {
     uint64_t campaign; /* the attempt of its last campaign */
     /* The leader record as it read it last: a store that is back in its past shows nothing new. */
     uint64_t shown_attempt, shown_counter;
-    struct muster_leader_reading leader;
 };
 
 struct state {
@@ -90,12 +89,9 @@ HANDLER(on_initialised, struct process, p)
 HANDLER(on_reply, struct process, p)
 {
     struct voter *v = &p->voter;
-    struct muster_flat_value array;
-    if (r->in_reply.endpoint != MUSTER_ENDPOINT_STORE ||
-        muster_check_values(r->data, &array, 1) == 0 || array.type != MUSTER_FLAT_ARRAY ||
-        array.count != 3 + muster_world_place(w, r->process)->count)
-        return; /* no poll */
-    const struct muster_leader_record *leader = muster_leader_reading_take(&p->leader, r->data);
+    if (!muster_check_is_poll_reply(w, r))
+        return;
+    const struct muster_leader_record *leader = muster_check_polled_leader(w, r);
     if (!leader || leader->released)
         return;
     if (leader->pair.attempt == v->attempt && leader->counter > v->read) {
@@ -115,9 +111,12 @@ HANDLER(on_request, struct process, p)
     struct voter *v = &p->voter;
     struct muster_member_record said;
     struct muster_bytes text = muster_check_set_value(r->data);
-    if (text.size == 0 || muster_member_record_parse(&said, text) != 0 ||
-        !muster_member_is_voting(&said) || said.promise.attempt != v->attempt ||
-        said.echo <= v->echoed)
+    struct muster_bytes fields = muster_check_member_from(text, MUSTER_FIELD_ECHO);
+    uint64_t echo;
+    if (fields.size == 0 || !muster_text_take_u64(&fields, UINT64_MAX, &echo) || echo <= v->echoed)
+        return; /* most heartbeats repeat the echo, and need not be parsed */
+    if (muster_member_record_parse(&said, text) != 0 || !muster_member_is_voting(&said) ||
+        said.promise.attempt != v->attempt)
         return;
     v->echoed = said.echo;
     if (said.echo == v->read)
@@ -172,6 +171,7 @@ const struct muster_property muster_check_voter_waits = {
     .applies = muster_to_clustered,
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),
+    .size = muster_check_polled_leader_size,
     .tags = tags,
     .on = on,
 };

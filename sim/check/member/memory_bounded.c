@@ -8,9 +8,9 @@ struct process {
     uint16_t kind;
 };
 
-static void judge_guards(struct muster_world *w, uint32_t process)
+static inline void judge_guards(struct muster_world *w, uint32_t process,
+                                const struct process *last)
 {
-    const struct process *last = muster_state_of(w, process);
     if (last->number == 0)
         return;
     muster_judged(w);
@@ -24,14 +24,14 @@ static void judge_guards(struct muster_world *w, uint32_t process)
 
 HANDLER(on_input, struct process, p)
 {
-    judge_guards(w, r->process);
+    judge_guards(w, r->process, p);
     *p = (struct process){r->number, r->kind};
 }
 
 static void end(void *self, struct muster_world *w)
 {
     for (uint32_t p = 0; p < muster_world_members(w); p++)
-        judge_guards(w, p);
+        judge_guards(w, p, muster_state_of(w, p));
 }
 
 /* The last input is only named in the verdict. */

@@ -9,7 +9,7 @@
 #define BY_HEARTBEAT    4 /* record, health, state, decision */
 #define BY_ORDER        16 /* more: an order is published, answered, looked at, led by */
 #define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
-#define BY_STALL        4 /* leader record read and renewed, own record, question for a twin */
+#define BY_STALL        4  /* leader record read and renewed, own record, question for a twin */
 
 /* Commands that a process has sent since `from`, by its own clock. */
 struct process {
@@ -34,10 +34,10 @@ static uint64_t bound_of(const struct muster_world *w, const struct muster_confi
 
 HANDLER(on_request, struct process, p)
 {
-    const struct muster_config *c = config_of(w, r);
-    muster_time now = clock_of(w, r);
     if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) > MUSTER_TAG_NODE)
         return; /* what work asks follows what was submitted */
+    const struct muster_config *c = config_of(w, r);
+    muster_time now = clock_of(w, r);
     if (p->count == 0 || now - p->from >= c->renew_every)
         *p = (struct process){.from = now, .before = p->more};
     muster_judged(w);

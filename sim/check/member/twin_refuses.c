@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: of two processes with one id the newcomer refuses. */
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 #include "sim/world/digest_words.h"
 
 #include <stdio.h>
@@ -41,10 +41,7 @@ HANDLER(on_joined, struct process, p)
 HANDLER(on_push, struct process, p)
 {
     char life[2 * 16 + 1];
-    struct muster_flat_value v[4]; /* the array, "message", the channel, the text */
-    if (muster_check_values(r->data, v, 4) < 4 || v[3].type != MUSTER_FLAT_BULK)
-        return;
-    struct muster_bytes message = v[3].bytes;
+    struct muster_bytes message = muster_check_word(r->data, 2); /* behind "message", the channel */
     if (!muster_text_equal(muster_text_token(&message), "Q"))
         return;
     (void)muster_text_token(&message); /* the name */

@@ -22,13 +22,13 @@ static uint64_t *find_refused(struct process *p, uint64_t id)
 }
 
 /* An item that is submitted again is another item. */
-HANDLER(on_command, void, own)
+HANDLER(on_command, struct process, p)
 {
     struct muster_work_record item = {0};
-    if (r->in_command.verb != MUSTER_VERB_WORK)
+    if (r->in_command.verb != MUSTER_VERB_WORK || p->refused.count == 0)
         return;
     (void)muster_work_record_submit(&item, r->data);
-    uint64_t *old = find_refused(own, hash_of(muster_text_bytes(item.id)));
+    uint64_t *old = find_refused(p, hash_of(muster_text_bytes(item.id)));
     if (old)
         *old = 0;
 }
