@@ -187,10 +187,9 @@ static void operate(struct muster_world *w, const char *command, const char *arg
 static void set(struct muster_world *w, const struct muster_entry *e)
 {
     char left[24];
-    snprintf(left, sizeof left, "%" PRIu64, e->lasts / MUSTER_MILLISECOND);
-    operate_with(w,
-                 (const char *const[]){"SET", e->store.word, e->store.value,
-                                       e->lasts >= MUSTER_MILLISECOND ? "PX" : NULL, left, NULL});
+    snprintf(left, sizeof left, "%" PRIu64, muster_time_max(1, e->lasts / MUSTER_MILLISECOND));
+    operate_with(w, (const char *const[]){"SET", e->store.word, e->store.value,
+                                          e->lasts > 0 ? "PX" : NULL, left, NULL});
 }
 
 /* Whether processes talk to a server, or did last. */
