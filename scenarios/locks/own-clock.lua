@@ -17,7 +17,8 @@ while true do
       local renewed = ask("EVAL", renew, 1, "job", token, config.ttl)
       if renewed == 0 then break end          -- it is another's by now
       if renewed then valid = sent + life end
-      sleep(math.max(0, math.min(config.ttl / 3, valid - now())))
+      if now() >= valid then break end        -- the answer may have waited through a pause
+      sleep(math.min(config.ttl / 3, valid - now()))
     end
     leading(false)
     redis("EVAL", release, 1, "job", token)
