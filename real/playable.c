@@ -46,7 +46,9 @@ static bool needs_bounds(const struct muster_property *p)
 {
     return p == &muster_check_majority_keeps_leader || p == &muster_check_program_goes_round ||
            p == &muster_check_stuck_member_waits || p == &muster_check_handover_helps ||
-           p == &muster_check_cooldown_ends || p == &muster_check_work_taken;
+           p == &muster_check_cooldown_ends || p == &muster_check_work_taken ||
+           p == &muster_check_votes_heard || p == &muster_check_worse_storm_blocks ||
+           p == &muster_check_subscription_watched;
 }
 
 static bool needs_simulator(const struct muster_property *p)

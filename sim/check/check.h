@@ -255,6 +255,8 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(steps_called_for) X(members_take_turns) X(storm_noticed) X(cooldown_ends) \
     X(blocked_steps_return) X(handover_helps) X(stuck_member_waits) X(majority_keeps_leader) \
     X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
+    X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
+    X(subscription_watched) X(past_votes_ignored) \
     X(twin_leaves_lock)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \

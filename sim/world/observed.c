@@ -100,7 +100,7 @@ static void begin_life(struct muster_observed *o, muster_time now)
 {
     o->up_since = now;
     o->joined = 0;
-    o->paused = o->drains = o->refuses = false;
+    o->paused = o->drains = o->refuses = o->yields = false;
 }
 
 void muster_observe(struct muster_observed *o, const struct muster_world *w,
@@ -137,6 +137,9 @@ void muster_observe(struct muster_observed *o, const struct muster_world *w,
         break;
     case NOTE(DUPLICATE_ID):
         o->refuses = true;
+        break;
+    case NOTE(FOREIGN_CLUSTER):
+        o->yields |= r->foreign_cluster.refuses != 0;
         break;
     case NOTE(PAUSE_ASKED):
         if (r->pause_asked.on) { /* a resume counts only when it is durable */
@@ -178,5 +181,6 @@ muster_time muster_led_until(const struct muster_world *w, uint32_t process)
 
 bool muster_is_up(const struct muster_world *w, uint32_t process)
 {
-    return muster_world_running(w, process) && !muster_world_observed(w, process)->paused;
+    const struct muster_observed *o = muster_world_observed(w, process);
+    return muster_world_running(w, process) && !o->paused && !o->yields;
 }

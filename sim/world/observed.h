@@ -33,6 +33,7 @@ struct muster_observed {
     bool paused;
     bool drains;  /* true: it is shutting down */
     bool refuses; /* true: it refuses to run, because another process has its id */
+    bool yields;  /* true: it refuses to run, because another cluster has its cluster's name */
     /* Actions of the process. */
     struct muster_open_action open[MUSTER_RUNS_MAX];
     muster_time last_end; /* when an action last ended since its start; 0: none */
@@ -54,7 +55,7 @@ bool muster_leads(const struct muster_world *w, uint32_t process);
 /* Until when the process last had a valid lease; 0: never. A lease of a paused process may expire
  * without a record. */
 muster_time muster_led_until(const struct muster_world *w, uint32_t process);
-/* Whether the process runs, and is not paused. */
+/* Whether the process runs, is not paused, and has not yielded to another cluster. */
 bool muster_is_up(const struct muster_world *w, uint32_t process);
 
 #endif

@@ -9,6 +9,8 @@ sim_sources += files(
   'room_kept.c',
   'store_reached.c',
   'store_spared.c',
+  'stranger_named.c',
+  'subscription_watched.c',
   'twin_refuses.c',
   'twins_part.c',
 )

@@ -27,4 +27,5 @@ sim_sources += files(
   'storm_is_real.c',
   'storm_noticed.c',
   'success_verified.c',
+  'worse_storm_blocks.c',
 )
