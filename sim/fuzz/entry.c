@@ -218,6 +218,8 @@ static int write_store(uint32_t fault, const struct muster_plan *p,
         bool next = is_everybody(f) && muster_random_below(r, 2) == 0;
         return snprintf(text, size, "store: lose_reply, on: %s", next ? "all" : who);
     }
+    case MUSTER_FAULT_STORE_SET:
+        return 0; /* only a series knows a key and a value that make sense */
     default:
         return snprintf(text, size, "store: %s", name);
     }

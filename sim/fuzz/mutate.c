@@ -121,7 +121,7 @@ static void change_once(struct muster_plan *p, const struct muster_plan_frame *f
 {
     enum change change = (enum change)muster_random_below(r, CHANGE_COUNT);
     uint32_t i = p->count > 0 ? (uint32_t)muster_random_below(r, p->count) : 0;
-    bool free = p->count > 0 && !p->entry[i].pinned;
+    bool free = p->count > 0 && !p->entry[i].pinned && !p->entry[i].early;
     switch (change) {
     case CHANGE_TIME:
     case CHANGE_WHEN:

@@ -143,6 +143,7 @@ static void read_timing(struct muster_plan_entry *e, const struct muster_entry *
 {
     e->fault = (uint8_t)muster_fault_of(from);
     e->at = from->at;
+    e->early = from->at < PLAN_FIRST;
     e->event = from->when;
     e->whenever = from->whenever;
     e->own = from->has_of;

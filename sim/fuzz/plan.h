@@ -42,6 +42,7 @@ struct muster_plan_frame {
 struct muster_plan_entry {
     uint8_t fault; /* enum muster_fault */
     bool pinned;   /* an entry of the scenario, which must not change */
+    bool early;    /* it may strike before `first`, and only its time changes */
     bool whenever;
     bool own;               /* the event must be one of the process that the fault hits */
     uint16_t event;         /* kind of the record that triggers it; 0: it starts at a time */

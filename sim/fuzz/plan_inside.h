@@ -5,7 +5,7 @@
 
 #include "sim/fuzz/plan.h"
 
-/* The earliest time of a fault. Before it, voters write their first state. */
+/* The earliest time of a fault that is not `early`. Before it, voters write their first state. */
 #define PLAN_FIRST (2 * MUSTER_SECOND)
 
 #define X(id, name, what) | MUSTER_ASSUME_##id
@@ -35,6 +35,9 @@ bool series_draw_delicate(struct muster_plan *p, const struct muster_plan_frame 
 /* series_recovery.c: sometimes put a series around actions, orders or work in place of faults. */
 void series_draw_recovery(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r);
+/* series_founding.c: sometimes add a power cut while a drawn cluster is founded. */
+void series_draw_founding(struct muster_plan *p, const struct muster_plan_frame *f,
+                          const struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);

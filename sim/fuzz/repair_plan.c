@@ -167,7 +167,7 @@ void plan_repair(struct muster_plan *p)
         if (p->entry[i].pinned)
             continue;
         check_own(&p->entry[i]);
-        fit_times(&p->entry[i], p->first, slow ? p->calm - late : p->calm);
+        fit_times(&p->entry[i], p->entry[i].early ? 0 : p->first, slow ? p->calm - late : p->calm);
         fit_repetitions(&p->entry[i], slow ? p->calm - late : p->calm);
     }
     sort(p);

@@ -78,13 +78,19 @@ static inline muster_dur usual_lease(const struct muster_plan *p)
 typedef void series_function(struct muster_plan *p, const struct muster_plan_frame *f,
                              struct muster_random *r);
 
+/* series_clock.c */
+series_function series_clock_set_right;
 /* series_ledger.c */
 series_function series_torn_ledger, series_lost_ledger;
+/* series_neighbour.c */
+series_function series_foreign_cluster;
 /* series_restart.c */
 series_function series_short_life, series_missed_crashes;
 /* series_store.c */
 series_function series_failed_campaigns, series_late_release, series_late_heartbeats,
     series_short_ttl, series_record_of_the_past;
+/* series_storm.c */
+series_function series_worse_storm;
 /* series_voter_init.c */
 series_function series_missed_restart, series_evicted_settings, series_late_informant;
 
