@@ -7,6 +7,7 @@
 #include "config/node/enhanced_fields.h"
 #include "config/node/enhanced_parts.h"
 #include "config/node/legacy_keys.h"
+#include "config/node/time_advice.h"
 #include "core/base/config_fields.h"
 
 #include <inttypes.h>
@@ -152,6 +153,8 @@ static void load_enhanced(struct enhanced_load *e, const struct muster_doc *root
     load_conditions(e);
     load_advanced(e, root);
     load_blast(e, root);
+    if (c->intents.bounded && e->d->errors == 0)
+        muster_times_warn_of_heartbeats(e->core, root, e->d);
     load_attempts(e, root, &c->intents);
     bind_decisions(e);
     e->core->enhanced = c;

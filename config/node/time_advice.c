@@ -99,6 +99,30 @@ bool muster_time_advise(const struct muster_config *said, const struct muster_do
     return false;
 }
 
+/* Warn at a key of the mapping, or else at its heartbeat_every. */
+static void warn_at(const struct muster_doc *mapping, const char *key, const char *problem,
+                    struct muster_diagnostics *d)
+{
+    const struct muster_doc *node = muster_doc_get(mapping, key);
+    if (!node)
+        node = muster_doc_get(mapping, "heartbeat_every");
+    if (node)
+        muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark,
+                        "%s: healthy members can look silent, and stop recovery as a storm",
+                        problem);
+}
+
+void muster_times_warn_of_heartbeats(const struct muster_config *c,
+                                     const struct muster_doc *mapping, struct muster_diagnostics *d)
+{
+    if (c->local || c->wire != MUSTER_WIRE_NATIVE)
+        return;
+    if (c->poll_every > c->heartbeat_every)
+        warn_at(mapping, "poll_every", "'poll_every' should be at most 'heartbeat_every'", d);
+    if (c->vote_ttl / 2 < c->heartbeat_every)
+        warn_at(mapping, "vote_ttl", "'vote_ttl' should be at least twice 'heartbeat_every'", d);
+}
+
 static void tell(struct muster_text *t, const char *key, muster_dur value)
 {
     muster_text_add(t, key);

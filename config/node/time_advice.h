@@ -24,6 +24,12 @@ bool muster_time_is_ordered(const char *key);
 bool muster_time_advise(const struct muster_config *said, const struct muster_doc *mapping,
                         struct muster_time_advice *ret_advice);
 
+/* Warn of times with which healthy members miss each other's heartbeats, which a blast radius takes
+ * for a storm. Call it after muster_times_derive. */
+void muster_times_warn_of_heartbeats(const struct muster_config *c,
+                                     const struct muster_doc *mapping,
+                                     struct muster_diagnostics *d);
+
 /* "lease_ttl 30s, renew_every 6s, …": the times of the lease, given or derived. */
 void muster_times_tell(const struct muster_config *c, struct muster_text *t);
 

@@ -343,6 +343,21 @@ TEST(keys_that_the_basic_orchestrator_does_not_read_are_warned_of)
           "'orchestrator: enhanced'");
 }
 
+#define FALSE_STORM ": healthy members can look silent, and stop recovery as a storm"
+#define BOUNDED     "orchestrator: enhanced\nblast_radius: {}\n"
+
+TEST(a_blast_radius_warns_of_times_that_miss_heartbeats)
+{
+    TAKES(BOUNDED "heartbeat_every: 800ms\n",
+          "3:1: warning: 'poll_every' should be at most 'heartbeat_every'" FALSE_STORM);
+    TAKES(BOUNDED "heartbeat_every: 5s\nvote_ttl: 9s\n",
+          "4:1: warning: 'vote_ttl' should be at least twice 'heartbeat_every'" FALSE_STORM);
+    config_load(&f, BOUNDED "heartbeat_every: 1500ms\nvote_ttl: 3s\n");
+    SAYS_NOTHING(&f);
+    config_load(&f, "orchestrator: enhanced\nheartbeat_every: 800ms\n");
+    SAYS_NOTHING(&f);
+}
+
 TEST(everything_is_said_in_one_run)
 {
     REFUSES("lease_ttl: 0\n" CHAIN("{action: x, condition: y}") "phases: {A: {allowed_actions: "

@@ -25,9 +25,17 @@ static struct cluster *cluster_of(const struct muster_world *w)
     return &((struct process *)muster_state_of(w, 0))->cluster;
 }
 
+/* With other times healthy members miss each other's heartbeats, and the config gets a warning. */
+static bool hears_heartbeats(const struct muster_config *c)
+{
+    return c->local ||
+           (c->poll_every <= c->heartbeat_every && c->heartbeat_every <= c->vote_ttl / 2);
+}
+
 static bool is_bounded(const struct muster_world *w, uint32_t process)
 {
     return muster_to_enhanced(w, process) && muster_to_native_wire(w, process) &&
+           hears_heartbeats(muster_check_config_of(w, process)) &&
            muster_check_config_of(w, process)->enhanced->intents.bounded;
 }
 
@@ -165,9 +173,10 @@ const struct muster_property muster_check_storm_is_real = {
         "A storm stops every recovery until an operator comes, so it must have a cause, and one "
         "acknowledgement must do, whoever leads afterwards. The healthy members are counted anew, "
         "by what their health sources really answered. Judged once that number has not changed, "
-        "and no fault has struck, for a vote_ttl and two poll_interval. A violation means that a "
-        "healthy member is not counted, or that a new leader keeps a block that it saw as a "
-        "follower.",
+        "and no fault has struck, for a vote_ttl and two poll_interval. Not judged where "
+        "poll_every is longer than heartbeat_every, or vote_ttl shorter than two heartbeats. A "
+        "violation means that a healthy member is not counted, or that a new leader keeps a block "
+        "that it saw as a follower.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = is_bounded,
