@@ -269,6 +269,7 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
     if (plan_has_own_surroundings(f)) {
         series_draw(p, &aimed, r);
         series_draw_recovery(p, f, r);
+        series_draw_rules(p, f, r);
     }
     if (!plan_has_own_surroundings(f) || !series_draw_delicate(p, f, r))
         settings_change_add(p, f, r);

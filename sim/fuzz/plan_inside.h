@@ -38,6 +38,9 @@ void series_draw_recovery(struct muster_plan *p, const struct muster_plan_frame 
 /* series_founding.c: sometimes add a power cut while a drawn cluster is founded. */
 void series_draw_founding(struct muster_plan *p, const struct muster_plan_frame *f,
                           const struct muster_random *r);
+/* series_rules.c: sometimes put a series around a rule that stops actions in place of faults. */
+void series_draw_rules(struct muster_plan *p, const struct muster_plan_frame *f,
+                       const struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
