@@ -38,5 +38,5 @@ targets:
   things: {runs: default, takes: 100ms}
 timeline:
   - {after: 4s, whenever: lease_extended, anomaly: {type: power_fault, severity: 0.75, confidence: 0.9, stands: true}}
-fuzz: {surroundings: true, often: [dry_run, phase]}
+fuzz: {surroundings: true, often: [dry_run, phase, crash_torn]}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered]

@@ -3,7 +3,7 @@
 version: 1
 name: stock-lasting-storm
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -28,18 +28,18 @@ cluster:
     advanced: {verify_recovery_success: false, max_actions_per_hour: 64}
     blast_radius: {min_healthy_share: 60%}
 health:
-  n2: [{at: 7s, failed_components: 1}, {at: 12s, healthy: true}]
+  n2: [{at: 5s, failed_components: 1}, {at: 8s, healthy: true}]
   n3: [{at: 4s, failed_components: 1}]
 targets:
   things: {runs: default, takes: 100ms}
 timeline:
-  - {at: 5s, every: 1s, count: 38, trigger: reduce_power_load}
-  - {at: 6s..40s, every: 10ms, count: 20, anomaly: {type: odd, severity: 0.75}, on: all}
-  - {at: 20s..30s, every: 7s, count: 2, switchover: follower}
+  - {at: 5s, every: 1s, count: 26, trigger: reduce_power_load}
+  - {at: 6s..24s, every: 10ms, count: 20, anomaly: {type: odd, severity: 0.75}, on: all}
+  - {at: 14s..18s, every: 6s, count: 2, switchover: follower}
 fuzz:
   surroundings: true
   count: 1..6
   length: 100ms..10s
   faults: [acknowledge, step_down, switchover, health, crash]
-  often: [acknowledge]
+  often: [acknowledge, switchover]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-phases
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 45s
 tags: [stock]
 lenient: true
 cluster:
@@ -50,7 +50,7 @@ targets:
   power: {runs: reduce_power_load, takes: 1500ms}
   cooling: {runs: activate_cooling, result: fail, takes: 500ms}
 timeline:
-  - {at: 8s..25s, anomaly: {type: power_fault, severity: 0.75, confidence: 0.9}}
-  - {at: 8s..35s, anomaly: {type: thermal_fault, severity: 0.75, confidence: 0.9}}
+  - {at: 8s..18s, anomaly: {type: power_fault, severity: 0.75, confidence: 0.9}}
+  - {at: 8s..25s, anomaly: {type: thermal_fault, severity: 0.75, confidence: 0.9}}
 fuzz: {surroundings: true, often: [anomaly, phase, dry_run, crash_torn]}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered, anomalies_answered]

@@ -1,9 +1,9 @@
 # The enhanced orchestrator: policies, retries that wait, a breaker, a look whether it has helped.
-# No radio answers, and what is done on n1 does not help.
+# No radio answers, and what is done on n1 or n2 does not help. A detector reports to the leader, twice of the radio.
 version: 1
 name: stock-policies
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 50s
 tags: [stock]
 lenient: true
 cluster:
@@ -53,11 +53,16 @@ targets:
   power: {runs: reduce_power_load, takes: 1500ms}
   radio: {runs: restart_radio, result: fail, takes: 200ms}
   backup: {runs: switch_to_backup_radio, result: fail, takes: 200ms}
-health: {n1: [{at: 15s, system: FAILED}]}
+health: {n1: [{at: 10s, system: FAILED}], n2: [{at: 15s, system: FAILED}]}
+timeline:
+  - {at: 8s..25s, anomaly: {type: power_fault, severity: 0.75}}
+  - {at: 8s..16s, anomaly: {type: comm_fault, severity: 0.75}}
+  - {at: 20s..30s, anomaly: {type: comm_fault, severity: 0.75}}
 fuzz:
   surroundings: true
   often: [anomaly, target, pause]
   config:
     advanced: {escalation_failure_threshold: [1, 3]}
+    action_breaker: {recovery_timeout: [8, 20]}
     global: {recurrence_window_seconds: [5, 3600]}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered, anomalies_answered, chains_followed]

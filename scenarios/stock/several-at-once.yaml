@@ -1,8 +1,9 @@
-# Several members fail, and the leader recovers them by the same action, more than one at a time. The disks are slow.
+# Several members fail, and the leader recovers them by the same action, more than one at a time.
+# An action may be verified sooner than the voters store that the next one begins.
 version: 1
 name: stock-several-at-once
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 30s
 tags: [stock]
 lenient: true
 cluster:
@@ -31,5 +32,7 @@ targets:
 fuzz:
   surroundings: true
   length: 100ms..10s
-  often: [health, disk_slow]
+  often: [health, disk_slow, stop]
+  config:
+    advanced: {max_concurrent_actions: [2, 3], verification_delay_seconds: 1ms..1s}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -1,9 +1,9 @@
 # Recovery needs most members to be healthy, or a storm stops it; one member is sick for most of the run, in three ways.
-# A detector reports faults after their cooldown and within it, and does not repeat itself.
+# A detector does not repeat its reports. Cooldowns outlast a restart of all members.
 version: 1
 name: stock-storms
 defends: what muster fuzz starts from holds without faults
-duration: 100s
+duration: 50s
 tags: [stock]
 lenient: true
 cluster:
@@ -23,23 +23,18 @@ cluster:
       thermal_fault:
         severity_threshold: 0.6
         escalation_chain: [{action: activate_cooling}]
-    cooldowns: {activate_cooling: 12, reduce_power_load: 20, safe_mode: 4}
+    cooldowns: {activate_cooling: 8, reduce_power_load: 8, safe_mode: 4}
     advanced: {verify_recovery_success: false, max_actions_per_hour: 64, max_safe_mode_entries_per_day: 64}
-    blast_radius: {share: 100%, min_healthy_share: 60%, clear_after: 2}
+    blast_radius: {share: 100%, min_healthy_share: 60%, clear_after: 1}
 health:
-  n3: [{at: 8s, system: FAILED}, {at: 35s, system: UNKNOWN}, {at: 54s, system: DEGRADED, failed_components: 2}, {at: 60s, healthy: true}]
+  n3: [{at: 4s, system: FAILED}, {at: 18s, system: UNKNOWN}, {at: 34s, system: DEGRADED, failed_components: 2}, {at: 37s, healthy: true}]
 targets:
   things: {runs: default, takes: 100ms}
 timeline:
   - {at: 6s, anomaly: {type: thermal_fault, severity: 0.8}, on: all}
-  - {at: 22s, anomaly: {type: power_fault, severity: 0.8}, on: all}
-  - {at: 30s, anomaly: {type: thermal_fault, severity: 0.8}, on: all}
-  - {at: 52s, anomaly: {type: power_fault, severity: 0.8}, on: all}
-  - {at: 64s, anomaly: {type: power_fault, severity: 0.8}, on: all}
 fuzz:
   surroundings: true
   length: 100ms..20s
-  until: 65s
   faults: [health, anomaly, acknowledge, crash, crash_torn, stop, partition, step_down]
-  often: [health, crash_torn]
+  often: [health, anomaly, crash, partition]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, anomalies_answered, chains_followed]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-without-vote
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 40s
 tags: [stock]
 lenient: true
 cluster:
@@ -23,7 +23,8 @@ cluster:
     poll_interval: 1s
     thresholds: {circuit_open_duration: 1s}
     cooldowns: {circuit_restart: 3, cache_purge: 3, safe_mode: 3}
+health: {n3: [{at: 12s, circuit_breaker: OPEN}, {at: 18s, healthy: true}]}
 targets:
   things: {runs: default, takes: 100ms}
-fuzz: {surroundings: true, often: [health], length: 1ms..10s}
+fuzz: {surroundings: true, often: [health, partition, trigger], length: 1ms..10s}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-zones
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 40s
 tags: [stock]
 lenient: true
 cluster:
@@ -32,5 +32,5 @@ targets:
 fuzz:
   surroundings: true
   length: 100ms..10s
-  often: [health]
+  often: [health, stop]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]
