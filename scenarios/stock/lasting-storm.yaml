@@ -3,7 +3,7 @@
 version: 1
 name: stock-lasting-storm
 defends: what muster fuzz starts from holds without faults
-duration: 36s
+duration: 40s
 tags: [stock]
 lenient: true
 cluster:
@@ -33,12 +33,13 @@ health:
 targets:
   things: {runs: default, takes: 100ms}
 timeline:
-  - {at: 5s, every: 1s, count: 26, trigger: reduce_power_load}
+  - {at: 5s, every: 1s, count: 25, trigger: reduce_power_load}
   - {at: 6s..24s, every: 10ms, count: 20, anomaly: {type: odd, severity: 0.75}, on: all}
   - {at: 14s..18s, every: 6s, count: 2, switchover: follower}
 fuzz:
   surroundings: true
   count: 1..6
+  until: 24s
   length: 100ms..10s
   faults: [acknowledge, step_down, switchover, health, crash]
   often: [acknowledge, switchover]

@@ -1,5 +1,5 @@
 # Recovery needs most members to be healthy, or a storm stops it; one member is sick for most of the run, in three ways.
-# A detector does not repeat its reports. Cooldowns outlast a restart of all members.
+# A detector reports faults, one within its cooldown, and does not repeat itself. Cooldowns outlast a restart of all members.
 version: 1
 name: stock-storms
 defends: what muster fuzz starts from holds without faults
@@ -32,6 +32,8 @@ targets:
   things: {runs: default, takes: 100ms}
 timeline:
   - {at: 6s, anomaly: {type: thermal_fault, severity: 0.8}, on: all}
+  - {at: 29s, anomaly: {type: power_fault, severity: 0.8}, on: all}
+  - {at: 32s, anomaly: {type: power_fault, severity: 0.8}, on: all}
 fuzz:
   surroundings: true
   length: 100ms..20s
