@@ -192,5 +192,7 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
     muster_times_derive(c, mapping);
     if (d->errors == errors) /* a value that did not load has kept its default: do not judge that */
         check(c, &said, mapping, d);
+    if (d->errors == errors)
+        muster_times_warn_of_stale_votes(c, mapping, d);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;
 }

@@ -107,20 +107,42 @@ static void warn_at(const struct muster_doc *mapping, const char *key, const cha
     if (!node)
         node = muster_doc_get(mapping, "heartbeat_every");
     if (node)
-        muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark,
-                        "%s: healthy members can look silent, and stop recovery as a storm",
-                        problem);
+        muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark, "%s", problem);
+}
+
+#define QUICKER_POLLS "'poll_every' should be at most 'heartbeat_every'"
+#define FALSE_STORM   ": healthy members can look silent, and stop recovery as a storm"
+
+static bool has_heartbeats(const struct muster_config *c)
+{
+    return !c->local && c->wire == MUSTER_WIRE_NATIVE;
+}
+
+/* A vote is fresh for three heartbeats, counted from the poll before the one that showed it. */
+static bool are_votes_stale(const struct muster_config *c)
+{
+    return c->poll_every / 3 >= c->heartbeat_every;
+}
+
+void muster_times_warn_of_stale_votes(const struct muster_config *c,
+                                      const struct muster_doc *mapping,
+                                      struct muster_diagnostics *d)
+{
+    if (has_heartbeats(c) && are_votes_stale(c))
+        warn_at(mapping, "poll_every",
+                QUICKER_POLLS ": votes are stale when they are read, so no leader has a quorum", d);
 }
 
 void muster_times_warn_of_heartbeats(const struct muster_config *c,
                                      const struct muster_doc *mapping, struct muster_diagnostics *d)
 {
-    if (c->local || c->wire != MUSTER_WIRE_NATIVE)
+    if (!has_heartbeats(c))
         return;
-    if (c->poll_every > c->heartbeat_every)
-        warn_at(mapping, "poll_every", "'poll_every' should be at most 'heartbeat_every'", d);
+    if (c->poll_every > c->heartbeat_every && !are_votes_stale(c)) /* that has its own warning */
+        warn_at(mapping, "poll_every", QUICKER_POLLS FALSE_STORM, d);
     if (c->vote_ttl / 2 < c->heartbeat_every)
-        warn_at(mapping, "vote_ttl", "'vote_ttl' should be at least twice 'heartbeat_every'", d);
+        warn_at(mapping, "vote_ttl",
+                "'vote_ttl' should be at least twice 'heartbeat_every'" FALSE_STORM, d);
 }
 
 static void tell(struct muster_text *t, const char *key, muster_dur value)

@@ -24,6 +24,11 @@ bool muster_time_is_ordered(const char *key);
 bool muster_time_advise(const struct muster_config *said, const struct muster_doc *mapping,
                         struct muster_time_advice *ret_advice);
 
+/* Warn if polls are so much rarer than heartbeats that no vote counts. Call it after
+ * muster_times_derive. */
+void muster_times_warn_of_stale_votes(const struct muster_config *c,
+                                      const struct muster_doc *mapping,
+                                      struct muster_diagnostics *d);
 /* Warn of times with which healthy members miss each other's heartbeats, which a blast radius takes
  * for a storm. Call it after muster_times_derive. */
 void muster_times_warn_of_heartbeats(const struct muster_config *c,

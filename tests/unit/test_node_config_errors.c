@@ -358,6 +358,16 @@ TEST(a_blast_radius_warns_of_times_that_miss_heartbeats)
     SAYS_NOTHING(&f);
 }
 
+TEST(polls_that_find_only_stale_votes_are_warned_of_once)
+{
+    static const char warning[] = "1:1: warning: 'poll_every' should be at most 'heartbeat_every': "
+                                  "votes are stale when they are read, so no leader has a quorum";
+    TAKES("heartbeat_every: 500ms\n", warning);
+    TAKES("heartbeat_every: 500ms\n" BOUNDED, warning);
+    config_load(&f, "heartbeat_every: 500ms\npoll_every: 500ms\n");
+    SAYS_NOTHING(&f);
+}
+
 TEST(everything_is_said_in_one_run)
 {
     REFUSES("lease_ttl: 0\n" CHAIN("{action: x, condition: y}") "phases: {A: {allowed_actions: "
