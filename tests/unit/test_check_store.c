@@ -160,21 +160,34 @@ TEST(promise_that_failed_counts_once_a_start_has_synced_it)
     fires("the disk of n1 holds a promise of epoch 7 after one of 8");
 }
 
-TEST(promise_that_was_read_counts_once_the_voter_takes_part_with_it)
+TEST(voter_does_not_take_part_with_a_promise_that_was_never_synced)
 {
     for (uint32_t unfit = 0; unfit < 2; unfit++) {
         read_an_unheard_promise();
         if (unfit)
             SEE(S(6), 0, NOTE(VOTER_UNFIT), 0);
         SEE(S(6), 0, NOTE(JOINED), 0);
-        slots(S(7), MUSTER_EVENT_INPUT + MUSTER_IN_DISK, 7, 0xa); /* after a power cut */
-        writes_voter_state(S(8));
-        slots(S(8), MUSTER_EVENT_DURABLE, 7, 0xa);
         if (unfit)
             holds();
         else
-            fires("the disk of n1 holds a promise of epoch 7 after one of 8");
+            fires("n1 takes part with a promise of epoch 8 that was never synced; after a power "
+                  "failure its disk has epoch 7");
     }
+    read_an_unheard_promise();
+    slots(S(6), MUSTER_EVENT_DURABLE, 8, 0xb);
+    SEE(S(6), 0, NOTE(JOINED), 0);
+    holds();
+}
+
+TEST(promise_that_was_read_counts_once_the_voter_takes_part_with_it)
+{
+    open_world(&muster_check_promise_only_rises);
+    slots(S(1), MUSTER_EVENT_DURABLE, 8, 0xb); /* it crashes before it hears of the sync */
+    slots(S(5), MUSTER_EVENT_INPUT + MUSTER_IN_DISK, 8, 0xb);
+    SEE(S(6), 0, NOTE(JOINED), 0);
+    writes_voter_state(S(8));
+    slots(S(8), MUSTER_EVENT_DURABLE, 7, 0xa);
+    fires("the disk of n1 holds a promise of epoch 7 after one of 8");
 }
 
 TEST(a_leader_gives_up_at_its_deadline)

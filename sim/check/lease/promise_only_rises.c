@@ -9,6 +9,7 @@ struct promise {
 
 struct voter {
     struct promise bound; /* the newest that others may rely on */
+    uint64_t durable;     /* the epoch that its disk has acknowledged last */
     struct promise found; /* what its start has read, … */
     bool starts;          /* … and written nothing since */
     bool believes;        /* it goes on with that */
@@ -49,8 +50,14 @@ HANDLER_DOES(on_unfit, struct voter, v, v->believes = false)
 /* The promise that a start has read binds when the voter takes part with it … */
 HANDLER(on_joined, struct voter, v)
 {
-    if (v->believes)
-        bind(v, v->found.epoch, v->found.attempt);
+    if (!v->believes)
+        return;
+    bind(v, v->found.epoch, v->found.attempt);
+    if (v->found.epoch > v->durable)
+        VIOLATED(w, r,
+                 "takes part with a promise of epoch " U64
+                 " that was never synced; after a power failure its disk has epoch " U64,
+                 v->found.epoch, v->durable);
 }
 
 /* … or when it is durable. */
@@ -62,9 +69,11 @@ HANDLER(on_durable, struct voter, v)
         return;
     if (v->starts) {
         bind(v, v->found.epoch, v->found.attempt);
+        v->durable = v->found.epoch;
         return;
     }
     (void)muster_voter_state_decode(&state, r->data);
+    v->durable = state.epoch;
     if (before->epoch != 0)
         muster_judged(w);
     if (state.epoch < before->epoch)
@@ -96,7 +105,8 @@ const struct muster_property muster_check_promise_only_rises = {
         "two majorities (rule R3; Paxos's acceptors and Raft's currentTerm and votedFor obey the "
         "same). Judged at every sync that a voter's disk has acknowledged. A promise binds once "
         "the voter has told of it or goes on with it after a start: one whose sync failed may "
-        "still become durable by a later sync, and nobody was told of it. A voter that lost its "
+        "still become durable by a later sync, and nobody was told of it. So a voter must not "
+        "join with a promise that it has read but that was never synced. A voter that lost its "
         "disk and was given a floor (voter-init, rule R7) promises above what it had promised, "
         "too. A violation means that a voter reads its state wrongly at its start, or writes "
         "before it has read it.",
