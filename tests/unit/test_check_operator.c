@@ -173,3 +173,27 @@ TEST(pause_is_acknowledged_by_the_disks)
     SEE(S(2), 0, NOTE(PAUSE_DURABLE), 1, 3, 1);
     says_nothing();
 }
+
+TEST(pause_needs_the_electorate_before_until_the_next_is_settled)
+{
+    for (uint32_t settled = 0; settled < 2; settled++) {
+        open_world(&muster_check_pause_held);
+        world.config.authority = MUSTER_AUTHORITY_VOTERS;
+        world.scenario.place[1] = /* n3 joins n1 and n2 */
+            (struct muster_place){.count = MEMBERS,
+                                  .voters = MEMBERS,
+                                  .generation = 2,
+                                  .joining = 4};
+        world.electorate[0] = MUSTER_ELECTORATE_NEXT;
+        disk_has(S(1), 0, 3, 1);
+        disk_has(S(1), 2, 3, 1);
+        if (settled)
+            SEE(S(1), 2, NOTE(ELECTORATE_SETTLED), 2);
+        SEE(S(2), 0, NOTE(PAUSE_DURABLE), 1, 3, 1);
+        if (settled)
+            holds();
+        else
+            fires("n1 acknowledged that the cluster's recovery is paused (word 1 of epoch 3), and "
+                  "1 of 2 voters of the electorate before have that on disk; it takes 2");
+    }
+}
