@@ -10,6 +10,7 @@ struct process {
     uint64_t campaign;     /* attempt of its last campaign; 0: none in this life */
     muster_time campaigns; /* own clock: when that began */
     bool waits;            /* for the answer to it, and nothing has ended it */
+    bool failed;           /* a script has failed since that campaign began */
     uint64_t attempt;      /* of the record that it goes by; 0: none */
     bool runs_program;     /* of `while_leading`: until it has ended the record must stay (R17) */
     uint64_t idle;         /* polls that showed another record of its own, and it did nothing */
@@ -26,6 +27,7 @@ HANDLER(on_campaign, struct process, p)
     p->campaign = r->campaign.attempt;
     p->campaigns = clock_of(w, r);
     p->waits = true;
+    p->failed = false;
 }
 
 /* It has the record, or leads. */
@@ -54,13 +56,17 @@ HANDLER(on_legacy_lock, void, own)
         on_leaving(own, w, r);
 }
 
-/* It gives a record back as if nobody went by it: is that attempt over? */
+/* It gives a record back as if nobody went by it: is that attempt over? After a command that
+ * has failed, an attempt lasts for a lease_ttl at most. */
 HANDLER(on_zombie_released, const struct process, p)
 {
     muster_dur age = muster_time_since(clock_of(w, r), p->campaigns);
+    const struct muster_config *c = config_of(w, r);
+    const muster_dur lasts =
+        p->failed ? muster_time_min(c->confirm_timeout, c->lease_ttl) : c->confirm_timeout;
     if (r->zombie_released.attempt != p->campaign || !p->waits)
         return;
-    JUDGE(w, r, age >= config_of(w, r)->confirm_timeout,
+    JUDGE(w, r, age >= lasts,
           "gives the record of epoch " U64
           " back as if nobody stood for it, and has asked for it " SECONDS " ago",
           r->zombie_released.epoch, SECONDS_OF(age));
@@ -92,6 +98,7 @@ static uint64_t shown_attempt(const struct process *p, const struct muster_world
 HANDLER(on_reply, struct process, p)
 {
     uint64_t shown = (r->tag & 0xff) == MUSTER_ASK_POLL ? shown_attempt(p, w, r) : 0;
+    p->failed |= (r->tag & 0xff) == MUSTER_ASK_SCRIPT && r->status != MUSTER_STATUS_OK;
     if (shown == 0 || shown == p->attempt || p->runs_program) {
         p->idle = 0;
         return;
