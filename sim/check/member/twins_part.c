@@ -1,6 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: of two processes with one id one refuses to work. */
+#include "core/coordinator/subscription.h"
 #include "sim/check/check.h"
+
+struct state {
+    muster_time
+        deaf_until; /* a subscription that has died in silence may be unnoticed until then */
+};
+
+HANDLER(on_reset, void, own)
+{
+    struct state *s = muster_shared(w);
+    const muster_dur unnoticed = MUSTER_SUBSCRIPTION_QUIET_MAX + MUSTER_SUBSCRIPTION_CONFIRM_MAX;
+    if (r->reset.silent)
+        s->deaf_until = r->time + unnoticed;
+}
 
 /* Each sees the other's record advance twice, and its own record is back in its place after a poll.
  */
@@ -21,8 +35,9 @@ static void end(void *self, struct muster_world *w)
 {
     const struct muster_config *c = muster_check_config(w);
     uint32_t members = muster_world_members(w);
-    if (!muster_to_clustered(w, MUSTER_NOBODY) ||
-        muster_world_calm_since(w) + time_to_meet(c) > muster_world_now(w))
+    const struct state *s = muster_shared(w);
+    const muster_time calm = muster_time_max(muster_world_calm_since(w), s->deaf_until);
+    if (!muster_to_clustered(w, MUSTER_NOBODY) || calm + time_to_meet(c) > muster_world_now(w))
         return;
     for (uint32_t q = 1; q < members; q++)
         for (uint32_t p = 0; p < q; p++) {
@@ -41,6 +56,8 @@ static void end(void *self, struct muster_world *w)
         }
 }
 
+static const struct muster_on on[] = {{EVENT(RESET), on_reset}, {0}};
+
 const struct muster_property muster_check_twins_part = {
     .name = "twins_part",
     .rule = "of two processes with one id one refuses to work, once they can see each other",
@@ -48,8 +65,11 @@ const struct muster_property muster_check_twins_part = {
         "Two processes with one id write over each other's record, and count as one voter that "
         "says two things. Each watches its own key: a foreign incarnation that advances is a twin, "
         "and one of the two has to refuse (rule R9; which one, twin_refuses says). Judged at the "
-        "end, when both have been up, and faults over, for four heartbeats and polls. A violation "
+        "end, when both have been up, and faults over, for four heartbeats and polls; a connection "
+        "that dies in silence counts as a fault until it must have been noticed. A violation "
         "means that a member does not look whose record stands in its place.",
     .class = MUSTER_LIVENESS,
+    .shared = sizeof(struct state),
+    .on = on,
     .end = end,
 };
