@@ -271,7 +271,8 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
         series_draw_recovery(p, f, r);
         series_draw_rules(p, f, r);
     }
-    if (!plan_has_own_surroundings(f) || !series_draw_delicate(p, f, r))
+    if (!plan_has_own_surroundings(f) ||
+        !(series_draw_often(p, f, r) || series_draw_delicate(p, f, r)))
         settings_change_add(p, f, r);
     series_draw_founding(p, f, r);
     plan_repair(p);

@@ -180,23 +180,6 @@ static void draw_forgotten(struct muster_plan *p, const struct muster_plan_frame
     pause->then = crash->then + draw_length(r, MUSTER_MILLISECOND, p->pace / 2);
 }
 
-/* During a failover of Redis, a member stays with the old master, where it considers the leader
- * lost. It is about to write a promise to itself to a slow disk when the old master becomes a
- * replica. */
-static void draw_left(struct muster_plan *p, const struct muster_plan_frame *f,
-                      struct muster_random *r)
-{
-    const char *who = draw_member(f, r);
-    if (!has_room(p, MUSTER_FAULT_BIT(STORE_FAILOVER) | MUSTER_FAULT_BIT(DISK_SLOW), 2))
-        return;
-    muster_time at = draw_time(p, r);
-    muster_dur latency = muster_random_between(r, p->pace / 4, 2 * p->pace);
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, draw_stay(f, 6 * p->pace, 9 * p->pace, r),
-              "store: failover, replica: 1, stay: [%s]", who);
-    add_entry(p, MUSTER_FAULT_DISK_SLOW, at + p->pace, draw_stay(f, 8 * p->pace, 16 * p->pace, r),
-              "disk: slow, latency: %ums, on: %s", (unsigned)(latency / MUSTER_MILLISECOND), who);
-}
-
 /* A successor is named, leads, and gets an order to step down. Then Redis is restored to the moment
  * when the successor was named. */
 static void draw_named(struct muster_plan *p, const struct muster_plan_frame *f,
@@ -215,53 +198,6 @@ static void draw_named(struct muster_plan *p, const struct muster_plan_frame *f,
     add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
     add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, "store: restore")->event =
         MUSTER_EVENT_NOTE + MUSTER_NOTE_CAMPAIGN;
-}
-
-/* One member is paused just before it tries to become leader. Another member leads. Then all others
- * are paused, too, and Redis loses the epoch, so the same epoch is given out again. */
-static void draw_slept(struct muster_plan *p, const struct muster_plan_frame *f,
-                       struct muster_random *r)
-{
-    uint32_t who = (uint32_t)muster_random_below(r, f->members);
-    const uint64_t needed = MUSTER_FAULT_BIT(PAUSE) | MUSTER_FAULT_BIT(STORE_EVICT);
-    if (!is_everybody(f) || f->members != 3 || !has_room(p, needed, 4))
-        return;
-    muster_dur led = muster_random_between(r, p->pace, 4 * p->pace);
-    for (uint32_t i = 0; i < f->members; i++) {
-        muster_dur stay = i == who ? draw_stay(f, 8 * p->pace, 12 * p->pace, r)
-                                   : draw_stay(f, 12 * p->pace, 16 * p->pace, r);
-        struct muster_plan_entry *pause =
-            add_entry(p, MUSTER_FAULT_PAUSE, p->first, stay, "pause: %s", f->names[i]);
-        pause->event =
-            MUSTER_EVENT_NOTE + (i == who ? MUSTER_NOTE_CAMPAIGN : MUSTER_NOTE_LEADER_ELECTED);
-        pause->then = i == who ? MUSTER_MICROSECOND : led;
-    }
-    struct muster_plan_entry *evict =
-        add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, "store: evict, key: epoch");
-    evict->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
-    evict->then = led + p->pace;
-}
-
-/* A voter cannot read Redis while the leadership moves to another member and on to a third. Then
- * that leader crashes for good, while all the rest works. The voter still waits for the leader
- * before. */
-static void draw_unread(struct muster_plan *p, const struct muster_plan_frame *f,
-                        struct muster_random *r)
-{
-    const uint64_t needed =
-        MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(SWITCHOVER) | MUSTER_FAULT_BIT(CRASH);
-    uint32_t who = (uint32_t)muster_random_below(r, f->members);
-    muster_dur stay = muster_time_min(2 * p->pace, f->bounds.longest);
-    if (!is_everybody(f) || f->members < 3 || p->calm < p->first + stay || !has_room(p, needed, 4))
-        return;
-    muster_time at = p->calm - stay;
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[who]);
-    for (uint32_t i = 1; i <= 2; i++) {
-        at += muster_random_between(r, p->pace / 8, p->pace / 2);
-        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s",
-                  f->names[(who + i) % f->members]);
-    }
-    add_entry(p, MUSTER_FAULT_CRASH, p->calm, 0, "crash: %s", f->names[(who + 2) % f->members]);
 }
 
 /* A leader gets an order to step down. Redis crashes as it releases its record, and the connection
@@ -354,12 +290,27 @@ static void draw_orphaned(struct muster_plan *p, const struct muster_plan_frame 
 
 void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
 {
-    static void (*const series[])(struct muster_plan *, const struct muster_plan_frame *,
-                                  struct muster_random *) = {
-        draw_alone,     draw_words,    draw_twice,      draw_frozen,  draw_held,   draw_behind,
-        draw_forgotten, draw_left,     draw_named,      draw_slept,   draw_unread, draw_unreleased,
-        draw_unnoticed, draw_unsynced, draw_unrecorded, draw_orphaned};
+    static const struct {
+        series_function *add;
+    } series[] = {
+        {draw_alone},
+        {draw_words},
+        {draw_twice},
+        {draw_frozen},
+        {draw_held},
+        {draw_behind},
+        {draw_forgotten},
+        {series_left_behind},
+        {draw_named},
+        {series_late_candidate},
+        {series_missed_handovers},
+        {draw_unreleased},
+        {draw_unnoticed},
+        {draw_unsynced},
+        {draw_unrecorded},
+        {draw_orphaned},
+    };
     for (uint32_t i = 0; i < sizeof series / sizeof series[0]; i++)
         if (muster_random_below(r, 8) == 0)
-            series[i](p, f, r);
+            series[i].add(p, f, r);
 }

@@ -32,6 +32,10 @@ void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struc
  * dropped other faults, and the plan should get no more. */
 bool series_draw_delicate(struct muster_plan *p, const struct muster_plan_frame *f,
                           const struct muster_random *r);
+/* series_often.c: in half of the plans, put a series in place of the drawn faults, if the
+ * scenario's `often` calls for one. True if it has. */
+bool series_draw_often(struct muster_plan *p, const struct muster_plan_frame *f,
+                       const struct muster_random *r);
 /* series_recovery.c: sometimes put a series around actions, orders or work in place of faults. */
 void series_draw_recovery(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r);

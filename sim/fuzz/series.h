@@ -80,15 +80,19 @@ typedef void series_function(struct muster_plan *p, const struct muster_plan_fra
 
 /* series_clock.c */
 series_function series_clock_set_right;
+/* series_election.c */
+series_function series_left_behind, series_late_candidate, series_missed_handovers;
 /* series_ledger.c */
 series_function series_torn_ledger, series_lost_ledger;
 /* series_neighbour.c */
 series_function series_foreign_cluster;
 /* series_restart.c */
-series_function series_short_life, series_missed_crashes;
+series_function series_short_life, series_missed_crashes, series_second_leader;
+/* series_settings.c */
+series_function series_forgotten_leader, series_lost_leader;
 /* series_store.c */
 series_function series_failed_campaigns, series_late_release, series_late_heartbeats,
-    series_short_ttl, series_record_of_the_past;
+    series_short_ttl, series_record_of_the_past, series_short_of_memory;
 /* series_storm.c */
 series_function series_worse_storm;
 /* series_voter_init.c */

@@ -43,3 +43,11 @@ void series_missed_crashes(struct muster_plan *p, const struct muster_plan_frame
         add_entry(p, MUSTER_FAULT_CRASH, at + lives, stay, "crash: %s", other);
     }
 }
+
+/* A supervisor takes the leader for dead, and starts it again while it runs. */
+void series_second_leader(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r)
+{
+    if (is_everybody(f) && has_room(p, MUSTER_FAULT_BIT(TWIN), 1))
+        add_entry(p, MUSTER_FAULT_TWIN, draw_start(p, 0, r), 0, "twin: leader");
+}

@@ -75,6 +75,15 @@ void series_late_heartbeats(struct muster_plan *p, const struct muster_plan_fram
               draw_member(f, r));
 }
 
+/* An operator repeats the order: it is refused while the successor's last heartbeat is unread. */
+static void add_switchover(struct muster_plan *p, muster_time at, const char *successor)
+{
+    struct muster_plan_entry *order =
+        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", successor);
+    order->every = p->pace / 8;
+    order->count = 4;
+}
+
 /* A new leader gets no echoes, and steps down. The replies to its release and to its next campaign
  * are lost. A replica that gets no updates takes over and shows the old record once more. Before
  * the member releases that again, the former master is back, and the voters resume and promise. */
@@ -83,17 +92,17 @@ void series_record_of_the_past(struct muster_plan *p, const struct muster_plan_f
 {
     const uint64_t needed = AWAY | MUSTER_FAULT_BIT(SWITCHOVER) |
                             MUSTER_FAULT_BIT(STORE_LOSE_REPLY) | MUSTER_FAULT_BIT(STORE_FAILOVER);
-    const muster_dur stay =
-        p->deadline + STOP_TIME + draw_length(r, 2 * p->pace / 5, p->pace / 2); /* a poll */
+    const muster_dur stay = /* the voters resume shortly before the next poll */
+        p->deadline + STOP_TIME + draw_length(r, 11 * p->pace / 25, 12 * p->pace / 25);
     if (!is_everybody(f) || f->members != 3 || p->replicas < 2 || stay > f->bounds.longest ||
         !has_room(p, needed, 8))
         return;
     const uint32_t who = draw_index(f, r);
     const char *leader = f->names[who];
-    muster_time at = draw_start(p, 4 * p->pace + stay, r);
+    muster_time at = draw_start(p, 3 * p->pace + stay, r);
     add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace / 2, "store: failover, replica: 1");
-    at += 2 * p->pace;
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", leader);
+    at = muster_time_max(at + p->pace, usual_lease(p) + p->pace / 2); /* there is a leader */
+    add_switchover(p, at, leader);
     add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: followers")->event = NOTE(LEADER_ELECTED);
     at += p->pace;
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[store.1], [store.2]]");
@@ -139,4 +148,19 @@ void series_short_ttl(struct muster_plan *p, const struct muster_plan_frame *f,
     const muster_dur left = draw_length(r, p->pace, 7 * p->pace / 4);
     add_entry(p, MUSTER_FAULT_CLOCK_STORE, at, 0, "clock: store, step: +%ums",
               in_milliseconds(muster_time_max(muster_time_since(lease, left), p->pace)));
+}
+
+/* Redis is short of memory from the time when faults may begin, and keeps evicting the settings or
+ * the ledgers. So a member that is new to the cluster may never read any. */
+void series_short_of_memory(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    if (!has_room(p, MUSTER_FAULT_BIT(STORE_EVICT), 1))
+        return;
+    const char *key = muster_random_below(r, 2) == 0 ? "settings" : "ledger";
+    const muster_dur stay = draw_stay(f, 2 * usual_lease(p), 4 * usual_lease(p), r);
+    struct muster_plan_entry *evict =
+        add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, "store: evict, key: %s", key);
+    evict->every = draw_length(r, p->pace / 50, p->pace / 10);
+    evict->count = (uint32_t)(stay / evict->every);
 }
