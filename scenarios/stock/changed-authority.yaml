@@ -1,9 +1,9 @@
-# An operator changes who says who leads, from the voters to the store, by a rolling restart. As soon as members notice
-# that they differ, the leader stands still and Redis forgets it. In the end all have the same authority.
+# An operator changes the authority from the voters to the store, and restarts the followers first. About then the leader
+# stands still, and as soon as members notice that they differ, Redis forgets it. In the end all have the same authority.
 version: 1
 name: stock-changed-authority
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 44s
 tags: [stock]
 lenient: true
 cluster:
@@ -22,11 +22,12 @@ cluster:
   configs:
     store: {authority: store}
 timeline:
-  - {at: 12s, crash: n3}
-  - {at: 12s, restart: n3, config: store}
-  - {after: 12s, when: setting_differs, for: 5s, pause: leader}
-  - {after: 12s, when: setting_differs, then: 600ms, store: evict, key: leader}
-  - {at: 30s, crash: [n1, n2]}
-  - {at: 30s, restart: [n1, n2], config: store}
-fuzz: {surroundings: true, from: 11s, often: [crash, pause], length: 500ms..10s, count: 1..8}
+  - {at: 7s, name: leader, as: last}
+  - {at: 7s, crash: followers}
+  - {at: 7s..8s, restart: all, config: store}
+  - {at: 7s..9s, for: 5s, pause: leader}
+  - {after: 7s, when: setting_differs, then: 600ms, store: evict, key: leader}
+  - {at: 20s, crash: last}
+  - {at: 20s, restart: last, config: store}
+fuzz: {surroundings: true, from: 7s, often: [crash, pause], length: 500ms..10s, count: 1..8}
 eventually: [leader_returns, members_listed]

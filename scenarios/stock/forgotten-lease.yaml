@@ -3,7 +3,7 @@
 version: 1
 name: stock-forgotten-lease
 defends: what muster fuzz starts from holds without faults
-duration: 80s
+duration: 50s
 tags: [stock]
 lenient: true
 cluster:
@@ -35,9 +35,10 @@ fuzz:
   surroundings: true
   from: 20s
   until: 38s
-  faults: [crash, pause, partition, store_evict, store_slow, store_flushall, disk_slow]
+  faults: [crash, pause, partition, store_slow, disk_slow]
+  often: [store_evict, store_flushall]
   nodes: [n2, n3]
-  length: 1ms..4s
+  length: 1ms..12s
   count: 1..8
 eventually: [leader_returns, members_listed]
 assumptions: {durable_voters: true}  # it holds all the same

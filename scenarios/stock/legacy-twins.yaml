@@ -3,7 +3,7 @@
 version: 1
 name: stock-legacy-twins
 defends: what muster fuzz starts from holds without faults
-duration: 300s
+duration: 160s
 tags: [stock]
 lenient: true
 assumptions: {unique_ids: false}
@@ -16,10 +16,12 @@ cluster:
 timeline:
   - {at: 1s, stop: all}
   - {at: 3s, restart: [n2, n3], config: bridge, bootstrap: true}
-  - {at: 3s..40s, restart: n1}
+  - {at: 16s..22s, restart: n1}
 fuzz:
   surroundings: true
-  count: 1..4
-  length: 1s..60s
+  from: 84s
+  until: 95s
+  count: 1..3
+  length: 1s..30s
   faults: [twin, crash, stop, step_down]
   often: [twin]

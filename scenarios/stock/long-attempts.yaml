@@ -1,8 +1,9 @@
 # An attempt to lead may take long. What is known to be over has to be given up before its time is.
+# A voter misses handovers, and must not begin to wait for a leader that is dead by then.
 version: 1
 name: stock-long-attempts
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -18,5 +19,11 @@ cluster:
     heartbeat_every: 1200ms
     vote_ttl: 8s
     health_ttl: 16s
-fuzz: {surroundings: true, faults: [store_answer, store_forget_scripts, crash, reset, trigger], count: 1..12}
+fuzz:
+  surroundings: true
+  until: 18s
+  faults: [crash, reset, trigger]
+  often: [partition, switchover, store_answer, store_forget_scripts]
+  length: 1ms..10s
+  count: 1..8
 eventually: [leader_returns, campaign_repeated]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-lost-disk
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 42s
 tags: [stock]
 lenient: true
 cluster:
@@ -19,10 +19,10 @@ cluster:
     vote_ttl: 8s
     health_ttl: 16s
 timeline:
-  - {at: 12s, crash: n3, disk: lost}
-  - {at: 12500ms, restart: n3, bootstrap: true}
-  - {at: 14s, voter_init: n3, floor: 0}
-  - {at: 26s, voter_init: n3, floor: 1000}
-fuzz: {surroundings: true}
+  - {at: 8s, crash: n3, disk: lost}
+  - {at: 8500ms, restart: n3, bootstrap: true}
+  - {at: 9s, voter_init: n3, floor: 0}
+  - {at: 19s, voter_init: n3, floor: 1000}
+fuzz: {surroundings: true, until: 32s, often: [crash, pause]}
 eventually: [leader_returns, members_listed]
 assumptions: {durable_voters: false}

@@ -3,7 +3,7 @@
 version: 1
 name: stock-lowered-lease
 defends: what muster fuzz starts from holds without faults
-duration: 66s
+duration: 48s
 tags: [stock]
 lenient: true
 cluster:
@@ -22,15 +22,16 @@ cluster:
   configs:
     shorter: {release: this, lease_ttl: 4s}
 timeline:
-  - {at: 11s, switchover: n1, optional: true}
-  - {at: 14s, crash: [n2, n3]}
-  - {at: 14s, restart: [n2, n3], config: shorter}
-  - {at: 14s..15s, every: 1200ms, count: 3, clock: store, step: +3s}
+  - {at: 10s, switchover: n1, optional: true}
+  - {at: 11s, crash: [n2, n3]}
+  - {at: 11s, restart: [n2, n3], config: shorter}
+  - {at: 11s..12s, every: 700ms, count: 6, clock: store, step: +3s}
 fuzz:
   surroundings: true
-  from: 24s
-  faults: [crash, pause, partition, store_evict, store_slow]
-  often: [pause]
+  from: 19s
+  until: 34s
+  faults: [crash, partition, store_slow]
+  often: [pause, store_evict]
   length: 500ms..12s
   count: 1..8
 eventually: [leader_returns, members_listed, leadership_stable]

@@ -3,7 +3,7 @@
 version: 1
 name: stock-past-store
 defends: what muster fuzz starts from holds without faults
-duration: 75s
+duration: 42s
 tags: [stock]
 lenient: true
 cluster:
@@ -22,8 +22,10 @@ cluster:
 store: {replicas: 2, lag: 10ms}
 fuzz:
   surroundings: true
-  from: 10s
-  faults: [crash, pause, partition, switchover, store_failover, store_lose_reply, store_slow]
+  from: 6s
+  until: 26s
+  faults: [pause, partition, switchover]
+  often: [crash, store_failover, store_lose_reply, store_slow]
   length: 1ms..10s
   count: 1..8
 eventually: [leader_returns, members_listed]

@@ -3,7 +3,7 @@
 version: 1
 name: stock-raised-lease
 defends: what muster fuzz starts from holds without faults
-duration: 82s
+duration: 56s
 tags: [stock]
 lenient: true
 cluster:
@@ -12,7 +12,7 @@ cluster:
   config:
     release: 0.1.0
     lease_ttl: 4s
-    confirm_timeout: 24s
+    confirm_timeout: 16s
     renew_every: 800ms
     renew_deadline: 2600ms
     request_timeout: 250ms
@@ -27,9 +27,10 @@ timeline:
   - {at: 6s, restart: [n1, n2], config: longer}
 fuzz:
   surroundings: true
-  from: 14s
-  until: 38s
-  faults: [crash, stop, pause, restart, switchover, store_evict]
+  from: 12s
+  until: 26s
+  faults: [stop, restart, switchover]
+  often: [crash, partition, pause, store_evict]
   length: 1ms..12s
   count: 1..4
 eventually: [leader_returns, members_listed]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-replaced-voter
 defends: what muster fuzz starts from holds without faults
-duration: 100s
+duration: 58s
 tags: [stock]
 lenient: true
 cluster:
@@ -42,6 +42,6 @@ fuzz:
   until: 42s
   count: 2..8
   length: 1ms..6s
-  faults: [crash, partition, store_flushall, store_evict, pause]
-  often: [store_evict]
+  faults: [crash, partition, pause]
+  often: [store_evict, store_flushall]
 eventually: [leader_returns]

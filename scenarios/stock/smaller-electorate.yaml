@@ -2,7 +2,7 @@
 version: 1
 name: stock-smaller-electorate
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 42s
 tags: [stock]
 lenient: true
 cluster:
@@ -33,11 +33,12 @@ timeline:
   - {at: 12s, stop: n2}
   - {at: 13s, restart: n2, electorate: next}
   - {at: 16s, pause_recovery: true}
-  - {at: 36s, pause_recovery: false}
-  - {at: 38s, stop: n3}
-  - {at: 39s, restart: n3, electorate: next}
+  - {at: 26s, pause_recovery: false}
+  - {at: 28s, stop: n3}
+  - {at: 29s, restart: n3, electorate: next}
 fuzz:
   surroundings: true
-  length: 500ms..20s
+  from: 12s
+  length: 500ms..12s
   faults: [crash, stop, pause, partition, disk_full, disk_slow, store_slow, step_down, switchover]
 eventually: [leader_returns, intents_end]

@@ -1,9 +1,9 @@
-# A member is out of reach, and somebody starts it a second time. Each reads as often as it writes, so that one of the
-# two may read nothing but its own words.
+# A member stands still, and somebody starts it a second time. Each reads as often as it writes, so that one of the
+# two may read nothing but its own record.
 version: 1
 name: stock-twin
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 18s
 tags: [stock]
 lenient: true
 cluster:
@@ -19,8 +19,8 @@ cluster:
     vote_ttl: 8s
     health_ttl: 16s
 timeline:
-  - {at: 10s, for: 12s, partition: [[n3], [store]]}
-  - {at: 21s, twin: n3}
-fuzz: {surroundings: true}
+  - {at: 8s, for: 3s, pause: follower, as: away}
+  - {at: 8s..9300ms, twin: away}
+fuzz: {surroundings: true, from: 7s, until: 12s, length: 1ms..4s, count: 1..3}
 eventually: [twins_part]
 assumptions: {unique_ids: false}

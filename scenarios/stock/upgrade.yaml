@@ -2,7 +2,7 @@
 version: 1
 name: stock-upgrade
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 44s
 tags: [stock]
 lenient: true
 cluster:
@@ -23,8 +23,9 @@ cluster:
     longer: {release: this, lease_ttl: 8s, renew_deadline: 5s}
 fuzz:
   surroundings: true
-  faults: [crash, stop, pause, partition, store_evict, store_flushall, clock_store]
-  often: [restart, switchover]
+  until: 24s
+  faults: [crash, stop, partition, store_flushall]
+  often: [restart, switchover, pause, store_evict, clock_store]
   length: 1ms..10s
   count: 1..3
 eventually: [leader_returns, members_listed, leadership_stable]
