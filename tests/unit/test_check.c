@@ -350,6 +350,18 @@ TEST(targets_start_nothing_below_a_seal)
           "with epoch 3");
 }
 
+TEST(targets_keep_a_seal)
+{
+    open_world(&muster_check_no_stale_effect);
+    SEE(S(1), 0, MUSTER_EVENT_TARGET_SEALED, 5, 3, 0, 0);
+    SEE(S(2), 1, MUSTER_EVENT_TARGET_SEALED, 6, 4, 3, 0);
+    SEE(S(2), 1, MUSTER_EVENT_TARGET_SEALED, 7, 4, 0, 1); /* another target */
+    holds();
+    SEE(S(3), 2, MUSTER_EVENT_TARGET_SEALED, 8, 5, 3, 0);
+    fires("target 0 knows of epoch 3 when n3 seals it, though it had started or been sealed with "
+          "epoch 4");
+}
+
 TEST(an_attempt_starts_once)
 {
     open_world(&muster_check_effect_once);

@@ -15,6 +15,11 @@ HANDLER(on_sealed, struct state, s)
     if (epoch == 0 || target >= TARGETS)
         return;
     muster_judged(w);
+    if (r->target_sealed.highest < s->highest[target])
+        muster_violated(w,
+                        "target " U64 " knows of epoch " U64 " when %s seals it, though it had "
+                        "started or been sealed with epoch " U64,
+                        target, r->target_sealed.highest, name_of(w, r), s->highest[target]);
     if (epoch > s->highest[target])
         s->highest[target] = epoch;
 }
@@ -46,7 +51,8 @@ const struct muster_property muster_check_no_stale_effect = {
     .explain =
         "A message of a leader that has been replaced can arrive at any time. Fencing is the "
         "target's part: it keeps the highest epoch that it has seen, atomically with the action, "
-        "and refuses lower ones (Kleppmann 2016; Chubby's sequencers, Burrows 2006; rule R14). A "
+        "and refuses lower ones (Kleppmann 2016; Chubby's sequencers, Burrows 2006; rule R14). "
+        "Judged at each start, and at each seal by the epoch that the target still knows. A "
         "violation means that a target does not compare epochs or forgets them, or that epochs do "
         "not rise. A scenario whose target does not fence says so: `assumptions: {fencing_targets: "
         "false}`.",
