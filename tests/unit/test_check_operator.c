@@ -84,6 +84,27 @@ TEST(switchover_waits_for_what_runs)
     says_nothing();
 }
 
+TEST(switchover_waits_for_nothing_else)
+{
+    enum { NO_EXCUSE, ACTION_RUNS, HAS_PROGRAM, REFUSED, EXCUSES };
+    for (int excuse = NO_EXCUSE; excuse < EXCUSES; excuse++) {
+        open_asked();
+        world.config.duty.has_program = excuse == HAS_PROGRAM;
+        SEE(S(11), 0, excuse == ACTION_RUNS ? NOTE(ACTION_STARTED) : NOTE(ACTION_PREPARED), 5, 3);
+        SEE(S(12), 0, NOTE(HANDOVER), 3, 7, SWITCHOVER);
+        SEE(S(13), 0, NOTE(LEASE_EXTENDED), 3, 7, S(27));
+        assert_int_equal(world.violated, 0);
+        if (excuse == REFUSED)
+            SEE(S(14), 0, NOTE(HANDOVER_REFUSED), MUSTER_REFUSAL_NOT_LIVE);
+        SEE(S(16), 0, NOTE(LEASE_EXTENDED), 3, 7, S(30));
+        if (excuse == NO_EXCUSE)
+            fires(
+                "n1 goes on renewing its lease after a switchover, though no cluster action runs");
+        else
+            assert_int_equal(world.violated, 0);
+    }
+}
+
 TEST(successor_has_its_turn)
 {
     for (int excuse = 0; excuse < 7; excuse++) {

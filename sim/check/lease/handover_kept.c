@@ -7,6 +7,8 @@ struct process {
     muster_time stands_back;          /* own clock: no campaign before; 0: it may at any time */
     struct muster_check_intents runs; /* cluster actions at their targets */
     uint16_t successor;               /* named in its last switchover */
+    bool yields;                      /* it has accepted a switchover, and still leads */
+    bool was_idle;                    /* nothing ran at its last renewal since then */
     bool paused;
     bool disturbed; /* it was paused or slow since the last election */
     muster_dur slow_by;
@@ -45,6 +47,8 @@ static void end_handover(const struct muster_world *w)
 
 HANDLER(on_handover, struct process, p)
 {
+    p->yields = r->handover.planned;
+    p->was_idle = false;
     if (!r->handover.planned) {
         p->stands_back = muster_time_add(clock_of(w, r), config_of(w, r)->lease_ttl);
         return;
@@ -69,10 +73,33 @@ HANDLER(on_handed_out, struct process, p)
 
 HANDLER_DOES(on_came_back, struct process, p, muster_check_replace(&p->runs, r->tag, 0))
 
+/* A refusal of a further switchover is taken for the end of this one. */
+HANDLER_DOES(on_refused, struct process, p, p->yields = false)
+
+static bool has_started_action(const struct muster_observed *o)
+{
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        if (o->open[i].intent != 0 && o->open[i].started && o->open[i].epoch != 0)
+            return true;
+    return false;
+}
+
+/* Renewals are counted instead of time, so a leader that is slow or paused needs no excuse. */
+HANDLER(on_extended, struct process, p)
+{
+    if (!p->yields || config_of(w, r)->duty.has_program)
+        return;
+    const bool is_idle = !has_started_action(muster_world_observed(w, r->process));
+    JUDGE(w, r, !is_idle || !p->was_idle,
+          "goes on renewing its lease after a switchover, though no cluster action runs");
+    p->was_idle = is_idle;
+}
+
 HANDLER(on_lost, struct process, p)
 {
     struct state *s = muster_shared(w);
     uint64_t runs = muster_check_any(&p->runs);
+    p->yields = false;
     end_handover(w);
     if ((r->leader_lost.reason != MUSTER_LOST_SWITCHOVER &&
          r->leader_lost.reason != MUSTER_LOST_STUCK &&
@@ -198,6 +225,8 @@ static const struct muster_on on[] = {
     {EFFECT(ACTION), on_handed_out},
     {INPUT(ACTION), on_came_back},
     {NOTE(HANDOVER), on_handover},
+    {NOTE(HANDOVER_REFUSED), on_refused},
+    {NOTE(LEASE_EXTENDED), on_extended},
     {NOTE(STUCK), on_stuck},
     {NOTE(LEADER_LOST), on_lost},
     {NOTE(RELEASED), on_released},
@@ -219,8 +248,8 @@ static const struct muster_on on[] = {
 const struct muster_property muster_check_handover_kept = {
     .name = "handover_kept",
     .rule = "a leader that steps down on an operator's word does not campaign for a lease_ttl, a "
-            "planned switchover waits for what runs, and nobody campaigns before the successor "
-            "could",
+            "planned switchover waits for what runs and no longer, and nobody campaigns before the "
+            "successor could",
     .explain =
         "An operator ends a leadership to work on that machine, or to have another one lead (rule "
         "R12). That fails if the former leader campaigns again at once, or a third member is "
@@ -228,8 +257,9 @@ const struct muster_property muster_check_handover_kept = {
         "better than a crash. Judged by what was handed out and not yet answered, by the former "
         "leader's clock, and by the record that names the successor, which holds the others back "
         "for a confirm_timeout. Not judged where the store was disturbed meanwhile, or a member "
-        "stood still. A violation means that an operator's word was forgotten, or that members do "
-        "not let the successor pass.",
+        "stood still. A leader without a program must not renew twice while its switchover has no "
+        "action to wait for. A violation means that an operator's word was forgotten, or that "
+        "members do not let the successor pass.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,
