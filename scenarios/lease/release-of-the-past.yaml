@@ -6,7 +6,7 @@ name: release-of-the-past
 defends: R5, a leader does not release its own record
 seeds: 1..50
 duration: 60s
-cluster: {nodes: 3, start: 0s..1s, config: {poll_every: 3s, heartbeat_every: 1s}}
+cluster: {nodes: 3, start: 0s..1s, config: {poll_every: 3s, heartbeat_every: 1100ms}}
 store: {replicas: 2}
 timeline:
   - {at: 1s, store: failover, replica: 1, for: 1s}

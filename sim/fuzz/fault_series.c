@@ -94,27 +94,6 @@ static void draw_twice(struct muster_plan *p, const struct muster_plan_frame *f,
     dark->then = draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
 }
 
-/* A member that is cut off from Redis gets orders to act around the time when it must stop acting,
- * and its own timer is late. */
-static void draw_frozen(struct muster_plan *p, const struct muster_plan_frame *f,
-                        struct muster_random *r)
-{
-    const char *who = draw_member(f, r);
-    const uint64_t needed =
-        MUSTER_FAULT_BIT(SLOW) | MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(TRIGGER);
-    if (!strstr(p->head, "store_lost: freeze") || !has_room(p, needed, 5))
-        return;
-    muster_time at = draw_time(p, r);
-    muster_dur stay = muster_time_min(8 * p->pace, f->bounds.longest);
-    uint32_t by = (uint32_t)(draw_length(r, p->pace / 8, p->pace) / MUSTER_MILLISECOND);
-    add_entry(p, MUSTER_FAULT_SLOW, at, stay, "slow: %s, by: %ums", who, (unsigned)by);
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", who);
-    for (uint32_t i = 0; i < 3;
-         i++) /* a member considers Redis lost after three to four renewals */
-        add_entry(p, MUSTER_FAULT_TRIGGER, at + muster_random_between(r, 2 * p->pace, 5 * p->pace),
-                  0, "trigger: cache_purge, on: %s", who);
-}
-
 /* Redis delays an attempt to become leader, until the member has given it up and tries again. Then
  * Redis is fast, and the first attempt arrives. */
 static void draw_held(struct muster_plan *p, const struct muster_plan_frame *f,
@@ -296,7 +275,7 @@ void series_draw(struct muster_plan *p, const struct muster_plan_frame *f, struc
         {draw_alone},
         {draw_words},
         {draw_twice},
-        {draw_frozen},
+        {series_late_timer},
         {draw_held},
         {draw_behind},
         {draw_forgotten},

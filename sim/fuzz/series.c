@@ -24,23 +24,10 @@ static const struct {
 static uint32_t draw_series(uint64_t among, struct muster_random *r)
 {
     uint32_t chosen = 0, sum = 0;
-    for (uint32_t i = 0; i < DELICATE; i++) {
-        if ((among >> i & 1) == 0)
-            continue;
-        sum += delicate[i].weight;
-        if (muster_random_below(r, sum) < delicate[i].weight)
+    for (uint32_t i = 0; i < DELICATE; i++)
+        if ((among >> i & 1) != 0 && draw_replaces(&sum, delicate[i].weight, r))
             chosen = i;
-    }
     return chosen;
-}
-
-/* Remove the entries from `from` up to `to`. */
-static void remove_entries(struct muster_plan *p, uint32_t from, uint32_t to)
-{
-    if (from >= to)
-        return;
-    memmove(&p->entry[from], &p->entry[to], (p->count - to) * sizeof p->entry[0]);
-    p->count -= to - from;
 }
 
 /* The draws come from a generator of their own, so that the others do not depend on them. */

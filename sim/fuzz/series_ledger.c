@@ -2,8 +2,6 @@
 /* Series of faults in which a version of the ledger is lost on its way to the voters. */
 #include "sim/fuzz/series.h"
 
-#define FIRST_LEADER 6 /* renewals, after which a new cluster mostly has a leader */
-
 /* All members lose their power while the first leader writes the ledger for its first action, and
  * Redis loses its copy. That member is made the leader again, and gets another order. */
 void series_torn_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
@@ -44,7 +42,7 @@ void series_lost_ledger(struct muster_plan *p, const struct muster_plan_frame *f
         return;
     const uint32_t first = draw_index(f, r);
     const char *leader = f->names[first], *oldest = f->names[(first + 1) % 3];
-    muster_time at = muster_time_max(draw_start(p, 6 * p->pace, r), FIRST_LEADER * p->pace);
+    muster_time at = draw_led_start(p, 6 * p->pace, r);
     add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", leader);
     at += 2 * p->pace;
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, 9 * p->pace / 4, 5 * p->pace / 2, r),

@@ -7,18 +7,10 @@
 #define SHARES_OFTEN 10 /* … or so many, if the scenario's `often` names all its faults */
 #define OTHERS_MAX   2  /* drawn entries that stay beside a series */
 #define SERIES_MAX   4  /* entries of the longest series */
-#define FIRST_LEADER 7  /* renewals, after which a new cluster has a leader */
 
 #define FAULT(id) MUSTER_FAULT_BIT(id)
 
 /* ---- parts ---- */
-
-/* Draw a time at which a member usually leads, for a series of so many renewals. */
-static muster_time draw_led_time(const struct muster_plan *p, uint32_t renewals,
-                                 struct muster_random *r)
-{
-    return muster_time_max(draw_start(p, renewals * p->pace, r), FIRST_LEADER * p->pace);
-}
 
 static const char *draw_type(const struct muster_plan *p, struct muster_random *r)
 {
@@ -45,7 +37,7 @@ static void add_sickness(struct muster_plan *p, const char *who, muster_time at,
 static void draw_outbreak(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r)
 {
-    const muster_time at = draw_led_time(p, 16, r);
+    const muster_time at = draw_led_start(p, 16 * p->pace, r);
     const muster_dur stay = draw_stay(f, 6 * p->pace, 16 * p->pace, r);
     add_sickness(p, draw_member(f, r), at, stay);
     add_report(p, draw_type(p, r), "0.75", at + draw_length(r, stay / 2, stay));
@@ -56,8 +48,9 @@ static void draw_acknowledged(struct muster_plan *p, const struct muster_plan_fr
                               struct muster_random *r)
 {
     (void)f;
-    const muster_time one = draw_led_time(p, 2, r);
-    const muster_time at = muster_time_max(one, draw_led_time(p, 2, r)); /* operators come late */
+    const muster_time one = draw_led_start(p, 2 * p->pace, r);
+    const muster_time at =
+        muster_time_max(one, draw_led_start(p, 2 * p->pace, r)); /* operators come late */
     add_entry(p, MUSTER_FAULT_ACKNOWLEDGE, at, 0, "acknowledge: leader");
     add_entry(p, MUSTER_FAULT_SWITCHOVER, at + draw_length(r, p->pace / 8, 2 * p->pace), 0,
               "switchover: follower");
@@ -69,7 +62,7 @@ static void draw_last_heartbeats(struct muster_plan *p, const struct muster_plan
                                  struct muster_random *r)
 {
     const uint32_t dead = draw_index(f, r);
-    const muster_time at = draw_led_time(p, 28, r);
+    const muster_time at = draw_led_start(p, 28 * p->pace, r);
     const muster_dur stay = draw_stay(f, 10 * p->pace, 16 * p->pace, r);
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[dead]);
     add_entry(p, MUSTER_FAULT_CRASH, at + draw_length(r, p->pace, 3 * p->pace), 0, "crash: %s",
@@ -85,7 +78,7 @@ static void draw_power_cut(struct muster_plan *p, const struct muster_plan_frame
                            struct muster_random *r)
 {
     const char *type = draw_type(p, r);
-    const muster_time at = draw_led_time(p, 32, r);
+    const muster_time at = draw_led_start(p, 32 * p->pace, r);
     const muster_time cut = at + draw_length(r, 12 * p->pace, 24 * p->pace);
     add_report(p, type, "0.75", at);
     add_entry(p, MUSTER_FAULT_CRASH, cut, draw_stay(f, p->pace / 8, 2 * p->pace, r), "crash: all");
@@ -100,7 +93,7 @@ static void draw_worsening(struct muster_plan *p, const struct muster_plan_frame
 {
     (void)f;
     const char *type = draw_type(p, r);
-    const muster_time at = draw_led_time(p, 4, r);
+    const muster_time at = draw_led_start(p, 4 * p->pace, r);
     struct muster_plan_entry *worse = add_report(p, type, "1", at);
     worse->event = NOTE(ACTION_STARTED);
     worse->then = draw_length(r, MUSTER_MILLISECOND, p->pace);
@@ -111,7 +104,7 @@ static void draw_worsening(struct muster_plan *p, const struct muster_plan_frame
 static void draw_shutdown(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r)
 {
-    const muster_time at = draw_led_time(p, 12, r);
+    const muster_time at = draw_led_start(p, 12 * p->pace, r);
     struct muster_plan_entry *stop =
         add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, 2 * p->pace, 8 * p->pace, r),
                   "stop: leader");
@@ -125,7 +118,7 @@ static void draw_shutdown(struct muster_plan *p, const struct muster_plan_frame 
 static void draw_torn_order(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r)
 {
-    const muster_time at = draw_led_time(p, 4, r);
+    const muster_time at = draw_led_start(p, 4 * p->pace, r);
     const muster_dur writing = draw_length(r, 10 * MUSTER_MICROSECOND, 200 * MUSTER_MICROSECOND);
     add_entry(p, MUSTER_FAULT_PHASE, at, 0, "phase: %s",
               p->phase[muster_random_below(r, p->phases)]);
@@ -139,7 +132,7 @@ static void draw_torn_order(struct muster_plan *p, const struct muster_plan_fram
 static void draw_given_up(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r)
 {
-    const muster_time at = draw_led_time(p, 20, r);
+    const muster_time at = draw_led_start(p, 20 * p->pace, r);
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, p->deadline, 2 * usual_lease(p), r),
               "partition: [[all], [store]]");
     add_entry(p, MUSTER_FAULT_TRIGGER, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,

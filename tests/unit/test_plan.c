@@ -269,6 +269,35 @@ TEST(what_surrounds_a_scenario_is_drawn_where_it_says_so)
     muster_scenario_free(s);
 }
 
+/* Count the plans in which a switchover waits for the preparation of an action. */
+static uint32_t count_hurried_switchovers(const char *often)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    char source[256];
+    uint32_t count = 0;
+    snprintf(source, sizeof source,
+             "version: 1\nname: asks\nduration: 90s\ncluster: {nodes: 3}\n"
+             "fuzz: {surroundings: true, often: [%s]}\n",
+             often);
+    struct muster_scenario *s = load(source);
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&plan, &f, seed);
+        muster_plan_write(&plan, text);
+        count += strstr(text, "when: action_prepared, switchover: follower}") != NULL;
+    }
+    muster_scenario_free(s);
+    return count;
+}
+
+TEST(scenario_gets_a_series_if_it_names_all_its_kinds_as_often)
+{
+    assert_in_range(count_hurried_switchovers("switchover, trigger"), DRAWS / 4, DRAWS / 2);
+    assert_int_equal(count_hurried_switchovers("switchover"), 0);
+}
+
 TEST(no_fault_begins_before_the_scenario_allows_it)
 {
     struct muster_plan_frame f;
