@@ -1,9 +1,9 @@
 # A fault that lasts, and leaders that act at once: they do not wait until the voters hold what is begun, so only the lease
-# stands between an action and what was believed before a pause.
+# stands between an action and what was believed before a pause. Members that have lost Redis freeze.
 version: 1
 name: stock-at-once
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -11,6 +11,7 @@ cluster:
   nodes: ${NODES:3}
   config:
     hold_history: false
+    store_lost: freeze
     lease_ttl: 6s
     renew_every: 1200ms
     renew_deadline: 4s
@@ -27,5 +28,8 @@ health:
   n3: [{at: 4s, failed_components: 2}]
 targets:
   modes: {runs: safe_mode, takes: 200ms}
-fuzz: {surroundings: true, length: 100ms..10s, often: [pause]}
+fuzz:
+  surroundings: true
+  length: 100ms..10s
+  often: [pause, slow, trigger]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

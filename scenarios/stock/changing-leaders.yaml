@@ -3,7 +3,7 @@
 version: 1
 name: stock-changing-leaders
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -43,10 +43,11 @@ targets:
   things: {runs: default, takes: 100ms}
   safety: {runs: enter_safe_mode, takes: 2s}
 timeline:
-  - {at: 8s..12s, every: 4s, count: 9, switchover: follower}
+  - {at: 8s..11s, every: 4s, count: 4, switchover: follower}
 fuzz:
   surroundings: true
   count: 1..4
   length: 100ms..20s
   faults: [switchover, dry_run, phase, anomaly, crash, pause, partition]
+  often: [phase, partition]
 eventually: [leader_returns, members_listed, intents_end, faults_answered]

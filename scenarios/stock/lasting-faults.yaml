@@ -3,7 +3,7 @@
 version: 1
 name: stock-lasting-faults
 defends: what muster fuzz starts from holds without faults
-duration: 70s
+duration: 50s
 tags: [stock]
 lenient: true
 cluster:
@@ -30,7 +30,7 @@ targets:
 fuzz:
   surroundings: true
   count: 1..2
-  length: 25s..50s
-  faults: [partition, disk_read_only, disk_error, disk_full, target]
-  often: [partition]
+  length: 20s..35s
+  faults: [partition, disk_read_only, disk_error, disk_full, target, switchover]
+  often: [partition, disk_read_only, switchover]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-long-actions
 defends: what muster fuzz starts from holds without faults
-duration: 80s
+duration: 52s
 tags: [stock]
 lenient: true
 cluster:
@@ -24,5 +24,5 @@ fuzz:
   count: 1..4
   length: 5s..25s
   faults: [crash, stop, pause, partition, link, reset_silent, store_crash, target, step_down, switchover]
-  often: [partition]
+  often: [partition, switchover]
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-operator
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -27,15 +27,16 @@ targets:
   modes: {runs: safe_mode, takes: 100ms}
 timeline:
   - {at: 6s, pause_recovery: true}
-  - {at: 18s, pause_recovery: false}
-  - {at: 19s, pause_recovery: true}
-  - {at: 31s, pause_recovery: false}
-  - {at: 32s, switchover: followers}
-  - {at: 34s, pause_recovery: true}
-  - {at: 46s, pause_recovery: false}
+  - {at: 10s, pause_recovery: false}
+  - {at: 11s, pause_recovery: true}
+  - {at: 15s, pause_recovery: false}
+  - {at: 16s, switchover: followers}
+  - {at: 18s, pause_recovery: true}
+  - {at: 22s, pause_recovery: false}
 fuzz:
   surroundings: true
   length: 500ms..20s
   count: 1..12
-  faults: [crash, crash_torn, stop, pause, slow, partition, link, reset, store_flushall, store_crash, store_slow, store_evict, disk_full, disk_error, disk_slow, step_down, switchover, pause_recovery]
+  faults: [crash, crash_torn, stop, pause, slow, partition, link, reset, store_flushall, store_crash, store_slow, store_evict, disk_full, disk_error, disk_slow, step_down, switchover, pause_recovery, trigger]
+  often: [switchover, pause_recovery, trigger]
 eventually: [leader_returns, intents_end, faults_answered]

@@ -4,7 +4,7 @@
 version: 1
 name: stock-orders
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -51,14 +51,14 @@ targets:
   modes: {runs: default, takes: 200ms}
   safety: {runs: enter_safe_mode, takes: 3s}
 timeline:
-  - {at: 8s..40s, phase: ECLIPSE}
-  - {at: 20s, stop: n2}
-  - {at: 21s, restart: n2, config: older}
+  - {at: 6s..22s, phase: ECLIPSE}
+  - {at: 16s, stop: n2}
+  - {at: 17s, restart: n2, config: older}
 fuzz:
   surroundings: true
   length: 100ms..20s
   count: 1..12
-  often: [phase, dry_run, anomaly]
+  often: [phase, dry_run, anomaly, switchover]
   faults: [crash, crash_torn, stop, pause, partition, link, disk_error, disk_slow, store_flushall, step_down, switchover,
            anomaly, phase, dry_run]
 eventually: [leader_returns, members_listed, intents_end, faults_answered]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-program
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 32s
 tags: [stock]
 lenient: true
 cluster:

@@ -1,9 +1,9 @@
 # A fault that lasts, and leaders that cannot answer it: their disks take no writes, or they do not reach a target.
-# Only n1 reaches the radio, and its disk is read-only most of the time.
+# Only n1 reaches the radio, and its disk is read-only for part of the time.
 version: 1
 name: stock-stuck-leader
 defends: what muster fuzz starts from holds without faults
-duration: 90s
+duration: 44s
 tags: [stock]
 lenient: true
 cluster:
@@ -23,12 +23,12 @@ targets:
   modes: {runs: safe_mode, takes: 200ms}
   radio: {runs: restart_radio}
 timeline:
-  - {at: 1s, for: 70s, partition: [[n2, n3], [radio]]}
-  - {at: 22s, for: 49s, disk: read_only, of: n1}
+  - {at: 1s, for: 30s, partition: [[n2, n3], [radio]]}
+  - {at: 17s, for: 14s, disk: read_only, of: n1}
 fuzz:
   surroundings: true
   length: 4s..30s
-  faults: [disk_read_only, partition, crash, stop, step_down]
-  often: [stop]
+  faults: [disk_read_only, partition, crash, stop, step_down, switchover]
+  often: [partition, switchover]
   config: {authority: [voters, store]}
 eventually: [leader_returns, members_listed, intents_end]

@@ -2,7 +2,7 @@
 version: 1
 name: stock-trusted-operator
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -27,11 +27,12 @@ targets:
   modes: {runs: safe_mode, takes: 100ms}
 timeline:
   - {at: 8s, pause_recovery: true}
-  - {at: 18s, pause_recovery: false}
-  - {at: 32s, pause_recovery: true}
-  - {at: 46s, pause_recovery: false}
+  - {at: 12s, pause_recovery: false}
+  - {at: 19s, pause_recovery: true}
+  - {at: 23s, pause_recovery: false}
 fuzz:
   surroundings: true
   length: 500ms..20s
-  faults: [crash, stop, pause, partition, disk_full, disk_slow, store_slow, step_down, switchover]
+  faults: [crash, stop, pause, partition, disk_full, disk_slow, disk_read_only, store_slow, step_down, switchover, trigger]
+  often: [disk_read_only, stop, switchover, trigger]
 eventually: [leader_returns, intents_end, faults_answered]

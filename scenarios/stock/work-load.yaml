@@ -1,8 +1,9 @@
-# Work items that take a while, and then so many quick ones that no member remembers all that it has run.
+# One member alone is healthy for a while, and runs more items than it remembers. Faults hit the other two. Then all
+# submit items that take longer.
 version: 1
 name: stock-work-load
 defends: what muster fuzz starts from holds without faults
-duration: 52s
+duration: 36s
 tags: [stock]
 lenient: true
 cluster:
@@ -19,15 +20,20 @@ cluster:
     health_ttl: 6400ms
     work_items: 64
     work_timeout: 1s
+health:
+  n1: [{at: 7s, system: FAILED, circuit_breaker: HALF_OPEN}, {at: 15s, healthy: true}]
+  n2: [{at: 7s, system: FAILED, circuit_breaker: HALF_OPEN}, {at: 15s, healthy: true}]
 targets:
   things: {runs: default, takes: 20ms}
   slow: {runs: circuit_restart, takes: 400ms}
 timeline:
-  - {at: 5s, work: {id: steady, action: circuit_restart}, on: all, every: 200ms, count: 50}
-  - {at: 15s, work: {id: burst, action: cache_purge}, on: all, every: 40ms, count: 160}
+  - {at: 9s, work: {id: burst, action: cache_purge}, on: n3, every: 35ms, count: 140}
+  - {at: 15s, work: {id: steady, action: circuit_restart}, on: all, every: 200ms, count: 4}
 fuzz:
   surroundings: true
-  length: 8s..25s
+  length: 4s..12s
   count: 1..8
-  faults: [crash, stop, pause, partition, store_flushall]
+  nodes: [n1, n2]
+  faults: [crash, stop, pause, partition, store_flushall, switchover]
+  often: [pause, store_flushall]
 eventually: [leader_returns, work_ends]

@@ -1,8 +1,8 @@
-# Members that take work items all the time, some of them idempotent; one has failed for a while.
+# Members that take work items all the time, some of them idempotent; one has failed at first.
 version: 1
 name: stock-work
 defends: what muster fuzz starts from holds without faults
-duration: 60s
+duration: 39s
 tags: [stock]
 lenient: true
 cluster:
@@ -15,21 +15,21 @@ cluster:
     request_timeout: 250ms
     poll_every: 400ms
     heartbeat_every: 800ms
-    vote_ttl: 7200ms
+    vote_ttl: 3200ms
     health_ttl: 9600ms
     work_items: 16
-    work_timeout: 2s
+    work_timeout: 1s
 store: {persistence: everysec}
 health:
-  n1: [{at: 15s, system: FAILED, circuit_breaker: HALF_OPEN}, {at: 35s, healthy: true}]
+  n1: [{at: 3s, system: FAILED, circuit_breaker: HALF_OPEN}, {at: 8s, healthy: true}]
 targets:
   things: {runs: default, takes: 500ms}
 timeline:
-  - {at: 3s, work: {id: once, action: cache_purge}, on: all, every: 1500ms, count: 20}
-  - {at: 3s, work: {id: often, action: cache_purge, idempotent: true}, on: all, every: 2s, count: 15}
+  - {at: 3s, work: {id: once, action: cache_purge}, on: all, every: 1500ms, count: 6}
+  - {at: 3s, work: {id: often, action: cache_purge, idempotent: true}, on: all, every: 2s, count: 4}
 fuzz:
   surroundings: true
   length: 100ms..20s
-  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, store_crash, store_restore, store_dump, store_lose_reply, disk_full, disk_error, work]
-  often: [partition]
+  faults: [crash, crash_torn, stop, pause, partition, link, store_flushall, store_crash, store_restore, store_dump, store_lose_reply, disk_full, disk_error, switchover, work]
+  often: [work, partition, store_restore, disk_error]
 eventually: [leader_returns, members_listed, leadership_stable, work_ends]
