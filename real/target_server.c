@@ -228,6 +228,8 @@ void targets_on_result(struct targets *t, const struct muster_record *r)
     else if (is_done && (!muster_seal_is_probe(a->intent) || a->epoch > before))
         tell(t, a, MUSTER_EVENT_TARGET_SEALED, a->epoch, before, a->target);
     t->highest[a->target] = muster_time_max(before, r->in_action.epoch);
+    if (is_done) /* a command need not print the epoch that it has accepted */
+        t->highest[a->target] = muster_time_max(t->highest[a->target], a->epoch);
 }
 
 /* The path of the run's folder may be too long for a socket; that of its descriptor is not. */
