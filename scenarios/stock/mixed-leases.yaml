@@ -11,7 +11,7 @@ cluster:
   nodes: ${NODES:3}
   config: {lease_ttl: 3s, heartbeat_every: 1s, work_items: 8, work_timeout: 2s, work_remembered: 20s}
   configs:
-    longer: {lease_ttl: 18s, heartbeat_every: 2500ms, poll_every: 1500ms}
+    longer: {lease_ttl: 18s, heartbeat_every: 2500ms}
 targets:
   things: {runs: default, takes: 200ms}
 timeline:
