@@ -78,19 +78,24 @@ uint32_t muster_fnv1a(struct muster_bytes data)
     return sum;
 }
 
+#define PRIME UINT64_C(0x9e3779b97f4a7c15)
+
+static uint64_t mix(uint64_t sum, uint64_t word)
+{
+    sum = (sum ^ word) * PRIME;
+    return sum ^ sum >> 32;
+}
+
 uint64_t muster_fingerprint(struct muster_bytes text)
 {
-    const uint64_t prime = UINT64_C(0x9e3779b97f4a7c15);
-    uint64_t sum = text.size * prime, word;
-    for (size_t i = 0; i < text.size; i += sizeof word) {
-        size_t left = text.size - i;
-        word = 0;
-        if (left >= sizeof word)
-            memcpy(&word, text.at + i, sizeof word); /* of one size: no call */
-        else
-            memcpy(&word, text.at + i, left);
-        sum = (sum ^ word) * prime;
-        sum ^= sum >> 32;
+    uint64_t sum = text.size * PRIME, word, last = 0;
+    const size_t rest = text.size % sizeof word, whole = text.size - rest;
+    for (size_t i = 0; i < whole; i += sizeof word) {
+        memcpy(&word, text.at + i, sizeof word);
+        sum = mix(sum, word);
     }
-    return sum | 1;
+    if (rest == 0)
+        return sum | 1;
+    memcpy(&last, text.at + whole, rest);
+    return mix(sum, last) | 1;
 }

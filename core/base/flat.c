@@ -78,7 +78,7 @@ struct muster_bytes muster_flat_first(struct muster_bytes array)
     return error ? (struct muster_bytes){array.at, 0} : v.bytes;
 }
 
-int muster_flat_skip(struct muster_flat_reader *r)
+static int skip_nested(struct muster_flat_reader *r)
 {
     struct muster_flat_reader at = *r;
     uint64_t left[NESTING_MAX];
@@ -103,4 +103,11 @@ int muster_flat_skip(struct muster_flat_reader *r)
             depth--;
         }
     }
+}
+
+int muster_flat_skip(struct muster_flat_reader *r)
+{
+    struct muster_flat_value v;
+    const bool is_array = r->left.size > 0 && r->left.at[0] == MUSTER_FLAT_ARRAY;
+    return is_array ? skip_nested(r) : muster_flat_next(r, &v);
 }

@@ -5,6 +5,7 @@ core_sources += files(
   'config.c',
   'config_fields.c',
   'crc32c.c',
+  'digits.c',
   'durable.c',
   'field.c',
   'flat.c',

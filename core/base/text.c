@@ -2,13 +2,10 @@
 /* Small texts: see text.h. */
 #include "core/base/text.h"
 
-#include "core/base/hex_digit.h"
+#include "core/base/digits.h"
 
 #include <assert.h>
 #include <string.h>
-
-#define U64_DECIMAL_DIGITS 20
-#define U64_HEX_DIGITS     16
 
 void muster_text_add_cut(struct muster_text *t, struct muster_bytes bytes)
 {
@@ -29,14 +26,8 @@ void muster_text_add_u64(struct muster_text *t, uint64_t value)
         muster_text_add_bytes(t, (struct muster_bytes){&digit, 1});
         return;
     }
-    uint8_t digits[U64_DECIMAL_DIGITS];
-    size_t first = U64_DECIMAL_DIGITS;
-    do {
-        assert(first > 0);
-        digits[--first] = (uint8_t)('0' + value % 10);
-        value /= 10;
-    } while (value > 0);
-    muster_text_add_bytes(t, (struct muster_bytes){digits + first, U64_DECIMAL_DIGITS - first});
+    uint8_t room[MUSTER_DECIMAL_MAX];
+    muster_text_add_bytes(t, muster_bytes_between(room, muster_put_decimal(room, value)));
 }
 
 void muster_text_add_number(struct muster_text *t, const char *key, uint64_t value)
@@ -47,15 +38,8 @@ void muster_text_add_number(struct muster_text *t, const char *key, uint64_t val
 
 void muster_text_add_hex(struct muster_text *t, uint64_t value, uint32_t digits)
 {
-    static const char alphabet[] = "0123456789abcdef";
-    uint8_t text[U64_HEX_DIGITS];
-    size_t first = U64_HEX_DIGITS;
-    assert(digits <= U64_HEX_DIGITS);
-    do {
-        text[--first] = (uint8_t)alphabet[value & 15];
-        value >>= 4;
-    } while (value > 0 || U64_HEX_DIGITS - first < digits);
-    muster_text_add_bytes(t, (struct muster_bytes){text + first, U64_HEX_DIGITS - first});
+    uint8_t room[MUSTER_HEX_MAX];
+    muster_text_add_bytes(t, muster_bytes_between(room, muster_put_hex(room, value, digits)));
 }
 
 /* Append "." and the decimals of rest / whole, without zeros at the end. whole: a power of ten. */
@@ -117,7 +101,7 @@ int muster_text_parse_u64(struct muster_bytes text, uint64_t *value)
         return MUSTER_E_INVALID;
     for (size_t i = 0; i < text.size; i++) {
         uint8_t digit = (uint8_t)(text.at[i] - '0');
-        if (digit > 9 || (i >= U64_DECIMAL_DIGITS - 1 && sum > (UINT64_MAX - digit) / 10))
+        if (digit > 9 || (i >= MUSTER_DECIMAL_MAX - 1 && sum > (UINT64_MAX - digit) / 10))
             return MUSTER_E_INVALID;
         sum = sum * 10 + digit;
     }
@@ -127,16 +111,10 @@ int muster_text_parse_u64(struct muster_bytes text, uint64_t *value)
 
 int muster_text_parse_hex(struct muster_bytes text, uint64_t *value)
 {
-    uint64_t sum = 0;
-    if (text.size == 0 || text.size > U64_HEX_DIGITS)
+    const struct muster_hex hex = muster_get_hex(text, MUSTER_ANY_CASE);
+    if (text.size == 0 || hex.digits != text.size)
         return MUSTER_E_INVALID;
-    for (size_t i = 0; i < text.size; i++) {
-        uint32_t digit = muster_hex_digit(text.at[i]);
-        if (digit > 15)
-            return MUSTER_E_INVALID;
-        sum = sum << 4 | digit;
-    }
-    *value = sum;
+    *value = hex.value;
     return 0;
 }
 

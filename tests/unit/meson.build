@@ -12,6 +12,7 @@ cmocka_dep = declare_dependency(dependencies: cmocka,
 
 unit_tests = {
   'text': core_dep,
+  'digits': core_dep,
   'layout': core_dep,
   'random': core_dep,
   'member_set': core_dep,
