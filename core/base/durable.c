@@ -151,23 +151,11 @@ static struct muster_effect *begin_effect(struct muster_durable *d,
     return e;
 }
 
-bool muster_durable_advance(struct muster_durable *d, muster_time now, struct muster_effects *out)
+void muster_durable_begin_step(struct muster_durable *d, struct muster_effects *out)
 {
-    if (muster_durable_is_busy(d) || now < d->from)
-        return false;
-    d->from = now;
-    if (d->step == MUSTER_DURABLE_READY)
-        return true;
     d->status = MUSTER_STATUS_OK;
     (void)begin_effect(d, d->step == MUSTER_DURABLE_TO_READ ? MUSTER_DISK_READ : MUSTER_DISK_SYNC,
                        out);
-    return false;
-}
-
-muster_time muster_durable_deadline(const struct muster_durable *d, bool news)
-{
-    bool due = !muster_durable_is_busy(d) && (news || d->step != MUSTER_DURABLE_READY);
-    return due ? d->from : MUSTER_NEVER;
 }
 
 /* A sequence above all that may be on the disk, and for the place that does not have the version to

@@ -128,10 +128,29 @@ static inline void muster_durable_go_by(struct muster_durable *d, uint64_t seque
     d->kept = sequence;
 }
 
+/* Begin the next step of the start; called by muster_durable_advance. */
+void muster_durable_begin_step(struct muster_durable *d, struct muster_effects *out);
+
 /* Begin the next step of the start if it is due. True: a record may be written now. */
-bool muster_durable_advance(struct muster_durable *d, muster_time now, struct muster_effects *out);
+static inline bool muster_durable_advance(struct muster_durable *d, muster_time now,
+                                          struct muster_effects *out)
+{
+    if (muster_durable_is_busy(d) || now < d->from)
+        return false;
+    d->from = now;
+    if (muster_durable_is_sure(d))
+        return true;
+    muster_durable_begin_step(d, out);
+    return false;
+}
+
 /* When to call `advance` at the latest. news: there is a record to write. */
-muster_time muster_durable_deadline(const struct muster_durable *d, bool news);
+static inline muster_time muster_durable_deadline(const struct muster_durable *d, bool news)
+{
+    bool due = (news || !muster_durable_is_sure(d)) && !muster_durable_is_busy(d);
+    return due ? d->from : MUSTER_NEVER;
+}
+
 /* Write the next version, at most place - MUSTER_DURABLE_HEAD bytes. Returns the WRITE effect; the
  * caller may set its disk.before. */
 struct muster_effect *muster_durable_write(struct muster_durable *d, struct muster_bytes record,

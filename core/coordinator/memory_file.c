@@ -26,18 +26,22 @@ muster_time muster_memory_file_deadline(const struct muster_memory_file *m)
     return muster_durable_deadline(&m->file, has_news(m));
 }
 
-void muster_memory_file_advance(struct muster_memory_file *m, muster_time now,
-                                struct muster_effects *out)
+static void write_memory(struct muster_memory_file *m, struct muster_effects *out)
 {
     char room[TEXT_MAX];
-    if (!muster_durable_advance(&m->file, now, out) || !has_news(m))
-        return;
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add_hex(&t, m->cluster, CLUSTER_DIGITS);
     muster_cluster_memory_write(&m->known, m->place, &t);
     assert(!muster_text_is_cut(&t));
     (void)muster_durable_write(&m->file, muster_text_written(&t), out);
     m->writing = m->known;
+}
+
+void muster_memory_file_advance(struct muster_memory_file *m, muster_time now,
+                                struct muster_effects *out)
+{
+    if (muster_durable_advance(&m->file, now, out) && has_news(m))
+        write_memory(m, out);
 }
 
 /* A memory that belongs to another cluster, or cannot be parsed, counts as empty. */
