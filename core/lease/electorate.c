@@ -10,16 +10,11 @@ uint64_t muster_electorate_generation(const struct muster_place *p)
     return p->generation > 0 ? p->generation : 1;
 }
 
-bool muster_electorate_has(const struct muster_place *p, enum muster_electorate which,
-                           uint32_t member)
-{
-    uint64_t without = which == MUSTER_ELECTORATE_NOW ? p->leaving : p->joining;
-    return member < p->voters && (without >> member & 1) == 0;
-}
-
 uint32_t muster_electorate_size(const struct muster_place *p, enum muster_electorate which)
 {
     uint32_t n = 0;
+    if (!muster_electorate_changes(p))
+        return p->voters;
     for (uint32_t i = 0; i < p->voters; i++)
         n += muster_electorate_has(p, which, i);
     return n;

@@ -44,8 +44,12 @@ static inline bool muster_electorate_changes(const struct muster_place *p)
     return (p->joining | p->leaving) != 0;
 }
 
-bool muster_electorate_has(const struct muster_place *p, enum muster_electorate which,
-                           uint32_t member);
+static inline bool muster_electorate_has(const struct muster_place *p, enum muster_electorate which,
+                                         uint32_t member)
+{
+    uint64_t without = which == MUSTER_ELECTORATE_NOW ? p->leaving : p->joining;
+    return member < p->voters && (without >> member & 1) == 0;
+}
 uint32_t muster_electorate_size(const struct muster_place *p, enum muster_electorate which);
 
 /* True if the store is the authority. By default that depends on the number of voters. While the

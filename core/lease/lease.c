@@ -84,7 +84,8 @@ static muster_time release_due(const struct muster_lease *l)
 
 void muster_lease_tick(struct muster_lease *l, muster_time now, struct muster_effects *out)
 {
-    lease_end_when_due(l, now, out);
+    if (l->state != MUSTER_LEASE_IDLE)
+        lease_end_when_due(l, now, out);
     if (now >= lease_write_due(l))
         lease_write_news(l);
     if (l->script.running)

@@ -142,8 +142,12 @@ muster_time muster_lease_actions_end(const struct muster_lease *l);
  * succeeded. */
 bool muster_lease_pause(struct muster_lease *l, bool on, const char *why,
                         struct muster_effects *out);
-/* True if recovery is paused: no leader starts a cluster action. */
-bool muster_lease_is_paused(const struct muster_lease *l);
+/* True if recovery is paused: no leader starts a cluster action. A pause counts at once, its end
+ * only when it is durable. */
+static inline bool muster_lease_is_paused(const struct muster_lease *l)
+{
+    return muster_pause_is_on(l->pause) || (l->leader.pause_asked && !l->leader.was_running);
+}
 
 /* ---- the ledger, and the change of voters (coordinator/ledger_replication.h) ---- */
 
@@ -197,5 +201,12 @@ muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt
 muster_dur muster_lease_longest(const struct muster_lease *l);
 /* When this voter may promise again (R5). */
 muster_time muster_lease_wait_end(const struct muster_lease *l);
+/* True if that wait surely lasts until this time: it is never shorter than the own lease_ttl. Much
+ * cheaper than muster_lease_wait_end. False says nothing. */
+static inline bool muster_lease_waits_until(const struct muster_lease *l, muster_time t)
+{
+    return !l->voter.released && !l->trusts_store &&
+           muster_time_since(t, l->voter.wait_from) <= l->cfg->lease_ttl;
+}
 
 #endif

@@ -44,8 +44,7 @@ static const struct muster_layout muster_lease_seen_layout =
 static const struct muster_layout muster_lease_candidate_layout =
     MUSTER_LAYOUT(struct lease_candidate,
                   KEPT(struct lease_candidate, from, stand_back_until, store_forgot_at, handed_at,
-                       campaign_at, confirm_by, yields_until, vacant_since, led_last, hopeless,
-                       gives_way),
+                       campaign_at, confirm_by, yields_until, vacant_since, led_last, gives_way),
                   PART(struct lease_candidate, handed, muster_pair_layout));
 
 #define LEASE_LEADER_SENT __typeof__(((struct lease_leader *)0)->sent[0])

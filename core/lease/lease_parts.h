@@ -99,7 +99,10 @@ bool lease_has_majority(const struct muster_lease *l, const struct muster_lease_
 /* Whether a majority that backs our pair has the newest pause on disk, in both electorates
  * likewise; where the store is the authority, whether all voters have. */
 bool lease_pause_is_stored(const struct muster_lease *l, const struct muster_lease_view *v);
-/* Learn from the others' records who belongs to another electorate, and whether this one is
+/* True if no majority can promise our pair, as when too many voters belong to another electorate.
+ */
+bool lease_is_hopeless(const struct muster_lease *l, const struct muster_lease_view *v);
+/* Learn from the others' records whether to give way to one of them, and whether this electorate is
  * settled. */
 void lease_learn_electorate(struct muster_lease *l, const struct muster_lease_view *v,
                             struct muster_effects *out);

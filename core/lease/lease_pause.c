@@ -6,12 +6,6 @@
 
 /* ---- the leader ---- */
 
-/* A pause counts at once, its end only when it is durable. */
-bool muster_lease_is_paused(const struct muster_lease *l)
-{
-    return muster_pause_is_on(l->pause) || (l->leader.pause_asked && !l->leader.was_running);
-}
-
 bool muster_lease_pause(struct muster_lease *l, bool on, const char *why,
                         struct muster_effects *out)
 {

@@ -76,7 +76,6 @@ struct lease_candidate {
     muster_time yields_until;     /* behind an outage of the store the last leader goes first */
     muster_time vacant_since;     /* polls have shown no leader since; 0: the last one showed one */
     bool led_last;                /* it led last, and lost the lead through no fault of its own */
-    bool hopeless;                /* too many voters belong to another electorate */
     bool gives_way; /* a voter is present that would not wait for a lease of this length */
 };
 

@@ -138,9 +138,10 @@ void muster_lease_settle(struct muster_lease *l, struct muster_effects *out)
  * us: it can lead itself. */
 static bool has_better_candidate(const struct muster_lease *l, const struct muster_lease_view *v)
 {
+    const muster_dur length = lease_own_length(l);
     for (uint32_t i = 0; i < l->place->voters; i++)
         if (i != l->place->index && v->present[i] && muster_member_is_voting(&v->voter[i]) &&
-            !lease_is_awaited(l, v, i, lease_own_length(l)))
+            !lease_is_awaited(l, v, i, length))
             return true;
     return false;
 }
@@ -164,16 +165,20 @@ static bool can_win(const struct muster_lease *l, enum muster_electorate which,
     return may >= needed(l, which);
 }
 
+bool lease_is_hopeless(const struct muster_lease *l, const struct muster_lease_view *v)
+{
+    return !l->trusts_store &&
+           (!can_win(l, MUSTER_ELECTORATE_NOW, v) ||
+            (!l->electorate.settled && !can_win(l, MUSTER_ELECTORATE_BEFORE, v)));
+}
+
 void lease_learn_electorate(struct muster_lease *l, const struct muster_lease_view *v,
                             struct muster_effects *out)
 {
     l->candidate.gives_way = has_better_candidate(l, v);
-    for (uint32_t i = 0; i < l->place->voters; i++)
+    for (uint32_t i = 0; i < l->place->voters && !l->electorate.settled; i++)
         if (i != l->place->index && v->present[i] && muster_member_is_voting(&v->voter[i]) &&
             v->voter[i].electorate == l->electorate.digest &&
             v->voter[i].settled == l->electorate.generation)
             muster_lease_settle(l, out);
-    l->candidate.hopeless =
-        !l->trusts_store && (!can_win(l, MUSTER_ELECTORATE_NOW, v) ||
-                             (!l->electorate.settled && !can_win(l, MUSTER_ELECTORATE_BEFORE, v)));
 }
