@@ -91,7 +91,7 @@ static const struct muster_layout muster_stuck_leader_layout =
 /* `member` is a part of its own. */
 static const struct muster_layout muster_redis_coordinator_layout =
     MUSTER_LAYOUT(struct muster_redis_coordinator,
-                  LEFT_OUT(struct muster_redis_coordinator, cfg, place, poll_argv),
+                  LEFT_OUT(struct muster_redis_coordinator, cfg, place, prepared),
                   KEPT(struct muster_redis_coordinator, life, bootstrap, found_is_ours, disk_is_new,
                        adopts, new_state, replicates_ledger, all_ledgers_epoch, sequence,
                        watch_until, published, next_tag, tag, poll_at, poll_sent, heartbeat_at),
@@ -123,7 +123,7 @@ const struct muster_layout muster_agreement_layout =
                   KEPT(struct muster_agreement, epoch, sequence, circuit, mode));
 
 const struct muster_layout muster_member_layout =
-    MUSTER_LAYOUT(struct muster_member,
+    MUSTER_LAYOUT(struct muster_member, LEFT_OUT(struct muster_member, tail),
                   KEPT(struct muster_member, liveness, present, advances, advanced, advanced_after,
                        newest, failed, text),
                   PART(struct muster_member, record, muster_member_record_layout),

@@ -53,12 +53,14 @@ void muster_members_read(struct muster_members *m, muster_time now, uint32_t ind
     if (text.size == x->size && (text.size == 0 || memcmp(x->text, text.at, text.size) == 0))
         return;
     struct muster_member_record r = x->record;
+    struct muster_bytes tail = {(const uint8_t *)x->text + x->size - x->tail, x->tail};
     bool next = x->size >= MUSTER_MEMBER_HEAD && text.size >= MUSTER_MEMBER_HEAD &&
                 memcmp(x->text, text.at, MUSTER_MEMBER_HEAD) == 0;
     bool valid =
-        text.size < MUSTER_RECORD_MAX && (next ? muster_member_record_parse_next(&r, text)
+        text.size < MUSTER_RECORD_MAX && (next ? muster_member_record_parse_changes(&r, text, &tail)
                                                : muster_member_record_parse(&r, text)) == 0;
     x->size = valid ? (uint16_t)text.size : 0;
+    x->tail = valid && next ? (uint16_t)tail.size : 0;
     if (valid)
         memcpy(x->text, text.at, text.size);
     muster_members_update(m, now, index, valid ? &r : NULL);

@@ -30,6 +30,7 @@ struct muster_member {
      * that the network has held back may replace a newer one in the store. */
     uint64_t newest, failed;
     uint16_t size; /* of `text`, the last valid record as it was read */
+    uint16_t tail; /* size of its fields after the echo; 0: unknown */
     char text[MUSTER_RECORD_MAX];
 };
 

@@ -98,12 +98,13 @@ void neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes
     struct muster_bytes rest = message;
     (void)muster_text_token(&rest);
     struct muster_bytes name = muster_text_token(&rest);
-    bool is_here = neighbours_has_our_database(c, message);
     uint32_t member = index_of(c, name);
+    if (member != MUSTER_NAME_NONE && c->members.at[member].liveness == MUSTER_MEMBER_LIVE)
+        return; /* its record is in this database */
+    bool is_here = neighbours_has_our_database(c, message);
     if (member == MUSTER_NAME_NONE && is_here)
         ask_about(c, name);
-    else if (member != MUSTER_NAME_NONE && !is_here && c->life == MUSTER_LIFE_ACTIVE &&
-             c->members.at[member].liveness != MUSTER_MEMBER_LIVE)
+    else if (member != MUSTER_NAME_NONE && !is_here && c->life == MUSTER_LIFE_ACTIVE)
         report_database(c, member, database_of(message), out);
 }
 

@@ -78,7 +78,7 @@ static void learn_decision(struct muster_redis_coordinator *c, const struct must
     c->apply = true;
 }
 
-static struct muster_bytes next_text(struct muster_flat_reader *r)
+static inline struct muster_bytes next_text(struct muster_flat_reader *r)
 {
     struct muster_flat_value v;
     if (muster_flat_next(r, &v) != 0 || v.type != MUSTER_FLAT_BULK)

@@ -266,8 +266,10 @@ static void heartbeat(struct muster_redis_coordinator *c, muster_time now,
 /* ---- time ---- */
 
 /* Poll as soon as R5's wait ends: this voter may be able to promise then. */
-static muster_time next_poll(const struct muster_redis_coordinator *c)
+static inline muster_time next_poll(const struct muster_redis_coordinator *c)
 {
+    if (muster_lease_waits_until(&c->lease, c->poll_at))
+        return c->poll_at;
     muster_time wait = muster_lease_wait_end(&c->lease);
     return wait > c->poll_sent ? muster_time_min(c->poll_at, wait) : c->poll_at;
 }
@@ -308,7 +310,7 @@ static void advance(void *self, muster_time now, struct muster_effects *out)
         send_script(c, now, out);
     if (l->wake && !send_busy(c, MUSTER_ASK_WAKE))
         send_wake(c, out);
-    if (!send_busy(c, MUSTER_ASK_TWIN))
+    if ((c->twin.ask || c->twin.answer) && !send_busy(c, MUSTER_ASK_TWIN))
         send_twin(c, out);
     if (!send_busy(c, MUSTER_ASK_POLL) && (now >= next_poll(c) || c->poll_again))
         send_poll(c, now, out);
@@ -410,38 +412,43 @@ static void keep_lease(void *self, bool kept)
     c->lease.is_kept = kept;
 }
 
+/* The reason why this member does not lead. */
+static enum muster_result refusal(const struct muster_redis_coordinator *c, bool has_no_store)
+{
+    if (has_no_store)
+        return MUSTER_RESULT_SKIPPED_STORE_LOST;
+    if (c->lease.state >= MUSTER_LEASE_CONFIRMING && !c->yielding)
+        return MUSTER_RESULT_SKIPPED_NO_QUORUM;
+    return MUSTER_RESULT_SKIPPED_NOT_LEADER;
+}
+
 static struct muster_standing standing(const void *self, muster_time now)
 {
     const struct muster_redis_coordinator *c = self;
     const struct muster_lease *l = &c->lease;
+    const struct muster_ledger_version *stored = &c->replication.stored;
     const bool lost = has_lost_store(c, now);
-    struct muster_standing s = {
-        .leads = muster_lease_leads(l, now) && !c->yielding,
+    const bool leads = muster_lease_leads(l, now) && !c->yielding;
+    const bool lacks_state = !muster_lease_is_fit(l) && c->place->index < c->place->voters;
+    return (struct muster_standing){
+        .leads = leads,
         .leadership_lasts = l->state == MUSTER_LEASE_LEADING,
-        .refusal = MUSTER_RESULT_SKIPPED_NOT_LEADER,
-        .frozen = lost && c->cfg->store_lost_freezes,
+        .epoch = leads ? l->pair.epoch : 0,
+        .until = leads ? muster_lease_until(l) : 0,
+        .refusal = leads ? MUSTER_RESULT_SKIPPED_NOT_LEADER : refusal(c, lost),
         .paused = muster_lease_is_paused(l),
+        .knows_newest_ledger = leads && c->replication.knows_newest_in == l->pair.epoch,
+        .ledger_stored = leads && stored->epoch == l->pair.epoch ? stored->count : 0,
+        .frozen = lost && c->cfg->store_lost_freezes,
         .yielding = c->yielding,
         .question = c->stuck.question,
         .joined = c->life >= MUSTER_LIFE_ACTIVE,
         .refused = c->life == MUSTER_LIFE_REFUSED,
-        .unfit = c->place->index < c->place->voters && !muster_lease_is_fit(l) && !c->adopts,
-        .forming = c->place->index < c->place->voters && !muster_lease_is_fit(l) &&
-                   (c->bootstrap || c->settings.is_blank),
+        .unfit = lacks_state && !c->adopts,
+        .forming = lacks_state && (c->bootstrap || c->settings.is_blank),
         .unsaid = l->publish || c->unpublished || send_busy(c, MUSTER_ASK_RECORD),
         .leaving = c->life >= MUSTER_LIFE_LEAVING,
         .left = c->life == MUSTER_LIFE_LEFT};
-    if (s.leads) {
-        s.epoch = l->pair.epoch;
-        s.until = muster_lease_until(l);
-        s.knows_newest_ledger = c->replication.knows_newest_in == s.epoch;
-        s.ledger_stored = c->replication.stored.epoch == s.epoch ? c->replication.stored.count : 0;
-    } else if (lost) {
-        s.refusal = MUSTER_RESULT_SKIPPED_STORE_LOST;
-    } else if (l->state >= MUSTER_LEASE_CONFIRMING && !c->yielding) {
-        s.refusal = MUSTER_RESULT_SKIPPED_NO_QUORUM;
-    }
-    return s;
 }
 
 static struct muster_member_view member(const void *self, muster_time now, uint32_t index)

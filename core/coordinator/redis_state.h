@@ -24,6 +24,7 @@
 #include "core/lease/voter_init.h"
 #include "core/member_set.h"
 #include "core/records/member_settings.h"
+#include "core/records/store_key.h"
 
 enum muster_phase_of_life {
     MUSTER_LIFE_LOADING,
@@ -142,6 +143,14 @@ struct muster_stuck_leader {
     bool told;                      /* the log says why this leader is stuck and leads on */
 };
 
+/* The commands and keys that a member sends again and again (store_commands.h). */
+struct muster_prepared {
+    struct muster_bytes poll;     /* its bytes lie behind the last member */
+    struct muster_bytes settings; /* the MGET of the voters' settings, in `settings_room` */
+    struct muster_store_key record, health, channel;
+    uint8_t settings_room[MUSTER_KEY_MAX * (1 + MUSTER_VOTERS_MAX)];
+};
+
 struct muster_redis_coordinator {
     const struct muster_config *cfg;
     const struct muster_place *place;
@@ -195,7 +204,7 @@ struct muster_redis_coordinator {
     char leader_text[MUSTER_RECORD_MAX];
     bool leader_renews; /* the counter of the same leadership rose between two polls */
 
-    struct muster_bytes poll_argv; /* always the same; its bytes lie behind the last member */
+    struct muster_prepared prepared;
     struct muster_member member[]; /* one for each member of the cluster */
 };
 

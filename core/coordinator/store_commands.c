@@ -2,6 +2,7 @@
 /* The coordinator's requests as Redis commands: see store_commands.h. */
 #include "core/coordinator/store_commands.h"
 
+#include "core/base/digits.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/twin.h"
 #include "core/flat.h"
@@ -21,42 +22,24 @@ static uint64_t new_tag(struct muster_redis_coordinator *c, enum muster_request_
     return c->tag[kind] = ++c->next_tag << 8 | kind;
 }
 
-static void put_member_key(const struct muster_redis_coordinator *c, struct muster_flat_writer *w,
-                           const char *name, const char *id)
-{
-    char room[MUSTER_KEY_MAX];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_key_of_member(&t, c->cfg->cluster, name, id);
-    assert(!muster_text_is_cut(&t));
-    muster_flat_text(w, MUSTER_FLAT_BULK, room);
-}
-
 /* id: null for a key of the cluster. */
 static void put_key(const struct muster_redis_coordinator *c, struct muster_flat_writer *w,
                     const char *name, const char *id)
 {
-    char room[MUSTER_KEY_MAX];
-    if (id) {
-        put_member_key(c, w, name, id);
-        return;
-    }
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_key(&t, c->cfg->cluster, name);
-    assert(!muster_text_is_cut(&t));
-    muster_flat_text(w, MUSTER_FLAT_BULK, room);
+    struct muster_store_key key;
+    muster_store_key_init(&key, c->cfg->cluster, name, id);
+    muster_store_key_put(&key, w);
 }
 
-static void put_text(struct muster_flat_writer *w, const char *text)
+static inline void put_text(struct muster_flat_writer *w, const char *text)
 {
     muster_flat_text(w, MUSTER_FLAT_BULK, text);
 }
 
 static void put_number(struct muster_flat_writer *w, uint64_t v)
 {
-    char room[24];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_text_add_u64(&t, v);
-    put_text(w, room);
+    uint8_t room[MUSTER_DECIMAL_MAX];
+    muster_flat_bytes(w, MUSTER_FLAT_BULK, room, (size_t)(muster_put_decimal(room, v) - room));
 }
 
 static void put_milliseconds(struct muster_flat_writer *w, muster_dur d)
@@ -103,7 +86,7 @@ size_t send_poll_room(const struct muster_place *place)
     return MUSTER_KEY_MAX * ((size_t)place->count + 4);
 }
 
-void send_prepare(struct muster_redis_coordinator *c)
+static void prepare_poll(struct muster_redis_coordinator *c)
 {
     struct muster_flat_writer w =
         muster_flat_writer_in(&c->member[c->place->count], send_poll_room(c->place));
@@ -115,14 +98,36 @@ void send_prepare(struct muster_redis_coordinator *c)
     for (uint32_t i = 0; i < c->place->count; i++)
         put_key(c, &w, "node", c->place->names[i]);
     assert(!w.full);
-    c->poll_argv = muster_flat_written(&w);
+    c->prepared.poll = muster_flat_written(&w);
+}
+
+static void prepare_settings_get(struct muster_redis_coordinator *c)
+{
+    struct muster_flat_writer w =
+        muster_flat_writer_in(c->prepared.settings_room, sizeof c->prepared.settings_room);
+    muster_flat_array(&w, 1 + c->place->voters);
+    put_text(&w, "MGET");
+    for (uint32_t i = 0; i < c->place->voters; i++)
+        put_key(c, &w, "settings", c->place->names[i]);
+    assert(!w.full);
+    c->prepared.settings = muster_flat_written(&w);
+}
+
+void send_prepare(struct muster_redis_coordinator *c)
+{
+    const char *cluster = c->cfg->cluster, *own = c->place->names[c->place->index];
+    prepare_poll(c);
+    prepare_settings_get(c);
+    muster_store_key_init(&c->prepared.record, cluster, "node", own);
+    muster_store_key_init(&c->prepared.health, cluster, "health", own);
+    muster_store_key_init(&c->prepared.channel, cluster, CHANNEL, NULL);
 }
 
 void send_poll(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out)
 {
     c->poll_sent = now;
     c->poll_again = false;
-    send_request(c, MUSTER_ASK_POLL, c->poll_argv, c->cfg->request_timeout, out);
+    send_request(c, MUSTER_ASK_POLL, c->prepared.poll, c->cfg->request_timeout, out);
 }
 
 static void put_script(const struct muster_redis_coordinator *c, struct muster_flat_writer *w,
@@ -202,7 +207,7 @@ void send_record(struct muster_redis_coordinator *c, muster_time now, struct mus
     assert(!muster_text_is_cut(&t));
     struct muster_flat_writer w = begin_command(out, 5);
     put_text(&w, "SET");
-    put_key(c, &w, "node", c->place->names[c->place->index]);
+    muster_store_key_put(&c->prepared.record, &w);
     put_text(&w, room);
     put_text(&w, "PX");
     put_milliseconds(&w, c->cfg->vote_ttl);
@@ -230,7 +235,7 @@ void send_health(struct muster_redis_coordinator *c, struct muster_effects *out)
     describe_self(c, &t);
     struct muster_flat_writer w = begin_command(out, 5);
     put_text(&w, "SET");
-    put_key(c, &w, "health", c->place->names[c->place->index]);
+    muster_store_key_put(&c->prepared.health, &w);
     put_text(&w, room);
     put_text(&w, "PX");
     put_milliseconds(&w, c->cfg->health_ttl);
@@ -257,7 +262,7 @@ static void publish(struct muster_redis_coordinator *c, enum muster_request_kind
 {
     struct muster_flat_writer w = begin_command(out, 3);
     put_text(&w, "PUBLISH");
-    put_key(c, &w, CHANNEL, NULL);
+    muster_store_key_put(&c->prepared.channel, &w);
     put_text(&w, text);
     send_command(c, kind, &w, out);
 }
@@ -288,8 +293,6 @@ void send_state(struct muster_redis_coordinator *c, struct muster_effects *out)
 
 void send_twin(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
-    if (!c->twin.ask && !c->twin.answer)
-        return; /* the caller asks after every input */
     char room[MUSTER_RECORD_MAX];
     struct muster_text t = muster_text_in(room, sizeof room);
     twin_write_message(c, &t);
@@ -300,7 +303,7 @@ void send_subscribe(struct muster_redis_coordinator *c, struct muster_effects *o
 {
     struct muster_flat_writer w = begin_command(out, 2);
     put_text(&w, "SUBSCRIBE");
-    put_key(c, &w, CHANNEL, NULL);
+    muster_store_key_put(&c->prepared.channel, &w);
     send_command(c, MUSTER_ASK_SUBSCRIBE, &w, out);
 }
 
@@ -359,18 +362,14 @@ void send_settings_set(struct muster_redis_coordinator *c, const struct muster_m
 
 void send_settings_get(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
-    struct muster_flat_writer w = begin_command(out, 1 + c->place->voters);
-    put_text(&w, "MGET");
-    for (uint32_t i = 0; i < c->place->voters; i++)
-        put_key(c, &w, "settings", c->place->names[i]);
-    send_command(c, MUSTER_ASK_SETTINGS_GET, &w, out);
+    send_request(c, MUSTER_ASK_SETTINGS_GET, c->prepared.settings, c->cfg->request_timeout, out);
 }
 
 void send_stranger(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
     struct muster_flat_writer w = begin_command(out, 2);
     put_text(&w, "GET");
-    put_member_key(c, &w, "settings", c->neighbours.stranger);
+    put_key(c, &w, "settings", c->neighbours.stranger);
     send_command(c, MUSTER_ASK_STRANGER, &w, out);
     c->neighbours.ask = false;
 }

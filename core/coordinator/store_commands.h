@@ -7,7 +7,7 @@
 
 /* The bytes that the MGET of a poll needs behind the coordinator's last member. */
 size_t send_poll_room(const struct muster_place *place);
-/* Builds that MGET, which never changes. */
+/* Builds that MGET, and the rest of `prepared`. */
 void send_prepare(struct muster_redis_coordinator *c);
 
 void send_poll(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out);
@@ -18,8 +18,7 @@ void send_decision(struct muster_redis_coordinator *c, const struct muster_decis
                    struct muster_effects *out);
 void send_wake(struct muster_redis_coordinator *c, struct muster_effects *out);
 void send_state(struct muster_redis_coordinator *c, struct muster_effects *out);
-void send_twin(struct muster_redis_coordinator *c,
-               struct muster_effects *out); /* sends nothing if no message is due */
+void send_twin(struct muster_redis_coordinator *c, struct muster_effects *out);
 void send_subscribe(struct muster_redis_coordinator *c, struct muster_effects *out);
 void send_ledger_set(struct muster_redis_coordinator *c, struct muster_effects *out);
 void send_ledger_get(struct muster_redis_coordinator *c, struct muster_effects *out);

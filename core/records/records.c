@@ -2,44 +2,38 @@
 /* Records, keys and scripts of the native wire: see records.h. */
 #include "core/records/records.h"
 
-#include "core/base/hex_digit.h"
+#include "core/base/digits.h"
 
 #include <assert.h>
 
 /* ---- writing ---- */
 
-static void add_number(struct muster_text *t, uint64_t v)
+#define MEMBER_FIELDS 19 /* at most, with the state and both halves of the incarnation */
+
+static uint8_t *put_pair(uint8_t *at, struct muster_pair pair)
 {
-    muster_text_add(t, " ");
-    muster_text_add_u64(t, v);
+    return muster_put_hex_field(muster_put_field(at, pair.epoch), pair.attempt, 1);
 }
 
-static void add_hex(struct muster_text *t, uint64_t v)
+static uint8_t *put_incarnation(uint8_t *at, struct muster_incarnation i)
 {
-    muster_text_add(t, " ");
-    muster_text_add_hex(t, v, 1);
-}
-
-static void add_incarnation(struct muster_text *t, struct muster_incarnation i)
-{
-    muster_text_add(t, " ");
-    muster_text_add_hex(t, i.high, 16);
-    muster_text_add_hex(t, i.low, 16);
+    return muster_put_hex(muster_put_hex_field(at, i.high, 16), i.low, 16);
 }
 
 void muster_leader_record_write(const struct muster_leader_record *r, struct muster_text *t)
 {
-    muster_text_add(t, r->released ? "R" : "H");
-    add_number(t, r->pair.epoch);
-    add_hex(t, r->pair.attempt);
-    add_number(t, r->counter);
-    muster_text_add(t, " ");
+    uint8_t room[4 * MUSTER_FIELD_MAX], *at = room;
+    *at++ = r->released ? 'R' : 'H';
+    at = put_pair(at, r->pair);
+    at = muster_put_field(at, r->counter);
+    *at++ = ' ';
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
     muster_text_add(t, r->id);
-    add_incarnation(t, r->incarnation);
-    if (!r->released) {
-        add_number(t, r->replaced.epoch);
-        add_hex(t, r->replaced.attempt);
-    } else if (r->successor[0]) {
+    at = put_incarnation(room, r->incarnation);
+    if (!r->released)
+        at = put_pair(at, r->replaced);
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
+    if (r->released && r->successor[0]) {
         muster_text_add(t, " ");
         muster_text_add(t, r->successor);
     }
@@ -47,42 +41,43 @@ void muster_leader_record_write(const struct muster_leader_record *r, struct mus
 
 void muster_member_record_write(const struct muster_member_record *r, struct muster_text *t)
 {
-    const char state[] = {' ', (char)r->state, 0};
-    muster_text_add(t, "V");
-    muster_text_add(t, state);
-    add_incarnation(t, r->incarnation);
-    muster_text_add(t, " ");
-    muster_text_add_hex(t, r->electorate, 16);
-    add_number(t, r->sequence);
-    add_number(t, r->promise.epoch);
-    add_hex(t, r->promise.attempt);
-    add_number(t, r->echo);
-    add_number(t, r->known);
-    add_number(t, r->circuit);
-    add_number(t, r->mode);
-    add_number(t, r->score);
-    add_number(t, r->failed);
-    add_number(t, r->generation);
-    add_number(t, r->settled);
-    if (r->pause.epoch == 0 && r->ledger.epoch == 0)
-        return;
-    add_number(t, r->pause.epoch);
-    add_number(t, r->pause.count);
-    if (r->ledger.epoch == 0)
-        return;
-    add_number(t, r->ledger.epoch);
-    add_number(t, r->ledger.count);
+    uint8_t room[MEMBER_FIELDS * MUSTER_FIELD_MAX], *at = room;
+    *at++ = 'V';
+    *at++ = ' ';
+    *at++ = (uint8_t)r->state;
+    at = put_incarnation(at, r->incarnation);
+    at = muster_put_hex_field(at, r->electorate, 16);
+    at = muster_put_field(at, r->sequence);
+    at = put_pair(at, r->promise);
+    at = muster_put_field(at, r->echo);
+    at = muster_put_field(at, r->known);
+    at = muster_put_field(at, r->circuit);
+    at = muster_put_field(at, r->mode);
+    at = muster_put_field(at, r->score);
+    at = muster_put_field(at, r->failed);
+    at = muster_put_field(at, r->generation);
+    at = muster_put_field(at, r->settled);
+    if (r->pause.epoch > 0 || r->ledger.epoch > 0) {
+        at = muster_put_field(at, r->pause.epoch);
+        at = muster_put_field(at, r->pause.count);
+    }
+    if (r->ledger.epoch > 0) {
+        at = muster_put_field(at, r->ledger.epoch);
+        at = muster_put_field(at, r->ledger.count);
+    }
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
 }
 
 void muster_decision_record_write(const struct muster_decision_record *r, struct muster_text *t)
 {
-    muster_text_add(t, "D");
-    add_number(t, r->pair.epoch);
-    add_hex(t, r->pair.attempt);
-    add_number(t, r->sequence);
-    add_number(t, r->circuit);
-    add_number(t, r->mode);
-    add_number(t, r->votes);
+    uint8_t room[1 + 6 * MUSTER_FIELD_MAX], *at = room;
+    *at++ = 'D';
+    at = put_pair(at, r->pair);
+    at = muster_put_field(at, r->sequence);
+    at = muster_put_field(at, r->circuit);
+    at = muster_put_field(at, r->mode);
+    at = muster_put_field(at, r->votes);
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
 }
 
 /* ---- reading ----
@@ -104,7 +99,7 @@ static void skip_blank(struct cursor *c)
         c->bad = true;
 }
 
-static struct muster_bytes take_field(struct cursor *c)
+static inline struct muster_bytes take_field(struct cursor *c)
 {
     skip_blank(c);
     const uint8_t *first = c->at;
@@ -123,63 +118,72 @@ static bool is_too_large(const uint8_t *first, size_t digits)
     return digits > size || (digits == size && memcmp(first, most, size) > 0);
 }
 
+static inline bool is_digit(const struct cursor *c, const uint8_t *at)
+{
+    return at < c->end && (uint8_t)(*at - '0') < 10;
+}
+
 static inline uint64_t take_number(struct cursor *c)
 {
-    skip_blank(c);
-    const uint8_t *first = c->at, *at = first, *end = c->end;
-    uint64_t v = at < end ? (uint64_t)*at - '0' : 10;
-    if (v > 9) {
+    const uint8_t *at = c->at;
+    if (c->end - at < 2 || at[0] != ' ' || (uint8_t)(at[1] - '0') > 9) {
         c->bad = true;
         return 0;
     }
-    for (at++; at < end && (uint8_t)(*at - '0') < 10; at++)
+    const uint8_t *first = at + 1;
+    uint64_t v = (uint8_t)(*first - '0');
+    c->at = at += 2;
+    if (!is_digit(c, at))
+        return v; /* most numbers have one digit */
+    for (; is_digit(c, at); at++)
         v = v * 10 + (uint8_t)(*at - '0');
     c->at = at;
-    size_t digits = (size_t)(at - first);
-    if (digits > 1) /* most numbers have one */
-        c->bad |= *first == '0' || is_too_large(first, digits);
+    if (*first == '0' || is_too_large(first, (size_t)(at - first)))
+        c->bad = true;
     return v;
 }
 
-/* Read up to `most` hexadecimal digits, at most 16, in lower case. */
-static inline uint64_t take_digits(struct cursor *c, uint32_t most)
+static inline struct muster_hex take_digits(struct cursor *c)
 {
-    uint64_t v = 0;
-    const uint8_t *at = c->at, *end = c->end;
-    if ((size_t)(end - at) > most)
-        end = at + most;
-    for (; at < end && muster_hex_digit_lower(*at) < 16; at++)
-        v = v << 4 | muster_hex_digit_lower(*at);
-    c->at = at;
-    return v;
+    const struct muster_hex hex =
+        muster_get_hex(muster_bytes_between(c->at, c->end), MUSTER_LOWER_CASE);
+    c->at += hex.digits;
+    return hex;
 }
 
 static inline uint64_t take_hex(struct cursor *c)
 {
     skip_blank(c);
     const uint8_t *first = c->at;
-    uint64_t v = take_digits(c, 16);
-    if (c->at == first || (*first == '0' && c->at - first > 1))
+    const struct muster_hex hex = take_digits(c);
+    if (hex.digits == 0 || (*first == '0' && hex.digits > 1))
         c->bad = true; /* no digits, or leading zeros */
-    return v;
+    return hex.value;
 }
 
-static struct muster_incarnation take_incarnation(struct cursor *c)
+/* Read a hexadecimal number that has all its leading zeros. */
+static inline uint64_t take_word(struct cursor *c)
+{
+    const struct muster_hex hex = take_digits(c);
+    if (hex.digits != MUSTER_HEX_MAX)
+        c->bad = true;
+    return hex.value;
+}
+
+static inline struct muster_incarnation take_incarnation(struct cursor *c)
 {
     struct muster_incarnation i;
     skip_blank(c);
-    const uint8_t *first = c->at;
-    i.high = take_digits(c, 16);
-    i.low = take_digits(c, 16);
-    if (c->at - first != 32)
-        c->bad = true;
+    i.high = take_word(c);
+    i.low = take_word(c);
     return i;
 }
 
 static struct cursor begin_record(struct muster_bytes text, char letter)
 {
+    static const uint8_t nothing[1]; /* an empty text may have no address */
     if (text.size == 0 || *text.at != (uint8_t)letter)
-        return (struct cursor){text.at, text.at, true};
+        return (struct cursor){nothing, nothing, true};
     return (struct cursor){text.at + 1, text.at + text.size, false};
 }
 
@@ -188,7 +192,7 @@ static int end_record(const struct cursor *c)
     return c->bad || c->at != c->end ? MUSTER_E_INVALID : 0;
 }
 
-static void take_name(struct cursor *c, char name[MUSTER_NAME_MAX + 1])
+static inline void take_name(struct cursor *c, char name[MUSTER_NAME_MAX + 1])
 {
     struct muster_bytes text = take_field(c);
     if (text.size == 0 || text.size > MUSTER_NAME_MAX || memchr(text.at, 0, text.size))
@@ -220,7 +224,7 @@ int muster_leader_record_parse(struct muster_leader_record *r, struct muster_byt
 
 /* Read the pause, and the ledger's version after it. If only the latter is set, the pause is "0
  * 0". */
-static bool take_pause_and_ledger(struct muster_member_record *r, struct cursor *c)
+static inline bool take_pause_and_ledger(struct muster_member_record *r, struct cursor *c)
 {
     r->pause.epoch = take_number(c);
     r->pause.count = take_number(c);
@@ -235,13 +239,10 @@ static bool take_pause_and_ledger(struct muster_member_record *r, struct cursor 
            r->ledger.count <= MUSTER_INTEGER_MAX;
 }
 
-/* Read the fields after the head, which change with every heartbeat. */
-static int parse_member_rest(struct muster_member_record *r, struct cursor c)
+/* Read the fields after the echo, which change rarely. */
+static bool take_member_tail(struct muster_member_record *r, struct muster_bytes tail)
 {
-    r->sequence = take_number(&c);
-    r->promise.epoch = take_number(&c);
-    r->promise.attempt = take_hex(&c);
-    r->echo = take_number(&c);
+    struct cursor c = {tail.at, tail.at + tail.size, false};
     r->known = take_number(&c);
     r->circuit = take_number(&c);
     r->mode = take_number(&c);
@@ -252,10 +253,31 @@ static int parse_member_rest(struct muster_member_record *r, struct cursor c)
     r->pause = (struct muster_pause){0, 0};
     r->ledger = (struct muster_ledger_version){0, 0};
     if (c.at < c.end && !take_pause_and_ledger(r, &c))
-        return MUSTER_E_INVALID;
-    if (r->known > MUSTER_INTEGER_MAX || r->promise.epoch > r->known || r->settled > r->generation)
-        return MUSTER_E_INVALID;
-    return end_record(&c);
+        return false;
+    return r->known <= MUSTER_INTEGER_MAX && r->settled <= r->generation && end_record(&c) == 0;
+}
+
+int muster_member_record_parse_changes(struct muster_member_record *r, struct muster_bytes text,
+                                       struct muster_bytes *tail)
+{
+    assert(text.size >= MUSTER_MEMBER_HEAD);
+    struct cursor c = {text.at + MUSTER_MEMBER_HEAD, text.at + text.size, false};
+    const struct muster_bytes before = *tail;
+    r->sequence = take_number(&c);
+    r->promise.epoch = take_number(&c);
+    r->promise.attempt = take_hex(&c);
+    r->echo = take_number(&c);
+    *tail = muster_bytes_between(c.at, c.end);
+    const bool same =
+        before.size > 0 && before.size == tail->size && memcmp(before.at, c.at, before.size) == 0;
+    const bool valid = !c.bad && (same || take_member_tail(r, *tail));
+    return valid && r->promise.epoch <= r->known ? 0 : MUSTER_E_INVALID;
+}
+
+int muster_member_record_parse_next(struct muster_member_record *r, struct muster_bytes text)
+{
+    struct muster_bytes tail = {NULL, 0};
+    return muster_member_record_parse_changes(r, text, &tail);
 }
 
 int muster_member_record_parse(struct muster_member_record *r, struct muster_bytes text)
@@ -268,18 +290,8 @@ int muster_member_record_parse(struct muster_member_record *r, struct muster_byt
     r->state = (enum muster_member_state)state.at[0];
     r->incarnation = take_incarnation(&c);
     skip_blank(&c);
-    const uint8_t *first = c.at;
-    r->electorate = take_digits(&c, 16);
-    if (c.at - first != 16)
-        c.bad = true;
-    return parse_member_rest(r, c);
-}
-
-int muster_member_record_parse_next(struct muster_member_record *r, struct muster_bytes text)
-{
-    assert(text.size >= MUSTER_MEMBER_HEAD);
-    return parse_member_rest(r, (struct cursor){text.at + MUSTER_MEMBER_HEAD, text.at + text.size,
-                                                false});
+    r->electorate = take_word(&c);
+    return c.bad ? MUSTER_E_INVALID : muster_member_record_parse_next(r, text);
 }
 
 int muster_decision_record_parse(struct muster_decision_record *r, struct muster_bytes text)

@@ -121,6 +121,10 @@ int muster_member_record_parse(struct muster_member_record *r, struct muster_byt
 /* Parse a text that has the same first MUSTER_MEMBER_HEAD bytes as the one that *r was parsed from:
  * state, incarnation and electorate. They take most of the time and hardly ever change. */
 int muster_member_record_parse_next(struct muster_member_record *r, struct muster_bytes text);
+/* The same, and skips the fields after the echo, too, if they are as before. *tail: these fields in
+ * the text that *r was parsed from, or empty; it becomes a span of the new text. */
+int muster_member_record_parse_changes(struct muster_member_record *r, struct muster_bytes text,
+                                       struct muster_bytes *tail);
 #define MUSTER_MEMBER_HEAD 53 /* "V A <32 digits> <16 digits>" */
 int muster_decision_record_parse(struct muster_decision_record *r, struct muster_bytes text);
 

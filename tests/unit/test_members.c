@@ -202,3 +202,37 @@ TEST_AFTER(set_up, notes_of_one_call_are_bounded_and_none_is_lost)
     }
     assert_int_equal(seen, COUNT);
 }
+
+static void assert_read_as_parsed(const char *fields)
+{
+    char text[MUSTER_RECORD_MAX], written[MUSTER_RECORD_MAX];
+    struct muster_member_record alone;
+    struct muster_text t = muster_text_in(written, sizeof written);
+    snprintf(text, sizeof text, "V A %032x %016x %s", 1, 3, fields);
+    muster_members_read(&m, S(1), 0, muster_text_bytes(text));
+    assert_int_equal(memory[0].present,
+                     muster_member_record_parse(&alone, muster_text_bytes(text)) == 0);
+    muster_member_record_write(&memory[0].record, &t);
+    if (memory[0].present)
+        assert_string_equal(written, text);
+}
+
+TEST_AFTER(set_up, record_does_not_depend_on_earlier_ones)
+{
+    static const char *const fields[] = {
+        "9 2 a 7 3 1 1 5 0 1 1",
+        "10 3 bc 80 3 1 1 5 0 1 1", /* the same after the echo */
+        "10 4 bc 80 3 1 1 5 0 1 1", /* so is this one, but it promises more than it knows */
+        "10 3 bc 08 3 1 1 5 0 1 1",
+        "9 2 a 7 3 1 1 5 0 1 0",
+        "9 2 a 7 3 1 1 5 0 1 1 2 1",
+        "9 2 a 7 1 5 0 1 1 2 1", /* the last seven fields of the one before */
+        "9 2 a 7",
+    };
+    const size_t count = sizeof fields / sizeof fields[0];
+    for (size_t i = 0; i < count * count * count; i++) {
+        assert_read_as_parsed(fields[i / count / count]);
+        assert_read_as_parsed(fields[i / count % count]);
+        assert_read_as_parsed(fields[i % count]);
+    }
+}
