@@ -104,13 +104,14 @@ static void prepare(struct muster_intents *intents, struct muster_turn *t, struc
     note_intent(t, MUSTER_NOTE_ACTION_PREPARED, run);
 }
 
-/* There is one: the rules stop an action for which there is no room. */
-static struct muster_run *free_place(struct muster_intents *intents)
+/* A place is free: the rules stop an action for which there is no room. */
+static struct muster_run *take_place(struct muster_intents *intents)
 {
     uint32_t place = 0;
     while (place < MUSTER_RUNS_MAX && intents->run[place].state != MUSTER_RUN_NONE)
         place++;
     assert(place < MUSTER_RUNS_MAX);
+    intents->is_empty = false;
     return &intents->run[place];
 }
 
@@ -130,7 +131,7 @@ static muster_dur timeout_of(const struct muster_intents *intents,
 void intents_start(struct muster_intents *intents, struct muster_turn *t,
                    const struct muster_trigger *trigger)
 {
-    struct muster_run *run = free_place(intents);
+    struct muster_run *run = take_place(intents);
     memset(run, 0, sizeof *run);
     struct muster_history_record *r = &run->record;
     intents_record(r, trigger, t->now);
@@ -289,7 +290,7 @@ enum muster_stage muster_intents_ended(struct muster_intents *intents, struct mu
 static muster_time first_due(const struct muster_intents *intents, uint32_t states)
 {
     muster_time due = MUSTER_NEVER;
-    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX && !intents->is_empty; i++)
         if (states >> intents->run[i].state & 1)
             due = muster_time_min(due, intents->run[i].due);
     return due;

@@ -115,6 +115,7 @@ struct muster_intents {
     uint64_t unstored_epoch, unstored;
     uint64_t local_version; /* of the local ledger: how often it has changed */
     uint32_t cooling;       /* bit i: the newest ledger says that action i cools down */
+    bool is_empty;          /* all places of `run` are free; false says nothing */
     struct muster_run run[MUSTER_RUNS_MAX];
     struct muster_cooldowns cooldowns;
     struct muster_limits limits;
@@ -236,13 +237,17 @@ bool muster_intents_drained(const struct muster_intents *intents);
  * waits for its next attempt. */
 bool muster_intents_idle(const struct muster_intents *intents);
 
-/* True if no intent is under way: then time alone changes nothing. */
-static inline bool muster_intents_rests(const struct muster_intents *intents)
+/* True if no intent is under way: then time alone changes nothing. Remembers that until the next
+ * intent begins. */
+static inline bool muster_intents_rests(struct muster_intents *intents)
 {
-    uint32_t any = MUSTER_RUN_NONE;
+    if (intents->is_empty)
+        return true;
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
-        any |= intents->run[i].state;
-    return any == MUSTER_RUN_NONE;
+        if (intents->run[i].state != MUSTER_RUN_NONE)
+            return false;
+    intents->is_empty = true;
+    return true;
 }
 
 /* "running=… safe_mode=skipped_cooldown durable=…" for people; `between` is put before the

@@ -130,6 +130,8 @@ muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time
 {
     muster_time free_at = MUSTER_NEVER;
     for (uint32_t i = 0; i < intents->cfg->action_count; i++) {
+        if (intents->cooling == 0 && intents->cooldowns.until[i] <= now)
+            continue;
         bool local = has_scope(intents, i, MUSTER_SCOPE_LOCAL);
         muster_time until = local || leads ? intents->cooldowns.until[i] : 0;
         uint32_t bit = UINT32_C(1) << i;

@@ -47,7 +47,8 @@ static const struct muster_layout muster_history_layout =
                   PART(struct muster_history, at, muster_history_record_layout));
 
 static const struct muster_layout muster_intents_layout =
-    MUSTER_LAYOUT(struct muster_intents, LEFT_OUT(struct muster_intents, cfg, place, options),
+    MUSTER_LAYOUT(struct muster_intents,
+                  LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
                        unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),
