@@ -17,17 +17,6 @@ void muster_local_ledger_start(struct muster_local_ledger *l, const struct muste
     l->awaited_until = muster_time_add(in->now, wait);
 }
 
-muster_time muster_local_ledger_deadline(const struct muster_local_ledger *l, uint64_t version)
-{
-    return l->boot == 0 ? MUSTER_NEVER : muster_durable_deadline(&l->file, l->written != version);
-}
-
-bool muster_local_ledger_advance(struct muster_local_ledger *l, muster_time now, uint64_t version,
-                                 struct muster_effects *out)
-{
-    return l->boot != 0 && muster_durable_advance(&l->file, now, out) && l->written != version;
-}
-
 void muster_local_ledger_write(struct muster_local_ledger *l, muster_time now, uint64_t version,
                                struct muster_bytes text, struct muster_effects *out)
 {

@@ -43,10 +43,17 @@ static inline bool muster_local_ledger_is_saved(const struct muster_local_ledger
 {
     return l->boot == 0 || l->written == version;
 }
-muster_time muster_local_ledger_deadline(const struct muster_local_ledger *l, uint64_t version);
+static inline muster_time muster_local_ledger_deadline(const struct muster_local_ledger *l,
+                                                       uint64_t version)
+{
+    return l->boot == 0 ? MUSTER_NEVER : muster_durable_deadline(&l->file, l->written != version);
+}
 /* Begin what is due: read the file. True: write this version with muster_local_ledger_write. */
-bool muster_local_ledger_advance(struct muster_local_ledger *l, muster_time now, uint64_t version,
-                                 struct muster_effects *out);
+static inline bool muster_local_ledger_advance(struct muster_local_ledger *l, muster_time now,
+                                               uint64_t version, struct muster_effects *out)
+{
+    return l->boot != 0 && muster_durable_advance(&l->file, now, out) && l->written != version;
+}
 void muster_local_ledger_write(struct muster_local_ledger *l, muster_time now, uint64_t version,
                                struct muster_bytes text, struct muster_effects *out);
 

@@ -19,9 +19,10 @@ static void *touch(struct muster_node *n)
 /* The parts ask for the standing about twelve times per input, but it changes once or twice. */
 static const struct muster_standing *standing(struct muster_node *n)
 {
-    if (!n->standing_known)
+    if (!n->standing_known) {
         n->standing = n->kind->standing(n->coordinator, n->now);
-    n->standing_known = true;
+        n->standing_known = true;
+    }
     return &n->standing;
 }
 
@@ -56,7 +57,7 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                      .not_after = s.until};
 }
 
-static struct muster_authority authority(struct muster_node *n)
+static inline struct muster_authority authority(struct muster_node *n)
 {
     return authority_with(n, *standing(n));
 }
@@ -417,7 +418,7 @@ static void store_ledger(struct muster_node *n)
 {
     char room[MUSTER_LEDGER_MAX + 1];
     struct muster_text t = muster_text_in(room, sizeof room);
-    if (!has_ledger(n) || !standing(n)->leads || n->inherited != standing(n)->epoch ||
+    if (!has_ledger(n) || n->inherited != standing(n)->epoch ||
         !n->plan->account(n->orchestrator, n->now, &t))
         return;
     n->plan->entrusted(n->orchestrator,
@@ -429,7 +430,7 @@ static void correct_ledger(struct muster_node *n)
 {
     char room[MUSTER_LEDGER_MAX + 1];
     struct muster_text t = muster_text_in(room, sizeof room);
-    if (n->inherited == 0 || standing(n)->leads || !n->kind->correct_ledger || !n->plan->withdraw ||
+    if (!n->kind->correct_ledger || !n->plan->withdraw ||
         !n->plan->withdraw(n->orchestrator, n->now, &t))
         return;
     n->kind->correct_ledger(touch(n), n->now, n->inherited, muster_text_written(&t));
@@ -533,7 +534,8 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
         return; /* a late reply to a process that has stopped */
     n->inside = true;
     notice_stall(n, in, out);
-    muster_store_errors_check(&n->store_errors, in, out);
+    if (muster_store_errors_may_change(&n->store_errors, in))
+        muster_store_errors_check(&n->store_errors, in, out);
     take_input(n, in, out);
     if (n->now >= n->sample_at && !standing(n)->refused)
         sample(n, out);
@@ -546,8 +548,10 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     }
     store_local_ledger(n, out);
     yield(n, out);
-    store_ledger(n);
-    correct_ledger(n);
+    if (standing(n)->leads)
+        store_ledger(n);
+    if (!standing(n)->leads && n->inherited > 0)
+        correct_ledger(n);
     ask_targets(n, out);
     n->kind->advance(touch(n), n->now, out);
     end_with_leadership(n, out);

@@ -37,11 +37,6 @@ static bool is_under_way(const struct muster_seal *s)
     return false;
 }
 
-bool muster_seal_is_over(const struct muster_seal *s, uint64_t epoch)
-{
-    return !s->cfg->seal_targets || (s->epoch == epoch && s->until == MUSTER_NEVER);
-}
-
 static void send_seal(struct muster_seal *s, uint32_t place, uint32_t action, muster_time not_after,
                       struct muster_effects *out)
 {
@@ -141,9 +136,4 @@ void muster_seal_ended(struct muster_seal *s, const struct muster_input *in,
         s->at[i].tag = 0;
         count_seal(s, s->at[i].action, in->action.result, out);
     }
-}
-
-muster_time muster_seal_deadline(const struct muster_seal *s)
-{
-    return s->until;
 }

@@ -68,8 +68,14 @@ void muster_seal_ended(struct muster_seal *s, const struct muster_input *in,
                        struct muster_effects *out);
 
 /* True if cluster actions may start under this epoch. */
-bool muster_seal_is_over(const struct muster_seal *s, uint64_t epoch);
+static inline bool muster_seal_is_over(const struct muster_seal *s, uint64_t epoch)
+{
+    return !s->cfg->seal_targets || (s->epoch == epoch && s->until == MUSTER_NEVER);
+}
 /* When to call muster_seal_advance at the latest; MUSTER_NEVER: no seal is under way. */
-muster_time muster_seal_deadline(const struct muster_seal *s);
+static inline muster_time muster_seal_deadline(const struct muster_seal *s)
+{
+    return s->until;
+}
 
 #endif

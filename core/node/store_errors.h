@@ -10,6 +10,7 @@
 #ifndef MUSTER_CORE_NODE_STORE_ERRORS_H
 #define MUSTER_CORE_NODE_STORE_ERRORS_H
 
+#include "core/flat.h"
 #include "core/port.h"
 
 #define MUSTER_STORE_ERRORS_MAX  4  /* texts at a time; a new one replaces the oldest */
@@ -25,6 +26,13 @@ struct muster_store_errors {
         char text[MUSTER_STORE_ERROR_SHOWN + 1];
     } at[MUSTER_STORE_ERRORS_MAX];
 };
+
+/* False if muster_store_errors_check has nothing to do, as with nearly all inputs. */
+static inline bool muster_store_errors_may_change(const struct muster_store_errors *e,
+                                                  const struct muster_input *in)
+{
+    return e->count > 0 || (in->data.size > 0 && in->data.at[0] == MUSTER_FLAT_ERROR);
+}
 
 /* Check an input for errors of the store: a REPLY, or a PUSH, which shows that a subscription
  * works. Ignores all other inputs. Appends at most MUSTER_STORE_ERRORS_MAX notes. */
