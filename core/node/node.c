@@ -75,13 +75,6 @@ static struct muster_turn turn_of(const struct muster_node *n, const struct must
     return (struct muster_turn){n->now, a, out, MUSTER_TURN_NOTES_MAX};
 }
 
-static void view_members(const struct muster_node *n,
-                         struct muster_member_view member[MUSTER_MEMBERS_MAX])
-{
-    for (uint32_t i = 0; i < n->place.count; i++)
-        member[i] = n->kind->member(n->coordinator, n->now, i);
-}
-
 /* ---- health ---- */
 
 /* When the orchestrator needs a sample: not before it may act on it. */
@@ -166,14 +159,9 @@ static void sampled(struct muster_node *n, const struct muster_input *in,
 /* Pass an input to the work part; null: let it do what is due. */
 static void work(struct muster_node *n, const struct muster_input *in, struct muster_effects *out)
 {
-    struct muster_member_view member[MUSTER_MEMBERS_MAX];
-    struct muster_work_turn t = {n->now, *standing(n), member, out};
+    struct muster_work_turn t = {n->now, *standing(n), n->kind->member, n->coordinator, out};
     /* Assign no work before the targets know the epoch. */
     t.standing.leads = t.standing.leads && muster_seal_is_over(&n->seal, t.standing.epoch);
-    /* With a store, only a reply or a submission makes work look at the members. */
-    bool looks = n->cfg.local || (in && in->kind != MUSTER_IN_DISK && in->kind != MUSTER_IN_ACTION);
-    if (looks)
-        view_members(n, member);
     if (!in)
         muster_work_advance(n->work, &t);
     else if (in->kind == MUSTER_IN_COMMAND)

@@ -4,6 +4,7 @@
 
 #include "core/flat.h"
 #include "core/work/work_assignment.h"
+#include "core/work/work_board.h"
 
 #include <assert.h>
 
@@ -20,7 +21,9 @@ void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
     w->cfg = cfg;
     w->place = place;
     w->strategy = strategy;
+    work_prepare_keys(w);
     /* True of any state, also of one that is read from a text. Each reading lowers them. */
+    w->runs_used = MUSTER_WORK_RUNS_MAX;
     w->ran_recent = MUSTER_WORK_RAN_MAX;
     w->entries_used = cfg->work_items;
 }
@@ -65,8 +68,8 @@ void muster_work_push(struct muster_work *w, muster_time now, struct muster_byte
     if (!muster_text_equal(muster_text_token(&rest), "I") ||
         muster_text_parse_hex(digits_of(muster_text_token(&rest), w->place->index), &whom) != 0)
         return;
-    bool for_leader = muster_text_equal(muster_text_token(&rest), "L");
-    if ((whom >> w->place->index % 64 & 1) || (for_leader && w->leads))
+    if ((whom >> w->place->index % 64 & 1) ||
+        (w->leads && muster_text_equal(muster_text_token(&rest), "L")))
         work_look_soon(w, now);
 }
 

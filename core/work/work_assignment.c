@@ -13,10 +13,18 @@
 
 static struct muster_work_run *find_run(struct muster_work *w, uint64_t intent)
 {
-    for (uint32_t i = 0; i < MUSTER_WORK_RUNS_MAX; i++)
+    for (uint32_t i = 0; i < w->runs_used; i++)
         if (w->run[i].intent == intent)
             return &w->run[i];
     return NULL;
+}
+
+/* A place is free: has_place has said so. */
+static struct muster_work_run *take_place(struct muster_work *w)
+{
+    struct muster_work_run *run = find_run(w, 0);
+    assert(run || w->runs_used < MUSTER_WORK_RUNS_MAX);
+    return run ? run : &w->run[w->runs_used++];
 }
 
 static struct muster_work_ran *find_ran(struct muster_work *w, const struct muster_work_record *r)
@@ -71,7 +79,7 @@ bool work_awaits_assignee(const struct muster_work *w, const struct muster_work_
     if (r->state != MUSTER_WORK_ASSIGNED || r->idempotent || r->grant >= r->number)
         return false;
     uint32_t i = work_member(w, r->assignee);
-    return i < w->place->count && t->member[i].confirms;
+    return i < w->place->count && work_view(t, i).confirms;
 }
 
 /* Whether there is a place for one more run. */
@@ -108,7 +116,7 @@ void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
 {
     for (uint32_t i = 0; i < starts->count; i++)
         if (!find_run(w, starts->record[i].intent)) /* a damaged board can have it twice */
-            begin_run(w, t, &starts->record[i], find_run(w, 0));
+            begin_run(w, t, &starts->record[i], take_place(w));
 }
 
 /* The highest grant of this submitter that has run here. A submitter with a new disk counts from 1
@@ -140,6 +148,11 @@ static bool end_as_forgotten(const struct muster_work *w, struct muster_work_rec
     if (w->tells_grants)
         r->grant = highest_grant(w, submitter);
     return end_record(r, MUSTER_RESULT_UNKNOWN);
+}
+
+bool work_may_concern_assignee(struct muster_work *w, const struct muster_work_record *r)
+{
+    return r->life == w->life || find_run(w, r->intent);
 }
 
 bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
@@ -179,15 +192,15 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_w
 
 static uint64_t life_of(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i)
 {
-    return i == w->place->index ? w->life : t->member[i].life;
+    return i == w->place->index ? w->life : work_view(t, i).life;
 }
 
 static bool is_eligible(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i)
 {
-    const struct muster_member_view *m = &t->member[i];
+    const struct muster_member_view m = work_view(t, i);
     if (i == w->place->index && w->draining)
         return false;
-    return m->live && !m->draining && m->score >= SCORE_MIN;
+    return m.live && !m.draining && m.score >= SCORE_MIN;
 }
 
 bool work_has_taker(const struct muster_work *w, const struct muster_work_turn *t)
@@ -206,9 +219,9 @@ static bool is_gone(const struct muster_work *w, const struct muster_work_turn *
         return true;
     if (i == w->place->index)
         return life != w->life;
-    const struct muster_member_view *m = &t->member[i];
-    bool never_seen = !m->seen && muster_time_since(t->now, w->started) > w->cfg->vote_ttl;
-    return m->gone || never_seen || (m->fresh && m->life != life);
+    const struct muster_member_view m = work_view(t, i);
+    bool never_seen = !m.seen && muster_time_since(t->now, w->started) > w->cfg->vote_ttl;
+    return m.gone || never_seen || (m.fresh && m.life != life);
 }
 
 static bool assign_to_best(struct muster_work *w, const struct muster_work_turn *t,
@@ -220,7 +233,8 @@ static bool assign_to_best(struct muster_work *w, const struct muster_work_turn 
         if (!is_eligible(w, t, i))
             continue;
         index[count] = i;
-        candidate[count++] = (struct muster_work_candidate){w->place->names[i], t->member[i].score};
+        candidate[count++] =
+            (struct muster_work_candidate){w->place->names[i], work_view(t, i).score};
     }
     if (count == 0)
         return false;
@@ -263,7 +277,8 @@ bool work_assign(struct muster_work *w, struct muster_work_turn *t, struct muste
 bool work_is_abandoned(const struct muster_work *w, const struct muster_work_turn *t,
                        const struct muster_work_record *r)
 {
+    if (r->state != MUSTER_WORK_OFFERED && r->state != MUSTER_WORK_ASSIGNED)
+        return false;
     uint32_t i = work_member(w, r->submitter);
-    bool waits = r->state == MUSTER_WORK_OFFERED || r->state == MUSTER_WORK_ASSIGNED;
-    return waits && (i == w->place->count || (i != w->place->index && t->member[i].gone));
+    return i == w->place->count || (i != w->place->index && work_view(t, i).gone);
 }

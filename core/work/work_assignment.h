@@ -17,6 +17,8 @@ struct work_starts {
 /* Whether an assignment must not be granted yet, because its assignee has not confirmed it. */
 bool work_awaits_assignee(const struct muster_work *w, const struct muster_work_turn *t,
                           const struct muster_work_record *r);
+/* False if work_run has nothing to do with the record, as with most. */
+bool work_may_concern_assignee(struct muster_work *w, const struct muster_work_record *r);
 /* The assignee: confirm an item that was given to this member, add it to `starts`, or write the end
  * of its run into the record. True: the record has changed. */
 bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,

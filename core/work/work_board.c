@@ -24,17 +24,22 @@
 
 /* ---- requests ---- */
 
-static void put_text(struct muster_flat_writer *f, const char *text)
+static inline void put_text(struct muster_flat_writer *f, const char *text)
 {
     muster_flat_text(f, MUSTER_FLAT_BULK, text);
 }
 
 static void put_key(const struct muster_work *w, struct muster_flat_writer *f, const char *name)
 {
-    char room[MUSTER_KEY_MAX];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_key(&t, w->cfg->cluster, name);
-    put_text(f, room);
+    struct muster_store_key key;
+    muster_store_key_init(&key, w->cfg->cluster, name, NULL);
+    muster_store_key_put(&key, f);
+}
+
+void work_prepare_keys(struct muster_work *w)
+{
+    muster_store_key_init(&w->board_key, w->cfg->cluster, KEY, NULL);
+    muster_store_key_init(&w->channel, w->cfg->cluster, CHANNEL, NULL);
 }
 
 static void send_request(const struct muster_work *w, struct muster_bytes argv, uint64_t tag,
@@ -54,7 +59,7 @@ void work_read(struct muster_work *w, muster_time now, struct muster_effects *ou
     struct muster_flat_writer f = muster_flat_writer_in(room, sizeof room);
     muster_flat_array(&f, 2);
     put_text(&f, "HGETALL");
-    put_key(w, &f, KEY);
+    muster_store_key_put(&w->board_key, &f);
     assert(!f.full);
     w->read_tag = work_tag(w, WORK_TAG_READ);
     w->read_again = false;
@@ -107,7 +112,7 @@ static void put_call(const struct muster_work *w, struct changes *c)
     put_text(&c->f, w->whole_script ? "EVAL" : "EVALSHA");
     put_text(&c->f, w->whole_script ? muster_script_text(script) : muster_script_sha1(script));
     put_text(&c->f, remembers(w) ? "2" : "1");
-    put_key(w, &c->f, KEY);
+    muster_store_key_put(&w->board_key, &c->f);
     if (remembers(w))
         put_key(w, &c->f, KEY_ENDED);
     put_number(&c->f, MUSTER_WORK_BOARD_MAX);
@@ -191,7 +196,7 @@ static void put_message(const struct changes *c, const struct muster_work *w,
 
 static void send_changes(struct muster_work *w, struct changes *c, struct muster_effects *out)
 {
-    put_key(w, &c->f, CHANNEL);
+    muster_store_key_put(&w->channel, &c->f);
     put_message(c, w, &c->f);
     assert(!c->f.full);
     struct muster_flat_writer head = muster_flat_writer_in(c->room, MUSTER_FLAT_HEAD);
@@ -201,6 +206,20 @@ static void send_changes(struct muster_work *w, struct changes *c, struct muster
 }
 
 /* ---- reading the board ---- */
+
+/* Read a field or a record. Leaner than muster_flat_next, because the board has only BULK values.
+ * False: the reply ends, is cut off, or has another type. */
+static inline bool next_bulk(struct muster_bytes *rest, struct muster_bytes *ret_bytes)
+{
+    if (rest->size < MUSTER_FLAT_HEAD || rest->at[0] != MUSTER_FLAT_BULK)
+        return false;
+    const size_t size = muster_flat_u32(rest->at + 1), left = rest->size - MUSTER_FLAT_HEAD;
+    if (size > left)
+        return false;
+    *ret_bytes = (struct muster_bytes){rest->at + MUSTER_FLAT_HEAD, size};
+    *rest = (struct muster_bytes){ret_bytes->at + size, left - size};
+    return true;
+}
 
 /* The part of a record that the script compares: up to the blank behind the intent. */
 static struct muster_bytes head_of(struct muster_bytes text)
@@ -217,8 +236,10 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
 {
     struct muster_work_record r;
     enum work_change change = WORK_KEEP;
+    bool own = work_is_me(w, shown->submitter);
+    if (!own && !t->standing.leads && !work_may_concern_assignee(w, shown))
+        return;
     muster_work_record_copy(&r, shown);
-    bool own = work_is_me(w, r.submitter);
     struct muster_work_entry *e = own ? work_entry(w, r.intent) : NULL;
     if (e) {
         e->seen = true;
@@ -254,22 +275,21 @@ static uint32_t id_bit(struct muster_bytes id)
 }
 
 /* Whether the board has a record with this id. Searches it only when the id's bit is set. */
-static bool has_id(const struct changes *c, struct muster_flat_reader r, const char *id)
+static bool has_id(const struct changes *c, struct muster_bytes board, const char *id)
 {
-    struct muster_flat_value field, text;
+    struct muster_bytes field, text;
     uint32_t bit = id_bit(muster_text_bytes(id));
     if (!(c->ids[bit / 64] >> bit % 64 & 1))
         return false;
-    while (muster_flat_next(&r, &field) == 0 && muster_flat_next(&r, &text) == 0)
-        if (muster_text_equal(field.bytes, id))
+    while (next_bulk(&board, &field) && next_bulk(&board, &text))
+        if (muster_text_equal(field, id))
             return true;
     return false;
 }
 
 /* An entry that the board does not show. */
 static void put_missing(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        struct muster_work_entry *e, struct muster_flat_reader board,
-                        uint32_t *records)
+                        struct muster_work_entry *e, struct muster_bytes board, uint32_t *records)
 {
     if (e->state == MUSTER_WORK_ENTRY_FREE || work_compare(w, t, e, NULL) != WORK_PUT)
         return;
@@ -287,33 +307,33 @@ static struct muster_work_ran *newest_ran(struct muster_work *w, uint32_t later)
     return &w->ran[(w->ran_next - 1 - later) % MUSTER_WORK_RAN_MAX];
 }
 
-/* Leave free entries and reported runs out of a reading: they are nearly all. */
+/* Leave free entries, free places and reported runs out of a reading: they are nearly all. */
 static void narrow_lists(struct muster_work *w)
 {
     while (w->entries_used > 0 && w->entry[w->entries_used - 1].state == MUSTER_WORK_ENTRY_FREE)
         w->entries_used--;
+    while (w->runs_used > 0 && w->run[w->runs_used - 1].intent == 0)
+        w->runs_used--;
     while (w->ran_recent > 0 && newest_ran(w, w->ran_recent - 1)->reported)
         w->ran_recent--;
 }
 
 static void read_records(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                         struct muster_flat_reader board, uint32_t records)
+                         struct muster_bytes board, uint32_t records)
 {
-    struct muster_flat_reader r = board;
-    struct muster_flat_value field, text;
+    struct muster_bytes rest = board, field, text;
     narrow_lists(w);
     for (uint32_t i = 0; i < w->entries_used; i++)
         w->entry[i].seen = false;
     for (uint32_t i = 0; i < w->ran_recent; i++)
         newest_ran(w, i)->shown = false;
     memset(c->ids, 0, sizeof c->ids);
-    while (muster_flat_next(&r, &field) == 0 && muster_flat_next(&r, &text) == 0) {
-        uint32_t bit = id_bit(field.bytes);
+    while (next_bulk(&rest, &field) && next_bulk(&rest, &text)) {
+        uint32_t bit = id_bit(field);
         c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
-        const struct muster_work_record *record =
-            muster_work_cache_parse(&w->cache, bit, text.bytes);
-        if (record && muster_text_equal(field.bytes, record->id))
-            read_record(w, t, c, record, text.bytes);
+        const struct muster_work_record *record = muster_work_cache_parse(&w->cache, bit, text);
+        if (record && muster_text_equal(field, record->id))
+            read_record(w, t, c, record, text);
     }
     work_begin_runs(w, t, &c->starts);
     for (uint32_t i = 0; i < w->entries_used; i++)
@@ -324,11 +344,11 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
 }
 
 /* Whether the reply is complete. A reply that is cut off would let items seem to be missing. */
-static bool is_whole(struct muster_flat_reader r, uint32_t count)
+static bool is_whole(struct muster_bytes rest, uint32_t count)
 {
-    struct muster_flat_value v;
+    struct muster_bytes value;
     uint32_t n = 0;
-    while (n < count && muster_flat_next(&r, &v) == 0 && v.type == MUSTER_FLAT_BULK)
+    while (n < count && next_bulk(&rest, &value))
         n++;
     return n == count && count % 2 == 0;
 }
@@ -348,13 +368,13 @@ static void board_answered(struct muster_work *w, struct muster_work_turn *t,
     }
     /* A member that stood still may read an old reply: it must not begin anything on it. */
     bool old = muster_time_since(t->now, w->read_sent) > w->cfg->request_timeout;
-    if (v.type != MUSTER_FLAT_ARRAY || !is_whole(r, v.count) || old || t->standing.refused ||
+    if (v.type != MUSTER_FLAT_ARRAY || !is_whole(r.left, v.count) || old || t->standing.refused ||
         t->standing.leaving) {
         work_changes_unknown(w);
         return;
     }
     begin_changes(w, t->now, &c);
-    read_records(w, t, &c, r, v.count / 2);
+    read_records(w, t, &c, r.left, v.count / 2);
     if (c.count == 0)
         return;
     send_changes(w, &c, t->out);

@@ -2,44 +2,61 @@
 /* A work item as a line of text: see work_record.h. */
 #include "core/work/work_record.h"
 
-#include "core/base/hex_digit.h"
+#include "core/base/digits.h"
 
 #include <assert.h>
 
-#define BLOCK 16 /* bytes of a vector register */
+#define BLOCK     16 /* bytes of a vector register */
+#define NAME_ROOM (1 + MUSTER_NAME_MAX)
+#define HEAD_ROOM (2 + 6 * MUSTER_FIELD_MAX + NAME_ROOM)
 
 static const char letters[] = "OARD"; /* by state */
 
 /* ---- writing ---- */
 
-void muster_work_record_head(const struct muster_work_record *r, struct muster_text *t)
+/* A blank and a name. Names are short, so a loop is faster than calls. */
+static uint8_t *put_name(uint8_t *at, const char *name)
+{
+    *at++ = ' ';
+    while (*name)
+        *at++ = (uint8_t)*name++;
+    return at;
+}
+
+/* Write the head without its last blank. */
+static uint8_t *put_head(uint8_t *at, const struct muster_work_record *r)
 {
     assert(muster_work_is_intent(r->intent));
-    muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)&letters[r->state], 1});
-    muster_text_add_number(t, " ", r->number);
-    muster_text_add_number(t, " ", r->epoch);
-    muster_text_add(t, " ");
-    muster_text_add_hex(t, r->life, 1);
-    muster_text_add(t, " ");
-    muster_text_add(t, r->assignee[0] ? r->assignee : "-");
-    muster_text_add_number(t, " ", r->grant);
-    muster_text_add_number(t, " ", r->result);
-    muster_text_add(t, ";");
-    muster_text_add_hex(t, r->intent, 1);
-    muster_text_add(t, " ");
+    *at++ = (uint8_t)letters[r->state];
+    at = muster_put_field(at, r->number);
+    at = muster_put_field(at, r->epoch);
+    at = muster_put_hex_field(at, r->life, 1);
+    at = put_name(at, r->assignee[0] ? r->assignee : "-");
+    at = muster_put_field(at, r->grant);
+    at = muster_put_field(at, r->result);
+    *at++ = ';';
+    return muster_put_hex(at, r->intent, 1);
+}
+
+void muster_work_record_head(const struct muster_work_record *r, struct muster_text *t)
+{
+    uint8_t room[HEAD_ROOM], *at = put_head(room, r);
+    *at++ = ' ';
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
 }
 
 void muster_work_record_write(const struct muster_work_record *r, struct muster_text *t)
 {
-    muster_work_record_head(r, t);
-    muster_text_add(t, r->submitter);
-    muster_text_add(t, r->idempotent ? " y " : " n ");
-    muster_text_add(t, r->id);
-    muster_text_add(t, " ");
-    muster_text_add(t, r->action);
-    if (r->params[0])
+    uint8_t room[HEAD_ROOM + 4 * NAME_ROOM], *at = put_head(room, r);
+    at = put_name(at, r->submitter);
+    at = put_name(at, r->idempotent ? "y" : "n");
+    at = put_name(at, r->id);
+    at = put_name(at, r->action);
+    muster_text_add_bytes(t, muster_bytes_between(room, at));
+    if (r->params[0]) {
         muster_text_add(t, " ");
-    muster_text_add(t, r->params);
+        muster_text_add(t, r->params);
+    }
 }
 
 /* ---- reading ---- */
@@ -85,7 +102,7 @@ static inline bool step(struct muster_bytes *rest, const uint8_t *at)
 }
 
 /* name comes zeroed. */
-static bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
+static inline bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
 {
     const uint8_t *at = rest->at;
     const size_t most = rest->size < MUSTER_NAME_MAX ? rest->size : MUSTER_NAME_MAX;
@@ -95,7 +112,7 @@ static bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
     return step(rest, at + i);
 }
 
-static bool take_number(struct muster_bytes *rest, uint64_t *value)
+static inline bool take_number(struct muster_bytes *rest, uint64_t *value)
 {
     const uint8_t *at = rest->at, *end = at + rest->size;
     uint64_t sum = 0;
@@ -105,14 +122,11 @@ static bool take_number(struct muster_bytes *rest, uint64_t *value)
     return step(rest, at) && sum <= MUSTER_INTEGER_MAX;
 }
 
-static bool take_hex(struct muster_bytes *rest, uint64_t *value)
+static inline bool take_hex(struct muster_bytes *rest, uint64_t *value)
 {
-    const uint8_t *at = rest->at, *end = at + (rest->size < 16 ? rest->size : 16);
-    uint64_t sum = 0;
-    for (; at < end && muster_hex_digit(*at) < 16; at++)
-        sum = sum << 4 | muster_hex_digit(*at);
-    *value = sum;
-    return step(rest, at);
+    const struct muster_hex hex = muster_get_hex(*rest, MUSTER_ANY_CASE);
+    *value = hex.value;
+    return step(rest, rest->at + hex.digits);
 }
 
 /* Read the changing part, which is before the semicolon. */
@@ -129,7 +143,7 @@ static bool parse_state(struct muster_work_record *r, struct muster_bytes rest)
         result > MUSTER_RESULT_UNKNOWN)
         return false;
     r->result = (enum muster_result)result;
-    if (strcmp(r->assignee, "-") == 0)
+    if (memcmp(r->assignee, "-", sizeof "-") == 0)
         r->assignee[0] = 0;
     return r->assignee[0] || (r->state != MUSTER_WORK_ASSIGNED && r->state != MUSTER_WORK_RUNNING);
 }
@@ -151,6 +165,14 @@ int muster_work_record_parse(struct muster_work_record *r, struct muster_bytes t
     if (rest.size > 0 && !copy(r->params, sizeof r->params, rest))
         return MUSTER_E_INVALID;
     return 0;
+}
+
+int muster_work_record_parse_changing(struct muster_work_record *r, struct muster_bytes changing)
+{
+    memset(r->assignee, 0, sizeof r->assignee);
+    bool valid = parse_state(r, changing) && is_printable(changing) &&
+                 !memchr(changing.at, ';', changing.size);
+    return valid ? 0 : MUSTER_E_INVALID;
 }
 
 /* ---- submissions ---- */

@@ -6,6 +6,7 @@
 #include "core/coordinator/coordinator.h"
 #include "core/notes.h"
 #include "core/random.h"
+#include "core/records/store_key.h"
 #include "core/work/work_cache.h"
 #include "core/work/work_choose.h"
 #include "core/work/work_journal.h"
@@ -59,10 +60,17 @@ struct muster_work_ran {
 struct muster_work_turn {
     muster_time now;
     struct muster_standing standing;
-    /* By index, place->count of them. With a store, only replies and submissions need them. */
-    const struct muster_member_view *member;
+    /* `member` of the coordinator's table, and its state: see work_view. */
+    struct muster_member_view (*member)(const void *coordinator, muster_time now, uint32_t index);
+    const void *coordinator;
     struct muster_effects *out;
 };
+
+/* The member with this index, as the coordinator knows it. */
+static inline struct muster_member_view work_view(const struct muster_work_turn *t, uint32_t index)
+{
+    return t->member(t->coordinator, t->now, index);
+}
 
 struct muster_work {
     const struct muster_config *cfg;
@@ -94,9 +102,11 @@ struct muster_work {
     bool read_again;                /* something happened while a reading was under way */
     bool whole_script;              /* the store does not have the script: send its text */
     struct muster_work_cache cache;
+    struct muster_store_key board_key, channel;
 
     /* the assignee's runs */
     struct muster_work_run run[MUSTER_WORK_RUNS_MAX];
+    uint32_t runs_used; /* all places from this one on are free */
     struct muster_work_ran ran[MUSTER_WORK_RAN_MAX];
     uint32_t ran_next;
     uint32_t ran_recent; /* all but so many of the newest are reported */

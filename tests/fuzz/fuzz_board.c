@@ -86,10 +86,16 @@ static void carry_out(struct bench *b)
     }
 }
 
+static struct muster_member_view view_in(const void *views, muster_time now, uint32_t index)
+{
+    (void)now;
+    return ((const struct muster_member_view *)views)[index];
+}
+
 static struct muster_work_turn begin(const struct bench *b)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now, b->standing, b->member, &out};
+    return (struct muster_work_turn){b->now, b->standing, view_in, b->member, &out};
 }
 
 static void end(struct bench *b, struct muster_work_turn *t)

@@ -227,10 +227,16 @@ static inline void carry_out(const struct muster_effects *out)
 
 static struct muster_effects out;
 
+static inline struct muster_member_view view_in(const void *views, muster_time now, uint32_t index)
+{
+    (void)now;
+    return ((const struct muster_member_view *)views)[index];
+}
+
 static inline struct muster_work_turn begin_turn(void)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now, b->standing, b->member, &out};
+    return (struct muster_work_turn){b->now, b->standing, view_in, b->member, &out};
 }
 
 static inline void end_turn(struct muster_work_turn *t)

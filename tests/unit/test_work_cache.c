@@ -3,6 +3,7 @@
 #include "core/work/work_cache.h"
 #include "tests/lib/unit_test.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define RUNNING "R 3 7 beef n2 12 0;18000000000abc n1 y a x all of it"
@@ -37,7 +38,14 @@ TEST(result_does_not_depend_on_earlier_texts)
         "D 3 7 beef n2 12 0;18000000000abc n1 y a x all of it", /* only the first byte does */
         "R 3 7 beef a-long-name 12 0;18000000000abc n1 y a x",
         "O 0 0 0 - 0 0;18000000000abc n1 n a x",
-        "A 4 8 cafe n3 0 0;18000000000abc n1 ? a x", /* refused after most fields were read */
+        "A 4 8 cafe n3 0 0;18000000000abc n1 ? a x",       /* refused after most fields were read */
+        "O 0 0 0 - 0 0;18000000000abc n1 y a x all of it", /* later states of RUNNING … */
+        "A 4 8 cafe a-long-name 0 0;18000000000abc n1 y a x all of it",
+        "A 4 8 cafe - 0 0;18000000000abc n1 y a x all of it", /* … and texts that look so */
+        "A 4 8 cafe n;3 0 0;18000000000abc n1 y a x all of it",
+        "A 4 8 cafe n\t3 0 0;18000000000abc n1 y a x all of it",
+        "O 0 0 0 - 0 0;18000000000abd n2 n b x " RUNNING,
+        ";18000000000abc n1 y a x all of it",
         "",
     };
     const size_t count = sizeof texts / sizeof texts[0];
@@ -46,6 +54,28 @@ TEST(result_does_not_depend_on_earlier_texts)
         assert_as_parsed(texts[i / count]);
         assert_as_parsed(texts[i % count]);
         assert_as_parsed(texts[i / count]);
+    }
+}
+
+TEST(later_state_is_parsed_up_to_the_semicolon)
+{
+    memset(&cache, 0, sizeof cache);
+    assert_non_null(parse(0, RUNNING));
+    cache.slot[0].record.intent = 5; /* the parser of the whole text would overwrite it */
+    const struct muster_work_record *r =
+        parse(0, "D 3 7 beef n2 130 1;18000000000abc n1 y a x all of it");
+    assert_int_equal(r->grant, 130);
+    assert_int_equal(r->intent, 5);
+}
+
+TEST(later_state_that_is_too_long_is_refused)
+{
+    char text[MUSTER_WORK_RECORD_MAX + 1];
+    for (int size = MUSTER_WORK_RECORD_MAX - 1; size <= MUSTER_WORK_RECORD_MAX; size++) {
+        assert_as_parsed(RUNNING);
+        snprintf(text, sizeof text, "R %0*d%s", size - (int)strlen(RUNNING) + 1, 3, &RUNNING[3]);
+        assert_int_equal(strlen(text), size);
+        assert_as_parsed(text);
     }
 }
 
