@@ -71,6 +71,7 @@ TEST(later_state_is_parsed_up_to_the_semicolon)
 TEST(later_state_that_is_too_long_is_refused)
 {
     char text[MUSTER_WORK_RECORD_MAX + 1];
+    memset(&cache, 0, sizeof cache);
     for (int size = MUSTER_WORK_RECORD_MAX - 1; size <= MUSTER_WORK_RECORD_MAX; size++) {
         assert_as_parsed(RUNNING);
         snprintf(text, sizeof text, "R %0*d%s", size - (int)strlen(RUNNING) + 1, 3, &RUNNING[3]);
