@@ -144,6 +144,7 @@ TEST_AFTER(backing, the_tombstone_of_the_promised_pair_ends_the_wait)
 TEST_AFTER(under_store, under_the_store_a_voter_does_not_wait_after_its_start)
 {
     assert_int_equal(muster_lease_wait_end(&l), START);
+    assert_false(muster_lease_waits_until(&l, START + 1));
 }
 
 TEST(a_restarted_voter_waits_from_its_first_echo_even_if_that_is_of_the_acquire)
@@ -192,6 +193,23 @@ TEST_AFTER(under_voters, the_stretched_wait_is_rounded_up)
 {
     config.lease_ttl = TTL + 1;
     assert_int_equal(muster_lease_wait_end(&l), START + WAIT + 2);
+}
+
+TEST_AFTER(under_voters, a_wait_surely_lasts_for_the_own_lease_ttl_and_no_longer)
+{
+    config.lease_ttl = TTL - SECONDS(1); /* unlike any other time of the config */
+    assert_true(muster_lease_waits_until(&l, START + config.lease_ttl));
+    assert_false(muster_lease_waits_until(&l, START + config.lease_ttl + 1));
+}
+
+TEST_AFTER(under_voters, no_wait_lasts_after_the_tombstone_of_the_promised_pair)
+{
+    assert_true(begins_to_promise(4, ATTEMPT, 0));
+    disk_takes();
+    assert_true(muster_lease_waits_until(&l, now + SECONDS(2)));
+    put_others_tombstone(4, "");
+    poll_at(now + SECONDS(1));
+    assert_false(muster_lease_waits_until(&l, now + SECONDS(1)));
 }
 
 /* ---- lengths beside version 0.1.0 ---- */
