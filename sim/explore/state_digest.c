@@ -148,9 +148,12 @@ void muster_digester_on_record(struct muster_digester *g, const struct muster_re
     const struct judges *shown = &g->w->watch[kind_index(r->kind)];
     const bool tagged = r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY ||
                         r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
+    const bool by_row =
+        r->process != MUSTER_NOBODY && r->kind < MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM;
     for (uint32_t i = 0; i < MUSTER_JUDGED_MAX / 64; i++)
         g->parts->stale_properties.bits[i] |=
-            shown->bits[i] & (tagged ? g->w->tagged[r->tag & 0xff].bits[i] : UINT64_MAX);
+            shown->bits[i] & (tagged ? g->w->tagged[r->tag & 0xff].bits[i] : UINT64_MAX) &
+            (by_row ? g->w->applying[r->process].bits[i] : UINT64_MAX);
     if (r->process != MUSTER_NOBODY && r->kind != MUSTER_EVENT_EXECUTED)
         g->parts->member[r->process].fresh = false;
 }

@@ -1,20 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The search: see walk.h.
  *
- * A step costs far less than a snapshot. So the walk takes none on its way down. To return to a
- * state it restores the nearest snapshot and repeats the steps from there, and only then keeps a
- * snapshot at every STRIDE-th depth. */
+ * To return to a state, the walk restores the nearest snapshot and repeats the steps from there. A
+ * snapshot costs as much as GAP steps, so the walk takes one only where it saves more. */
 #include "sim/explore/walk.h"
 
 #include "sim/explore/moves.h"
 #include "sim/explore/state_digest.h"
 
-#define STRIDE    24
+#define GAP       12
+#define STRIDE    24 /* repeated steps between two snapshots */
+#define MANY      3  /* a state with more moves than this left gets a snapshot of its own */
 #define SLICES    4  /* of the bound; each run looks for an equal state once in each */
-#define SNAPSHOTS 16 /* the deepest ones are kept, and that of the first state */
+#define SNAPSHOTS 32 /* the deepest ones are kept, and that of the first state */
 
 struct snapshot {
-    uint32_t depth; /* 0: it is not of the present trail */
+    uint32_t depth;
     size_t room;
     void *bytes;
 };
@@ -26,7 +27,9 @@ struct muster_walk {
     struct muster_digester *digester; /* null: states are not merged */
     bool commute;
     bool visible; /* the present step has made a visible record */
-    struct snapshot first, snapshot[SNAPSHOTS];
+    struct snapshot first;
+    struct snapshot snapshot[SNAPSHOTS]; /* a ring of states of the trail, by depth */
+    uint32_t top, kept;                  /* the deepest one of the ring, and their number */
     struct ready_events ready;
     struct moves moves;
 };
@@ -106,27 +109,31 @@ static void keep_snapshot(struct muster_walk *k, struct snapshot *s, uint32_t de
     s->depth = depth;
 }
 
-static struct snapshot *snapshot_for(struct muster_walk *k, uint32_t depth)
+/* The snapshot of the greatest depth. */
+static struct snapshot *last_snapshot(struct muster_walk *k)
 {
-    return &k->snapshot[depth / STRIDE % SNAPSHOTS];
+    return k->kept == 0 ? &k->first : &k->snapshot[k->top % SNAPSHOTS];
+}
+
+/* Add a snapshot that is deeper than the others. If the ring is full, its first one gives way. */
+static void push_snapshot(struct muster_walk *k, uint32_t depth)
+{
+    k->kept += k->kept < SNAPSHOTS;
+    keep_snapshot(k, &k->snapshot[++k->top % SNAPSHOTS], depth);
 }
 
 /* Bring the world into the state of a frame, with its ready events. */
 static void return_to(struct muster_walk *k, const struct muster_trail *t, uint32_t depth)
 {
-    const struct snapshot *nearest = &k->first;
-    for (struct snapshot *s = k->snapshot; s < k->snapshot + SNAPSHOTS; s++) {
-        if (s->depth > depth) /* the move at `depth` is about to change */
-            s->depth = 0;
-        if (s->depth > nearest->depth)
-            nearest = s;
-    }
-    muster_world_restore(k->w, nearest->bytes);
-    for (uint32_t i = nearest->depth; i < depth;) {
+    for (; last_snapshot(k)->depth > depth; k->kept--) /* the move at `depth` is about to change */
+        k->top--;
+    muster_world_restore(k->w, last_snapshot(k)->bytes);
+    for (uint32_t i = last_snapshot(k)->depth; i < depth;) {
         find_ready(k);
         take_step(k, &t->frame[i++].step);
-        if (i % STRIDE == 0 && depth - i < STRIDE * SNAPSHOTS)
-            keep_snapshot(k, snapshot_for(k, i), i);
+        if ((i == last_snapshot(k)->depth + STRIDE && depth - i >= GAP) ||
+            (i == depth && t->frame[i].move + MANY < t->frame[i].moves))
+            push_snapshot(k, i);
     }
     find_ready(k);
 }
@@ -157,10 +164,12 @@ static struct muster_frame next_frame(const struct muster_walk *k, const struct 
                                      .late = (uint8_t)k->setup.bound.late,
                                      .opens_instant = true};
     const struct muster_frame *last = &t->frame[t->depth - 1];
+    const bool in_choice = last->moves > 1 || (last->follows_choice && !last->opens_instant);
     const int late = last->late == MUSTER_LATE_ANY ? 0 : __builtin_popcountll(last->step.late);
     return (struct muster_frame){.faults = (uint8_t)(last->faults - costs_fault(&last->step)),
                                  .late = (uint8_t)(last->late - late),
-                                 .opens_instant = k->w->now > last->step.at};
+                                 .opens_instant = k->w->now > last->step.at,
+                                 .follows_choice = in_choice};
 }
 
 /* Whether the run has come back to a state of this very instant. It must not end there: the world
@@ -179,15 +188,16 @@ static uint64_t slice_of(const struct muster_bound *b, muster_time t)
     return (t - b->from) * SLICES / (b->until - b->from + 1);
 }
 
-/* A digest costs as much as 20 steps. So a run that has no choice goes on without them, and learns
- * at its next choice, or in the next slice, that it has joined another. */
+/* A digest costs as much as ten steps. So a run that has no choice goes on without them. It learns
+ * that it has joined another run at its next choice, after the instant of a choice, or in the next
+ * slice. */
 static bool is_worth_a_digest(const struct muster_walk *k, const struct muster_trail *t,
                               const struct muster_frame *f)
 {
-    if (t->depth == 0 || f->moves > 1)
+    if (t->depth == 0 || f->moves > 1 || (f->follows_choice && f->opens_instant))
         return true;
     const struct muster_frame *last = &t->frame[t->depth - 1];
-    return last->moves > 1 || (last->draws > 0 && last->late > 0) ||
+    return (last->draws > 0 && last->late > 0) ||
            slice_of(&k->setup.bound, last->step.at) != slice_of(&k->setup.bound, k->w->now);
 }
 
@@ -222,6 +232,8 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
         }
         if (t->depth == MUSTER_TRAIL_DEPTH_MAX)
             return MUSTER_WALK_TOO_DEEP;
+        if (f.moves > 1 && f.faults == 0 && t->depth >= last_snapshot(k)->depth + GAP)
+            push_snapshot(k, t->depth);
         t->frame[t->depth++] = f;
         counts->states++;
         counts->depth = t->depth > counts->depth ? t->depth : counts->depth;
@@ -271,8 +283,7 @@ static void make_next_move(struct muster_walk *k, struct muster_trail *t)
 enum muster_walk_end muster_walk_run(struct muster_walk *k, struct muster_trail *t)
 {
     enum muster_walk_end end = MUSTER_WALK_DONE;
-    for (uint32_t i = 0; i < SNAPSHOTS; i++)
-        k->snapshot[i].depth = 0;
+    k->kept = 0;
     if (!t->begun) {
         t->begun = true;
         return_to(k, t, 0);

@@ -42,6 +42,7 @@ struct muster_frame {
     uint8_t draws;        /* latencies that the move has drawn */
     uint8_t faults, late; /* left before the move */
     bool opens_instant;   /* the state is the first of its instant */
+    bool follows_choice;  /* the instant of the step before it had a state with several moves */
 };
 
 /* A part of a search: the moves that have not been tried in the frames from `base` on. */
