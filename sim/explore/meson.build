@@ -2,8 +2,10 @@
 # Every run of a scenario within a bound.
 sim_sources += files(
   'counterexample.c',
+  'idle_cuts.c',
   'moves.c',
   'seen_states.c',
+  'sparse_snapshot.c',
   'state_digest.c',
   'walk.c',
   'world_digest.c',

@@ -3,6 +3,8 @@
  */
 #include "sim/explore/moves.h"
 
+#include "sim/explore/idle_cuts.h"
+
 bool moves_commute(const struct muster_scenario *s)
 {
     bool commute = s->stream.latency.min > 0 && s->datagram.latency.min > 0;
@@ -50,19 +52,26 @@ static void add_losses(struct muster_world *w, const struct ready_events *ready,
     }
 }
 
+/* Whether a packet that this member has sent arrives with the event. */
+static bool is_sent_by(const struct event *e, uint32_t p)
+{
+    if (e->type == EV_DATAGRAM)
+        return e->other == p;
+    return e->process == p && (e->type == EV_COMMAND || e->type == EV_TARGET);
+}
+
 /* A fault strikes a member just before one of its events: between two of them the member does
- * nothing that the fault could prevent. A cut also stops a datagram that the member has sent. */
+ * nothing that the fault could prevent. A timer that finds nothing due is no event. A cut also
+ * stops a packet that the member has sent, even if the member is down by now. */
 static bool is_exposed(const struct muster_world *w, const struct ready_events *ready,
                        uint32_t fault, uint32_t p)
 {
     for (uint32_t i = 0; i < ready->count; i++) {
-        const struct ready_event *e = &ready->at[i];
-        if (e->process == p)
+        const struct event *e = steering_event(w, ready->at[i].entry);
+        if (ready->at[i].process == p && w->process[p].running &&
+            (e || !steering_wakes_in_vain(w, p)))
             return true;
-        if (fault != MUSTER_STEP_CUT || e->kind != MUSTER_STEP_MESSAGE)
-            continue;
-        const struct event *message = &w->pool.event[muster_queue_slot(e->entry)];
-        if (message->type == EV_DATAGRAM && message->other == p)
+        if (fault == MUSTER_STEP_CUT && e && is_sent_by(e, p))
             return true;
     }
     return false;
@@ -71,11 +80,15 @@ static bool is_exposed(const struct muster_world *w, const struct ready_events *
 static void add_faults(const struct muster_world *w, const struct muster_bound *bound,
                        const struct ready_events *ready, uint32_t fault, struct moves *m)
 {
+    const bool may_wait = fault == MUSTER_STEP_CUT && !bound->all_orders && idle_cuts_are_silent(w);
     for (uint32_t p = 0; p < w->process_count; p++) {
         if (!is_exposed(w, ready, fault, p) || !steering_can_strike(w, fault, p))
             continue;
         struct muster_luck_step step = {.at = w->now, .kind = fault, .process = p};
-        m->at[m->count++] = step;
+        if (may_wait && !idle_cuts_may_hit(w, ready, p, 0))
+            m->left_out++; /* a cut for good can wait for the first packet that it stops */
+        else
+            m->at[m->count++] = step;
         for (uint32_t i = 0; i < bound->length_count; i++) {
             step.lasts = bound->length[i];
             if (step.lasts <= bound->until - w->now) /* else it is the fault without an end */
@@ -88,7 +101,7 @@ void moves_list(struct muster_world *w, const struct muster_bound *bound,
                 const struct ready_events *ready, bool faults, bool commute, struct moves *ret)
 {
     assert(ready->count > 0);
-    ret->count = 0;
+    ret->count = ret->left_out = 0;
     add_events(w, ready, true, ret);
     ret->enough = ret->count;
     add_events(w, ready, false, ret);

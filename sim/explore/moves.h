@@ -15,6 +15,7 @@ struct moves {
     /* The first so many are the events of one member, and the events of others commute with them.
      * If none of the first makes a visible record, the others can wait. */
     uint32_t enough;
+    uint32_t left_out; /* faults that are not listed, because a later state lists their equals */
     struct muster_luck_step at[MOVES_MAX];
 };
 

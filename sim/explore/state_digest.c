@@ -6,6 +6,7 @@
 #include "core/base/layout.h"
 #include "core/node/node_state.h"
 #include "sim/explore/world_digest.h"
+#include "sim/explore/zero_blocks.h"
 #include "sim/world/digest_words.h"
 
 #define BLOCK 8 /* words of a member's memory that are looked at together */
@@ -82,13 +83,14 @@ static void digest_node(struct muster_digester *g, struct muster_digest *d, cons
     const size_t blocks = blocks_of(x);
     uint64_t *end = g->masked;
     for (size_t i = 0; i < blocks; i++, at += BLOCK, mask += BLOCK) {
-        uint64_t any = 0;
-        if ((at[0] | at[1] | at[2] | at[3] | at[4] | at[5] | at[6] | at[7]) == 0)
+        uint64_t kept[BLOCK];
+        if (memory_is_zero(at, sizeof kept))
             continue;
         for (size_t k = 0; k < BLOCK; k++)
-            any |= end[k] = at[k] & mask[k];
+            kept[k] = at[k] & mask[k];
+        memcpy(end, kept, sizeof kept);
         end[BLOCK] = i;
-        end += any != 0 ? BLOCK + 1 : 0;
+        end += memory_is_zero(kept, sizeof kept) ? 0 : BLOCK + 1;
     }
     digest_memory(d, g->masked, (size_t)(end - g->masked) * sizeof *end);
 }

@@ -5,7 +5,9 @@
  * snapshot costs as much as GAP steps, so the walk takes one only where it saves more. */
 #include "sim/explore/walk.h"
 
+#include "sim/explore/idle_cuts.h"
 #include "sim/explore/moves.h"
+#include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
 
 #define GAP       12
@@ -16,8 +18,7 @@
 
 struct snapshot {
     uint32_t depth;
-    size_t room;
-    void *bytes;
+    struct sparse_snapshot world;
 };
 
 struct muster_walk {
@@ -25,7 +26,7 @@ struct muster_walk {
     struct muster_memory *memory;
     struct muster_world *w;
     struct muster_digester *digester; /* null: states are not merged */
-    bool commute;
+    bool commute, skips_cuts;
     bool visible; /* the present step has made a visible record */
     struct snapshot first;
     struct snapshot snapshot[SNAPSHOTS]; /* a ring of states of the trail, by depth */
@@ -98,14 +99,9 @@ static void take_step(struct muster_walk *k, const struct muster_luck_step *step
 
 static void keep_snapshot(struct muster_walk *k, struct snapshot *s, uint32_t depth)
 {
-    const size_t size = muster_world_snapshot_size(k->w);
-    if (size > s->room) {
-        s->room = size + size / 2;
-        s->bytes = muster_memory_take(k->memory, s->room);
-    }
     if (k->digester)
         muster_digester_refresh(k->digester);
-    muster_world_snapshot(k->w, s->bytes);
+    sparse_snapshot_take(&s->world, k->w, k->memory);
     s->depth = depth;
 }
 
@@ -127,7 +123,7 @@ static void return_to(struct muster_walk *k, const struct muster_trail *t, uint3
 {
     for (; last_snapshot(k)->depth > depth; k->kept--) /* the move at `depth` is about to change */
         k->top--;
-    muster_world_restore(k->w, last_snapshot(k)->bytes);
+    sparse_snapshot_restore(&last_snapshot(k)->world, k->w);
     for (uint32_t i = last_snapshot(k)->depth; i < depth;) {
         find_ready(k);
         take_step(k, &t->frame[i++].step);
@@ -156,6 +152,27 @@ static uint64_t weight_at(const struct muster_bound *b, muster_time t)
     return 1 + (b->until - t) * 1024 / (b->until - b->from + 1);
 }
 
+/* The `idle_cut` after a frame. A cut that ends without having stopped anything makes the whole run
+ * needless, so the earliest one is followed. */
+static uint16_t idle_cut_after(const struct muster_walk *k, const struct muster_frame *f)
+{
+    const bool begins = f->step.kind == MUSTER_STEP_CUT && f->step.lasts > 0;
+    return f->idle_cut == 0 && begins && k->skips_cuts ? (uint16_t)(1 + f->step.process)
+                                                       : f->idle_cut;
+}
+
+/* Whether the run has come to the end of a cut that has stopped nothing. */
+static bool ends_idle_cut(const struct muster_walk *k, struct muster_frame *f)
+{
+    if (f->idle_cut == 0)
+        return false;
+    if (idle_cuts_ends_now(k->w, &k->ready, f->idle_cut - 1U))
+        return true;
+    if (idle_cuts_may_hit(k->w, &k->ready, f->idle_cut - 1U, 1))
+        f->idle_cut = 0;
+    return false;
+}
+
 /* A frame for the state that the trail leads to. */
 static struct muster_frame next_frame(const struct muster_walk *k, const struct muster_trail *t)
 {
@@ -168,6 +185,7 @@ static struct muster_frame next_frame(const struct muster_walk *k, const struct 
     const int late = last->late == MUSTER_LATE_ANY ? 0 : __builtin_popcountll(last->step.late);
     return (struct muster_frame){.faults = (uint8_t)(last->faults - costs_fault(&last->step)),
                                  .late = (uint8_t)(last->late - late),
+                                 .idle_cut = idle_cut_after(k, last),
                                  .opens_instant = k->w->now > last->step.at,
                                  .follows_choice = in_choice};
 }
@@ -222,6 +240,10 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
     uint64_t weight = 0; /* since the last digest; it counts unless the next one shows a merge */
     while (find_ready(k)) {
         struct muster_frame f = next_frame(k, t);
+        if (ends_idle_cut(k, &f)) {
+            counts->skipped++;
+            return MUSTER_WALK_DONE;
+        }
         list_moves(k, &f);
         f.step = k->moves.at[0];
         f.moves = k->moves.enough;
@@ -236,6 +258,7 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
             push_snapshot(k, t->depth);
         t->frame[t->depth++] = f;
         counts->states++;
+        counts->skipped += k->moves.left_out;
         counts->depth = t->depth > counts->depth ? t->depth : counts->depth;
         if (f.opens_instant && f.faults == 0)
             weight += weight_at(&k->setup.bound, f.step.at);
@@ -310,6 +333,7 @@ struct muster_walk *muster_walk_create(const struct muster_walk_setup *setup,
     k->w = muster_world_create(arena, setup->scenario, setup->seed);
     if (!k->w || (setup->seen && !(k->digester = muster_digester_create(k->w, memory))))
         return NULL;
+    k->skips_cuts = !b->all_orders && idle_cuts_are_silent(k->w);
     muster_world_sink(k->w, on_record, k);
     if (b->from > 0)
         muster_world_run(k->w, b->from - 1);

@@ -39,6 +39,7 @@ struct muster_frame {
     uint64_t digest;      /* 0: none was taken */
     uint32_t move, moves; /* its index among the moves to try */
     uint32_t skipped;     /* moves behind those, which cannot matter so far as is known */
+    uint16_t idle_cut;    /* 1 + a member whose cut has stopped nothing so far; 0: none */
     uint8_t draws;        /* latencies that the move has drawn */
     uint8_t faults, late; /* left before the move */
     bool opens_instant;   /* the state is the first of its instant */

@@ -28,7 +28,7 @@ void steering_begin(struct muster_world *w, muster_time at)
 
 /* ---- what is ready ---- */
 
-static const struct event *event_of(const struct muster_world *w, struct muster_queue_entry entry)
+const struct event *steering_event(const struct muster_world *w, struct muster_queue_entry entry)
 {
     const uint32_t slot = muster_queue_slot(entry);
     return (slot & MUSTER_QUEUE_TIMER) ? NULL : &w->pool.event[slot];
@@ -91,15 +91,25 @@ static enum muster_step_kind kind_of(const struct event *e)
 
 bool steering_is_void(const struct muster_world *w, struct muster_queue_entry entry)
 {
-    if (event_of(w, entry))
+    if (steering_event(w, entry))
         return false;
     const struct process *x = &w->process[muster_queue_slot(entry) & ~MUSTER_QUEUE_TIMER];
     return x->wake == MUSTER_NEVER || x->wake_sequence != muster_queue_sequence(entry);
 }
 
+bool steering_wakes_in_vain(const struct muster_world *w, uint32_t process)
+{
+    const struct process *x = &w->process[process];
+    muster_time due = muster_time_min(x->connection_due, action_due(x));
+    for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
+        due = muster_time_min(due, x->request[__builtin_ctz(left)].due);
+    due = muster_time_min(due, w->scenario->process->deadline(x->self));
+    return due > muster_clock_read(&x->lease, w->now);
+}
+
 uint64_t steering_stream(const struct muster_world *w, struct muster_queue_entry entry)
 {
-    const struct event *e = event_of(w, entry);
+    const struct event *e = steering_event(w, entry);
     if (!e || e->type == EV_DATAGRAM)
         return 0;
     const enum muster_step_kind kind = kind_of(e);
@@ -115,7 +125,7 @@ uint64_t steering_stream(const struct muster_world *w, struct muster_queue_entry
 
 static struct ready_event describe(const struct muster_world *w, struct muster_queue_entry entry)
 {
-    const struct event *e = event_of(w, entry);
+    const struct event *e = steering_event(w, entry);
     if (e)
         return (struct ready_event){entry, kind_of(e), e->process};
     return (struct ready_event){entry, MUSTER_STEP_TIMER,
@@ -241,7 +251,7 @@ static void unqueue(struct muster_queue *q, struct muster_queue_entry entry)
 
 bool steering_can_lose(struct muster_world *w, const struct ready_event *event)
 {
-    const struct event *e = event_of(w, event->entry);
+    const struct event *e = steering_event(w, event->entry);
     if (!e || event->process == MUSTER_NOBODY || !w->process[event->process].running)
         return false;
     if (e->type == EV_DATAGRAM)
@@ -267,7 +277,7 @@ static void drop_stream(struct muster_world *w, uint64_t stream)
 
 static void lose_event(struct muster_world *w, struct muster_queue_entry entry)
 {
-    const struct event e = *event_of(w, entry);
+    const struct event e = *steering_event(w, entry);
     const uint64_t fired = announce(w, e.type == EV_DATAGRAM ? "lose" : "reset", e.process, 0);
     if (e.type == EV_DATAGRAM) {
         struct muster_record r = {.kind = MUSTER_EVENT_LOST,
@@ -302,11 +312,12 @@ static bool is_cut_off(const struct muster_world *w, uint32_t p)
 bool steering_can_strike(const struct muster_world *w, uint32_t fault, uint32_t process)
 {
     assert(fault >= MUSTER_STEP_FIRST_FAULT && fault < MUSTER_STEP_KINDS);
-    if (process >= w->process_count || !w->process[process].running)
+    if (process >= w->process_count)
         return false;
-    if (fault == MUSTER_STEP_CUT)
+    if (fault == MUSTER_STEP_CUT) /* a process that is down may have packets under way */
         return !is_cut_off(w, process);
-    return fault == MUSTER_STEP_CRASH || !w->process[process].paused;
+    const struct process *x = &w->process[process];
+    return x->running && (fault == MUSTER_STEP_CRASH || !x->paused);
 }
 
 /* Block or unblock all ways of a process, but that to its health source, which is local. */

@@ -38,6 +38,10 @@ bool steering_take(struct muster_world *w, const struct ready_events *ready,
 /* EV_FAULT_END */
 void steering_end_fault(struct muster_world *w, const struct event *e);
 
+/* The event of an entry of the queue. Null: the entry is a timer. */
+const struct event *steering_event(const struct muster_world *w, struct muster_queue_entry entry);
+/* True if the timer of a process finds nothing due now, and only sets the next one. */
+bool steering_wakes_in_vain(const struct muster_world *w, uint32_t process);
 /* True for a timer that an earlier one has replaced. It is in the queue, but does nothing. */
 bool steering_is_void(const struct muster_world *w, struct muster_queue_entry entry);
 /* The stream of an entry of the queue. Events of one stream keep their order. 0: a datagram or a
