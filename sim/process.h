@@ -76,6 +76,10 @@ struct muster_property {
     /* For `muster explore`: all that its later verdicts depend on, in a canonical form. d->now is
      * true time. Null: every byte of its state counts, and so does the time. */
     void (*digest)(const void *self, const struct muster_world *w, struct muster_digest *d);
+    /* As `digest`, but of the state that it would have if each member i had the index renamed[i].
+     * Null: members are not exchanged for each other once it remembers something. */
+    void (*digest_renamed)(const void *self, const struct muster_world *w, const uint32_t *renamed,
+                           struct muster_digest *d);
 };
 
 /* The state of the property being judged: what it shares, what it keeps for a process, and the

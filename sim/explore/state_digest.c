@@ -27,6 +27,7 @@ struct muster_digester {
     struct muster_world *w;
     struct muster_memory *memory;
     struct parts *parts;
+    bool renames;
     uint64_t blank[MUSTER_JUDGED_MAX]; /* digest of each property before any record */
     /* By config and electorate: the bits of a member that hold state; made on demand. */
     uint64_t *mask[1 + MUSTER_CONFIGS_MAX][2];
@@ -102,6 +103,19 @@ static uint64_t digest_property_bytes(const struct muster_world *w, uint32_t i)
     return XXH3_64bits(w->use[i].self, muster_property_size(w->use[i].property, w));
 }
 
+/* The digest of a property; that of its bytes has to be fresh. */
+static uint64_t digest_property(const struct muster_digester *g, uint32_t i)
+{
+    struct muster_world *w = g->w;
+    struct muster_digest d = {.now = w->now};
+    if (!w->use[i].property->digest)
+        return g->parts->property[i];
+    w->judging = i;
+    if (w->use[i].in_force)
+        w->use[i].property->digest(w->use[i].self, w, &d);
+    return d.hash;
+}
+
 static void refresh_member(struct muster_digester *g, const struct process *x,
                            struct member_part *part)
 {
@@ -127,11 +141,13 @@ void muster_digester_refresh(struct muster_digester *g)
     parts->stale_properties = (struct judges){0};
 }
 
-struct muster_digester *muster_digester_create(struct muster_world *w, struct muster_memory *memory)
+struct muster_digester *muster_digester_create(struct muster_world *w, bool renames,
+                                               struct muster_memory *memory)
 {
     struct muster_digester *g = muster_memory_take(memory, sizeof *g);
     assert(muster_digester_knows(w->scenario->process));
     g->w = w;
+    g->renames = renames;
     g->memory = memory;
     g->masked =
         muster_memory_take(memory, (blocks_of(w->process) + 1) * (BLOCK + 1) * sizeof *g->masked);
@@ -139,9 +155,11 @@ struct muster_digester *muster_digester_create(struct muster_world *w, struct mu
                                  sizeof *g->parts + w->process_capacity * sizeof *g->parts->member);
     if (!g->parts)
         return NULL;
-    for (uint32_t i = 0; i < w->use_count; i++)
+    for (uint32_t i = 0; i < w->use_count; i++) {
         if (!w->use[i].property->digest)
-            g->blank[i] = g->parts->property[i] = digest_property_bytes(w, i);
+            g->parts->property[i] = digest_property_bytes(w, i);
+        g->blank[i] = digest_property(g, i);
+    }
     return g;
 }
 
@@ -173,49 +191,121 @@ void muster_digester_on_step(struct muster_digester *g, uint32_t process)
 static bool digest_properties(struct muster_digester *g, struct muster_digest *d)
 {
     struct muster_world *w = g->w;
-    const size_t size = w->use_count * sizeof *g->blank;
-    digest_memory(d, g->parts->property, size);
+    bool remembers = false;
+    digest_memory(d, g->parts->property, w->use_count * sizeof *g->blank);
     for (uint32_t i = 0; i < w->use_count; i++) {
-        if (!w->use[i].property->digest || !w->use[i].in_force)
-            continue;
-        w->judging = i;
-        w->use[i].property->digest(w->use[i].self, w, d);
+        if (w->use[i].property->digest)
+            DIGEST_WORDS(d, digest_property(g, i));
+        else
+            remembers |= g->parts->property[i] != g->blank[i];
     }
-    return memcmp(g->parts->property, g->blank, size) != 0;
+    return remembers;
 }
 
-static void digest_own_process(const struct muster_world *w, struct muster_digest *d,
-                               const struct process *x)
+static void digest_members(const struct muster_digester *g, const struct muster_renaming *r,
+                           struct muster_digest *d)
 {
-    struct muster_digest own = {.now = muster_clock_read(&x->lease, w->now)};
-    if (x->running)
-        w->scenario->process->digest(x->self, &own);
-    DIGEST_WORDS(d, own.hash);
+    const struct muster_world *w = g->w;
+    const struct muster_process *process = w->scenario->process;
+    for (uint32_t i = 0; i < w->process_count; i++) {
+        const uint32_t p = muster_original(r, i);
+        const struct process *x = &w->process[p];
+        struct muster_digest own = {.now = muster_clock_read(&x->lease, w->now)};
+        if (x->running && r)
+            process->digest_renamed(x->self, r->renamed, &own);
+        else if (x->running && process != &muster_process_node)
+            process->digest(x->self, &own);
+        DIGEST_WORDS(d, g->parts->member[p].state, own.hash);
+    }
 }
 
 /* The time itself, and the times that properties can ask the world for. */
-static void digest_times(const struct muster_digester *g, struct muster_digest *d)
+static void digest_times(const struct muster_digester *g, const struct muster_renaming *r,
+                         struct muster_digest *d)
 {
     const struct muster_world *w = g->w;
     DIGEST_WORDS(d, w->now, store_wall_ms(w), muster_world_calm_since(w),
                  muster_time_max(w->calm_since, w->now));
-    for (uint32_t p = 0; p < w->process_count; p++)
+    for (uint32_t i = 0; i < w->process_count; i++) {
+        const uint32_t p = muster_original(r, i);
         DIGEST_WORDS(d, muster_world_clock(w, p), g->parts->member[p].observed);
+    }
+}
+
+/* ---- with members exchanged ---- */
+
+static bool judges_a_member(const struct muster_world *w, uint32_t i)
+{
+    for (uint32_t p = 0; p < w->process_count; p++)
+        if (w->applying[p].bits[i / 64] >> i % 64 & 1)
+            return true;
+    return false;
+}
+
+/* Digest the properties that have no `digest_renamed`. False if one of them may know who is who: it
+ * judges members, and remembers something. */
+static bool digest_nameless_properties(struct muster_digester *g, struct muster_digest *d,
+                                       bool *ret_remembers)
+{
+    const struct muster_world *w = g->w;
+    for (uint32_t i = 0; i < w->use_count; i++) {
+        const struct muster_property *property = w->use[i].property;
+        const uint64_t hash = property->digest_renamed ? g->blank[i] : digest_property(g, i);
+        if (hash == g->blank[i])
+            continue;
+        if (judges_a_member(w, i))
+            return false;
+        DIGEST_WORDS(d, i, hash);
+        *ret_remembers |= !property->digest;
+    }
+    return true;
+}
+
+static void digest_renamed_properties(struct muster_world *w, const struct muster_renaming *r,
+                                      struct muster_digest *d)
+{
+    for (uint32_t i = 0; i < w->use_count; i++) {
+        if (!w->use[i].property->digest_renamed || !w->use[i].in_force)
+            continue;
+        w->judging = i;
+        w->use[i].property->digest_renamed(w->use[i].self, w, r->renamed, d);
+    }
+}
+
+/* The least digest among those of all renamings. False if the state cannot be renamed. */
+static bool digest_without_names(struct muster_digester *g, uint64_t *ret)
+{
+    struct muster_world *w = g->w;
+    struct muster_digest common = {.hash = 1, .now = w->now};
+    struct muster_renaming r = muster_renaming_first(w->process_count);
+    bool has_times = false;
+    if (w->connections > 0) /* Redis knows its clients, and their keys may have names */
+        return false;
+    if (!digest_nameless_properties(g, &common, &has_times))
+        return false;
+    *ret = UINT64_MAX;
+    do {
+        struct muster_digest d = common;
+        digest_world(&d, w, &r);
+        digest_members(g, &r, &d);
+        digest_renamed_properties(w, &r, &d);
+        if (has_times)
+            digest_times(g, &r, &d);
+        *ret = d.hash < *ret ? d.hash : *ret;
+    } while (muster_renaming_next(&r));
+    return true;
 }
 
 uint64_t muster_digester_digest(struct muster_digester *g)
 {
     const struct muster_world *w = g->w;
-    const bool own = w->scenario->process != &muster_process_node;
     struct muster_digest d = {.now = w->now};
     muster_digester_refresh(g);
-    digest_world(&d, w);
-    for (uint32_t p = 0; p < w->process_count; p++) {
-        DIGEST_WORDS(&d, g->parts->member[p].state);
-        if (own)
-            digest_own_process(w, &d, &w->process[p]);
-    }
-    if (digest_properties(g, &d) || !own)
-        digest_times(g, &d);
+    if (g->renames && digest_without_names(g, &d.hash))
+        return d.hash;
+    digest_world(&d, w, NULL);
+    digest_members(g, NULL, &d);
+    if (digest_properties(g, &d) || w->scenario->process == &muster_process_node)
+        digest_times(g, NULL, &d);
     return d.hash;
 }

@@ -17,8 +17,9 @@ struct muster_digester;
 bool muster_digester_knows(const struct muster_process *process);
 
 /* Prepare for a world that has just been created. Digests of parts are kept in its arena, so that
- * snapshots have them; the rest lives in *memory. Null if the arena is full. */
-struct muster_digester *muster_digester_create(struct muster_world *w,
+ * snapshots have them; the rest lives in *memory. Null if the arena is full.
+ * renames: exchange members (symmetry.h). */
+struct muster_digester *muster_digester_create(struct muster_world *w, bool renames,
                                                struct muster_memory *memory);
 
 /* Tell it of every record of the world, and of the process of every step; MUSTER_NOBODY: the step

@@ -9,6 +9,7 @@
 #include "sim/explore/moves.h"
 #include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
+#include "sim/explore/symmetry.h"
 
 #define GAP       12
 #define STRIDE    24 /* repeated steps between two snapshots */
@@ -327,11 +328,12 @@ struct muster_walk *muster_walk_create(const struct muster_walk_setup *setup,
     const struct muster_bound *b = &setup->bound;
     struct muster_walk *k = muster_memory_take(memory, sizeof *k);
     assert(b->from <= b->until && b->until <= setup->scenario->duration);
+    const bool renames = !b->keeps_names && !muster_symmetry_obstacle(setup->scenario);
     k->setup = *setup;
     k->memory = memory;
     k->commute = !b->all_orders && moves_commute(setup->scenario);
     k->w = muster_world_create(arena, setup->scenario, setup->seed);
-    if (!k->w || (setup->seen && !(k->digester = muster_digester_create(k->w, memory))))
+    if (!k->w || (setup->seen && !(k->digester = muster_digester_create(k->w, renames, memory))))
         return NULL;
     k->skips_cuts = !b->all_orders && idle_cuts_are_silent(k->w);
     muster_world_sink(k->w, on_record, k);

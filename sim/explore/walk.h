@@ -28,9 +28,10 @@ struct muster_bound {
     /* How long a fault may last, besides for good. */
     muster_dur length[MUSTER_BOUND_LENGTHS_MAX];
     uint32_t length_count;
-    uint32_t kinds;  /* of faults: MUSTER_BOUND_* */
-    uint32_t late;   /* latencies of a run that take their greatest value, or MUSTER_LATE_ANY */
-    bool all_orders; /* also try orders that cannot matter */
+    uint32_t kinds;   /* of faults: MUSTER_BOUND_* */
+    uint32_t late;    /* latencies of a run that take their greatest value, or MUSTER_LATE_ANY */
+    bool all_orders;  /* also try orders and cuts that cannot matter */
+    bool keeps_names; /* do not exchange members for each other (symmetry.h) */
 };
 
 /* A state on the way from the first one, and the move that the search has made there. */
@@ -89,6 +90,7 @@ struct muster_walk_setup {
     uint64_t seed;
     struct muster_bound bound;
     struct muster_seen *seen; /* null: merge no states; else muster_digester_knows the process */
+    uint64_t draws;           /* for drawn_runs.h */
     struct muster_walk_counts *counts;
     void *cookie;
     bool (*goes_on)(void *cookie); /* asked between runs; may be null */

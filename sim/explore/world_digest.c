@@ -64,26 +64,51 @@ static void rename_event(const struct muster_world *w, const struct event *e, ui
     }
 }
 
-static void digest_event(struct muster_digest *d, const struct muster_world *w,
-                         const struct event *e)
+static bool is_message(const struct event *e)
 {
-    uint64_t other = e->other, arg[4];
+    return e->type == EV_DATAGRAM || (e->type == EV_INPUT && e->kind == MUSTER_IN_MESSAGE);
+}
+
+/* Replace the numbers of an event that tell a member, other than its process. */
+static void rename_members(const struct muster_renaming *r, const struct event *e, uint64_t *other,
+                           uint64_t *tag, uint64_t arg[4])
+{
+    if (is_message(e)) {
+        *other = muster_renamed(r, e->other);
+        arg[0] = muster_renamed(r, e->arg[0]);
+    } else if (e->type == EV_START || e->type == EV_FAULT_END) {
+        *tag = muster_renamed(r, e->tag);
+    } else if (e->type == EV_INPUT && e->kind == MUSTER_IN_START) {
+        arg[0] = arg[1] = arg[2] = 0; /* random numbers */
+    }
+}
+
+static void digest_event(struct muster_digest *d, const struct muster_world *w,
+                         const struct muster_renaming *r, const struct event *e)
+{
+    uint64_t other = e->other, tag = e->tag, arg[4];
     memcpy(arg, e->arg, sizeof arg);
     rename_event(w, e, &other, arg);
+    if (r)
+        rename_members(r, e, &other, &tag, arg);
     const uint64_t connection =
         e->connection > 0 ? name_connection(&w->process[e->process], e->connection) : 0;
-    DIGEST_WORDS(d, e->type, e->late, e->process, other, e->status, e->kind, e->to, e->incarnation,
-                 e->from, e->tag, arg[0], arg[1], arg[2], arg[3], connection, e->action.keeps_busy,
-                 e->action.overdue, e->action.timeout);
-    if (e->data)
+    DIGEST_WORDS(d, e->type, e->late, muster_renamed(r, e->process), other, e->status, e->kind,
+                 e->to, e->incarnation, e->from, tag, arg[0], arg[1], arg[2], arg[3], connection,
+                 e->action.keeps_busy, e->action.overdue, e->action.timeout);
+    const struct muster_process *process = w->scenario->process;
+    if (r && is_message(e) && process->digest_renamed_message)
+        process->digest_renamed_message(e->arg[1], (struct muster_bytes){e->data, e->size},
+                                        r->renamed, d);
+    else if (e->data)
         digest_memory(d, e->data, e->size);
 }
 
 static void digest_list(struct muster_digest *d, const struct muster_world *w,
-                        struct event_list list)
+                        const struct muster_renaming *r, struct event_list list)
 {
     for (uint32_t slot = list.first; slot != NO_SLOT; slot = w->pool.event[slot].next)
-        digest_event(d, w, &w->pool.event[slot]);
+        digest_event(d, w, r, &w->pool.event[slot]);
 }
 
 /* How many events of its stream come before entry i of the queue, at the same instant. */
@@ -99,7 +124,8 @@ static uint64_t place_in_stream(const struct muster_world *w, uint32_t i)
 }
 
 /* The order of events of different streams does not count: a search tries every one. */
-static void digest_queue(struct muster_digest *d, const struct muster_world *w)
+static void digest_queue(struct muster_digest *d, const struct muster_world *w,
+                         const struct muster_renaming *r)
 {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < w->queue.count; i++) {
@@ -108,7 +134,7 @@ static void digest_queue(struct muster_digest *d, const struct muster_world *w)
             continue;
         struct muster_digest one = {0};
         DIGEST_WORDS(&one, w->queue.heap[i].time - w->now, place_in_stream(w, i));
-        digest_event(&one, w, &w->pool.event[slot]);
+        digest_event(&one, w, r, &w->pool.event[slot]);
         sum += one.hash;
     }
     DIGEST_WORDS(d, sum);
@@ -140,19 +166,20 @@ static bool silences_connections(const struct muster_scenario *s)
 }
 
 static void digest_connection(struct muster_digest *d, const struct muster_world *w,
-                              const struct connection *c, muster_time clock)
+                              const struct muster_renaming *r, const struct connection *c,
+                              muster_time clock)
 {
     const muster_time now = w->now;
     const bool open = c->step != CONNECTION_CLOSED;
     DIGEST_WORDS(d, c->step, c->hung, c->lose_reply, c->in_vain, ahead(now, c->arrives),
                  ahead(now, c->connect_at), c->reconnect.tries, c->reconnect.retry.last,
-                 c->reconnect.retry.random.state);
+                 r ? 0 : c->reconnect.retry.random.state);
     if (!open)
         return;
     DIGEST_WORDS(d, c->silent, c->master, c->instance, c->late, c->patience,
                  from_now(clock, c->due), ahead(now, c->sent_until), ahead(now, c->received_until),
                  ahead(now, c->queued_until), ahead(now, c->began + MUSTER_RECONNECT_PAUSE_MAX));
-    digest_list(d, w, c->waiting);
+    digest_list(d, w, r, c->waiting);
 }
 
 static void digest_requests(struct muster_digest *d, const struct process *x, muster_time clock)
@@ -192,28 +219,28 @@ static void digest_claim(struct muster_digest *d, const struct muster_world *w,
 }
 
 static void digest_process(struct muster_digest *d, const struct muster_world *w,
-                           const struct process *x)
+                           const struct muster_renaming *r, const struct process *x)
 {
     const muster_time now = w->now, clock = muster_clock_read(&x->lease, now);
-    DIGEST_WORDS(d, x->member, x->electorate, x->bootstraps, x->config, x->incarnation,
-                 x->power_cuts, x->running, x->paused, x->begun, x->stopped,
+    DIGEST_WORDS(d, muster_renamed(r, x->member), x->electorate, x->bootstraps, x->config,
+                 x->incarnation, x->power_cuts, x->running, x->paused, x->begun, x->stopped,
                  (uint32_t)x->lease.drift_ppm, (uint32_t)x->wall.drift_ppm,
                  muster_clock_read(&x->wall, now) - clock, x->slow, ahead(now, x->slow_until),
                  ahead(clock, x->last_now), from_now(now, x->wake), ahead(now, x->disk_free),
-                 x->instance, x->stays, x->request_mask, x->run_mask, x->disks.state,
+                 x->instance, x->stays, x->request_mask, x->run_mask, r ? 0 : x->disks.state,
                  name_request(x, x->subscription, x->subscription_generation),
                  from_now(now, x->circuit_open_since), x->programs.changed_by,
                  ahead(now, x->programs.wake));
     if (x->lease.drift_ppm != 0 || x->wall.drift_ppm != 0) /* rounding depends on the time */
         DIGEST_WORDS(d, now - x->lease.base_true, now - x->wall.base_true);
     digest_memory(d, x->health, strlen(x->health));
-    digest_list(d, w, x->backlog);
+    digest_list(d, w, r, x->backlog);
     digest_claim(d, w, &x->claim, clock);
     digest_requests(d, x, clock);
     for (uint32_t i = 0; i < w->scenario->store.masters; i++)
-        digest_connection(d, w, &x->to[i], clock);
+        digest_connection(d, w, r, &x->to[i], clock);
     const struct connection *subscription = &x->to[SUBSCRIPTION];
-    digest_connection(d, w, subscription, clock);
+    digest_connection(d, w, r, subscription, clock);
     if (subscription->step != CONNECTION_CLOSED && silences_connections(w->scenario))
         DIGEST_WORDS(d, muster_time_max(subscription->began, subscription->received_until) - now);
     digest_guard(d, &x->programs.running, clock);
@@ -222,21 +249,27 @@ static void digest_process(struct muster_digest *d, const struct muster_world *w
 
 /* ---- surroundings ---- */
 
-static void digest_network(struct muster_digest *d, const struct muster_world *w)
+static void digest_network(struct muster_digest *d, const struct muster_world *w,
+                           const struct muster_renaming *r)
 {
-    digest_memory(d, w->blocked, (size_t)w->endpoints * w->endpoints * sizeof *w->blocked);
+    uint64_t sum = 0;
     for (uint32_t i = 0; i < w->endpoints * w->endpoints; i++) {
         const struct held_packets *h = &w->held[i];
-        if (w->traffic[i].changed_by > 0) /* the entry tells how the link behaves */
-            DIGEST_WORDS(d, i, w->traffic[i].changed_by);
-        if (h->packets.first == NO_SLOT && h->opens <= w->now)
+        const bool holds = h->packets.first != NO_SLOT || h->opens > w->now;
+        if (!holds && w->blocked[i] == 0 && w->traffic[i].changed_by == 0)
             continue;
         const uint32_t from = i / w->endpoints, to = i % w->endpoints;
         const uint32_t p = from < w->process_count ? from : to;
-        DIGEST_WORDS(d, i, ahead(w->now, h->opens), h->since - w->now, h->connects,
-                     p < w->process_count ? name_connection(&w->process[p], h->connection) : 0);
-        digest_list(d, w, h->packets);
+        struct muster_digest one = {0};
+        DIGEST_WORDS(&one, muster_renamed(r, from), muster_renamed(r, to), w->blocked[i],
+                     w->traffic[i].changed_by); /* the entry tells how the link behaves */
+        if (holds)
+            DIGEST_WORDS(&one, ahead(w->now, h->opens), h->since - w->now, h->connects,
+                         p < w->process_count ? name_connection(&w->process[p], h->connection) : 0);
+        digest_list(&one, w, r, h->packets);
+        sum += one.hash;
     }
+    DIGEST_WORDS(d, sum);
 }
 
 static void digest_store(struct muster_digest *d, const struct muster_world *w)
@@ -292,14 +325,15 @@ static void digest_timeline(struct muster_digest *d, const struct muster_world *
     }
 }
 
-void digest_world(struct muster_digest *d, const struct muster_world *w)
+void digest_world(struct muster_digest *d, const struct muster_world *w,
+                  const struct muster_renaming *r)
 {
     assert(d->now == w->now);
     assert(w->scenario->expect_count == 0);
-    digest_queue(d, w);
+    digest_queue(d, w, r);
     for (uint32_t p = 0; p < w->process_count; p++)
-        digest_process(d, w, &w->process[p]);
-    digest_network(d, w);
+        digest_process(d, w, r, &w->process[muster_original(r, p)]);
+    digest_network(d, w, r);
     digest_store(d, w);
     digest_targets(d, w);
     digest_timeline(d, w);

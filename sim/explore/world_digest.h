@@ -4,10 +4,14 @@
 #ifndef MUSTER_SIM_EXPLORE_WORLD_DIGEST_H
 #define MUSTER_SIM_EXPLORE_WORLD_DIGEST_H
 
+#include "sim/explore/symmetry.h"
 #include "sim/world/world_inside.h"
 
-/* All but the members' memory, their disks, the properties, and what only properties read. */
-void digest_world(struct muster_digest *d, const struct muster_world *w);
+/* All but the members' memory, their disks, the properties, and what only properties read.
+ * r: digest the world as it would be with its members renamed, and without their random numbers;
+ * null: as it is. */
+void digest_world(struct muster_digest *d, const struct muster_world *w,
+                  const struct muster_renaming *r);
 void digest_disk(struct muster_digest *d, const struct muster_disk *disk);
 
 #endif

@@ -127,6 +127,24 @@ class Findings(Exploring):
             self.explore(name + ".yaml", "--from", "18s")
 
 
+class Drawing(Exploring):
+    def test_drawn_run_that_fails_is_a_counterexample(self):
+        for name, bound in (("race", ["--late", "1"]),
+                            ("careless", ["--until", "300ms", "--faults", "1"])):
+            found = self.explore(name + ".yaml", *bound, "--draw", "500", code=1).stdout
+            self.assertIn("FAILED  one_leader", found)
+            self.run_("run", name + "-counterexample.yaml", code=1)
+
+    def test_drawn_runs_keep_to_the_bound_and_exhaust_nothing(self):
+        for words in (["race.yaml", "--late", "0"], ["careless.yaml", "--faults", "0"],
+                      ["careless.yaml", "--faults", "2", "--kinds", "crash"]):
+            self.assertIn("not exhausted: nothing is violated in 200 drawn runs",
+                          self.explore(*words, "--draw", "200", code=2).stdout)
+
+    def test_crash_of_the_process_is_a_finding(self):
+        self.assertIn("FAILED  no_crash", self.explore("crash.yaml", "--draw", "1", code=1).stdout)
+
+
 class Continuing(Exploring):
     def test_workers_share_the_runs(self):
         words = [*BOUND, "--faults", "1", "--no-merge"]
@@ -191,6 +209,7 @@ class Usage(Exploring):
                             (["race.yaml", "--kinds", "cut,fire"], "some of crash,cut,loss,pause"),
                             (["race.yaml", "--for", "1s,"], "up to 8 lengths"),
                             (["race.yaml", "--faults", "17"], "0 to 16"),
+                            (["race.yaml", "--draw", "5", "--progress", "p"], "be continued"),
                             (["race.yaml", "-o", "./race.yaml"], "is the scenario itself")):
             self.assertIn(says, self.explore(*words, code=64).stderr)
         self.explore("nothing.yaml", code=74)

@@ -150,6 +150,7 @@ unit_tests = {
   'document_write': sim_dep,
   'branch': sim_dep,
   'explore': sim_dep,
+  'explore_names': sim_dep,
   'shrink': sim_dep,
   'shrink_configs': sim_dep,
   'shrink_signature': sim_dep,

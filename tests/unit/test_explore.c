@@ -7,6 +7,7 @@
 #include "sim/world/world_inside.h"
 #include "tests/lib/unit_test.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -405,6 +406,29 @@ TEST(members_with_faults_have_the_outcomes_of_the_full_search)
     const muster_time campaign = time_of(note_first_campaign);
     const struct muster_bound bound = span(campaign, campaign + 5 * MS, 1, ALL_KINDS);
     assert_true(compare_with_full_search(bound, 1) > 10);
+}
+
+/* A campaign sends its first packet after 1 ms: the short cuts can end before that. */
+static void compare_cuts_at(muster_time campaign, uint32_t kinds, uint32_t faults)
+{
+    struct muster_bound bound = span(campaign, campaign + 4 * MS, 0, MUSTER_BOUND_CUT | kinds);
+    bound.length[bound.length_count++] = MS / 2;
+    assert_in_range(compare_with_full_search(bound, faults), 3, OUTCOMES_MAX);
+    assert_true(f.counts.skipped > 0);
+}
+
+TEST(cuts_that_stop_nothing_are_skipped_and_no_outcome_with_them)
+{
+    char text[512];
+    use_scenario(MEMBERS);
+    const muster_time campaign = time_of(note_first_campaign);
+    compare_cuts_at(campaign, MUSTER_BOUND_CRASH, 2);
+    snprintf(text, sizeof text, /* it ends while the packet is held back */
+             MEMBERS "timeline: [{at: %" PRIu64 "ns, partition: [[n1, n2, n3], [store]], "
+                     "for: 1200us}]",
+             campaign);
+    use_scenario(text);
+    compare_cuts_at(campaign, 0, 1);
 }
 
 TEST(order_that_only_a_property_sees_is_neither_skipped_nor_merged)

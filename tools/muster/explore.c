@@ -3,6 +3,7 @@
 #include "config/yaml/document_write.h"
 #include "reports/report.h"
 #include "sim/explore/state_digest.h"
+#include "sim/explore/symmetry.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
@@ -135,7 +136,10 @@ static int prepare_search(struct explorer *x)
     x->setup = (struct muster_walk_setup){.scenario = x->scenario,
                                           .seed = o->seed,
                                           .bound = o->bound,
-                                          .seen = x->search.seen};
+                                          .seen = x->search.seen,
+                                          .draws = o->draws};
+    if (o->draws > 0) /* one round: its runs have any number of faults */
+        x->search.totals.faults = o->faults;
     if (!o->progress)
         return 0;
     x->identity = muster_exploration_identity(&x->setup, x->text);
@@ -179,6 +183,20 @@ static void print_faults(const struct muster_explore_options *o)
     printf("\n");
 }
 
+static void print_merging(const struct explorer *x)
+{
+    const struct muster_explore_options *o = &x->options;
+    const struct muster_process *process = x->scenario->process;
+    const char *obstacle = muster_symmetry_obstacle(x->scenario);
+    if (o->draws > 0)
+        printf("  up to %" PRIu64 " drawn run%s\n", o->draws, plural(o->draws));
+    else if (!muster_digester_knows(process))
+        printf("  states are not merged: the process '%s' has no `digest`\n", process->name);
+    else if (o->merges && !o->bound.keeps_names && process->digest_renamed)
+        printf("  members are %s%s\n", obstacle ? "not exchanged: " : "exchanged for each other",
+               obstacle ? obstacle : "");
+}
+
 static void print_bound(const struct explorer *x)
 {
     const struct muster_explore_options *o = &x->options;
@@ -196,8 +214,7 @@ static void print_bound(const struct explorer *x)
     else
         printf("  latencies take their least value, up to %u of a run their greatest\n",
                (unsigned)o->bound.late);
-    if (!muster_digester_knows(s->process))
-        printf("  states are not merged: the process '%s' has no `digest`\n", s->process->name);
+    print_merging(x);
     printf("\n%6s %13s %13s %13s %7s %9s %9s\n", "faults", "states", "merged", "skipped", "depth",
            "states/s", "time");
 }
@@ -234,7 +251,8 @@ static void show_progress(const struct explorer *x)
     FILE *out = x->terminal ? stderr : stdout;
     fputs(x->terminal ? "\r\033[K\033[?7l" : "", out); /* a line that wraps cannot be replaced */
     print_round(out, &x->search.totals);
-    print_estimate(out, &x->search);
+    if (x->options.draws == 0)
+        print_estimate(out, &x->search);
     fputs(x->terminal ? "\033[?7h" : "\n", out);
     fflush(out);
 }
@@ -244,7 +262,7 @@ static void finish_line(const struct explorer *x, enum muster_explore_end end)
     if (x->terminal)
         fputs("\r\033[K", stderr);
     print_round(stdout, &x->search.totals);
-    if (end == MUSTER_EXPLORE_PAUSED)
+    if (end == MUSTER_EXPLORE_PAUSED && x->options.draws == 0)
         print_estimate(stdout, &x->search);
     printf("\n");
     fflush(stdout);
@@ -280,6 +298,13 @@ static int report_stopped(const struct explorer *x)
     else
         printf("\nwith '--progress FILE' a search can be continued\n");
     print_table_note(x);
+    return interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
+}
+
+static int report_drawn(const struct explorer *x)
+{
+    const uint64_t runs = x->search.totals.counts.runs;
+    printf("\nnot exhausted: nothing is violated in %" PRIu64 " drawn run%s\n", runs, plural(runs));
     return interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
 }
 
@@ -399,6 +424,8 @@ static int run_rounds(struct explorer *x)
     while (end == MUSTER_EXPLORE_DONE && x->search.totals.faults <= x->options.faults) {
         end = run_round(x, deadline, states);
         finish_line(x, end);
+        if (x->options.draws > 0)
+            break;
         if (end == MUSTER_EXPLORE_DONE)
             begin_next_round(&x->search.totals);
     }
@@ -406,6 +433,8 @@ static int run_rounds(struct explorer *x)
         return MUSTER_EXIT_INTERNAL;
     if (end == MUSTER_EXPLORE_FOUND)
         return report_finding(x);
+    if (x->options.draws > 0)
+        return report_drawn(x);
     const int code = save_progress(x);
     if (code)
         x->options.progress = NULL;

@@ -25,6 +25,8 @@ enum {
     OPT_MEMORY,
     OPT_ALL_ORDERS,
     OPT_NO_MERGE,
+    OPT_KEEP_NAMES,
+    OPT_DRAW,
     OPT_JOBS,
     OPT_OUTPUT,
 };
@@ -48,8 +50,13 @@ const struct muster_option muster_explore_option_list[] = {
                       "go on from this file if it exists, and write to it how far the search has "
                       "come"},
     [OPT_MEMORY] = {"--memory", "MIB", "the most for the table of states, 16 bytes each [1024]"},
-    [OPT_ALL_ORDERS] = {"--all-orders", NULL, "also try orders of events that cannot matter"},
+    [OPT_ALL_ORDERS] = {"--all-orders", NULL,
+                        "also try orders of events and cuts that cannot matter"},
     [OPT_NO_MERGE] = {"--no-merge", NULL, "explore a state again each time that it is reached"},
+    [OPT_KEEP_NAMES] = {"--keep-names", NULL, "do not exchange members for each other"},
+    [OPT_DRAW] = {"--draw", "N",
+                  "draw so many runs within the bound instead of trying all, with one worker; exit "
+                  "code 2 if none fails"},
     [OPT_JOBS] = {"--jobs", "N", "worker processes [processors]", "-j"},
     [OPT_OUTPUT] = {"-o", "FILE", "file for a counterexample [NAME-counterexample.yaml]"},
     {NULL, NULL, NULL},
@@ -152,6 +159,13 @@ static const char *read_value(int option, const char *value, struct muster_explo
     case OPT_ALL_ORDERS:
         b->all_orders = true;
         return NULL;
+    case OPT_KEEP_NAMES:
+        b->keeps_names = true;
+        return NULL;
+    case OPT_DRAW:
+        return muster_options_number(value, 1, MUSTER_INTEGER_MAX, &x->draws)
+                   ? NULL
+                   : "expected a number, such as 1000";
     case OPT_NO_MERGE:
         x->merges = false;
         return NULL;
@@ -182,6 +196,12 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
             ret->input = value;
         else if ((expected = read_value(i, value, ret)))
             return muster_options_invalid(o, i, value, expected);
+    }
+    if (ret->draws > 0 && ret->progress)
+        return muster_options_usage(o, "drawn runs cannot be continued; leave out '--progress'");
+    if (ret->draws > 0) {
+        ret->jobs = 1;
+        ret->merges = false;
     }
     return ret->input ? 0 : muster_options_usage(o, "no scenario given");
 }

@@ -15,6 +15,7 @@ struct muster_explore_options {
     uint64_t seed;
     muster_dur time; /* MUSTER_NEVER: no limit */
     uint64_t states; /* UINT64_MAX: no limit */
+    uint64_t draws;  /* runs to draw instead of a search; 0: none */
     size_t memory;   /* bytes for the table of states */
 };
 

@@ -82,7 +82,8 @@ static void hash_program(XXH64_state_t *sum)
 uint64_t muster_exploration_identity(const struct muster_walk_setup *setup, const char *scenario)
 {
     const struct muster_bound *b = &setup->bound;
-    const uint64_t words[] = {b->from, b->until, b->kinds, b->late, b->all_orders, !setup->seen};
+    const uint64_t words[] = {b->from,       b->until,       b->kinds,    b->late,
+                              b->all_orders, b->keeps_names, !setup->seen};
     XXH64_state_t sum;
     XXH64_reset(&sum, 0);
     hash_program(&sum);

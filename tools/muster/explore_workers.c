@@ -4,6 +4,7 @@
 #include "tools/muster/explore_workers.h"
 
 #include "reports/report.h"
+#include "sim/explore/drawn_runs.h"
 #include "tools/muster/jobs.h"
 #include "tools/muster/options.h"
 #include "tools/muster/watchdog.h"
@@ -126,12 +127,31 @@ static bool receive_byte(int socket)
     return n == 1;
 }
 
+/* A worker searches, or draws runs. It creates its world with its first trail. */
+struct runner {
+    struct muster_walk *walk;
+    struct muster_drawn_runs *draws;
+    struct muster_world *w;
+};
+
+static enum muster_walk_end run_trail(struct runner *r, const struct muster_walk_setup *setup,
+                                      struct muster_arena *arena, struct muster_trail *t)
+{
+    static struct muster_memory memory; /* a leak checker finds it until the end */
+    if (!r->w && setup->draws > 0 && (r->draws = muster_drawn_runs_create(setup, arena, &memory)))
+        r->w = muster_drawn_runs_world(r->draws);
+    if (!r->w && setup->draws == 0 && (r->walk = muster_walk_create(setup, arena, &memory)))
+        r->w = muster_walk_world(r->walk);
+    if (!r->w)
+        muster_memory_short();
+    return r->draws ? muster_drawn_runs_run(r->draws, t) : muster_walk_run(r->walk, t);
+}
+
 /* Ends by exit(), so that a coverage build can write its counts. */
 static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
 {
-    static struct muster_memory memory; /* a leak checker finds it until the end */
     struct muster_arena arena;
-    struct muster_walk *walk = NULL;
+    struct runner runner = {0};
     struct shift shift = {.desk = me->desk, .seen = setup.seen};
     setup.counts = &me->desk->counts;
     setup.cookie = &shift;
@@ -140,12 +160,10 @@ static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
         muster_memory_short();
     while (receive_byte(me->socket)) {
         muster_watchdog_begin(&arena);
-        if (!walk && !(walk = muster_walk_create(&setup, &arena, &memory)))
-            muster_memory_short();
         shift.has_moved = false;
-        const enum muster_walk_end end = muster_walk_run(walk, me->trail);
+        const enum muster_walk_end end = run_trail(&runner, &setup, &arena, me->trail);
         if (end == MUSTER_WALK_FAILED)
-            confirm_failure(&setup, me, muster_walk_world(walk), &arena);
+            confirm_failure(&setup, me, runner.w, &arena);
         me->desk->end = end;
         muster_watchdog_end();
         if (write(me->socket, "", 1) != 1)
