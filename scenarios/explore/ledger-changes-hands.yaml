@@ -1,16 +1,3 @@
-include: few-events.inc.yaml
+include: ledger-course.inc.yaml
 name: ledger-changes-hands
 defends: R16, the next leader knows of an action that has begun, and keeps its cooldown
-duration: 13s
-cluster:
-  config: {poll_interval: 500ms}
-health:
-  n1: [{at: 10s, failed_components: 2}]
-  n2: [{at: 10s, failed_components: 2}]
-  n3: [{at: 10s, failed_components: 2}]
-targets:
-  modes: {runs: safe_mode, takes: 50ms}
-timeline:
-  - {after: 10s, when: target_started, then: 100ms, step_down: leader}
-expect: [{event: target_started, count: 1}]
-always: [history_held]
