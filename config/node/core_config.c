@@ -193,6 +193,6 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
     if (d->errors == errors) /* a value that did not load has kept its default: do not judge that */
         check(c, &said, mapping, d);
     if (d->errors == errors)
-        muster_times_warn_of_stale_votes(c, mapping, d);
+        muster_times_warn_of_votes(c, mapping, d);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;
 }

@@ -154,7 +154,7 @@ static void load_enhanced(struct enhanced_load *e, const struct muster_doc *root
     load_advanced(e, root);
     load_blast(e, root);
     if (c->intents.bounded && e->d->errors == 0)
-        muster_times_warn_of_heartbeats(e->core, root, e->d);
+        muster_times_warn_of_storms(e->core, root, e->d);
     load_attempts(e, root, &c->intents);
     bind_decisions(e);
     e->core->enhanced = c;

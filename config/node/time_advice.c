@@ -99,51 +99,73 @@ bool muster_time_advise(const struct muster_config *said, const struct muster_do
     return false;
 }
 
-/* Warn at a key of the mapping, or else at its heartbeat_every. */
-static void warn_at(const struct muster_doc *mapping, const char *key, const char *problem,
-                    struct muster_diagnostics *d)
+/* ---- heartbeats ---- */
+
+#define FALSE_STORM "healthy members can look silent, and stop recovery as a storm"
+
+/* Warn of a time that does not suit heartbeat_every: at its key, or else at that of the latter. */
+static void warn_of_time(const struct muster_doc *mapping, const char *key, muster_dur is,
+                         const char *harm, muster_dur works, struct muster_diagnostics *d)
 {
     const struct muster_doc *node = muster_doc_get(mapping, key);
+    char room[256];
+    struct muster_text t = muster_text_in(room, sizeof room);
     if (!node)
         node = muster_doc_get(mapping, "heartbeat_every");
-    if (node)
-        muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark, "%s", problem);
+    if (!node)
+        return;
+    muster_text_add_duration(&t, is);
+    muster_text_add(&t, " and this 'heartbeat_every', ");
+    muster_text_add(&t, harm);
+    muster_text_add(&t, "; ");
+    muster_text_add_duration(&t, works);
+    muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark, "with a '%s' of %s works", key,
+                    room);
 }
-
-#define QUICKER_POLLS "'poll_every' should be at most 'heartbeat_every'"
-#define FALSE_STORM   ": healthy members can look silent, and stop recovery as a storm"
 
 static bool has_heartbeats(const struct muster_config *c)
 {
     return !c->local && c->wire == MUSTER_WIRE_NATIVE;
 }
 
-/* A vote is fresh for three heartbeats, counted from the poll before the one that showed it. */
-static bool are_votes_stale(const struct muster_config *c)
+/* A vote is fresh for three heartbeats, counted from the poll before the one that showed it. It
+ * must last until the poll after that one. */
+static bool do_votes_go_stale(const struct muster_config *c)
 {
-    return c->poll_every / 3 >= c->heartbeat_every;
+    return 2 * c->poll_every > 3 * c->heartbeat_every;
 }
 
-void muster_times_warn_of_stale_votes(const struct muster_config *c,
-                                      const struct muster_doc *mapping,
-                                      struct muster_diagnostics *d)
+static bool do_votes_expire(const struct muster_config *c)
 {
-    if (has_heartbeats(c) && are_votes_stale(c))
-        warn_at(mapping, "poll_every",
-                QUICKER_POLLS ": votes are stale when they are read, so no leader has a quorum", d);
+    return c->vote_ttl <= c->heartbeat_every;
 }
 
-void muster_times_warn_of_heartbeats(const struct muster_config *c,
-                                     const struct muster_doc *mapping, struct muster_diagnostics *d)
+void muster_times_warn_of_votes(const struct muster_config *c, const struct muster_doc *mapping,
+                                struct muster_diagnostics *d)
 {
     if (!has_heartbeats(c))
         return;
-    if (c->poll_every > c->heartbeat_every && !are_votes_stale(c)) /* that has its own warning */
-        warn_at(mapping, "poll_every", QUICKER_POLLS FALSE_STORM, d);
-    if (c->vote_ttl / 2 < c->heartbeat_every)
-        warn_at(mapping, "vote_ttl",
-                "'vote_ttl' should be at least twice 'heartbeat_every'" FALSE_STORM, d);
+    if (do_votes_go_stale(c))
+        warn_of_time(mapping, "poll_every", c->poll_every,
+                     "votes go stale between two polls, and the leader loses its quorum",
+                     c->heartbeat_every, d);
+    if (do_votes_expire(c))
+        warn_of_time(mapping, "vote_ttl", c->vote_ttl, "votes expire between two heartbeats",
+                     2 * c->heartbeat_every, d);
 }
+
+void muster_times_warn_of_storms(const struct muster_config *c, const struct muster_doc *mapping,
+                                 struct muster_diagnostics *d)
+{
+    if (!has_heartbeats(c))
+        return;
+    if (c->poll_every > c->heartbeat_every && !do_votes_go_stale(c))
+        warn_of_time(mapping, "poll_every", c->poll_every, FALSE_STORM, c->heartbeat_every, d);
+    if (c->vote_ttl / 2 < c->heartbeat_every && !do_votes_expire(c))
+        warn_of_time(mapping, "vote_ttl", c->vote_ttl, FALSE_STORM, 2 * c->heartbeat_every, d);
+}
+
+/* ---- telling ---- */
 
 static void tell(struct muster_text *t, const char *key, muster_dur value)
 {

@@ -24,16 +24,13 @@ bool muster_time_is_ordered(const char *key);
 bool muster_time_advise(const struct muster_config *said, const struct muster_doc *mapping,
                         struct muster_time_advice *ret_advice);
 
-/* Warn if polls are so much rarer than heartbeats that no vote counts. Call it after
+/* Warn of times with which the votes of healthy members do not count. Call it after
  * muster_times_derive. */
-void muster_times_warn_of_stale_votes(const struct muster_config *c,
-                                      const struct muster_doc *mapping,
-                                      struct muster_diagnostics *d);
-/* Warn of times with which healthy members miss each other's heartbeats, which a blast radius takes
- * for a storm. Call it after muster_times_derive. */
-void muster_times_warn_of_heartbeats(const struct muster_config *c,
-                                     const struct muster_doc *mapping,
-                                     struct muster_diagnostics *d);
+void muster_times_warn_of_votes(const struct muster_config *c, const struct muster_doc *mapping,
+                                struct muster_diagnostics *d);
+/* The same for the further times with which a blast radius takes healthy members for a storm. */
+void muster_times_warn_of_storms(const struct muster_config *c, const struct muster_doc *mapping,
+                                 struct muster_diagnostics *d);
 
 /* "lease_ttl 30s, renew_every 6s, …": the times of the lease, given or derived. */
 void muster_times_tell(const struct muster_config *c, struct muster_text *t);

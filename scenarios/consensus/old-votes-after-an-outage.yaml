@@ -6,7 +6,7 @@ include: ../lease.inc.yaml
 name: old-votes-after-an-outage
 defends: a vote is as fresh as the reading before the one that showed it
 duration: 60s
-cluster: {config: {heartbeat_every: 400ms, poll_every: 1100ms}}
+cluster: {config: {heartbeat_every: 400ms, poll_every: 600ms}}
 timeline:
   - {at: 30s, for: 4s, partition: [[leader], [store]]}
   - {at: 30900ms, crash: followers}

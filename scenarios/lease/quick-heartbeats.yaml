@@ -6,7 +6,7 @@ defends: R11, one request of a kind is under way at a time
 tags: [lease, partition]
 seeds: 1..20
 duration: 90s
-cluster: {process: muster, nodes: 3, config: {heartbeat_every: 400ms, poll_every: 1100ms}}
+cluster: {process: muster, nodes: 3, config: {heartbeat_every: 400ms, poll_every: 600ms}}
 timeline:
   - {at: 30s, for: 4s, partition: [[all], [store]]}
   - {at: 50s, for: 4s, store: slow, latency: 700ms}

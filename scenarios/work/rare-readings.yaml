@@ -4,7 +4,7 @@ name: rare-readings
 defends: Work, the work of a dead member is run by others
 seeds: 1..20
 duration: 400s
-cluster: {nodes: 4, voters: 3, config: {work_items: 16, heartbeat_every: 700ms}}
+cluster: {nodes: 4, voters: 3, config: {work_items: 16, heartbeat_every: 1s}}
 targets: {things: {runs: cache_purge, takes: 20s}}
 timeline:
   - {at: 40s, work: {id: w, action: cache_purge, idempotent: true}, on: n1, every: 20ms, count: 16}

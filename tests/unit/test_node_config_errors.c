@@ -343,29 +343,33 @@ TEST(keys_that_the_basic_orchestrator_does_not_read_are_warned_of)
           "'orchestrator: enhanced'");
 }
 
-#define FALSE_STORM ": healthy members can look silent, and stop recovery as a storm"
+#define BEATS       " and this 'heartbeat_every', "
+#define FALSE_STORM BEATS "healthy members can look silent, and stop recovery as a storm; "
 #define BOUNDED     "orchestrator: enhanced\nblast_radius: {}\n"
 
 TEST(a_blast_radius_warns_of_times_that_miss_heartbeats)
 {
-    TAKES(BOUNDED "heartbeat_every: 800ms\n",
-          "3:1: warning: 'poll_every' should be at most 'heartbeat_every'" FALSE_STORM);
+    TAKES(BOUNDED "heartbeat_every: 1s\n",
+          "3:1: warning: with a 'poll_every' of 1.5s" FALSE_STORM "1s works");
     TAKES(BOUNDED "heartbeat_every: 5s\nvote_ttl: 9s\n",
-          "4:1: warning: 'vote_ttl' should be at least twice 'heartbeat_every'" FALSE_STORM);
+          "4:1: warning: with a 'vote_ttl' of 9s" FALSE_STORM "10s works");
     config_load(&f, BOUNDED "heartbeat_every: 1500ms\nvote_ttl: 3s\n");
     SAYS_NOTHING(&f);
-    config_load(&f, "orchestrator: enhanced\nheartbeat_every: 800ms\n");
+    config_load(&f, "orchestrator: enhanced\nheartbeat_every: 1s\n");
     SAYS_NOTHING(&f);
 }
 
-TEST(polls_that_find_only_stale_votes_are_warned_of_once)
+TEST(times_with_which_votes_do_not_count_are_warned_of_once)
 {
-    static const char warning[] = "1:1: warning: 'poll_every' should be at most 'heartbeat_every': "
-                                  "votes are stale when they are read, so no leader has a quorum";
-    TAKES("heartbeat_every: 500ms\n", warning);
-    TAKES("heartbeat_every: 500ms\n" BOUNDED, warning);
+    static const char stale[] = "1:1: warning: with a 'poll_every' of 1.5s" BEATS
+                                "votes go stale between two polls, and the leader loses its "
+                                "quorum; 999ms works";
+    TAKES("heartbeat_every: 999ms\n", stale);
+    TAKES("heartbeat_every: 999ms\n" BOUNDED, stale);
     config_load(&f, "heartbeat_every: 500ms\npoll_every: 500ms\n");
     SAYS_NOTHING(&f);
+    TAKES("heartbeat_every: 40s\n" BOUNDED, "1:1: warning: with a 'vote_ttl' of 30s" BEATS
+                                            "votes expire between two heartbeats; 80s works");
 }
 
 TEST(everything_is_said_in_one_run)
