@@ -122,6 +122,12 @@ class Findings(Exploring):
         self.assertIn("states are not merged: the process 'trouble' has no `digest`", out)
         self.assertNotIn("not merged", self.explore(*BOUND).stdout)
 
+    def test_it_says_whether_two_leaders_are_looked_for(self):
+        self.write("blind.yaml", RACE.replace("always: [one_leader]\n", ""))
+        self.assertIn("two leaders are NOT looked for", self.explore("blind.yaml").stdout)
+        self.assertIn("usual properties: one_leader\n", self.explore("race.yaml", code=1).stdout)
+        self.assertNotIn("NOT looked for", self.explore(*BOUND).stdout)
+
     def test_expectations_and_liveness_are_not_judged(self):
         for name in ("unmet", "mute"):
             self.explore(name + ".yaml", "--from", "18s")
@@ -189,9 +195,15 @@ class Continuing(Exploring):
 
     def test_progress_of_another_search_is_refused(self):
         self.explore(*BOUND, "--progress", "p")
-        for change in (["--seed", "2"], ["--late", "1"], ["--kinds", "cut"], ["--no-merge"]):
+        for change in (["--seed", "2"], ["--late", "1"], ["--faults", "1", "--kinds", "cut"],
+                       ["--no-merge"]):
             done = self.explore(*BOUND, "--progress", "p", *change, code=65)
             self.assertIn("'p' is of another search", done.stderr)
+        told = re.search(r"goes on with '--faults N (.*)'", done.stderr).group(1).split()
+        self.explore("members.yaml", "--progress", "p", "--faults", "0", *told)
+        self.write("other.yaml", MEMBERS.replace("lease_ttl: 1s", "lease_ttl: 2s"))
+        done = self.explore("other.yaml", *BOUND[1:], "--progress", "p", code=65)
+        self.assertIn("the scenario has changed", done.stderr)
         os.truncate(self.path("p"), os.path.getsize(self.path("p")) - 1)
         self.assertIn("'p' is damaged", self.explore(*BOUND, "--progress", "p", code=65).stderr)
         done = self.explore(*BOUND, "--progress", "race.yaml", code=65)
@@ -208,6 +220,10 @@ class Usage(Exploring):
                             (["race.yaml", "--from", "1s", "--until", "5ms"], "is before '--from'"),
                             (["race.yaml", "--kinds", "cut,fire"], "some of crash,cut,loss,pause"),
                             (["race.yaml", "--for", "1s,"], "up to 8 lengths"),
+                            (["race.yaml", "--kinds", "cut"], "as in '--faults 1'"),
+                            (["race.yaml", "--for", "1ms"], "as in '--faults 1'"),
+                            (["race.yaml", "--faults", "1", "--for", "2s"], "ends after '--until'"),
+                            (["race.yaml", "--until", "50ms", "--from", "40ms"], "nothing happens between"),
                             (["race.yaml", "--faults", "17"], "0 to 16"),
                             (["race.yaml", "--draw", "5", "--progress", "p"], "be continued"),
                             (["race.yaml", "-o", "./race.yaml"], "is the scenario itself")):

@@ -35,7 +35,7 @@ struct explorer {
     struct muster_walk_setup setup;
     struct muster_exploration search;
     struct muster_explore_pool *pool;
-    uint64_t identity;
+    struct muster_search_identity identity;
     bool terminal; /* standard error is one */
 };
 
@@ -142,11 +142,11 @@ static int prepare_search(struct explorer *x)
         x->search.totals.faults = o->faults;
     if (!o->progress)
         return 0;
-    x->identity = muster_exploration_identity(&x->setup, x->text);
-    const int code = muster_exploration_load(&x->search, x->identity, o->progress);
+    muster_search_identify(&x->identity, o, x->text);
+    const int code = muster_exploration_load(&x->search, &x->identity, o->progress);
     if (code || access(o->progress, F_OK) == 0)
         return code;
-    return muster_exploration_save(&x->search, x->identity, o->progress); /* fail early */
+    return muster_exploration_save(&x->search, &x->identity, o->progress); /* fail early */
 }
 
 /* ---- output ---- */
@@ -197,6 +197,23 @@ static void print_merging(const struct explorer *x)
                obstacle ? obstacle : "");
 }
 
+/* Few properties judge a process of the user's by default, and not the one that most users want. */
+static void print_judged(const struct muster_scenario *s)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < s->property_count; i++) {
+        if (s->properties[i].named) {
+            printf("%s%s", any ? ", " : "  judged beside the usual properties: ",
+                   s->properties[i].property->name);
+            any = true;
+        }
+    }
+    if (any)
+        printf("\n");
+    else if (strcmp(s->process->name, "muster") != 0)
+        printf("  two leaders are NOT looked for; that needs `always: [one_leader]`\n");
+}
+
 static void print_bound(const struct explorer *x)
 {
     const struct muster_explore_options *o = &x->options;
@@ -214,6 +231,7 @@ static void print_bound(const struct explorer *x)
     else
         printf("  latencies take their least value, up to %u of a run their greatest\n",
                (unsigned)o->bound.late);
+    print_judged(s);
     print_merging(x);
     printf("\n%6s %13s %13s %13s %7s %9s %9s\n", "faults", "states", "merged", "skipped", "depth",
            "states/s", "time");
@@ -279,6 +297,11 @@ static int report_exhausted(const struct explorer *x)
 {
     const struct muster_exploration_totals *t = &x->search.totals;
     char wall[32];
+    if (t->states_before == 0) {
+        fflush(stdout);
+        muster_options_say("nothing happens between '--from' and '--until'; give a longer span");
+        return MUSTER_EXIT_USAGE;
+    }
     muster_report_duration(t->wall_before, wall, sizeof wall);
     printf("\nexhausted: no safety property is violated within this bound (%" PRIu64
            " states in %s)\n",
@@ -366,7 +389,7 @@ static int report_finding(struct explorer *x)
 static int save_progress(const struct explorer *x)
 {
     const char *path = x->options.progress;
-    return path ? muster_exploration_save(&x->search, x->identity, path) : 0;
+    return path ? muster_exploration_save(&x->search, &x->identity, path) : 0;
 }
 
 static uint64_t all_states(const struct muster_exploration *search)

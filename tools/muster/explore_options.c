@@ -131,9 +131,11 @@ static const char *read_value(int option, const char *value, struct muster_explo
     case OPT_UNTIL:
         return muster_options_time(value, &b->until) ? NULL : a_time;
     case OPT_FAULTS:
+        x->has_faults = true;
         return read_count(value, 0, MUSTER_BOUND_FAULTS_MAX, &x->faults) ? NULL
                                                                          : "expected 0 to 16";
     case OPT_KINDS:
+        x->has_kinds = true;
         return read_kinds(value, b) ? NULL : "expected some of crash,cut,loss,pause";
     case OPT_FOR:
         x->has_lengths = true;
@@ -197,6 +199,9 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
         else if ((expected = read_value(i, value, ret)))
             return muster_options_invalid(o, i, value, expected);
     }
+    if (!ret->has_faults && (ret->has_kinds || ret->has_lengths))
+        return muster_options_usage(o, "'%s' is about faults; say how many, as in '--faults 1'",
+                                    ret->has_kinds ? "--kinds" : "--for");
     if (ret->draws > 0 && ret->progress)
         return muster_options_usage(o, "drawn runs cannot be continued; leave out '--progress'");
     if (ret->draws > 0) {
@@ -227,7 +232,43 @@ int muster_explore_options_fit(const struct muster_options *o, const struct must
                                     "the scenario's `luck` lasts until %s; give a later '--from'",
                                     time);
     }
+    for (uint32_t i = 0; i < b->length_count; i++) {
+        muster_report_instant(b->length[i], time, sizeof time);
+        if (b->length[i] > b->until - b->from)
+            return muster_options_usage(o, "a fault of %s ends after '--until'; give a longer span",
+                                        time);
+    }
     if (!x->has_lengths && b->until - b->from >= 10)
         b->length[b->length_count++] = (b->until - b->from) / 10;
     return 0;
+}
+
+static void add_time(struct muster_text *t, const char *before, muster_dur time)
+{
+    muster_text_add(t, before);
+    muster_text_add_duration(t, time);
+}
+
+void muster_explore_options_write(const struct muster_explore_options *x, struct muster_text *t)
+{
+    const struct muster_bound *b = &x->bound;
+    const char *before = " --kinds ";
+    muster_text_add_number(t, "--seed ", x->seed);
+    add_time(t, " --from ", b->from);
+    add_time(t, " --until ", b->until);
+    if (b->late != MUSTER_LATE_ANY)
+        muster_text_add_number(t, " --late ", b->late);
+    for (uint32_t i = 0; muster_explore_kinds[i]; i++) {
+        if (b->kinds >> i & 1) {
+            muster_text_add(t, before);
+            muster_text_add(t, muster_explore_kinds[i]);
+            before = ",";
+        }
+    }
+    muster_text_add(t, b->length_count == 0 ? " --for none" : "");
+    for (uint32_t i = 0; i < b->length_count; i++)
+        add_time(t, i == 0 ? " --for " : ",", b->length[i]);
+    muster_text_add(t, b->all_orders ? " --all-orders" : "");
+    muster_text_add(t, b->keeps_names ? " --keep-names" : "");
+    muster_text_add(t, x->merges ? "" : " --no-merge");
 }

@@ -3,6 +3,7 @@
 #ifndef MUSTER_TOOLS_EXPLORE_OPTIONS_H
 #define MUSTER_TOOLS_EXPLORE_OPTIONS_H
 
+#include "core/base/text.h"
 #include "sim/explore/walk.h"
 #include "tools/muster/options.h"
 
@@ -11,7 +12,7 @@ struct muster_explore_options {
     const char *output, *progress; /* null: not given */
     struct muster_bound bound;     /* `until` is MUSTER_NEVER where it was not given */
     uint32_t faults, jobs;
-    bool has_seed, has_lengths, merges;
+    bool has_seed, has_faults, has_kinds, has_lengths, merges;
     uint64_t seed;
     muster_dur time; /* MUSTER_NEVER: no limit */
     uint64_t states; /* UINT64_MAX: no limit */
@@ -30,5 +31,8 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
 /* Set what depends on the scenario, and check the bound against it. Returns as above. */
 int muster_explore_options_fit(const struct muster_options *o, const struct muster_scenario *s,
                                struct muster_explore_options *x);
+
+/* Write the options on which the states of a search depend, as a command line has them. */
+void muster_explore_options_write(const struct muster_explore_options *x, struct muster_text *t);
 
 #endif

@@ -79,25 +79,43 @@ static void hash_program(XXH64_state_t *sum)
     (void)fclose(program);
 }
 
-uint64_t muster_exploration_identity(const struct muster_walk_setup *setup, const char *scenario)
+void muster_search_identify(struct muster_search_identity *ret,
+                            const struct muster_explore_options *options, const char *scenario)
 {
-    const struct muster_bound *b = &setup->bound;
-    const uint64_t words[] = {b->from,       b->until,       b->kinds,    b->late,
-                              b->all_orders, b->keeps_names, !setup->seen};
     XXH64_state_t sum;
     XXH64_reset(&sum, 0);
     hash_program(&sum);
-    XXH64_update(&sum, words, sizeof words);
-    XXH64_update(&sum, b->length, b->length_count * sizeof *b->length);
-    XXH64_update(&sum, scenario, strlen(scenario));
-    return XXH64_digest(&sum);
+    *ret =
+        (struct muster_search_identity){XXH64_digest(&sum), XXH64(scenario, strlen(scenario), 0)};
+    struct muster_text t = muster_text_in(ret->options, sizeof ret->options);
+    muster_explore_options_write(options, &t);
+}
+
+/* False after a message that says how the search of a file differs from this one. */
+static bool is_same_search(const struct muster_search_identity *kept,
+                           const struct muster_search_identity *own, const char *path)
+{
+    if (kept->program != own->program)
+        muster_options_say("'%s' is of another search, by another build of this program; use that "
+                           "one, or name another file",
+                           path);
+    else if (strncmp(kept->options, own->options, sizeof kept->options) != 0)
+        muster_options_say("'%s' is of another search; it goes on with '--faults N %.*s'", path,
+                           (int)sizeof kept->options, kept->options);
+    else if (kept->scenario != own->scenario)
+        muster_options_say("'%s' is of another search: the scenario has changed; name another file",
+                           path);
+    else
+        return true;
+    return false;
 }
 
 /* ---- the file ---- */
 
 struct head {
     char magic[sizeof MAGIC];
-    uint64_t identity, trails, states;
+    struct muster_search_identity identity;
+    uint64_t trails, states;
     struct muster_exploration_totals totals;
 };
 
@@ -120,9 +138,10 @@ static bool get(struct checked_file *f, void *data, size_t size)
     return true;
 }
 
-static void put_all(struct checked_file *f, const struct muster_exploration *x, uint64_t identity)
+static void put_all(struct checked_file *f, const struct muster_exploration *x,
+                    const struct muster_search_identity *identity)
 {
-    const struct head head = {MAGIC, identity, x->trail_count, x->seen ? x->seen->count : 0,
+    const struct head head = {MAGIC, *identity, x->trail_count, x->seen ? x->seen->count : 0,
                               x->totals};
     put(f, &head, sizeof head);
     for (size_t i = 0; i < x->trail_count; i++)
@@ -136,7 +155,8 @@ static void put_all(struct checked_file *f, const struct muster_exploration *x, 
     put(f, &sum, sizeof sum);
 }
 
-int muster_exploration_save(const struct muster_exploration *x, uint64_t identity, const char *path)
+int muster_exploration_save(const struct muster_exploration *x,
+                            const struct muster_search_identity *identity, const char *path)
 {
     char draft[PATH_MAX + 8];
     snprintf(draft, sizeof draft, "%s.new", path);
@@ -188,26 +208,25 @@ static bool get_rest(struct checked_file *f, const struct head *head, struct mus
     return get(f, &sum, sizeof sum) && sum == expected;
 }
 
-int muster_exploration_load(struct muster_exploration *x, uint64_t identity, const char *path)
+int muster_exploration_load(struct muster_exploration *x,
+                            const struct muster_search_identity *identity, const char *path)
 {
     struct checked_file f = {.file = fopen(path, "rbe")};
     struct head head;
-    const char *wrong = NULL;
     if (!f.file && errno == ENOENT)
         return 0;
     if (!f.file) {
         muster_options_say("cannot read '%s': %s", path, strerror(errno));
         return MUSTER_EXIT_IO;
     }
-    if (!get(&f, &head, sizeof head) || memcmp(head.magic, MAGIC, sizeof MAGIC) != 0)
-        wrong = "was not written by 'muster explore'; name another file";
-    else if (head.identity != identity)
-        wrong = "is of another search: the scenario, the seed, the bound or the program has "
-                "changed; remove it to begin anew";
-    else if (!get_rest(&f, &head, x))
-        wrong = "is damaged; remove it to begin anew";
+    bool loaded = false;
+    if (!get(&f, &head, sizeof head) || memcmp(head.magic, MAGIC, sizeof MAGIC) != 0) {
+        muster_options_say("'%s' was not written by 'muster explore'; name another file", path);
+    } else if (is_same_search(&head.identity, identity, path)) {
+        loaded = get_rest(&f, &head, x);
+        if (!loaded)
+            muster_options_say("'%s' is damaged; remove it to begin anew", path);
+    }
     (void)fclose(f.file);
-    if (wrong)
-        muster_options_say("'%s' %s", path, wrong);
-    return wrong ? MUSTER_EXIT_INVALID : 0;
+    return loaded ? 0 : MUSTER_EXIT_INVALID;
 }
