@@ -6,7 +6,8 @@
 #include "sim/check/check.h"
 
 struct process {
-    bool must_tell;   /* it has read the settings of another cluster's member, and not said so */
+    bool may_tell;    /* it has read the settings of another cluster's member … */
+    bool must_tell;   /* … while it worked, and not said so */
     bool must_refuse; /* it had not joined by then, and the stranger has a vote */
 };
 
@@ -47,10 +48,13 @@ HANDLER(on_reply, struct process, p)
     const struct muster_observed *o = muster_world_observed(w, r->process);
     struct muster_member_settings settings;
     struct muster_flat_value v;
-    if ((r->tag & 0xff) != MUSTER_ASK_STRANGER || r->status != MUSTER_STATUS_OK || o->refuses ||
-        o->drains || muster_check_values(r->data, &v, 1) != 1 ||
+    if ((r->tag & 0xff) != MUSTER_ASK_STRANGER || r->status != MUSTER_STATUS_OK ||
+        muster_check_values(r->data, &v, 1) != 1 ||
         muster_member_settings_parse(&settings, place, v.bytes) != 0 ||
         !has_other_voters(place, v.bytes))
+        return;
+    p->may_tell = true;
+    if (o->refuses || o->drains)
         return;
     muster_judged(w);
     p->must_tell = true;
@@ -59,8 +63,8 @@ HANDLER(on_reply, struct process, p)
 
 HANDLER(on_told, struct process, p)
 {
-    JUDGE(w, r, p->must_tell, "takes a member for one of another cluster, though it is not");
-    p->must_tell = false;
+    JUDGE(w, r, p->may_tell, "takes a member for one of another cluster, though it is not");
+    p->may_tell = p->must_tell = false;
 }
 
 HANDLER(on_joined, const struct process, p)

@@ -58,7 +58,7 @@ static muster_time waits_since(const struct muster_world *w, uint32_t leader, ui
 {
     const struct process *p = muster_state_of(w, member);
     if (p->sick_since == 0 || p->put_off.at == 0 || p->put_off.leader != leader || p->intent != 0 ||
-        muster_world_observed(w, member)->drains)
+        !muster_is_up(w, member) || muster_world_observed(w, member)->drains)
         return MUSTER_NEVER;
     muster_time heard = muster_time_add(muster_time_max(p->sick_since, muster_world_calm_since(w)),
                                         muster_check_time_to_hear(muster_check_slowest_config(w)));
