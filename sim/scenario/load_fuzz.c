@@ -12,7 +12,9 @@ const struct muster_field muster_fuzz_fields[] = {
           "kinds of faults that may be added: `crash`, or `store` for every "
           "`store_…`",
           .form = MUSTER_FIELD_LIST, .otherwise = "all but `restart`"),
-    FIELD("often", TEXT, "of these, the kinds that every plan may draw", .form = MUSTER_FIELD_LIST),
+    FIELD("often", TEXT,
+          "kinds that every plan may draw; with `surroundings` they also ask for stories",
+          .form = MUSTER_FIELD_LIST),
     FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
     FIELD("count", TEXT, "how many entries are drawn", .pattern = "[0-9]+( *[.][.] *[0-9]+)?",
           .otherwise = "1..24", .example = "1..24"),
