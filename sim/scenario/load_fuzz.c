@@ -100,6 +100,20 @@ static void take_range(struct loader *l, const struct muster_doc *fuzz, const ch
     *high = read[1];
 }
 
+/* Faults need some time between `from` and `until`, within the scenario. */
+static void check_span(struct loader *l, const struct muster_doc *fuzz)
+{
+    const struct muster_fuzz_bounds *b = &l->s->fuzz;
+    const struct muster_doc *from = muster_field_value(fuzz, "from"),
+                            *until = muster_field_value(fuzz, "until");
+    if (b->until > l->s->duration)
+        COMPLAIN(l, until->mark, "'until' is after the end of the scenario");
+    else if (b->until > 0 && b->from >= b->until)
+        COMPLAIN(l, from->mark, "'from' must be before 'until', which is %.40s", until->text);
+    else if (l->s->duration > 0 && b->from >= l->s->duration)
+        COMPLAIN(l, from->mark, "'from' must be before the end of the scenario");
+}
+
 void load_fuzz(struct loader *l, const struct muster_doc *root)
 {
     struct muster_fuzz_bounds *b = &l->s->fuzz;
@@ -119,9 +133,7 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
         load_config_choices(l, root, muster_field_value(fuzz, "config"));
         take_range(l, fuzz, "count", false, &low, &high);
         take_range(l, fuzz, "length", true, &b->shortest, &b->longest);
-        if (b->until > l->s->duration)
-            COMPLAIN(l, muster_field_value(fuzz, "until")->mark,
-                     "'until' is after the end of the scenario");
+        check_span(l, fuzz);
     }
     b->low = (uint32_t)low;
     b->high = (uint32_t)high;

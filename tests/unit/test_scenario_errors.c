@@ -22,6 +22,19 @@ TEST(include_cycles_and_missing_files_are_errors)
         "include: [a.inc.yaml, plain.yml, gone.inc.yaml]\n                                 ^\n");
 }
 
+TEST(fuzz_bounds_that_leave_no_time_for_faults_are_errors)
+{
+    expect_error("fuzz: {from: 40s, until: 20s}\n",
+                 "s.yml:3:14: error: 'from' must be before 'until', which is 20s\n"
+                 "fuzz: {from: 40s, until: 20s}\n             ^\n");
+    expect_error("fuzz: {from: 20s, until: 20s}\n",
+                 "s.yml:3:14: error: 'from' must be before 'until', which is 20s\n"
+                 "fuzz: {from: 20s, until: 20s}\n             ^\n");
+    expect_error("fuzz: {from: 60s}\n",
+                 "s.yml:3:14: error: 'from' must be before the end of the scenario\n"
+                 "fuzz: {from: 60s}\n             ^\n");
+}
+
 TEST(typing_errors_get_suggestions)
 {
     expect_error(
