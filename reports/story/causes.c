@@ -115,7 +115,38 @@ static const char *what_happened_before(struct teller *t, const struct fault *f)
     return tell(t, "%s at %s%s%s. Then ", text, tell_time(t, f->from), *more ? ": " : "", more);
 }
 
-static void explain_pair(struct teller *t, const struct leadership *a, const struct leadership *b)
+/* The last record of a kind and a process before an index; NONE: there is none. */
+static size_t find_last(const struct teller *t, uint16_t kind, uint32_t process, size_t before)
+{
+    const struct muster_kinds kinds = muster_kinds_of(kind);
+    size_t i = before;
+    while ((i = muster_trace_find_back(t->trace, &kinds, i)) != MUSTER_NO_RECORD)
+        if (muster_trace_at(t->trace, i)->process == process)
+            return i;
+    return NONE;
+}
+
+/* Add the pause from which a leader wakes up after the record `since`, if it goes on leading.
+ * Returns whether there is one. */
+static bool add_waking(struct teller *t, const struct leadership *x, size_t since)
+{
+    const size_t woke = find_last(t, MUSTER_EVENT_RESUME, x->process, t->trace->count);
+    if (woke == NONE || woke < since || x->ends <= time_of_record(t, woke) ||
+        x->lost < t->trace->failed_record)
+        return false;
+    const size_t paused = find_last(t, MUSTER_EVENT_PAUSE, x->process, woke);
+    const struct fault *f = paused != NONE ? fault_of(t, muster_trace_at(t->trace, paused)) : NULL;
+    if (f)
+        add_step(t, f->record, f->words, fault_more(t, f));
+    add_step(t, woke, tell(t, "%s wakes up from its pause", member_name(t, x->process)),
+             "it goes on leading")
+        ->hot = true;
+    return true;
+}
+
+/* Returns whether the steps end with the failure. `one_leader` judges a leader that wakes up only
+ * at the next input of any member, and that input explains nothing. */
+static bool explain_pair(struct teller *t, const struct leadership *a, const struct leadership *b)
 {
     struct muster_story *s = t->story;
     const char *old = member_name(t, a->process), *new = member_name(t, b->process);
@@ -143,6 +174,8 @@ static void explain_pair(struct teller *t, const struct leadership *a, const str
                                    : "");
     add_step(t, b->record, tell(t, "%s leads, too", new), tell(t, "%s does not know", old))->hot =
         true;
+    const bool old_wakes = add_waking(t, a, b->record), new_wakes = add_waking(t, b, b->record);
+    return (old_wakes || new_wakes) && strcmp(t->trace->property, "one_leader") == 0;
 }
 
 /* ---- expectations ---- */
@@ -374,15 +407,17 @@ static void explain_failure(struct teller *t)
     struct muster_story *s = t->story;
     const struct leadership *first, *second;
     const struct muster_doc *expected = read_expectation(t, t->trace->text);
+    bool told = false; /* the steps end with the failure */
     s->title = property_title(t);
     s->why = t->trace->text;
     if (expected)
         explain_expectation(t, expected);
     else if (find_pair(t, &first, &second))
-        explain_pair(t, first, second);
+        told = explain_pair(t, first, second);
     else
         add_general_steps(t, true);
-    add_last_records(t);
+    if (!told)
+        add_last_records(t);
 }
 
 void explain_run(struct teller *t)

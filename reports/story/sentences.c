@@ -25,7 +25,7 @@ struct sentence {
 
 static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = {
     IN(START) = {MUSTER_DETAIL, "{p} starts"},
-    IN(TIMER) = {MUSTER_TRAFFIC, "{p} wakes up: its time has come"},
+    IN(TIMER) = {MUSTER_TRAFFIC, "a timer of {p} fires"},
     IN(MESSAGE) = {MUSTER_TRAFFIC, "{p} hears from {from}"},
     IN(DISK) = {MUSTER_TRAFFIC, "the disk has answered {p}"},
     IN(ACTION) = {MUSTER_TRAFFIC, "{p} learns how its action ended: {result}"},
