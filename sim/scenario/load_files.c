@@ -67,7 +67,7 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     if (root) {
         check_variables(l, root, "env");
         check_variables(l, root, "parameters");
-        root = apply_changes(l, root, sources);
+        root = apply_changes(l, drop_replaced_script(l, root), sources);
     }
     return root;
 }

@@ -3,6 +3,7 @@
  * keep their numbers, and a trace has the change in it. */
 #include "sim/scenario/scenario_inside.h"
 
+#include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
 
 #include <stdio.h>
@@ -45,6 +46,24 @@ static void add_option(struct muster_sources *sources, const char *script, struc
     char *name = muster_memory_take(m, size);
     snprintf(name, size, MUSTER_SOURCE_PROCESS "%s", script);
     muster_source_add(sources, name, "", 0);
+}
+
+bool process_is_replaced(const struct muster_sources *sources)
+{
+    for (const struct muster_source *one = sources->first; one; one = one->next)
+        if (strncmp(one->path, MUSTER_SOURCE_PROCESS, strlen(MUSTER_SOURCE_PROCESS)) == 0)
+            return true;
+    return false;
+}
+
+const struct muster_doc *drop_replaced_script(struct loader *l, const struct muster_doc *root)
+{
+    const struct muster_doc_edit script = {muster_doc_get(muster_doc_get(root, "cluster"),
+                                                          "script"),
+                                           NULL};
+    if (!script.at || !process_is_replaced(l->sources))
+        return root;
+    return muster_doc_copy(root, &script, 1, &l->memory);
 }
 
 bool muster_scenario_replace_process(const char *path, const char *script,

@@ -60,6 +60,11 @@ const char *render(struct loader *l, const struct muster_doc *node);
 const struct muster_doc *read_files(struct loader *l, const char *path,
                                     struct muster_sources *sources);
 
+/* replace_process.c: whether `--process` has given a script; if so, the scenario without its own
+ * `script`. */
+bool process_is_replaced(const struct muster_sources *sources);
+const struct muster_doc *drop_replaced_script(struct loader *l, const struct muster_doc *root);
+
 /* change_config.c: the scenario with the changes among its sources; complains. */
 const struct muster_doc *apply_changes(struct loader *l, const struct muster_doc *root,
                                        const struct muster_sources *sources);

@@ -133,11 +133,10 @@ void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d)
     const struct muster_doc *config = muster_doc_get(cluster, "config"),
                             *others = muster_doc_get(cluster, "configs"),
                             *script = muster_doc_get(cluster, "script");
-    bool replaced = false; /* by a script that need not know the scenario's keys */
+    /* The script of `--process` need not know the scenario's keys. */
+    const bool replaced = process_is_replaced(&s->sources);
     if (!muster_process_is_script(s->process) || !script || script->kind != MUSTER_NODE_SCALAR)
         return;
-    for (const struct muster_source *one = s->sources.first; one; one = one->next)
-        replaced |= strncmp(one->path, MUSTER_SOURCE_PROCESS, strlen(MUSTER_SOURCE_PROCESS)) == 0;
     for (const struct muster_doc *one = config ? config->first : NULL; one; one = one->next) {
         if (!replaced || comes_from(one, MUSTER_SOURCE_WITH))
             check_key(script->text, one, d);

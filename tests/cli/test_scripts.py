@@ -137,6 +137,33 @@ for i = 1, 9 do took(i) sleep(100) end
         self.assertIn("plain.yaml: error: names no process that a script could replace",
                       self.run_("run", "plain.yaml", "--process", "s.lua", code=65).stderr)
 
+    def test_another_script_replaces_one_in_the_scenario(self):
+        self.write("mended.lua", 'leading(me == "n1")\n')
+        self.write("same.lua", "leading(true)\n")
+        self.write("c.inc.yaml", "cluster:\n  script: |\n    leading(true)\n")
+        for cluster in ("cluster:\n  process: lua\n  script: |\n    leading(true)\n  nodes: 2\n",
+                        "cluster: {script: 'leading(true)', process: lua, nodes: 2}\n",
+                        "include: [c.inc.yaml]\ncluster: {process: lua, nodes: 2}\n"):
+            self.write("s.yaml", "version: 1\nduration: 5s\nalways: [one_leader]\n" + cluster)
+            self.assertEqual(self.hashes("s.yaml", "--process", "same.lua", code=1),
+                             self.hashes("s.yaml", code=1))
+            self.run_("run", "s.yaml", "--process", "mended.lua", "--trace-dir", "t")
+            self.assertIn("identical", self.run_("replay", "t/s-1.jsonl").stdout)
+        self.run_("run", "s.yaml", "--process", "same.lua", "--trace-dir", "t", code=1)
+        self.run_("shrink", "t/s-1.jsonl", "-o", "small.yaml", "--jobs", "1")
+        self.assertEqual(self.read("small.yaml").count("script:"), 1)
+
+    def test_a_story_ends_with_the_leader_that_wakes_up(self):
+        for pause in ("timeline: [{at: 5s, for: 30s, pause: leader}]\n",
+                      "luck: [{at: 5s, until: 6s, order: [{at: 5s, fault: pause, of: n1, "
+                      "for: 30s}]}]\n"):
+            self.script('if me == "n2" then sleep(300) end\n' + LOCK,
+                        more="always: [one_leader]\n" + pause)
+            self.write("s.yaml", self.read("s.yaml").replace("duration: 10s", "duration: 60s"))
+            self.assertRegex(self.run_("run", "s.yaml", "--seed", "1", code=1).stdout,
+                             r" 5\.000 s  n1 is paused: for 30 s\n.* n2 leads, too: .*\n"
+                             r" +35\.000 s  n1 wakes up from its pause: it goes on leading\n\n")
+
     def test_some_runs_may_fail_and_one_must(self):
         self.script('if math.random() < 0.5 then leading(true) end\nsleep(99)\n',
                     more="expect_failure: {one_leader: sometimes}\n")
