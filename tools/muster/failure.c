@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Builds what reports say of a failed run, with the command that reproduces it. */
 #include "tools/muster/failure.h"
+#include "tools/muster/options.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/standard_input.h"
 
@@ -9,31 +10,12 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Print a word with quotes if a shell needs them. */
-static void print_quoted(FILE *out, const char *word)
-{
-    static const char plain[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_@%+=:,./-";
-    if (*word && strspn(word, plain) == strlen(word)) {
-        fputs(word, out);
-        return;
-    }
-    fputc('\'', out);
-    for (; *word; word++) {
-        if (*word == '\'')
-            fputs("'\\''", out);
-        else
-            fputc(*word, out);
-    }
-    fputc('\'', out);
-}
-
 void muster_failure_print_run(FILE *out, const char *program, const char *path)
 {
-    print_quoted(out, program);
+    muster_options_print_quoted(out, program);
     bool file = path[0] == '-' && !muster_input_is(path);
     fputs(file ? " run ./" : " run ", out);
-    print_quoted(out, path);
+    muster_options_print_quoted(out, path);
 }
 
 char *muster_failure_command(const struct muster_failure_request *request, uint64_t seed,
@@ -50,11 +32,11 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
         fprintf(out, " --max-events %" PRIu64, request->max_events);
     if (request->process) {
         fputs(" --process ", out);
-        print_quoted(out, request->process);
+        muster_options_print_quoted(out, request->process);
     }
     if (request->change) {
         fputs(" --with ", out);
-        print_quoted(out, request->change);
+        muster_options_print_quoted(out, request->change);
     }
     if (request->real)
         fputs(" --real", out);

@@ -62,8 +62,11 @@ bool muster_options_operands(struct muster_options *o, int min, int max, char **
  * invalid. */
 bool muster_options_number(const char *word, uint64_t min, uint64_t max, uint64_t *value);
 bool muster_options_range(const char *word, uint64_t *first, uint64_t *last);
-/* Parse a time: "15s", "250ms", "1.5s"; without a unit it is in seconds. */
+/* Parse a time: "15s", "250ms", "1.5s", or as reports print it: "3h00m", "9.0 s", "3 min". Without
+ * a unit it is in seconds. */
 bool muster_options_time(const char *word, muster_time *value);
+/* Print a word of a command line, with quotes if a shell needs them. */
+void muster_options_print_quoted(FILE *out, const char *word);
 
 /* How many columns the lines of every help text have at most. */
 #define MUSTER_HELP_WIDTH 80

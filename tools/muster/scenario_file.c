@@ -2,6 +2,7 @@
 /* Tells scenarios from other files in a folder: see scenario_file.h. */
 #include "tools/muster/scenario_file.h"
 #include "config/node/include.h"
+#include "config/yaml/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -46,5 +47,25 @@ bool muster_is_scenario_file(const char *path, bool configs)
     muster_document_free(&doc);
     muster_sources_free(&sources);
     free(unheard);
+    return found;
+}
+
+bool muster_is_scenario_text(const char *text, size_t size)
+{
+    struct muster_memory memory = {0};
+    struct muster_diagnostics *unheard = muster_memory_take(&memory, sizeof *unheard);
+    struct muster_sources sources = {0};
+    struct muster_document doc = {0};
+    const struct muster_source *source = muster_source_add(&sources, "", text, size);
+    bool found;
+    if (muster_document_parse_raw(&doc, source, unheard) == 0 && doc.root)
+        found = muster_doc_get(doc.root, "duration") ||
+                (muster_doc_get(doc.root, "include") &&
+                 muster_file_kind(doc.root) == MUSTER_FILE_SCENARIO);
+    else /* the scenario in a trace has no line of its own */
+        found = strstr(source->text, "\nduration:") != NULL;
+    muster_document_free(&doc);
+    muster_sources_free(&sources);
+    muster_memory_free(&memory);
     return found;
 }

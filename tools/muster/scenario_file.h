@@ -4,6 +4,7 @@
 #define MUSTER_TOOLS_SCENARIO_FILE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 /* Whether a name has an ending, in small letters or capitals. */
 bool muster_ends_with(const char *text, const char *end);
@@ -15,5 +16,7 @@ bool muster_may_be_scenario(const char *path);
  * Every scenario has `version` and `duration`. A *.yaml with one of them is read; a *.yml or *.json
  * needs both, because such files often belong to other programs. */
 bool muster_is_scenario_file(const char *path, bool configs);
+/* Whether a text of any name is meant as a scenario, and not as a trace. */
+bool muster_is_scenario_text(const char *text, size_t size);
 
 #endif

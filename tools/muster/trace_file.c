@@ -4,6 +4,7 @@
 
 #include "config/yaml/saved_text.h"
 #include "tools/muster/options.h"
+#include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/temporary_file.h"
 
@@ -16,6 +17,7 @@
 
 #define PIECE_SIZE MUSTER_INPUT_BEGINNING
 #define UNIT_MAX   ((size_t)4) /* bytes of a character in UTF-32 */
+#define PATH_SHOWN 160         /* bytes of a path for which a message has room */
 
 static void complain_of_io(struct muster_diagnostics *d, const char *path, const char *what,
                            int error)
@@ -132,10 +134,46 @@ static int open_standard_input(const char *path, struct muster_diagnostics *d)
     return fd;
 }
 
+/* Whether a file in UTF-8 begins as a scenario does. */
+static bool has_scenario(int fd)
+{
+    static const char header[] = "{\"muster\":";
+    char *piece = muster_memory_need(PIECE_SIZE);
+    const ssize_t size = pread(fd, piece, PIECE_SIZE, 0);
+    const bool found = size >= (ssize_t)sizeof header &&
+                       memcmp(piece, header, sizeof header - 1) != 0 &&
+                       muster_is_scenario_text(piece, (size_t)size);
+    free(piece);
+    return found;
+}
+
+static void complain_of_scenario(struct muster_diagnostics *d, const char *path)
+{
+    char *word = NULL;
+    size_t size;
+    FILE *out = open_memstream(&word, &size);
+    if (!out)
+        muster_memory_short();
+    muster_options_print_quoted(out, strlen(path) <= PATH_SHOWN ? path : "FILE");
+    if (fclose(out) != 0)
+        muster_memory_short();
+    muster_complain_of(d, MUSTER_SEVERITY_ERROR, path, 0,
+                       "this is a scenario, not a trace; make one with: "
+                       "muster run %s --trace-dir traces",
+                       word);
+    free(word);
+}
+
 struct muster_trace *muster_trace_file_open(const char *path, struct muster_diagnostics *d)
 {
     const int fd = muster_input_is(path) ? open_standard_input(path, d) : open_file(path, d);
-    return fd < 0 ? NULL : muster_trace_open(path, fd, d);
+    if (fd < 0)
+        return NULL;
+    if (!has_scenario(fd))
+        return muster_trace_open(path, fd, d);
+    close(fd);
+    complain_of_scenario(d, path);
+    return NULL;
 }
 
 struct muster_trace *muster_trace_file_verified(const char *path, struct muster_diagnostics *d)
