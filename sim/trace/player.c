@@ -49,7 +49,8 @@ struct muster_player {
     uint16_t node;
     struct muster_divergence *divergence;       /* the one of the current call */
     const struct muster_record *volatile input; /* the input that a process is handling; or null */
-    uint64_t inputs; /* number of inputs so far, including repeated ones */
+    uint64_t inputs;   /* number of inputs so far, including repeated ones */
+    uint64_t compared; /* see muster_player_compared */
     struct muster_checkpoints checkpoints;
     size_t copy_due; /* the position from which on the next checkpoint may be needed */
 };
@@ -317,6 +318,7 @@ static void pass_record(struct muster_player *x, const struct muster_record *r)
         x->fired[r->fired.entry] = fired ? r->number : 0;
     if (r->process != MUSTER_NOBODY)
         muster_process_past_add(&x->player[r->process].past, r);
+    x->compared += (r->kind < MUSTER_EVENT_EFFECT || is_effect(r)) && is_compared(x, r);
     x->hash = muster_record_hash(x->hash, r);
     x->position++;
 }
@@ -439,6 +441,11 @@ void muster_player_compare(struct muster_player *x, muster_time from, muster_tim
     x->from = from;
     x->until = until;
     x->node = node;
+}
+
+uint64_t muster_player_compared(const struct muster_player *x)
+{
+    return x->compared;
 }
 
 int muster_player_step(struct muster_player *x, struct muster_divergence *divergence)

@@ -23,6 +23,9 @@ void muster_player_close(struct muster_player *x); /* may be null */
  * for all processes. */
 void muster_player_compare(struct muster_player *x, muster_time from, muster_time until,
                            uint16_t node);
+/* The number of inputs and effects within these limits that have been replayed, including repeated
+ * ones. */
+uint64_t muster_player_compared(const struct muster_player *x);
 
 /* Replay the next record; there must be one. Returns 0, MUSTER_E_NOSPACE if memory is short, or
  * MUSTER_E_INVALID with a divergence. The position then stays before the record that differs. */

@@ -104,6 +104,36 @@ class Traces(Case):
         self.assertIn("has no process 'n9', did you mean 'n1'?",
                       self.run_("replay", "t/calm-1.jsonl", "--node", "n9", code=64).stderr)
 
+    def test_the_line_counts_what_was_compared(self):
+        for words, count in ((["--node", "n1"], 42), (["--from", "2s", "--until", "3s"], 8)):
+            self.assertIn(f"  {count} of 84 records  ",
+                          self.run_("replay", "t/calm-1.jsonl", *words).stdout)
+
+    def test_a_part_without_records_is_refused(self):
+        for words, says in ((["--from", "2s", "--until", "1s"], "'--from' is after '--until'"),
+                            (["--from", "4h"], "in that time; its records are from 0.0s to 20.0s"),
+                            (["--from", "1.2s", "--until", "1.8s"], "nothing to compare")):
+            done = self.run_("replay", "t/calm-1.jsonl", "t/calm-2.jsonl", *words, code=64)
+            self.assertIn(says, done.stderr)
+            self.assertEqual(done.stdout, "")
+
+    def test_one_of_several_traces_with_records_in_the_part_is_enough(self):
+        self.write("t/cut.jsonl", "".join(self.read("t/calm-1.jsonl").splitlines(True)[:11]))
+        done = self.run_("replay", "t/cut.jsonl", "t/calm-1.jsonl", "--from", "9s")
+        self.assertIn("nothing to compare: t/cut.jsonl", done.stderr)
+        self.assertRegex(done.stdout, r"^identical  t/calm-1\.jsonl .*\n$")
+
+    def test_a_scenario_in_place_of_a_trace_is_named(self):
+        says = "this is a scenario, not a trace; make one with: muster run {} --trace-dir traces\n"
+        for words in (["replay"], ["export", "--jsonl"], ["diff", "t/calm-1.jsonl"]):
+            self.assertIn(says.format("calm.yaml"), self.run_(*words, "calm.yaml", code=65).stderr)
+        self.assertIn(says.format("-"),
+                      self.run_("replay", "-", input=self.read("calm.yaml"), code=65).stderr)
+        for text in ('{"version": 1, "duration": "5s"}\n', "include: [a.inc.yaml]\n",
+                     "version: 1\nduration: [5s\n"):
+            self.write("my file", text)
+            self.assertIn(says.format("'my file'"), self.run_("replay", "my file", code=65).stderr)
+
     def test_a_truncated_trace_is_read_as_far_as_it_goes(self):
         text = self.read("t/calm-1.jsonl")
         self.write("t/cut.jsonl", text[:len(text) * 2 // 3])

@@ -65,6 +65,51 @@ class Travel(Case):
         self.assertRegex(at("7s"), r"lasts #\d+ .*\{at: 6500ms, for: 2s, pause: n2\}")
         self.assertIn("no fault is active", at("9s"))
 
+    def lasting(self, more, *times):
+        """The texts of the faults that last at each of the times."""
+        self.scenario("hurt", "calm", more)
+        self.run_("run", "hurt.yaml", "--seed", "1", "--trace-dir", "t")
+        texts = [self.run_("replay", "t/hurt-1.jsonl", "--at", t).stdout for t in times]
+        for text in texts:
+            self.assertNotEqual("lasts #" in text, "no fault is active" in text, text)
+        return [re.findall(r"lasts #.* \{(.*)\}", text) for text in texts]
+
+    def test_faults_of_luck_are_listed_while_they_last(self):
+        pause, cut = "pause: n1, for: 4s", "partition: n2, for: 1s"
+        self.assertEqual(self.lasting("luck:\n  - at: 2s\n    until: 12s\n    order:\n"
+                                      "      - {at: 2500ms, fault: pause, of: n1, for: 4s}\n"
+                                      "      - {at: 3500ms, fault: cut, of: n2, for: 1s}\n"
+                                      "      - {at: 9500ms, fault: crash, of: n2}\n",
+                                      "2s", "3s", "4s", "5s", "7s", "20s"),
+                         [[], [pause], [pause, cut], [pause], [], ["crash: n2"]])
+
+    def test_faults_without_for_are_listed_until_they_are_undone(self):
+        for fault, undo in (("pause: n1", "resume: n1"), ("crash: n1", "restart: n1"),
+                            ("partition: [[n1], [n2]]", "heal: true")):
+            self.assertEqual(self.lasting(f"timeline: [{{at: 3s, {fault}}}, {{at: 6s, {undo}}}]\n",
+                                          "2s", "4s", "8s"), [[], ["at: 3s, " + fault], []])
+
+    def test_times_are_taken_as_they_are_printed(self):
+        def at(time, code=0):
+            return self.run_("replay", TRACE, "--at", time, code=code)
+        for time in ("0m03s", "0h00m03s", "3.0 s", "3000 ms", "0.05 min", "2s1000ms", "+0m03s"):
+            self.assertEqual(at(time).stdout, at("3s").stdout)
+        for time in ("3h00m", "2m00s"):
+            self.assertIn(time + " is after the end", at(time, 64).stderr)
+        for time in ("1m30", "1s1s", "1s1m", "1mins", "1 ", "m", "", "1m-1s", "213503d24h"):
+            self.assertIn("is neither a time", at(time, 64).stderr)
+
+    def test_the_last_state_lasts_until_the_run_ends(self):
+        self.write("calm.yaml", self.read("calm.yaml").replace("20s", "20500ms"))
+        self.run_("run", "calm.yaml", "--seed", "1", "--trace-dir", "t")
+        self.assertEqual(self.run_("replay", TRACE, "--at", "20.5s").stdout,
+                         self.run_("replay", TRACE, "--at", "20s").stdout)
+        self.assertIn("20.6s is after the end: the run ends at 20.5s",
+                      self.run_("replay", TRACE, "--at", "20.6s", code=64).stderr)
+        self.run_("run", "unmet.yaml", "--seed", "1", "--trace-dir", "t", code=2)
+        self.run_("replay", "t/unmet-1.jsonl", "--at", "9s")
+        self.run_("replay", "t/unmet-1.jsonl", "--at", "10s", code=64)
+
     def test_wrong_instants_and_names_are_64(self):
         for words, says in (
                 (["--at", "1h"], "1h is after the end: the trace ends with record 84 at 20.0s"),

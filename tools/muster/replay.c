@@ -28,6 +28,10 @@ static const struct muster_option options[] = {
     {NULL, NULL, NULL},
 };
 
+/* The result of a trace that has no record within --from, --until and --node. The command fails
+ * only if that is true of all its traces: the files of a recording each have a part of its time. */
+#define NOTHING_COMPARED 100
+
 struct replay_trace {
     muster_time from, until;
     const char *node;
@@ -57,10 +61,29 @@ static void print_divergence(const struct muster_trace *t, const struct muster_d
     printf("  replay: %s\n", d->actual[0] ? d->actual : "(nothing)");
 }
 
-static void print_identical(const struct replay_trace *x, const struct muster_trace *t)
+static void say_nothing_compared(const struct replay_trace *x, const struct muster_trace *t)
+{
+    char first[32], last[32];
+    if (t->count == 0) {
+        muster_options_say("nothing to compare: %s has no records", t->path);
+        return;
+    }
+    muster_report_instant(muster_trace_at(t, 0)->time, first, sizeof first);
+    muster_report_instant(muster_trace_at(t, t->count - 1)->time, last, sizeof last);
+    muster_options_say("nothing to compare: %s has no input or effect%s%s%s; its records are from "
+                       "%s to %s",
+                       t->path, x->node ? " of " : "", x->node ? x->node : "",
+                       x->from > 0 || x->until != MUSTER_NEVER ? " in that time" : "", first, last);
+}
+
+static void print_identical(const struct replay_trace *x, const struct muster_trace *t,
+                            uint64_t compared)
 {
     const char *word = t->complete ? "identical" : "truncated";
-    printf("%s  %-*s  %zu records", word, x->name_width, t->path, t->count);
+    printf("%s  %-*s  ", word, x->name_width, t->path);
+    if (x->compares)
+        printf("%" PRIu64 " of ", compared);
+    printf("%zu records", t->count);
     if (t->complete)
         printf("  %016" PRIx64 "\n", t->hash);
     else
@@ -83,6 +106,7 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
         return muster_trace_file_code(d);
     muster_player_compare(player, x->from, x->until, node);
     int error = muster_player_play(player, t, &divergence);
+    const uint64_t compared = muster_player_compared(player);
     muster_replay_close(player);
     if (!muster_trace_verify(t, d))
         return muster_trace_file_code(d);
@@ -90,11 +114,16 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
         muster_options_say("%s: out of memory", t->path);
         return MUSTER_EXIT_INTERNAL;
     }
-    if (divergence.found)
+    if (divergence.found) {
         print_divergence(t, &divergence);
-    else
-        print_identical(x, t);
-    return divergence.found ? MUSTER_REPORT_DIVERGED : 0;
+        return MUSTER_REPORT_DIVERGED;
+    }
+    if (x->compares && compared == 0) {
+        say_nothing_compared(x, t);
+        return NOTHING_COMPARED;
+    }
+    print_identical(x, t, compared);
+    return 0;
 }
 
 static int replay_file(const struct replay_trace *x, const char *path)
@@ -144,6 +173,19 @@ static int replay_in_child(const struct replay_trace *x, const char *path)
     return MUSTER_REPORT_DIVERGED;
 }
 
+static int replay_all(const struct replay_trace *x, int count)
+{
+    int code = 0, empty = 0;
+    for (int k = 0; code != MUSTER_EXIT_USAGE && k < count; k++) {
+        const int result = replay_in_child(x, x->path[k]);
+        if (result == NOTHING_COMPARED)
+            empty++;
+        else
+            code = muster_report_graver(code, result);
+    }
+    return empty == count ? MUSTER_EXIT_USAGE : code;
+}
+
 /* Read one option with its value. */
 static int read_option(struct muster_options *o, struct replay_trace *x, int i, const char *value)
 {
@@ -171,6 +213,8 @@ static int check_options(const struct muster_options *o, const struct replay_tra
         return muster_options_usage(
             o, "'--at', '--state' and '--step' always compare everything: leave out "
                "'--from', '--until' and '--node'");
+    if (x->from > x->until)
+        return muster_options_usage(o, "'--from' is after '--until'");
     if (x->travel.step && count > 1)
         return muster_options_usage(o, "'--step' needs exactly one trace");
     if (x->travel.step && muster_input_is(x->path[0]))
@@ -200,8 +244,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         int width = (int)strlen(x.path[k]);
         x.name_width = width > x.name_width && width <= 80 ? width : x.name_width;
     }
-    for (int k = 0; code != MUSTER_EXIT_USAGE && k < count; k++)
-        code = muster_report_graver(code, replay_in_child(&x, x.path[k]));
+    if (code == 0)
+        code = replay_all(&x, count);
     free(x.path);
     return code;
 }

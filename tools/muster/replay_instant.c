@@ -118,16 +118,87 @@ static bool print_datagrams(const struct muster_replay_view *x)
     return count > 0;
 }
 
-/* Print the timeline entries whose `for` has started and not ended. */
-static bool print_faults(const struct muster_replay_view *x)
+/* Whether a crash, a pause or a blocked way has been undone before the position. */
+static bool is_undone(const struct muster_replay_view *x, const struct muster_record *harm)
+{
+    const size_t position = muster_player_position(x->player);
+    const bool blocks = harm->kind == MUSTER_EVENT_PARTITION;
+    struct muster_kinds undoing = muster_kinds_of(blocks ? MUSTER_EVENT_HEAL : MUSTER_IN_START);
+    if (harm->kind == MUSTER_EVENT_PAUSE) {
+        muster_kinds_add(&undoing, MUSTER_EVENT_RESUME);
+        muster_kinds_add(&undoing, MUSTER_EVENT_CRASH);
+    }
+    for (size_t i = (size_t)harm->number; (i = muster_trace_find(x->trace, &undoing, i)) < position;
+         i++) {
+        const struct muster_record *r = muster_trace_at(x->trace, i);
+        if (blocks ? r->heal.from == harm->partition.from && r->heal.to == harm->partition.to
+                   : r->process == harm->process)
+            return true;
+    }
+    return false;
+}
+
+/* Whether a member is still down, paused or cut off by the fault of a record `fired`. The first
+ * blocked way stands for a whole partition. */
+static bool still_harms(const struct muster_replay_view *x, uint64_t fired)
+{
+    const muster_time at = muster_trace_at(x->trace, (size_t)fired - 1)->time;
+    for (size_t i = (size_t)fired; i < x->trace->count; i++) {
+        const struct muster_record r = *muster_trace_at(x->trace, i);
+        if (r.time > at)
+            break;
+        if (r.cause != fired)
+            continue;
+        if (r.kind == MUSTER_EVENT_PARTITION)
+            return !is_undone(x, &r);
+        if ((r.kind == MUSTER_EVENT_CRASH || r.kind == MUSTER_EVENT_PAUSE) && !is_undone(x, &r))
+            return true;
+    }
+    return false;
+}
+
+/* Print the timeline entries whose `for` has started and not ended, and those without `for` that
+ * still harm a member. */
+static bool print_timeline_faults(const struct muster_replay_view *x)
 {
     const struct muster_scenario *s = muster_player_scenario(x->player);
     bool any = false;
     for (uint32_t e = 0; e < s->entry_count; e++) {
         const uint64_t fired = muster_player_fired(x->player, e);
-        if (fired == 0 || !s->timeline[e].lasts)
+        if (fired == 0 || (!s->timeline[e].lasts && !still_harms(x, fired)))
             continue;
         print_record(x, fired, "    lasts ");
+        any = true;
+    }
+    return any;
+}
+
+/* Whether a record `ended` before the position names the record of a fault as its cause. */
+static bool has_ended(const struct muster_replay_view *x, uint64_t fired)
+{
+    const struct muster_kinds ended = muster_kinds_of(MUSTER_EVENT_ENDED);
+    const size_t position = muster_player_position(x->player);
+    for (size_t i = (size_t)fired; (i = muster_trace_find(x->trace, &ended, i)) < position; i++)
+        if (muster_trace_at(x->trace, i)->cause == fired)
+            return true;
+    return false;
+}
+
+/* Print the faults of `luck` that have begun and not ended. Their records all have the index behind
+ * the timeline's last entry. */
+static bool print_luck_faults(const struct muster_replay_view *x)
+{
+    const struct muster_scenario *s = muster_player_scenario(x->player);
+    const struct muster_kinds fired = muster_kinds_of(MUSTER_EVENT_FIRED);
+    const size_t position = muster_player_position(x->player);
+    bool any = false;
+    if (s->luck_count == 0)
+        return false;
+    for (size_t i = 0; (i = muster_trace_find(x->trace, &fired, i)) < position; i++) {
+        const struct muster_record *r = muster_trace_at(x->trace, i);
+        if (r->fired.entry < s->entry_count || !still_harms(x, i + 1) || has_ended(x, i + 1))
+            continue;
+        print_record(x, i + 1, "    lasts ");
         any = true;
     }
     return any;
@@ -136,7 +207,8 @@ static bool print_faults(const struct muster_replay_view *x)
 void muster_instant_world(const struct muster_replay_view *x)
 {
     printf("world\n");
-    bool lasts = print_faults(x);
+    bool lasts = print_timeline_faults(x);
+    lasts |= print_luck_faults(x);
     if (!print_datagrams(x) && !lasts)
         printf("    no datagram is on its way, and no fault is active\n");
 }

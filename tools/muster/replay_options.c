@@ -35,9 +35,25 @@ static bool parse_instant(const struct muster_trace *t, const char *word, struct
     return true;
 }
 
-bool muster_replay_position(const struct muster_trace *t, const char *word, size_t *position,
+/* The time at which the run ended, which may be later than its last record. Of a recording, and of
+ * a trace that was cut, nothing is known after the last record. */
+static muster_time end_of_run(const struct muster_replay_view *x)
+{
+    const struct muster_trace *t = x->trace;
+    const struct muster_record *last = t->count > 0 ? muster_trace_at(t, t->count - 1) : NULL;
+    if (!last)
+        return 0;
+    if (!t->complete || last->kind == MUSTER_EVENT_CUT || strcmp(t->verdict, "recorded") == 0)
+        return last->time;
+    const muster_dur duration = muster_player_scenario(x->player)->duration;
+    return muster_time_max(last->time, t->property ? t->failed_at : duration);
+}
+
+bool muster_replay_position(const struct muster_replay_view *x, const char *word, size_t *position,
                             char *problem, size_t size)
 {
+    const struct muster_trace *t = x->trace;
+    const muster_time ended = end_of_run(x);
     struct instant at;
     char begin[32], end[32];
     const muster_time first = time_of(t, 0), last = t->count > 0 ? time_of(t, t->count - 1) : 0;
@@ -55,7 +71,10 @@ bool muster_replay_position(const struct muster_trace *t, const char *word, size
     } else if (at.time < first) {
         snprintf(problem, size, "%s is before the first record at %s; '+%s' counts from there",
                  word, begin, word);
-    } else if (at.time > last) {
+    } else if (at.time > ended && ended > last) {
+        muster_report_instant(ended, end, sizeof end);
+        snprintf(problem, size, "%s is after the end: the run ends at %s", word, end);
+    } else if (at.time > ended) {
         snprintf(problem, size, "%s is after the end: the trace ends with record %zu at %s", word,
                  t->count, end);
     } else {
@@ -152,7 +171,7 @@ static int go_and_print(struct muster_replay_view *x, const struct muster_replay
     char problem[256];
     if (!choose_processes(x, state, problem, sizeof problem) ||
         (wanted->at &&
-         !muster_replay_position(t, wanted->at, &position, problem, sizeof problem))) {
+         !muster_replay_position(x, wanted->at, &position, problem, sizeof problem))) {
         muster_options_say("%s", problem);
         return MUSTER_EXIT_USAGE;
     }

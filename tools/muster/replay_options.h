@@ -39,8 +39,8 @@ void muster_replay_close(struct muster_player *player);
 
 /* Parse a position: after a record ("812"), or after everything up to a time ("12.5s"; "+2s": since
  * the first record). False, with an explanation in `problem`, if it is invalid or outside of the
- * trace. */
-bool muster_replay_position(const struct muster_trace *t, const char *word, size_t *position,
+ * run. */
+bool muster_replay_position(const struct muster_replay_view *x, const char *word, size_t *position,
                             char *problem, size_t size);
 /* Find the index of a process by its name. False, with an explanation in `problem`, if it is
  * unknown. */

@@ -82,7 +82,7 @@ static void go_to(struct walk *w, const char *argument)
 {
     size_t position;
     char problem[256];
-    if (!muster_replay_position(w->x->trace, argument, &position, problem, sizeof problem))
+    if (!muster_replay_position(w->x, argument, &position, problem, sizeof problem))
         complain(w, problem);
     else
         go_to_position(w, position);
