@@ -200,11 +200,11 @@ HANDLER(on_begun, struct process, p)
             *place = (struct run){intent, i, r->time};
         else
             x->unsure = true;
+        take_blocked_step(e, x, action); /* if it may be either, this one promises less */
         if (has_escalated(e, x, action)) {
             x->progress = DUE;
             x->step = x->beyond;
         }
-        take_blocked_step(e, x, action);
         if (x->progress != DUE || action_of(e, x) != action)
             continue;
         muster_judged(w);
