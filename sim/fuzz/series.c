@@ -12,11 +12,12 @@ static const struct {
     series_function *add;
     uint32_t weight;
 } delicate[] = {
-    {series_torn_ledger, 4},     {series_lost_ledger, 1},      {series_short_life, 1},
-    {series_missed_crashes, 1},  {series_missed_restart, 8},   {series_evicted_settings, 8},
-    {series_late_informant, 16}, {series_failed_campaigns, 2}, {series_late_release, 2},
-    {series_late_heartbeats, 1}, {series_short_ttl, 12},       {series_record_of_the_past, 4},
-    {series_foreign_cluster, 1}, {series_worse_storm, 4},      {series_clock_set_right, 2},
+    {series_torn_ledger, 4},       {series_lost_ledger, 1},      {series_short_life, 1},
+    {series_missed_crashes, 1},    {series_missed_restart, 8},   {series_evicted_settings, 8},
+    {series_late_informant, 16},   {series_failed_campaigns, 2}, {series_late_release, 2},
+    {series_late_heartbeats, 1},   {series_short_ttl, 12},       {series_record_of_the_past, 4},
+    {series_foreign_cluster, 1},   {series_worse_storm, 4},      {series_clock_set_right, 2},
+    {series_stopped_candidate, 2},
 };
 #define DELICATE (sizeof delicate / sizeof delicate[0])
 

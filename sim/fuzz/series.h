@@ -114,7 +114,8 @@ typedef void series_function(struct muster_plan *p, const struct muster_plan_fra
 /* series_clock.c */
 series_function series_clock_set_right;
 /* series_election.c */
-series_function series_left_behind, series_late_candidate, series_missed_handovers;
+series_function series_left_behind, series_late_candidate, series_missed_handovers,
+    series_stopped_candidate;
 /* series_ledger.c */
 series_function series_torn_ledger, series_lost_ledger;
 /* series_machine.c */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Series of faults in which one voter misses an election, or holds one that the others miss. */
+/* Series of faults in which one voter misses an election, leaves one, or holds one that the others
+ * miss. */
 #include "sim/fuzz/series.h"
 
 /* During a failover of Redis, a member stays with the old master, where it considers the leader
@@ -73,4 +74,26 @@ void series_missed_handovers(struct muster_plan *p, const struct muster_plan_fra
                   f->names[(who + i) % f->members]);
     }
     add_entry(p, MUSTER_FAULT_CRASH, p->calm, 0, "crash: %s", last);
+}
+
+/* The leader steps down, and a member whose way to Redis is slow tries to follow it. That member is
+ * shut down before it learns whether another one was quicker. */
+void series_stopped_candidate(struct muster_plan *p, const struct muster_plan_frame *f,
+                              struct muster_random *r)
+{
+    const uint64_t needed =
+        MUSTER_FAULT_BIT(LINK) | MUSTER_FAULT_BIT(STEP_DOWN) | MUSTER_FAULT_BIT(STOP);
+    if (!is_everybody(f) || !has_room(p, needed, 3))
+        return;
+    const char *who = draw_member(f, r);
+    const muster_dur latency = draw_length(r, p->pace / 16, p->pace / 7);
+    const muster_dur stay = draw_stay(f, 3 * p->pace, 6 * p->pace, r);
+    const muster_time at = draw_led_start(p, stay, r);
+    add_entry(p, MUSTER_FAULT_LINK, at, stay, "link: %s-store, latency: %ums", who,
+              in_milliseconds(latency));
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
+    struct muster_plan_entry *stop =
+        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, stay, r), "stop: %s", who);
+    set_moment(stop, NOTE(CAMPAIGN), draw_length(r, MUSTER_MILLISECOND, 2 * latency));
+    stop->own = true;
 }

@@ -50,7 +50,8 @@ void series_target_outage(struct muster_plan *p, const struct muster_plan_frame 
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [%s]]", who, p->target);
 }
 
-/* A member is made the leader, and its disk takes no writes for long. */
+/* A member is made the leader, and its disk takes no writes for long. Some share that volume with
+ * another member. */
 void series_leader_disk(struct muster_plan *p, const struct muster_plan_frame *f,
                         struct muster_random *r)
 {
@@ -59,6 +60,9 @@ void series_leader_disk(struct muster_plan *p, const struct muster_plan_frame *f
     const muster_time at = draw_led_start(p, stay + p->pace, r);
     add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
     add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay, "disk: read_only, on: %s", who);
+    if (muster_random_below(r, 3) == 0)
+        add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay,
+                  "disk: read_only, on: follower");
 }
 
 /* The disk of a follower takes no writes any more. Much later the leader is shut down. */
