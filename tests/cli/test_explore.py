@@ -223,7 +223,8 @@ class Usage(Exploring):
                             (["race.yaml", "--kinds", "cut"], "as in '--faults 1'"),
                             (["race.yaml", "--for", "1ms"], "as in '--faults 1'"),
                             (["race.yaml", "--faults", "1", "--for", "2s"], "ends after '--until'"),
-                            (["race.yaml", "--until", "50ms", "--from", "40ms"], "nothing happens between"),
+                            (["race.yaml", "--until", "50ms", "--from", "40ms"],
+                             "nothing happens between"),
                             (["race.yaml", "--faults", "17"], "0 to 16"),
                             (["race.yaml", "--draw", "5", "--progress", "p"], "be continued"),
                             (["race.yaml", "-o", "./race.yaml"], "is the scenario itself")):
