@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: the promise on a voter's disk only rises, and an epoch is promised to one attempt. */
+#include "core/lease/electorate.h"
 #include "core/lease/voter_state.h"
 #include "sim/check/check.h"
 
