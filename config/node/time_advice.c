@@ -103,11 +103,13 @@ bool muster_time_advise(const struct muster_config *said, const struct muster_do
 
 #define FALSE_STORM "healthy members can look silent, and stop recovery as a storm"
 
-/* Warn of a time that does not suit heartbeat_every: at its key, or else at that of the latter. */
+/* Warn of a time that does not suit heartbeat_every, at the key of the latter. A time that is given
+ * may be meant, and gets only a note, at its own key. */
 static void warn_of_time(const struct muster_doc *mapping, const char *key, muster_dur is,
                          const char *harm, muster_dur works, struct muster_diagnostics *d)
 {
     const struct muster_doc *node = muster_doc_get(mapping, key);
+    const enum muster_severity severity = node ? MUSTER_SEVERITY_NOTE : MUSTER_SEVERITY_WARNING;
     char room[256];
     struct muster_text t = muster_text_in(room, sizeof room);
     if (!node)
@@ -119,8 +121,7 @@ static void warn_of_time(const struct muster_doc *mapping, const char *key, must
     muster_text_add(&t, harm);
     muster_text_add(&t, "; ");
     muster_text_add_duration(&t, works);
-    muster_complain(d, MUSTER_SEVERITY_WARNING, node->key_mark, "with a '%s' of %s works", key,
-                    room);
+    muster_complain(d, severity, node->key_mark, "with a '%s' of %s works", key, room);
 }
 
 static bool has_heartbeats(const struct muster_config *c)

@@ -1,7 +1,7 @@
 # The leader was cut off, comes back and takes its old record back; the answers to that and to its next bid for the lead
 # are lost. A replica that lags shows the old record once more, and it is about to take that back, too. Then the primary
 # is there again and shows that it has won: what it had to take back is gone, and its new lease must stay.
-# It needs polls that are rarer than heartbeats, and so gets a warning.
+# It needs polls that are rarer than heartbeats, and so gets a note.
 version: 1
 name: release-of-the-past
 defends: R5, a leader does not release its own record

@@ -1,6 +1,6 @@
 # n1 leads with a longer lease than the others have. n2 loses its disk while Redis has forgotten everything and answers
 # slowly, so it sees the members again before their settings. It must learn how long that lease is before it votes.
-# It needs polls that are rarer than heartbeats, and so gets a warning.
+# It needs polls that are rarer than heartbeats, and so gets a note.
 version: 1
 defends: R5, a voter with a new state waits for the longest lease that it may have backed
 tags: [voters, settings]
@@ -9,7 +9,7 @@ duration: 60s
 cluster:
   nodes: 3
   config: {lease_ttl: 3s, request_timeout: 200ms, heartbeat_every: 600ms}
-  configs: {longer: {lease_ttl: 20s}}
+  configs: {longer: {lease_ttl: 20s, poll_every: 1500ms}}
 disk: {sync: 100ms}
 assumptions: {durable_voters: true}
 timeline:

@@ -9,7 +9,7 @@ duration: 40s
 cluster:
   nodes: 3
   config: {lease_ttl: 3s, heartbeat_every: 600ms}
-  configs: {longer: {lease_ttl: 20s}}
+  configs: {longer: {lease_ttl: 20s, poll_every: 1500ms}}
 assumptions: {durable_voters: true}
 timeline:
   - {at: 8s, crash: n1}
