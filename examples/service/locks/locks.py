@@ -5,6 +5,7 @@ Each design does what the Lua script of that name does. TTL, WORK and REQUEST_TI
 such as 3s or 500ms.
 """
 import os
+import pathlib
 import random
 import sys
 import time
@@ -127,12 +128,15 @@ DESIGNS = {
 
 
 def wait_for_the_others() -> None:
-    """Simulated members start at one instant. A first leader without rivals would hide failures."""
+    """Simulated members start at one instant. A first leader without rivals would hide failures.
+
+    The members meet in their folders, because a fault can make Redis forget who has started.
+    """
+    own = pathlib.Path(os.environ["MUSTER_STATE"])
     members = len(os.environ["MUSTER_PORTS"].split(","))
-    while ask("SADD", "started", os.environ["MUSTER_NODE"]) is None:
-        time.sleep(0.05)
-    while ask("SCARD", "started") != members:
-        time.sleep(0.05)
+    (own / "started").touch()
+    while len(list(own.parent.glob("*/started"))) < members:
+        time.sleep(0.02)
 
 
 def main() -> None:
