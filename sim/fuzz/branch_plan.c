@@ -34,7 +34,7 @@ static uint32_t draw_fault(const struct muster_plan *p, struct muster_random *r)
     for (uint32_t i = 0; i < p->count; i++)
         used |= UINT64_C(1) << p->entry[i].fault;
     used &= p->allowed;
-    return draw_bit(r, used != 0 && muster_random_below(r, 2) == 0 ? used : p->allowed);
+    return draw_bit(r, used != 0 && one_in(r, 2) ? used : p->allowed);
 }
 
 /* Add an entry soon after `after`, while the state of that instant may last. Returns its time. */
@@ -43,10 +43,9 @@ static muster_time add_entry_after(struct muster_plan *p, const struct muster_pl
 {
     const uint32_t fault = draw_fault(p, r);
     const muster_time at = after + draw_length(r, MUSTER_MICROSECOND, 8 * p->pace);
-    if (p->count == MUSTER_PLAN_ENTRIES_MAX || fault == MUSTER_FAULT_NONE ||
-        !entry_draw(&p->entry[p->count], p, f, fault, r))
+    if (!plan_add_drawn(p, f, fault, r))
         return after;
-    p->entry[p->count++].at = at;
+    p->entry[p->count - 1].at = at;
     return at;
 }
 
@@ -60,7 +59,7 @@ void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f
     p->seed = seed;
     p->change_count = changes_before(from, at);
     p->change[p->change_count++] = (struct muster_luck_change){at, seed};
-    if (muster_random_below(r, 2) == 0)
+    if (one_in(r, 2))
         remove_entries_from(p, at);
     for (uint64_t left = 1 + muster_random_below(r, ADDED_MAX); left > 0; left--)
         at = add_entry_after(p, f, at, r);

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Changes of settings: members are restarted with another configuration during a run. */
+/* The changes of settings that drawn clusters can have. stories/settings_stories.c restarts members
+ * with them. */
 #ifndef MUSTER_SIM_FUZZ_CHANGED_SETTINGS_H
 #define MUSTER_SIM_FUZZ_CHANGED_SETTINGS_H
 
-#include "sim/fuzz/plan.h"
+#include "core/random.h"
 
-#define SETTINGS_LEASE 5 /* the usual lease_ttl, in renewals */
+#define SETTINGS_LEASE      5 /* the usual lease_ttl, in renewals … */
+#define SETTINGS_LONG_LEASE 8 /* … and a long one */
 
 /* A change of settings: the configuration that members start with, and the one that they are
  * restarted with. */
@@ -17,17 +19,7 @@ struct settings_change {
     uint32_t voters;             /* the fewest voters for which it makes sense */
 };
 
+/* Draw a change that makes sense for so many voters. Never null. */
 const struct settings_change *settings_change_draw(uint32_t voters, struct muster_random *r);
-
-/* Add restarts with the second configuration, and faults that show whether the members still agree.
- * Does nothing if the plan has only one configuration, or if its faults do not allow such restarts.
- */
-void settings_change_add(struct muster_plan *p, const struct muster_plan_frame *f,
-                         struct muster_random *r);
-
-/* Write "restart: WHO, config: NAME" with one of the plan's configurations. Returns what snprintf
- * does. */
-int settings_write_restart(const struct muster_plan *p, const char *who, struct muster_random *r,
-                           char *text, size_t size);
 
 #endif

@@ -46,7 +46,7 @@ void draw_network(struct muster_plan *p, struct muster_random *r)
     unsigned least = most / (1 + below(r, 8));
     struct line o = {p->network, sizeof p->network, 0};
     append(&o, "network: {latency: %uus..%uus", least, most);
-    if (below(r, 2) == 0) {
+    if (one_in(r, 2)) {
         unsigned loss = below(r, 3) ? below(r, 5) : 0, twice = below(r, 10), late = below(r, 20);
         append(&o, ", datagram: {loss: %u%%, duplicate: %u%%, reorder: %u%%}", loss, twice, late);
     }
@@ -57,7 +57,7 @@ void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struc
 {
     struct line o = {p->clocks, sizeof p->clocks, 0};
     p->clocks[0] = 0;
-    if (below(r, 3) == 0 || p->drift_ppm == 0)
+    if (one_in(r, 3) || p->drift_ppm == 0)
         return;
     const char *before = "";
     append(&o, "clocks: {");
@@ -121,13 +121,13 @@ static void draw_cluster(struct muster_plan *p, const struct muster_plan_frame *
                i < 2 ? ", " : "}, ");
     }
     append(o, "thresholds: {circuit_open_duration: %us}", below(r, 5));
-    if (below(r, 4) == 0)
+    if (one_in(r, 4))
         append(o, ", store_lost: freeze");
-    if (below(r, 4) == 0)
+    if (one_in(r, 4))
         append(o, ", seal_targets: true");
-    if (p->allowed & MUSTER_FAULT_BIT(WORK))
+    if (p->allowed & FAULT(WORK))
         append(o, ", work_items: 16, work_timeout: %ums", 2 * renew);
-    if (p->allowed & MUSTER_FAULT_BIT(ANOMALY)) {
+    if (p->allowed & FAULT(ANOMALY)) {
         append(o, ", orchestrator: enhanced, recovery_policies: {power_fault: "
                   "{severity_threshold: 0.7, escalation_chain: [{action: reduce_power_load}, "
                   "{action: alert_ground, condition: \"severity >= 0.8\"}]}}");
@@ -135,7 +135,7 @@ static void draw_cluster(struct muster_plan *p, const struct muster_plan_frame *
         for (uint32_t i = 0; i < sizeof phases / sizeof phases[0]; i++)
             snprintf(p->phase[p->phases++], sizeof p->phase[0], "%s", phases[i]);
     }
-    if (below(r, 8) == 0 && !(change && change->old))
+    if (one_in(r, 8) && !(change && change->old))
         append(o, ", bootstrap: all");
     if (change && change->first)
         append(o, ", %s", change->first);
@@ -163,7 +163,7 @@ static void draw_store(struct muster_plan *p, struct line *o, bool trusted, stru
 /* One plan in four drops one assumption. */
 static void draw_assumptions(struct muster_plan *p, struct muster_random *r)
 {
-    if (below(r, 4) == 0)
+    if (one_in(r, 4))
         p->assumptions &= ~(UINT32_C(1) << draw_bit(r, PLAN_ASSUMPTIONS));
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
 }
@@ -174,7 +174,7 @@ static void draw_conditions(struct muster_plan *p, const struct muster_plan_fram
     struct line o = {p->head, sizeof p->head, 0};
     p->voters = f->members < MUSTER_VOTERS_MAX ? f->members : MUSTER_VOTERS_MAX;
     const struct settings_change *change =
-        below(r, CHANGED) == 0 ? settings_change_draw(p->voters, r) : NULL;
+        one_in(r, CHANGED) ? settings_change_draw(p->voters, r) : NULL;
     const bool trusted = p->voters < 3 || (change && change->trusts);
     draw_store(p, &o, trusted, r);
     p->possible = f->bounds.faults & ~plan_senseless((struct plan_makeup){
@@ -183,10 +183,10 @@ static void draw_conditions(struct muster_plan *p, const struct muster_plan_fram
                                          .old = change && change->old,
                                          .changes = change,
                                      });
-    p->possible &= ~(MUSTER_FAULT_BIT(ACKNOWLEDGE) | MUSTER_FAULT_BIT(PROGRAM));
-    if (below(r, 3) != 0)
-        p->possible &= ~MUSTER_FAULT_BIT(WORK);
-    if (below(r, 4) != 0)
+    p->possible &= ~(FAULT(ACKNOWLEDGE) | FAULT(PROGRAM));
+    if (!one_in(r, 3))
+        p->possible &= ~FAULT(WORK);
+    if (!one_in(r, 4))
         p->possible &= ~PLAN_ENHANCED_FAULTS;
     p->assumptions = PLAN_ASSUMPTIONS;
     draw_assumptions(p, r);
@@ -195,7 +195,7 @@ static void draw_conditions(struct muster_plan *p, const struct muster_plan_fram
            (unsigned)draw_wide(r, 1, 1000));
     append(&o, "eventually: [leader_returns, members_listed, leadership_stable, intents_end, "
                "faults_answered");
-    append(&o, p->allowed & MUSTER_FAULT_BIT(WORK) ? ", work_ends]\n" : "]\n");
+    append(&o, p->allowed & FAULT(WORK) ? ", work_ends]\n" : "]\n");
     snprintf(p->target, sizeof p->target, "things");
     p->targets = 1;
     unsigned lease = SETTINGS_LEASE;
@@ -219,16 +219,11 @@ static void draw_surroundings(struct muster_plan *p, const struct muster_plan_fr
 
 /* ---- the plan ---- */
 
-static uint32_t draw_count(const struct muster_plan_frame *f, struct muster_random *r)
-{
-    return (uint32_t)draw_wide(r, f->bounds.low, f->bounds.high);
-}
-
 /* In one plan of four, all faults hit the same member, so that they meet. */
 static void draw_victim(struct muster_plan_frame *f, struct muster_random *r)
 {
     struct muster_member_set victim = {{0}};
-    if (below(r, 4) != 0)
+    if (!one_in(r, 4))
         return;
     muster_member_set_add(&victim, draw_index(f, r));
     f->bounds.named = victim;
@@ -261,19 +256,9 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
     draw_victim(&aimed, r);
     for (uint32_t kinds = 1 + below(r, 8); kinds > 0; kinds--)
         enabled |= UINT64_C(1) << draw_bit(r, p->allowed);
-    for (uint32_t left = draw_count(f, r); left > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX; left--) {
-        uint32_t fault = draw_bit(r, enabled & p->allowed);
-        if (fault != MUSTER_FAULT_NONE && entry_draw(&p->entry[p->count], p, &aimed, fault, r))
-            p->count++;
-    }
-    if (plan_has_own_surroundings(f)) {
-        series_draw(p, &aimed, r);
-        series_draw_recovery(p, f, r);
-        series_draw_rules(p, f, r);
-    }
-    if (!plan_has_own_surroundings(f) ||
-        !(series_draw_often(p, f, r) || series_draw_delicate(p, f, r)))
-        settings_change_add(p, f, r);
-    series_draw_founding(p, f, r);
+    uint64_t left = draw_wide(r, f->bounds.low, f->bounds.high);
+    for (; left > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX; left--)
+        plan_add_drawn(p, &aimed, draw_bit(r, enabled & p->allowed), r);
+    plan_add_stories(p, f, &aimed, r);
     plan_repair(p);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Draws numbers, lengths and members: what every part of a plan begins with. */
+/* Draws the numbers, lengths and names that every part of a plan is made of. */
 #include "sim/fuzz/plan_inside.h"
 
 #include <assert.h>
@@ -32,6 +32,13 @@ muster_dur draw_length(struct muster_random *r, muster_dur low, muster_dur high)
     return us >= 100000 ? us / 1000 * MUSTER_MILLISECOND : us * MUSTER_MICROSECOND;
 }
 
+muster_dur draw_stay(const struct muster_plan_frame *f, muster_dur low, muster_dur high,
+                     struct muster_random *r)
+{
+    const muster_dur longest = f->bounds.longest;
+    return draw_length(r, muster_time_min(low, longest), muster_time_min(high, longest));
+}
+
 struct muster_member_set plan_members(const struct muster_plan_frame *f)
 {
     return muster_member_set_common(f->bounds.named, muster_member_set_first(f->members));
@@ -52,4 +59,14 @@ uint32_t draw_index(const struct muster_plan_frame *f, struct muster_random *r)
 const char *draw_member(const struct muster_plan_frame *f, struct muster_random *r)
 {
     return f->names[draw_index(f, r)];
+}
+
+const char *draw_anomaly(const struct muster_plan *p, struct muster_random *r)
+{
+    return p->anomaly[muster_random_below(r, p->anomalies)];
+}
+
+const char *draw_phase(const struct muster_plan *p, struct muster_random *r)
+{
+    return p->phase[muster_random_below(r, p->phases)];
 }

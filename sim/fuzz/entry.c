@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws one entry of a timeline: its fault, and the members that it hits. */
-#include "sim/fuzz/changed_settings.h"
 #include "sim/fuzz/plan_inside.h"
 
 #include "config/yaml/fields.h"
@@ -41,7 +40,7 @@ static const char *draw_who(const struct muster_plan_frame *f, struct muster_ran
 {
     static const char *const roles[] = {"leader", "leader", "leader", "followers",
                                         "any",    "any",    "all",    NULL};
-    bool role = is_everybody(f) && muster_random_below(r, 2) == 0;
+    bool role = is_everybody(f) && one_in(r, 2);
     return role ? draw_word(r, roles) : draw_member(f, r);
 }
 
@@ -92,15 +91,15 @@ static bool draw_sides(const struct muster_plan *p, const struct muster_plan_fra
                                         "[[any], [health]]",
                                         "[[all], [health]]",
                                         NULL};
-    if (p->target[0] && muster_random_below(r, 3) == 0) {
+    if (p->target[0] && one_in(r, 3)) {
         /* An effect on its way to a target then arrives much later. */
         static const char *const roles[] = {"leader", "leader", "all", NULL};
-        bool role = is_everybody(f) && muster_random_below(r, 4) != 0;
+        bool role = is_everybody(f) && !one_in(r, 4);
         snprintf(text, size, "[[%s], [%s]]", role ? draw_word(r, roles) : draw_member(f, r),
                  p->target);
         return true;
     }
-    if (is_everybody(f) && muster_random_below(r, 2) == 0) {
+    if (is_everybody(f) && one_in(r, 2)) {
         snprintf(text, size, "%s", draw_word(r, ready + (f->members > 1 ? 0 : 4)));
         return true;
     }
@@ -123,8 +122,8 @@ static int write_link(const struct muster_plan_frame *f, struct muster_random *r
     char least[24], most[24];
     muster_dur high = draw_length(r, MUSTER_MILLISECOND, p->pace * 2);
     const char *a = draw_member(f, r), *b = draw_member(f, r);
-    bool store = a == b || muster_random_below(r, 2) == 0;
-    bool target = store && p->target[0] && muster_random_below(r, 4) == 0;
+    bool store = a == b || one_in(r, 2);
+    bool target = store && p->target[0] && one_in(r, 4);
     uint64_t loss = store ? 0 : draw_wide(r, 1, 100);
     int n = snprintf(text, size, "link: %s-%s, latency: %s..%s", a,
                      target  ? p->target
@@ -141,7 +140,7 @@ static int write_clock(uint32_t fault, const struct muster_plan *p,
                        size_t size)
 {
     char room[24];
-    bool back = muster_random_below(r, 2) == 0;
+    bool back = one_in(r, 2);
     uint32_t limit = p->assumptions & MUSTER_ASSUME_DRIFT ? p->drift_ppm : 200000;
     muster_dur step = draw_length(r, MUSTER_MILLISECOND, 3600 * MUSTER_SECOND);
     unsigned ppm = (unsigned)draw_wide(r, 1, limit > 0 ? limit : 1);
@@ -215,11 +214,11 @@ static int write_store(uint32_t fault, const struct muster_plan *p,
         return snprintf(text, size, "store: evict, key: %s", draw_word(r, keys));
     case MUSTER_FAULT_STORE_LOSE_REPLY: {
         const char *who = draw_who(f, r); /* `all`: the next member that sends a command */
-        bool next = is_everybody(f) && muster_random_below(r, 2) == 0;
+        bool next = is_everybody(f) && one_in(r, 2);
         return snprintf(text, size, "store: lose_reply, on: %s", next ? "all" : who);
     }
     case MUSTER_FAULT_STORE_SET:
-        return 0; /* only a series knows a key and a value that make sense */
+        return 0; /* only a story knows a key and a value that make sense */
     default:
         return snprintf(text, size, "store: %s", name);
     }
@@ -258,11 +257,11 @@ static int write_anomaly(struct muster_plan_entry *e, const struct muster_plan *
     /* `stands`: the detector reports later that the anomaly still exists */
     static const char *const confidences[] = {
         "0.6", "0.75", "0.9", "0.9", "0.9", "1", "0.9, stands: true", "1, stands: true", NULL};
-    const char *type = p->anomaly[muster_random_below(r, p->anomalies)];
+    const char *type = draw_anomaly(p, r);
     const char *severity = draw_word(r, severities);
     const char *confidence = draw_word(r, confidences);
-    bool shower = muster_random_below(r, 12) == 0;
-    bool leader = muster_random_below(r, 2) == 0;
+    bool shower = one_in(r, 12);
+    bool leader = one_in(r, 2);
     unsigned unit = (unsigned)muster_random_below(r, 10);
     char more[32] = "";
     if (unit > 0) /* additional data of the detector */
@@ -295,8 +294,8 @@ static int write_order(struct muster_plan_entry *e, const struct muster_plan *p,
     case MUSTER_FAULT_ANOMALY:
         return write_anomaly(e, p, who, r);
     case MUSTER_FAULT_PHASE:
-        return snprintf(text, size, "phase: %s%s%s", p->phase[muster_random_below(r, p->phases)],
-                        alone ? ", on: " : "", alone ? one : "");
+        return snprintf(text, size, "phase: %s%s%s", draw_phase(p, r), alone ? ", on: " : "",
+                        alone ? one : "");
     case MUSTER_FAULT_DRY_RUN:
         return snprintf(text, size, "dry_run: %s%s%s", odd ? "true" : "false",
                         alone ? ", on: " : "", alone ? one : "");
@@ -328,7 +327,7 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
     switch (e->fault) {
     case MUSTER_FAULT_CRASH: { /* a power failure or, with `cached`, a crash of the process alone */
         const char *who = draw_who(f, r);
-        bool cached = muster_random_below(r, 2) == 0;
+        bool cached = one_in(r, 2);
         n = snprintf(e->what, size, "crash: %s%s", who, cached ? ", disk: cached" : "");
         break;
     }
@@ -338,9 +337,13 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
     case MUSTER_FAULT_CRASH_LOST:
         n = snprintf(e->what, size, "crash: %s, disk: lost", draw_member(f, r));
         break;
-    case MUSTER_FAULT_RESTART:
-        n = settings_write_restart(p, draw_member(f, r), r, e->what, size);
+    case MUSTER_FAULT_RESTART: {
+        const char *who = draw_member(f, r);
+        const uint64_t i = muster_random_below(r, p->configs + 1);
+        n = snprintf(e->what, size, "restart: %s, config: %s", who,
+                     i < p->configs ? p->config[i] : "first");
         break;
+    }
     case MUSTER_FAULT_SLOW: {
         muster_dur by = draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
         n = snprintf(e->what, size, "slow: %s, by: %s", draw_who(f, r), write_length(by, room));

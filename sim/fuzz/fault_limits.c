@@ -27,43 +27,38 @@ uint64_t plan_breaking(uint32_t assumptions)
 {
     uint64_t set = 0;
     if (assumptions & MUSTER_ASSUME_DRIFT)
-        set |= MUSTER_FAULT_BIT(CLOCK_STEP);
+        set |= FAULT(CLOCK_STEP);
     if (assumptions & MUSTER_ASSUME_DURABLE)
-        set |= MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(DISK_LOST) |
-               MUSTER_FAULT_BIT(DISK_ROT) | MUSTER_FAULT_BIT(VOTER_INIT) |
-               MUSTER_FAULT_BIT(DISK_DUMP) | MUSTER_FAULT_BIT(DISK_RESTORE);
+        set |= FAULT(CRASH_LOST) | FAULT(DISK_LOST) | FAULT(DISK_ROT) | FAULT(VOTER_INIT) |
+               FAULT(DISK_DUMP) | FAULT(DISK_RESTORE);
     if (assumptions & MUSTER_ASSUME_UNIQUE)
-        set |= MUSTER_FAULT_BIT(TWIN);
+        set |= FAULT(TWIN);
     if (assumptions & MUSTER_ASSUME_FENCING)
-        set |= MUSTER_FAULT_BIT(TARGET_UNFENCED);
+        set |= FAULT(TARGET_UNFENCED);
     return set;
 }
 
 uint64_t plan_senseless(struct plan_makeup m)
 {
-    uint64_t set = MUSTER_FAULT_BIT(NONE) | MUSTER_FAULT_BIT(HEAL) |
-                   MUSTER_FAULT_BIT(STORE_RESTART) | MUSTER_FAULT_BIT(STORE_REJOIN) |
-                   MUSTER_FAULT_BIT(DISK_GOOD) | MUSTER_FAULT_BIT(COMMAND) |
-                   MUSTER_FAULT_BIT(STORE_SET);
+    uint64_t set = FAULT(NONE) | FAULT(HEAL) | FAULT(STORE_RESTART) | FAULT(STORE_REJOIN) |
+                   FAULT(DISK_GOOD) | FAULT(COMMAND) | FAULT(STORE_SET);
     if (!m.changes)
-        set |= MUSTER_FAULT_BIT(RESTART);
+        set |= FAULT(RESTART);
     if (m.old) /* version 0.1.0 refuses to start with a state that it cannot read */
-        set |= MUSTER_FAULT_BIT(VOTER_INIT);
+        set |= FAULT(VOTER_INIT);
     if (m.replicas == 0)
-        set |= MUSTER_FAULT_BIT(STORE_FAILOVER) | MUSTER_FAULT_BIT(STORE_DEMOTE) |
-               MUSTER_FAULT_BIT(STORE_STALE_ADDRESS);
+        set |= FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) | FAULT(STORE_STALE_ADDRESS);
     if (m.trusted)
-        set |= MUSTER_FAULT_BIT(STORE_FLUSHALL) | MUSTER_FAULT_BIT(STORE_EVICT) |
-               MUSTER_FAULT_BIT(STORE_DUMP) | MUSTER_FAULT_BIT(STORE_RESTORE) |
-               MUSTER_FAULT_BIT(STORE_FAILOVER) | MUSTER_FAULT_BIT(STORE_DEMOTE) |
-               MUSTER_FAULT_BIT(STORE_STALE_ADDRESS) | MUSTER_FAULT_BIT(CLOCK_STORE);
+        set |= FAULT(STORE_FLUSHALL) | FAULT(STORE_EVICT) | FAULT(STORE_DUMP) |
+               FAULT(STORE_RESTORE) | FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) |
+               FAULT(STORE_STALE_ADDRESS) | FAULT(CLOCK_STORE);
     return set;
 }
 
-#define ORDERS                                                                                     \
-    (PLAN_ENHANCED_FAULTS | MUSTER_FAULT_BIT(TRIGGER) | MUSTER_FAULT_BIT(STEP_DOWN) |              \
-     MUSTER_FAULT_BIT(SWITCHOVER) | MUSTER_FAULT_BIT(PAUSE_RECOVERY) |                             \
-     MUSTER_FAULT_BIT(VOTER_INIT) | MUSTER_FAULT_BIT(WORK))
+/* The faults that other processes than `muster` do not understand. */
+#define MUSTER_ONLY                                                                                \
+    (PLAN_ENHANCED_FAULTS | FAULT(TRIGGER) | FAULT(STEP_DOWN) | FAULT(SWITCHOVER) |                \
+     FAULT(PAUSE_RECOVERY) | FAULT(VOTER_INIT) | FAULT(WORK))
 
 uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan_frame *f)
 {
@@ -77,19 +72,19 @@ uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan
     }
     uint64_t set = f->bounds.faults & ~plan_senseless(m);
     if (s->target_count == 0)
-        set &= ~(MUSTER_FAULT_BIT(TARGET) | MUSTER_FAULT_BIT(TARGET_UNFENCED));
+        set &= ~(FAULT(TARGET) | FAULT(TARGET_UNFENCED));
     if (!config)
-        set &= ~ORDERS;
+        set &= ~MUSTER_ONLY;
     if (!config || !config->enhanced)
         set &= ~PLAN_ENHANCED_FAULTS;
     else if (!config->enhanced->intents.bounded)
-        set &= ~MUSTER_FAULT_BIT(ACKNOWLEDGE);
+        set &= ~FAULT(ACKNOWLEDGE);
     if (config && config->enhanced && config->enhanced->policy_count == 0)
-        set &= ~MUSTER_FAULT_BIT(ANOMALY); /* there is no type that a policy handles */
+        set &= ~FAULT(ANOMALY); /* there is no type that a policy handles */
     if (config && config->work_items == 0)
-        set &= ~MUSTER_FAULT_BIT(WORK);
+        set &= ~FAULT(WORK);
     if (!config || !(config->duty.has_program || config->duty.has_on_change))
-        set &= ~MUSTER_FAULT_BIT(PROGRAM);
+        set &= ~FAULT(PROGRAM);
     return set;
 }
 

@@ -6,27 +6,16 @@
 #include <stdio.h>
 #include <string.h>
 
-enum entry_kind entry_kind(uint32_t fault)
-{
-    const uint64_t bit = UINT64_C(1) << fault;
-    const uint64_t lasts =
-        MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) | MUSTER_FAULT_BIT(CRASH_LOST) |
-        MUSTER_FAULT_BIT(STOP) | MUSTER_FAULT_BIT(PAUSE) | MUSTER_FAULT_BIT(SLOW) |
-        MUSTER_FAULT_BIT(PARTITION) | MUSTER_FAULT_BIT(PARTITION_ONE_WAY) | MUSTER_FAULT_BIT(LINK) |
-        MUSTER_FAULT_BIT(CLOCK_DRIFT) | MUSTER_FAULT_BIT(TARGET) |
-        MUSTER_FAULT_BIT(TARGET_UNFENCED) | MUSTER_FAULT_BIT(STORE_CRASH) |
-        MUSTER_FAULT_BIT(STORE_FAILOVER) | MUSTER_FAULT_BIT(STORE_ANSWER) |
-        MUSTER_FAULT_BIT(STORE_SLOW) | MUSTER_FAULT_BIT(STORE_STALE_ADDRESS) |
-        MUSTER_FAULT_BIT(DISK_FULL) | MUSTER_FAULT_BIT(DISK_ERROR) | MUSTER_FAULT_BIT(DISK_SLOW) |
-        MUSTER_FAULT_BIT(DISK_READ_ONLY) | MUSTER_FAULT_BIT(PROGRAM) | MUSTER_FAULT_BIT(STORE_SET);
-    if (bit & MUSTER_FAULT_BIT(HEALTH))
-        return ENTRY_EITHER;
-    return (bit & lasts) != 0 ? ENTRY_LASTS : ENTRY_INSTANT;
-}
+/* The faults that last for some time. `health` may last or not. */
+static const uint64_t lasting =
+    TAKES_DOWN | FAULT(PAUSE) | FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) |
+    FAULT(LINK) | FAULT(CLOCK_DRIFT) | FAULT(TARGET) | FAULT(TARGET_UNFENCED) | FAULT(STORE_CRASH) |
+    FAULT(STORE_FAILOVER) | FAULT(STORE_ANSWER) | FAULT(STORE_SLOW) | FAULT(STORE_STALE_ADDRESS) |
+    FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_READ_ONLY) |
+    FAULT(PROGRAM) | FAULT(STORE_SET);
 
 /* Events during which a member is in the middle of an operation. */
 static const uint16_t moments[] = {
-#define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
     NOTE(CAMPAIGN),
     NOTE(ACQUIRED),
     NOTE(PROMISED),
@@ -59,8 +48,7 @@ static const uint16_t moments[] = {
     NOTE(WORK_RAN),
     NOTE(ORDERS_KEPT),
     NOTE(ORDERS_HELD),
-#undef NOTE
-    MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK,
+    DISK_REQUEST,
     MUSTER_EVENT_EXECUTOR_STARTED,
     MUSTER_EVENT_TARGET_STARTED,
     MUSTER_EVENT_TARGET_BUSY,
@@ -78,12 +66,11 @@ static uint16_t draw_moment(const struct muster_plan *p, struct muster_random *r
     while (p->notes && p->notes[notes])
         notes++;
     if (!p->notes) {
-        uint32_t among = muster_random_below(r, 2) == 0 ? TURNS : (uint32_t)MOMENTS;
+        uint32_t among = one_in(r, 2) ? TURNS : (uint32_t)MOMENTS;
         return moments[muster_random_below(r, among)];
     }
     uint32_t i = (uint32_t)muster_random_below(r, notes + OTHERS);
-    return i < notes ? (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + i)
-                     : moments[MOMENTS - OTHERS + (i - notes)];
+    return i < notes ? (uint16_t)(NOTE(CUSTOM) + i) : moments[MOMENTS - OTHERS + (i - notes)];
 }
 
 /* Draw the time of an entry. Half of them are shortly after another entry, because faults that
@@ -91,7 +78,7 @@ static uint16_t draw_moment(const struct muster_plan *p, struct muster_random *r
 muster_time draw_time(const struct muster_plan *p, struct muster_random *r)
 {
     muster_time at = muster_random_between(r, p->first, p->calm);
-    if (p->count > 0 && muster_random_below(r, 2) == 0) {
+    if (p->count > 0 && one_in(r, 2)) {
         at = p->entry[muster_random_below(r, p->count)].at;
         at += draw_length(r, MUSTER_MICROSECOND, p->pace * 2);
     }
@@ -103,46 +90,42 @@ muster_time draw_time(const struct muster_plan *p, struct muster_random *r)
  * event of that process. */
 static bool has_own_moments(const struct muster_plan_entry *e)
 {
-    const uint64_t one = MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) |
-                         MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(STOP) |
-                         MUSTER_FAULT_BIT(PAUSE) | MUSTER_FAULT_BIT(SLOW);
-    return one >> e->fault & 1;
+    return (TAKES_DOWN | FAULT(PAUSE) | FAULT(SLOW)) >> e->fault & 1;
 }
 
 void entry_draw_when(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
-    enum entry_kind kind = entry_kind(e->fault);
+    const bool lasts = lasting >> e->fault & 1;
     e->at = draw_time(p, r);
     e->event = 0;
     e->whenever = e->own = false;
     e->until = e->then = e->lasts = 0;
-    if (kind == ENTRY_LASTS || (kind == ENTRY_EITHER && muster_random_below(r, 2) == 0))
+    if (lasts || (e->fault == MUSTER_FAULT_HEALTH && one_in(r, 2)))
         e->lasts = draw_length(r, f->bounds.shortest, f->bounds.longest);
-    if (muster_random_below(r, 3) != 0)
+    if (!one_in(r, 3))
         return;
     e->event = draw_moment(p, r);
-    e->own = has_own_moments(e) && muster_random_below(r, 2) == 0;
-    e->whenever = kind == ENTRY_LASTS && muster_random_below(r, 4) == 0;
-    if (muster_random_below(r, 2) == 0)
+    e->own = has_own_moments(e) && one_in(r, 2);
+    e->whenever = lasts && one_in(r, 4);
+    if (one_in(r, 2))
         e->then = draw_length(r, MUSTER_MICROSECOND, p->pace);
     e->until = p->calm;
 }
 
 #define REPEATED 16 /* one in so many faults that last is repeated */
 
-/* Let some faults come again and again, with a pause between them. The draws come from a generator
- * of their own, so that the others do not depend on them. */
+/* Let some faults come again and again, with a pause between them. */
 static void draw_repetition(struct muster_plan_entry *e, const struct muster_plan *p,
                             const struct muster_random *r)
 {
-    struct muster_random own = {r->state ^ UINT64_C(0xd1b54a32d192ed03)};
+    struct muster_random own = side_generator(r, UINT64_C(0xd1b54a32d192ed03));
     if (e->fault == MUSTER_FAULT_STORE_EVICT && e->event == 0 && muster_random_below(&own, 2)) {
         /* A Redis that is short of memory evicts a key as often as it is written. */
         e->count = (uint32_t)muster_random_between(&own, 8, 32);
         e->every = draw_length(&own, p->pace / 16, p->pace / 4);
     }
-    if (e->lasts == 0 || e->event != 0 || muster_random_below(&own, REPEATED) != 0)
+    if (e->lasts == 0 || e->event != 0 || !one_in(&own, REPEATED))
         return;
     e->count = (uint32_t)muster_random_between(&own, 2, 5);
     e->every = e->lasts + draw_length(&own, MUSTER_MILLISECOND, 2 * p->pace);
@@ -154,25 +137,24 @@ static void aim_pause(struct muster_plan_entry *e, const struct muster_plan *p,
                       const struct muster_plan_frame *f, struct muster_random *r)
 {
     if (e->fault != MUSTER_FAULT_PAUSE || p->notes || p->targets == 0 || !is_everybody(f) ||
-        muster_random_below(r, 3) != 0)
+        !one_in(r, 3))
         return;
     snprintf(e->what, sizeof e->what, "pause: leader");
-    e->event = MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED;
+    e->event = NOTE(ACTION_STARTED);
     e->whenever = false;
     e->then = 0;
     e->until = p->calm;
-    e->lasts = draw_length(r, muster_time_min(5 * p->pace, f->bounds.longest),
-                           muster_time_min(10 * p->pace, f->bounds.longest));
+    e->lasts = draw_stay(f, 5 * p->pace, 10 * p->pace, r);
 }
 
 /* A member must be down before it can be restarted with another configuration. */
 static void aim_restart(struct muster_plan_entry *e, const struct muster_plan *p,
                         struct muster_random *r)
 {
-    bool stopped = muster_random_below(r, 2) == 0;
-    e->event = stopped ? MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED : MUSTER_EVENT_CRASH;
+    bool stopped = one_in(r, 2);
+    e->event = stopped ? NOTE(STOPPED) : MUSTER_EVENT_CRASH;
     e->own = true;
-    e->whenever = muster_random_below(r, 2) == 0;
+    e->whenever = one_in(r, 2);
     e->then = draw_length(r, MUSTER_MICROSECOND, p->pace);
     e->until = p->calm;
 }
@@ -182,28 +164,28 @@ static void aim_restart(struct muster_plan_entry *e, const struct muster_plan *p
 static void aim_at_operation(struct muster_plan_entry *e, const struct muster_plan *p,
                              const struct muster_plan_frame *f, struct muster_random *r)
 {
-    if (e->fault == MUSTER_FAULT_CRASH && plan_has_own_surroundings(f) && !p->notes &&
-        muster_random_below(r, 4) == 0)
+    if (e->fault == MUSTER_FAULT_CRASH && plan_has_own_surroundings(f) && !p->notes && one_in(r, 4))
         e->lasts = 0; /* for good; plan_repair limits it to one member that the cluster can lose */
     bool killed = e->fault == MUSTER_FAULT_CRASH && strstr(e->what, "disk: cached");
     bool torn = e->fault == MUSTER_FAULT_CRASH_TORN || killed; /* or the data is not synced yet */
     bool cut = e->fault == MUSTER_FAULT_PARTITION && p->target[0] && strstr(e->what, p->target);
-    if ((!torn && !cut) || p->notes || muster_random_below(r, 2) == 0)
+    if ((!torn && !cut) || p->notes || one_in(r, 2))
         return;
-    e->event =
-        torn ? MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK : (uint16_t)MUSTER_EVENT_EXECUTOR_STARTED;
+    e->event = torn ? DISK_REQUEST : (uint16_t)MUSTER_EVENT_EXECUTOR_STARTED;
     e->own = torn;
     e->whenever = false;
     e->then = torn ? draw_length(r, MUSTER_MICROSECOND, 4 * MUSTER_MILLISECOND) : 0;
     e->until = p->calm;
     if (cut) /* until another member has led */
-        e->lasts = draw_length(r, muster_time_min(5 * p->pace, f->bounds.longest),
-                               muster_time_min(25 * p->pace, f->bounds.longest));
+        e->lasts = draw_stay(f, 5 * p->pace, 25 * p->pace, r);
 }
 
-bool entry_draw(struct muster_plan_entry *e, const struct muster_plan *p,
-                const struct muster_plan_frame *f, uint32_t fault, struct muster_random *r)
+bool plan_add_drawn(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
+                    struct muster_random *r)
 {
+    if (fault == MUSTER_FAULT_NONE || p->count == MUSTER_PLAN_ENTRIES_MAX)
+        return false;
+    struct muster_plan_entry *e = &p->entry[p->count];
     *e = (struct muster_plan_entry){.fault = (uint8_t)fault};
     entry_draw_when(e, p, f, r);
     if (!entry_draw_what(e, p, f, r))
@@ -213,5 +195,6 @@ bool entry_draw(struct muster_plan_entry *e, const struct muster_plan *p,
     aim_pause(e, p, f, r);
     aim_at_operation(e, p, f, r);
     draw_repetition(e, p, r);
+    p->count++;
     return true;
 }

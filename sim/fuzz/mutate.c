@@ -10,28 +10,13 @@ enum change {
     CHANGE_WHAT,
     CHANGE_LENGTH,
     CHANGE_ADD,
-    CHANGE_ADD_MORE,
+    CHANGE_ADD_MORE, /* the same: adding is twice as likely as removing */
     CHANGE_REMOVE,
     CHANGE_SPLICE,
     CHANGE_SHIFT,
     CHANGE_CONDITIONS,
     CHANGE_COUNT
 };
-
-static void remove_entry(struct muster_plan *p, uint32_t i)
-{
-    p->count--;
-    memmove(&p->entry[i], &p->entry[i + 1], (p->count - i) * sizeof p->entry[0]);
-}
-
-static void add_entry(struct muster_plan *p, const struct muster_plan_frame *f,
-                      struct muster_random *r)
-{
-    uint32_t fault = draw_bit(r, p->allowed);
-    if (p->count < MUSTER_PLAN_ENTRIES_MAX && fault != MUSTER_FAULT_NONE &&
-        entry_draw(&p->entry[p->count], p, f, fault, r))
-        p->count++;
-}
 
 /* Replace the entries after a random time with those of another plan. */
 static void splice_in(struct muster_plan *p, const struct muster_plan *other,
@@ -40,7 +25,7 @@ static void splice_in(struct muster_plan *p, const struct muster_plan *other,
     muster_time cut = muster_random_between(r, p->first, p->calm);
     for (uint32_t i = p->count; i > 0; i--)
         if (!p->entry[i - 1].pinned && p->entry[i - 1].at >= cut)
-            remove_entry(p, i - 1);
+            plan_remove_entries(p, i - 1, i);
     for (uint32_t i = 0; i < other->count && p->count < MUSTER_PLAN_ENTRIES_MAX; i++) {
         const struct muster_plan_entry *e = &other->entry[i];
         bool fits = !e->pinned && e->at >= cut && p->allowed >> e->fault & 1;
@@ -62,7 +47,7 @@ static void splice_in(struct muster_plan *p, const struct muster_plan *other,
 static void shift(struct muster_plan *p, uint32_t from, struct muster_random *r)
 {
     muster_dur by = draw_wide(r, MUSTER_MILLISECOND, p->calm / 2);
-    bool earlier = muster_random_below(r, 2) == 0;
+    bool earlier = one_in(r, 2);
     for (uint32_t i = from; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
         if (e->pinned)
@@ -94,7 +79,7 @@ static void change_entry(struct muster_plan *p, const struct muster_plan_frame *
 {
     struct muster_plan_entry *e = &p->entry[i], new = *e;
     muster_dur by = draw_wide(r, MUSTER_MICROSECOND, 4 * p->pace) / MUSTER_MICROSECOND;
-    bool less = muster_random_below(r, 2) == 0;
+    bool less = one_in(r, 2);
     by *= MUSTER_MICROSECOND;
     switch (change) {
     case CHANGE_TIME:
@@ -132,11 +117,11 @@ static void change_once(struct muster_plan *p, const struct muster_plan_frame *f
         break;
     case CHANGE_ADD:
     case CHANGE_ADD_MORE:
-        add_entry(p, f, r);
+        plan_add_drawn(p, f, draw_bit(r, p->allowed), r);
         break;
     case CHANGE_REMOVE:
         if (free)
-            remove_entry(p, i);
+            plan_remove_entries(p, i, i + 1);
         break;
     case CHANGE_SPLICE:
         splice_in(p, other, r);

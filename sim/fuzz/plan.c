@@ -287,10 +287,10 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
         if (c->enhanced)
             read_phases(p, &c->enhanced->phases);
     }
-    if (p->possible & MUSTER_FAULT_BIT(RESTART))
+    if (p->possible & FAULT(RESTART))
         read_configs(p, s);
-    uint64_t nameless = (p->anomalies == 0 ? MUSTER_FAULT_BIT(ANOMALY) : 0) |
-                        (p->phases == 0 ? MUSTER_FAULT_BIT(PHASE) : 0);
+    uint64_t nameless =
+        (p->anomalies == 0 ? FAULT(ANOMALY) : 0) | (p->phases == 0 ? FAULT(PHASE) : 0);
     p->possible &= ~nameless;
     p->allowed &= ~nameless;
 }
@@ -396,7 +396,7 @@ static void put_time(struct muster_text *t, const char *before, muster_dur d)
 
 static const char *event_name(const struct muster_plan *p, uint16_t kind)
 {
-    const uint16_t custom = MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM;
+    const uint16_t custom = NOTE(CUSTOM);
     return kind < custom ? muster_event_type(kind)->name : p->notes[kind - custom];
 }
 
@@ -487,27 +487,24 @@ static void put_crash_for_good(struct muster_text *t, const struct muster_plan *
 /* End the faults: restart all members that are still down, except one that stays down for good. */
 static void put_tail(struct muster_text *t, const struct muster_plan *p)
 {
-    const uint64_t down = MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) |
-                          MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(STOP);
     uint64_t had = 0;
     for (uint32_t i = 0; i < p->count; i++)
         had |= p->entry[i].pinned ? 0 : UINT64_C(1) << p->entry[i].fault;
     struct muster_plan_entry e = {.at = p->calm};
     snprintf(e.what, sizeof e.what, "%s", tail_restart);
-    if (had & down)
+    if (had & TAKES_DOWN)
         put_entry(t, p, &e);
     put_crash_for_good(t, p);
-    e.event =
-        MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED; /* for members that are still shutting down */
+    e.event = NOTE(STOPPED); /* for members that are still shutting down */
     e.whenever = true;
     e.then = 10 * MUSTER_MILLISECOND;
     e.until = p->duration;
-    if (had & MUSTER_FAULT_BIT(STOP))
+    if (had & FAULT(STOP))
         put_entry(t, p, &e);
     e = (struct muster_plan_entry){.at = p->calm};
     snprintf(e.what, sizeof e.what, "%s", tail_store);
-    const uint64_t promoted = MUSTER_FAULT_BIT(STORE_FAILOVER) | MUSTER_FAULT_BIT(STORE_DEMOTE);
-    if ((had & MUSTER_FAULT_BIT(STORE_CRASH)) && (had & promoted))
+    const uint64_t promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
+    if ((had & FAULT(STORE_CRASH)) && (had & promoted))
         put_entry(t, p, &e);
 }
 

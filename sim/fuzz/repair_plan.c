@@ -67,7 +67,7 @@ static void pair_dumps(struct muster_plan *p, uint32_t dump, uint32_t restore, c
  * such entry becomes a promotion. */
 static void pair_stale_addresses(struct muster_plan *p)
 {
-    const uint64_t promotes = MUSTER_FAULT_BIT(STORE_DEMOTE);
+    const uint64_t promotes = FAULT(STORE_DEMOTE);
     bool promoted = (p->allowed & promotes) == 0;
     for (uint32_t i = 0; i < p->count; i++)
         promoted |= p->entry[i].fault == MUSTER_FAULT_STORE_DEMOTE;
@@ -85,9 +85,7 @@ static void pair_stale_addresses(struct muster_plan *p)
 
 static bool takes_down(const struct muster_plan_entry *e)
 {
-    const uint64_t down = MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(CRASH_TORN) |
-                          MUSTER_FAULT_BIT(CRASH_LOST) | MUSTER_FAULT_BIT(STOP);
-    return down >> e->fault & 1;
+    return TAKES_DOWN >> e->fault & 1;
 }
 
 /* Only a member that is down can be restarted. So an earlier restart moves to the first crash or

@@ -292,10 +292,44 @@ static uint32_t count_hurried_switchovers(const char *often)
     return count;
 }
 
-TEST(scenario_gets_a_series_if_it_names_all_its_kinds_as_often)
+TEST(scenario_gets_a_story_if_it_names_all_its_kinds_as_often)
 {
     assert_in_range(count_hurried_switchovers("switchover, trigger"), DRAWS / 4, DRAWS / 2);
     assert_int_equal(count_hurried_switchovers("switchover"), 0);
+}
+
+/* A hash of the plans that the first seeds draw. */
+static uint64_t hash_plans(const struct muster_plan_frame *f)
+{
+    uint64_t hash = 0;
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&plan, f, seed);
+        muster_plan_write(&plan, text);
+        for (const char *c = text; *c; c++)
+            hash = hash * 31 + (uint8_t)*c;
+    }
+    return hash;
+}
+
+/* Two draws in the arguments of one call pass with one compiler, and fail with another. A change
+ * that draws other plans on purpose renews these numbers, and docs/scoreboard.md. */
+TEST(every_compiler_draws_the_same_plans)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    struct muster_scenario *s =
+        load("version: 1\nname: all\nduration: 200s\ntargets: {things: {runs: default}}\n"
+             "cluster: {nodes: 3, config: {orchestrator: enhanced, blast_radius: {share: 50%},"
+             " recovery_policies: {odd: {escalation_chain: [{action: alert_ground}]}}}}\n"
+             "assumptions: {durable_voters: false}\n"
+             "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    assert_true(base.possible & MUSTER_FAULT_BIT(ACKNOWLEDGE)); /* storms have stories */
+    assert_int_equal(hash_plans(&f), UINT64_C(0xc9015b6573d2f634));
+    muster_plan_frame_empty(&f, 3);
+    assert_int_equal(hash_plans(&f), UINT64_C(0x4d16c50d29902767));
+    muster_scenario_free(s);
 }
 
 TEST(no_fault_begins_before_the_scenario_allows_it)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Series of faults around a scenario's `voter_init`: the voter listens to the others before it
- * forms a new state, and one of them, the informant, is hard to hear. */
-#include "sim/fuzz/series.h"
+/* Stories around a scenario's `voter_init`: the voter listens to the others before it forms a new
+ * state, and one of them, the informant, is hard to hear. */
+#include "sim/fuzz/stories/story_parts.h"
 
 struct init {
     muster_time at;
@@ -43,12 +43,11 @@ static void add_restart(struct muster_plan *p, const struct muster_plan_frame *f
 
 /* The informant restarts after about one heartbeat, and the voter misses the beginning of its new
  * life. */
-void series_missed_restart(struct muster_plan *p, const struct muster_plan_frame *f,
-                           struct muster_random *r)
+void story_missed_restart(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r)
 {
     struct init init;
-    if (!(p->allowed & AWAY) || !has_room(p, MUSTER_FAULT_BIT(CRASH), 2) ||
-        !draw_init(&init, p, f, r))
+    if (!(p->allowed & AWAY) || !has_room(p, FAULT(CRASH), 2) || !draw_init(&init, p, f, r))
         return;
     const muster_time at = init.at + draw_length(r, p->pace / 2, 3 * p->pace / 2);
     add_restart(p, f, init.informant, at, r);
@@ -56,12 +55,11 @@ void series_missed_restart(struct muster_plan *p, const struct muster_plan_frame
 }
 
 /* The informant restarts, and Redis keeps evicting the settings that it writes. */
-void series_evicted_settings(struct muster_plan *p, const struct muster_plan_frame *f,
-                             struct muster_random *r)
+void story_evicted_settings(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
 {
     struct init init;
-    if (!has_room(p, MUSTER_FAULT_BIT(CRASH) | MUSTER_FAULT_BIT(STORE_EVICT), 2) ||
-        !draw_init(&init, p, f, r))
+    if (!has_room(p, FAULT(CRASH) | FAULT(STORE_EVICT), 2) || !draw_init(&init, p, f, r))
         return;
     const muster_time at = init.at + draw_length(r, 2 * p->pace, usual_lease(p) + 2 * p->pace);
     add_restart(p, f, init.informant, at, r);
@@ -73,15 +71,14 @@ void series_evicted_settings(struct muster_plan *p, const struct muster_plan_fra
 
 /* The informant is cut off from before the order until a voter that has just started has waited for
  * a lease. Its delayed heartbeats then arrive before its settings. */
-void series_late_informant(struct muster_plan *p, const struct muster_plan_frame *f,
-                           struct muster_random *r)
+void story_late_informant(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r)
 {
     struct init init;
-    if (!has_room(p, MUSTER_FAULT_BIT(PARTITION), 1) || !draw_init(&init, p, f, r))
+    if (!has_room(p, FAULT(PARTITION), 1) || !draw_init(&init, p, f, r))
         return;
     const muster_dur lease = usual_lease(p);
-    add_entry(p, MUSTER_FAULT_PARTITION,
-              muster_time_since(init.at, draw_length(r, p->pace / 2, p->pace)),
-              draw_stay(f, lease + p->pace / 2, lease + 3 * p->pace / 2, r),
-              "partition: [[%s], [store]]", init.informant);
+    const muster_dur stay = draw_stay(f, lease + p->pace / 2, lease + 3 * p->pace / 2, r);
+    const muster_time at = muster_time_since(init.at, draw_length(r, p->pace / 2, p->pace));
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", init.informant);
 }
