@@ -2,7 +2,7 @@
 /* Counterexamples: see counterexample.h. */
 #include "sim/explore/counterexample.h"
 
-#include "config/yaml/document_edit.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -109,54 +109,15 @@ void muster_order_shorten(const struct muster_walk_setup *setup, struct muster_o
 
 /* ---- documents ---- */
 
-static void add_text(struct muster_doc *to, const char *key, const char *text,
-                     struct muster_memory *m)
-{
-    muster_doc_append(to, key, muster_doc_scalar(text, false, m), m);
-}
-
-static void add_number(struct muster_doc *to, const char *key, uint64_t number,
-                       struct muster_memory *m)
-{
-    char text[24];
-    struct muster_text t = muster_text_in(text, sizeof text);
-    muster_text_add_u64(&t, number);
-    add_text(to, key, text, m);
-}
-
-static void add_time(struct muster_doc *to, const char *key, muster_dur length,
-                     struct muster_memory *m)
-{
-    char text[40];
-    struct muster_text t = muster_text_in(text, sizeof text);
-    muster_text_add_duration(&t, length);
-    add_text(to, key, text, m);
-}
-
-/* A copy of a mapping without some keys; the list ends with null. */
-static struct muster_doc *copy_without(const struct muster_doc *mapping, const char *const *keys,
-                                       struct muster_memory *m)
-{
-    struct muster_doc *copy = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    for (const struct muster_doc *one = mapping->first; one; one = one->next) {
-        const char *const *key = keys;
-        while (*key && strcmp(*key, one->key) != 0)
-            key++;
-        if (!*key)
-            muster_doc_append(copy, one->key, one, m);
-    }
-    return copy;
-}
-
 const struct muster_doc *muster_explored_scenario(const struct muster_doc *root, uint64_t seed,
                                                   struct muster_memory *m)
 {
     static const char *const dropped[] = {"seeds", "lenient",    "defends",
                                           "tags",  "expect",     "expect_failure",
                                           "fuzz",  "eventually", NULL};
-    struct muster_doc *copy = copy_without(root, dropped, m);
-    add_number(copy, "seeds", seed, m);
-    add_text(copy, "lenient", "true", m);
+    struct muster_doc *copy = muster_doc_without(root, dropped, m);
+    muster_doc_append(copy, "seeds", muster_doc_of_number(seed, m), m);
+    muster_doc_append_text(copy, "lenient", "true", m);
     return copy;
 }
 
@@ -165,12 +126,12 @@ static void add_owner(struct muster_doc *to, const struct muster_scenario *s, ui
 {
     char name[MUSTER_NAME_MAX + TWINS_MAX + 1];
     if (process < s->members) {
-        add_text(to, "of", s->names[process], m);
+        muster_doc_append_text(to, "of", s->names[process], m);
         return;
     }
     /* The apostrophes alone tell which twin it is. */
     snprintf(name, sizeof name, "%s%.*s", s->names[0], (int)(process - s->members + 1), "''''");
-    add_text(to, "of", name, m);
+    muster_doc_append_text(to, "of", name, m);
 }
 
 static const struct muster_doc *step_node(const struct muster_scenario *s,
@@ -179,21 +140,22 @@ static const struct muster_doc *step_node(const struct muster_scenario *s,
 {
     struct muster_doc *node = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     struct muster_doc *late = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
-    add_time(node, "at", step->at, m);
-    add_text(node, step->kind >= MUSTER_STEP_FIRST_FAULT ? "fault" : "event",
-             muster_step_names[step->kind], m);
+    muster_doc_append(node, "at", muster_doc_of_duration(step->at, m), m);
+    muster_doc_append_text(node, step->kind >= MUSTER_STEP_FIRST_FAULT ? "fault" : "event",
+                           muster_step_names[step->kind], m);
     if (step->process != MUSTER_NOBODY)
         add_owner(node, s, step->process, m);
     if (step->nth > 0)
-        add_number(node, "nth", step->nth + 1, m);
+        muster_doc_append(node, "nth", muster_doc_of_number(step->nth + 1, m), m);
     for (uint64_t left = step->late; left != 0; left &= left - 1)
-        add_number(late, NULL, (uint64_t)__builtin_ctzll(left) + 1, m);
+        muster_doc_append(late, NULL, muster_doc_of_number((uint64_t)__builtin_ctzll(left) + 1, m),
+                          m);
     if (step->late != 0)
         muster_doc_append(node, "late", late, m);
     if (step->lost)
-        add_text(node, "lost", "true", m);
+        muster_doc_append_text(node, "lost", "true", m);
     if (step->lasts > 0)
-        add_time(node, "for", step->lasts, m);
+        muster_doc_append(node, "for", muster_doc_of_duration(step->lasts, m), m);
     return node;
 }
 
@@ -204,14 +166,14 @@ const struct muster_doc *muster_order_scenario(const struct muster_walk_setup *s
     static const char *const dropped[] = {"luck", NULL};
     const struct muster_scenario *s = setup->scenario;
     const struct muster_doc *earlier = muster_doc_get(s->root, "luck");
-    struct muster_doc *root = copy_without(s->root, dropped, m);
+    struct muster_doc *root = muster_doc_without(s->root, dropped, m);
     struct muster_doc *luck = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     struct muster_doc *span = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     struct muster_doc *steps = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     for (const struct muster_doc *one = earlier ? earlier->first : NULL; one; one = one->next)
         muster_doc_append(luck, NULL, one, m);
-    add_time(span, "at", setup->bound.from, m);
-    add_time(span, "until", setup->bound.until, m);
+    muster_doc_append(span, "at", muster_doc_of_duration(setup->bound.from, m), m);
+    muster_doc_append(span, "until", muster_doc_of_duration(setup->bound.until, m), m);
     for (uint32_t i = 0; i < order->count; i++)
         muster_doc_append(steps, NULL, step_node(s, &order->step[i], m), m);
     if (order->count > 0)

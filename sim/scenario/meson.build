@@ -5,6 +5,7 @@ sim_sources += files(
   'broken_assumptions.c',
   'change_config.c',
   'config_choices.c',
+  'document_parts.c',
   'exchange_cluster.c',
   'load.c',
   'load_config.c',

@@ -36,37 +36,19 @@ static const struct muster_doc *list_of_one(const struct muster_doc *item, struc
     return list;
 }
 
-/* Append "always: [P]" or "eventually: [P]". */
-static void append_property(const struct search *s, struct muster_doc *root,
-                            struct muster_memory *m)
-{
-    const struct muster_property *p = find_property(s);
-    const struct muster_doc *name = muster_doc_scalar(s->goal.property, false, m);
-    if (p)
-        muster_doc_append(root, p->class == MUSTER_SAFETY ? "always" : "eventually",
-                          list_of_one(name, m), m);
-}
-
 const struct muster_doc *shrink_strip(struct search *s, struct muster_memory *m)
 {
     static const char *const not_run[] = {"name",   "defends", "tags",       "seeds", "fuzz",
                                           "always", "expect",  "eventually", NULL};
     const struct muster_property *p = find_property(s);
     const struct muster_doc *expect = muster_doc_get(s->best.root, "expect");
-    struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    for (const struct muster_doc *one = s->best.root->first; one; one = one->next) {
-        if (!shrink_is_one_of(one->key, not_run))
-            muster_doc_append(root, one->key, one, m);
-    }
+    struct muster_doc *root = muster_doc_without(s->best.root, not_run, m);
+    const struct muster_doc *failed = muster_doc_child(expect, s->outcome.expectation);
     if (p && !p->by_default)
-        append_property(s, root, m);
-    if (strcmp(s->goal.property, "expect") == 0 && expect) {
-        const struct muster_doc *item = expect->first;
-        for (uint32_t i = 0; item && i < s->outcome.expectation; i++)
-            item = item->next;
-        if (item)
-            muster_doc_append(root, "expect", list_of_one(item, m), m);
-    }
+        muster_doc_append(root, p->class == MUSTER_SAFETY ? "always" : "eventually",
+                          list_of_one(muster_doc_scalar(p->name, false, m), m), m);
+    if (s->goal.expectation && failed)
+        muster_doc_append(root, "expect", list_of_one(failed, m), m);
     return root;
 }
 
@@ -178,14 +160,11 @@ struct remarks {
 /* Whether an entry names a role instead of a member. */
 static bool is_by_role(const struct muster_doc *item)
 {
-    static const char *const roles[] = {"leader", "follower", "followers",
-                                        "any",    "minority", "majority"};
-    for (const struct muster_doc *child = item->first; child; child = child->next) {
-        for (size_t i = 0; child->text && i < sizeof roles / sizeof *roles; i++) {
-            if (strcmp(child->text, roles[i]) == 0)
-                return true;
-        }
-    }
+    static const char *const roles[] = {"leader",   "follower", "followers", "any",
+                                        "minority", "majority", NULL};
+    for (const struct muster_doc *child = item->first; child; child = child->next)
+        if (muster_word_is_one_of(child->text, roles))
+            return true;
     return false;
 }
 
@@ -222,7 +201,7 @@ static const char *comment_on(void *cookie, const struct muster_doc *node)
     }
     if (!item || i >= MUSTER_SHRINK_ITEMS_MAX || o->item[i].at == MUSTER_NEVER)
         return NULL;
-    bool waits = muster_doc_get(item, "when") || muster_doc_get(item, "whenever");
+    bool waits = shrink_waits(item);
     char hit[HIT_SIZE] = "";
     if (is_by_role(item))
         write_hit(o, i, hit);
@@ -265,12 +244,6 @@ static const char *make_defends(const struct search *s, struct muster_memory *m)
     return muster_memory_copy(m, text, strlen(text));
 }
 
-static void append_text(struct muster_doc *root, const char *key, const char *text,
-                        struct muster_memory *m)
-{
-    muster_doc_append(root, key, muster_doc_scalar(text, false, m), m);
-}
-
 /* Sort keys by a given order. Other keys come last. */
 static const struct muster_doc *sort_keys(const struct muster_doc *mapping,
                                           const char *const *order, struct muster_memory *m)
@@ -290,10 +263,10 @@ static const struct muster_doc *sort_keys(const struct muster_doc *mapping,
 
 /* Without the bug the run is another one: an entry may find no leader or wait for its event in
  * vain, and a named property may never be put to the test. That must not fail the scenario. */
-static bool needs_leniency(const struct muster_doc *root)
+static bool needs_leniency(const struct search *s)
 {
-    return shrink_timeline_of(root) || muster_doc_get(root, "always") ||
-           muster_doc_get(root, "eventually");
+    return shrink_timeline(s) || muster_doc_get(s->best.root, "always") ||
+           muster_doc_get(s->best.root, "eventually");
 }
 
 /* Give the result a name and its seed, and sort its keys as people write them. None of this changes
@@ -310,23 +283,21 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
                                            "lenient", "tags", "fuzz",    NULL};
     const struct muster_doc *best = sort_keys(s->best.root, order, m);
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    char seed[24];
-    snprintf(seed, sizeof seed, "%" PRIu64, s->best.try.seed);
-    append_text(root, "version", "1", m);
-    append_text(root, "name", make_name(s, m), m);
-    append_text(root, "defends", make_defends(s, m), m);
-    append_text(root, "seeds", seed, m);
-    if (needs_leniency(best))
-        append_text(root, "lenient", "true", m);
+    muster_doc_append_text(root, "version", "1", m);
+    muster_doc_append_text(root, "name", make_name(s, m), m);
+    muster_doc_append_text(root, "defends", make_defends(s, m), m);
+    muster_doc_append(root, "seeds", muster_doc_of_number(s->best.try.seed, m), m);
+    if (needs_leniency(s))
+        muster_doc_append_text(root, "lenient", "true", m);
     for (const struct muster_doc *one = best->first; one; one = one->next) {
         const bool is_cluster = strcmp(one->key, "cluster") == 0;
-        if (!shrink_is_one_of(one->key, replaced))
+        if (!muster_word_is_one_of(one->key, replaced))
             muster_doc_append(root, one->key, is_cluster ? sort_keys(one, of_cluster, m) : one, m);
     }
     return root;
 }
 
-static bool is_any(const void *goal, const struct muster_shrink_outcome *o)
+static bool is_loaded(const void *goal, const struct muster_shrink_outcome *o)
 {
     (void)goal;
     return o->loaded;
@@ -344,7 +315,7 @@ static bool correct_line(struct search *s, const struct muster_shrink_result *re
     char text[sizeof o.text];
     try.text = ret->text;
     try.size = ret->size;
-    if (ops->run(ops->cookie, &try, 1, is_any, NULL, &o, &s->stats.runs) != 0)
+    if (ops->run(ops->cookie, &try, 1, is_loaded, NULL, &o, &s->stats.runs) != 0)
         return false;
     const char *at = strstr(o.text, path);
     if (!at)
@@ -361,7 +332,7 @@ static void write_result(struct search *s, struct muster_memory *m,
                          struct muster_shrink_result *ret)
 {
     struct head head = {.used = 0};
-    struct remarks x = {.search = s, .timeline = shrink_timeline_of(s->best.root)};
+    struct remarks x = {.search = s, .timeline = shrink_timeline(s)};
     const struct muster_document_style style = {.head = head.text,
                                                 .comment = comment_on,
                                                 .cookie = &x};

@@ -3,8 +3,6 @@
  * to close the gaps. */
 #include "sim/shrink/search_inside.h"
 
-#include "core/base/text.h"
-
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,51 +10,51 @@
 #define MEMBERS MUSTER_MEMBERS_MAX
 
 /* The nodes of a scenario, and which of them stay. */
-struct crew {
+struct node_list {
     uint32_t count;
     char name[MEMBERS][MUSTER_NAME_MAX + 1];
     bool named; /* the scenario lists their names, so they are not renamed */
-    uint32_t spoken_of[MEMBERS];
+    uint32_t mentions[MEMBERS];
     bool stays[MEMBERS];
 };
 
-static void count_words(const struct muster_doc *node, struct crew *c)
+static void count_mentions(const struct muster_doc *node, struct node_list *c)
 {
     const char *words[] = {node->text, node->key};
     for (size_t w = 0; w < 2; w++) {
         for (uint32_t i = 0; words[w] && i < c->count; i++)
-            c->spoken_of[i] += strcmp(words[w], c->name[i]) == 0;
+            c->mentions[i] += strcmp(words[w], c->name[i]) == 0;
     }
     for (const struct muster_doc *child = node->first; child; child = child->next)
-        count_words(child, c);
+        count_mentions(child, c);
 }
 
-static void read_crew(const struct search *s, struct crew *c)
+static void read_nodes(const struct search *s, struct node_list *c)
 {
     const struct muster_doc *root = s->best.root;
     const struct muster_doc *nodes = muster_doc_get(muster_doc_get(root, "cluster"), "nodes");
     const struct muster_doc *one = nodes ? nodes->first : NULL;
-    *c = (struct crew){.count = s->stats.nodes, .named = one != NULL};
+    *c = (struct node_list){.count = s->stats.nodes, .named = one != NULL};
     for (uint32_t i = 0; i < c->count; i++, one = one ? one->next : NULL) {
         if (one && one->text)
             snprintf(c->name[i], sizeof c->name[i], "%s", one->text);
         else
             snprintf(c->name[i], sizeof c->name[i], "n%u", (unsigned)i + 1);
     }
-    const struct muster_doc *timeline = shrink_timeline_of(root),
-                            *expect = muster_doc_get(root, "expect");
+    const struct muster_doc *timeline = shrink_timeline(s);
+    const struct muster_doc *expect = muster_doc_get(root, "expect");
     if (timeline)
-        count_words(timeline, c);
+        count_mentions(timeline, c);
     if (expect)
-        count_words(expect, c);
+        count_mentions(expect, c);
 }
 
 /* Make the best scenario with only the nodes that stay. */
-static const struct muster_doc *with_crew(const struct search *s, const struct crew *c,
-                                          struct muster_memory *m)
+static const struct muster_doc *with_nodes(const struct search *s, const struct node_list *c,
+                                           struct muster_memory *m)
 {
     const char *from[MEMBERS + 1] = {NULL}, *to[MEMBERS + 1] = {NULL};
-    char count[16], renamed[MEMBERS][16];
+    char renamed[MEMBERS][16];
     uint32_t left = 0;
     struct muster_doc *names = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     for (uint32_t i = 0; i < c->count; i++) {
@@ -65,14 +63,13 @@ static const struct muster_doc *with_crew(const struct search *s, const struct c
             continue;
         snprintf(renamed[i], sizeof renamed[i], "n%u", (unsigned)++left);
         to[i] = c->named ? c->name[i] : renamed[i];
-        muster_doc_append(names, NULL, muster_doc_scalar(c->name[i], false, m), m);
+        muster_doc_append_text(names, NULL, c->name[i], m);
     }
-    snprintf(count, sizeof count, "%u", (unsigned)left);
     const struct renaming r = {from, to};
     const struct muster_doc *root = shrink_rename_nodes(s->best.root, &r, m);
     const struct muster_doc *cluster = muster_doc_get(root, "cluster");
     struct muster_doc *more = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    const struct muster_doc *nodes = c->named ? names : muster_doc_scalar(count, false, m);
+    const struct muster_doc *nodes = c->named ? names : muster_doc_of_number(left, m);
     muster_doc_append(more, "nodes", nodes, m);
     for (const struct muster_doc *one = cluster ? cluster->first : NULL; one; one = one->next) {
         bool all =
@@ -83,18 +80,16 @@ static const struct muster_doc *with_crew(const struct search *s, const struct c
     const struct muster_doc_edit edit = {cluster, more};
     if (cluster)
         return muster_doc_copy(root, &edit, 1, m);
-    struct muster_doc *all = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    for (const struct muster_doc *one = root->first; one; one = one->next)
-        muster_doc_append(all, one->key, one, m);
+    struct muster_doc *all = muster_doc_without(root, (const char *const[]){NULL}, m);
     muster_doc_append(all, "cluster", more, m);
     return all;
 }
 
 /* Try it with its seed, then with others, because another number of nodes changes the whole run. */
-static bool take_crew(struct search *s, const struct crew *c)
+static bool try_nodes(struct search *s, const struct node_list *c)
 {
     struct muster_memory m = {0};
-    const struct muster_doc *root = with_crew(s, c, &m);
+    const struct muster_doc *root = with_nodes(s, c, &m);
     shrink_offer_root(s, root, s->best.try.seed);
     for (uint64_t seed = 1; seed <= shrink_other_seeds(s); seed++)
         shrink_offer_root(s, root, seed);
@@ -104,13 +99,13 @@ static bool take_crew(struct search *s, const struct crew *c)
 }
 
 /* Keep the nodes that the scenario mentions most; of equal ones the first. */
-static void keep_foremost(struct crew *c, uint32_t size)
+static void keep_most_mentioned(struct node_list *c, uint32_t size)
 {
     memset(c->stays, 0, sizeof c->stays);
     for (uint32_t kept = 0; kept < size; kept++) {
         uint32_t best = MEMBERS;
         for (uint32_t i = 0; i < c->count; i++) {
-            if (!c->stays[i] && (best == MEMBERS || c->spoken_of[i] > c->spoken_of[best]))
+            if (!c->stays[i] && (best == MEMBERS || c->mentions[i] > c->mentions[best]))
                 best = i;
         }
         assert(best < MEMBERS);
@@ -120,21 +115,21 @@ static void keep_foremost(struct crew *c, uint32_t size)
 
 bool shrink_fewer_nodes(struct search *s)
 {
-    struct crew c;
+    struct node_list c;
     bool took = false;
-    read_crew(s, &c);
+    read_nodes(s, &c);
     for (uint32_t size = 1; size < c.count && size <= 5 && !took && !s->over; size++) {
-        keep_foremost(&c, size);
-        took = take_crew(s, &c);
+        keep_most_mentioned(&c, size);
+        took = try_nodes(s, &c);
     }
-    read_crew(s, &c);
+    read_nodes(s, &c);
     for (uint32_t i = c.count; i-- > 0 && c.count > 1 && !s->over;) {
         memset(c.stays, 1, sizeof c.stays);
         c.stays[i] = false;
-        if (!take_crew(s, &c))
+        if (!try_nodes(s, &c))
             continue;
         took = true;
-        read_crew(s, &c);
+        read_nodes(s, &c);
         i = i < c.count ? i : c.count;
     }
     return took;

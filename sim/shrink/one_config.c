@@ -29,9 +29,8 @@ static void offer_one(struct search *s, const struct muster_doc *other)
 {
     struct muster_memory m = {0};
     const struct muster_doc *cluster = muster_doc_get(s->best.root, "cluster");
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
-    uint32_t items = timeline ? timeline->children : 0;
-    struct muster_doc_edit *edits = muster_memory_take(&m, (items + 1) * sizeof *edits);
+    const struct muster_doc *timeline = shrink_timeline(s);
+    struct muster_doc_edit *edits = muster_memory_take(&m, (shrink_items(s) + 1) * sizeof *edits);
     size_t count = 0;
     edits[count++] = (struct muster_doc_edit){cluster, with_one(cluster, other, &m)};
     for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next)

@@ -98,9 +98,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
             o->item[x->fired].at = r->time;
         return;
     }
-    if (r->kind == MUSTER_EVENT_ENDED)
-        x->fired =
-            MUSTER_SHRINK_ITEMS_MAX; /* the next records belong to the end of another entry */
+    if (r->kind == MUSTER_EVENT_ENDED) /* the next records belong to the end of another entry */
+        x->fired = MUSTER_SHRINK_ITEMS_MAX;
     bool fault = r->kind > MUSTER_EVENT_FIRED && r->kind <= MUSTER_EVENT_CLOCK;
     fault = fault || r->kind == MUSTER_EVENT_DISK_FAULT || r->kind == MUSTER_EVENT_RESET;
     if (!fault || r->process >= MUSTER_PROCESSES_MAX || r->time != x->fired_at ||
@@ -177,10 +176,10 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     o->at_end = !is_own(s) && v.code == MUSTER_RUN_UNMET && v.failed_at == s->duration &&
                 strcmp(o->property, "expect") != 0;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
-    if (v.mark.source && strcmp(o->property, "expect") == 0)
+    if (v.mark.source && strcmp(o->property, "expect") == 0) {
         o->expectation = find_expectation(s, v.mark);
-    if (v.mark.source && strcmp(o->property, "expect") == 0)
         write_way(s, v.mark, o->text, o->way);
+    }
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&x->signature, s, o->property, o->text, o->signature);
 }

@@ -58,11 +58,7 @@ static bool is_free_text(const char *key)
 {
     static const char *const keys[] = {"reason", "command", "params", "id",  "action", "trigger",
                                        "phase",  "type",    "error",  "key", NULL};
-    for (const char *const *one = keys; key && *one; one++) {
-        if (strcmp(key, *one) == 0)
-            return true;
-    }
-    return false;
+    return muster_word_is_one_of(key, keys);
 }
 
 const struct muster_doc *shrink_rename_in(const struct muster_doc *node, const struct renaming *r,

@@ -2,38 +2,25 @@
 /* A step on entries that are repeated (`every`): let them happen once, or less often. */
 #include "sim/shrink/search_inside.h"
 
-#include <stdio.h>
 #include <string.h>
 
-/* Copy an entry without the keys of its repetition. at, count: their new values; null: `at` stays,
- * and the entry happens once. */
-static const struct muster_doc *rewrite(const struct muster_doc *item, const char *at,
-                                        const char *count, struct muster_memory *m)
-{
-    struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    bool waits = muster_doc_get(item, "when") || muster_doc_get(item, "whenever");
-    for (const struct muster_doc *child = item->first; child; child = child->next) {
-        bool until = strcmp(child->key, "until") == 0 && !waits;
-        bool every = strcmp(child->key, "every") == 0;
-        if (until || strcmp(child->key, "count") == 0 || (every && !count))
-            continue;
-        if (at && strcmp(child->key, "at") == 0)
-            muster_doc_append(one, "at", muster_doc_scalar(at, false, m), m);
-        else
-            muster_doc_append(one, child->key, child, m);
-        if (every)
-            muster_doc_append(one, "count", muster_doc_scalar(count, false, m), m);
-    }
-    return one;
-}
-
-static void offer_rewritten(struct search *s, const struct muster_doc *item, const char *at,
-                            const char *count)
+/* Try an entry with another repetition. at: its new time; null: that stays. count: 0 for once. */
+static void offer_repeated(struct search *s, const struct muster_doc *item, const muster_time *at,
+                           uint32_t count)
 {
     struct muster_memory m = {0};
-    const struct muster_doc_edit edit = {item, rewrite(item, at, count, &m)};
-    if (!shrink_is_full(s))
-        shrink_offer(s, &edit, 1, s->best.try.seed);
+    struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    for (const struct muster_doc *child = item->first; child; child = child->next) {
+        const bool until = strcmp(child->key, "until") == 0 && !shrink_waits(item);
+        const bool every = strcmp(child->key, "every") == 0;
+        const bool moves = at && strcmp(child->key, "at") == 0;
+        if (until || strcmp(child->key, "count") == 0 || (every && count == 0))
+            continue;
+        muster_doc_append(one, child->key, moves ? muster_doc_of_duration(*at, &m) : child, &m);
+        if (every)
+            muster_doc_append(one, "count", muster_doc_of_number(count, &m), &m);
+    }
+    shrink_offer_edit(s, item, one);
     muster_memory_free(&m);
 }
 
@@ -51,31 +38,21 @@ static bool last_time(const struct search *s, const struct muster_doc *item, mus
 
 static bool repeat_less(struct search *s, const struct muster_doc *item)
 {
-    struct muster_memory m = {0};
-    char count[16];
     muster_time last = 0;
-    offer_rewritten(s, item, NULL, NULL);
+    offer_repeated(s, item, NULL, 0);
     if (last_time(s, item, &last))
-        offer_rewritten(s, item, shrink_write_duration(last, &m), NULL);
-    if (!muster_doc_get(item, "count")) /* shrink_less_work makes a count smaller */
-        for (unsigned times = 2; times <= 64; times *= 2) {
-            snprintf(count, sizeof count, "%u", times);
-            offer_rewritten(s, item, NULL, count);
-        }
-    muster_memory_free(&m);
+        offer_repeated(s, item, &last, 0);
+    if (!muster_doc_get(item, "count")) /* else shrink_smaller_counts does this */
+        for (uint32_t count = 2; count <= 64; count *= 2)
+            offer_repeated(s, item, NULL, count);
     return shrink_take_first(s) >= 0;
 }
 
 bool shrink_fewer_repetitions(struct search *s)
 {
     bool took = false;
-    for (uint32_t i = 0; !s->over; i++) {
-        const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
-        const struct muster_doc *item = timeline ? timeline->first : NULL;
-        for (uint32_t k = 0; item && k < i; k++)
-            item = item->next;
-        if (!item)
-            break;
+    for (uint32_t i = 0; i < shrink_items(s) && !s->over; i++) {
+        const struct muster_doc *item = muster_doc_child(shrink_timeline(s), i);
         if (item->kind == MUSTER_NODE_MAPPING && muster_doc_get(item, "every"))
             took |= repeat_less(s, item);
     }

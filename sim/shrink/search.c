@@ -3,10 +3,8 @@
 #include "sim/shrink/search_inside.h"
 
 #include "config/yaml/document_write.h"
-#include "core/base/text.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <string.h>
 
 #define ROUNDS_MAX   12
@@ -58,24 +56,33 @@ bool shrink_is_full(const struct search *s)
     return s->count == MUSTER_SHRINK_BATCH_MAX;
 }
 
-void shrink_offer_root(struct search *s, const struct muster_doc *root, uint64_t seed)
+static void offer_copy(struct search *s, const struct muster_doc *root,
+                       const struct muster_doc_edit *edits, size_t count, uint64_t seed)
 {
     assert(!shrink_is_full(s));
     struct candidate *c = &s->batch[s->count++];
     *c = (struct candidate){0};
-    c->root = muster_doc_copy(root, NULL, 0, &c->memory);
+    c->root = muster_doc_copy(root, edits, count, &c->memory);
+    assert(c->root);
     set_try(s, c, seed);
+}
+
+void shrink_offer_root(struct search *s, const struct muster_doc *root, uint64_t seed)
+{
+    offer_copy(s, root, NULL, 0, seed);
 }
 
 void shrink_offer(struct search *s, const struct muster_doc_edit *edits, size_t count,
                   uint64_t seed)
 {
-    assert(!shrink_is_full(s));
-    struct candidate *c = &s->batch[s->count++];
-    *c = (struct candidate){0};
-    c->root = muster_doc_copy(s->best.root, edits, count, &c->memory);
-    assert(c->root);
-    set_try(s, c, seed);
+    offer_copy(s, s->best.root, edits, count, seed);
+}
+
+void shrink_offer_edit(struct search *s, const struct muster_doc *at, const struct muster_doc *with)
+{
+    const struct muster_doc_edit edit = {at, with};
+    if (!shrink_is_full(s))
+        shrink_offer(s, &edit, 1, s->best.try.seed);
 }
 
 static void free_batch(struct search *s)
@@ -83,12 +90,6 @@ static void free_batch(struct search *s)
     for (uint32_t i = 0; i < s->count; i++)
         muster_memory_free(&s->batch[i].memory);
     s->count = 0;
-}
-
-static uint32_t entries_of(const struct muster_doc *root)
-{
-    const struct muster_doc *timeline = shrink_timeline_of(root);
-    return timeline ? timeline->children : 0;
 }
 
 /* ---- failed tries, which later rounds would repeat ---- */
@@ -104,14 +105,14 @@ static uint64_t hash_of(const struct muster_shrink_try *t)
 static bool was_tried(const struct search *s, const struct muster_shrink_try *t)
 {
     uint64_t hash = hash_of(t);
-    return s->vain[hash % VAIN_MAX] == hash;
+    return s->failed_try[hash % FAILED_TRIES_MAX] == hash;
 }
 
 /* Two tries may share a place; then one of them may run again, which does no harm. */
 static void remember_failed_try(struct search *s, const struct muster_shrink_try *t)
 {
     uint64_t hash = hash_of(t);
-    s->vain[hash % VAIN_MAX] = hash;
+    s->failed_try[hash % FAILED_TRIES_MAX] = hash;
 }
 
 /* Run the batch, and keep it. Returns the index of the first try that fails as wanted, or `count`.
@@ -190,7 +191,7 @@ int shrink_take_first(struct search *s)
     s->goal.warnings = o.warnings;
     free_batch(s);
     s->stats.accepted++;
-    s->stats.entries = entries_of(s->best.root);
+    s->stats.entries = shrink_items(s);
     s->stats.nodes = o.members;
     if (ops->progress)
         ops->progress(ops->cookie, &s->stats);
@@ -203,7 +204,7 @@ uint64_t shrink_other_seeds(const struct search *s)
     return affordable < 3 ? 3 : affordable < SEEDS ? affordable : SEEDS;
 }
 
-bool shrink_smaller_seed(struct search *s)
+static bool shrink_smaller_seed(struct search *s)
 {
     for (uint64_t seed = 1; seed <= SEEDS && seed < s->best.try.seed; seed++)
         shrink_offer(s, NULL, 0, seed);
@@ -212,17 +213,21 @@ bool shrink_smaller_seed(struct search *s)
 
 /* ---- helpers of the steps ---- */
 
-const struct muster_doc *shrink_timeline_of(const struct muster_doc *root)
+const struct muster_doc *shrink_timeline(const struct search *s)
 {
-    const struct muster_doc *timeline = muster_doc_get(root, "timeline");
+    const struct muster_doc *timeline = muster_doc_get(s->best.root, "timeline");
     return timeline && timeline->kind == MUSTER_NODE_SEQUENCE ? timeline : NULL;
 }
 
-bool shrink_is_one_of(const char *key, const char *const *keys)
+uint32_t shrink_items(const struct search *s)
 {
-    while (*keys && strcmp(*keys, key) != 0)
-        keys++;
-    return *keys != NULL;
+    const struct muster_doc *timeline = shrink_timeline(s);
+    return timeline ? timeline->children : 0;
+}
+
+bool shrink_waits(const struct muster_doc *item)
+{
+    return muster_doc_get(item, "when") || muster_doc_get(item, "whenever");
 }
 
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value)
@@ -230,14 +235,6 @@ bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value)
     struct muster_diagnostics unheard = {0};
     return node && node->kind == MUSTER_NODE_SCALAR && !strstr(node->text, "..") &&
            muster_doc_duration(node, 0, MUSTER_NEVER - 1, false, ret_value, &unheard) == 0;
-}
-
-const char *shrink_write_duration(muster_dur value, struct muster_memory *m)
-{
-    char text[48];
-    struct muster_text t = muster_text_in(text, sizeof text);
-    muster_text_add_duration(&t, value);
-    return muster_memory_copy(m, text, strlen(text));
 }
 
 /* ---- the search ---- */
@@ -249,7 +246,7 @@ static bool quick_steps(struct search *s)
     for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++) {
         more = shrink_less_time(s); /* first, because a try that passes runs to the end */
         more |= shrink_fewer_repetitions(s);
-        more |= shrink_less_work(s);
+        more |= shrink_smaller_counts(s);
         more |= shrink_fewer_entries(s);
         more |= shrink_fewer_keys(s);
         more |= shrink_at_for_when(s);
@@ -268,7 +265,7 @@ static bool round_of_steps(struct search *s)
 {
     bool took = shrink_less_time(s);
     took |= shrink_fewer_repetitions(s);
-    took |= shrink_less_work(s);
+    took |= shrink_smaller_counts(s);
     took |= shrink_fewer_entries(s);
     took |= shrink_fewer_nodes(s);
     took |= shrink_one_config(s);
@@ -326,7 +323,7 @@ static bool run_first(struct search *s)
     if (ops->run(ops->cookie, &s->best.try, 1, is_any, NULL, &s->outcome, &s->stats.runs) != 0 ||
         !set_goal(s))
         return false;
-    s->stats.entries_before = s->stats.entries = entries_of(root);
+    s->stats.entries_before = s->stats.entries = shrink_items(s);
     s->stats.nodes_before = s->stats.nodes = s->outcome.members;
     return true;
 }

@@ -4,9 +4,10 @@
 #ifndef MUSTER_SIM_SHRINK_SEARCH_INSIDE_H
 #define MUSTER_SIM_SHRINK_SEARCH_INSIDE_H
 
-#include "config/yaml/document_edit.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/shrink/search.h"
 
+#define AHEAD      16      /* tries of one batch of removals; more would often be wasted */
 #define SEEDS      20      /* other seeds to try: 1..SEEDS … */
 #define SEEDS_COST 2000000 /* … or fewer, if their runs would have more events than this */
 
@@ -35,7 +36,7 @@ struct candidate {
     struct muster_shrink_try try;
 };
 
-#define VAIN_MAX 4096 /* a power of two; most searches have fewer tries */
+#define FAILED_TRIES_MAX 4096 /* a power of two; most searches have fewer tries */
 
 struct search {
     const struct muster_shrink_request *request;
@@ -46,7 +47,7 @@ struct search {
     uint32_t count; /* tries in the batch */
     struct muster_shrink_stats stats;
     bool over;
-    uint64_t vain[VAIN_MAX]; /* hashes of failed tries; 0: unused */
+    uint64_t failed_try[FAILED_TRIES_MAX]; /* their hashes; 0: unused */
 };
 
 /* Add a try to the batch, which must not be full: the best scenario with edits, and a seed. */
@@ -54,6 +55,10 @@ void shrink_offer(struct search *s, const struct muster_doc_edit *edits, size_t 
                   uint64_t seed);
 /* Add a try with another document, which is copied. */
 void shrink_offer_root(struct search *s, const struct muster_doc *root, uint64_t seed);
+/* Add a try of the best scenario and its seed, in which `with` replaces `at`; null removes it. Does
+ * nothing if the batch is full. */
+void shrink_offer_edit(struct search *s, const struct muster_doc *at,
+                       const struct muster_doc *with);
 bool shrink_is_full(const struct search *s);
 /* The number of other seeds to try. */
 uint64_t shrink_other_seeds(const struct search *s);
@@ -74,9 +79,8 @@ bool shrink_fewer_nodes(struct search *s);       /* nodes.c */
 bool shrink_one_config(struct search *s);        /* one_config.c */
 bool shrink_fewer_keys(struct search *s);        /* values.c */
 bool shrink_fewer_keys_by_other_seeds(struct search *s);
-bool shrink_less_work(struct search *s); /* fewer repetitions, which also makes runs faster */
+bool shrink_smaller_counts(struct search *s);
 bool shrink_simpler_values(struct search *s);
-bool shrink_smaller_seed(struct search *s); /* search.c */
 
 /* rename_nodes.c: rename or remove nodes. */
 struct renaming {
@@ -91,12 +95,13 @@ const struct muster_doc *shrink_rename_nodes(const struct muster_doc *root,
 const struct muster_doc *shrink_rename_in(const struct muster_doc *node, const struct renaming *r,
                                           struct muster_memory *m);
 
-/* Functions for several steps. */
-const struct muster_doc *shrink_timeline_of(const struct muster_doc *root); /* or null */
-bool shrink_is_one_of(const char *key, const char *const *keys); /* keys: ends with null */
+/* The timeline of the best scenario, or null; and the number of its items. */
+const struct muster_doc *shrink_timeline(const struct search *s);
+uint32_t shrink_items(const struct search *s);
+/* Whether an item of a timeline waits for an event. */
+bool shrink_waits(const struct muster_doc *item);
 /* Read a duration such as "1.5s". False if it is not one. */
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value);
-const char *shrink_write_duration(muster_dur value, struct muster_memory *m);
 
 /* finish.c: write the best scenario, with comments, a name and `defends`. */
 void shrink_finish(struct search *s, struct muster_memory *m, struct muster_shrink_result *ret);

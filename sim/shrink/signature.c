@@ -8,30 +8,38 @@
 /* Whether records of a kind belong to a signature: faults, and notes that are not routine. */
 static bool is_relevant(uint16_t kind)
 {
-    static const uint16_t noise[] = {
-        MUSTER_NOTE_LEASE_EXTENDED,  MUSTER_NOTE_CONSENSUS,    MUSTER_NOTE_CONSENSUS_APPLIED,
-        MUSTER_NOTE_HISTORY_DURABLE, MUSTER_NOTE_MEMBER_LIVE,  MUSTER_NOTE_MEMBER_SUSPECT,
-        MUSTER_NOTE_MEMBER_GONE,     MUSTER_NOTE_HEALTH,       MUSTER_NOTE_STARTED,
-        MUSTER_NOTE_JOINED,          MUSTER_NOTE_BOOTSTRAPPED, MUSTER_NOTE_PROMISED,
-        MUSTER_NOTE_CAMPAIGN,        MUSTER_NOTE_ACQUIRED,     MUSTER_NOTE_SEALED,
-        MUSTER_NOTE_ELECTORATE_HELD, MUSTER_NOTE_STORE_ERROR,  MUSTER_NOTE_ATTEMPT_RELEASED,
-    };
-    static const uint16_t faults[] = {
-        MUSTER_EVENT_CRASH, MUSTER_EVENT_RESTART, MUSTER_EVENT_PAUSE,      MUSTER_EVENT_SLOW,
-        MUSTER_EVENT_CLOCK, MUSTER_EVENT_STORE,   MUSTER_EVENT_DISK_FAULT, MUSTER_EVENT_PARTITION,
-    };
-    if (kind >= MUSTER_EVENT_NOTE) {
-        for (size_t i = 0; i < sizeof noise / sizeof *noise; i++) {
-            if (kind == MUSTER_EVENT_NOTE + noise[i])
-                return false;
-        }
+    switch (kind) {
+    case MUSTER_EVENT_CRASH:
+    case MUSTER_EVENT_RESTART:
+    case MUSTER_EVENT_PAUSE:
+    case MUSTER_EVENT_SLOW:
+    case MUSTER_EVENT_CLOCK:
+    case MUSTER_EVENT_STORE:
+    case MUSTER_EVENT_DISK_FAULT:
+    case MUSTER_EVENT_PARTITION:
         return true;
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_LEASE_EXTENDED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_CONSENSUS:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_CONSENSUS_APPLIED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_HISTORY_DURABLE:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_MEMBER_LIVE:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_MEMBER_SUSPECT:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_MEMBER_GONE:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_HEALTH:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_STARTED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_JOINED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_BOOTSTRAPPED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_PROMISED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_CAMPAIGN:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_ACQUIRED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_SEALED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_ELECTORATE_HELD:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_STORE_ERROR:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_ATTEMPT_RELEASED:
+        return false;
+    default:
+        return kind >= MUSTER_EVENT_NOTE;
     }
-    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
-        if (kind == faults[i])
-            return true;
-    }
-    return false;
 }
 
 void muster_signature_record(struct muster_signature *s, const struct muster_record *r)

@@ -2,10 +2,8 @@
 /* Steps on the timeline: fewer entries, less time, times instead of events. */
 #include "sim/shrink/search_inside.h"
 
-#include <assert.h>
 #include <string.h>
 
-#define AHEAD  16   /* tries of one batch of ddmin; more would often be wasted */
 #define ITEMS  4096 /* the most items of a timeline */
 #define SECOND MUSTER_SECOND
 
@@ -42,7 +40,7 @@ static const char **find_lost_names(const struct muster_doc *timeline, uint32_t 
 static void offer_without(struct search *s, uint32_t first, uint32_t last, uint64_t seed)
 {
     struct muster_memory m = {0};
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
+    const struct muster_doc *timeline = shrink_timeline(s);
     const char **names = find_lost_names(timeline, first, last, &m);
     const char **nobody = muster_memory_take(&m, (last - first + 1) * sizeof *nobody);
     const struct renaming gone = {names, nobody};
@@ -64,18 +62,12 @@ static void offer_without(struct search *s, uint32_t first, uint32_t last, uint6
     muster_memory_free(&m);
 }
 
-static uint32_t items_of(const struct search *s)
-{
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
-    return timeline ? timeline->children : 0;
-}
-
 /* One pass of ddmin: try to remove each piece of `size` items. */
 static bool without_pieces(struct search *s, uint32_t size)
 {
     bool took = false;
-    for (uint32_t at = 0; at < items_of(s) && !s->over;) {
-        uint32_t items = items_of(s);
+    for (uint32_t at = 0; at < shrink_items(s) && !s->over;) {
+        uint32_t items = shrink_items(s);
         for (uint32_t i = 0; i < AHEAD && at + i * size < items; i++) {
             uint32_t first = at + i * size;
             offer_without(s, first, first + size < items ? first + size : items, s->best.try.seed);
@@ -90,7 +82,7 @@ static bool without_pieces(struct search *s, uint32_t size)
 bool shrink_fewer_entries(struct search *s)
 {
     bool took = false;
-    uint32_t size = items_of(s);
+    uint32_t size = shrink_items(s);
     for (; size > 0 && !s->over; size /= 2)
         took |= without_pieces(s, size);
     return took;
@@ -101,7 +93,7 @@ bool shrink_fewer_entries(struct search *s)
 bool shrink_fewer_entries_by_other_seeds(struct search *s)
 {
     bool took = false;
-    for (uint32_t i = 0; i < items_of(s) && !s->over;) {
+    for (uint32_t i = 0; i < shrink_items(s) && !s->over;) {
         for (uint64_t seed = 1; seed <= shrink_other_seeds(s); seed++)
             offer_without(s, i, i + 1, seed);
         if (shrink_take_first(s) >= 0)
@@ -131,11 +123,9 @@ static void offer_duration(struct search *s, muster_dur duration)
     struct muster_memory m = {0};
     struct muster_doc_edit edits[ITEMS];
     size_t count = 0;
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
+    const struct muster_doc *timeline = shrink_timeline(s);
     const struct muster_doc *node = muster_doc_get(s->best.root, "duration");
-    edits[count++] =
-        (struct muster_doc_edit){node,
-                                 muster_doc_scalar(shrink_write_duration(duration, &m), false, &m)};
+    edits[count++] = (struct muster_doc_edit){node, muster_doc_of_duration(duration, &m)};
     for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next) {
         if (count < ITEMS && time_of(one) >= duration)
             edits[count++] = (struct muster_doc_edit){one, NULL};
@@ -187,24 +177,23 @@ static const struct muster_doc *move_earlier(const struct muster_doc *item, must
         const struct muster_doc *node = muster_doc_get(item, keys[i]);
         muster_dur t = 0;
         if (shrink_read_duration(node, &t))
-            edits[count++] = (struct muster_doc_edit){
-                node, muster_doc_scalar(shrink_write_duration(t > by ? t - by : 0, m), false, m)};
+            edits[count++] =
+                (struct muster_doc_edit){node, muster_doc_of_duration(t > by ? t - by : 0, m)};
     }
     return muster_doc_copy(item, edits, count, m);
 }
 
-static void offer_sooner(struct search *s, muster_dur by, muster_dur duration)
+static void offer_earlier(struct search *s, muster_dur by, muster_dur duration)
 {
     struct muster_memory m = {0};
     struct muster_doc_edit edits[2];
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
+    const struct muster_doc *timeline = shrink_timeline(s);
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, &m);
     for (const struct muster_doc *one = timeline->first; one; one = one->next)
         muster_doc_append(list, NULL, move_earlier(one, by, &m), &m);
     edits[0] = (struct muster_doc_edit){timeline, list};
     edits[1] = (struct muster_doc_edit){muster_doc_get(s->best.root, "duration"),
-                                        muster_doc_scalar(shrink_write_duration(duration - by, &m),
-                                                          false, &m)};
+                                        muster_doc_of_duration(duration - by, &m)};
     shrink_offer(s, edits, 2, s->best.try.seed);
     muster_memory_free(&m);
 }
@@ -212,7 +201,7 @@ static void offer_sooner(struct search *s, muster_dur by, muster_dur duration)
 /* Remove time without events at the beginning. */
 bool shrink_earlier(struct search *s)
 {
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
+    const struct muster_doc *timeline = shrink_timeline(s);
     muster_dur first = MUSTER_NEVER, duration = 0;
     if (!timeline || !timeline->first || s->goal.expectation ||
         !shrink_read_duration(muster_doc_get(s->best.root, "duration"), &duration))
@@ -224,35 +213,23 @@ bool shrink_earlier(struct search *s)
          start += start / 2) {
         muster_dur by = (first - start) / (10 * SECOND) * (10 * SECOND);
         if (by > 0 && by < duration)
-            offer_sooner(s, by, duration);
+            offer_earlier(s, by, duration);
     }
     return shrink_take_first(s) >= 0;
 }
 
 /* ---- a time in place of an event ---- */
 
-static bool is_of_event(const char *key)
-{
-    static const char *const keys[] = {"when", "whenever", "after", "of", "then", "at", NULL};
-    for (const char *const *one = keys; *one; one++) {
-        if (strcmp(key, *one) == 0)
-            return true;
-    }
-    return false;
-}
-
 static void offer_at(struct search *s, const struct muster_doc *item, muster_time at)
 {
+    static const char *const timing[] = {"when", "whenever", "after", "of", "then", "at", NULL};
     struct muster_memory m = {0};
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    const struct muster_doc *when = muster_doc_scalar(shrink_write_duration(at, &m), false, &m);
-    muster_doc_append(one, "at", when, &m);
-    for (const struct muster_doc *child = item->first; child; child = child->next) {
-        if (!is_of_event(child->key))
+    muster_doc_append(one, "at", muster_doc_of_duration(at, &m), &m);
+    for (const struct muster_doc *child = item->first; child; child = child->next)
+        if (!muster_word_is_one_of(child->key, timing))
             muster_doc_append(one, child->key, child, &m);
-    }
-    const struct muster_doc_edit edit = {item, one};
-    shrink_offer(s, &edit, 1, s->best.try.seed);
+    shrink_offer_edit(s, item, one);
     muster_memory_free(&m);
 }
 
@@ -260,8 +237,7 @@ static void offer_at(struct search *s, const struct muster_doc *item, muster_tim
 static bool fires_by_chance(const struct muster_doc *item)
 {
     const struct muster_doc *at = muster_doc_get(item, "at");
-    return muster_doc_get(item, "when") || muster_doc_get(item, "whenever") ||
-           (at && at->kind == MUSTER_NODE_SCALAR && strstr(at->text, ".."));
+    return shrink_waits(item) || (at && at->kind == MUSTER_NODE_SCALAR && strstr(at->text, ".."));
 }
 
 bool shrink_at_for_when(struct search *s)
@@ -269,10 +245,8 @@ bool shrink_at_for_when(struct search *s)
     static const muster_dur units[] = {10 * SECOND, SECOND, SECOND / 10, SECOND / 100,
                                        MUSTER_MILLISECOND};
     bool took = false;
-    for (uint32_t i = 0; i < items_of(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++) {
-        const struct muster_doc *item = shrink_timeline_of(s->best.root)->first;
-        for (uint32_t k = 0; k < i; k++)
-            item = item->next;
+    for (uint32_t i = 0; i < shrink_items(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++) {
+        const struct muster_doc *item = muster_doc_child(shrink_timeline(s), i);
         muster_time fired = s->outcome.item[i].at;
         if (!fires_by_chance(item) || fired == MUSTER_NEVER)
             continue;
@@ -299,7 +273,7 @@ static bool is_in_order(const struct muster_doc *timeline)
 /* Sort the entries by time. Entries with the same time keep their order. */
 bool shrink_in_order(struct search *s)
 {
-    const struct muster_doc *timeline = shrink_timeline_of(s->best.root);
+    const struct muster_doc *timeline = shrink_timeline(s);
     if (!timeline || is_in_order(timeline))
         return false;
     struct muster_memory m = {0};
@@ -314,8 +288,7 @@ bool shrink_in_order(struct search *s)
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, &m);
     for (uint32_t i = 0; i < n; i++)
         muster_doc_append(list, NULL, items[i], &m);
-    const struct muster_doc_edit edit = {timeline, list};
-    shrink_offer(s, &edit, 1, s->best.try.seed);
+    shrink_offer_edit(s, timeline, list);
     muster_memory_free(&m);
     return shrink_take_first(s) >= 0;
 }

@@ -2,10 +2,8 @@
 /* Steps on keys and values: remove keys, and simplify values. */
 #include "sim/shrink/search_inside.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#define AHEAD  16   /* tries of one batch; more would often be wasted */
 #define NODES  4096 /* the most nodes of a document that the steps look at */
 #define SECOND MUSTER_SECOND
 
@@ -41,7 +39,7 @@ static bool is_process(const struct muster_doc *node)
 static bool gives_room(const struct muster_doc *node)
 {
     static const char *const keys[] = {"file_kib", "memory_kib", NULL};
-    bool gives = node->key && shrink_is_one_of(node->key, keys);
+    bool gives = muster_word_is_one_of(node->key, keys);
     for (const struct muster_doc *child = node->first; child && !gives; child = child->next)
         gives = gives_room(child);
     return gives;
@@ -70,7 +68,7 @@ static void collect_removable(struct walk *w, const struct muster_doc *root)
     for (const struct muster_doc *child = root->first; child; child = child->next) {
         bool whole = (strcmp(child->key, "timeline") != 0 || !child->first) &&
                      strcmp(child->key, "cluster") != 0 && strcmp(child->key, "duration") != 0;
-        if (shrink_is_one_of(child->key, kept))
+        if (muster_word_is_one_of(child->key, kept))
             continue;
         if (whole && w->count < NODES)
             w->node[w->count++] = child;
@@ -96,11 +94,10 @@ bool shrink_fewer_keys(struct search *s)
             break;
         uint32_t index[AHEAD] = {0}, offered = 0, next = at;
         for (; next < w->count && offered < AHEAD; next++) {
-            const struct muster_doc_edit gone = {w->node[next], NULL};
             if (w->node[next] == nodes || gives_room(w->node[next]))
                 continue;
             index[offered++] = next;
-            shrink_offer(s, &gone, 1, s->best.try.seed);
+            shrink_offer_edit(s, w->node[next], NULL);
         }
         int found = shrink_take_first(s);
         took = took || found >= 0;
@@ -131,9 +128,7 @@ bool shrink_fewer_keys_by_other_seeds(struct search *s)
             bool whole = strcmp(*key, "config") != 0;
             const struct muster_doc *section =
                 muster_doc_get(whole ? root : muster_doc_get(root, "cluster"), *key);
-            const struct muster_doc *node = at == 0 || !section ? section : section->first;
-            for (uint32_t i = 1; node && at > 0 && i < at; i++)
-                node = node->next;
+            const struct muster_doc *node = at == 0 ? section : muster_doc_child(section, at - 1);
             if (!node)
                 break;
             bool gone = !gives_room(node) && remove_by_other_seeds(s, node);
@@ -160,16 +155,14 @@ static uint32_t digits_of(muster_dur t)
 static void offer_value(struct search *s, const struct muster_doc *node, const char *text)
 {
     struct muster_memory m = {0};
-    const struct muster_doc_edit edit = {node, muster_doc_scalar(text, false, &m)};
-    if (!shrink_is_full(s))
-        shrink_offer(s, &edit, 1, s->best.try.seed);
+    shrink_offer_edit(s, node, muster_doc_scalar(text, false, &m));
     muster_memory_free(&m);
 }
 
 static void offer_length(struct search *s, const struct muster_doc *node, muster_dur value)
 {
     struct muster_memory m = {0};
-    offer_value(s, node, shrink_write_duration(value, &m));
+    shrink_offer_edit(s, node, muster_doc_of_duration(value, &m));
     muster_memory_free(&m);
 }
 
@@ -209,17 +202,18 @@ static void offer_ends(struct search *s, const struct muster_doc *node, const ch
     muster_memory_free(&m);
 }
 
-static void offer_less(struct search *s, const struct muster_doc *node)
+static void offer_smaller_count(struct search *s, const struct muster_doc *node)
 {
+    if (!node->key || strcmp(node->key, "count") != 0)
+        return;
     struct muster_diagnostics unheard = {0};
-    char text[24];
+    struct muster_memory m = {0};
     uint64_t value = 0;
     if (muster_doc_integer(node, 2, MUSTER_INTEGER_MAX, &value, &unheard) != 0)
         return;
-    for (uint64_t less = 1; less < value && !shrink_is_full(s); less *= 2) {
-        snprintf(text, sizeof text, "%llu", (unsigned long long)less);
-        offer_value(s, node, text);
-    }
+    for (uint64_t less = 1; less < value && !shrink_is_full(s); less *= 2)
+        shrink_offer_edit(s, node, muster_doc_of_number(less, &m));
+    muster_memory_free(&m);
 }
 
 static void offer_simpler(struct search *s, const struct muster_doc *node)
@@ -242,33 +236,16 @@ static void offer_simpler(struct search *s, const struct muster_doc *node)
     }
 }
 
-bool shrink_less_work(struct search *s)
+/* For each value, take the first try that `offer` makes of it and that still fails. */
+static bool replace_values(struct search *s,
+                           void (*offer)(struct search *, const struct muster_doc *))
 {
     struct muster_memory m = {0};
     struct walk *w = muster_memory_take(&m, sizeof *w);
     bool took = false;
     collect_removable(w, s->best.root);
     for (uint32_t i = 0; i < w->count && !s->over; i++) {
-        if (!w->node[i]->key || strcmp(w->node[i]->key, "count") != 0)
-            continue;
-        offer_less(s, w->node[i]);
-        if (shrink_take_first(s) < 0)
-            continue;
-        took = true;
-        collect_removable(w, s->best.root); /* the shape has not changed */
-    }
-    muster_memory_free(&m);
-    return took;
-}
-
-bool shrink_simpler_values(struct search *s)
-{
-    struct muster_memory m = {0};
-    struct walk *w = muster_memory_take(&m, sizeof *w);
-    bool took = false;
-    collect_removable(w, s->best.root);
-    for (uint32_t i = 0; i < w->count && !s->over; i++) {
-        offer_simpler(s, w->node[i]);
+        offer(s, w->node[i]);
         if (shrink_take_first(s) < 0)
             continue;
         took = true;
@@ -276,4 +253,15 @@ bool shrink_simpler_values(struct search *s)
     }
     muster_memory_free(&m);
     return took;
+}
+
+/* Fewer repetitions also make the later runs faster. */
+bool shrink_smaller_counts(struct search *s)
+{
+    return replace_values(s, offer_smaller_count);
+}
+
+bool shrink_simpler_values(struct search *s)
+{
+    return replace_values(s, offer_simpler);
 }

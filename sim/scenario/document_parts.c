@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Parts of documents: see document_parts.h. */
+#include "sim/scenario/document_parts.h"
+
+#include "core/base/text.h"
+
+bool muster_word_is_one_of(const char *word, const char *const *words)
+{
+    for (; word && *words; words++)
+        if (strcmp(*words, word) == 0)
+            return true;
+    return false;
+}
+
+const struct muster_doc *muster_doc_child(const struct muster_doc *collection, uint32_t index)
+{
+    const struct muster_doc *child = collection ? collection->first : NULL;
+    for (; child && index > 0; index--)
+        child = child->next;
+    return child;
+}
+
+struct muster_doc *muster_doc_without(const struct muster_doc *mapping, const char *const *keys,
+                                      struct muster_memory *m)
+{
+    struct muster_doc *copy = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    for (const struct muster_doc *one = mapping->first; one; one = one->next)
+        if (!muster_word_is_one_of(one->key, keys))
+            muster_doc_append(copy, one->key, one, m);
+    return copy;
+}
+
+const struct muster_doc *muster_doc_of_number(uint64_t number, struct muster_memory *m)
+{
+    char text[24];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_text_add_u64(&t, number);
+    return muster_doc_scalar(text, false, m);
+}
+
+const struct muster_doc *muster_doc_of_duration(muster_dur duration, struct muster_memory *m)
+{
+    char text[48];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_text_add_duration(&t, duration);
+    return muster_doc_scalar(text, false, m);
+}
+
+void muster_doc_append_text(struct muster_doc *collection, const char *key, const char *text,
+                            struct muster_memory *m)
+{
+    muster_doc_append(collection, key, muster_doc_scalar(text, false, m), m);
+}
