@@ -31,7 +31,7 @@ static uint32_t below(struct muster_drawn_runs *x, uint32_t limit)
     return (uint32_t)muster_random_below(&x->random, limit);
 }
 
-/* Up to `most`, and rather more than fewer. */
+/* Draw up to `most` faults or late latencies, and rather more than fewer. */
 static struct pending draw_pending(struct muster_drawn_runs *x, uint32_t most)
 {
     const uint32_t one = below(x, most + 1);
@@ -42,7 +42,7 @@ static struct pending draw_pending(struct muster_drawn_runs *x, uint32_t most)
     return p;
 }
 
-/* Null if none is due. */
+/* The first step of one that is due at this step; null if none is. */
 static uint32_t *find_due(struct pending *p, uint32_t step)
 {
     for (uint32_t i = 0; i < p->count; i++)

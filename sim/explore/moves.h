@@ -29,7 +29,8 @@ static inline bool moves_is_visible(const struct muster_record *r)
     return r->kind >= MUSTER_EVENT_WORLD;
 }
 
-/* faults: one may begin. commute: the result of moves_commute, or false to skip nothing. */
+/* List the moves for the ready events, of which there is one at least. faults: a fault may begin.
+ * commute: the result of moves_commute, or false to skip nothing. */
 void moves_list(struct muster_world *w, const struct muster_bound *bound,
                 const struct ready_events *ready, bool faults, bool commute, struct moves *ret);
 

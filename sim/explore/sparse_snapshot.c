@@ -3,6 +3,7 @@
 #include "sim/explore/sparse_snapshot.h"
 
 #include "sim/explore/zero_blocks.h"
+#include "sim/memory/copy_bytes.h"
 #include "sim/world/world_inside.h"
 
 #define BLOCK 256 /* bytes */
@@ -10,18 +11,6 @@
 static size_t flags_size(size_t used)
 {
     return (used / BLOCK + ZERO_LINE) / ZERO_LINE * ZERO_LINE;
-}
-
-static uint8_t *put(uint8_t *to, const void *from, size_t size)
-{
-    memcpy(to, from, size);
-    return to + size;
-}
-
-static const uint8_t *get(const uint8_t *from, void *to, size_t size)
-{
-    memcpy(to, from, size);
-    return from + size;
 }
 
 void sparse_snapshot_take(struct sparse_snapshot *s, const struct muster_world *w,
@@ -40,11 +29,11 @@ void sparse_snapshot_take(struct sparse_snapshot *s, const struct muster_world *
     for (size_t i = 0, blocks = s->used / BLOCK; i < blocks; i++, at += BLOCK) {
         is_kept[i] = !memory_is_zero(at, BLOCK);
         if (is_kept[i])
-            to = put(to, at, BLOCK);
+            to = put_bytes(to, at, BLOCK);
     }
-    to = put(to, at, s->used % BLOCK);
-    to = put(to, w->queue.heap, s->queue);
-    put(to, w->pool.event, s->events);
+    to = put_bytes(to, at, s->used % BLOCK);
+    to = put_bytes(to, w->queue.heap, s->queue);
+    put_bytes(to, w->pool.event, s->events);
 }
 
 void sparse_snapshot_restore(const struct sparse_snapshot *s, struct muster_world *w)
@@ -57,11 +46,11 @@ void sparse_snapshot_restore(const struct sparse_snapshot *s, struct muster_worl
     arena->used = s->used;
     for (size_t i = 0, blocks = s->used / BLOCK; i < blocks; i++, at += BLOCK) {
         if (is_kept[i])
-            from = get(from, at, BLOCK);
+            from = get_bytes(from, at, BLOCK);
         else if (!memory_is_zero(at, BLOCK))
             memset(at, 0, BLOCK);
     }
-    from = get(from, at, s->used % BLOCK);
-    from = get(from, w->queue.heap, s->queue);
-    get(from, w->pool.event, s->events);
+    from = get_bytes(from, at, s->used % BLOCK);
+    from = get_bytes(from, w->queue.heap, s->queue);
+    get_bytes(from, w->pool.event, s->events);
 }

@@ -14,10 +14,10 @@ struct sparse_snapshot {
     uint8_t *bytes; /* for each block whether it is kept; those blocks; the rest; the tables */
 };
 
-/* The bytes live in *memory. */
+/* Copy the world into *s, in place of an earlier snapshot. The bytes live in *memory. */
 void sparse_snapshot_take(struct sparse_snapshot *s, const struct muster_world *w,
                           struct muster_memory *memory);
-/* The world also gets back the sink that it had. */
+/* Bring the same world back to the snapshot. It also gets back the sink that it had. */
 void sparse_snapshot_restore(const struct sparse_snapshot *s, struct muster_world *w);
 
 #endif

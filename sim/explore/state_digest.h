@@ -22,14 +22,15 @@ bool muster_digester_knows(const struct muster_process *process);
 struct muster_digester *muster_digester_create(struct muster_world *w, bool renames,
                                                struct muster_memory *memory);
 
-/* Tell it of every record of the world, and of the process of every step; MUSTER_NOBODY: the step
- * may have changed any process. */
+/* Call these for every record of the world, and with the process of every step. MUSTER_NOBODY: the
+ * step may have changed any process. */
 void muster_digester_on_record(struct muster_digester *g, const struct muster_record *r);
 void muster_digester_on_step(struct muster_digester *g, uint32_t process);
 
 /* Bring the digests of parts up to date. Before a snapshot, this saves work after each restore. */
 void muster_digester_refresh(struct muster_digester *g);
 
+/* The digest of the present state. */
 uint64_t muster_digester_digest(struct muster_digester *g);
 
 #endif

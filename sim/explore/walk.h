@@ -16,11 +16,12 @@
 #define MUSTER_BOUND_LENGTHS_MAX 8
 #define MUSTER_LATE_ANY          UINT8_MAX
 
-enum muster_bound_kind { /* bits */
-                         MUSTER_BOUND_CRASH = 1,
-                         MUSTER_BOUND_CUT = 2,
-                         MUSTER_BOUND_PAUSE = 4,
-                         MUSTER_BOUND_LOSS = 8,
+/* Kinds of faults, as bits. */
+enum muster_bound_kind {
+    MUSTER_BOUND_CRASH = 1,
+    MUSTER_BOUND_CUT = 2,
+    MUSTER_BOUND_PAUSE = 4,
+    MUSTER_BOUND_LOSS = 8,
 };
 
 struct muster_bound {
@@ -80,7 +81,7 @@ struct muster_walk_counts {
 
 enum muster_walk_end {
     MUSTER_WALK_DONE,     /* the trail has no move left */
-    MUSTER_WALK_PAUSED,   /* `goes_on` has said so */
+    MUSTER_WALK_PAUSED,   /* `goes_on` has returned false */
     MUSTER_WALK_FAILED,   /* the run of the trail's frames has failed */
     MUSTER_WALK_TOO_DEEP, /* a run has more than MUSTER_TRAIL_DEPTH_MAX steps */
 };

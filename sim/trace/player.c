@@ -3,6 +3,7 @@
 #define MUSTER_BANNED_ALLOW_HEAP
 #include "core/banned.h"
 
+#include "sim/memory/copy_bytes.h"
 #include "sim/script/script.h"
 #include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
@@ -328,18 +329,6 @@ static void pass_record(struct muster_player *x, const struct muster_record *r)
 static size_t size_of_fired(const struct muster_player *x)
 {
     return x->scenario->entry_count * sizeof *x->fired;
-}
-
-static uint8_t *put_bytes(uint8_t *at, const void *bytes, size_t size)
-{
-    memcpy(at, bytes, size);
-    return at + size;
-}
-
-static const uint8_t *get_bytes(const uint8_t *at, void *bytes, size_t size)
-{
-    memcpy(bytes, at, size);
-    return at + size;
 }
 
 /* Keep a checkpoint if the last one is far behind. Call it only when the next record is an input,
