@@ -2,7 +2,6 @@
 /* Draws the keys of the process's config that a scenario names in `fuzz: {config: …}`. */
 #include "sim/fuzz/plan_inside.h"
 
-#include "config/yaml/document_edit.h"
 #include "sim/scenario/config_choices.h"
 
 #include <string.h>
@@ -43,8 +42,7 @@ static void replace_cluster(struct muster_plan *p, const struct muster_doc *clus
     struct muster_text t = muster_text_in(head, sizeof head);
     muster_text_add_bytes(&t, (struct muster_bytes){(const uint8_t *)p->head,
                                                     (size_t)(line - p->head)});
-    muster_text_add(&t, key);
-    plan_put_node(&t, cluster);
+    plan_put_pair(&t, "cluster", cluster);
     muster_text_add(&t, line + strcspn(line, "\n"));
     if (!muster_text_is_cut(&t))
         memcpy(p->head, head, t.length + 1);
@@ -58,10 +56,8 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
         return;
     for (uint32_t i = 0; i < f->bounds.choice_count; i++)
         value[i] = draw_choice(&f->bounds.choices[i], r);
-    struct muster_doc *cluster = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    for (const struct muster_doc *one = f->cluster->first; one; one = one->next)
-        if (strcmp(one->key, "config") != 0)
-            muster_doc_append(cluster, one->key, one, &m);
+    struct muster_doc *cluster =
+        muster_doc_without(f->cluster, (const char *const[]){"config", NULL}, &m);
     muster_doc_append(cluster, "config", muster_config_chosen(&f->bounds, f->cluster, value, &m),
                       &m);
     replace_cluster(p, cluster);

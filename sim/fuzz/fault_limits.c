@@ -4,8 +4,6 @@
 
 #include "core/anomalies/enhanced_state.h"
 
-#include <string.h>
-
 /* The time that liveness properties (sim/check) need after the last fault: lease_ttl for a
  * restarted voter, the failover bound, heartbeats until all members are listed, and some time for
  * messages on their way. */
@@ -62,7 +60,7 @@ uint64_t plan_senseless(struct plan_makeup m)
 
 uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan_frame *f)
 {
-    const bool own = strcmp(s->process->name, "muster") == 0;
+    const bool own = plan_runs_muster(s);
     const struct muster_config *config = own ? s->config : NULL;
     struct plan_makeup m = {.replicas = s->store.replicas, .changes = s->config_count > 1};
     for (uint32_t i = 0; own && i < s->config_count; i++) {
@@ -90,7 +88,7 @@ uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan
 
 muster_dur plan_quiet(const struct muster_scenario *s)
 {
-    const bool own = strcmp(s->process->name, "muster") == 0;
+    const bool own = plan_runs_muster(s);
     muster_dur longest = own ? 0 : s->duration / 3;
     for (uint32_t i = 0; own && i < s->config_count; i++) {
         const struct muster_config *c = s->configs[i];

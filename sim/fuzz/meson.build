@@ -13,4 +13,5 @@ sim_sources += files(
   'plan.c',
   'repair_plan.c',
   'turns.c',
+  'write_plan.c',
 )

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writes plans as scenarios in YAML, and reads them back. */
+/* Makes frames, and reads plans from scenarios. */
 #include "sim/fuzz/plan_inside.h"
 
-#include "config/document.h"
 #include "core/anomalies/enhanced_state.h"
 
 #include <assert.h>
@@ -26,7 +25,7 @@ void muster_plan_copy(struct muster_plan *to, const struct muster_plan *from)
     memcpy(to->entry, from->entry, from->count * sizeof from->entry[0]);
 }
 
-/* ---- frames ---- */
+/* ---- a frame without a scenario ---- */
 
 void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
 {
@@ -53,49 +52,6 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
                                             .longest = 20 * MUSTER_SECOND};
 }
 
-/* ---- documents as one line ---- */
-
-/* Whether YAML would read the text as something else without quotes. */
-static bool needs_quotes(const struct muster_doc *node)
-{
-    return node->quoted || !*node->text || strpbrk(node->text, " ,:{}[]\"'#\n\t\\") ||
-           strchr("-?&*!|>%@`", node->text[0]);
-}
-
-static void put_scalar(struct muster_text *t, const struct muster_doc *node)
-{
-    if (!needs_quotes(node) || (!node->quoted && strspn(node->text, "-0123456789.") > 1)) {
-        muster_text_add(t, node->text);
-        return;
-    }
-    muster_text_add(t, "\"");
-    for (const char *c = node->text; *c; c++) {
-        const char one[3] = {'\\', *c, 0}, *word = *c == '"' || *c == '\\' ? one : one + 1;
-        muster_text_add(t, *c == '\n' ? "\\n" : *c == '\t' ? "\\t" : word);
-    }
-    muster_text_add(t, "\"");
-}
-
-void plan_put_node(struct muster_text *t, const struct muster_doc *node)
-{
-    if (node->kind == MUSTER_NODE_SCALAR) {
-        put_scalar(t, node);
-        return;
-    }
-    bool mapping = node->kind == MUSTER_NODE_MAPPING;
-    muster_text_add(t, mapping ? "{" : "[");
-    for (const struct muster_doc *child = node->first; child; child = child->next) {
-        if (mapping) {
-            muster_text_add(t, child->key);
-            muster_text_add(t, ": ");
-        }
-        plan_put_node(t, child);
-        if (child->next)
-            muster_text_add(t, ", ");
-    }
-    muster_text_add(t, mapping ? "}" : "]");
-}
-
 /* ---- from a scenario ---- */
 
 /* Keys that a plan writes itself or does not need. `expect` holds only without additional faults.
@@ -108,9 +64,7 @@ static const char *const dropped[] = {"version",    "name",     "defends",     "
 static bool read_part(const struct muster_doc *node, char *part)
 {
     struct muster_text t = muster_text_in(part, MUSTER_PLAN_PART_MAX);
-    muster_text_add(&t, node->key);
-    muster_text_add(&t, ": ");
-    plan_put_node(&t, node);
+    plan_put_pair(&t, node->key, node);
     return !muster_text_is_cut(&t);
 }
 
@@ -123,7 +77,7 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
                      : strcmp(node->key, "clocks") == 0 ? p->clocks
                      : strcmp(node->key, "disk") == 0   ? p->disk
                                                         : NULL;
-        if (plan_word_is_one_of(node->key, dropped) || muster_doc_is_null(node))
+        if (muster_word_is_one_of(node->key, dropped) || muster_doc_is_null(node))
             continue;
         if (strcmp(node->key, "luck") == 0 && s->luck_count == 0)
             continue; /* changes of luck belong to one seed */
@@ -131,9 +85,7 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
             fits = fits && read_part(node, part);
             continue;
         }
-        muster_text_add(&t, node->key);
-        muster_text_add(&t, ": ");
-        plan_put_node(&t, node);
+        plan_put_pair(&t, node->key, node);
         muster_text_add(&t, "\n");
     }
     return fits && !muster_text_is_cut(&t);
@@ -161,13 +113,11 @@ static bool read_what(struct muster_plan_entry *e, const struct muster_doc *node
                                          "for", "until", "every", "count",    NULL};
     struct muster_text t = muster_text_in(e->what, sizeof e->what);
     for (const struct muster_doc *child = node->first; child; child = child->next) {
-        if (!whole && plan_word_is_one_of(child->key, timing))
+        if (!whole && muster_word_is_one_of(child->key, timing))
             continue;
         if (t.length > 0)
             muster_text_add(&t, ", ");
-        muster_text_add(&t, child->key);
-        muster_text_add(&t, ": ");
-        plan_put_node(&t, child);
+        plan_put_pair(&t, child->key, child);
     }
     return !muster_text_is_cut(&t);
 }
@@ -183,15 +133,6 @@ static bool is_pinned(const struct muster_plan *base, const struct muster_doc *n
     return false;
 }
 
-static const char tail_restart[] = "restart: all", tail_store[] = "store: restart";
-
-/* Whether put_tail wrote this entry. Such an entry does not belong to the plan. */
-static bool is_tail(const struct muster_plan *p, const struct muster_plan_entry *e)
-{
-    return e->at == p->calm && (strcmp(e->what, tail_restart) == 0 ||
-                                strcmp(e->what, tail_store) == 0 || plan_crash_is_for_good(e));
-}
-
 static bool read_entries(struct muster_plan *p, const struct muster_plan_frame *f,
                          const struct muster_scenario *s, bool pin)
 {
@@ -205,7 +146,7 @@ static bool read_entries(struct muster_plan *p, const struct muster_plan_frame *
         if (!read_what(&e, node, e.pinned))
             return false;
         loaded += health && health->children > 1 ? health->children : 1;
-        if (!e.pinned && is_tail(p, &e))
+        if (!e.pinned && plan_is_tail(p, &e))
             continue; /* skipped first, because a full plan has such entries, too */
         if (p->count == MUSTER_PLAN_ENTRIES_MAX)
             return false;
@@ -253,7 +194,7 @@ static void read_configs(struct muster_plan *p, const struct muster_scenario *s)
 static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_scenario *s)
 {
-    const bool own = strcmp(s->process->name, "muster") == 0;
+    const bool own = plan_runs_muster(s);
     const struct muster_config *config = own ? s->config : NULL;
     muster_dur still = plan_quiet(s);
     p->seed = s->seed_first;
@@ -349,7 +290,7 @@ static bool is_quick(const struct muster_scenario *s)
 static bool add_liveness(struct muster_plan *p, const struct muster_scenario *s)
 {
     size_t used = strlen(p->head);
-    if (muster_doc_get(s->root, "eventually") || strcmp(s->process->name, "muster") != 0)
+    if (muster_doc_get(s->root, "eventually") || !plan_runs_muster(s))
         return true;
     int n = snprintf(p->head + used, sizeof p->head - used,
                      "eventually: [%smembers_listed, intents_end, faults_answered]\n",
@@ -384,153 +325,4 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
         return false;
     *problem = "its faults would end before the 'from' of its 'fuzz'";
     return base->calm > base->first;
-}
-
-/* ---- as YAML ---- */
-
-static void put_time(struct muster_text *t, const char *before, muster_dur d)
-{
-    muster_text_add(t, before);
-    muster_text_add_duration(t, d);
-}
-
-static const char *event_name(const struct muster_plan *p, uint16_t kind)
-{
-    const uint16_t custom = NOTE(CUSTOM);
-    return kind < custom ? muster_event_type(kind)->name : p->notes[kind - custom];
-}
-
-static void put_entry(struct muster_text *t, const struct muster_plan *p,
-                      const struct muster_plan_entry *e)
-{
-    muster_text_add(t, "  - {");
-    if (e->pinned) {
-        muster_text_add(t, e->what);
-        muster_text_add(t, "}\n");
-        return;
-    }
-    put_time(t, e->event ? "after: " : "at: ", e->at);
-    if (e->event) {
-        put_time(t, ", until: ", e->until);
-        muster_text_add(t, e->whenever ? ", whenever: " : ", when: ");
-        muster_text_add(t, event_name(p, e->event));
-        if (e->own) {
-            const char *who = strchr(e->what, ' ') + 1;
-            muster_text_add(t, ", of: ");
-            muster_text_add_bytes(t,
-                                  (struct muster_bytes){(const uint8_t *)who, strcspn(who, ",")});
-        }
-        if (e->then > 0)
-            put_time(t, ", then: ", e->then);
-    }
-    if (e->lasts > 0)
-        put_time(t, ", for: ", e->lasts);
-    if (e->count > 1) {
-        put_time(t, ", every: ", e->every);
-        muster_text_add(t, ", count: ");
-        muster_text_add_u64(t, e->count);
-    }
-    muster_text_add(t, ", ");
-    muster_text_add(t, e->what);
-    muster_text_add(t, "}\n");
-}
-
-static void put_line(struct muster_text *t, const char *line)
-{
-    if (line[0] == 0)
-        return;
-    muster_text_add(t, line);
-    muster_text_add(t, "\n");
-}
-
-static void put_assumptions(struct muster_text *t, const struct muster_plan *p)
-{
-#define X(id, name, what) name,
-    static const char *const names[] = {MUSTER_ASSUMPTIONS(X) NULL};
-#undef X
-    const char *before = "assumptions: {";
-    for (uint32_t i = 0; names[i]; i++) {
-        bool holds = p->assumptions >> i & 1;
-        if (holds && !(p->upheld >> i & 1))
-            continue;
-        muster_text_add(t, before);
-        muster_text_add(t, names[i]);
-        muster_text_add(t, holds ? ": true" : ": false");
-        before = ", ";
-    }
-    if (before[0] == ',')
-        muster_text_add(t, "}\n");
-}
-
-static void put_changes(struct muster_text *t, const struct muster_plan *p)
-{
-    for (uint32_t i = 0; i < p->change_count; i++) {
-        put_time(t, i == 0 ? "luck:\n  - {at: " : "  - {at: ", p->change[i].at);
-        muster_text_add(t, ", seed: ");
-        muster_text_add_u64(t, p->change[i].seed);
-        muster_text_add(t, "}\n");
-    }
-}
-
-/* Crash the member again that stays down for good, after all others were restarted. */
-static void put_crash_for_good(struct muster_text *t, const struct muster_plan *p)
-{
-    for (uint32_t i = 0; i < p->count; i++)
-        if (plan_crash_is_for_good(&p->entry[i])) {
-            struct muster_plan_entry e = {.at = p->calm};
-            memcpy(e.what, p->entry[i].what, sizeof e.what);
-            put_entry(t, p, &e);
-            return;
-        }
-}
-
-/* End the faults: restart all members that are still down, except one that stays down for good. */
-static void put_tail(struct muster_text *t, const struct muster_plan *p)
-{
-    uint64_t had = 0;
-    for (uint32_t i = 0; i < p->count; i++)
-        had |= p->entry[i].pinned ? 0 : UINT64_C(1) << p->entry[i].fault;
-    struct muster_plan_entry e = {.at = p->calm};
-    snprintf(e.what, sizeof e.what, "%s", tail_restart);
-    if (had & TAKES_DOWN)
-        put_entry(t, p, &e);
-    put_crash_for_good(t, p);
-    e.event = NOTE(STOPPED); /* for members that are still shutting down */
-    e.whenever = true;
-    e.then = 10 * MUSTER_MILLISECOND;
-    e.until = p->duration;
-    if (had & FAULT(STOP))
-        put_entry(t, p, &e);
-    e = (struct muster_plan_entry){.at = p->calm};
-    snprintf(e.what, sizeof e.what, "%s", tail_store);
-    const uint64_t promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
-    if ((had & FAULT(STORE_CRASH)) && (had & promoted))
-        put_entry(t, p, &e);
-}
-
-size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX])
-{
-    struct muster_text t = muster_text_in(text, MUSTER_PLAN_TEXT_MAX);
-    muster_text_add(&t, "version: 1\nname: ");
-    muster_text_add(&t, p->name);
-    muster_text_add(&t, "-");
-    muster_text_add_u64(&t, p->seed);
-    muster_text_add(&t, "\nseeds: ");
-    muster_text_add_u64(&t, muster_plan_first_seed(p));
-    put_time(&t, "\nduration: ", p->duration);
-    put_time(&t, "\nlenient: true\nfuzz: {until: ", p->calm);
-    muster_text_add(&t, "}\n");
-    put_assumptions(&t, p);
-    muster_text_add(&t, p->head);
-    put_line(&t, p->network);
-    put_line(&t, p->clocks);
-    put_line(&t, p->disk);
-    put_changes(&t, p);
-    if (p->count > 0)
-        muster_text_add(&t, "timeline:\n");
-    for (uint32_t i = 0; i < p->count; i++)
-        put_entry(&t, p, &p->entry[i]);
-    put_tail(&t, p);
-    assert(!muster_text_is_cut(&t));
-    return t.length;
 }

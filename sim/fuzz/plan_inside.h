@@ -7,6 +7,7 @@
 #define MUSTER_SIM_FUZZ_PLAN_INSIDE_H
 
 #include "sim/fuzz/plan.h"
+#include "sim/scenario/document_parts.h"
 
 /* The earliest time of a fault that is not `early`. Before it, voters write their first state. */
 #define PLAN_FIRST (2 * MUSTER_SECOND)
@@ -30,6 +31,12 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
 static inline bool plan_has_own_surroundings(const struct muster_plan_frame *f)
 {
     return !f->base || f->bounds.surroundings;
+}
+
+/* Whether the members are muster's own, so that their configs are struct muster_config. */
+static inline bool plan_runs_muster(const struct muster_scenario *s)
+{
+    return strcmp(s->process->name, "muster") == 0;
 }
 
 /* Whether the entry crashes a member that is not restarted. */
@@ -111,15 +118,13 @@ void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struc
 void draw_disk(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 /* drawn_config.c: draw the keys of `fuzz: {config: …}`. Draws nothing if the frame has none. */
 void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
-/* plan.c: append a document as YAML, in one line. */
-void plan_put_node(struct muster_text *t, const struct muster_doc *node);
-/* words: a list that ends with null. */
-static inline bool plan_word_is_one_of(const char *word, const char *const *words)
-{
-    while (*words && strcmp(*words, word) != 0)
-        words++;
-    return *words != NULL;
-}
+
+/* ---- write_plan.c ---- */
+
+/* Append "key: value" as YAML, in one line. */
+void plan_put_pair(struct muster_text *t, const char *key, const struct muster_doc *value);
+/* Whether an entry is one of those that muster_plan_write adds to end the faults. */
+bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e);
 
 /* ---- fault_limits.c ---- */
 

@@ -129,21 +129,20 @@ static void check_own(struct muster_plan_entry *e)
     size_t size = from ? strcspn(from + 1, ",") : sizeof who;
     if (size < sizeof who)
         memcpy(who, from + 1, size);
-    e->own &= e->event != 0 && who[0] && !plan_word_is_one_of(who, many);
+    e->own &= e->event != 0 && who[0] && !muster_word_is_one_of(who, many);
 }
 
 /* Of three or more voters, one that is named may stay down for good. All others are restarted. */
 static void limit_crashes_for_good(struct muster_plan *p)
 {
+    static const char *const roles[] = {"leader", "follower", "followers", "any", "all", NULL};
     const struct muster_plan_entry *gone = NULL;
     for (uint32_t i = 0; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
         if (!plan_crash_is_for_good(e))
             continue;
         const char *who = strchr(e->what, ' ');
-        bool role = !who || plan_word_is_one_of(who + 1, (const char *const[]){"leader", "follower",
-                                                                               "followers", "any",
-                                                                               "all", NULL});
+        bool role = !who || muster_word_is_one_of(who + 1, roles);
         if (role || p->voters < 3 || (gone && strcmp(gone->what, e->what) != 0)) {
             e->lasts = 4 * p->pace;
         } else {
@@ -161,12 +160,14 @@ void plan_repair(struct muster_plan *p)
     pair_restarts(p);
     break_restart_loops(p);
     for (uint32_t i = 0; i < p->count; i++) {
-        bool slow = p->entry[i].fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + p->first;
-        if (p->entry[i].pinned)
+        struct muster_plan_entry *e = &p->entry[i];
+        const bool slow = e->fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + p->first;
+        const muster_time last = slow ? p->calm - late : p->calm;
+        if (e->pinned)
             continue;
-        check_own(&p->entry[i]);
-        fit_times(&p->entry[i], p->entry[i].early ? 0 : p->first, slow ? p->calm - late : p->calm);
-        fit_repetitions(&p->entry[i], slow ? p->calm - late : p->calm);
+        check_own(e);
+        fit_times(e, e->early ? 0 : p->first, last);
+        fit_repetitions(e, last);
     }
     sort(p);
     pair_dumps(p, MUSTER_FAULT_STORE_DUMP, MUSTER_FAULT_STORE_RESTORE, "store: dump");

@@ -214,6 +214,23 @@ TEST(a_scenario_keeps_its_own_entries_and_its_bounds)
     muster_scenario_free(s);
 }
 
+TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    struct muster_scenario *s =
+        load("version: 1\nname: texts\nduration: 60s\ntimeline:\n"
+             "  - at: 20s\n    trigger: safe_mode\n    on:\n    reason: 10 failures, then stop\n"
+             "  - {at: 21s, trigger: cache_purge, reason: \"in $${HOME}\"}\n");
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    muster_plan_draw(&plan, &f, 1);
+    assert_round_trip(&f);
+    assert_non_null(strstr(text, "on: ~, reason: \"10 failures, then stop\"}"));
+    assert_non_null(strstr(text, "reason: \"in $${HOME}\"}"));
+    muster_scenario_free(s);
+}
+
 TEST(crashes_and_restarts_do_not_both_repeat)
 {
     struct muster_plan_frame f;

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes a plan as a scenario in YAML. */
+#include "sim/fuzz/plan_inside.h"
+
+#include <stdio.h>
+
+/* ---- documents as one line ---- */
+
+/* Whether YAML reads the text as it is, without quotes and between braces. */
+static bool is_bare(const char *text)
+{
+    if (!*text || strpbrk(text, ",:{}[]\"'#\n\t\\"))
+        return false;
+    return strspn(text, "-0123456789.") > 1 || /* a number or a range */
+           !(strchr(text, ' ') || strchr("-?&*!|>%@`", text[0]));
+}
+
+static void put_scalar(struct muster_text *t, const char *text, bool quoted)
+{
+    if (!quoted && is_bare(text)) {
+        muster_text_add(t, text);
+        return;
+    }
+    muster_text_add(t, "\"");
+    for (const char *c = text; *c; c++) {
+        const char one[3] = {'\\', *c, 0}, *word = *c == '"' || *c == '\\' ? one : one + 1;
+        if (c[0] == '$' && c[1] == '{') /* variables are replaced already */
+            word = "$$";
+        muster_text_add(t, *c == '\n' ? "\\n" : *c == '\t' ? "\\t" : word);
+    }
+    muster_text_add(t, "\"");
+}
+
+static void put_node(struct muster_text *t, const struct muster_doc *node)
+{
+    if (node->kind == MUSTER_NODE_SCALAR) {
+        put_scalar(t, *node->text || node->quoted ? node->text : "~", node->quoted);
+        return;
+    }
+    const bool mapping = node->kind == MUSTER_NODE_MAPPING;
+    muster_text_add(t, mapping ? "{" : "[");
+    for (const struct muster_doc *child = node->first; child; child = child->next) {
+        if (mapping)
+            plan_put_pair(t, child->key, child);
+        else
+            put_node(t, child);
+        if (child->next)
+            muster_text_add(t, ", ");
+    }
+    muster_text_add(t, mapping ? "}" : "]");
+}
+
+void plan_put_pair(struct muster_text *t, const char *key, const struct muster_doc *value)
+{
+    put_scalar(t, key, false);
+    muster_text_add(t, ": ");
+    put_node(t, value);
+}
+
+/* ---- plans ---- */
+
+static void put_time(struct muster_text *t, const char *before, muster_dur d)
+{
+    muster_text_add(t, before);
+    muster_text_add_duration(t, d);
+}
+
+static const char *event_name(const struct muster_plan *p, uint16_t kind)
+{
+    const uint16_t custom = NOTE(CUSTOM);
+    return kind < custom ? muster_event_type(kind)->name : p->notes[kind - custom];
+}
+
+static void put_entry(struct muster_text *t, const struct muster_plan *p,
+                      const struct muster_plan_entry *e)
+{
+    muster_text_add(t, "  - {");
+    if (e->pinned) {
+        muster_text_add(t, e->what);
+        muster_text_add(t, "}\n");
+        return;
+    }
+    put_time(t, e->event ? "after: " : "at: ", e->at);
+    if (e->event) {
+        put_time(t, ", until: ", e->until);
+        muster_text_add(t, e->whenever ? ", whenever: " : ", when: ");
+        muster_text_add(t, event_name(p, e->event));
+        if (e->own) {
+            const char *who = strchr(e->what, ' ') + 1;
+            muster_text_add(t, ", of: ");
+            muster_text_add_bytes(t,
+                                  (struct muster_bytes){(const uint8_t *)who, strcspn(who, ",")});
+        }
+        if (e->then > 0)
+            put_time(t, ", then: ", e->then);
+    }
+    if (e->lasts > 0)
+        put_time(t, ", for: ", e->lasts);
+    if (e->count > 1) {
+        put_time(t, ", every: ", e->every);
+        muster_text_add(t, ", count: ");
+        muster_text_add_u64(t, e->count);
+    }
+    muster_text_add(t, ", ");
+    muster_text_add(t, e->what);
+    muster_text_add(t, "}\n");
+}
+
+static void put_line(struct muster_text *t, const char *line)
+{
+    if (line[0] == 0)
+        return;
+    muster_text_add(t, line);
+    muster_text_add(t, "\n");
+}
+
+static void put_assumptions(struct muster_text *t, const struct muster_plan *p)
+{
+#define X(id, name, what) name,
+    static const char *const names[] = {MUSTER_ASSUMPTIONS(X) NULL};
+#undef X
+    const char *before = "assumptions: {";
+    for (uint32_t i = 0; names[i]; i++) {
+        bool holds = p->assumptions >> i & 1;
+        if (holds && !(p->upheld >> i & 1))
+            continue;
+        muster_text_add(t, before);
+        muster_text_add(t, names[i]);
+        muster_text_add(t, holds ? ": true" : ": false");
+        before = ", ";
+    }
+    if (before[0] == ',')
+        muster_text_add(t, "}\n");
+}
+
+static void put_changes(struct muster_text *t, const struct muster_plan *p)
+{
+    for (uint32_t i = 0; i < p->change_count; i++) {
+        put_time(t, i == 0 ? "luck:\n  - {at: " : "  - {at: ", p->change[i].at);
+        muster_text_add(t, ", seed: ");
+        muster_text_add_u64(t, p->change[i].seed);
+        muster_text_add(t, "}\n");
+    }
+}
+
+static const char tail_restart[] = "restart: all", tail_store[] = "store: restart";
+
+bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e)
+{
+    return e->at == p->calm && (strcmp(e->what, tail_restart) == 0 ||
+                                strcmp(e->what, tail_store) == 0 || plan_crash_is_for_good(e));
+}
+
+/* Crash the member again that stays down for good, after all others were restarted. */
+static void put_crash_for_good(struct muster_text *t, const struct muster_plan *p)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (plan_crash_is_for_good(&p->entry[i])) {
+            struct muster_plan_entry e = {.at = p->calm};
+            memcpy(e.what, p->entry[i].what, sizeof e.what);
+            put_entry(t, p, &e);
+            return;
+        }
+}
+
+/* End the faults: restart all members that are still down, except one that stays down for good. */
+static void put_tail(struct muster_text *t, const struct muster_plan *p)
+{
+    uint64_t had = 0;
+    for (uint32_t i = 0; i < p->count; i++)
+        had |= p->entry[i].pinned ? 0 : UINT64_C(1) << p->entry[i].fault;
+    struct muster_plan_entry e = {.at = p->calm};
+    snprintf(e.what, sizeof e.what, "%s", tail_restart);
+    if (had & TAKES_DOWN)
+        put_entry(t, p, &e);
+    put_crash_for_good(t, p);
+    e.event = NOTE(STOPPED); /* for members that are still shutting down */
+    e.whenever = true;
+    e.then = 10 * MUSTER_MILLISECOND;
+    e.until = p->duration;
+    if (had & FAULT(STOP))
+        put_entry(t, p, &e);
+    e = (struct muster_plan_entry){.at = p->calm};
+    snprintf(e.what, sizeof e.what, "%s", tail_store);
+    const uint64_t promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
+    if ((had & FAULT(STORE_CRASH)) && (had & promoted))
+        put_entry(t, p, &e);
+}
+
+size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX])
+{
+    struct muster_text t = muster_text_in(text, MUSTER_PLAN_TEXT_MAX);
+    muster_text_add(&t, "version: 1\nname: ");
+    muster_text_add(&t, p->name);
+    muster_text_add(&t, "-");
+    muster_text_add_u64(&t, p->seed);
+    muster_text_add(&t, "\nseeds: ");
+    muster_text_add_u64(&t, muster_plan_first_seed(p));
+    put_time(&t, "\nduration: ", p->duration);
+    put_time(&t, "\nlenient: true\nfuzz: {until: ", p->calm);
+    muster_text_add(&t, "}\n");
+    put_assumptions(&t, p);
+    muster_text_add(&t, p->head);
+    put_line(&t, p->network);
+    put_line(&t, p->clocks);
+    put_line(&t, p->disk);
+    put_changes(&t, p);
+    if (p->count > 0)
+        muster_text_add(&t, "timeline:\n");
+    for (uint32_t i = 0; i < p->count; i++)
+        put_entry(&t, p, &p->entry[i]);
+    put_tail(&t, p);
+    assert(!muster_text_is_cut(&t));
+    return t.length;
+}
