@@ -44,73 +44,31 @@ static const struct {
 #define TOLD (sizeof told / sizeof told[0])
 _Static_assert(RULE_TARGETS + TOLD <= MUSTER_COVERED_RULES, "rules fit");
 
+/* clang-format off */
 static const char *const rule_names[MUSTER_COVERED_RULES] = {
 #define X(id, name, integers, what) [RULE_NOTES + MUSTER_NOTE_##id] = #name,
     MUSTER_NOTE_TABLE(X, , )
 #undef X
 #define X(id, text) [RULE_LOST + MUSTER_LOST_##id] = "leader_lost:" #id,
-        MUSTER_LOST(X)
+    MUSTER_LOST(X)
 #undef X
 #define X(id, name) [RULE_ENDED + MUSTER_RESULT_##id] = "action_ended:" name,
-            MUSTER_RESULTS(X)
+    MUSTER_RESULTS(X)
 #undef X
 #define X(id, name) [RULE_SKIPPED + MUSTER_RESULT_##id] = "action_skipped:" name,
-                MUSTER_RESULTS(X)
+    MUSTER_RESULTS(X)
 #undef X
 #define X(id, text) [RULE_ERROR + MUSTER_REACTION_##id] = "store_error:" #id,
-                    MUSTER_REACTIONS(X)
+    MUSTER_REACTIONS(X)
 #undef X
 #define X(n) [RULE_CUSTOM + (n)] = "note." #n
-                        X(0),
-    X(1),
-    X(2),
-    X(3),
-    X(4),
-    X(5),
-    X(6),
-    X(7),
-    X(8),
-    X(9),
-    X(10),
-    X(11),
-    X(12),
-    X(13),
-    X(14),
-    X(15),
-    X(16),
-    X(17),
-    X(18),
-    X(19),
-    X(20),
-    X(21),
-    X(22),
-    X(23),
-    X(24),
-    X(25),
-    X(26),
-    X(27),
-    X(28),
-    X(29),
-    X(30),
-    X(31),
-    X(32),
-    X(33),
-    X(34),
-    X(35),
-    X(36),
-    X(37),
-    X(38),
-    X(39),
-    X(40),
-    X(41),
-    X(42),
-    X(43),
-    X(44),
-    X(45),
-    X(46),
-    X(47)
+    X(0), X(1), X(2), X(3), X(4), X(5), X(6), X(7), X(8), X(9), X(10), X(11),
+    X(12), X(13), X(14), X(15), X(16), X(17), X(18), X(19), X(20), X(21), X(22), X(23),
+    X(24), X(25), X(26), X(27), X(28), X(29), X(30), X(31), X(32), X(33), X(34), X(35),
+    X(36), X(37), X(38), X(39), X(40), X(41), X(42), X(43), X(44), X(45), X(46), X(47),
 #undef X
 };
+/* clang-format on */
 
 const char *muster_coverage_rule_name(uint32_t rule)
 {
