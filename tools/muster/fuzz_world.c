@@ -20,15 +20,22 @@ static struct {
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct muster_fuzz_watch *x = cookie;
-    if (x->log)
-        muster_run_log_keep(x->log, w, r);
     if (r->kind < MUSTER_EVENT_WORLD)
-        return; /* most records are inputs and effects, which the others do not need */
+        return; /* most records are inputs and effects, which coverage and signature ignore */
     uint32_t known = x->coverage.fresh_count;
     muster_coverage_record(&x->coverage, w, r);
     while (known < x->coverage.fresh_count)
         x->told->fresh_at[known++] = r->time;
     muster_signature_record(&x->signature, r);
+}
+
+/* The same for a run that is compared with a second one. */
+static void on_logged_record(void *cookie, const struct muster_world *w,
+                             const struct muster_record *r)
+{
+    const struct muster_fuzz_watch *x = cookie;
+    muster_run_log_keep(x->log, w, r);
+    on_record(cookie, w, r);
 }
 
 /* Cells from before the snapshot are not reported again: the input that took it comes earlier. */
@@ -77,7 +84,7 @@ bool muster_fuzz_run_world(struct muster_fuzz *x, struct muster_scenario *s,
         goes_on ? go_on_from_snapshot(s, watch) : begin_anew(&x->runner.first, s);
     if (!w)
         return false;
-    muster_world_sink(w, on_record, watch);
+    muster_world_sink(w, watch->log ? on_logged_record : on_record, watch);
     muster_watchdog_begin(&x->runner.first);
     if (is_branch && !goes_on)
         take_snapshot(w, s, watch);
