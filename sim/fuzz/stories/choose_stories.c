@@ -3,14 +3,14 @@
  * changes what a seed draws, and so the times in docs/scoreboard.md. */
 #include "sim/fuzz/stories/story_parts.h"
 
-#define KEPT_MAX    2  /* drawn entries that stay beside a story which replaces the others */
-#define ENTRIES_MAX 8  /* of a story that does not ask for room itself */
-#define ASKED_MORE  10 /* times as many shares has a story that the scenario asks for */
+#define KEPT_MAX          2  /* drawn entries that stay beside a story that replaces them */
+#define STORY_ENTRIES_MAX 8  /* of a story that does not ask for room itself */
+#define ASKED_MORE        10 /* times its shares, for a story that the scenario asks for */
 
 /* The plans in which a story can be told. All but the first must allow its kinds of faults. */
 enum story_needs {
     ANY_PLAN,    /* the story tests the plan itself */
-    ROOM,        /* room for ENTRIES_MAX entries */
+    ROOM,        /* room for STORY_ENTRIES_MAX entries */
     ALL_MEMBERS, /* that room, and faults may hit all members */
     ACTIONS,     /* a target, and two or more members, all of which faults may hit */
     AN_ORDER,    /* as ACTIONS, and one of the ORDERS is allowed */
@@ -153,9 +153,9 @@ static bool is_possible(const struct story *s, const struct muster_plan *p,
     case ANY_PLAN:
         break;
     case ROOM:
-        return has_room(p, faults, ENTRIES_MAX);
+        return has_room(p, faults, STORY_ENTRIES_MAX);
     case ALL_MEMBERS:
-        return has_room(p, faults, ENTRIES_MAX) && is_everybody(f);
+        return has_room(p, faults, STORY_ENTRIES_MAX) && is_everybody(f);
     case ACTIONS:
         return acts;
     case AN_ORDER:

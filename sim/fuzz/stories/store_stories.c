@@ -95,7 +95,7 @@ void story_late_heartbeats(struct muster_plan *p, const struct muster_plan_frame
 }
 
 /* An operator repeats the order: it is refused while the successor's last heartbeat is unread. */
-static void add_switchover(struct muster_plan *p, muster_time at, const char *successor)
+static void add_repeated_switchover(struct muster_plan *p, muster_time at, const char *successor)
 {
     struct muster_plan_entry *order =
         add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", successor);
@@ -121,7 +121,7 @@ void story_record_of_the_past(struct muster_plan *p, const struct muster_plan_fr
     muster_time at = draw_start(p, 3 * p->pace + stay, r);
     add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace / 2, "store: failover, replica: 1");
     at = muster_time_max(at + p->pace, usual_lease(p) + p->pace / 2); /* there is a leader */
-    add_switchover(p, at, leader);
+    add_repeated_switchover(p, at, leader);
     add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: followers")->event = NOTE(LEADER_ELECTED);
     at += p->pace;
     add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[store.1], [store.2]]");
