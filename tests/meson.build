@@ -46,6 +46,7 @@ endif
 
 if is_variable('muster_exe')
   subdir('reloading')
+  subdir('resting')
   subdir('long-traces')
   test('saved-files', find_program('saved/saved-files'), suite: 'cli', timeout: 600,
     args: [muster_exe, get_variable('musterd_exe', [])])

@@ -16,6 +16,7 @@ core_sources += files(
   'redis_coordinator.c',
   'redis_disk.c',
   'redis_ledger.c',
+  'redis_rest.c',
   'reply_errors.c',
   'settings_exchange.c',
   'store_commands.c',

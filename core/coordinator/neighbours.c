@@ -92,7 +92,7 @@ void neighbours_on_new_leader(struct muster_redis_coordinator *c, const char *na
         ask_about(c, muster_text_bytes(name));
 }
 
-void neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes message,
+bool neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes message,
                          struct muster_effects *out)
 {
     struct muster_bytes rest = message;
@@ -100,12 +100,13 @@ void neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes
     struct muster_bytes name = muster_text_token(&rest);
     uint32_t member = index_of(c, name);
     if (member != MUSTER_NAME_NONE && c->members.at[member].liveness == MUSTER_MEMBER_LIVE)
-        return; /* its record is in this database */
+        return false; /* its record is in this database */
     bool is_here = neighbours_has_our_database(c, message);
     if (member == MUSTER_NAME_NONE && is_here)
         ask_about(c, name);
     else if (member != MUSTER_NAME_NONE && !is_here && c->life == MUSTER_LIFE_ACTIVE)
         report_database(c, member, database_of(message), out);
+    return true;
 }
 
 /* The stranger's cluster, as its settings describe it. */

@@ -22,8 +22,9 @@ void neighbours_add_database(const struct muster_redis_coordinator *c, struct mu
 bool neighbours_has_our_database(const struct muster_redis_coordinator *c,
                                  struct muster_bytes message);
 
-/* A member has published its state on the channel: "S <id> …". */
-void neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes message,
+/* A member has published its state on the channel: "S <id> …". False: it is known to be of
+ * this cluster, so nothing has changed. */
+bool neighbours_on_state(struct muster_redis_coordinator *c, struct muster_bytes message,
                          struct muster_effects *out);
 /* A member has become the leader. */
 void neighbours_on_new_leader(struct muster_redis_coordinator *c, const char *name);

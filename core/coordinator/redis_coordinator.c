@@ -8,6 +8,7 @@
 #include "core/coordinator/poll_reply.h"
 #include "core/coordinator/redis_disk.h"
 #include "core/coordinator/redis_ledger.h"
+#include "core/coordinator/redis_rest.h"
 #include "core/coordinator/reply_errors.h"
 #include "core/coordinator/settings_exchange.h"
 #include "core/coordinator/store_commands.h"
@@ -144,7 +145,15 @@ static void poll_answered(struct muster_redis_coordinator *c, const struct muste
     c->poll_at = muster_time_add(c->poll_sent, poll_pause(c));
 }
 
-static void reply(struct muster_redis_coordinator *c, const struct muster_input *in,
+/* True for a request whose success only means that the next one of its kind may be sent. */
+static bool is_routine(const struct muster_redis_coordinator *c, enum muster_request_kind kind)
+{
+    return kind == MUSTER_ASK_HEALTH || kind == MUSTER_ASK_STATE || kind == MUSTER_ASK_DECISION ||
+           (kind == MUSTER_ASK_RECORD && !c->lease.publish);
+}
+
+/* Returns as muster_redis_take. */
+static bool reply(struct muster_redis_coordinator *c, const struct muster_input *in,
                   struct muster_effects *out)
 {
     enum muster_request_kind kind = (enum muster_request_kind)(in->tag & 0xff);
@@ -175,9 +184,11 @@ static void reply(struct muster_redis_coordinator *c, const struct muster_input 
         twin_refuse(c, in->now, out);
     else if (kind == MUSTER_ASK_TTL && ok && v.type == MUSTER_FLAT_INTEGER)
         settings_ttl_read(c, in->now, v.integer);
+    return !ok || v.type == MUSTER_FLAT_ERROR || !is_routine(c, kind);
 }
 
-static void push(struct muster_redis_coordinator *c, const struct muster_input *in,
+/* Returns as muster_redis_take. */
+static bool push(struct muster_redis_coordinator *c, const struct muster_input *in,
                  struct muster_effects *out)
 {
     struct muster_flat_value v;
@@ -186,18 +197,21 @@ static void push(struct muster_redis_coordinator *c, const struct muster_input *
     muster_subscription_heard(&c->subscription);
     struct muster_flat_reader r = muster_flat_reader_of(in->data);
     /* an array of "message", channel, payload */
-    if (muster_flat_next(&r, &v) != 0 || v.count != 3 || muster_flat_skip(&r) != 0 ||
-        muster_flat_skip(&r) != 0 || muster_flat_next(&r, &v) != 0)
-        return;
+    if (muster_flat_next(&r, &v) != 0 || v.count != 3 || muster_flat_next(&r, &v) != 0 ||
+        muster_flat_next(&r, &v) != 0 || muster_flat_next(&r, &v) != 0)
+        return true;
     const uint8_t kind = v.bytes.size < 2 ? 0 : v.bytes.at[0];
+    if (kind == 'S' && c->lease.shares_settings)
+        return neighbours_on_state(c, v.bytes, out);
     if (kind == 'Q' || kind == 'A')
         twin_on_message(c, in->now, v.bytes, out);
-    else if (kind == 'S' && c->lease.shares_settings)
-        neighbours_on_state(c, v.bytes, out);
     else if (kind == 'W' && send_busy(c, MUSTER_ASK_POLL))
         c->poll_again = true;
     else if (kind == 'W' && c->poll_at != MUSTER_NEVER)
         c->poll_at = in->now;
+    else
+        return false;
+    return true;
 }
 
 /* ---- consensus ---- */
@@ -353,16 +367,19 @@ static void leave(void *self, muster_time now, struct muster_effects *out)
 
 /* ---- the table ---- */
 
+bool muster_redis_take(void *self, const struct muster_input *in, struct muster_effects *out)
+{
+    return in->kind == MUSTER_IN_PUSH ? push(self, in, out) : reply(self, in, out);
+}
+
 static void handle(void *self, const struct muster_input *in, struct muster_effects *out)
 {
     if (in->kind == MUSTER_IN_START)
         start(self, in, out);
-    else if (in->kind == MUSTER_IN_PUSH)
-        push(self, in, out);
     else if (in->kind == MUSTER_IN_DISK)
         redis_disk_ended(self, in, out);
     else
-        reply(self, in, out);
+        (void)muster_redis_take(self, in, out);
 }
 
 static bool command(void *self, const struct muster_input *in, struct muster_effects *out)

@@ -187,6 +187,13 @@ bool stuck_leader_waits(const struct muster_redis_coordinator *c)
     return c->stuck.asks.epoch > 0;
 }
 
+bool stuck_leader_rests(const struct muster_redis_coordinator *c)
+{
+    const struct muster_stuck_leader *s = &c->stuck;
+    return !s->writes && s->asks.epoch == 0 && s->unreached_since == 0 &&
+           s->unanswered == c->self.unanswered && c->replication.file.owed_since == 0;
+}
+
 void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
                           struct muster_effects *out)
 {

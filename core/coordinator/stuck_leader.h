@@ -36,5 +36,7 @@ void stuck_leader_advance(struct muster_redis_coordinator *c, muster_time now,
                           struct muster_effects *out);
 /* This leader waits for answers: read the settings more often. */
 bool stuck_leader_waits(const struct muster_redis_coordinator *c);
+/* True if stuck_leader_advance has nothing to do, however much time passes. */
+bool stuck_leader_rests(const struct muster_redis_coordinator *c);
 
 #endif

@@ -55,6 +55,9 @@ void muster_lease_polled(struct muster_lease *l, muster_time now, const struct m
  * at any time. */
 void muster_lease_tick(struct muster_lease *l, muster_time now, struct muster_effects *out);
 muster_time muster_lease_deadline(const struct muster_lease *l);
+/* True if this member leads or follows, and muster_lease_tick has nothing to do before the
+ * deadline, whether the lease is kept for a program or not. */
+bool muster_lease_rests(const struct muster_lease *l, muster_time now);
 /* The process or its clock stood still or jumped, noticed now (R13). */
 void muster_lease_stalled(struct muster_lease *l, muster_time now);
 /* A target or a voter told of this epoch; the leader of a lower one steps down (R14). */

@@ -9,6 +9,11 @@
 
 #define STALLS_FOR 5 /* in lease_ttl: for so long a leader may stall again and again */
 
+static bool has_just_stalled(const struct muster_lease *l, muster_time now)
+{
+    return now < muster_time_add(l->leader.fresh_from, LEASE_STALL_GAP * l->cfg->renew_every);
+}
+
 /* A leader that keeps stalling can renew its lease but, by R13, not act. Step down so that another
  * member can lead, if there is one. */
 static bool stalls_all_the_time(const struct muster_lease *l, muster_time now)
@@ -16,7 +21,7 @@ static bool stalls_all_the_time(const struct muster_lease *l, muster_time now)
     return l->state == MUSTER_LEASE_LEADING &&
            muster_electorate_size(l->place, MUSTER_ELECTORATE_NOW) >
                1 && /* else nobody could follow */
-           now < muster_time_add(l->leader.fresh_from, LEASE_STALL_GAP * l->cfg->renew_every) &&
+           has_just_stalled(l, now) &&
            now >= muster_time_add(l->leader.stalling_since, STALLS_FOR * l->cfg->lease_ttl);
 }
 
@@ -90,6 +95,13 @@ bool muster_lease_is_released(const struct muster_lease *l)
 {
     return l->state == MUSTER_LEASE_IDLE && l->script.wanted == MUSTER_LEASE_NOTHING &&
            l->record.release_at == MUSTER_NEVER;
+}
+
+bool muster_lease_rests(const struct muster_lease *l, muster_time now)
+{
+    if (l->state != MUSTER_LEASE_LEADING)
+        return muster_lease_is_released(l);
+    return !has_just_stalled(l, now) && l->record.release_at == MUSTER_NEVER;
 }
 
 muster_time muster_lease_actions_end(const struct muster_lease *l)

@@ -5,16 +5,10 @@
 
 #include "core/flat.h"
 #include "core/node/node_duty.h"
+#include "core/node/node_rest.h"
 #include "core/notes.h"
 
 #include <assert.h>
-
-/* The coordinator, for a call that may change its standing. */
-static void *touch(struct muster_node *n)
-{
-    n->standing_known = false;
-    return n->coordinator;
-}
 
 /* The parts ask for the standing about twelve times per input, but it changes once or twice. */
 static const struct muster_standing *standing(struct muster_node *n)
@@ -86,7 +80,7 @@ static muster_time wanted_at(const struct muster_node *n)
 
 static void sample(struct muster_node *n, struct muster_effects *out)
 {
-    if (n->plan->poll(n->orchestrator, n->now))
+    if (n->plan->poll(wake(n), n->now))
         n->cycle_due = true; /* evaluate when this sample arrives */
     n->sample_at = muster_time_min(muster_time_add(n->now, n->cfg.heartbeat_every), wanted_at(n));
     if (n->sample_tag != 0)
@@ -102,7 +96,7 @@ static void vote(struct muster_node *n, enum muster_fallback_mode mode)
     n->self.circuit = n->health.circuit;
     n->self.mode = mode;
     n->self.failed = muster_health_failed(&n->health);
-    n->kind->vote(n->coordinator, &n->self);
+    n->kind->vote(touch(n), &n->self);
 }
 
 /* Show the orchestrator the new sample and the members' published health. */
@@ -114,9 +108,9 @@ static void observe(struct muster_node *n, struct muster_effects *out)
     struct muster_sight sight = {&n->health, member, n->place.count};
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    vote(n, n->plan->observe(n->orchestrator, &t, &sight));
+    vote(n, n->plan->observe(wake(n), &t, &sight));
     if (n->cycle_due)
-        n->plan->cycle(n->orchestrator, &t, &sight);
+        n->plan->cycle(wake(n), &t, &sight);
     n->cycle_due = false;
 }
 
@@ -191,7 +185,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
      * each. */
     uint64_t base =
         (in->start.incarnation_low ^ in->start.incarnation_high >> 7) & ((UINT64_C(1) << 44) - 1);
-    n->plan->init(n->orchestrator, &n->cfg, &n->place, base << 8);
+    n->plan->init(wake(n), &n->cfg, &n->place, base << 8);
     n->kind->handle(touch(n), in, out);
     if (n->work)
         muster_work_start(n->work, in, out);
@@ -210,7 +204,7 @@ static void shut_down(struct muster_node *n, struct muster_effects *out)
     muster_put_note(out, MUSTER_NOTE_DRAINING, 0);
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    n->plan->drain(n->orchestrator, &t);
+    n->plan->drain(wake(n), &t);
     if (n->work)
         muster_work_drain(n->work, n->now);
 }
@@ -228,7 +222,7 @@ static void command(struct muster_node *n, const struct muster_input *in,
                !(n->kind->command && n->kind->command(touch(n), in, out))) {
         struct muster_authority a = authority(n);
         struct muster_turn t = turn_of(n, &a, out);
-        n->plan->event(n->orchestrator, &t, in->command.verb, in->data);
+        n->plan->event(wake(n), &t, in->command.verb, in->data);
     }
 }
 
@@ -253,7 +247,7 @@ static void ended(struct muster_node *n, const struct muster_input *in, struct m
     }
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    n->plan->ended(n->orchestrator, &t, in);
+    n->plan->ended(wake(n), &t, in);
 }
 
 static void reply(struct muster_node *n, const struct muster_input *in, struct muster_effects *out)
@@ -263,27 +257,23 @@ static void reply(struct muster_node *n, const struct muster_input *in, struct m
     else if (is_of_work(n, in->tag))
         work(n, in, out);
     else if (n->kind->owns(n->coordinator, in->tag))
-        n->kind->handle(touch(n), in, out);
+        tell_coordinator(n, in, out);
 }
 
 /* ---- the local ledger ---- */
-
-static uint64_t local_version(const struct muster_node *n)
-{
-    return n->plan->local_ledger ? n->plan->local_ledger(n->orchestrator, n->now, NULL) : 0;
-}
 
 /* Go on from what the last life of this member has written. */
 static void recall(struct muster_node *n, const struct muster_input *in, struct muster_effects *out)
 {
     struct muster_local_ledger_found found;
+    void *orchestrator = wake(n);
     bool was_awaited = muster_local_ledger_is_awaited(&n->local_ledger, n->now);
     bool is_read = muster_local_ledger_ended(&n->local_ledger, in, &found, out);
     if (was_awaited && !muster_local_ledger_is_awaited(&n->local_ledger, n->now))
         n->sample_at = n->now;
     if (!is_read)
         return;
-    if (found.text.size > 0 && !n->plan->recall(n->orchestrator, n->now, found.text, found.passed))
+    if (found.text.size > 0 && !n->plan->recall(orchestrator, n->now, found.text, found.passed))
         found.is_damaged = true;
     if (found.is_damaged)
         muster_put_note(out, MUSTER_NOTE_LOCAL_COOLDOWNS_LOST, 0);
@@ -306,7 +296,7 @@ static void disk(struct muster_node *n, const struct muster_input *in, struct mu
     if (muster_durable_owns(&n->local_ledger.file, in->tag))
         recall(n, in, out);
     else if (n->plan->owns(n->orchestrator, in->tag))
-        n->plan->disk(n->orchestrator, in, out);
+        n->plan->disk(wake(n), in, out);
     else if (is_of_work(n, in->tag))
         work(n, in, out);
     else if (n->kind->owns(n->coordinator, in->tag))
@@ -325,7 +315,7 @@ static void take_input(struct muster_node *n, const struct muster_input *in,
         reply(n, in, out);
         break;
     case MUSTER_IN_PUSH:
-        n->kind->handle(touch(n), in, out);
+        tell_coordinator(n, in, out);
         if (n->work)
             muster_work_push(n->work, n->now, in->data);
         break;
@@ -353,11 +343,11 @@ static void take_input(struct muster_node *n, const struct muster_input *in,
 static void apply_decision(struct muster_node *n, struct muster_effects *out)
 {
     struct muster_agreement agreed;
-    if (!n->kind->decision(n->coordinator, &agreed))
+    if (coordinator_rests(n) || !n->kind->decision(n->coordinator, &agreed))
         return;
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    if (n->plan->agreed(n->orchestrator, &t, agreed.mode))
+    if (n->plan->agreed(wake(n), &t, agreed.mode))
         muster_put_note(out, MUSTER_NOTE_CONSENSUS_APPLIED, agreed.epoch, agreed.sequence,
                         agreed.circuit, agreed.mode);
 }
@@ -369,7 +359,7 @@ static void end_with_leadership(struct muster_node *n, struct muster_effects *ou
     if (n->led && !lasts) {
         struct muster_authority a = authority(n);
         struct muster_turn t = turn_of(n, &a, out);
-        n->plan->lost(n->orchestrator, &t);
+        n->plan->lost(wake(n), &t);
     }
     n->led = lasts;
 }
@@ -397,8 +387,18 @@ static void inherit(struct muster_node *n, struct muster_effects *out)
     muster_dur passed = muster_time_since(n->now, l->read_at);
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    n->plan->inherit(n->orchestrator, &t, muster_ledger_text(l), passed);
+    n->plan->inherit(wake(n), &t, muster_ledger_text(l), passed);
     muster_put_note(out, MUSTER_NOTE_LEDGER_INHERITED, l->version.epoch, l->version.count, passed);
+}
+
+static void advance_orchestrator(struct muster_node *n, struct muster_effects *out)
+{
+    if (n->plan->advance && !standing(n)->refused) {
+        struct muster_authority a = authority(n);
+        struct muster_turn t = turn_of(n, &a, out);
+        n->plan->advance(wake(n), &t);
+    }
+    store_local_ledger(n, out);
 }
 
 /* Have the voters store what a new leader must know. */
@@ -409,8 +409,7 @@ static void store_ledger(struct muster_node *n)
     if (!has_ledger(n) || n->inherited != standing(n)->epoch ||
         !n->plan->account(n->orchestrator, n->now, &t))
         return;
-    n->plan->entrusted(n->orchestrator,
-                       n->kind->store_ledger(touch(n), n->now, muster_text_written(&t)));
+    n->plan->entrusted(wake(n), n->kind->store_ledger(touch(n), n->now, muster_text_written(&t)));
 }
 
 /* A former leader tells the next one which actions it had prepared but never started. */
@@ -418,8 +417,7 @@ static void correct_ledger(struct muster_node *n)
 {
     char room[MUSTER_LEDGER_MAX + 1];
     struct muster_text t = muster_text_in(room, sizeof room);
-    if (!n->kind->correct_ledger || !n->plan->withdraw ||
-        !n->plan->withdraw(n->orchestrator, n->now, &t))
+    if (!n->kind->correct_ledger || !n->plan->withdraw || !n->plan->withdraw(wake(n), n->now, &t))
         return;
     n->kind->correct_ledger(touch(n), n->now, n->inherited, muster_text_written(&t));
 }
@@ -449,7 +447,7 @@ static void end_with_refusal(struct muster_node *n, struct muster_effects *out)
         return;
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
-    n->plan->drain(n->orchestrator, &t);
+    n->plan->drain(wake(n), &t);
 }
 
 /* Shut down in order: let actions end, release the leadership, stop (R12). If the disk refuses the
@@ -500,14 +498,12 @@ static muster_time next_deadline(struct muster_node *n)
         return n->drain_by;
     muster_time t = muster_time_min(n->sample_at, n->drain_by);
     t = muster_time_min(t, muster_seal_deadline(&n->seal));
-    t = muster_time_min(t, muster_local_ledger_deadline(&n->local_ledger, local_version(n)));
     t = muster_time_min(t, muster_seal_deadline(&n->probe.seal));
     t = muster_time_min(t, muster_duty_deadline(&n->duty));
-    if (n->plan->deadline)
-        t = muster_time_min(t, n->plan->deadline(n->orchestrator));
+    t = muster_time_min(t, orchestrator_deadline(n));
     if (n->work)
         t = muster_time_min(t, muster_work_deadline(n->work, *standing(n)));
-    return muster_time_min(t, n->kind->deadline(n->coordinator));
+    return muster_time_min(t, coordinator_deadline(n));
 }
 
 void muster_node_handle(struct muster_node *n, const struct muster_input *in,
@@ -517,7 +513,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     assert(in->now >= n->now);
     assert(n->started == (in->kind != MUSTER_IN_START));
     n->now = in->now;
-    n->standing_known = false;
+    n->standing_known &= coordinator_rests(n);
     if (n->stopped)
         return; /* a late reply to a process that has stopped */
     n->inside = true;
@@ -529,19 +525,16 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
         sample(n, out);
     apply_decision(n, out);
     inherit(n, out);
-    if (n->plan->advance && !standing(n)->refused) {
-        struct muster_authority a = authority(n);
-        struct muster_turn t = turn_of(n, &a, out);
-        n->plan->advance(n->orchestrator, &t);
-    }
-    store_local_ledger(n, out);
+    if (!n->orchestrator_rests)
+        advance_orchestrator(n, out);
     yield(n, out);
-    if (standing(n)->leads)
+    if (!n->orchestrator_rests && standing(n)->leads)
         store_ledger(n);
-    if (!standing(n)->leads && n->inherited > 0)
+    if (!n->orchestrator_rests && !standing(n)->leads && n->inherited > 0)
         correct_ledger(n);
     ask_targets(n, out);
-    n->kind->advance(touch(n), n->now, out);
+    if (!coordinator_rests(n))
+        n->kind->advance(touch(n), n->now, out);
     end_with_leadership(n, out);
     end_with_refusal(n, out);
     seal(n, out);
@@ -551,8 +544,8 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     if (node_has_duty(n))
         node_duty_advance(n, standing(n), out);
     stop_when_done(n, out);
-    /* This input may have made a sample more urgent. */
-    n->sample_at = muster_time_min(n->sample_at, wanted_at(n));
+    if (!n->orchestrator_rests) /* this input may have made a sample more urgent */
+        n->sample_at = muster_time_min(n->sample_at, wanted_at(n));
     n->promised_deadline = next_deadline(n);
     n->inside = false;
 }

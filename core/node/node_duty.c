@@ -2,6 +2,8 @@
 /* The duty within a member: see node_duty.h. */
 #include "core/node/node_duty.h"
 
+#include "core/node/node_rest.h"
+
 /* A released lease lets another member lead at once, so the program must have ended first. */
 static void keep_lease_for_program(struct muster_node *n)
 {
@@ -15,8 +17,7 @@ bool node_duty_ended(struct muster_node *n, const struct muster_input *in,
     const enum muster_duty_wish wish = muster_duty_ended(&n->duty, in, out);
     keep_lease_for_program(n);
     if (wish == MUSTER_DUTY_HAND_OVER && n->kind->give_up)
-        n->kind->give_up(n->coordinator, n->now, out);
-    n->standing_known = false;
+        n->kind->give_up(touch(n), n->now, out);
     return wish == MUSTER_DUTY_SHUT_DOWN;
 }
 

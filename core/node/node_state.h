@@ -34,6 +34,8 @@ struct muster_node {
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */
     bool standing_known;
+    bool orchestrator_rests; /* node_rest.h */
+    muster_time coordinator_rests_until;
     bool started, inside, led, draining, stopped;
     bool cycle_due;                   /* an evaluation waits for the health sample under way */
     void *coordinator, *orchestrator; /* in `block` */

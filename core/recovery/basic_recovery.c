@@ -252,6 +252,13 @@ static muster_time deadline(const void *self)
     return muster_time_min(muster_intents_again_at(&r->intents), r->again_at);
 }
 
+bool muster_basic_recovery_rests(void *self, muster_time now)
+{
+    struct muster_basic_recovery *r = self;
+    return !r->is_blocked && r->again_at == MUSTER_NEVER && muster_intents_rests(&r->intents) &&
+           muster_intents_have_told_all(&r->intents, now);
+}
+
 static void event(void *self, struct muster_turn *t, uint64_t verb, struct muster_bytes text)
 {
     if (verb == MUSTER_VERB_TRIGGER)

@@ -44,6 +44,9 @@ bool muster_basic_recovery_agreed(void *self, struct muster_turn *t,
                                   enum muster_fallback_mode mode);
 /* At the end of `advance`: ask the rules again about what they have stopped. */
 void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const struct muster_turn *t);
+/* True if `advance` has nothing to do and no ledger has news, whatever the time and the authority,
+ * until the next call that may change the orchestrator. */
+bool muster_basic_recovery_rests(void *self, muster_time now);
 void muster_basic_recovery_drain(void *self, struct muster_turn *t);
 bool muster_basic_recovery_idle(const void *self);
 bool muster_basic_recovery_drained(const void *self);

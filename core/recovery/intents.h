@@ -271,6 +271,8 @@ bool muster_intents_to_ledger(const struct muster_intents *intents, muster_time 
  * would begin that cooldown again. leads: also of cluster actions. Returns when the next cooldown
  * is over; MUSTER_NEVER: none runs. */
 muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time now, bool leads);
+/* True if no ledger has news, and no cooldown runs whose end would be news. */
+bool muster_intents_have_told_all(const struct muster_intents *intents, muster_time now);
 /* That text was handed to the coordinator as this version. */
 void muster_intents_entrusted(struct muster_intents *intents, uint64_t version);
 /* For a former leader, whose ledger the next one goes on from: append a version without the actions

@@ -147,6 +147,14 @@ muster_time muster_intents_tell_free(struct muster_intents *intents, muster_time
     return free_at;
 }
 
+bool muster_intents_have_told_all(const struct muster_intents *intents, muster_time now)
+{
+    for (uint32_t i = 0; i < intents->cfg->action_count; i++)
+        if (intents->cooldowns.until[i] > now)
+            return false;
+    return intents->cooling == 0 && !intents->news && !intents->withdrawn;
+}
+
 void muster_intents_entrusted(struct muster_intents *intents, uint64_t version)
 {
     intents->news = intents->withdrawn = false;

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One mechanism with node.h: the parts that have nothing to do are left alone. Private to
+ * core/node.
+ *
+ * A part rests from the end of an input at which it says so, until the next call that may change
+ * it: such calls go through `touch` and `wake`. The coordinator's rest also ends at its deadline.
+ * A rest changes no effect and no deadline, which tests/resting compares.
+ *
+ * Only the Redis coordinator and the basic orchestrator rest. A program that has copied one of
+ * their tables may have put an `advance` of its own into it. */
+#ifndef MUSTER_CORE_NODE_NODE_REST_H
+#define MUSTER_CORE_NODE_NODE_REST_H
+
+#include "core/coordinator/redis_rest.h"
+#include "core/node/node_state.h"
+#include "core/recovery/basic_recovery.h"
+
+/* ---- the coordinator ---- */
+
+static inline bool coordinator_rests(const struct muster_node *n)
+{
+    return n->now < n->coordinator_rests_until;
+}
+
+/* The coordinator, for a call that may change it. */
+static inline void *touch(struct muster_node *n)
+{
+    n->standing_known = false;
+    n->coordinator_rests_until = 0;
+    return n->coordinator;
+}
+
+/* Pass a REPLY or a PUSH to the coordinator. */
+static inline void tell_coordinator(struct muster_node *n, const struct muster_input *in,
+                                    struct muster_effects *out)
+{
+    if (!coordinator_rests(n))
+        n->kind->handle(touch(n), in, out);
+    else if (muster_redis_take(n->coordinator, in, out))
+        (void)touch(n);
+    else if (in->kind == MUSTER_IN_REPLY)
+        n->standing_known = false;
+}
+
+/* The deadline of the coordinator at the end of an input. Its rest begins here. */
+static inline muster_time coordinator_deadline(struct muster_node *n)
+{
+    if (coordinator_rests(n))
+        return n->coordinator_rests_until;
+    const muster_time deadline = n->kind->deadline(n->coordinator);
+    if (n->kind == &muster_coordinator_redis && muster_redis_rests(n->coordinator, n->now))
+        n->coordinator_rests_until = deadline;
+    return deadline;
+}
+
+/* ---- the orchestrator, with its local ledger ---- */
+
+/* The orchestrator, for a call that may change it. */
+static inline void *wake(struct muster_node *n)
+{
+    n->orchestrator_rests = false;
+    return n->orchestrator;
+}
+
+static inline uint64_t local_version(const struct muster_node *n)
+{
+    return n->plan->local_ledger ? n->plan->local_ledger(n->orchestrator, n->now, NULL) : 0;
+}
+
+/* The deadline of the orchestrator at the end of an input. Its rest begins here. */
+static inline muster_time orchestrator_deadline(struct muster_node *n)
+{
+    if (n->orchestrator_rests)
+        return MUSTER_NEVER;
+    const muster_time ledger = muster_local_ledger_deadline(&n->local_ledger, local_version(n));
+    n->orchestrator_rests = n->plan == &muster_orchestrator_recovery && ledger == MUSTER_NEVER &&
+                            muster_basic_recovery_rests(n->orchestrator, n->now);
+    return n->plan->deadline ? muster_time_min(ledger, n->plan->deadline(n->orchestrator)) : ledger;
+}
+
+#endif
