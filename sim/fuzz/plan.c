@@ -303,6 +303,7 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 {
     *f = (struct muster_plan_frame){.name = s->name, .members = s->members, .bounds = s->fuzz};
     memcpy(f->names, s->names, s->members * sizeof f->names[0]);
+    f->spares_members = !is_everybody(f);
     for (uint32_t i = 0; i < s->entry_count; i++)
         f->items += s->timeline[i].verb == MUSTER_DO_WORK ? s->timeline[i].count : 0;
     f->cluster = muster_doc_get(s->root, "cluster");

@@ -33,8 +33,9 @@ struct muster_plan_frame {
     uint32_t members;
     const char *names[MUSTER_MEMBERS_MAX];
     struct muster_fuzz_bounds bounds;
-    uint32_t items;    /* work items that the scenario's own timeline submits to each member */
-    uint32_t file_kib; /* of the scenario's disks; 0: it does not say */
+    bool spares_members; /* the scenario's `nodes` leaves some out, and one of them may lead */
+    uint32_t items;      /* work items that the scenario's own timeline submits to each member */
+    uint32_t file_kib;   /* of the scenario's disks; 0: it does not say */
     const struct muster_doc *cluster; /* the scenario's section; null: there is no scenario */
     const struct muster_plan *base;   /* the plan of the scenario; null: clusters are drawn, too */
 };

@@ -214,6 +214,44 @@ TEST(a_scenario_keeps_its_own_entries_and_its_bounds)
     muster_scenario_free(s);
 }
 
+/* True if an entry names a member other than bee, or a role. The key `leader` of Redis is none. */
+static bool may_hit_another(const char *what)
+{
+    static const char *const words[] = {"ant",       "cow", "leader", "follower",
+                                        "followers", "any", "all",    NULL};
+    char copy[MUSTER_PLAN_WHAT_MAX];
+    bool found = false;
+    snprintf(copy, sizeof copy, "%s", what);
+    for (char *word = strtok(copy, " ,[]-"); word; word = strtok(NULL, " ,[]-"))
+        for (const char *const *spared = words; *spared; spared++)
+            found |= strcmp(word, *spared) == 0;
+    return found && !strstr(what, "key: ");
+}
+
+TEST(no_fault_and_no_story_hits_a_member_that_the_scenario_spares)
+{
+    struct muster_plan_frame f;
+    const char *problem = NULL;
+    static struct muster_plan base;
+    uint32_t restarts = 0;
+    struct muster_scenario *s =
+        load("version: 1\nname: spares\nduration: 200s\ntargets: {things: {runs: default}}\n"
+             "cluster: {nodes: [ant, bee, cow], configs: {longer: {lease_ttl: 20s}},"
+             " config: {orchestrator: enhanced, work_items: 8}}\n"
+             "fuzz: {surroundings: true, nodes: [bee], often: [restart]}\n");
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&plan, &f, seed);
+        for (uint32_t i = 0; i < plan.count; i++) {
+            if (may_hit_another(plan.entry[i].what))
+                fail_msg("{%s}", plan.entry[i].what);
+            restarts += strcmp(plan.entry[i].what, "restart: bee, config: longer") == 0;
+        }
+    }
+    assert_true(restarts > DRAWS / 4);
+    muster_scenario_free(s);
+}
+
 TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
 {
     struct muster_plan_frame f;

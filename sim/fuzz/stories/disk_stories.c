@@ -15,7 +15,7 @@ void story_killed_during_sync(struct muster_plan *p, const struct muster_plan_fr
     if (work)
         add_entry(p, MUSTER_FAULT_WORK, at, 0, "work: {id: w%u, action: cache_purge}, on: %s",
                   (unsigned)muster_random_below(r, 1000), who);
-    else /* the others promise to follow a new leader */
+    else if (!f->spares_members) /* the others promise to follow a new leader */
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 8 * p->pace, 16 * p->pace, r),
                   "crash: leader");
     struct muster_plan_entry *killed =

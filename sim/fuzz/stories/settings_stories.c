@@ -31,18 +31,21 @@ static void restart_member(struct muster_plan *p, muster_time at, const char *wh
                    away);
 }
 
-/* Restart members one after the other from `first` on, as operators do: all or some of them;
- * sometimes the first one is changed back. Returns the time at which that is over. */
+/* Restart members one after the other, as operators do: all that may be hit or some of them, from
+ * the `first` of these on; sometimes that one is changed back. Returns the time at which that is
+ * over. */
 static muster_time change_in_turn(struct muster_plan *p, const struct muster_plan_frame *f,
                                   uint32_t first, const char *config, struct muster_random *r)
 {
-    uint32_t most = f->members < CHANGED_MAX ? f->members : CHANGED_MAX;
+    const struct muster_member_set members = plan_members(f);
+    const uint32_t count = muster_member_set_count(members);
+    uint32_t most = count < CHANGED_MAX ? count : CHANGED_MAX;
     uint32_t some = muster_random_below(r, 4) ? 1 + (uint32_t)muster_random_below(r, most) : most;
     muster_time at = muster_random_between(r, p->first, (p->first + p->calm) / 2);
     bool back = one_in(r, 4);
     for (uint32_t i = 0; i < some + back && at < p->calm && has_room(p, RESTARTS, 2); i++) {
-        restart_member(p, at, f->names[(first + i % some) % f->members],
-                       i < some ? config : "first", r);
+        const uint32_t who = muster_member_set_at(members, (first + i % some) % count);
+        restart_member(p, at, f->names[who], i < some ? config : "first", r);
         at += draw_length(r, p->pace / 2, 6 * p->pace);
     }
     return at;
@@ -102,11 +105,12 @@ static void forget_leader(struct muster_plan *p, const struct muster_plan_frame 
 void story_changed_settings(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r)
 {
-    if (p->configs == 0 || !has_room(p, RESTARTS, 2))
+    const uint32_t count = muster_member_set_count(plan_members(f));
+    if (p->configs == 0 || count == 0 || !has_room(p, RESTARTS, 2))
         return;
     const char *config = draw_other_config(p, r);
     bool back = one_in(r, 3);
-    uint32_t first = (uint32_t)muster_random_below(r, f->members);
+    uint32_t first = (uint32_t)muster_random_below(r, count);
     muster_time changed = p->first;
     if (back || !one_in(r, 4))
         changed = change_in_turn(p, f, first, config, r);
