@@ -66,8 +66,8 @@ enum {
 };
 
 struct muster_redis_script {
-    char sha[40]; /* hexadecimal, lower case, as EVALSHA names it */
-    int function; /* in the registry of Lua; 0: the slot was never used */
+    char sha[40];                /* hexadecimal, lower case, as EVALSHA names it */
+    struct muster_lua_code code; /* without a function: the slot was never used */
     uint32_t flags;
     uint64_t number; /* counts up: the least is the oldest */
 };

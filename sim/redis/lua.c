@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The Lua state: made once, in a span of the arena; compiling and running scripts, each inside a
+/* The Lua state: made once, in a span of the arena. It runs each script inside a
  * protected call, so that memory that runs out is an error reply and not an end. */
 #include "sim/redis/lua_state.h"
 
@@ -76,7 +76,7 @@ static int collect_all(lua_State *l)
 }
 
 /* Lua 5.1 does not collect when memory runs out, only by its own pace; so collect in time. */
-static void make_room(struct muster_lua *lua)
+void muster_lua_make_room(struct muster_lua *lua)
 {
     if ((size_t)lua_gc(lua->state, LUA_GCCOUNT, 0) * 1024 < lua->size / 2)
         return;
@@ -85,33 +85,14 @@ static void make_room(struct muster_lua *lua)
     lua_settop(lua->state, 0);
 }
 
-/* The upvalues of run_script: the real table of globals, and two names in it. */
-#define GLOBALS lua_upvalueindex(1)
-#define KEYS    lua_upvalueindex(2)
-#define ARGV    lua_upvalueindex(3)
-
-static void set_arguments(lua_State *l, int name, const struct muster_bytes *argv, uint32_t count)
-{
-    lua_pushvalue(l, name);
-    lua_createtable(l, (int)count, 0);
-    for (uint32_t i = 0; i < count; i++) {
-        lua_pushlstring(l, (const char *)argv[i].at, argv[i].size);
-        lua_rawseti(l, -2, (int)i + 1);
-    }
-    lua_rawset(l, GLOBALS);
-}
-
 /* KEYS and ARGV, the function, its result as the reply. Called protected: the script may fail, and
  * all of it may run out of memory. */
 static int run_script(lua_State *l)
 {
-    const struct muster_lua_run *run = muster_lua_of(l)->run;
-    struct muster_call *c = run->call;
-    set_arguments(l, KEYS, c->argv + 3, run->keys);
-    set_arguments(l, ARGV, c->argv + 3 + run->keys, c->argc - 3 - run->keys);
-    lua_rawgeti(l, LUA_REGISTRYINDEX, run->function);
+    struct muster_lua *lua = muster_lua_of(l);
+    muster_lua_push_script(l, lua);
     lua_call(l, 0, 1);
-    muster_lua_reply(l, c);
+    muster_lua_reply(l, lua->run->call);
     return 0;
 }
 
@@ -124,7 +105,7 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     assert(keys + 3 <= c->argc);
     run.call = c;
     run.sha = s->sha;
-    run.function = s->function;
+    run.code = s->code;
     run.reads_only = reads_only;
     run.keys = keys;
     run.has_written = false;
@@ -135,7 +116,7 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     run.line = 0;
     lua->run = &run;
     lua->steps = 0;
-    make_room(lua);
+    muster_lua_make_room(lua);
     lua_sethook(l, count_steps, LUA_MASKCOUNT, STEPS_SLICE);
     size_t mark = c->reply->used;
     uint32_t database = c->r->database; /* a script's SELECT is its own */
@@ -153,62 +134,13 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     c->r->database = database;
 }
 
-struct compile {
-    struct muster_bytes source;
-    int function;
-    char *error;
-};
-
-static int compile(lua_State *l)
-{
-    struct compile *job = lua_touserdata(l, 1);
-    if (luaL_loadbuffer(l, (const char *)job->source.at, job->source.size, "@user_script")) {
-        (void)snprintf(job->error, 256, "%s", lua_tostring(l, -1));
-        return 0;
-    }
-    /* Reading a global through the read-only view takes three searches instead of one. A script
-     * that assigns none may have the real table: getfenv is gone, and `_G` is still the view. */
-    if (!muster_lua_may_assign_globals(l)) {
-        lua_rawgeti(l, LUA_REGISTRYINDEX, muster_lua_of(l)->globals);
-        (void)lua_setfenv(l, -2);
-    }
-    job->function = luaL_ref(l, LUA_REGISTRYINDEX);
-    return 0;
-}
-
-int muster_lua_compile(struct muster_lua *lua, struct muster_bytes source, char error[256])
-{
-    struct compile job = {source, 0, error};
-    assert(!lua->run);
-    if (source.size > 0 && source.at[0] == (uint8_t)LUA_SIGNATURE[0]) {
-        (void)snprintf(error, 256, "user_script: precompiled code is not accepted");
-        return 0;
-    }
-    lua_sethook(lua->state, NULL, 0, 0);
-    make_room(lua);
-    if (lua_cpcall(lua->state, compile, &job)) {
-        job.function = 0;
-        (void)snprintf(error, 256, "not enough memory");
-    }
-    lua_settop(lua->state, 0);
-    return job.function;
-}
-
-void muster_lua_drop(struct muster_lua *lua, int function)
-{
-    assert(!lua->run);
-    luaL_unref(lua->state, LUA_REGISTRYINDEX, function);
-}
-
 static int make(lua_State *l)
 {
     struct muster_lua *lua = muster_lua_of(l);
     muster_lua_sandbox(l);
-    lua_pushvalue(l, -1);
     lua->globals = luaL_ref(l, LUA_REGISTRYINDEX);
-    lua_pushliteral(l, "KEYS");
-    lua_pushliteral(l, "ARGV");
-    lua_pushcclosure(l, run_script, 3);
+    muster_lua_open_arguments(l);
+    lua_pushcfunction(l, run_script);
     lua->runner = luaL_ref(l, LUA_REGISTRYINDEX);
     lua_pushcfunction(l, handle_error);
     lua->handler = luaL_ref(l, LUA_REGISTRYINDEX);

@@ -9,9 +9,16 @@ struct muster_call;
 struct muster_lua;
 struct muster_redis_script;
 
-/* Compile. Returns a number for the function, or 0 with the reason in `error`. */
-int muster_lua_compile(struct muster_lua *lua, struct muster_bytes source, char error[256]);
-void muster_lua_drop(struct muster_lua *lua, int function);
+/* A compiled script: numbers in the registry of Lua. A plain script (lua_compile.c) has two. */
+struct muster_lua_code {
+    int function; /* 0: there is no script */
+    int maker;    /* of a plain script: makes its function for other tables KEYS and ARGV */
+};
+
+/* Compile. Without a function in the result, `error` has the reason. */
+struct muster_lua_code muster_lua_compile(struct muster_lua *lua, struct muster_bytes source,
+                                          char error[256]);
+void muster_lua_drop(struct muster_lua *lua, struct muster_lua_code code);
 /* Run with KEYS = the first `keys` arguments after argv[2], ARGV = the rest; replies. */
 void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s, bool reads_only,
                     uint32_t keys, struct muster_call *c);

@@ -140,6 +140,18 @@ static void add_libraries(lua_State *l)
     lua_setfield(l, -2, "redis");
 }
 
+/* In the order of a maker's parameters (lua_compile.c). */
+static void keep_libraries(lua_State *l)
+{
+    static const char *const names[] = {"redis", "string", "math"};
+    lua_createtable(l, 3, 0);
+    for (int i = 0; i < 3; i++) {
+        lua_getfield(l, -2, names[i]);
+        lua_rawseti(l, -2, i + 1);
+    }
+    muster_lua_of(l)->libraries = luaL_ref(l, LUA_REGISTRYINDEX);
+}
+
 static void protect_libraries(lua_State *l)
 {
     static const char *const names[] = {"string", "table", "math", "os", "redis", "coroutine"};
@@ -165,6 +177,7 @@ void muster_lua_sandbox(lua_State *l)
     lua_pushvalue(l, LUA_GLOBALSINDEX);
     adapt_globals(l);
     add_libraries(l);
+    keep_libraries(l);
     protect_libraries(l);
     lua_createtable(l, 0, 1);
     muster_lua_set_function(l, "__index", missing_global);

@@ -17,7 +17,7 @@
 struct muster_lua_run { /* one script under way; lives on the C stack */
     struct muster_call *call;
     const char *sha; /* 40 digits */
-    int function;
+    struct muster_lua_code code;
     uint32_t keys;
     bool has_written; /* it has called a command that may write */
     bool reads_only;
@@ -26,6 +26,15 @@ struct muster_lua_run { /* one script under way; lives on the C stack */
     char error[512];
     char source[64];
     int line;
+};
+
+#define MUSTER_LUA_KEPT 16 /* strings in a kept table */
+
+/* The table KEYS or ARGV that plain scripts share, and a copy of what it holds. */
+struct muster_lua_kept {
+    int table; /* registry */
+    uint32_t count;
+    struct muster_bytes string[MUSTER_LUA_KEPT]; /* Lua's own bytes, which the table keeps alive */
 };
 
 struct muster_lua {
@@ -37,12 +46,15 @@ struct muster_lua {
     uint64_t steps;
     uint64_t steps_most; /* VM instructions of one script */
     int globals;         /* registry: the table behind the read-only one that scripts see */
+    int libraries;       /* registry: redis, string and math without their read-only views */
     int runner;          /* registry: the protected function that runs a script */
     int handler;         /* registry: the error handler */
     int collector;       /* registry: a protected full collection */
     size_t size;         /* of the heap */
     uint8_t *reply;      /* room for what redis.call hands to a script */
     size_t reply_size;
+    struct muster_lua_kept keys, argv;
+    bool has_global_arguments; /* the globals KEYS and ARGV are tables */
 };
 
 static inline struct muster_lua *muster_lua_of(lua_State *l)
@@ -54,8 +66,24 @@ static inline struct muster_lua *muster_lua_of(lua_State *l)
 
 /* Fill a new state with the libraries that scripts may use. Raises Lua errors. */
 void muster_lua_sandbox(lua_State *l);
-/* False if the Lua function on top of the stack certainly assigns no global variable. */
+/* Collect garbage if memory is getting short. Between scripts only. */
+void muster_lua_make_room(struct muster_lua *lua);
+
+/* lua_bytecode.c: both examine the Lua function on top of the stack. */
+/* False if it certainly assigns no global variable. */
 bool muster_lua_may_assign_globals(lua_State *l);
+/* True if it is the maker of a plain script. */
+bool muster_lua_makes_plain(lua_State *l);
+
+/* Replace a maker, KEYS and ARGV on top of the stack by the script's function. */
+void muster_lua_make_plain(lua_State *l);
+
+/* lua_arguments.c */
+/* Create the kept tables. */
+void muster_lua_open_arguments(lua_State *l);
+/* Push the function of the script under way, with its KEYS and ARGV in place. */
+void muster_lua_push_script(lua_State *l, struct muster_lua *lua);
+
 /* Give the table on top of the stack random and randomseed. */
 void muster_lua_add_random(lua_State *l);
 /* redis.call and its kind, as a table on the stack. */

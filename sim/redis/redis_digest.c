@@ -76,7 +76,7 @@ uint64_t muster_redis_digest(const struct muster_redis *r, uint64_t now_ms)
     for (uint32_t i = 0; i < r->limits.scripts; i++) {
         const struct muster_bytes sha = {(const uint8_t *)r->scripts[i].sha,
                                          sizeof r->scripts[i].sha};
-        scripts += r->scripts[i].function != 0 ? muster_bytes_hash(0, sha) : 0;
+        scripts += r->scripts[i].code.function != 0 ? muster_bytes_hash(0, sha) : 0;
     }
     const uint64_t server[] = {r->mode, r->random, r->applied_database, scripts,
                                session_digest(r->session)};

@@ -21,7 +21,7 @@ static struct muster_redis_script *slot_of(struct muster_redis *r, const char sh
     uint32_t most = r->limits.scripts;
     uint32_t i = home_of(r, sha);
     for (uint32_t steps = 0; steps < most; steps++, i = i + 1 == most ? 0 : i + 1)
-        if (!r->scripts[i].function || memcmp(r->scripts[i].sha, sha, 40) == 0)
+        if (!r->scripts[i].code.function || memcmp(r->scripts[i].sha, sha, 40) == 0)
             return &r->scripts[i];
     return NULL;
 }
@@ -29,7 +29,7 @@ static struct muster_redis_script *slot_of(struct muster_redis *r, const char sh
 static struct muster_redis_script *cached(struct muster_redis *r, const char sha[40])
 {
     struct muster_redis_script *s = slot_of(r, sha);
-    return s && s->function ? s : NULL;
+    return s && s->code.function ? s : NULL;
 }
 
 static struct muster_redis_script *oldest(struct muster_redis *r)
@@ -58,7 +58,7 @@ static struct muster_redis_script *named(struct muster_redis *r, struct muster_b
 bool muster_redis_has_scripts(const struct muster_redis *r)
 {
     for (uint32_t i = 0; i < r->limits.scripts; i++)
-        if (r->scripts[i].function)
+        if (r->scripts[i].code.function)
             return true;
     return false;
 }
@@ -66,9 +66,9 @@ bool muster_redis_has_scripts(const struct muster_redis *r)
 void muster_scripts_forget(struct muster_redis *r)
 {
     for (uint32_t i = 0; i < r->limits.scripts; i++) {
-        if (r->scripts[i].function)
-            muster_lua_drop(r->lua, r->scripts[i].function);
-        r->scripts[i] = (struct muster_redis_script){.function = 0};
+        if (r->scripts[i].code.function)
+            muster_lua_drop(r->lua, r->scripts[i].code);
+        r->scripts[i] = (struct muster_redis_script){.code = {0}};
     }
 }
 
@@ -88,8 +88,10 @@ static struct muster_redis_script *load(struct muster_call *c, struct muster_byt
         muster_reply_errorf(c, "ERR %s", muster_text(error));
         return NULL;
     }
-    int function = r->lua ? muster_lua_compile(r->lua, source, error) : 0;
-    if (!function) {
+    struct muster_lua_code code = {0};
+    if (r->lua)
+        code = muster_lua_compile(r->lua, source, error);
+    if (!code.function) {
         muster_reply_errorf(c, "ERR Error compiling script (new function): %s",
                             muster_text(r->lua ? error : "no Lua"));
         return NULL;
@@ -97,11 +99,11 @@ static struct muster_redis_script *load(struct muster_call *c, struct muster_byt
     s = slot_of(r, sha);
     if (!s) {
         s = oldest(r);
-        muster_lua_drop(r->lua, s->function);
+        muster_lua_drop(r->lua, s->code);
     }
     s->number = ++r->scripts_loaded;
     memcpy(s->sha, sha, sizeof(sha));
-    s->function = function;
+    s->code = code;
     s->flags = flags;
     return s;
 }

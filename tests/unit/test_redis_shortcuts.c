@@ -64,3 +64,68 @@ TEST_IN(set_up, a_server_without_a_stream_only_replies)
     EXPECT("EVAL|return redis.call('INCR', 'a')|0", ":2");
     EXPECT_STREAM("");
 }
+
+/* ---- plain scripts (sim/redis/lua_compile.c) ---- */
+
+#define LIST "EVAL|local all = {#KEYS} for i = 1, #ARGV + 1 do all[i + 1] = ARGV[i] end return all|"
+
+TEST_IN(set_up, a_script_sees_no_argument_of_an_earlier_run)
+{
+    EXPECT(LIST "1|k|a|b|c", "[:1 a b c]");
+    EXPECT(LIST "1|k|a|x|c", "[:1 a x c]");
+    EXPECT(LIST "0|a|xx", "[:0 a xx]");
+    EXPECT(LIST "2|k|l|a|x|c|d", "[:2 a x c d]");
+    EXPECT(LIST "0", "[:0]");
+    EXPECT(LIST "0|a", "[:0 a]");
+    EXPECT("EVAL|return ARGV|0|b|c", "[b c]"); /* not plain */
+    EXPECT(LIST "0|a", "[:0 a]");
+    EXPECT("EVAL|return _G.ARGV[1]|0|d", "d");
+    EXPECT("EVAL|return loadstring('return KEYS[1]')()|1|e", "e");
+}
+
+TEST_IN(set_up, a_script_gets_more_arguments_than_are_kept)
+{
+    EXPECT(LIST "0|a|b|c|d|e|f|g|h|i|j|k|l|m|n|o|p", "[:0 a b c d e f g h i j k l m n o p]");
+    EXPECT(LIST "0|a|b|c|d|e|f|g|h|i|j|k|l|m|n|o|p|q", "[:0 a b c d e f g h i j k l m n o p q]");
+    EXPECT(LIST "17|a|b|c|d|e|f|g|h|i|j|k|l|m|n|o|p|q|r", "[:17 r]");
+    EXPECT(LIST "0|a|b", "[:0 a b]");
+}
+
+TEST_IN(set_up, a_script_that_changes_its_arguments_changes_those_of_no_other)
+{
+    static const char *const changes[] = {
+        "ARGV[1] = 'x'",
+        "local t = ARGV t[1] = 'x'",
+        "local n local t = ARGV n = #t t[1] = 'x'",
+        "local v local t = ARGV v = t[1] t[1] = 'x'",
+        "local t = {ARGV} t[1][1] = 'x'",
+        "(ARGV or 1)[1] = 'x'",
+        "local function g() ARGV[1] = 'x' end g()",
+        "table.remove(ARGV)",
+        "_G.ARGV[1] = 'x'",
+    };
+    char line[256];
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        EXPECT(LIST "0|a", "[:0 a]");
+        (void)snprintf(line, sizeof line, "EVAL|%s|0|a", changes[i]);
+        EXPECT(line, "nil");
+        EXPECT(LIST "0|a", "[:0 a]");
+    }
+}
+
+TEST_IN(set_up, no_script_changes_a_library_or_replaces_its_arguments)
+{
+    EXPECT_READONLY("EVAL|ARGV = 1|0");
+    EXPECT_READONLY("EVAL|redis.call = 1|0");
+    EXPECT_READONLY("EVAL|local s = string s.sub = 1|0");
+    EXPECT_READONLY("EVAL|local t = {math} t[1].floor = 1|0");
+}
+
+TEST_IN(set_up, a_script_is_compiled_as_a_chunk_of_its_own)
+{
+    EXPECT("EVAL||0", "nil");
+    EXPECT("EVAL|return 1 -- no line break|0", ":1");
+    EXPECT("EVAL|return #{...}|0", ":0");
+    assert_non_null(strstr(ask("EVAL|end, function()|0"), "'<eof>' expected near 'end'"));
+    assert_non_null(strstr(ask("EVAL|\n\nreturn ARGV[1] + 1|0"), "on @user_script:3."));
+}
