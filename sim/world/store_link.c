@@ -138,16 +138,29 @@ void store_stream(struct muster_world *w, uint32_t from, struct muster_bytes str
         replicate_to(w, from, IMAGE, stream, cause);
 }
 
+/* Take the next value, with all that is in it, off a stream or the pushes. Redis has written them,
+ * so they need none of the checks of muster_flat_skip. */
+static inline struct muster_bytes take_value(struct muster_bytes *left)
+{
+    size_t size = 0;
+    for (uint32_t values = 1; values > 0; values--) {
+        const uint8_t *head = left->at + size;
+        size += MUSTER_FLAT_HEAD;
+        if (head[0] == MUSTER_FLAT_ARRAY)
+            values += muster_flat_u32(head + 1);
+        else
+            size += muster_flat_u32(head + 1);
+    }
+    assert(size <= left->size);
+    const struct muster_bytes value = {left->at, size};
+    *left = (struct muster_bytes){left->at + size, left->size - size};
+    return value;
+}
+
 static void apply_stream(struct muster_redis *redis, uint64_t now_ms, struct muster_bytes stream)
 {
-    struct muster_flat_reader r = muster_flat_reader_of(stream);
-    while (r.left.size > 0) {
-        struct muster_bytes entry = r.left;
-        int error = muster_flat_skip(&r);
-        assert(!error);
-        entry.size -= r.left.size;
-        muster_redis_apply(redis, now_ms, entry);
-    }
+    while (stream.size > 0)
+        muster_redis_apply(redis, now_ms, take_value(&stream));
 }
 
 void store_replicate(struct muster_world *w, uint32_t slot)
@@ -176,21 +189,18 @@ void store_replicate(struct muster_world *w, uint32_t slot)
 static void deliver_pushes(struct muster_world *w, uint32_t instance, struct muster_bytes pushes,
                            uint64_t cause)
 {
-    struct muster_flat_value v;
-    struct muster_flat_reader r = muster_flat_reader_of(pushes);
-    while (muster_flat_next(&r, &v) == 0) {
-        struct muster_bytes message = r.left;
-        int error = muster_flat_skip(&r);
-        assert(!error && v.type == MUSTER_FLAT_INTEGER);
-        message.size -= r.left.size;
-        uint32_t p = (uint32_t)v.integer - w->process_capacity;
+    const uint32_t from = endpoint_of_store(w, instance);
+    while (pushes.size > 0) {
+        assert(pushes.at[0] == MUSTER_FLAT_INTEGER);
+        const uint32_t client = muster_flat_u32(take_value(&pushes).at + MUSTER_FLAT_HEAD);
+        const struct muster_bytes message = take_value(&pushes);
+        const uint32_t p = client - w->process_capacity;
         if (p >= w->process_count)
             continue;
         struct process *x = &w->process[p];
         struct connection *c = &x->to[SUBSCRIPTION];
         if (c->step != CONNECTION_READY || c->instance != instance || c->silent)
             continue;
-        uint32_t from = endpoint_of_store(w, instance);
         muster_time t = w->now + network_latency(w, from, p, message.size, &x->from_store);
         c->received_until = muster_time_max(t, c->received_until);
         uint32_t i = x->subscription;
@@ -205,12 +215,10 @@ static void deliver_pushes(struct muster_world *w, uint32_t instance, struct mus
     }
 }
 
-static void deliver_reply(struct muster_world *w, const struct event *e, struct muster_bytes reply,
-                          uint64_t cause)
+static void deliver_reply(struct muster_world *w, const struct event *e, struct process *x,
+                          struct connection *c, struct muster_bytes reply, uint64_t cause)
 {
     uint32_t p = e->process, instance = e->other;
-    struct process *x = &w->process[p];
-    struct connection *c = &x->to[e->to];
     if (e->connection != c->number || c->silent)
         return; /* the connection is gone, but the command was executed */
     uint32_t from = endpoint_of_store(w, instance);
@@ -256,13 +264,6 @@ static void execute(struct muster_world *w, const struct event *e, struct muster
     assert(!out->reply.full && !out->stream.full && !out->pushes.full);
 }
 
-static bool is_error(struct muster_bytes reply)
-{
-    struct muster_flat_value v;
-    struct muster_flat_reader r = muster_flat_reader_of(reply);
-    return muster_flat_next(&r, &v) == 0 && v.type == MUSTER_FLAT_ERROR;
-}
-
 /* Record expired keys for scripts: an expired lock explains why another member can take it. Runs of
  * muster's own process have no such records, so that their hashes do not change. */
 static void record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream)
@@ -286,9 +287,9 @@ static void record_expired(struct muster_world *w, uint32_t instance, struct mus
 
 /* The time when a slow Redis executes a command: never before earlier commands of the same
  * connection. */
-static muster_time queue_command(struct muster_world *w, const struct event *e)
+static muster_time queue_command(struct muster_world *w, const struct event *e,
+                                 struct connection *c)
 {
-    struct connection *c = &w->process[e->process].to[e->to];
     muster_time at = w->now + w->store.slow;
     if (w->store.slow > 0)
         entry_acted(w, w->store.slowed_by);
@@ -302,15 +303,15 @@ void store_command(struct muster_world *w, uint32_t slot)
     struct event *e = world_at(w, slot);
     struct process *x = &w->process[e->process];
     struct store *st = &w->store;
-    const bool lost = e->connection != x->to[e->to].number;
+    struct connection *c = &x->to[e->to];
     uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_store(w, e->other);
     if (network_holds(w, from, to, slot))
         return;
-    if (!st->at[e->other].up || (e->arg[2] && lost)) {
+    if (!st->at[e->other].up || (e->arg[2] && e->connection != c->number)) {
         world_release(w, slot);
         return;
     }
-    muster_time turn = e->late ? w->now : queue_command(w, e);
+    muster_time turn = e->late ? w->now : queue_command(w, e, c);
     if (turn > w->now) {
         e->late = true;
         w->calm_since = muster_time_max(w->calm_since, turn);
@@ -319,25 +320,29 @@ void store_command(struct muster_world *w, uint32_t slot)
     }
     struct muster_redis_out out;
     execute(w, e, &out);
-    if (is_error(muster_flat_written(&out.reply))) {
+    const struct muster_bytes reply = {out.reply.at, out.reply.used};
+    const bool is_error = reply.size > 0 && reply.at[0] == MUSTER_FLAT_ERROR;
+    if (is_error) {
         entry_acted(w, st->at[e->other].answers_by);
-        mistake_in_command(w, e, muster_flat_written(&out.reply));
+        mistake_in_command(w, e, reply);
     }
-    record_expired(w, e->other, muster_flat_written(&out.stream));
+    if (out.stream.used > 0)
+        record_expired(w, e->other, muster_flat_written(&out.stream));
     struct muster_record r = {.kind = MUSTER_EVENT_EXECUTED,
                               .process = e->process,
                               .message = e->message,
                               .cause = e->cause,
                               .arg = {e->other, e->process}};
     uint64_t number = world_emit(w, &r);
-    if (e->arg[2] && !is_error(muster_flat_written(&out.reply))) {
+    if (e->arg[2] && !is_error) {
         x->subscription = (uint32_t)e->arg[0];
         x->subscription_generation = (uint32_t)e->arg[1];
     } else {
-        deliver_reply(w, e, muster_flat_written(&out.reply), number);
+        deliver_reply(w, e, x, c, reply, number);
     }
     if (out.stream.used > 0 && !st->at[e->other].detached)
         store_stream(w, e->other, muster_flat_written(&out.stream), number);
-    deliver_pushes(w, e->other, muster_flat_written(&out.pushes), number);
+    if (out.pushes.used > 0)
+        deliver_pushes(w, e->other, muster_flat_written(&out.pushes), number);
     world_release(w, slot);
 }
