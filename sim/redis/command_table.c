@@ -23,23 +23,21 @@ const struct muster_command muster_commands[] = {
 
 const uint32_t muster_command_count = sizeof(muster_commands) / sizeof(muster_commands[0]);
 
-/* As index-commands computes it. */
-static inline uint32_t slot_of(const uint8_t *name, size_t size)
+/* The first and the last four bytes of a name (two of a shorter one), with its letters in lower
+ * case. As index-commands computes it. */
+static inline uint64_t word_of(struct muster_bytes name)
 {
-    uint32_t factor = muster_command_factor;
-    uint32_t h = (uint32_t)size;
-    h = h * factor + (name[0] | 32);
-    h = h * factor + (name[size / 2] | 32);
-    h = h * factor + (name[size - 2] | 32);
-    return h * factor + (name[size - 1] | 32);
+    const uint8_t *at = name.at, *end = name.at + name.size;
+    const uint64_t first = name.size >= 4 ? muster_flat_u32(at) : (uint32_t)(at[0] | at[1] << 8);
+    const uint64_t last =
+        name.size >= 4 ? muster_flat_u32(end - 4) : (uint32_t)(end[-2] | end[-1] << 8);
+    return first | last << 32 | UINT64_C(0x2020202020202020);
 }
 
-static inline bool is_named(const struct muster_command *command, struct muster_bytes name)
+static inline bool is_spelled(const char *lower, struct muster_bytes name)
 {
-    if (name.size != command->name_size)
-        return false;
     for (size_t i = 0; i < name.size; i++)
-        if (muster_lower_case(name.at[i]) != (uint8_t)command->name[i])
+        if (muster_lower_case(name.at[i]) != (uint8_t)lower[i])
             return false;
     return true;
 }
@@ -48,12 +46,15 @@ static inline const struct muster_command *find(struct muster_bytes name)
 {
     if (name.size < 2)
         return NULL;
-    for (uint32_t i = slot_of(name.at, name.size);; i++) {
-        uint32_t n = muster_command_slots[i % MUSTER_COMMAND_SLOTS];
+    const uint64_t word = word_of(name);
+    for (uint64_t i = word * muster_command_factor >> (64 - MUSTER_COMMAND_SLOT_BITS);; i++) {
+        const size_t n = muster_command_slots[i % MUSTER_COMMAND_SLOTS];
         if (!n)
             return NULL;
-        if (is_named(&muster_commands[n - 1], name))
-            return &muster_commands[n - 1];
+        const struct muster_command *command = &muster_commands[n - 1];
+        if (command->name_size == name.size &&
+            (muster_command_words[n - 1] == word || is_spelled(command->name, name)))
+            return command;
     }
 }
 
