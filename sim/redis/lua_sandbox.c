@@ -104,6 +104,19 @@ static int safe_pcall(lua_State *l)
     return lua_gettop(l);
 }
 
+/* Lua's tonumber, the upvalue, calls strtod twice for a text. Up to 15 digits need no rounding. */
+static int quick_tonumber(lua_State *l)
+{
+    struct muster_bytes text = MUSTER_NOTHING;
+    int64_t v;
+    if (lua_gettop(l) == 1 && lua_type(l, 1) == LUA_TSTRING)
+        text.at = (const uint8_t *)lua_tolstring(l, 1, &text.size);
+    if (text.size > 15 || !muster_text_integer(text, &v))
+        return lua_tocfunction(l, lua_upvalueindex(1))(l);
+    lua_pushnumber(l, (lua_Number)v);
+    return 1;
+}
+
 static int safe_collectgarbage(lua_State *l)
 {
     lua_pushinteger(l, 0);
@@ -126,6 +139,9 @@ static void adapt_globals(lua_State *l)
     muster_lua_set_function(l, "setmetatable", safe_setmetatable);
     muster_lua_set_function(l, "pcall", safe_pcall);
     muster_lua_set_function(l, "collectgarbage", safe_collectgarbage);
+    lua_getfield(l, -1, "tonumber");
+    lua_pushcclosure(l, quick_tonumber, 1);
+    lua_setfield(l, -2, "tonumber");
 }
 
 static void add_libraries(lua_State *l)
