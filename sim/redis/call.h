@@ -16,7 +16,7 @@
 #define MUSTER_REDIS_ARGUMENTS 4096  /* a longer command is refused */
 #define MUSTER_REDIS_QUEUE     16384 /* bytes for the commands of all open MULTIs */
 #define MUSTER_REDIS_WATCHES   64
-#define MUSTER_REDIS_GUESSES   32
+#define MUSTER_REDIS_POLLS     3
 #define MUSTER_REDIS_LEVELS    3 /* of commands under way: a client's, of its EXEC, of a script */
 
 #define MUSTER_REDIS_VERSION "7.0.15"
@@ -72,6 +72,18 @@ struct muster_redis_script {
     uint64_t number; /* counts up: the least is the oldest */
 };
 
+/* An MGET that a client may send again: polls.h. */
+struct muster_poll {
+    uint8_t *flat;
+    size_t size;
+    struct muster_bytes *argv; /* into `flat` */
+    uint32_t argc;
+    bool has_entries;
+    uint32_t *entry;   /* by argument … */
+    uint32_t database; /* … in this database … */
+    uint64_t version;  /* … and this version of the keyspace */
+};
+
 struct muster_redis {
     struct muster_redis_limits limits;
     enum muster_redis_mode mode;
@@ -101,7 +113,9 @@ struct muster_redis {
     uint64_t queue_used;
     uint32_t watch_count;
     struct muster_redis_watch *watches;
-    uint32_t guesses[MUSTER_REDIS_GUESSES]; /* the entries that MGET found last, by argument */
+    struct muster_poll polls[MUSTER_REDIS_POLLS];
+    uint32_t oldest_poll;
+    uint32_t own_guess; /* the entry that muster_lookup_own found last */
 };
 
 /* One command under way. */
@@ -116,7 +130,8 @@ struct muster_call {
     bool may_wait;    /* not in a script or a transaction, nor for a simulated client */
     bool applied;     /* from a master's stream: expiry is the master's business */
     const struct muster_bytes
-        *only; /* the key that has data, for a client that has waited for it */
+        *only;                /* the key that has data, for a client that has waited for it */
+    struct muster_poll *poll; /* of an MGET that the server has kept; else null */
     struct muster_flat_writer *reply;
     struct muster_flat_writer *stream; /* null when applied, or nobody reads it */
     struct muster_flat_writer *pushes; /* null when applied */
@@ -323,13 +338,17 @@ static inline bool muster_entry_expired(const struct muster_keyspace_entry *e, u
 }
 /* The result of muster_lookup for a key whose entry n has expired. */
 uint32_t muster_lookup_expired(struct muster_call *c, struct muster_bytes key, uint32_t n);
+/* Entry n of a key if it is live, else 0. */
+static inline uint32_t muster_unless_expired(struct muster_call *c, struct muster_bytes key,
+                                             uint32_t n)
+{
+    bool expired = n && muster_entry_expired(muster_entry(c->r->keys, n), c->r->now_ms);
+    return expired ? muster_lookup_expired(c, key, n) : n;
+}
 /* The entry of a live key, 0 if none. On a master an expired one is removed on the way. */
 static inline uint32_t muster_lookup(struct muster_call *c, struct muster_bytes key)
 {
-    const struct muster_redis *r = c->r;
-    uint32_t n = muster_keyspace_find(r->keys, r->database, key);
-    bool expired = n && muster_entry_expired(muster_entry(r->keys, n), r->now_ms);
-    return expired ? muster_lookup_expired(c, key, n) : n;
+    return muster_unless_expired(c, key, muster_keyspace_find(c->r->keys, c->r->database, key));
 }
 /* The same for a key whose value must be of the type that the command is for; replies WRONGTYPE and
  * returns false when it is not. */

@@ -44,9 +44,11 @@ uint32_t muster_keyspace_last(const struct muster_keyspace *k)
     return k->last;
 }
 
-static uint32_t *keys_of(struct muster_keyspace *k, uint32_t database)
+/* A database gets a key (1), or loses one (-1). */
+static void count_key(struct muster_keyspace *k, uint32_t database, int change)
 {
-    return &k->keys[database ? UINT32_MAX - database : 0];
+    k->keys[database ? UINT32_MAX - database : 0] += (uint32_t)change;
+    k->version++;
 }
 
 uint32_t muster_keyspace_keys(const struct muster_keyspace *k, uint32_t database)
@@ -117,6 +119,7 @@ void muster_keyspace_clear(struct muster_keyspace *k)
     memset(k->keys, 0, sizeof(k->keys));
     k->fresh = 0;
     k->live = 0;
+    k->version++;
     k->soonest = UINT64_MAX;
 }
 
@@ -124,15 +127,20 @@ void muster_keyspace_copy(struct muster_keyspace *to, const struct muster_keyspa
 {
     assert(to->entries == from->entries);
     assert(to->data == from->data);
+    const uint64_t version = to->version + 1;
     memcpy(to, from, sizeof(*to));
+    to->version = version;
     memcpy(slots_of(to), slots_of(from), (size_t)from->slots * sizeof(uint32_t));
     memcpy(entry(to, 0), entry(from, 0),
            ((size_t)from->last + 1) * sizeof(struct muster_keyspace_entry));
     memcpy(record(to, 0), record(from, 0), from->fresh);
 }
 
-static uint64_t load_le(const uint8_t *at, size_t size)
+/* Fewer than eight bytes as a number. */
+static inline uint64_t load_le(const uint8_t *at, size_t size)
 {
+    if (size >= 4)
+        return muster_flat_u32(at) | (uint64_t)muster_flat_u32(at + size - 4) << 8 * (size - 4);
     uint64_t v = 0;
     for (size_t i = 0; i < size; i++)
         v |= (uint64_t)at[i] << 8 * i;
@@ -455,7 +463,7 @@ void muster_entry_drop(struct muster_keyspace *k, uint32_t n)
         table_remove(k, n);
     record_free(k, e->at, e->capacity);
     if (muster_is_database(e->owner))
-        (*keys_of(k, e->owner))--;
+        count_key(k, e->owner, -1);
     k->taken--;
     *e = (struct muster_keyspace_entry){.next = k->free};
     k->free = n;
@@ -480,7 +488,7 @@ static void place(struct muster_keyspace *k, uint32_t n)
     uint32_t owner = entry(k, n)->owner;
     table_insert(k, n);
     if (muster_is_database(owner))
-        (*keys_of(k, owner))++;
+        count_key(k, owner, 1);
     else if (!muster_type_is_tree(entry(k, owner)->type))
         link_into(k, owner, n);
 }
@@ -554,8 +562,8 @@ bool muster_keyspace_rename(struct muster_keyspace *k, uint32_t n, uint32_t data
     if (!record_move(k, n, key, e->value_size, 0))
         return false;
     table_remove(k, n);
-    (*keys_of(k, e->owner))--;
-    (*keys_of(k, database))++;
+    count_key(k, e->owner, -1);
+    count_key(k, database, 1);
     e->owner = database;
     e->hash = (uint32_t)hash_of(database, key);
     table_insert(k, n);

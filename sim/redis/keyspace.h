@@ -81,6 +81,7 @@ struct muster_keyspace {
     uint64_t fresh;               /* data from here on is unused */
     uint64_t live;                /* bytes of live records */
     uint64_t soonest;
+    uint64_t version;
     uint32_t last;  /* highest entry ever used */
     uint32_t free;  /* first free entry at or below last */
     uint32_t taken; /* entries in use */
@@ -119,6 +120,12 @@ static inline struct muster_bytes muster_keyspace_value(const struct muster_keys
 {
     const struct muster_bytes key = muster_keyspace_key(k, n);
     return (struct muster_bytes){key.at + key.size, muster_entry(k, n)->value_size};
+}
+
+/* Grows whenever a key comes, goes or gets another name. */
+static inline uint64_t muster_keyspace_version(const struct muster_keyspace *k)
+{
+    return k->version;
 }
 
 uint32_t muster_keyspace_last(const struct muster_keyspace *k);

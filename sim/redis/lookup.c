@@ -35,8 +35,11 @@ static enum muster_entry_type own_type(const struct muster_command *command)
 
 bool muster_lookup_own(struct muster_call *c, struct muster_bytes key, uint32_t *n)
 {
-    *n = muster_lookup(c, key);
-    if (!*n || muster_keyspace_entry(c->r->keys, *n)->type == own_type(c->command))
+    struct muster_redis *r = c->r;
+    if (!muster_keyspace_is_key(r->keys, r->own_guess, r->database, key))
+        r->own_guess = muster_keyspace_find(r->keys, r->database, key);
+    *n = muster_unless_expired(c, key, r->own_guess);
+    if (!*n || muster_entry(r->keys, *n)->type == own_type(c->command))
         return true;
     if (c->only && muster_counts(c, key)) { /* it waits on for a value of its type */
         *n = 0;

@@ -38,6 +38,7 @@ sim_sources += files(
   'lua_struct.c',
   'lua_text.c',
   'modes.c',
+  'polls.c',
   'pubsub.c',
   'random_members.c',
   'redis_digest.c',

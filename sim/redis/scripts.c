@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* EVAL, EVALSHA, SCRIPT: the cache of compiled scripts, by SHA-1. */
+#include "core/base/little_endian.h"
 #include "sim/redis/call.h"
 
 #include <assert.h>
@@ -8,10 +9,8 @@
 /* Where the search for a script begins: anywhere, but always the same. */
 static uint32_t home_of(const struct muster_redis *r, const char sha[40])
 {
-    uint32_t v = 0;
-    for (uint32_t i = 0; i < 8; i++)
-        v = v * 31 + (uint8_t)sha[i];
-    return v % r->limits.scripts;
+    const uint64_t mixed = muster_word_get((const uint8_t *)sha) * UINT64_C(0x9e3779b97f4a7c15);
+    return (uint32_t)(mixed >> 32) % r->limits.scripts;
 }
 
 /* The slot of a script; without it the one where it could go, null when all are taken. A slot that

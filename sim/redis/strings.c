@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Commands on strings. */
-#include "sim/redis/call.h"
+#include "sim/redis/polls.h"
 
 #include <assert.h>
 #include <math.h>
@@ -190,26 +190,20 @@ MUSTER_VALUE_COMMAND(getdel)
     muster_stream_del(c->r, c->stream, c->argv[1]);
 }
 
-/* muster_lookup for argument i. Clients poll the same keys in the same order, so the entry that
- * this argument named last time is tried before the table. */
-static uint32_t lookup_again(struct muster_call *c, uint32_t i)
-{
-    struct muster_redis *r = c->r;
-    uint32_t *guess = &r->guesses[i % MUSTER_REDIS_GUESSES];
-    if (!muster_keyspace_is_key(r->keys, *guess, r->database, c->argv[i]) ||
-        muster_entry_expired(muster_entry(r->keys, *guess), r->now_ms))
-        *guess = muster_lookup(c, c->argv[i]);
-    return *guess;
-}
-
 void muster_run_mget(struct muster_call *c)
 {
+    const struct muster_redis *r = c->r;
+    const struct muster_keyspace *k = r->keys;
+    const uint32_t *known = c->poll ? muster_poll_entries(r, c->poll) : NULL;
     muster_flat_array(c->reply, c->argc - 1);
     for (uint32_t i = 1; i < c->argc; i++) {
-        uint32_t n = lookup_again(c, i);
-        if (n && muster_entry(c->r->keys, n)->type != MUSTER_ENTRY_STRING)
-            n = 0;
-        muster_reply_value(c, n);
+        uint32_t n = known ? known[i] : muster_keyspace_find(k, r->database, c->argv[i]);
+        if (n && muster_entry_expired(muster_entry(k, n), r->now_ms))
+            n = muster_lookup_expired(c, c->argv[i], n);
+        if (n && muster_entry(k, n)->type == MUSTER_ENTRY_STRING)
+            muster_reply_bulk(c, muster_keyspace_value(k, n));
+        else
+            muster_flat_nil(c->reply);
     }
 }
 

@@ -4,33 +4,112 @@
 
 #define EXPECT_READONLY(line) assert_non_null(strstr(ask(line), "modify a readonly table"))
 
-TEST_IN(set_up, mget_does_not_answer_with_the_entry_that_it_found_before)
+/* ---- kept MGETs (sim/redis/polls.h) ---- */
+
+/* The first MGET is kept, the second finds its entries, the third uses them. */
+static void expect_thrice(const char *line, const char *reply)
 {
-    EXPECT("MSET|a|1|b|2", "+OK");
-    EXPECT("MGET|a|b", "[1 2]");
-    EXPECT("MGET|b|a", "[2 1]");
-    EXPECT("SELECT|1", "+OK");
-    EXPECT("MGET|b", "[nil]");
-    EXPECT("SELECT|0", "+OK");
-    EXPECT("MGET|a|b", "[1 2]");
-    EXPECT("DEL|a", ":1");
-    EXPECT("MGET||b", "[nil 2]"); /* a free entry has a name of no bytes */
-    EXPECT("HSET|h|f|v", ":1");
-    EXPECT("DEL|b", ":1");
-    EXPECT("HSET|h|b|field", ":1"); /* takes the entry of the key b */
-    EXPECT("MGET|h|b", "[nil nil]");
+    for (int i = 0; i < 3; i++)
+        EXPECT(line, reply);
 }
 
-TEST_IN(set_up, mget_sees_a_key_expire_or_be_flushed_that_it_found_before)
+TEST_IN(set_up, a_repeated_mget_sees_keys_come_change_and_go)
+{
+    expect_thrice("MGET|a|b", "[nil nil]");
+    EXPECT("MSET|a|1|b|2", "+OK");
+    expect_thrice("MGET|a|b", "[1 2]");
+    EXPECT("SET|a|a value that needs a larger record", "+OK");
+    expect_thrice("MGET|a|b", "[a value that needs a larger record 2]");
+    EXPECT("RENAME|a|c", "+OK");
+    expect_thrice("MGET|a|b", "[nil 2]");
+    EXPECT("HSET|a|f|v", ":1");
+    expect_thrice("MGET|a|b", "[nil 2]");
+    EXPECT("DEL|b", ":1");
+    EXPECT("HSET|a|b|field", ":1"); /* takes the entry of the key b */
+    expect_thrice("MGET|a|b", "[nil nil]");
+}
+
+TEST_IN(set_up, a_repeated_mget_reads_the_database_of_its_client)
+{
+    EXPECT("MSET|a|1|b|2", "+OK");
+    expect_thrice("MGET|a|b", "[1 2]");
+    EXPECT("SELECT|1", "+OK");
+    expect_thrice("MGET|a|b", "[nil nil]");
+    EXPECT("SELECT|0", "+OK");
+    expect_thrice("MGET|a|b", "[1 2]");
+}
+
+TEST_IN(set_up, a_repeated_mget_sees_a_key_expire_or_be_flushed)
 {
     EXPECT("SET|a|1|PX|10", "+OK");
     EXPECT("SET|b|2", "+OK");
-    EXPECT("MGET|a|b", "[1 2]");
+    expect_thrice("MGET|a|b|a", "[1 2 1]");
     f.now += 11;
-    EXPECT("MGET|a|b", "[nil 2]");
+    EXPECT("MGET|a|b|a", "[nil 2 nil]");
     EXPECT_STREAM("[UNLINK a]");
+    expect_thrice("MGET|a|b|a", "[nil 2 nil]");
     EXPECT("FLUSHALL", "+OK");
-    EXPECT("MGET|a|b", "[nil nil]");
+    expect_thrice("MGET|a|b|a", "[nil nil nil]");
+}
+
+TEST_IN(set_up, a_repeated_mget_sees_the_keys_of_another_server_after_a_resync)
+{
+    struct muster_redis *other = f.redis;
+    EXPECT("MSET|b|2|a|1", "+OK");
+    f.redis = muster_redis_create(&f.arena, &f.limits, NULL);
+    EXPECT("MSET|a|3|b|4", "+OK"); /* as many changes */
+    expect_thrice("MGET|a|b", "[3 4]");
+    muster_redis_resync(f.redis, muster_redis_keyspace(other));
+    expect_thrice("MGET|a|b", "[1 2]");
+}
+
+TEST_IN(set_up, more_mgets_than_are_kept_take_turns)
+{
+    EXPECT("MSET|a|1|b|2", "+OK");
+    for (int i = 0; i < 2; i++) {
+        expect_thrice("MGET|a|b", "[1 2]");
+        expect_thrice("MGET|b|a", "[2 1]");
+        expect_thrice("MGET|a|a", "[1 1]");
+        expect_thrice("MGET|b|b", "[2 2]");
+    }
+}
+
+/* ---- finding keys and commands ---- */
+
+TEST_IN(set_up, a_command_does_not_use_the_entry_that_the_one_before_found)
+{
+    EXPECT("HSET|h|f|v", ":1");
+    EXPECT("SET|a|1", "+OK");
+    EXPECT("GET|a", "1");
+    EXPECT("SELECT|1", "+OK");
+    EXPECT("GET|a", "nil");
+    EXPECT("SELECT|0", "+OK");
+    EXPECT("GETDEL|a", "1");
+    EXPECT("GET|", "nil"); /* a free entry has a name of no bytes */
+    EXPECT("SET|a|1", "+OK");
+    EXPECT("GETDEL|a", "1");
+    EXPECT("HSET|h|a|field", ":1"); /* takes the entry of the key a */
+    EXPECT("GET|a", "nil");
+}
+
+TEST_IN(set_up, a_command_is_found_in_any_case_and_by_no_similar_name)
+{
+    static const char *const similar[] = {"GEET|a", "\007ET|a", "HINCxBYFLOAT|a", "EVAL\177RO|a"};
+    EXPECT("gEt|a", "nil");
+    EXPECT("Eval_Ro|return 1|0", ":1");
+    for (size_t i = 0; i < sizeof similar / sizeof similar[0]; i++)
+        assert_non_null(strstr(ask(similar[i]), "unknown command"));
+}
+
+/* ---- scripts ---- */
+
+TEST_IN(set_up, tonumber_reads_digits_as_it_reads_other_numbers)
+{
+    EXPECT("EVAL|return {tonumber('64'), tonumber('-7'), tonumber('007'), tonumber(' 1e2'), "
+           "tonumber('10', 16), tonumber(3), tonumber('9007199254740993')}|0",
+           "[:64 :-7 :7 :100 :16 :3 :9007199254740992]");
+    EXPECT("EVAL|return tostring(tonumber('-0')) .. type(tonumber(''))|0", "-0nil");
+    assert_non_null(strstr(ask("EVAL|local n = tonumber()|0"), "bad argument #1 to 'tonumber'"));
 }
 
 TEST_IN(set_up, no_script_assigns_a_global)
