@@ -17,6 +17,7 @@
 #define MUSTER_REDIS_QUEUE     16384 /* bytes for the commands of all open MULTIs */
 #define MUSTER_REDIS_WATCHES   64
 #define MUSTER_REDIS_POLLS     3
+#define MUSTER_REDIS_LISTING   4096 /* bytes */
 #define MUSTER_REDIS_LEVELS    3 /* of commands under way: a client's, of its EXEC, of a script */
 
 #define MUSTER_REDIS_VERSION "7.0.15"
@@ -84,6 +85,15 @@ struct muster_poll {
     uint64_t version;  /* … and this version of the keyspace */
 };
 
+/* The values of the last reply to HGETALL or SMEMBERS. All members read the table of work after a
+ * change. They are stale when any key was touched, or the keyspace has another version. */
+struct muster_listing {
+    uint32_t entry; /* of the key; 0: stale */
+    uint64_t version;
+    size_t size;
+    uint8_t flat[MUSTER_REDIS_LISTING];
+};
+
 struct muster_redis {
     struct muster_redis_limits limits;
     enum muster_redis_mode mode;
@@ -116,6 +126,7 @@ struct muster_redis {
     struct muster_poll polls[MUSTER_REDIS_POLLS];
     uint32_t oldest_poll;
     uint32_t own_guess; /* the entry that muster_lookup_own found last */
+    struct muster_listing listing;
 };
 
 /* One command under way. */

@@ -84,24 +84,44 @@ MUSTER_VALUE_COMMAND(hmget)
         muster_reply_value(c, muster_member(c, n, c->argv[i]));
 }
 
-/* HGETALL, SMEMBERS: in the order of insertion. */
-static void list(struct muster_call *c, bool values)
+static void reply_members(struct muster_call *c, uint32_t n, bool values)
 {
-    uint32_t n;
-    if (!muster_lookup_own(c, c->argv[1], &n))
-        return;
     const struct muster_keyspace *k = c->r->keys;
-    uint32_t count = muster_count(c, n);
-    muster_reply_many(c, values ? MUSTER_REPLY_MAP : MUSTER_REPLY_SET, values ? 2 * count : count);
-    uint32_t m = n ? muster_keyspace_entry(k, n)->first : 0;
+    uint32_t m = muster_keyspace_entry(k, n)->first;
     while (m) {
         const struct muster_bytes name = muster_keyspace_key(k, m);
         const struct muster_bytes value = muster_keyspace_value(k, m);
-        m = muster_keyspace_entry(k, m)->next;
+        m = muster_entry(k, m)->next;
         muster_reply_bulk(c, name);
         if (values)
             muster_reply_bulk(c, value);
     }
+}
+
+/* HGETALL, SMEMBERS: in the order of insertion. */
+static void list(struct muster_call *c, bool values)
+{
+    uint32_t n;
+    struct muster_listing *last = &c->r->listing;
+    if (!muster_lookup_own(c, c->argv[1], &n))
+        return;
+    const uint32_t count = muster_count(c, n);
+    const uint64_t version = muster_keyspace_version(c->r->keys);
+    muster_reply_many(c, values ? MUSTER_REPLY_MAP : MUSTER_REPLY_SET, values ? 2 * count : count);
+    if (!n)
+        return;
+    if (last->entry == n && last->version == version) {
+        muster_reply_flat(c, (struct muster_bytes){last->flat, last->size});
+        return;
+    }
+    const size_t mark = c->reply->used;
+    reply_members(c, n, values);
+    if (c->reply->full || c->reply->used - mark > sizeof(last->flat))
+        return;
+    last->entry = n;
+    last->version = version;
+    last->size = c->reply->used - mark;
+    memcpy(last->flat, c->reply->at + mark, last->size);
 }
 
 MUSTER_COMMAND(hgetall, list(c, true))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The Lua state: made once, in a span of the arena. It runs each script inside a
- * protected call, so that memory that runs out is an error reply and not an end. */
+/* The Lua state, made once in a span of the arena. It runs each script inside a protected call, so
+ * that memory that runs out is an error reply and not an end. */
 #include "sim/redis/lua_state.h"
 
 #include <assert.h>

@@ -69,6 +69,7 @@ void muster_watch_forget(struct muster_redis *r, uint32_t client)
 
 void muster_touch(struct muster_redis *r, struct muster_bytes key)
 {
+    r->listing.entry = 0;
     muster_ready(r, key); /* what has changed may be what somebody waits for */
     if (r->watch_count == 0)
         return;

@@ -74,6 +74,36 @@ TEST_IN(set_up, more_mgets_than_are_kept_take_turns)
     }
 }
 
+/* ---- the kept listing (struct muster_listing) ---- */
+
+TEST_IN(set_up, a_repeated_hgetall_sees_each_change)
+{
+    EXPECT("HSET|h|a|1|b|2", ":2");
+    EXPECT("SADD|s|x|y", ":2");
+    expect_thrice("HGETALL|h", "[a 1 b 2]");
+    expect_thrice("SMEMBERS|s", "[x y]");
+    EXPECT("SREM|s|x", ":1");
+    expect_thrice("SMEMBERS|s", "[y]");
+    expect_thrice("HGETALL|h", "[a 1 b 2]");
+    EXPECT("HINCRBY|h|a|2", ":3");
+    expect_thrice("HGETALL|h", "[a 3 b 2]");
+    EXPECT("PEXPIRE|h|10", ":1");
+    expect_thrice("HGETALL|h", "[a 3 b 2]");
+    f.now += 11;
+    expect_thrice("HGETALL|h", "[]");
+}
+
+TEST_IN(set_up, a_repeated_hgetall_sees_the_keys_of_another_server_after_a_resync)
+{
+    struct muster_redis *other = f.redis;
+    EXPECT("HSET|h|a|1", ":1");
+    f.redis = muster_redis_create(&f.arena, &f.limits, NULL);
+    EXPECT("HSET|h|a|2", ":1");
+    expect_thrice("HGETALL|h", "[a 2]");
+    muster_redis_resync(f.redis, muster_redis_keyspace(other));
+    expect_thrice("HGETALL|h", "[a 1]");
+}
+
 /* ---- finding keys and commands ---- */
 
 TEST_IN(set_up, a_command_does_not_use_the_entry_that_the_one_before_found)
