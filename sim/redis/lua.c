@@ -91,6 +91,8 @@ static int run_script(lua_State *l)
 {
     struct muster_lua *lua = muster_lua_of(l);
     muster_lua_push_script(l, lua);
+    lua->steps = 0; /* those of a maker do not count */
+    lua_sethook(l, count_steps, LUA_MASKCOUNT, STEPS_SLICE);
     lua_call(l, 0, 1);
     muster_lua_reply(l, lua->run->call);
     return 0;
@@ -117,7 +119,6 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     lua->run = &run;
     lua->steps = 0;
     muster_lua_make_room(lua);
-    lua_sethook(l, count_steps, LUA_MASKCOUNT, STEPS_SLICE);
     size_t mark = c->reply->used;
     uint32_t database = c->r->database; /* a script's SELECT is its own */
     lua_rawgeti(l, LUA_REGISTRYINDEX, lua->handler);

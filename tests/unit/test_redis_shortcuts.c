@@ -200,6 +200,19 @@ TEST_IN(set_up, a_script_gets_more_arguments_than_are_kept)
     EXPECT(LIST "0|a|b", "[:0 a b]");
 }
 
+TEST_IN(set_up, a_script_has_as_many_steps_whichever_way_it_gets_its_arguments)
+{
+    static const char *const lines[] = {
+        "EVAL|while true do redis.call('INCR', KEYS[1]) end|1|n",
+        "EVAL|while true do redis.call('INCR', KEYS[1]) end|1|n|a|b|c|d|e|f|g|h|i|j|k|l|m|n|o|p|q",
+        "EVAL|while true do redis.call('INCR', KEYS[1]) end return _G|1|n", /* not plain */
+    };
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        assert_non_null(strstr(ask(lines[i]), "Script killed"));
+        EXPECT("GETDEL|n", "142857"); /* of seven instructions each */
+    }
+}
+
 TEST_IN(set_up, a_script_that_changes_its_arguments_changes_those_of_no_other)
 {
     static const char *const changes[] = {
