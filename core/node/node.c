@@ -150,15 +150,27 @@ static void sampled(struct muster_node *n, const struct muster_input *in,
 
 /* ---- work ---- */
 
-/* Pass an input to the work part; null: let it do what is due. */
+/* The arguments of a call into the work part. */
+static inline struct muster_work_turn work_turn_of(struct muster_node *n,
+                                                   struct muster_effects *out)
+{
+    const struct muster_standing *s = standing(n);
+    /* Assign no work before the targets know the epoch. */
+    const bool leads = s->leads && muster_seal_is_over(&n->seal, s->epoch);
+    return (struct muster_work_turn){n->now, s, leads, n->kind->member, n->coordinator, out};
+}
+
+static void advance_work(struct muster_node *n, struct muster_effects *out)
+{
+    struct muster_work_turn t = work_turn_of(n, out);
+    muster_work_advance(n->work, &t);
+}
+
+/* Pass an input to the work part. */
 static void work(struct muster_node *n, const struct muster_input *in, struct muster_effects *out)
 {
-    struct muster_work_turn t = {n->now, *standing(n), n->kind->member, n->coordinator, out};
-    /* Assign no work before the targets know the epoch. */
-    t.standing.leads = t.standing.leads && muster_seal_is_over(&n->seal, t.standing.epoch);
-    if (!in)
-        muster_work_advance(n->work, &t);
-    else if (in->kind == MUSTER_IN_COMMAND)
+    struct muster_work_turn t = work_turn_of(n, out);
+    if (in->kind == MUSTER_IN_COMMAND)
         muster_work_submit(n->work, &t, in->data);
     else if (in->kind == MUSTER_IN_ACTION)
         muster_work_ended(n->work, &t, in);
@@ -502,7 +514,7 @@ static muster_time next_deadline(struct muster_node *n)
     t = muster_time_min(t, muster_duty_deadline(&n->duty));
     t = muster_time_min(t, orchestrator_deadline(n));
     if (n->work)
-        t = muster_time_min(t, muster_work_deadline(n->work, *standing(n)));
+        t = muster_time_min(t, muster_work_deadline(n->work, standing(n)));
     return muster_time_min(t, coordinator_deadline(n));
 }
 
@@ -539,7 +551,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     end_with_refusal(n, out);
     seal(n, out);
     if (n->work)
-        work(n, NULL, out);
+        advance_work(n, out);
     leave(n, out);
     if (node_has_duty(n))
         node_duty_advance(n, standing(n), out);

@@ -2,6 +2,7 @@
 # Work items: submitted, assigned to members, run once.
 core_sources += files(
   'work.c',
+  'work_alone.c',
   'work_assignment.c',
   'work_board.c',
   'work_cache.c',

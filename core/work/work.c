@@ -3,7 +3,7 @@
 #include "core/work/work.h"
 
 #include "core/flat.h"
-#include "core/work/work_assignment.h"
+#include "core/work/work_alone.h"
 #include "core/work/work_board.h"
 
 #include <assert.h>
@@ -35,7 +35,7 @@ void muster_work_start(struct muster_work *w, const struct muster_input *in,
     w->random.state = in->start.seed ^ in->start.incarnation_high;
     w->started = w->read_at = in->now;
     w->tells_grants = (in->start.flags & MUSTER_START_SETTINGS) && !w->cfg->release_0_1;
-    work_journal(w, in->now, out);
+    work_journal(w, out);
 }
 
 bool muster_work_owns(const struct muster_work *w, uint64_t tag)
@@ -108,52 +108,36 @@ void muster_work_ended(struct muster_work *w, struct muster_work_turn *t,
 
 /* ---- time ---- */
 
-static bool may_look(const struct muster_work *w, struct muster_standing s)
+static bool may_look(const struct muster_work *w, const struct muster_standing *s)
 {
-    return !w->cfg->local && work_is_loaded(w) && s.joined && !s.leaving && !s.refused;
+    return w->read_tag == 0 && !w->cfg->local && work_is_loaded(w) && s->joined && !s->leaving &&
+           !s->refused;
 }
 
-/* Without a store the journal is the board: this member has all three roles for each item. */
-static void step_alone(struct muster_work *w, struct muster_work_turn *t)
+static bool is_waiting_for_disk(const struct muster_work *w)
 {
-    struct work_starts starts;
-    starts.count = 0;
-    for (uint32_t i = 0; i < w->cfg->work_items; i++) {
-        struct muster_work_entry *e = &w->entry[i];
-        struct muster_work_record r = e->record;
-        if (e->state == MUSTER_WORK_ENTRY_ENDED)
-            work_compare(w, t, e, NULL);
-        if (e->state != MUSTER_WORK_ENTRY_OPEN || e->dirty || t->now < e->offer_from)
-            continue;
-        if (work_run(w, t, &r, &starts) || (t->standing.leads && work_assign(w, t, &r)))
-            work_compare(w, t, e, &r);
-    }
-    work_begin_runs(w, t, &starts);
+    return (w->dirty > 0 || !work_is_loaded(w)) && w->batch_tag == 0 && w->load_tag == 0;
 }
 
 void muster_work_advance(struct muster_work *w, struct muster_work_turn *t)
 {
     w->now = t->now;
-    w->leads = t->standing.leads;
-    if (t->standing.refused) {
+    w->leads = t->leads;
+    if (t->standing->refused) {
         w->given_until = 0; /* another process has this member's name: this one does nothing more */
         return;
     }
-    w->said = w->said || (w->draining && !t->standing.unsaid);
-    if (w->draining && !w->said && w->given_until != 0)
-        w->given_until = muster_time_add(t->now, 2 * w->cfg->poll_every);
-    if (w->cfg->local && work_is_loaded(w) && !t->standing.leaving)
-        step_alone(w, t);
-    work_journal(w, t->now, t->out);
-    if (may_look(w, t->standing) && w->read_tag == 0 && t->now >= w->read_at)
+    if (w->draining && !w->said) {
+        w->said = !t->standing->unsaid;
+        if (!w->said && w->given_until != 0)
+            w->given_until = muster_time_add(t->now, 2 * w->cfg->poll_every);
+    }
+    if (w->cfg->local && work_is_loaded(w) && !t->standing->leaving)
+        work_step_alone(w, t);
+    if (is_waiting_for_disk(w) && t->now >= w->write_at)
+        work_journal(w, t->out);
+    if (t->now >= w->read_at && may_look(w, t->standing))
         work_read(w, t->now, t->out);
-}
-
-static bool is_waiting_for_disk(const struct muster_work *w)
-{
-    if (w->load_tag != 0 || w->batch_tag != 0)
-        return false;
-    return !work_is_loaded(w) || w->dirty > 0;
 }
 
 /* The other members learn that this one drains when they poll next, and it learns what they gave it
@@ -163,10 +147,11 @@ static bool is_given_more(const struct muster_work *w)
     return w->draining && w->now < w->given_until;
 }
 
-muster_time muster_work_deadline(const struct muster_work *w, struct muster_standing standing)
+muster_time muster_work_deadline(const struct muster_work *w,
+                                 const struct muster_standing *standing)
 {
     muster_time t = is_waiting_for_disk(w) ? w->write_at : MUSTER_NEVER;
-    if (may_look(w, standing) && w->read_tag == 0)
+    if (may_look(w, standing))
         t = muster_time_min(t, w->read_at);
     if (is_given_more(w))
         t = muster_time_min(t, w->given_until);

@@ -36,7 +36,7 @@
  * 0.1.0 neither confirms nor waits, and is not waited for.
  *
  * WORK_ENDED is the one terminal record of an item. Without a store (`coordinator: {type: local}`)
- * the journal is the board.
+ * the journal is the board (work_alone.h).
  *
  * Work stands beside the coordinator, not behind its interface: it needs to know who leads and who
  * is there, which every coordinator tells. Where `work_items` is 0 a node has no struct
@@ -68,7 +68,8 @@ void muster_work_ended(struct muster_work *w, struct muster_work_turn *t,
                        const struct muster_input *in);
 /* Do what is due; at the end of every input. */
 void muster_work_advance(struct muster_work *w, struct muster_work_turn *t);
-muster_time muster_work_deadline(const struct muster_work *w, struct muster_standing standing);
+muster_time muster_work_deadline(const struct muster_work *w,
+                                 const struct muster_standing *standing);
 /* Shutting down: no run begins any more. The node waits until no run is left (drained), and until
  * the submitters, or at least the store, know every result (saved). */
 void muster_work_drain(struct muster_work *w, muster_time now);

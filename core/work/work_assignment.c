@@ -245,7 +245,7 @@ static bool assign_to_best(struct muster_work *w, const struct muster_work_turn 
     r->number++;
     if (!r->idempotent)
         r->grant = 0; /* the confirmation of a former assignee */
-    r->epoch = t->standing.epoch;
+    r->epoch = t->standing->epoch;
     r->life = life_of(w, t, index[at]);
     memcpy(r->assignee, name, strlen(name) + 1);
     work_note(t->out, MUSTER_NOTE_WORK_ASSIGNED, r->intent, r->number, r->epoch, index[at], r->id);

@@ -237,7 +237,7 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
     struct muster_work_record r;
     enum work_change change = WORK_KEEP;
     bool own = work_is_me(w, shown->submitter);
-    if (!own && !t->standing.leads && !work_may_concern_assignee(w, shown))
+    if (!own && !t->leads && !work_may_concern_assignee(w, shown))
         return;
     muster_work_record_copy(&r, shown);
     struct muster_work_entry *e = own ? work_entry(w, r.intent) : NULL;
@@ -251,7 +251,7 @@ static void read_record(struct muster_work *w, struct muster_work_turn *t, struc
     }
     if (change == WORK_KEEP && work_run(w, t, &r, &c->starts))
         change = WORK_PUT;
-    if (change == WORK_KEEP && t->standing.leads && has_room(c)) {
+    if (change == WORK_KEEP && t->leads && has_room(c)) {
         if (work_is_abandoned(w, t, &r))
             change = WORK_REMOVE;
         else if (work_assign(w, t, &r))
@@ -368,8 +368,8 @@ static void board_answered(struct muster_work *w, struct muster_work_turn *t,
     }
     /* A member that stood still may read an old reply: it must not begin anything on it. */
     bool old = muster_time_since(t->now, w->read_sent) > w->cfg->request_timeout;
-    if (v.type != MUSTER_FLAT_ARRAY || !is_whole(r.left, v.count) || old || t->standing.refused ||
-        t->standing.leaving) {
+    if (v.type != MUSTER_FLAT_ARRAY || !is_whole(r.left, v.count) || old || t->standing->refused ||
+        t->standing->leaving) {
         work_changes_unknown(w);
         return;
     }

@@ -59,7 +59,8 @@ struct muster_work_ran {
 /* Given to work with every input. */
 struct muster_work_turn {
     muster_time now;
-    struct muster_standing standing;
+    const struct muster_standing *standing;
+    bool leads; /* and the targets know the epoch: this member may assign items */
     /* `member` of the coordinator's table, and its state: see work_view. */
     struct muster_member_view (*member)(const void *coordinator, muster_time now, uint32_t index);
     const void *coordinator;

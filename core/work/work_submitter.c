@@ -66,8 +66,8 @@ static bool has_id(const struct muster_work *w, const char *id)
 /* Whether this member will not see how a new item ends. */
 static bool is_closed(const struct muster_work *w, const struct muster_work_turn *t)
 {
-    bool stays = t->now < w->given_until && !t->standing.leaving && work_has_taker(w, t);
-    return t->standing.refused || (w->draining && !stays);
+    bool stays = t->now < w->given_until && !t->standing->leaving && work_has_taker(w, t);
+    return t->standing->refused || (w->draining && !stays);
 }
 
 void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struct muster_bytes text)
@@ -211,10 +211,9 @@ static void write_entry(struct muster_work *w, struct muster_work_entry *e,
     muster_effects_data(out, effect, room, line.length);
 }
 
-void work_journal(struct muster_work *w, muster_time now, struct muster_effects *out)
+void work_journal(struct muster_work *w, struct muster_effects *out)
 {
-    if (w->load_tag != 0 || w->batch_tag != 0 || now < w->write_at)
-        return;
+    assert(w->load_tag == 0 && w->batch_tag == 0);
     if (!work_is_loaded(w)) {
         w->load_tag = work_tag(w, WORK_TAG_JOURNAL);
         enum muster_disk_operation next = w->synced ? MUSTER_DISK_READ : MUSTER_DISK_SYNC;
@@ -222,8 +221,6 @@ void work_journal(struct muster_work *w, muster_time now, struct muster_effects 
         e->disk.offset = (uint64_t)w->loaded * MUSTER_WORK_SLOT;
         return;
     }
-    if (w->dirty == 0)
-        return;
     uint32_t n = 0;
     w->batch_tag = work_tag(w, WORK_TAG_JOURNAL);
     w->batch_left = 0;

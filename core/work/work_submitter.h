@@ -62,8 +62,9 @@ void muster_work_disk(struct muster_work *w, struct muster_work_turn *t,
 
 /* ---- for the other files of this folder ---- */
 
-/* Read the journal, or write its dirty entries, unless the disk is still busy with it. */
-void work_journal(struct muster_work *w, muster_time now, struct muster_effects *out);
+/* Read the next part of the journal; once it is read, write dirty entries, of which there is at
+ * least one. The disk is not busy with the journal. */
+void work_journal(struct muster_work *w, struct muster_effects *out);
 
 /* The entry with this intent; null: this member has not submitted it, or it has ended. */
 struct muster_work_entry *work_entry(struct muster_work *w, uint64_t intent);

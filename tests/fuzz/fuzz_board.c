@@ -95,7 +95,8 @@ static struct muster_member_view view_in(const void *views, muster_time now, uin
 static struct muster_work_turn begin(const struct bench *b)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now, b->standing, view_in, b->member, &out};
+    return (struct muster_work_turn){b->now,  &b->standing, b->standing.leads,
+                                     view_in, b->member,    &out};
 }
 
 static void end(struct bench *b, struct muster_work_turn *t)

@@ -236,7 +236,8 @@ static inline struct muster_member_view view_in(const void *views, muster_time n
 static inline struct muster_work_turn begin_turn(void)
 {
     out.count = out.used = 0;
-    return (struct muster_work_turn){b->now, b->standing, view_in, b->member, &out};
+    return (struct muster_work_turn){b->now,  &b->standing, b->standing.leads,
+                                     view_in, b->member,    &out};
 }
 
 static inline void end_turn(struct muster_work_turn *t)

@@ -121,7 +121,7 @@ static inline const struct muster_effect *last_effect(uint16_t kind)
 
 static inline muster_time deadline(void)
 {
-    return muster_work_deadline(b->work, b->standing);
+    return muster_work_deadline(b->work, &b->standing);
 }
 
 static inline const char *description(void)

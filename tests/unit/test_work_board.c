@@ -140,7 +140,7 @@ TEST_IN(open_bench, error_of_a_reading_is_answered_at_the_own_pace)
     b->store = STORE_LOADING;
     wait_for(b->config.poll_every);
     assert_int_equal(b->reads, reads + 1);
-    assert_int_equal(muster_work_deadline(b->work, b->standing), b->now + b->config.poll_every);
+    assert_int_equal(muster_work_deadline(b->work, &b->standing), b->now + b->config.poll_every);
 }
 
 /* A reading is on its way: answered by these bytes. */
@@ -199,7 +199,7 @@ TEST_IN(open_bench, one_that_has_not_joined_or_is_refused_leaves_the_board_alone
     uint32_t reads = b->reads;
     b->standing.joined = false;
     wait_for(S(60));
-    assert_int_equal(muster_work_deadline(b->work, b->standing), MUSTER_NEVER);
+    assert_int_equal(muster_work_deadline(b->work, &b->standing), MUSTER_NEVER);
     b->standing = (struct muster_standing){.joined = true, .refused = true};
     wait_for(S(60));
     refuse(A, MUSTER_WORK_REFUSED_DRAINING);
@@ -212,7 +212,8 @@ TEST_IN(open_bench, idle_member_reads_once_in_a_poll_every)
 {
     uint32_t reads = b->reads, calls = b->calls;
     for (uint32_t i = 0; i < 10; i++) {
-        assert_int_equal(muster_work_deadline(b->work, b->standing), b->now + b->config.poll_every);
+        assert_int_equal(muster_work_deadline(b->work, &b->standing),
+                         b->now + b->config.poll_every);
         wait_for(b->config.poll_every);
     }
     assert_int_equal(b->reads, reads + 10);
@@ -235,7 +236,7 @@ TEST_IN(open_bench, alone_the_journal_is_the_board)
     end_action(MUSTER_RESULT_FENCED);
     settle();
     assert_int_equal(b->actions, 1);
-    assert_int_equal(muster_work_deadline(b->work, b->standing), b->now + b->config.poll_every);
+    assert_int_equal(muster_work_deadline(b->work, &b->standing), b->now + b->config.poll_every);
     wait_for(b->config.poll_every);
     assert_int_equal(b->actions, 2);
     assert_int_equal(b->action.action.attempt, 3);

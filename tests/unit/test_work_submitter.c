@@ -351,7 +351,7 @@ TEST_IN(open_bench, journal_that_cannot_be_read_is_read_again)
     b->disk_status = MUSTER_STATUS_IOERROR;
     start(LIFE(0) + 50);
     settle();
-    assert_int_equal(muster_work_deadline(b->work, b->standing), b->now + b->config.poll_every);
+    assert_int_equal(muster_work_deadline(b->work, &b->standing), b->now + b->config.poll_every);
     refuse("id=b action=x", MUSTER_WORK_REFUSED_NOT_READY);
     b->disk_status = MUSTER_STATUS_OK;
     wait_for(b->config.poll_every);
