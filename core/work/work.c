@@ -2,9 +2,9 @@
 /* A member's part in work, from its start to its shutdown: see work.h. */
 #include "core/work/work.h"
 
-#include "core/flat.h"
 #include "core/work/work_alone.h"
 #include "core/work/work_board.h"
+#include "core/work/work_message.h"
 
 #include <assert.h>
 
@@ -44,32 +44,9 @@ bool muster_work_owns(const struct muster_work *w, uint64_t tag)
                         tag == w->batch_tag);
 }
 
-/* A message names members by a hexadecimal number, in which member i is bit i. Returns the up to 16
- * digits that have the bit of this member. */
-static struct muster_bytes digits_of(struct muster_bytes number, uint32_t member)
-{
-    const size_t lower = (size_t)member / 64 * 16;
-    if (lower > 0 && number.size <= lower)
-        return muster_text_bytes("0");
-    const size_t end = number.size - lower, begin = end > 16 ? end - 16 : 0;
-    return (struct muster_bytes){number.at + begin, end - begin};
-}
-
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data)
 {
-    struct muster_flat_value array, kind, channel, payload;
-    uint64_t whom;
-    struct muster_flat_reader r = muster_flat_reader_of(data);
-    if (muster_flat_next(&r, &array) != 0 || array.count != 3 || muster_flat_next(&r, &kind) != 0 ||
-        muster_flat_next(&r, &channel) != 0 || muster_flat_next(&r, &payload) != 0 ||
-        !muster_flat_is_text(&payload))
-        return;
-    struct muster_bytes rest = payload.bytes;
-    if (!muster_text_equal(muster_text_token(&rest), "I") ||
-        muster_text_parse_hex(digits_of(muster_text_token(&rest), w->place->index), &whom) != 0)
-        return;
-    if ((whom >> w->place->index % 64 & 1) ||
-        (w->leads && muster_text_equal(muster_text_token(&rest), "L")))
+    if (work_message_wakes(data, w->place->index, w->leads))
         work_look_soon(w, now);
 }
 

@@ -60,8 +60,7 @@ void muster_work_start(struct muster_work *w, const struct muster_input *in,
                        struct muster_effects *out);
 /* Whether a REPLY or DISK with this tag is for work. */
 bool muster_work_owns(const struct muster_work *w, uint64_t tag);
-/* A message on the cluster's channel: "I <members, a bit each, hexadecimal> <L|->". L: the leader,
- * too, has something to do on the board. */
+/* PUSH: a message on the cluster's channel (work_message.h). */
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data);
 /* ACTION of an intent of work. */
 void muster_work_ended(struct muster_work *w, struct muster_work_turn *t,

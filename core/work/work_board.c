@@ -7,6 +7,8 @@
 #include "core/member_set.h"
 #include "core/records/records.h"
 #include "core/work/work_assignment.h"
+#include "core/work/work_bulk.h"
+#include "core/work/work_message.h"
 #include "core/work/work_submitter.h"
 
 #include <assert.h>
@@ -19,7 +21,6 @@
 #define REMEMBERS   2 /* further ones where ids are remembered: their key, and for how long */
 #define CHANGE_MAX  (4 * MUSTER_FLAT_HEAD + MUSTER_NAME_MAX + 2 * MUSTER_WORK_RECORD_MAX)
 #define CHANGES_END 256 /* channel and message */
-#define MESSAGE_MAX (8 + MUSTER_MEMBERS_MAX / 4)
 #define ID_BITS     1024
 
 /* ---- requests ---- */
@@ -168,36 +169,10 @@ static void put_record(const struct muster_work *w, const struct muster_work_tur
     add_reader(w, turn, c, r);
 }
 
-/* Append a set as one hexadecimal number, in which member i is bit i. */
-static void add_members(struct muster_text *t, const struct muster_member_set *members)
-{
-    uint32_t i = MUSTER_MEMBER_SET_WORDS - 1;
-    while (i > 0 && members->word[i] == 0)
-        i--;
-    muster_text_add_hex(t, members->word[i], 1);
-    while (i > 0)
-        muster_text_add_hex(t, members->word[--i], 16);
-}
-
-/* The message for the channel; empty when no other member has to read the board. */
-static void put_message(const struct changes *c, const struct muster_work *w,
-                        struct muster_flat_writer *f)
-{
-    char room[MESSAGE_MAX];
-    bool leader = c->leader && !w->leads;
-    struct muster_text t = muster_text_in(room, sizeof room);
-    if (muster_member_set_count(c->members) > 0 || leader) {
-        muster_text_add(&t, "I ");
-        add_members(&t, &c->members);
-        muster_text_add(&t, leader ? " L" : " -");
-    }
-    put_text(f, room);
-}
-
 static void send_changes(struct muster_work *w, struct changes *c, struct muster_effects *out)
 {
     muster_store_key_put(&w->channel, &c->f);
-    put_message(c, w, &c->f);
+    work_message_put(&c->f, &c->members, c->leader && !w->leads);
     assert(!c->f.full);
     struct muster_flat_writer head = muster_flat_writer_in(c->room, MUSTER_FLAT_HEAD);
     muster_flat_array(&head, ARGUMENTS + (remembers(w) ? REMEMBERS : 0) + 3 * c->count);
@@ -206,20 +181,6 @@ static void send_changes(struct muster_work *w, struct changes *c, struct muster
 }
 
 /* ---- reading the board ---- */
-
-/* Read a field or a record. Leaner than muster_flat_next, because the board has only BULK values.
- * False: the reply ends, is cut off, or has another type. */
-static inline bool next_bulk(struct muster_bytes *rest, struct muster_bytes *ret_bytes)
-{
-    if (rest->size < MUSTER_FLAT_HEAD || rest->at[0] != MUSTER_FLAT_BULK)
-        return false;
-    const size_t size = muster_flat_u32(rest->at + 1), left = rest->size - MUSTER_FLAT_HEAD;
-    if (size > left)
-        return false;
-    *ret_bytes = (struct muster_bytes){rest->at + MUSTER_FLAT_HEAD, size};
-    *rest = (struct muster_bytes){ret_bytes->at + size, left - size};
-    return true;
-}
 
 /* The part of a record that the script compares: up to the blank behind the intent. */
 static struct muster_bytes head_of(struct muster_bytes text)
@@ -281,7 +242,7 @@ static bool has_id(const struct changes *c, struct muster_bytes board, const cha
     uint32_t bit = id_bit(muster_text_bytes(id));
     if (!(c->ids[bit / 64] >> bit % 64 & 1))
         return false;
-    while (next_bulk(&board, &field) && next_bulk(&board, &text))
+    while (work_next_bulk(&board, &field) && work_next_bulk(&board, &text))
         if (muster_text_equal(field, id))
             return true;
     return false;
@@ -328,7 +289,7 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
     for (uint32_t i = 0; i < w->ran_recent; i++)
         newest_ran(w, i)->shown = false;
     memset(c->ids, 0, sizeof c->ids);
-    while (next_bulk(&rest, &field) && next_bulk(&rest, &text)) {
+    while (work_next_bulk(&rest, &field) && work_next_bulk(&rest, &text)) {
         uint32_t bit = id_bit(field);
         c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
         const struct muster_work_record *record = muster_work_cache_parse(&w->cache, bit, text);
@@ -348,7 +309,7 @@ static bool is_whole(struct muster_bytes rest, uint32_t count)
 {
     struct muster_bytes value;
     uint32_t n = 0;
-    while (n < count && next_bulk(&rest, &value))
+    while (n < count && work_next_bulk(&rest, &value))
         n++;
     return n == count && count % 2 == 0;
 }
