@@ -29,26 +29,31 @@ uint64_t muster_work_neglog2(uint64_t u)
     return (whole << FRACTION_BITS) - digits;
 }
 
-static uint64_t draw(const char *id, const char *name)
+static uint64_t draw(uint64_t hash_of_id, const char *name)
 {
-    uint64_t hash = muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, id, strlen(id) + 1);
-    struct muster_random mixed = {muster_voter_state_hash(hash, name, strlen(name))};
+    struct muster_random mixed = {muster_voter_state_hash(hash_of_id, name, strlen(name))};
     return muster_random_next(&mixed); /* FNV alone leaves the upper bits of short names alike */
 }
 
 static uint32_t choose(const char *id, const struct muster_work_candidate *candidate,
                        uint32_t count)
 {
+    const uint64_t hash =
+        muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, id, strlen(id) + 1);
     uint32_t best = 0;
-    uint64_t best_log = 0;
+    uint64_t best_u = 0, best_log = 0;
     assert(count > 0);
     for (uint32_t i = 0; i < count; i++) {
         assert(candidate[i].weight >= 1 && candidate[i].weight <= MUSTER_PPM);
-        uint64_t log = muster_work_neglog2(draw(id, candidate[i].name));
+        const uint64_t u = draw(hash, candidate[i].name);
+        if (i > 0 && u <= best_u && candidate[i].weight <= candidate[best].weight)
+            continue; /* it cannot win, and the logarithm is costly */
+        const uint64_t log = muster_work_neglog2(u);
         /* weight / log > best's, without dividing: below 2^20 * 2^31 */
         if (i > 0 && candidate[i].weight * best_log <= candidate[best].weight * log)
             continue;
         best = i;
+        best_u = u;
         best_log = log;
     }
     return best;

@@ -31,7 +31,8 @@ struct muster_work_strategy {
 
 extern const struct muster_work_strategy muster_work_rendezvous;
 
-/* -log2(u / 2^64) in units of 2^-24, at least 1; u 0 counts as 1. For tests. */
+/* -log2(u / 2^64) in units of 2^-24, at least 1; u 0 counts as 1. It never rises with u. For
+ * tests. */
 uint64_t muster_work_neglog2(uint64_t u);
 
 #ifdef __cplusplus
