@@ -2,6 +2,7 @@
 /* The journal of a submitter: see work_journal.h. */
 #include "core/work/work_journal.h"
 
+#include "core/base/digits.h"
 #include "core/lease/voter_state.h"
 
 #include <assert.h>
@@ -11,20 +12,17 @@
 void muster_work_line_write(struct muster_text *t, uint64_t version,
                             const struct muster_work_record *r)
 {
-    char room[MUSTER_WORK_HALF];
-    struct muster_text checked = muster_text_in(room, sizeof room);
-    muster_text_add_u64(&checked, version);
-    muster_text_add(&checked, " ");
-    muster_work_record_write(r, &checked);
-    assert(checked.length + CHECK_DIGITS + 2 <= MUSTER_WORK_HALF);
-    muster_text_add_hex(t,
-                        muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, room,
-                                                checked.length),
-                        CHECK_DIGITS);
+    const size_t first = t->length;
+    muster_text_add(t, "0123456789abcdef "); /* room for the check */
+    const size_t checked = t->length;
+    muster_text_add_u64(t, version);
     muster_text_add(t, " ");
-    muster_text_add(t, room);
+    muster_work_record_write(r, t);
     muster_text_add(t, "\n");
-    assert(!muster_text_is_cut(t));
+    assert(!muster_text_is_cut(t) && t->length - first <= MUSTER_WORK_HALF);
+    const uint64_t check = muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, t->at + checked,
+                                                   t->length - 1 - checked);
+    (void)muster_put_hex((uint8_t *)t->at + first, check, CHECK_DIGITS);
 }
 
 static int read_half(struct muster_bytes half, uint64_t *version, struct muster_work_record *r)
