@@ -38,12 +38,6 @@ void muster_work_start(struct muster_work *w, const struct muster_input *in,
     work_journal(w, out);
 }
 
-bool muster_work_owns(const struct muster_work *w, uint64_t tag)
-{
-    return tag != 0 && (tag == w->read_tag || tag == w->change_tag || tag == w->load_tag ||
-                        tag == w->batch_tag);
-}
-
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data)
 {
     if (work_message_wakes(data, w->place->index, w->leads))

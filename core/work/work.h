@@ -59,7 +59,11 @@ void muster_work_init(struct muster_work *w, const struct muster_config *cfg,
 void muster_work_start(struct muster_work *w, const struct muster_input *in,
                        struct muster_effects *out);
 /* Whether a REPLY or DISK with this tag is for work. */
-bool muster_work_owns(const struct muster_work *w, uint64_t tag);
+static inline bool muster_work_owns(const struct muster_work *w, uint64_t tag)
+{
+    return tag != 0 && (tag == w->read_tag || tag == w->change_tag || tag == w->load_tag ||
+                        tag == w->batch_tag);
+}
 /* PUSH: a message on the cluster's channel (work_message.h). */
 void muster_work_push(struct muster_work *w, muster_time now, struct muster_bytes data);
 /* ACTION of an intent of work. */

@@ -15,9 +15,10 @@ void work_step_alone(struct muster_work *w, struct muster_work_turn *t)
             work_compare(w, t, e, NULL);
         if (e->state != MUSTER_WORK_ENTRY_OPEN || e->dirty || t->now < e->offer_from)
             continue;
-        struct muster_work_record r = e->record;
-        if (work_run(w, t, &r, &starts) || (t->leads && work_assign(w, t, &r)))
-            work_compare(w, t, e, &r);
+        struct muster_work_record next;
+        if (work_run(w, t, &e->record, &starts, &next) ||
+            (t->leads && work_assign(w, t, &e->record, &next)))
+            work_compare(w, t, e, &next);
     }
     work_begin_runs(w, t, &starts);
 }

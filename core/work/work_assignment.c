@@ -11,27 +11,19 @@
 
 /* ---- the assignee ---- */
 
-static struct muster_work_run *find_run(struct muster_work *w, uint64_t intent)
-{
-    for (uint32_t i = 0; i < w->runs_used; i++)
-        if (w->run[i].intent == intent)
-            return &w->run[i];
-    return NULL;
-}
-
 /* A place is free: has_place has said so. */
 static struct muster_work_run *take_place(struct muster_work *w)
 {
-    struct muster_work_run *run = find_run(w, 0);
+    struct muster_work_run *run = work_find_run(w, 0);
     assert(run || w->runs_used < MUSTER_WORK_RUNS_MAX);
     return run ? run : &w->run[w->runs_used++];
 }
 
 static struct muster_work_ran *find_ran(struct muster_work *w, const struct muster_work_record *r)
 {
-    for (uint32_t i = 0; i < MUSTER_WORK_RAN_MAX; i++)
-        if (w->ran[i].intent == r->intent && w->ran[i].number == r->number)
-            return &w->ran[i];
+    for (struct muster_work_ran *ran = w->ran; ran < w->ran + MUSTER_WORK_RAN_MAX; ran++)
+        if (ran->intent == r->intent && ran->number == r->number)
+            return ran;
     return NULL;
 }
 
@@ -66,10 +58,12 @@ static void begin_run(struct muster_work *w, const struct muster_work_turn *t,
     muster_effects_data(t->out, e, room, flat.used);
 }
 
-static bool end_record(struct muster_work_record *r, enum muster_result result)
+static bool end_record(const struct muster_work_record *r, enum muster_result result,
+                       struct muster_work_record *ret_next)
 {
-    r->state = MUSTER_WORK_DONE;
-    r->result = result;
+    muster_work_record_copy(ret_next, r);
+    ret_next->state = MUSTER_WORK_DONE;
+    ret_next->result = result;
     return true;
 }
 
@@ -115,7 +109,7 @@ void work_begin_runs(struct muster_work *w, const struct muster_work_turn *t,
                      const struct work_starts *starts)
 {
     for (uint32_t i = 0; i < starts->count; i++)
-        if (!find_run(w, starts->record[i].intent)) /* a damaged board can have it twice */
+        if (!work_find_run(w, starts->record[i].intent)) /* a damaged board can have it twice */
             begin_run(w, t, &starts->record[i], take_place(w));
 }
 
@@ -131,35 +125,31 @@ static uint64_t highest_grant(const struct muster_work *w, uint32_t submitter)
 }
 
 /* Confirm an assignment, if its run could begin now. Else it stays free for another member. */
-static bool confirm(const struct muster_work *w, struct muster_work_record *r,
-                    const struct work_starts *starts)
+static bool confirm(const struct muster_work *w, const struct muster_work_record *r,
+                    const struct work_starts *starts, struct muster_work_record *ret_next)
 {
     const uint32_t submitter = work_member(w, r->submitter);
     if (w->draining || !has_place(w, starts) || submitter == w->place->count)
         return false;
     const uint64_t highest = highest_grant(w, submitter);
-    r->grant = highest > r->number ? highest : r->number;
+    muster_work_record_copy(ret_next, r);
+    ret_next->grant = highest > r->number ? highest : r->number;
     return true;
 }
 
-static bool end_as_forgotten(const struct muster_work *w, struct muster_work_record *r,
-                             uint32_t submitter)
+static bool end_as_forgotten(const struct muster_work *w, const struct muster_work_record *r,
+                             uint32_t submitter, struct muster_work_record *ret_next)
 {
+    (void)end_record(r, MUSTER_RESULT_UNKNOWN, ret_next);
     if (w->tells_grants)
-        r->grant = highest_grant(w, submitter);
-    return end_record(r, MUSTER_RESULT_UNKNOWN);
+        ret_next->grant = highest_grant(w, submitter);
+    return true;
 }
 
-bool work_may_concern_assignee(struct muster_work *w, const struct muster_work_record *r)
+bool work_run(struct muster_work *w, struct muster_work_turn *t, const struct muster_work_record *r,
+              struct work_starts *starts, struct muster_work_record *ret_next)
 {
-    return r->life == w->life || find_run(w, r->intent);
-}
-
-bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r,
-              struct work_starts *starts)
-{
-    bool is_mine = r->life == w->life && work_is_me(w, r->assignee);
-    struct muster_work_run *run = find_run(w, r->intent);
+    struct muster_work_run *run = work_find_run(w, r->intent);
     if (run) {
         bool over = r->number > run->number || r->state == MUSTER_WORK_DONE;
         if (over && !run->cancelled) {
@@ -168,47 +158,62 @@ bool work_run(struct muster_work *w, struct muster_work_turn *t, struct muster_w
         }
         return false;
     }
+    bool is_mine = r->life == w->life && work_is_me(w, r->assignee);
     if (is_mine && work_awaits_assignee(w, t, r))
-        return confirm(w, r, starts);
+        return confirm(w, r, starts, ret_next);
     if (!is_mine || r->state != MUSTER_WORK_RUNNING)
         return false;
     struct muster_work_ran *ran = find_ran(w, r);
     if (ran) {
         ran->shown = true;
-        return end_record(r, ran->result);
+        return end_record(r, ran->result, ret_next);
     }
     uint32_t submitter = work_member(w, r->submitter);
     if (submitter == w->place->count)
         return false;
     if (r->grant <= w->forgotten[submitter])
-        return end_as_forgotten(w, r, submitter);
+        return end_as_forgotten(w, r, submitter, ret_next);
     if (w->draining)
-        return end_record(r, MUSTER_RESULT_CANCELLED);
+        return end_record(r, MUSTER_RESULT_CANCELLED, ret_next);
     add_start(w, r, starts);
     return false;
 }
 
 /* ---- the leader ---- */
 
-static uint64_t life_of(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i)
+/* A member as the leader sees it. Its own record in the store may lag behind what it knows. */
+static inline struct muster_member_view leader_view(const struct muster_work *w,
+                                                    const struct muster_work_turn *t, uint32_t i)
 {
-    return i == w->place->index ? w->life : work_view(t, i).life;
+    struct muster_member_view m = work_view(t, i);
+    if (i == w->place->index) {
+        m.life = w->life;
+        m.draining |= w->draining;
+    }
+    return m;
 }
 
-static bool is_eligible(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i)
+static bool is_eligible(struct muster_member_view m)
 {
-    const struct muster_member_view m = work_view(t, i);
-    if (i == w->place->index && w->draining)
-        return false;
     return m.live && !m.draining && m.score >= SCORE_MIN;
 }
 
 bool work_has_taker(const struct muster_work *w, const struct muster_work_turn *t)
 {
     for (uint32_t i = 0; i < w->place->count; i++)
-        if (i != w->place->index && is_eligible(w, t, i))
+        if (i != w->place->index && is_eligible(work_view(t, i)))
             return true;
     return false;
+}
+
+/* Whether this life of a member may still be given work. */
+static bool may_keep(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i,
+                     uint64_t life)
+{
+    if (i == w->place->count)
+        return false;
+    const struct muster_member_view m = leader_view(w, t, i);
+    return is_eligible(m) && m.life == life;
 }
 
 /* Whether the life of a member that was given an item is over, so that its run is interrupted. */
@@ -225,49 +230,53 @@ static bool is_gone(const struct muster_work *w, const struct muster_work_turn *
 }
 
 static bool assign_to_best(struct muster_work *w, const struct muster_work_turn *t,
-                           struct muster_work_record *r)
+                           const struct muster_work_record *r, struct muster_work_record *ret_next)
 {
     struct muster_work_candidate candidate[MUSTER_MEMBERS_MAX];
     uint32_t index[MUSTER_MEMBERS_MAX], count = 0;
+    uint64_t life[MUSTER_MEMBERS_MAX];
     for (uint32_t i = 0; i < w->place->count; i++) {
-        if (!is_eligible(w, t, i))
+        const struct muster_member_view m = leader_view(w, t, i);
+        if (!is_eligible(m))
             continue;
         index[count] = i;
-        candidate[count++] =
-            (struct muster_work_candidate){w->place->names[i], work_view(t, i).score};
+        life[count] = m.life;
+        candidate[count++] = (struct muster_work_candidate){w->place->names[i], m.score};
     }
     if (count == 0)
         return false;
     uint32_t at = w->strategy->choose(r->id, candidate, count);
     assert(at < count);
     const char *name = candidate[at].name;
-    r->state = MUSTER_WORK_ASSIGNED;
-    r->number++;
+    muster_work_record_copy(ret_next, r);
+    ret_next->state = MUSTER_WORK_ASSIGNED;
+    ret_next->number++;
     if (!r->idempotent)
-        r->grant = 0; /* the confirmation of a former assignee */
-    r->epoch = t->standing->epoch;
-    r->life = life_of(w, t, index[at]);
-    memcpy(r->assignee, name, strlen(name) + 1);
-    work_note(t->out, MUSTER_NOTE_WORK_ASSIGNED, r->intent, r->number, r->epoch, index[at], r->id);
+        ret_next->grant = 0; /* the confirmation of a former assignee */
+    ret_next->epoch = t->standing->epoch;
+    ret_next->life = life[at];
+    memcpy(ret_next->assignee, name, strlen(name) + 1);
+    work_note(t->out, MUSTER_NOTE_WORK_ASSIGNED, r->intent, ret_next->number, ret_next->epoch,
+              index[at], r->id);
     return true;
 }
 
-bool work_assign(struct muster_work *w, struct muster_work_turn *t, struct muster_work_record *r)
+bool work_assign(struct muster_work *w, struct muster_work_turn *t,
+                 const struct muster_work_record *r, struct muster_work_record *ret_next)
 {
-    uint32_t i = work_member(w, r->assignee);
     switch (r->state) {
     case MUSTER_WORK_OFFERED:
-        return assign_to_best(w, t, r);
+        return assign_to_best(w, t, r, ret_next);
     case MUSTER_WORK_ASSIGNED:
-        if (i < w->place->count && is_eligible(w, t, i) && life_of(w, t, i) == r->life)
+        if (may_keep(w, t, work_member(w, r->assignee), r->life))
             return false;
-        return assign_to_best(w, t, r);
+        return assign_to_best(w, t, r, ret_next);
     case MUSTER_WORK_RUNNING:
-        if (!is_gone(w, t, i, r->life))
+        if (!is_gone(w, t, work_member(w, r->assignee), r->life))
             return false;
         if (r->idempotent && r->number < MUSTER_WORK_NUMBERS_MAX)
-            return assign_to_best(w, t, r);
-        return end_record(r, MUSTER_RESULT_UNKNOWN);
+            return assign_to_best(w, t, r, ret_next);
+        return end_record(r, MUSTER_RESULT_UNKNOWN, ret_next);
     case MUSTER_WORK_DONE:
         break;
     }

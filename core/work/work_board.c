@@ -2,12 +2,13 @@
 /* The board of work items: see work_board.h. */
 #include "core/work/work_board.h"
 
+#include "core/base/digits.h"
 #include "core/coordinator/reply_errors.h"
 #include "core/flat.h"
 #include "core/member_set.h"
 #include "core/records/records.h"
 #include "core/work/work_assignment.h"
-#include "core/work/work_bulk.h"
+#include "core/work/work_glance.h"
 #include "core/work/work_message.h"
 #include "core/work/work_submitter.h"
 
@@ -41,6 +42,12 @@ void work_prepare_keys(struct muster_work *w)
 {
     muster_store_key_init(&w->board_key, w->cfg->cluster, KEY, NULL);
     muster_store_key_init(&w->channel, w->cfg->cluster, CHANNEL, NULL);
+    struct muster_flat_writer f = muster_flat_writer_in(w->read_command, sizeof w->read_command);
+    muster_flat_array(&f, 2);
+    put_text(&f, "HGETALL");
+    muster_store_key_put(&w->board_key, &f);
+    assert(!f.full);
+    w->read_command_size = f.used;
 }
 
 static void send_request(const struct muster_work *w, struct muster_bytes argv, uint64_t tag,
@@ -55,18 +62,12 @@ static void send_request(const struct muster_work *w, struct muster_bytes argv, 
 
 void work_read(struct muster_work *w, muster_time now, struct muster_effects *out)
 {
-    uint8_t room[MUSTER_KEY_MAX + 32];
     assert(w->read_tag == 0);
-    struct muster_flat_writer f = muster_flat_writer_in(room, sizeof room);
-    muster_flat_array(&f, 2);
-    put_text(&f, "HGETALL");
-    muster_store_key_put(&w->board_key, &f);
-    assert(!f.full);
     w->read_tag = work_tag(w, WORK_TAG_READ);
     w->read_again = false;
     w->read_sent = now;
     w->read_at = muster_time_add(now, w->cfg->poll_every);
-    send_request(w, muster_flat_written(&f), w->read_tag, out);
+    send_request(w, (struct muster_bytes){w->read_command, w->read_command_size}, w->read_tag, out);
 }
 
 /* ---- changes ---- */
@@ -78,17 +79,16 @@ struct changes {
     struct work_starts starts;
     struct muster_member_set members; /* that must read the board after the changes … */
     bool leader;                      /* … and whether the leader must */
-    uint64_t ids[ID_BITS / 64];       /* a bit for the hash of each id on the board */
+    bool has_ids;                     /* few readings need … */
+    uint64_t ids[ID_BITS / 64];       /* … a bit for the hash of each id on the board */
     struct muster_flat_writer f;
     uint8_t room[ARGV_MAX];
 };
 
 static void put_number(struct muster_flat_writer *f, uint64_t value)
 {
-    char room[24];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_text_add_u64(&t, value);
-    put_text(f, room);
+    uint8_t room[MUSTER_DECIMAL_MAX];
+    muster_flat_bytes(f, MUSTER_FLAT_BULK, room, (size_t)(muster_put_decimal(room, value) - room));
 }
 
 static bool remembers(const struct muster_work *w)
@@ -101,7 +101,7 @@ static void begin_changes(const struct muster_work *w, muster_time now, struct c
     c->allowed = w->change_tag == 0 && now >= w->change_from;
     c->count = c->starts.count = 0;
     c->members = (struct muster_member_set){{0}};
-    c->leader = false;
+    c->leader = c->has_ids = false;
     c->f = muster_flat_writer_in(c->room, sizeof c->room);
 }
 
@@ -182,75 +182,101 @@ static void send_changes(struct muster_work *w, struct changes *c, struct muster
 
 /* ---- reading the board ---- */
 
-/* The part of a record that the script compares: up to the blank behind the intent. */
-static struct muster_bytes head_of(struct muster_bytes text)
+/* The part of a row's record that the script compares: up to the blank behind the intent. */
+static struct muster_bytes head_of(const struct muster_work_row *row)
 {
-    struct muster_bytes rest = text, part;
-    muster_text_split(&rest, ';', &part);
-    muster_text_split(&rest, ' ', &part);
-    return (struct muster_bytes){text.at, text.size - rest.size};
+    const size_t id_size = muster_flat_u32(row->bytes + 1);
+    const uint8_t *blank = memchr(row->bytes + row->size - row->fixed, ' ', row->fixed);
+    assert(blank);
+    return muster_bytes_between(row->bytes + 2 * MUSTER_FLAT_HEAD + id_size, blank + 1);
 }
 
-/* Ask every role about a record of the board. The first one that wants to change it does. */
-static void read_record(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        const struct muster_work_record *shown, struct muster_bytes text)
+/* Ask every role about a row of the board. The first one that wants to change it does. */
+static void read_row(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
+                     const struct muster_work_row *row)
 {
-    struct muster_work_record r;
+    const struct muster_work_record *shown = &row->record;
+    struct muster_work_record next;
     enum work_change change = WORK_KEEP;
-    bool own = work_is_me(w, shown->submitter);
-    if (!own && !t->leads && !work_may_concern_assignee(w, shown))
-        return;
-    muster_work_record_copy(&r, shown);
-    struct muster_work_entry *e = own ? work_entry(w, r.intent) : NULL;
+    struct muster_work_entry *e = row->own ? work_entry(w, shown->intent) : NULL;
     if (e) {
         e->seen = true;
-        change = work_compare(w, t, e, &r);
+        change = work_compare(w, t, e, shown);
         if (change == WORK_PUT)
-            r = e->record;
-    } else if (own && r.state != MUSTER_WORK_RUNNING) {
+            muster_work_record_copy(&next, &e->record);
+    } else if (row->own && shown->state != MUSTER_WORK_RUNNING) {
         change = WORK_REMOVE; /* an old board came back: the item has ended long ago */
     }
-    if (change == WORK_KEEP && work_run(w, t, &r, &c->starts))
+    if (change == WORK_KEEP && work_may_concern_assignee(w, shown) &&
+        work_run(w, t, shown, &c->starts, &next))
         change = WORK_PUT;
     if (change == WORK_KEEP && t->leads && has_room(c)) {
-        if (work_is_abandoned(w, t, &r))
+        if (work_is_abandoned(w, t, shown))
             change = WORK_REMOVE;
-        else if (work_assign(w, t, &r))
+        else if (work_assign(w, t, shown, &next))
             change = WORK_PUT;
     }
     if (change == WORK_KEEP || !has_room(c))
         return;
     if (change == WORK_PUT)
-        put_record(w, t, c, &r, head_of(text));
+        put_record(w, t, c, &next, head_of(row));
     else
-        add_change(w, c, muster_text_bytes(r.id), head_of(text), (struct muster_bytes){NULL, 0});
+        add_change(w, c, muster_text_bytes(shown->id), head_of(row),
+                   (struct muster_bytes){NULL, 0});
+}
+
+/* The values of a reply that is whole, so nothing is checked: an id and a record for each row. */
+struct board {
+    const uint8_t *at;
+    uint32_t rows;
+};
+
+static inline struct muster_bytes take_value(const uint8_t **at)
+{
+    const struct muster_bytes value = {*at + MUSTER_FLAT_HEAD, muster_flat_u32(*at + 1)};
+    *at = value.at + value.size;
+    return value;
 }
 
 /* A hash of an id. Ids that end with consecutive numbers get consecutive hashes. */
-static uint32_t id_bit(struct muster_bytes id)
+static inline uint32_t id_bit(struct muster_bytes id)
 {
-    uint32_t hash = (uint32_t)id.size;
-    for (size_t i = id.size > 3 ? id.size - 3 : 0; i < id.size; i++)
-        hash = hash * 10 + id.at[i];
-    return hash % ID_BITS;
+    const uint8_t *end = id.at + id.size;
+    if (id.size < 3)
+        return id.size > 0 ? end[-1] : 0;
+    return (100u * end[-3] + 10u * end[-2] + end[-1]) % ID_BITS;
+}
+
+static void collect_ids(struct changes *c, struct board board)
+{
+    memset(c->ids, 0, sizeof c->ids);
+    for (uint32_t i = 0; i < board.rows; i++) {
+        const uint32_t bit = id_bit(take_value(&board.at));
+        (void)take_value(&board.at);
+        c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
+    }
+    c->has_ids = true;
 }
 
 /* Whether the board has a record with this id. Searches it only when the id's bit is set. */
-static bool has_id(const struct changes *c, struct muster_bytes board, const char *id)
+static bool has_id(struct changes *c, struct board board, const char *id)
 {
-    struct muster_bytes field, text;
-    uint32_t bit = id_bit(muster_text_bytes(id));
+    const uint32_t bit = id_bit(muster_text_bytes(id));
+    if (!c->has_ids)
+        collect_ids(c, board);
     if (!(c->ids[bit / 64] >> bit % 64 & 1))
         return false;
-    while (work_next_bulk(&board, &field) && work_next_bulk(&board, &text))
-        if (muster_text_equal(field, id))
+    for (uint32_t i = 0; i < board.rows; i++) {
+        if (muster_text_equal(take_value(&board.at), id))
             return true;
+        (void)take_value(&board.at);
+    }
     return false;
 }
 
 /* An entry that the board does not show. */
 static void put_missing(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        struct muster_work_entry *e, struct muster_bytes board, uint32_t *records)
+                        struct muster_work_entry *e, struct board board, uint32_t *records)
 {
     if (e->state == MUSTER_WORK_ENTRY_FREE || work_compare(w, t, e, NULL) != WORK_PUT)
         return;
@@ -279,23 +305,35 @@ static void narrow_lists(struct muster_work *w)
         w->ran_recent--;
 }
 
-static void read_records(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                         struct muster_bytes board, uint32_t records)
+static void read_rows(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
+                      struct board board)
 {
-    struct muster_bytes rest = board, field, text;
+    const char *name = w->place->names[w->place->index];
+    const struct muster_bytes name_bytes = muster_text_bytes(name);
+    for (uint32_t i = 0; i < board.rows; i++) {
+        const uint8_t *first = board.at;
+        const struct muster_bytes id = take_value(&board.at);
+        const struct muster_bytes text = take_value(&board.at);
+        if (!t->leads && !work_may_concern(w, name_bytes, text))
+            continue;
+        const struct muster_work_row *row =
+            muster_work_cache_parse(&w->cache, id_bit(id), muster_bytes_between(first, board.at),
+                                    name);
+        if (row)
+            read_row(w, t, c, row);
+    }
+}
+
+static void read_board(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
+                       struct board board)
+{
+    uint32_t records = board.rows;
     narrow_lists(w);
     for (uint32_t i = 0; i < w->entries_used; i++)
         w->entry[i].seen = false;
     for (uint32_t i = 0; i < w->ran_recent; i++)
         newest_ran(w, i)->shown = false;
-    memset(c->ids, 0, sizeof c->ids);
-    while (work_next_bulk(&rest, &field) && work_next_bulk(&rest, &text)) {
-        uint32_t bit = id_bit(field);
-        c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
-        const struct muster_work_record *record = muster_work_cache_parse(&w->cache, bit, text);
-        if (record && muster_text_equal(field, record->id))
-            read_record(w, t, c, record, text);
-    }
+    read_rows(w, t, c, board);
     work_begin_runs(w, t, &c->starts);
     for (uint32_t i = 0; i < w->entries_used; i++)
         if (!w->entry[i].seen)
@@ -305,13 +343,15 @@ static void read_records(struct muster_work *w, struct muster_work_turn *t, stru
 }
 
 /* Whether the reply is complete. A reply that is cut off would let items seem to be missing. */
-static bool is_whole(struct muster_bytes rest, uint32_t count)
+static bool is_whole(struct muster_bytes values, uint32_t count)
 {
-    struct muster_bytes value;
-    uint32_t n = 0;
-    while (n < count && work_next_bulk(&rest, &value))
-        n++;
-    return n == count && count % 2 == 0;
+    uint64_t used = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        if (used + MUSTER_FLAT_HEAD > values.size || values.at[used] != MUSTER_FLAT_BULK)
+            return false;
+        used += MUSTER_FLAT_HEAD + (uint64_t)muster_flat_u32(values.at + used + 1);
+    }
+    return used <= values.size && count % 2 == 0;
 }
 
 static void board_answered(struct muster_work *w, struct muster_work_turn *t,
@@ -335,7 +375,7 @@ static void board_answered(struct muster_work *w, struct muster_work_turn *t,
         return;
     }
     begin_changes(w, t->now, &c);
-    read_records(w, t, &c, r.left, v.count / 2);
+    read_board(w, t, &c, (struct board){r.left.at, v.count / 2});
     if (c.count == 0)
         return;
     send_changes(w, &c, t->out);

@@ -15,7 +15,8 @@
 void muster_work_reply(struct muster_work *w, struct muster_work_turn *t,
                        const struct muster_input *in);
 
-/* For the other files of this folder: write the keys once, and ask for the whole board. */
+/* For the other files of this folder: write once the keys and the command that reads the
+ * board, and send that command. */
 void work_prepare_keys(struct muster_work *w);
 void work_read(struct muster_work *w, muster_time now, struct muster_effects *out);
 

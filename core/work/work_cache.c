@@ -1,40 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The records that were parsed last: see work_cache.h. */
+/* The rows that were parsed last: see work_cache.h. */
 #include "core/work/work_cache.h"
 
-#include <assert.h>
-
-/* Parse a later state of the slot's item: only the part before the semicolon differs. False: the
- * text is none, and the slot's record must not be used. */
-static bool parse_later_state(struct muster_work_cached *slot, struct muster_bytes text)
+/* How many bytes at the end of the row need no parsing: the part behind the semicolon, if the slot
+ * has the same id and the same part. Else 0. */
+static size_t known_end(const struct muster_work_row *slot, struct muster_bytes row, size_t id_size)
 {
-    if (slot->size == 0 || text.size <= slot->fixed || text.size >= MUSTER_WORK_RECORD_MAX)
-        return false;
-    const struct muster_bytes changing = {text.at, text.size - slot->fixed};
-    return memcmp(text.at + changing.size, slot->text + slot->size - slot->fixed, slot->fixed) ==
-               0 &&
-           muster_work_record_parse_changing(&slot->record, changing) == 0;
+    const size_t fixed = slot->fixed;
+    if (slot->size == 0 || row.size < fixed ||
+        memcmp(row.at + row.size - fixed, slot->bytes + slot->size - fixed, fixed) != 0 ||
+        memcmp(row.at, slot->bytes, MUSTER_FLAT_HEAD + id_size) != 0)
+        return 0;
+    return fixed;
 }
 
-static bool parse_whole(struct muster_work_cached *slot, struct muster_bytes text)
+const struct muster_work_row *muster_work_cache_fill(struct muster_work_row *slot,
+                                                     struct muster_bytes row, const char *name)
 {
-    struct muster_bytes rest = text, changing;
-    if (muster_work_record_parse(&slot->record, text) != 0)
-        return false;
-    (void)muster_text_split(&rest, ';', &changing);
-    slot->fixed = text.size - changing.size;
-    return true;
-}
-
-const struct muster_work_record *muster_work_cache_fill(struct muster_work_cached *slot,
-                                                        struct muster_bytes text)
-{
-    if (!parse_later_state(slot, text) && !parse_whole(slot, text)) {
-        slot->size = 0;
+    const struct muster_bytes id = {row.at + MUSTER_FLAT_HEAD, muster_flat_u32(row.at + 1)};
+    const size_t before = 2 * MUSTER_FLAT_HEAD + id.size;
+    if (id.size > MUSTER_NAME_MAX || row.size - before >= MUSTER_WORK_RECORD_MAX)
         return NULL;
+    const struct muster_bytes text = {slot->bytes + before, row.size - before};
+    const size_t known = known_end(slot, row, id.size);
+    slot->size = 0;
+    memcpy(slot->bytes, row.at, row.size);
+    slot->bytes[row.size] = 0;
+    const size_t changing = muster_work_record_parse_changing(&slot->record, text);
+    const struct muster_bytes fixed = {text.at + changing, text.size - changing};
+    if (changing == 0 || fixed.size == 0)
+        return NULL;
+    if (fixed.size != known) {
+        if (muster_work_record_parse_fixed(&slot->record, fixed) != 0 ||
+            !muster_text_equal(id, slot->record.id))
+            return NULL;
+        slot->fixed = fixed.size;
+        slot->own = strcmp(slot->record.submitter, name) == 0;
     }
-    assert(text.size <= sizeof slot->text);
-    memcpy(slot->text, text.at, text.size);
-    slot->size = text.size;
-    return &slot->record;
+    slot->size = row.size;
+    return slot;
 }

@@ -1,38 +1,46 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The records of the board that were parsed last. A member reads the whole board after each change,
+/* The rows of the board that were parsed last. A member reads the whole board after each change,
  * and most records are the same as at the poll before, or differ only before the semicolon.
  *
- * A record is found by its whole text, so the cache changes no result and is no part of a member's
- * state. Zeroed memory is an empty cache. */
+ * A row is two BULK values of the reply, with their heads: an id and its record. It is found by all
+ * its bytes, so the cache changes no result and is no part of a member's state. Zeroed memory is an
+ * empty cache. */
 #ifndef MUSTER_CORE_WORK_WORK_CACHE_H
 #define MUSTER_CORE_WORK_WORK_CACHE_H
 
+#include "core/flat.h"
 #include "core/work/work_record.h"
 
 #define MUSTER_WORK_CACHE_SLOTS 16
 
-struct muster_work_cache {
-    struct muster_work_cached {
-        size_t size;  /* of the text; 0: the slot is empty */
-        size_t fixed; /* of its part that never changes, with the semicolon */
-        uint8_t text[MUSTER_WORK_RECORD_MAX];
-        struct muster_work_record record;
-    } slot[MUSTER_WORK_CACHE_SLOTS];
+struct muster_work_row {
+    size_t size;  /* of the bytes; 0: the slot is empty */
+    size_t fixed; /* of their part behind the semicolon */
+    bool own;     /* this member is the submitter */
+    struct muster_work_record record;
+    uint8_t bytes[2 * MUSTER_FLAT_HEAD + MUSTER_NAME_MAX + MUSTER_WORK_RECORD_MAX];
 };
 
-/* Parse a text that the slot does not have; called by muster_work_cache_parse. */
-const struct muster_work_record *muster_work_cache_fill(struct muster_work_cached *slot,
-                                                        struct muster_bytes text);
+struct muster_work_cache {
+    struct muster_work_row slot[MUSTER_WORK_CACHE_SLOTS];
+};
 
-/* The record of a text, valid until the next call; null: muster_work_record_parse refuses the text.
- * hash: of the item's id; it only chooses the slot. */
-static inline const struct muster_work_record *muster_work_cache_parse(
-    struct muster_work_cache *cache, uint32_t hash, struct muster_bytes text)
+/* Parse a row that the slot does not have; called by muster_work_cache_parse. */
+const struct muster_work_row *muster_work_cache_fill(struct muster_work_row *slot,
+                                                     struct muster_bytes row, const char *name);
+
+/* The parsed row, valid until the next call. Null: muster_work_record_parse refuses the record, or
+ * it has another id than the row. hash: of the id; it only chooses the slot. name: of this member,
+ * the same in each call. */
+static inline const struct muster_work_row *muster_work_cache_parse(struct muster_work_cache *cache,
+                                                                    uint32_t hash,
+                                                                    struct muster_bytes row,
+                                                                    const char *name)
 {
-    struct muster_work_cached *slot = &cache->slot[hash % MUSTER_WORK_CACHE_SLOTS];
-    if (text.size > 0 && text.size == slot->size && memcmp(text.at, slot->text, text.size) == 0)
-        return &slot->record;
-    return muster_work_cache_fill(slot, text);
+    struct muster_work_row *slot = &cache->slot[hash % MUSTER_WORK_CACHE_SLOTS];
+    if (row.size == slot->size && memcmp(row.at, slot->bytes, row.size) == 0)
+        return slot;
+    return muster_work_cache_fill(slot, row, name);
 }
 
 #endif

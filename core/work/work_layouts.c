@@ -19,7 +19,7 @@ static const struct muster_layout muster_work_ran_layout =
 static const struct muster_layout muster_work_layout =
     MUSTER_LAYOUT(struct muster_work,
                   LEFT_OUT(struct muster_work, cfg, place, strategy, cache, board_key, channel,
-                           runs_used, ran_recent, entries_used),
+                           read_command, read_command_size, runs_used, ran_recent, entries_used),
                   KEPT(struct muster_work, life, started, now, draining, leads, said, given_until,
                        synced, load_tag, dirty, version, batch_tag, batch_left, batch_failed,
                        write_at, tags),

@@ -3,7 +3,6 @@
 #include "core/work/work_message.h"
 
 #include "core/base/digits.h"
-#include "core/work/work_bulk.h"
 
 #define MESSAGE_MAX (4 + MUSTER_MEMBER_SET_WORDS * MUSTER_HEX_MAX)
 #define NO_DIGIT    16
@@ -26,6 +25,20 @@ void work_message_put(struct muster_flat_writer *f, const struct muster_member_s
     muster_flat_bytes(f, MUSTER_FLAT_BULK, room, (size_t)(at - room));
 }
 
+/* Take the next value off *rest; leaner than muster_flat_next. False: there is none, it is cut off,
+ * or it is no BULK. */
+static inline bool next_bulk(struct muster_bytes *rest, struct muster_bytes *ret_bytes)
+{
+    if (rest->size < MUSTER_FLAT_HEAD || rest->at[0] != MUSTER_FLAT_BULK)
+        return false;
+    const size_t size = muster_flat_u32(rest->at + 1), left = rest->size - MUSTER_FLAT_HEAD;
+    if (size > left)
+        return false;
+    *ret_bytes = (struct muster_bytes){rest->at + MUSTER_FLAT_HEAD, size};
+    *rest = (struct muster_bytes){ret_bytes->at + size, left - size};
+    return true;
+}
+
 /* A PUSH is an array of three: its kind, the channel, and the text. */
 static bool text_of(struct muster_bytes push, struct muster_bytes *ret_text)
 {
@@ -34,8 +47,7 @@ static bool text_of(struct muster_bytes push, struct muster_bytes *ret_text)
     if (push.size < sizeof array || memcmp(push.at, array, sizeof array) != 0)
         return false;
     struct muster_bytes rest = {push.at + sizeof array, push.size - sizeof array};
-    return work_next_bulk(&rest, &kind) && work_next_bulk(&rest, &channel) &&
-           work_next_bulk(&rest, ret_text);
+    return next_bulk(&rest, &kind) && next_bulk(&rest, &channel) && next_bulk(&rest, ret_text);
 }
 
 static inline uint32_t digit_of(uint32_t byte)

@@ -90,89 +90,120 @@ static bool is_printable(struct muster_bytes text)
     return !has_control(text.at + text.size - BLOCK, BLOCK);
 }
 
-/* Skip a field that ends at `at` and the blank behind it; false when something else stands there.
- * Every member reads the whole board again and again, so fields are parsed in place. */
-static inline bool step(struct muster_bytes *rest, const uint8_t *at)
+static inline bool take_parameters(struct muster_work_record *r, struct muster_bytes text)
 {
-    const uint8_t *end = rest->at + rest->size;
-    bool whole = at > rest->at && (at == end || *at == ' ');
-    at += at < end;
-    *rest = (struct muster_bytes){at, (size_t)(end - at)};
-    return whole;
+    return text.size == 0 || (is_printable(text) && copy(r->params, sizeof r->params, text));
 }
 
-/* name comes zeroed. */
-static inline bool take_name(struct muster_bytes *rest, char name[MUSTER_NAME_MAX + 1])
+/* Every member reads the whole board again and again, so fields are parsed in place. The text ends
+ * with a 0, which is part of no field. Each function takes one field off *at, and is false if there
+ * is none. */
+
+static inline bool take(const uint8_t **at, uint8_t byte)
 {
-    const uint8_t *at = rest->at;
-    const size_t most = rest->size < MUSTER_NAME_MAX ? rest->size : MUSTER_NAME_MAX;
-    size_t i = 0;
-    for (; i < most && at[i] != ' '; i++)
-        name[i] = (char)at[i];
-    return step(rest, at + i);
+    if (**at != byte)
+        return false;
+    ++*at;
+    return true;
 }
 
-static inline bool take_number(struct muster_bytes *rest, uint64_t *value)
+/* The name ends at a blank or a control character. */
+static inline bool take_name(const uint8_t **at, char name[MUSTER_NAME_MAX + 1])
 {
-    const uint8_t *at = rest->at, *end = at + rest->size;
-    uint64_t sum = 0;
-    for (; at < end && (uint8_t)(*at - '0') < 10 && sum <= MUSTER_INTEGER_MAX; at++)
-        sum = sum * 10 + (uint8_t)(*at - '0');
-    *value = sum;
-    return step(rest, at) && sum <= MUSTER_INTEGER_MAX;
+    const uint8_t *from = *at;
+    size_t size = 0;
+    memset(name, 0, MUSTER_NAME_MAX + 1); /* equal records are equal bytes */
+    for (; size < MUSTER_NAME_MAX && from[size] > ' ' && from[size] != 0x7f; size++)
+        name[size] = (char)from[size];
+    *at = from + size;
+    return size > 0;
 }
 
-static inline bool take_hex(struct muster_bytes *rest, uint64_t *value)
+static inline bool take_number(const uint8_t **at, uint64_t most, uint64_t *ret_value)
 {
-    const struct muster_hex hex = muster_get_hex(*rest, MUSTER_ANY_CASE);
-    *value = hex.value;
-    return step(rest, rest->at + hex.digits);
+    uint64_t sum = (uint64_t) * *at - '0', digit;
+    if (sum > 9)
+        return false;
+    while (sum <= most && (digit = (uint64_t) * ++*at - '0') <= 9)
+        sum = sum * 10 + digit;
+    *ret_value = sum;
+    return sum <= most;
 }
 
-/* Read the changing part, which is before the semicolon. */
-static bool parse_state(struct muster_work_record *r, struct muster_bytes rest)
+static inline bool take_hex(const uint8_t **at, const uint8_t *end, uint64_t *ret_value)
 {
+    const struct muster_hex hex = muster_get_hex(muster_bytes_between(*at, end), MUSTER_ANY_CASE);
+    *ret_value = hex.value;
+    *at += hex.digits;
+    return hex.digits > 0;
+}
+
+static inline bool take_state(const uint8_t **at, enum muster_work_state *ret_state)
+{
+    for (enum muster_work_state s = MUSTER_WORK_OFFERED; s <= MUSTER_WORK_DONE; s++) {
+        *ret_state = s;
+        if (take(at, (uint8_t)letters[s]))
+            return true;
+    }
+    return false;
+}
+
+static inline bool take_assignee(const uint8_t **at, struct muster_work_record *r)
+{
+    if (!take_name(at, r->assignee))
+        return false;
+    for (const char *c = r->assignee; *c; c++)
+        if (*c == ';')
+            return false;
+    if (memcmp(r->assignee, "-", sizeof "-") != 0)
+        return true;
+    r->assignee[0] = 0;
+    return r->state == MUSTER_WORK_OFFERED || r->state == MUSTER_WORK_DONE;
+}
+
+size_t muster_work_record_parse_changing(struct muster_work_record *r, struct muster_bytes text)
+{
+    const uint8_t *at = text.at, *end = at + text.size;
     uint64_t result;
-    const char *at = rest.size > 0 ? memchr(letters, rest.at[0], sizeof letters - 1) : NULL;
-    if (!at || !step(&rest, rest.at + 1))
-        return false;
-    r->state = (enum muster_work_state)(at - letters);
-    if (!take_number(&rest, &r->number) || !take_number(&rest, &r->epoch) ||
-        !take_hex(&rest, &r->life) || !take_name(&rest, r->assignee) ||
-        !take_number(&rest, &r->grant) || muster_text_parse_u64(rest, &result) != 0 ||
-        result > MUSTER_RESULT_UNKNOWN)
-        return false;
+    if (!take_state(&at, &r->state) || !take(&at, ' ') ||
+        !take_number(&at, MUSTER_INTEGER_MAX, &r->number) || !take(&at, ' ') ||
+        !take_number(&at, MUSTER_INTEGER_MAX, &r->epoch) || !take(&at, ' ') ||
+        !take_hex(&at, end, &r->life) || !take(&at, ' ') || !take_assignee(&at, r) ||
+        !take(&at, ' ') || !take_number(&at, MUSTER_INTEGER_MAX, &r->grant) || !take(&at, ' ') ||
+        !take_number(&at, MUSTER_RESULT_UNKNOWN, &result) || !take(&at, ';'))
+        return 0;
     r->result = (enum muster_result)result;
-    if (memcmp(r->assignee, "-", sizeof "-") == 0)
-        r->assignee[0] = 0;
-    return r->assignee[0] || (r->state != MUSTER_WORK_ASSIGNED && r->state != MUSTER_WORK_RUNNING);
+    return (size_t)(at - text.at);
+}
+
+int muster_work_record_parse_fixed(struct muster_work_record *r, struct muster_bytes text)
+{
+    const uint8_t *at = text.at, *end = at + text.size;
+    if (!take_hex(&at, end, &r->intent) || !muster_work_is_intent(r->intent) || !take(&at, ' ') ||
+        !take_name(&at, r->submitter) || !take(&at, ' '))
+        return MUSTER_E_INVALID;
+    r->idempotent = take(&at, 'y');
+    if ((!r->idempotent && !take(&at, 'n')) || !take(&at, ' ') || !take_name(&at, r->id) ||
+        !take(&at, ' ') || !take_name(&at, r->action) || (at < end && !take(&at, ' ')))
+        return MUSTER_E_INVALID;
+    r->params[0] = 0;
+    return take_parameters(r, muster_bytes_between(at, end)) ? 0 : MUSTER_E_INVALID;
 }
 
 int muster_work_record_parse(struct muster_work_record *r, struct muster_bytes text)
 {
-    struct muster_bytes changing, yes, rest = text;
-    *r = (struct muster_work_record){0}; /* equal records are equal bytes, also behind a name */
-    if (text.size >= MUSTER_WORK_RECORD_MAX || !is_printable(text) ||
-        !muster_text_split(&rest, ';', &changing) || !parse_state(r, changing) ||
-        !take_hex(&rest, &r->intent) || !muster_work_is_intent(r->intent) ||
-        !take_name(&rest, r->submitter))
+    uint8_t line[MUSTER_WORK_RECORD_MAX];
+    if (text.size == 0 || text.size >= sizeof line)
         return MUSTER_E_INVALID;
-    muster_text_split(&rest, ' ', &yes);
-    r->idempotent = muster_text_equal(yes, "y");
-    if ((!r->idempotent && !muster_text_equal(yes, "n")) || !take_name(&rest, r->id) ||
-        !take_name(&rest, r->action))
+    memcpy(line, text.at, text.size);
+    line[text.size] = 0;
+    *r = (struct muster_work_record){0}; /* equal records are equal bytes */
+    const size_t changing =
+        muster_work_record_parse_changing(r, (struct muster_bytes){line, text.size});
+    if (changing == 0)
         return MUSTER_E_INVALID;
-    if (rest.size > 0 && !copy(r->params, sizeof r->params, rest))
-        return MUSTER_E_INVALID;
-    return 0;
-}
-
-int muster_work_record_parse_changing(struct muster_work_record *r, struct muster_bytes changing)
-{
-    memset(r->assignee, 0, sizeof r->assignee);
-    bool valid = parse_state(r, changing) && is_printable(changing) &&
-                 !memchr(changing.at, ';', changing.size);
-    return valid ? 0 : MUSTER_E_INVALID;
+    return muster_work_record_parse_fixed(r,
+                                          muster_bytes_between(line + changing, line + text.size));
 }
 
 /* ---- submissions ---- */
@@ -203,13 +234,13 @@ static bool take_word(char *to, struct muster_bytes value)
     return to[0] == 0 && is_word(value) && copy(to, MUSTER_NAME_MAX + 1, value);
 }
 
-static bool take_parameters(struct muster_work_record *r, struct muster_bytes rest)
+static struct muster_bytes without_first_blanks(struct muster_bytes text)
 {
-    while (rest.size > 0 && rest.at[0] == ' ') {
-        rest.at++;
-        rest.size--;
+    while (text.size > 0 && text.at[0] == ' ') {
+        text.at++;
+        text.size--;
     }
-    return rest.size == 0 || (is_printable(rest) && copy(r->params, sizeof r->params, rest));
+    return text;
 }
 
 int muster_work_record_submit(struct muster_work_record *r, struct muster_bytes text)
@@ -228,7 +259,7 @@ int muster_work_record_submit(struct muster_work_record *r, struct muster_bytes 
             good = !said && (r->idempotent || muster_text_equal(value, "no"));
             said = true;
         } else {
-            good = take_parameters(r, before);
+            good = take_parameters(r, without_first_blanks(before));
             return good && r->id[0] && r->action[0] ? 0 : MUSTER_E_INVALID;
         }
         if (!good)

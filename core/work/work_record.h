@@ -56,8 +56,12 @@ struct muster_work_record {
 
 /* Errors: MUSTER_E_INVALID for anything but exactly such a line; then *r must not be used. */
 int muster_work_record_parse(struct muster_work_record *r, struct muster_bytes text);
-/* The same for the part before the semicolon alone; the rest of *r stays. */
-int muster_work_record_parse_changing(struct muster_work_record *r, struct muster_bytes changing);
+/* The two steps of that, for a text that has a 0 behind it. Each leaves the other's fields alone.
+ * The first returns the size of the changing part with its semicolon; 0: it is malformed. The
+ * second reads the text behind the semicolon. Errors: MUSTER_E_INVALID. */
+size_t muster_work_record_parse_changing(struct muster_work_record *r, struct muster_bytes text);
+int muster_work_record_parse_fixed(struct muster_work_record *r, struct muster_bytes text);
+
 void muster_work_record_write(const struct muster_work_record *r, struct muster_text *t);
 /* The beginning of the line, up to the blank behind the intent: the part that a script compares and
  * replaces. */

@@ -2,30 +2,32 @@
 /* Questions that every role of work asks: see work_state.h. */
 #include "core/work/work_state.h"
 
-#include <string.h>
-
-uint64_t work_tag(struct muster_work *w, enum work_tag what)
-{
-    return ++w->tags << 8 | what;
-}
-
 void work_note(struct muster_effects *out, enum muster_note kind, uint64_t a, uint64_t b,
                uint64_t c, uint64_t d, const char *text)
 {
     muster_put_note_text(out, kind, text, a, b, c, d);
 }
 
+/* Names are short, so a loop is faster than a call. */
+static inline bool is_same_name(const char *a, const char *b)
+{
+    for (size_t i = 0; a[i] == b[i]; i++)
+        if (a[i] == 0)
+            return true;
+    return false;
+}
+
 uint32_t work_member(const struct muster_work *w, const char *name)
 {
     uint32_t i = 0;
-    while (i < w->place->count && strcmp(w->place->names[i], name) != 0)
+    while (i < w->place->count && !is_same_name(w->place->names[i], name))
         i++;
     return i;
 }
 
 bool work_is_me(const struct muster_work *w, const char *name)
 {
-    return strcmp(w->place->names[w->place->index], name) == 0;
+    return is_same_name(w->place->names[w->place->index], name);
 }
 
 void work_look_soon(struct muster_work *w, muster_time now)

@@ -104,6 +104,8 @@ struct muster_work {
     bool whole_script;              /* the store does not have the script: send its text */
     struct muster_work_cache cache;
     struct muster_store_key board_key, channel;
+    uint8_t read_command[MUSTER_KEY_MAX + 32];
+    size_t read_command_size;
 
     /* the assignee's runs */
     struct muster_work_run run[MUSTER_WORK_RUNS_MAX];
@@ -128,7 +130,10 @@ enum work_tag {
 
 /* A new tag for a request to the store or the disk: never 0, and never given out before by this
  * struct muster_work. */
-uint64_t work_tag(struct muster_work *w, enum work_tag what);
+static inline uint64_t work_tag(struct muster_work *w, enum work_tag what)
+{
+    return ++w->tags << 8 | what;
+}
 
 /* Add a note to the effects. a to d: its four numbers, whose meaning core/notes.h gives for each
  * kind. text: copied; null when the note has none. */

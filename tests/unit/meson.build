@@ -64,6 +64,7 @@ unit_tests = {
   'work_choose': core_dep,
   'work_record': core_dep,
   'work_cache': core_dep,
+  'work_glance': core_dep,
   'work_submitter': core_dep,
   'work_board': core_dep,
   'work_assignment': core_dep,

@@ -27,6 +27,8 @@ static void restart_with(uint64_t flags)
     struct muster_input in = {.kind = MUSTER_IN_START, .now = b->now};
     in.start.incarnation_low = LIFE(0);
     in.start.flags = flags;
+    memset(b->work, 0, muster_work_size(&b->config));
+    muster_work_init(b->work, &b->config, &b->place, &muster_work_rendezvous);
     struct muster_work_turn t = begin_turn();
     muster_work_start(b->work, &in, &out);
     end_turn(&t);

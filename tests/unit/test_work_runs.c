@@ -99,9 +99,10 @@ TEST_IN(timed_bench, oldest_grant_gets_the_last_place_whatever_the_list_of_start
                                    .submitter = "n2"};
     struct work_starts starts = {.count = 0, .record = {r, r, r, r}};
     struct muster_work_turn t = begin_turn();
+    struct muster_work_record next;
     for (r.grant = 31; r.grant >= 30; r.grant--) {
         r.intent = MUSTER_WORK_INTENTS | r.grant;
-        assert_false(work_run(b->work, &t, &r, &starts));
+        assert_false(work_run(b->work, &t, &r, &starts, &next));
     }
     work_begin_runs(b->work, &t, &starts);
     assert_int_equal(last_effect(MUSTER_OUT_ACTION)->tag, MUSTER_WORK_INTENTS | 30);
