@@ -79,8 +79,6 @@ struct changes {
     struct work_starts starts;
     struct muster_member_set members; /* that must read the board after the changes … */
     bool leader;                      /* … and whether the leader must */
-    bool has_ids;                     /* few readings need … */
-    uint64_t ids[ID_BITS / 64];       /* … a bit for the hash of each id on the board */
     struct muster_flat_writer f;
     uint8_t room[ARGV_MAX];
 };
@@ -101,7 +99,7 @@ static void begin_changes(const struct muster_work *w, muster_time now, struct c
     c->allowed = w->change_tag == 0 && now >= w->change_from;
     c->count = c->starts.count = 0;
     c->members = (struct muster_member_set){{0}};
-    c->leader = c->has_ids = false;
+    c->leader = false;
     c->f = muster_flat_writer_in(c->room, sizeof c->room);
 }
 
@@ -225,10 +223,12 @@ static void read_row(struct muster_work *w, struct muster_work_turn *t, struct c
                    (struct muster_bytes){NULL, 0});
 }
 
-/* The values of a reply that is whole, so nothing is checked: an id and a record for each row. */
+/* The values of a reply that is_whole has checked: an id and a record for each row. */
 struct board {
     const uint8_t *at;
     uint32_t rows;
+    bool has_ids;               /* few readings need … */
+    uint64_t ids[ID_BITS / 64]; /* … a bit for the hash of each id */
 };
 
 static inline struct muster_bytes take_value(const uint8_t **at)
@@ -247,40 +247,41 @@ static inline uint32_t id_bit(struct muster_bytes id)
     return (100u * end[-3] + 10u * end[-2] + end[-1]) % ID_BITS;
 }
 
-static void collect_ids(struct changes *c, struct board board)
+static void collect_ids(struct board *board)
 {
-    memset(c->ids, 0, sizeof c->ids);
-    for (uint32_t i = 0; i < board.rows; i++) {
-        const uint32_t bit = id_bit(take_value(&board.at));
-        (void)take_value(&board.at);
-        c->ids[bit / 64] |= UINT64_C(1) << bit % 64;
+    const uint8_t *at = board->at;
+    for (uint32_t i = 0; i < board->rows; i++) {
+        const uint32_t bit = id_bit(take_value(&at));
+        (void)take_value(&at);
+        board->ids[bit / 64] |= UINT64_C(1) << bit % 64;
     }
-    c->has_ids = true;
+    board->has_ids = true;
 }
 
 /* Whether the board has a record with this id. Searches it only when the id's bit is set. */
-static bool has_id(struct changes *c, struct board board, const char *id)
+static bool has_id(struct board *board, const char *id)
 {
     const uint32_t bit = id_bit(muster_text_bytes(id));
-    if (!c->has_ids)
-        collect_ids(c, board);
-    if (!(c->ids[bit / 64] >> bit % 64 & 1))
+    if (!board->has_ids)
+        collect_ids(board);
+    if (!(board->ids[bit / 64] >> bit % 64 & 1))
         return false;
-    for (uint32_t i = 0; i < board.rows; i++) {
-        if (muster_text_equal(take_value(&board.at), id))
+    const uint8_t *at = board->at;
+    for (uint32_t i = 0; i < board->rows; i++) {
+        if (muster_text_equal(take_value(&at), id))
             return true;
-        (void)take_value(&board.at);
+        (void)take_value(&at);
     }
     return false;
 }
 
 /* An entry that the board does not show. */
 static void put_missing(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                        struct muster_work_entry *e, struct board board, uint32_t *records)
+                        struct muster_work_entry *e, struct board *board, uint32_t *records)
 {
     if (e->state == MUSTER_WORK_ENTRY_FREE || work_compare(w, t, e, NULL) != WORK_PUT)
         return;
-    if (has_id(c, board, e->record.id)) {
+    if (has_id(board, e->record.id)) {
         work_end_replaced(w, e);
     } else if (*records < MUSTER_WORK_BOARD_MAX && has_room(c)) {
         (*records)++;
@@ -306,28 +307,28 @@ static void narrow_lists(struct muster_work *w)
 }
 
 static void read_rows(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                      struct board board)
+                      const struct board *board)
 {
+    const uint8_t *at = board->at;
     const char *name = w->place->names[w->place->index];
     const struct muster_bytes name_bytes = muster_text_bytes(name);
-    for (uint32_t i = 0; i < board.rows; i++) {
-        const uint8_t *first = board.at;
-        const struct muster_bytes id = take_value(&board.at);
-        const struct muster_bytes text = take_value(&board.at);
+    for (uint32_t i = 0; i < board->rows; i++) {
+        const uint8_t *first = at;
+        const struct muster_bytes id = take_value(&at);
+        const struct muster_bytes text = take_value(&at);
         if (!t->leads && !work_may_concern(w, name_bytes, text))
             continue;
         const struct muster_work_row *row =
-            muster_work_cache_parse(&w->cache, id_bit(id), muster_bytes_between(first, board.at),
-                                    name);
+            muster_work_cache_parse(&w->cache, id_bit(id), muster_bytes_between(first, at), name);
         if (row)
             read_row(w, t, c, row);
     }
 }
 
 static void read_board(struct muster_work *w, struct muster_work_turn *t, struct changes *c,
-                       struct board board)
+                       struct board *board)
 {
-    uint32_t records = board.rows;
+    uint32_t records = board->rows;
     narrow_lists(w);
     for (uint32_t i = 0; i < w->entries_used; i++)
         w->entry[i].seen = false;
@@ -375,7 +376,8 @@ static void board_answered(struct muster_work *w, struct muster_work_turn *t,
         return;
     }
     begin_changes(w, t->now, &c);
-    read_board(w, t, &c, (struct board){r.left.at, v.count / 2});
+    struct board board = {.at = r.left.at, .rows = v.count / 2};
+    read_board(w, t, &c, &board);
     if (c.count == 0)
         return;
     send_changes(w, &c, t->out);

@@ -7,7 +7,7 @@
 static size_t known_end(const struct muster_work_row *slot, struct muster_bytes row, size_t id_size)
 {
     const size_t fixed = slot->fixed;
-    if (slot->size == 0 || row.size < fixed ||
+    if (row.size < fixed ||
         memcmp(row.at + row.size - fixed, slot->bytes + slot->size - fixed, fixed) != 0 ||
         memcmp(row.at, slot->bytes, MUSTER_FLAT_HEAD + id_size) != 0)
         return 0;
@@ -23,7 +23,7 @@ const struct muster_work_row *muster_work_cache_fill(struct muster_work_row *slo
         return NULL;
     const struct muster_bytes text = {slot->bytes + before, row.size - before};
     const size_t known = known_end(slot, row, id.size);
-    slot->size = 0;
+    slot->size = slot->fixed = 0;
     memcpy(slot->bytes, row.at, row.size);
     slot->bytes[row.size] = 0;
     const size_t changing = muster_work_record_parse_changing(&slot->record, text);
@@ -34,9 +34,9 @@ const struct muster_work_row *muster_work_cache_fill(struct muster_work_row *slo
         if (muster_work_record_parse_fixed(&slot->record, fixed) != 0 ||
             !muster_text_equal(id, slot->record.id))
             return NULL;
-        slot->fixed = fixed.size;
         slot->own = strcmp(slot->record.submitter, name) == 0;
     }
     slot->size = row.size;
+    slot->fixed = fixed.size;
     return slot;
 }

@@ -15,7 +15,7 @@
 
 struct muster_work_row {
     size_t size;  /* of the bytes; 0: the slot is empty */
-    size_t fixed; /* of their part behind the semicolon */
+    size_t fixed; /* of their part behind the semicolon; 0 in an empty slot */
     bool own;     /* this member is the submitter */
     struct muster_work_record record;
     uint8_t bytes[2 * MUSTER_FLAT_HEAD + MUSTER_NAME_MAX + MUSTER_WORK_RECORD_MAX];

@@ -60,6 +60,8 @@ TEST(result_does_not_depend_on_earlier_texts)
         "O 0 0 0 - 0 0;18000000000abd n2 n b x " RUNNING,
         "R 3 7 beef n2 12 0;18000000000abc n10 y a x all of it",
         "R 3 7 beef n2 12 0;18000000000abd n2 y a x ;18000000000abc n1 y a x all of it",
+        "R 3 7 beef n2 12 7;18000000000abc n1 y a x all of it", /* refused, and as long as RUNNING */
+        "18000000000abc n1 y a x",
         "R 3 7 beef n2 12 0;",
         ";18000000000abc n1 y a x all of it",
         "",
@@ -70,6 +72,7 @@ TEST(result_does_not_depend_on_earlier_texts)
             const char *first = ids & 1 ? "b" : "a", *second = ids & 2 ? "b" : "a";
             memset(&cache, 0, sizeof cache);
             assert_as_parsed(first, texts[i / count]);
+            assert_as_parsed(second, texts[i % count]);
             assert_as_parsed(second, texts[i % count]);
             assert_as_parsed(first, texts[i / count]);
         }
@@ -86,7 +89,7 @@ TEST(longest_id_and_record_fit_and_a_longer_id_is_refused)
     memset(&cache, 0, sizeof cache);
     assert_non_null(parse_row(0, id, text));
     assert_null(parse_row(0, longer, text));
-    assert_int_equal(cache.slot[1].size, 0);
+    assert_int_not_equal(cache.slot[0].size, 0); /* the row that cannot fit was not copied */
 }
 
 TEST(later_state_is_parsed_up_to_the_semicolon)

@@ -54,6 +54,23 @@ TEST(item_that_runs_here_concerns_the_member_whoever_has_it_now)
     work.runs_used = 0;
 }
 
+TEST(text_that_ends_within_the_submitter_is_left_to_the_parser)
+{
+    const struct muster_bytes name = muster_text_bytes("n1");
+    struct muster_bytes text = muster_text_bytes("R 3 7 beef n2 12 0;18000000000abc n3");
+    assert_false(work_may_concern(&work, name, text));
+    text.size--;
+    assert_true(work_may_concern(&work, name, text));
+}
+
+TEST(name_before_the_text_is_no_assignee)
+{
+    static const char *const texts[] = {"n1 12 0;18000000000abc n3", "n1 1 0;18000000000abc n3"};
+    for (uint32_t i = 0; i < 2; i++)
+        for (const char *text = texts[i] + 1; text <= strchr(texts[i], ';'); text++)
+            assert_false(concerns("n1", text));
+}
+
 /* Each text has memory of exactly its size, so a sanitizer notices a byte read outside of it. */
 TEST(text_that_is_cut_at_either_end_is_not_read_beyond)
 {

@@ -59,3 +59,13 @@ TEST_IN(alone, member_that_leaves_begins_no_new_write)
     assert_int_equal(notes(NOTE(GRANTED)), 1);
     assert_int_equal(b->waiting, 0);
 }
+
+TEST_IN(alone, item_that_a_former_life_has_begun_does_not_run_again)
+{
+    b->standing.leads = true;
+    offer(A);
+    assert_int_equal(b->actions, 1);
+    restart();
+    assert_int_equal(b->actions, 1);
+    assert_int_equal(noted(NOTE(ENDED))->arg[2], MUSTER_RESULT_UNKNOWN);
+}

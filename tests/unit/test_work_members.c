@@ -45,6 +45,13 @@ TEST_IN(with_observers, observer_gets_an_item_of_an_observer_and_keeps_it)
     assert_shown("f", "A 1 5 102 n3 ");
 }
 
+TEST_IN(with_observers, first_observer_keeps_its_assignment)
+{
+    give("A 1 5 101 n2 0 0");
+    wait_for(POLL_EVERY);
+    assert_shown("f", "A 1 5 101 n2 ");
+}
+
 TEST_IN(with_observers, item_of_an_observer_runs)
 {
     give("R 1 5 100 n1 3 0");
@@ -135,4 +142,13 @@ TEST_IN(leading, leader_cancels_its_own_outdated_run_also_when_it_removes_the_re
     give("A 2 4 102 n3 0 0");
     assert_int_equal(b->records, 0);
     assert_int_equal(b->cancels, 1);
+}
+
+/* ---- lives ---- */
+
+TEST_IN(leading, item_of_another_member_with_the_same_life_does_not_run_here)
+{
+    b->member[2].life = LIFE(0);
+    give("R 1 5 100 n3 3 0");
+    assert_int_equal(b->actions, 0);
 }

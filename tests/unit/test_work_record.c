@@ -123,6 +123,12 @@ TEST(malformed_record_is_refused)
         "R 3 7 beef n2 x 0;18000000000abc n1 y a x",
         "R 3 7 beef  12 0;18000000000abc n1 y a x",
         "R 3 7 beef n2 12 0;18000000000abc n1 y a x p\177",
+        "R 3 7 beef n\177 12 0;18000000000abc n1 y a x",
+        "R 3 7 beef n;2 12 0;18000000000abc n1 y a x",
+        "R 3 7 beef n2 12 018000000000abc n1 y a x",
+        "R 3 7 beef n2 12 x;18000000000abc n1 y a x",
+        "R 3 7 beef n2 12 0;y a x",
+        "18000000000abc n1 y a x",
         "R 3 7 beef n2 12 0;18000000000abc n1 y a " LONG31 "5",
         "R 3 7 beef n2 12 0;18000000000abc n1 y a x p\nq",
     };
@@ -134,6 +140,15 @@ TEST(malformed_record_is_refused)
         assert_int_equal(muster_work_record_parse(&r, (struct muster_bytes){(const uint8_t *)line,
                                                                             cut}),
                          MUSTER_E_INVALID);
+}
+
+TEST(changing_part_has_a_size_only_with_its_semicolon)
+{
+    struct muster_work_record r;
+    assert_int_equal(muster_work_record_parse_changing(&r, muster_text_bytes("O 0 0 0 - 0 0;x")),
+                     14);
+    assert_int_equal(muster_work_record_parse_changing(&r, muster_text_bytes("O 0 0 0 - 0 0 x")),
+                     0);
 }
 
 TEST(control_character_is_refused_at_every_place_and_length)

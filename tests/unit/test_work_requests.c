@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The requests for the board: their arguments, the messages in them, and their replies. */
+#include "core/work/work_message.h"
 #include "tests/lib/work_steps_fixture.h"
 
 #define NO_SCRIPT "NOSCRIPT No matching script. Please use EVAL."
@@ -14,6 +15,7 @@ TEST_IN(timed_bench, read_goes_to_the_store_and_needs_no_timer_until_its_reply)
     const struct muster_effect *e = last_effect(MUSTER_OUT_REQUEST);
     assert_int_equal(e->request.endpoint, MUSTER_ENDPOINT_STORE);
     assert_int_equal(e->request.timeout, REQUEST_TIMEOUT);
+    assert_int_equal(e->data.size, 3 * MUSTER_FLAT_HEAD + strlen("HGETALL{muster:muster}:work"));
     assert_true(muster_work_owns(b->work, e->tag));
     assert_false(muster_work_owns(b->work, 0));
     assert_int_equal(deadline(), MUSTER_NEVER);
@@ -168,6 +170,24 @@ TEST_IN(timed_bench, grant_wakes_its_assignee_if_that_is_another_member)
     assert_string_equal(b->message, "");
 }
 
+/* ---- boards that arrive ---- */
+
+TEST_IN(timed_bench, board_that_is_cut_off_begins_no_run)
+{
+    const char *const texts[] = {"f", foreign("R 1 5 100 n1 3 0", "n2 n f x"), "g", "", "h", "x"};
+    for (size_t cut = 1; cut <= 3 * MUSTER_FLAT_HEAD; cut++) {
+        timer_after(POLL_EVERY);
+        reply_with_array(waiting_input(0), 6, texts);
+        waiting_input(0)->size -= cut;
+        settle();
+    }
+    assert_int_equal(b->actions, 0);
+    timer_after(POLL_EVERY);
+    reply_with_array(waiting_input(0), 4, texts); /* whole, and its last value is empty */
+    settle();
+    assert_int_equal(b->actions, 1);
+}
+
 /* ---- messages that arrive ---- */
 
 static bool wakes(const char *payload)
@@ -192,6 +212,21 @@ static bool wakes_as(uint32_t count, enum muster_flat_type type)
     return b->reads > reads;
 }
 
+TEST(message_that_is_cut_off_wakes_nobody)
+{
+    uint8_t room[64];
+    struct muster_flat_writer f = muster_flat_writer_in(room, sizeof room);
+    muster_flat_array(&f, 3);
+    muster_flat_text(&f, MUSTER_FLAT_BULK, "message");
+    muster_flat_text(&f, MUSTER_FLAT_BULK, "state");
+    muster_flat_text(&f, MUSTER_FLAT_BULK, "I 1 -");
+    for (size_t size = 0; size <= f.used; size++)
+        assert_int_equal(work_message_wakes((struct muster_bytes){room, size}, 0, false),
+                         size == f.used);
+    for (uint32_t member = 1; member < MUSTER_MEMBERS_MAX; member++) /* most are beyond its digit */
+        assert_false(work_message_wakes(muster_flat_written(&f), member, false));
+}
+
 TEST_IN(timed_bench, only_three_texts_are_a_message)
 {
     assert_true(wakes_as(3, MUSTER_FLAT_BULK));
@@ -206,6 +241,10 @@ TEST_IN(timed_bench, leader_is_not_woken_by_messages_for_others_or_of_another_ki
     assert_false(wakes("I 2 -"));
     assert_false(wakes("W L"));
     assert_false(wakes("I xyz L"));
+    assert_false(wakes("W 1 L"));
+    assert_false(wakes("I  L"));
+    assert_false(wakes("I : L")); /* the neighbours of the digits */
+    assert_false(wakes("I g L"));
 }
 
 TEST_IN(timed_bench, leader_beyond_the_digits_of_a_message_is_woken_as_the_leader)
