@@ -60,7 +60,7 @@ TEST(result_does_not_depend_on_earlier_texts)
         "O 0 0 0 - 0 0;18000000000abd n2 n b x " RUNNING,
         "R 3 7 beef n2 12 0;18000000000abc n10 y a x all of it",
         "R 3 7 beef n2 12 0;18000000000abd n2 y a x ;18000000000abc n1 y a x all of it",
-        "R 3 7 beef n2 12 7;18000000000abc n1 y a x all of it", /* refused, and as long as RUNNING */
+        "R 3 7 beef n2 12 7;18000000000abc n1 y a x all of it", /* refused, of the same size */
         "18000000000abc n1 y a x",
         "R 3 7 beef n2 12 0;",
         ";18000000000abc n1 y a x all of it",

@@ -65,7 +65,7 @@ TEST(text_that_ends_within_the_submitter_is_left_to_the_parser)
 
 TEST(name_before_the_text_is_no_assignee)
 {
-    static const char *const texts[] = {"n1 12 0;18000000000abc n3", "n1 1 0;18000000000abc n3"};
+    static const char *const texts[] = {"n1 12 0;18000000000abc n3", "n1;18000000000abc n3"};
     for (uint32_t i = 0; i < 2; i++)
         for (const char *text = texts[i] + 1; text <= strchr(texts[i], ';'); text++)
             assert_false(concerns("n1", text));
