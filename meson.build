@@ -11,6 +11,11 @@ root_inc = include_directories('.')
 add_project_arguments(cc.get_supported_arguments(
   '-D_GNU_SOURCE', '-Wshadow', '-Wstrict-prototypes', '-Wmissing-prototypes', '-Wundef', '-Wvla',
   '-Wno-missing-field-initializers', '-fvisibility=hidden', '-fno-strict-aliasing'), language: 'c')
+# Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
+add_project_arguments(cc.get_supported_arguments('-mstringop-strategy=libcall'), language: 'c')
+if host_machine.system() == 'linux' # calls of libc and Lua then need no stub
+  add_project_arguments(cc.get_supported_arguments('-fno-plt'), language: 'c')
+endif
 add_project_arguments('-DMUSTER_VERSION="' + meson.project_version() + '"', language: 'c')
 add_project_arguments('-DMUSTER_LEGACY_WIRE=' + get_option('legacy_wire').to_int().to_string(),
   language: 'c')
@@ -51,8 +56,6 @@ elif tuning == 'count'
 elif tuning == 'apply'
   tuned_args = ['-O2', '-flto', '-fprofile-use', '-fprofile-partial-training',
     '-Wno-missing-profile']
-  # Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
-  tuned_args += cc.get_supported_arguments('-mstringop-strategy=libcall')
   link_as_whole = [find_program('tools/link-whole.sh'), '@OUTPUT@', '@INPUT@', find_program('ar'),
     find_program('objcopy'), cc.cmd_array()]
 endif
