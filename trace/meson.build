@@ -2,7 +2,8 @@
 # Records and the writing of traces: what a simulated run and a process in production share.
 xxhash_dep = dependency('libxxhash').partial_dependency(compile_args: true, includes: true)
 trace_lib = static_library('muster-trace',
-  files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'words.c', 'write.c'),
+  files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'wide_hash.c', 'words.c',
+    'write.c'),
   include_directories: root_inc,
   c_args: [library_args, tuned_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])

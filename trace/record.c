@@ -2,6 +2,7 @@
 /* The table of events, built from the X-macros, and the run hash. */
 #include "trace/record.h"
 #include "core/base/little_endian.h"
+#include "trace/wide_hash.h"
 
 #include <assert.h>
 #include <string.h>
@@ -76,6 +77,17 @@ const char *const *muster_event_names(void)
     return names;
 }
 
+/* Not inline: most records have no data, and need none of its registers. */
+__attribute__((noinline)) static uint64_t hash_data(uint64_t hash,
+                                                             struct muster_bytes data)
+{
+#ifdef MUSTER_HAS_WIDE_HASH
+    if (muster_wide_hash_takes(data.size))
+        return muster_wide_hash(data.at, data.size, hash);
+#endif
+    return XXH3_64bits_withSeed(data.at, data.size, hash);
+}
+
 uint64_t muster_record_hash(uint64_t hash, const struct muster_record *r)
 {
     const uint64_t word[] = {
@@ -93,5 +105,5 @@ uint64_t muster_record_hash(uint64_t hash, const struct muster_record *r)
         muster_word_little(r->kind | (uint64_t)r->process << 16 | (uint64_t)r->status << 32),
     };
     hash = XXH3_64bits_withSeed(word, sizeof word, hash);
-    return r->data.size > 0 ? XXH3_64bits_withSeed(r->data.at, r->data.size, hash) : hash;
+    return r->data.size > 0 ? hash_data(hash, r->data) : hash;
 }

@@ -169,7 +169,7 @@ unit_tests = {
   'redis': sim_dep,
   'redis_garbage': sim_dep,
   'redis_shortcuts': sim_dep,
-  'record': sim_dep,
+  'record': [sim_dep, xxhash_dep],
   'state_text': sim_dep,
   'line': sim_dep,
   'trace': sim_dep,

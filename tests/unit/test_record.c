@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table of events and the run hash. */
+#include "core/random.h"
 #include "tests/lib/unit_test.h"
 #include "trace/record.h"
 
 #include <string.h>
+#define XXH_INLINE_ALL
+#include <xxhash.h>
 
 TEST(every_kind_has_a_row_that_its_name_finds)
 {
@@ -103,6 +106,21 @@ static const struct muster_record sample = {
 TEST(the_hash_is_the_same_on_every_machine)
 {
     assert_true(muster_record_hash(MUSTER_HASH_START, &sample) == UINT64_C(0x060861f6be8b035d));
+}
+
+TEST(data_of_every_size_is_hashed_as_the_library_does)
+{
+    uint8_t bytes[3300];
+    struct muster_random random = {1};
+    struct muster_record r = sample;
+    for (size_t i = 0; i < sizeof bytes; i++)
+        bytes[i] = (uint8_t)muster_random_next(&random);
+    for (size_t size = 1; size <= sizeof bytes; size++) {
+        r.data.size = 0;
+        const uint64_t seed = muster_record_hash(size, &r);
+        r.data = (struct muster_bytes){bytes + sizeof bytes - size, size};
+        assert_true(muster_record_hash(size, &r) == XXH3_64bits_withSeed(r.data.at, size, seed));
+    }
 }
 
 TEST(every_field_counts_in_the_hash)
