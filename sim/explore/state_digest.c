@@ -7,6 +7,7 @@
 #include "core/node/node_state.h"
 #include "sim/explore/world_digest.h"
 #include "sim/explore/zero_blocks.h"
+#include "sim/world/audience.h"
 #include "sim/world/digest_words.h"
 
 #define BLOCK 8 /* words of a member's memory that are looked at together */
@@ -165,15 +166,9 @@ struct muster_digester *muster_digester_create(struct muster_world *w, bool rena
 
 void muster_digester_on_record(struct muster_digester *g, const struct muster_record *r)
 {
-    const struct judges *shown = &g->w->watch[kind_index(r->kind)];
-    const bool tagged = r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY ||
-                        r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
-    const bool by_row =
-        r->process != MUSTER_NOBODY && r->kind < MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM;
-    for (uint32_t i = 0; i < MUSTER_JUDGED_MAX / 64; i++)
-        g->parts->stale_properties.bits[i] |=
-            shown->bits[i] & (tagged ? g->w->tagged[r->tag & 0xff].bits[i] : UINT64_MAX) &
-            (by_row ? g->w->applying[r->process].bits[i] : UINT64_MAX);
+    const struct property_call *call = audience_calls(g->w, audience_of(g->w, r->process), r);
+    for (; call->record; call++)
+        g->parts->stale_properties.bits[call->use / 64] |= UINT64_C(1) << call->use % 64;
     if (r->process != MUSTER_NOBODY && r->kind != MUSTER_EVENT_EXECUTED)
         g->parts->member[r->process].fresh = false;
 }
@@ -237,7 +232,7 @@ static void digest_times(const struct muster_digester *g, const struct muster_re
 static bool judges_a_member(const struct muster_world *w, uint32_t i)
 {
     for (uint32_t p = 0; p < w->process_count; p++)
-        if (w->applying[p].bits[i / 64] >> i % 64 & 1)
+        if (w->process[p].audience->judges.bits[i / 64] >> i % 64 & 1)
             return true;
     return false;
 }

@@ -37,7 +37,7 @@ void muster_forget(void *own, struct muster_world *w, const struct muster_record
     memset(own, 0, muster_world_judging(w)->per_process);
 }
 
-static const struct muster_on *row_of(const struct muster_property *p, uint16_t kind)
+const struct muster_on *muster_property_row(const struct muster_property *p, uint16_t kind)
 {
     for (const struct muster_on *row = p->on; row->record; row++)
         if (row->kind == kind)
@@ -48,7 +48,7 @@ static const struct muster_on *row_of(const struct muster_property *p, uint16_t 
 bool muster_property_wants(const struct muster_property *p, uint16_t kind)
 {
     if (p->on)
-        return row_of(p, kind) != NULL;
+        return muster_property_row(p, kind) != NULL;
     for (const uint16_t *k = p->kinds; k && *k; k++)
         if (*k == kind)
             return true;
@@ -63,7 +63,7 @@ void muster_property_ask(const struct muster_property *p, struct muster_world *w
         p->see(memory, w, r);
         return;
     }
-    const struct muster_on *row = row_of(p, r->kind);
+    const struct muster_on *row = muster_property_row(p, r->kind);
     if (!row || (p->applies && r->process != MUSTER_NOBODY && !p->applies(w, r->process)))
         return;
     void *own = p->per_process == 0           ? memory

@@ -24,6 +24,8 @@ static inline void *muster_property_state(const struct muster_property *p, void 
 
 /* The size of a property's state in bytes. The caller zeroes the state. */
 size_t muster_property_size(const struct muster_property *p, const struct muster_world *w);
+/* The row for a kind of a property that has rows; null if there is none. */
+const struct muster_on *muster_property_row(const struct muster_property *p, uint16_t kind);
 /* Whether the property needs records of this kind. */
 bool muster_property_wants(const struct muster_property *p, uint16_t kind);
 /* Pass a record to the property. The world must answer muster_world_judging and

@@ -13,7 +13,7 @@ static bool is_counted(const struct muster_expectation *x)
 
 static void watch_kind(struct muster_world *w, uint16_t kind)
 {
-    w->interest[kind_index(kind)] |= 2;
+    w->interest[kind_index(kind)] |= INTEREST_EXPECT;
 }
 
 static void watch_note(struct muster_world *w, enum muster_note note)

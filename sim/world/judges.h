@@ -8,11 +8,6 @@
 struct use {
     const struct muster_property *property;
     void *self;
-    /* From the property, because each record needs them: its rows (`on`), and where its state of
-     * a process is. Without a state for each process, that is the shared one. */
-    const struct muster_on *on;
-    uint8_t *first_state;
-    size_t per_process;
     bool named;
     bool in_force;
     bool failed;
@@ -21,6 +16,14 @@ struct use {
 
 struct judges { /* a bit for each property */
     uint64_t bits[MUSTER_JUDGED_MAX / 64];
+};
+
+/* The parts of the world that need a kind of record, besides the properties. */
+enum interest {
+    INTEREST_TIMELINE = 1,
+    INTEREST_EXPECT = 2,
+    INTEREST_NUMBERS = 4,
+    INTEREST_FACTS = 8, /* claims, and observed.h */
 };
 
 #endif

@@ -2,6 +2,7 @@
 # Event loop, clocks, network, disks, store link, targets, faults.
 sim_sources += files(
   'ask_property.c',
+  'audience.c',
   'branch.c',
   'entry_effects.c',
   'expectations.c',

@@ -180,14 +180,14 @@ static const uint16_t kinds[] = {
 void numbers_create(struct muster_world *w)
 {
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        w->interest[kind_index(kinds[i])] |= 4;
+        w->interest[kind_index(kinds[i])] |= INTEREST_NUMBERS;
     for (uint32_t i = 0; i < MUSTER_MEMBERS_MAX; i++)
         w->counting.fault_since[i] = MUSTER_NEVER;
 }
 
 bool numbers_need(const struct muster_world *w, uint16_t kind)
 {
-    return (w->interest[kind_index(kind)] & 4) != 0;
+    return (w->interest[kind_index(kind)] & INTEREST_NUMBERS) != 0;
 }
 
 void numbers_on_record(struct muster_world *w, const struct muster_record *r)

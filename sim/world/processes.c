@@ -2,6 +2,7 @@
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
 #include "core/recovery/history.h"
+#include "sim/world/emit.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
@@ -174,6 +175,7 @@ static void disk_end(struct muster_world *w, struct event *e)
 static void carry_out(struct muster_world *w, uint32_t p, const struct muster_effect *e,
                       uint64_t cause)
 {
+    const struct process *x = &w->process[p];
     bool note = e->kind == MUSTER_OUT_NOTE;
     bool sends = !note && e->kind != MUSTER_OUT_CANCEL;
     struct muster_record r = {.process = (uint16_t)p,
@@ -183,7 +185,7 @@ static void carry_out(struct muster_world *w, uint32_t p, const struct muster_ef
     r.kind = (uint16_t)(note ? MUSTER_EVENT_NOTE + e->note : MUSTER_EVENT_EFFECT + e->kind);
     r.message = sends ? ++w->messages : 0;
     memcpy(r.arg, e->arg, sizeof r.arg);
-    uint64_t number = world_emit(w, &r);
+    uint64_t number = emit_record(w, x->audience, &r);
     uint32_t q;
     switch ((enum muster_effect_kind)e->kind) {
     case MUSTER_OUT_REQUEST:
@@ -235,7 +237,7 @@ static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in,
                               .tag = in->tag,
                               .data = in->data};
     memcpy(r.arg, in->arg, sizeof r.arg);
-    uint64_t number = world_emit(w, &r);
+    uint64_t number = emit_record(w, x->audience, &r);
     struct muster_effects *out = w->effects;
     out->count = out->used = 0;
     w->inside = p + 1;
@@ -456,7 +458,7 @@ void process_start(struct muster_world *w, uint32_t p)
     x->claim = (struct claim){.mode = MUSTER_MODE_PRIMARY};
     x->last_now = 0;
     x->incarnation++;
-    world_apply_properties(w, p);
+    audience_renew(w, p);
     if (x->incarnation > 1 || w->now > 0)
         world_say(w, MUSTER_EVENT_RESTART, (uint16_t)p, x->incarnation, 0, 0, 0,
                   x->config > 0 ? s->config_names[x->config] : NULL);

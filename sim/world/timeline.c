@@ -32,7 +32,7 @@ bool timeline_create(struct muster_world *w)
         return false;
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].when != 0)
-            w->interest[kind_index(s->timeline[i].when)] |= 1;
+            w->interest[kind_index(s->timeline[i].when)] |= INTEREST_TIMELINE;
     return true;
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
+#include "sim/world/emit.h"
 #include "sim/world/network.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
@@ -10,9 +11,6 @@
 
 #define QUEUE_CAPACITY  262144
 #define EVENTS_CAPACITY 262144
-#define REPLY           (MUSTER_EVENT_INPUT + MUSTER_IN_REPLY)
-#define CUSTOM_NOTES    (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM) /* all of them share a row */
-#define REQUEST         (MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST)
 
 /* ---- memory and lists of events ---- */
 
@@ -87,26 +85,6 @@ static void update_claim(struct muster_world *w, const struct muster_record *r)
     }
 }
 
-/* Show a record to the properties whose bits are set. first: the index of bit 0. */
-static void show_properties(struct muster_world *w, const struct muster_record *r, uint32_t first,
-                            uint64_t wanted)
-{
-    const uint8_t *row = w->row[kind_index(r->kind)];
-    const bool by_row = r->process != MUSTER_NOBODY && r->kind < CUSTOM_NOTES;
-    if (by_row)
-        wanted &= w->applying[r->process].bits[first / 64];
-    w->judged_record = r;
-    for (; wanted != 0; wanted &= wanted - 1) {
-        const uint32_t i = w->judging = first + (uint32_t)__builtin_ctzll(wanted);
-        const struct use *u = &w->use[i];
-        if (by_row && u->on)
-            u->on[row[i]].record(u->first_state + r->process * u->per_process, w, r);
-        else
-            muster_property_ask(u->property, w, r);
-    }
-    w->judged_record = NULL;
-}
-
 muster_time world_lease_end(const struct muster_world *w, uint32_t process)
 {
     const struct process *x = &w->process[process];
@@ -115,37 +93,22 @@ muster_time world_lease_end(const struct muster_world *w, uint32_t process)
     return x->claim.has_lease ? muster_clock_when(&x->lease, x->claim.until) : MUSTER_NEVER;
 }
 
-uint64_t world_emit(struct muster_world *w, struct muster_record *r)
+void world_keep_facts(struct muster_world *w, struct muster_record *r)
 {
-    r->number = ++w->numbers;
-    r->time = w->now;
-    w->hash = muster_record_hash(w->hash, r);
-    uint32_t index = kind_index(r->kind);
     if (r->kind >= MUSTER_EVENT_NOTE && r->process != MUSTER_NOBODY)
         update_claim(w, r);
-    if (w->interest[index] & 4)
+    if (w->interest[kind_index(r->kind)] & INTEREST_NUMBERS)
         numbers_on_record(w, r);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED ||
         r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEASE_EXTENDED)
         r->ends = world_lease_end(w, r->process);
-    if ((r->kind >= MUSTER_EVENT_WORLD || r->kind == MUSTER_IN_ACTION) &&
-        r->process != MUSTER_NOBODY)
+    if (r->process != MUSTER_NOBODY)
         muster_observe(&w->process[r->process].observed, w, r);
-    if (w->sink)
-        w->sink(w->sink_cookie, w, r);
-    bool tagged = r->kind == REPLY || r->kind == REQUEST;
-    for (uint32_t i = 0; i * 64 < w->use_count; i++) {
-        uint64_t wanted = w->watch[index].bits[i];
-        if (tagged)
-            wanted &= w->tagged[r->tag & 0xff].bits[i];
-        if (wanted)
-            show_properties(w, r, i * 64, wanted);
-    }
-    if (w->interest[index] & 1)
-        timeline_on_record(w, r);
-    if (w->interest[index] & 2)
-        expect_on_record(w, r);
-    return r->number;
+}
+
+uint64_t world_emit(struct muster_world *w, struct muster_record *r)
+{
+    return emit_record(w, audience_of(w, r->process), r);
 }
 
 uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint64_t a, uint64_t b,
@@ -179,44 +142,20 @@ void world_fail(struct muster_world *w, enum muster_outcome_code code, const cha
 
 /* ---- creation ---- */
 
-/* Subscribe a property to its kinds of records. use: its index. */
-static void subscribe_property(struct muster_world *w, const struct muster_property *p,
-                               uint32_t use)
+/* Facts come from notes, from the world's records and from the ends of actions. */
+static void facts_create(struct muster_world *w)
 {
-    uint64_t bit = UINT64_C(1) << use % 64;
-    uint32_t i = use / 64;
-    for (uint32_t k = 0; p->on && p->on[k].record; k++) {
-        w->watch[kind_index(p->on[k].kind)].bits[i] |= bit;
-        w->row[kind_index(p->on[k].kind)][use] = (uint8_t)k;
-    }
-    for (uint32_t k = 0; p->kinds && p->kinds[k]; k++)
-        w->watch[kind_index(p->kinds[k])].bits[i] |= bit;
-    for (uint32_t k = 0; !p->on && !p->kinds && k < WATCHED_KINDS; k++)
-        w->watch[k].bits[i] |= bit;
-    for (uint32_t k = 0; p->tags && p->tags[k]; k++)
-        w->tagged[p->tags[k]].bits[i] |= bit;
-    for (uint32_t k = 0; !p->tags && k < sizeof w->tagged / sizeof *w->tagged; k++)
-        w->tagged[k].bits[i] |= bit;
-    for (uint32_t k = 0; !p->on && k < w->process_capacity; k++)
-        w->applying[k].bits[i] |= bit; /* `see` gets the records of every process */
-}
-
-void world_apply_properties(struct muster_world *w, uint32_t process)
-{
-    for (uint32_t i = 0; i < w->use_count; i++) {
-        const struct muster_property *p = w->use[i].property;
-        uint64_t *bits = &w->applying[process].bits[i / 64], bit = UINT64_C(1) << i % 64;
-        if (p->on)
-            *bits = !p->applies || p->applies(w, process) ? *bits | bit : *bits & ~bit;
-    }
+    w->interest[MUSTER_EVENT_INPUT + MUSTER_IN_ACTION] |= INTEREST_FACTS;
+    for (uint32_t kind = MUSTER_EVENT_WORLD; kind < WATCHED_KINDS; kind++)
+        w->interest[kind] |= INTEREST_FACTS;
+    w->interest[MUSTER_EVENT_EXECUTED] &= ~INTEREST_FACTS;
 }
 
 static bool properties_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     w->use = muster_arena_take(w->arena, s->property_count * sizeof *w->use + 1);
-    w->applying = muster_arena_take(w->arena, w->process_capacity * sizeof *w->applying);
-    if (!w->use || !w->applying)
+    if (!w->use)
         return false;
     assert(s->property_count <= MUSTER_JUDGED_MAX);
     w->use_count = s->property_count;
@@ -227,20 +166,11 @@ static bool properties_create(struct muster_world *w)
         w->use[i].self = muster_arena_take(w->arena, muster_property_size(p, w) + 1);
         if (!w->use[i].self)
             return false;
-        w->use[i].on = p->on;
-        w->use[i].per_process = p->per_process;
-        w->use[i].first_state =
-            p->per_process > 0 ? muster_property_state(p, w->use[i].self, 0) : w->use[i].self;
         w->judging = i;
         if (p->init)
             p->init(w->use[i].self, w);
-        if ((!p->see && !p->on) || !w->use[i].in_force)
-            continue;
-        subscribe_property(w, p, i);
     }
-    for (uint32_t p = 0; p < w->process_count; p++)
-        world_apply_properties(w, p);
-    return true;
+    return audiences_create(w);
 }
 
 uint32_t world_twins(const struct muster_scenario *s)
@@ -297,6 +227,7 @@ uint32_t process_twin(struct muster_world *w, uint32_t original)
     w->process_count++;
     process_electorate(w, p, w->process[original].electorate);
     w->process[p].config = w->process[original].config;
+    w->process[p].audience = w->process[original].audience;
     muster_disk_copy(&w->process[p].disk, &w->process[original].disk, w->arena);
     return p;
 }
@@ -360,13 +291,9 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
                                          uint64_t seed)
 {
     assert(a->used == 0);
-    struct muster_world tables = {0};
-    if (!world_tables(&tables, a))
-        return NULL;
     struct muster_world *w = muster_arena_take(a, sizeof *w);
-    if (!w)
+    if (!w || !world_tables(w, a))
         return NULL;
-    *w = tables;
     w->scenario = s;
     w->arena = a;
     w->seed = w->first_seed = seed;
@@ -376,6 +303,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
         w->binding[i] = MUSTER_ANY;
     if (!members_create(w) || !target_create(w) || !store_create(w))
         return NULL;
+    facts_create(w);
     numbers_create(w);
     if (!network_create(w) || !properties_create(w) || !timeline_create(w))
         return NULL;

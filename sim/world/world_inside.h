@@ -159,6 +159,7 @@ struct process {
     muster_time disk_free;     /* true time when the disk has finished all operations */
     struct event_list backlog; /* inputs that arrived during a pause */
     struct claim claim;
+    struct audience *audience; /* the properties that judge it, as it was started with last */
     struct muster_observed observed;
     uint32_t instance; /* the instance of Redis that it uses; with several masters it uses all */
     bool stays;        /* it stays with that instance after a failover (`stay`) */
@@ -312,13 +313,9 @@ struct muster_world {
     struct use *use;
     uint32_t use_count;
     uint32_t judging; /* index of the property being judged */
-    const struct muster_record *judged_record;
-    struct judges watch[WATCHED_KINDS];            /* by kind: properties that need it … */
-    uint8_t row[WATCHED_KINDS][MUSTER_JUDGED_MAX]; /* … and their rows (`on`) for it */
-    struct judges tagged[256]; /* by low byte of the tag of a request or reply: the same */
-    struct judges *applying;   /* by process: those that judge it, as it was started with last */
-    /* By kind: bit 0: entries need it, bit 1: expectations do, bit 2: the numbers do. */
-    uint8_t interest[WATCHED_KINDS];
+    struct judges watch[WATCHED_KINDS]; /* by kind: the properties that need it */
+    struct audience *audience; /* of the world's own records; the first of all (audience.h) */
+    uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
 
     const struct muster_outside *outside; /* runs the members instead; null: they run here */
@@ -331,8 +328,6 @@ struct muster_world {
 #define SCRATCH (UINT32_C(1) << (BUFFER_CLASSES - 1 + BUFFER_MIN_BITS))
 
 /* world.c */
-/* Find out anew which properties apply to a process, after it got a configuration. */
-void world_apply_properties(struct muster_world *w, uint32_t process);
 /* How many twins can be started in a world of the scenario. */
 uint32_t world_twins(const struct muster_scenario *s);
 /* Derive the generators of a process from the present seed. */
