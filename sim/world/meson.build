@@ -23,6 +23,7 @@ sim_sources += files(
   'processes.c',
   'programs.c',
   'query.c',
+  'queue.c',
   'selectors.c',
   'steering.c',
   'store_client.c',

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The event queue: a binary heap.
+/* The event queue: a binary heap, which is a sorted array while it is short.
  *
  * Entries are ordered by time, then by class, then by the order of scheduling. An entry has 16
  * bytes. Its slot refers to the event and never affects the order, because sequence numbers are
- * unique. The functions are inline, because this is the innermost loop of the simulation.
+ * unique.
+ *
+ * A small cluster has few entries, and a new one mostly belongs near the front. So a short queue is
+ * kept sorted: its end is fixed, and its front moves. A sorted array is a heap, too, so readers see
+ * no difference. When the front reaches the start of the room, the queue goes on as a heap.
  */
 #ifndef MUSTER_SIM_WORLD_QUEUE_H
 #define MUSTER_SIM_WORLD_QUEUE_H
@@ -38,16 +42,31 @@ struct muster_queue_entry {
     uint64_t order; /* class : sequence : slot */
 };
 
+#define MUSTER_QUEUE_SORTED 64 /* the fixed end of a short queue */
+
 struct muster_queue {
-    struct muster_queue_entry *heap; /* capacity + 1 entries */
+    struct muster_queue_entry *room; /* capacity + 1 entries */
+    struct muster_queue_entry *heap; /* the first entry; behind `room`: the queue is sorted */
     uint32_t count, capacity;
     uint64_t sequence;
 };
 
+/* Begin an empty queue. capacity: at least MUSTER_QUEUE_SORTED. */
+void muster_queue_init(struct muster_queue *q, struct muster_queue_entry *room, uint32_t capacity);
+/* Remove an entry. It must be in the queue. */
+void muster_queue_remove(struct muster_queue *q, struct muster_queue_entry entry);
+/* The parts of muster_queue_push and muster_queue_pop for a queue that is not sorted. */
+bool muster_queue_push_long(struct muster_queue *q, struct muster_queue_entry e);
+void muster_queue_pop_long(struct muster_queue *q);
+
 static inline bool muster_queue_before(struct muster_queue_entry a, struct muster_queue_entry b)
 {
     /* Without && and ||: a processor cannot predict these branches. */
+#ifdef __SIZEOF_INT128__
+    return ((__uint128_t)a.time << 64 | a.order) < ((__uint128_t)b.time << 64 | b.order);
+#else
     return (a.time < b.time) | ((a.time == b.time) & (a.order < b.order));
+#endif
 }
 
 static inline uint32_t muster_queue_slot(struct muster_queue_entry e)
@@ -61,25 +80,35 @@ static inline uint64_t muster_queue_sequence(struct muster_queue_entry e)
     return e.order >> MUSTER_QUEUE_SLOT_BITS & ((UINT64_C(1) << MUSTER_QUEUE_SEQUENCE_BITS) - 1);
 }
 
+static inline bool muster_queue_is_sorted(const struct muster_queue *q)
+{
+    return q->heap != q->room;
+}
+
+/* Add an entry to a sorted queue. */
+static inline void muster_queue_insert(struct muster_queue *q, struct muster_queue_entry e)
+{
+    struct muster_queue_entry *at = --q->heap, *const end = q->room + MUSTER_QUEUE_SORTED;
+    q->count++;
+    end->time = MUSTER_NEVER; /* ends the first loop */
+    for (; at[1].time < e.time; at++)
+        at[0] = at[1];
+    for (; at[1].time == e.time && at + 1 < end && at[1].order < e.order; at++)
+        at[0] = at[1];
+    *at = e;
+}
+
 /* Add an entry. False if the queue is full. */
 static inline bool muster_queue_push(struct muster_queue *q, muster_time time,
                                      enum muster_class class, uint32_t slot)
 {
     assert(slot < MUSTER_QUEUE_SLOTS);
-    if (q->count == q->capacity)
-        return false;
     const struct muster_queue_entry e = {time, (uint64_t) class << (MUSTER_QUEUE_SLOT_BITS +
                                                                     MUSTER_QUEUE_SEQUENCE_BITS) |
                                                    q->sequence++ << MUSTER_QUEUE_SLOT_BITS | slot};
-    uint32_t i = q->count++;
-    while (i > 0) {
-        uint32_t parent = (i - 1) / 2;
-        if (!muster_queue_before(e, q->heap[parent]))
-            break;
-        q->heap[i] = q->heap[parent];
-        i = parent;
-    }
-    q->heap[i] = e;
+    if (!muster_queue_is_sorted(q))
+        return muster_queue_push_long(q, e);
+    muster_queue_insert(q, e);
     return true;
 }
 
@@ -87,22 +116,14 @@ static inline bool muster_queue_push(struct muster_queue *q, muster_time time,
 static inline struct muster_queue_entry muster_queue_pop(struct muster_queue *q)
 {
     assert(q->count > 0);
-    const struct muster_queue_entry top = q->heap[0];
-    const uint32_t n = --q->count;
-    const struct muster_queue_entry e = q->heap[n];
-    uint32_t i = 0;
-    for (;;) {
-        uint32_t child = 2 * i + 1;
-        if (child >= n)
-            break;
-        child += muster_queue_before(q->heap[child + 1], q->heap[child]); /* heap[n] is still e */
-        if (!muster_queue_before(q->heap[child], e))
-            break;
-        q->heap[i] = q->heap[child];
-        i = child;
+    const struct muster_queue_entry first = q->heap[0];
+    if (muster_queue_is_sorted(q)) {
+        q->heap++;
+        q->count--;
+    } else {
+        muster_queue_pop_long(q);
     }
-    q->heap[i] = e;
-    return top;
+    return first;
 }
 
 #endif

@@ -238,17 +238,6 @@ static uint64_t announce(struct muster_world *w, const char *verb, uint32_t p, m
 
 /* ---- events ---- */
 
-static void unqueue(struct muster_queue *q, struct muster_queue_entry entry)
-{
-    uint32_t i = 0;
-    while (q->heap[i].order != entry.order)
-        i++;
-    assert(i < q->count);
-    for (; i > 0; i = (i - 1) / 2) /* make room at the top, which pop removes */
-        q->heap[i] = q->heap[(i - 1) / 2];
-    muster_queue_pop(q);
-}
-
 bool steering_can_lose(struct muster_world *w, const struct ready_event *event)
 {
     const struct event *e = steering_event(w, event->entry);
@@ -269,7 +258,7 @@ static void drop_stream(struct muster_world *w, uint64_t stream)
         const struct muster_queue_entry entry = w->queue.heap[i++];
         if (steering_stream(w, entry) != stream)
             continue;
-        unqueue(&w->queue, entry);
+        muster_queue_remove(&w->queue, entry);
         world_release(w, muster_queue_slot(entry));
         i = 0; /* the heap has another order now */
     }
@@ -285,7 +274,7 @@ static void lose_event(struct muster_world *w, struct muster_queue_entry entry)
                                   .message = e.message,
                                   .cause = e.cause,
                                   .arg = {e.process}};
-        unqueue(&w->queue, entry);
+        muster_queue_remove(&w->queue, entry);
         world_release(w, muster_queue_slot(entry));
         world_emit(w, &r);
         return;
@@ -392,7 +381,7 @@ bool steering_take(struct muster_world *w, const struct ready_events *ready,
         lose_event(w, event->entry);
         return true;
     }
-    unqueue(&w->queue, event->entry);
+    muster_queue_remove(&w->queue, event->entry);
     world_run_entry(w, event->entry);
     return true;
 }

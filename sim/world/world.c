@@ -279,12 +279,13 @@ bool world_tables(struct muster_world *w, struct muster_arena *a)
     w->effects = muster_arena_reserve(a, sizeof *w->effects);
     w->scratch = muster_arena_reserve(a, SCRATCH);
     w->spare = muster_arena_reserve(a, SCRATCH);
-    w->queue.heap = muster_arena_reserve(a, (QUEUE_CAPACITY + 1) * sizeof *w->queue.heap);
+    struct muster_queue_entry *room = muster_arena_reserve(a, (QUEUE_CAPACITY + 1) * sizeof *room);
     w->pool.event = muster_arena_reserve(a, EVENTS_CAPACITY * sizeof *w->pool.event);
-    w->queue.capacity = QUEUE_CAPACITY;
     w->pool.capacity = EVENTS_CAPACITY;
     w->pool.free = NO_SLOT;
-    return w->effects && w->scratch && w->spare && w->queue.heap && w->pool.event;
+    if (room)
+        muster_queue_init(&w->queue, room, QUEUE_CAPACITY);
+    return w->effects && w->scratch && w->spare && room && w->pool.event;
 }
 
 struct muster_world *muster_world_create(struct muster_arena *a, const struct muster_scenario *s,
