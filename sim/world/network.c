@@ -186,7 +186,7 @@ bool network_create(struct muster_world *w)
     return true;
 }
 
-bool network_holds(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot)
+bool network_holds_on_way(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot)
 {
     struct held_packets *h = &w->held[way(w, from, to)];
     const struct event *e = world_at(w, slot);
@@ -247,6 +247,7 @@ static void release_held(struct muster_world *w, uint32_t from, uint32_t to)
     struct held_packets *h = &w->held[way(w, from, to)];
     if (h->opens <= w->now) /* else packets held back earlier have not arrived yet */
         h->opens = w->now + draw_release(w, from, to);
+    w->held_until = muster_time_max(w->held_until, h->opens);
     w->calm_since = muster_time_max(w->calm_since, h->opens);
     for (uint32_t slot = list_take(w, &h->packets); slot != NO_SLOT;
          slot = list_take(w, &h->packets))

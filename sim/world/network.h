@@ -7,9 +7,8 @@
 #include "sim/world/world_inside.h"
 
 bool network_create(struct muster_world *w);
-/* True if a packet of a stream has to wait for the end of a partition or behind earlier packets. It
- * is then scheduled again. */
-bool network_holds(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot);
+/* The part of network_holds for a world with a partition, or just after one. */
+bool network_holds_on_way(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot);
 void network_block(struct muster_world *w, uint32_t from, uint32_t to);
 void network_unblock(struct muster_world *w, uint32_t from, uint32_t to, bool all);
 void network_send(struct muster_world *w, uint32_t p, const struct muster_effect *e,
@@ -51,6 +50,14 @@ static inline muster_dur network_latency(struct muster_world *w, uint32_t from, 
 {
     w->traffic[way(w, from, to)].passed++;
     return network_draw(w, from, to, size, r);
+}
+
+/* True if a packet of a stream has to wait for the end of a partition or behind earlier packets. It
+ * is then scheduled again. */
+static inline bool network_holds(struct muster_world *w, uint32_t from, uint32_t to, uint32_t slot)
+{
+    return (w->blocked_ways > 0 || w->now < w->held_until) &&
+           network_holds_on_way(w, from, to, slot);
 }
 
 /* True if a partition stops a packet. For datagrams and health sources; streams use network_holds.

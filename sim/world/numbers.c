@@ -193,6 +193,10 @@ bool numbers_need(const struct muster_world *w, uint16_t kind)
 void numbers_on_record(struct muster_world *w, const struct muster_record *r)
 {
     uint64_t amount;
+    if (r->kind == MUSTER_EVENT_EXECUTED) { /* nearly all records here */
+        w->counting.numbers.value[MUSTER_NUMBER_STORE_COMMANDS]++;
+        return;
+    }
     uint32_t raised = find_raised(w, r, &amount);
     if (raised < MUSTER_NUMBER_COUNT)
         w->counting.numbers.value[raised] += amount;

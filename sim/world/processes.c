@@ -17,10 +17,9 @@ static bool is_alive(const struct process *x)
 
 /* ---- requests ---- */
 
-static uint32_t request_begin(struct muster_world *w, uint32_t p, const struct muster_effect *e,
-                              uint64_t message)
+static uint32_t request_begin(struct muster_world *w, struct process *x, uint32_t p,
+                              const struct muster_effect *e, uint64_t message)
 {
-    struct process *x = &w->process[p];
     if (x->request_mask == UINT32_MAX) {
         world_full(w, MUSTER_FULL_REQUESTS, p, REQUESTS_MAX);
         x->request_mask = UINT32_MAX >> 1;
@@ -46,11 +45,11 @@ static bool request_waits(const struct process *x, uint32_t i, uint32_t generati
     return (x->request_mask >> i & 1) && x->request[i].generation == generation;
 }
 
-struct event *process_input(struct muster_world *w, uint32_t p, muster_time t, uint16_t kind,
+__attribute__((flatten)) struct event *process_input(struct muster_world *w, uint32_t p, muster_time t, uint16_t kind,
                             uint64_t message, uint64_t cause)
 {
     uint32_t slot = world_event(w, EV_INPUT, (uint16_t)p);
-    struct event *e = world_at(w, slot);
+    struct event *e = &w->pool.event[slot];
     e->kind = kind;
     e->incarnation = w->process[p].incarnation;
     e->message = message;
@@ -59,7 +58,7 @@ struct event *process_input(struct muster_world *w, uint32_t p, muster_time t, u
     return e;
 }
 
-struct event *process_reply(struct muster_world *w, uint32_t p, uint32_t request,
+__attribute__((flatten)) struct event *process_reply(struct muster_world *w, uint32_t p, uint32_t request,
                             uint32_t generation, muster_time t, enum muster_status status,
                             struct muster_bytes data, uint64_t cause)
 {
@@ -170,12 +169,60 @@ static void disk_end(struct muster_world *w, struct event *e)
     e->kind = MUSTER_IN_DISK;
 }
 
+/* ---- timers ---- */
+
+/* True if a timer is pending that fires no later than the lease clock reaches `reading`. Reading a
+ * clock that drifts is much faster than finding when it will show a time. */
+static inline bool wakes_by(const struct muster_world *w, const struct process *x,
+                            muster_time reading)
+{
+    return x->wake != MUSTER_NEVER && x->wake > w->now &&
+           muster_clock_read(&x->lease, x->wake - 1) < reading;
+}
+
+/* Let the timer of a process fire when its lease clock reaches `reading`. */
+static void set_timer(struct muster_world *w, struct process *x, uint32_t p, muster_time reading)
+{
+    muster_time t = muster_clock_when(&x->lease, reading);
+    if (t == MUSTER_NEVER)
+        return;
+    t = muster_time_max(t, w->now) + x->slow;
+    if (x->slow > 0)
+        entry_acted(w, x->slowed_by);
+    if (t >= x->wake)
+        return; /* the pending timer comes first and sets the next one */
+    x->wake = t;
+    x->wakes_late = x->slow > 0;
+    x->wake_sequence = w->queue.sequence;
+    world_push(w, t, x->timers_first ? MUSTER_CLASS_EARLY : MUSTER_CLASS_TIMER,
+               MUSTER_QUEUE_TIMER | p);
+}
+
+/* Set the timer of a process that runs here and is not paused, for the first thing that is due. */
+__attribute__((always_inline)) static inline void arm(struct muster_world *w, struct process *x, uint32_t p)
+{
+    muster_time next = w->scenario->process->deadline(x->self);
+    for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
+        next = muster_time_min(next, x->request[(uint32_t)__builtin_ctz(left)].due);
+    next = muster_time_min(next, x->connection_due);
+    if (x->run_mask)
+        next = muster_time_min(next, action_due(x));
+    if (x->slow > 0 || !wakes_by(w, x, next))
+        set_timer(w, x, p, next);
+}
+
+void process_arm(struct muster_world *w, uint32_t p)
+{
+    struct process *x = &w->process[p];
+    if (is_alive(x) && !x->paused && !w->outside)
+        arm(w, x, p);
+}
+
 /* ---- inputs and effects ---- */
 
-static void carry_out(struct muster_world *w, uint32_t p, const struct muster_effect *e,
-                      uint64_t cause)
+static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
+                      const struct muster_effect *e, uint64_t cause)
 {
-    const struct process *x = &w->process[p];
     bool note = e->kind == MUSTER_OUT_NOTE;
     bool sends = !note && e->kind != MUSTER_OUT_CANCEL;
     struct muster_record r = {.process = (uint16_t)p,
@@ -189,7 +236,7 @@ static void carry_out(struct muster_world *w, uint32_t p, const struct muster_ef
     uint32_t q;
     switch ((enum muster_effect_kind)e->kind) {
     case MUSTER_OUT_REQUEST:
-        q = request_begin(w, p, e, r.message);
+        q = request_begin(w, x, p, e, r.message);
         if (e->request.endpoint == MUSTER_ENDPOINT_STORE)
             store_request(w, p, q, e, number);
         else
@@ -215,11 +262,10 @@ static void carry_out(struct muster_world *w, uint32_t p, const struct muster_ef
     }
 }
 
-static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in, uint64_t message,
-                    uint64_t cause)
+/* Give an input to a process that is alive and not paused. */
+__attribute__((always_inline)) static inline void deliver(struct muster_world *w, struct process *x, uint32_t p,
+                           struct muster_input *in, uint64_t message, uint64_t cause)
 {
-    struct process *x = &w->process[p];
-    const struct muster_process *table = w->scenario->process;
     if (w->outside) {
         w->outside->input(w->outside->cookie, p, in);
         return;
@@ -242,51 +288,15 @@ static void deliver(struct muster_world *w, uint32_t p, struct muster_input *in,
     out->count = out->used = 0;
     w->inside = p + 1;
     w->inside_kind = in->kind;
-    table->handle(x->self, in, out);
+    w->scenario->process->handle(x->self, in, out);
     w->inside = 0;
     assert(out->count <= MUSTER_EFFECTS_MAX && out->used <= MUSTER_EFFECTS_ROOM);
     for (uint32_t i = 0; i < out->count; i++)
-        carry_out(w, p, &out->at[i], number);
+        carry_out(w, x, p, &out->at[i], number);
     if (x->stopped)
         process_retire(w, p);
     else
-        process_arm(w, p);
-}
-
-/* True if a timer is pending that fires no later than the lease clock reaches `reading`. Reading a
- * clock that drifts is much faster than finding when it will show a time. */
-static bool wakes_by(const struct muster_world *w, const struct process *x, muster_time reading)
-{
-    return x->wake != MUSTER_NEVER && x->wake > w->now &&
-           muster_clock_read(&x->lease, x->wake - 1) < reading;
-}
-
-void process_arm(struct muster_world *w, uint32_t p)
-{
-    struct process *x = &w->process[p];
-    if (!is_alive(x) || x->paused || w->outside)
-        return;
-    muster_time next = w->scenario->process->deadline(x->self);
-    for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
-        next = muster_time_min(next, x->request[__builtin_ctz(left)].due);
-    next = muster_time_min(next, x->connection_due);
-    if (x->run_mask)
-        next = muster_time_min(next, action_due(x));
-    if (x->slow == 0 && wakes_by(w, x, next))
-        return;
-    muster_time t = muster_clock_when(&x->lease, next);
-    if (t == MUSTER_NEVER)
-        return;
-    t = muster_time_max(t, w->now) + x->slow;
-    if (x->slow > 0)
-        entry_acted(w, x->slowed_by);
-    if (t >= x->wake)
-        return; /* the pending timer comes first and sets the next one */
-    x->wake = t;
-    x->wakes_late = x->slow > 0;
-    x->wake_sequence = w->queue.sequence;
-    world_push(w, t, x->timers_first ? MUSTER_CLASS_EARLY : MUSTER_CLASS_TIMER,
-               MUSTER_QUEUE_TIMER | p);
+        arm(w, x, p);
 }
 
 bool process_wake(struct muster_world *w, uint32_t p, uint64_t sequence)
@@ -310,7 +320,7 @@ bool process_wake(struct muster_world *w, uint32_t p, uint64_t sequence)
     }
     if (w->scenario->process->deadline(x->self) <= clock) {
         struct muster_input in = {.kind = MUSTER_IN_TIMER};
-        deliver(w, p, &in, 0, 0);
+        deliver(w, x, p, &in, 0, 0);
         return true;
     }
     process_arm(w, p);
@@ -334,6 +344,12 @@ static void release_backlog(struct muster_world *w, struct process *x)
     for (uint32_t slot = list_take(w, &x->backlog); slot != NO_SLOT;
          slot = list_take(w, &x->backlog))
         world_push(w, w->now, MUSTER_CLASS_DELIVERY, slot);
+}
+
+/* True if nothing can delay an input of the process. */
+static bool is_ready(const struct muster_world *w, const struct process *x)
+{
+    return x->slow == 0 && x->slow_until <= w->now && !x->paused && x->begun;
 }
 
 bool process_puts_off(struct muster_world *w, uint32_t slot)
@@ -370,7 +386,7 @@ void process_event(struct muster_world *w, uint32_t slot)
     }
     if (e->from > 0 && network_holds(w, e->from - 1, p, slot))
         return;
-    if (process_puts_off(w, slot))
+    if (!is_ready(w, x) && process_puts_off(w, slot))
         return;
     if (stale) {
         store_answered_late(w, e);
@@ -389,7 +405,7 @@ void process_event(struct muster_world *w, uint32_t slot)
                               .tag = e->tag,
                               .data = {e->data, e->size}};
     memcpy(in.arg, e->arg, sizeof in.arg);
-    deliver(w, p, &in, e->message, e->cause);
+    deliver(w, x, p, &in, e->message, e->cause);
     world_release(w, slot);
     if (starts && x->running) {
         x->begun = true;
@@ -400,6 +416,7 @@ void process_event(struct muster_world *w, uint32_t slot)
 /* ---- memory ---- */
 
 #define GUARD_BYTE 0xa7
+#define GUARD_WORD (UINT64_MAX / UINT8_MAX * GUARD_BYTE)
 
 bool process_memory(struct muster_world *w, uint32_t p)
 {
@@ -423,10 +440,14 @@ bool process_is_bounded(const struct process *x)
 {
     const uint8_t *before = (const uint8_t *)x->self - GUARD;
     const uint8_t *behind = (const uint8_t *)x->self + x->size;
-    uint8_t changed = 0;
-    for (uint32_t i = 0; i < GUARD; i++)
-        changed |= (before[i] ^ GUARD_BYTE) | (behind[i] ^ GUARD_BYTE);
-    return changed == 0;
+    uint64_t __attribute__((vector_size(16))) a, b, changed = {0};
+#pragma GCC unroll 4
+    for (uint32_t i = 0; i < GUARD; i += sizeof a) {
+        memcpy(&a, before + i, sizeof a);
+        memcpy(&b, behind + i, sizeof b);
+        changed |= (a ^ GUARD_WORD) | (b ^ GUARD_WORD);
+    }
+    return (changed[0] | changed[1]) == 0;
 }
 
 /* ---- life and death ---- */

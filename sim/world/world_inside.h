@@ -132,46 +132,47 @@ struct claim {
 };
 
 struct process {
-    void *self;      /* its memory, with GUARD bytes before and after it */
-    size_t size;     /* bytes of its memory */
-    uint32_t member; /* index of the member; a twin has that of its original */
-    enum muster_scenario_electorate electorate;
-    bool bootstraps;           /* may found the cluster at its next start */
-    uint32_t config;           /* index of its config */
-    struct muster_place place; /* its place in that electorate */
-    uint32_t incarnation;      /* number of starts so far */
-    uint32_t power_cuts;       /* of its machine: the name of the boot */
+    /* Each input needs these, so they share few cache lines. */
+    void *self;           /* its memory, with GUARD bytes before and after it */
+    size_t size;          /* bytes of its memory */
+    uint32_t incarnation; /* number of starts so far */
     bool running, paused, timers_first;
     bool wakes_late; /* its timer was set while it was slow */
     bool begun;      /* it has received START */
     bool stopped;    /* it has noted STOPPED after an orderly shutdown */
-    char name[MUSTER_NAME_MAX + 5];
+    uint32_t config; /* index of its config */
+    uint32_t request_mask, run_mask; /* a bit for each used entry of `request` and `run` */
+    struct audience *audience; /* the properties that judge it, as it was started with last */
     struct muster_clock lease, wall;
+    muster_dur slow;
+    muster_time slow_until;     /* delayed inputs are delivered until then */
+    muster_time last_now;       /* `now` of the last input */
+    muster_time wake;           /* true time of its timer in the queue; MUSTER_NEVER: none */
+    uint64_t wake_sequence;     /* sequence number of that timer */
+    muster_time connection_due; /* the earliest `due` of its connections */
+    struct muster_random links, to_store, from_store, disks, executor;
+
+    uint32_t member; /* index of the member; a twin has that of its original */
+    enum muster_scenario_electorate electorate;
+    bool bootstraps;           /* may found the cluster at its next start */
+    struct muster_place place; /* its place in that electorate */
+    uint32_t power_cuts;       /* of its machine: the name of the boot */
+    char name[MUSTER_NAME_MAX + 5];
     struct muster_disk disk;
     struct muster_disk *backup; /* a copy of the disk; null: none was made */
     uint32_t backup_by;         /* number of the entry that made it */
-    muster_dur slow;
     uint32_t slowed_by, disk_by, health_by; /* numbers of the entries that did it; 0: none */
-    muster_time slow_until;                 /* delayed inputs are delivered until then */
-    muster_time last_now;                   /* `now` of the last input */
-    muster_time wake;          /* true time of its timer in the queue; MUSTER_NEVER: none */
-    uint64_t wake_sequence;    /* sequence number of that timer */
     muster_time disk_free;     /* true time when the disk has finished all operations */
     struct event_list backlog; /* inputs that arrived during a pause */
     struct claim claim;
-    struct audience *audience; /* the properties that judge it, as it was started with last */
     struct muster_observed observed;
     uint32_t instance; /* the instance of Redis that it uses; with several masters it uses all */
     bool stays;        /* it stays with that instance after a failover (`stay`) */
     struct connection to[CONNECTIONS_MAX]; /* by master, usually only the first; SUBSCRIPTION */
-    muster_time connection_due;            /* the earliest `due` of them */
     uint32_t subscription, subscription_generation; /* the request that subscribed */
     struct request request[REQUESTS_MAX];
-    uint32_t request_mask; /* a bit for each used entry */
     struct run run[RUNS_MAX];
-    uint32_t run_mask;
     struct programs programs;
-    struct muster_random links, to_store, from_store, disks, executor;
     uint32_t recent[MUSTER_SOURCES]; /* events near a limit (run_limits.h) */
     /* health source */
     const char *health;
@@ -295,6 +296,7 @@ struct muster_world {
     uint16_t *blocked;  /* [from * endpoints + to]: number of partitions that block it */
     struct muster_link_config *link; /* by the same index */
     struct held_packets *held;       /* by the same index */
+    muster_time held_until;          /* the latest `opens` of them */
     struct traffic *traffic;         /* same index */
     struct store store;
     struct target *target;
