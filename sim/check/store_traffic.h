@@ -5,6 +5,7 @@
 #define MUSTER_SIM_CHECK_STORE_TRAFFIC_H
 
 #include "sim/check/check.h"
+#include "sim/world/parsed_records.h"
 
 /* Element `index` of an array that begins with texts, such as a command or a push; 0 is the first.
  * Empty if there is no such text. */
@@ -36,27 +37,22 @@ static inline bool muster_check_is_poll_reply(const struct muster_world *w,
            muster_flat_u32(r->data.at + 1) == 3 + muster_world_place(w, r->process)->count;
 }
 
-/* The fields of a member record behind its head, in the order of records.h. */
-enum muster_check_field {
-    MUSTER_FIELD_SEQUENCE,
-    MUSTER_FIELD_PROMISED_EPOCH,
-    MUSTER_FIELD_PROMISED_ATTEMPT,
-    MUSTER_FIELD_ECHO,
-    MUSTER_FIELD_KNOWN,
-    MUSTER_FIELD_CIRCUIT,
-    MUSTER_FIELD_MODE,
-};
-/* The text of a member record from this field on; empty if the record is too short. The fields
- * before it are not checked. */
-struct muster_bytes muster_check_member_from(struct muster_bytes record,
-                                             enum muster_check_field field);
+/* The leader record in a text; null if it is none. Lives until the next call. */
+static inline const struct muster_leader_record *muster_check_leader(struct muster_world *w,
+                                                                     struct muster_bytes text)
+{
+    return muster_leader_parser_read(muster_world_leader_parser(w), text);
+}
 
-/* The leader record that a reply to a poll begins with; null when there is none. Lives until the
- * next call. The property's size() must be muster_check_polled_leader_size: its room keeps the
- * record that each process read last, so that a text is parsed once for all polls of all
- * processes. */
-const struct muster_leader_record *muster_check_polled_leader(const struct muster_world *w,
-                                                              const struct muster_record *r);
-size_t muster_check_polled_leader_size(const struct muster_world *w);
+/* The same for the text that a reply to a poll begins with. */
+static inline const struct muster_leader_record *
+muster_check_polled_leader(struct muster_world *w, const struct muster_record *r)
+{
+    return muster_check_leader(w, muster_check_word(r->data, 0));
+}
+
+/* The member record that a request sets; null if it sets none. Lives until the next call. */
+const struct muster_member_record *muster_check_heartbeat(struct muster_world *w,
+                                                          const struct muster_record *r);
 
 #endif

@@ -20,6 +20,7 @@ sim_sources += files(
   'observed.c',
   'open_requests.c',
   'outside.c',
+  'parsed_records.c',
   'processes.c',
   'programs.c',
   'query.c',

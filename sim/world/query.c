@@ -45,6 +45,17 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->process[process].observed;
 }
 
+struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w)
+{
+    return &w->leader_parser;
+}
+
+struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process)
+{
+    assert(process < w->process_count);
+    return &w->process[process].member_parser;
+}
+
 uint32_t muster_world_members(const struct muster_world *w)
 {
     return w->process_count;

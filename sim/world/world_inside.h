@@ -12,6 +12,7 @@
 #include "sim/world/judges.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
+#include "sim/world/parsed_records.h"
 #include "sim/world/programs.h"
 #include "sim/world/queue.h"
 #include "sim/world/virtual_clock.h"
@@ -166,6 +167,7 @@ struct process {
     struct event_list backlog; /* inputs that arrived during a pause */
     struct claim claim;
     struct muster_observed observed;
+    struct muster_member_parser member_parser;
     uint32_t instance; /* the instance of Redis that it uses; with several masters it uses all */
     bool stays;        /* it stays with that instance after a failover (`stay`) */
     struct connection to[CONNECTIONS_MAX]; /* by master, usually only the first; SUBSCRIPTION */
@@ -319,6 +321,7 @@ struct muster_world {
     struct audience *audience; /* of the world's own records; the first of all (audience.h) */
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
+    struct muster_leader_parser leader_parser;
 
     const struct muster_outside *outside; /* runs the members instead; null: they run here */
     muster_record_sink sink;

@@ -15,6 +15,7 @@
 #include "sim/check/check.h"
 #include "sim/trace/trace.h"
 #include "sim/world/ask_property.h"
+#include "sim/world/parsed_records.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -54,6 +55,8 @@ struct muster_world {
     muster_time now;
     bool running[MUSTER_PROCESSES_MAX];
     struct muster_observed observed[MUSTER_PROCESSES_MAX];
+    struct muster_leader_parser leader_parser;
+    struct muster_member_parser member_parser[MUSTER_PROCESSES_MAX];
     struct disk disk[MUSTER_PROCESSES_MAX];
     struct use *use, *judging;
     struct muster_trace *trace[TRACES_MAX]; /* records point into them */
@@ -89,6 +92,16 @@ void *muster_world_memory(const struct muster_world *w)
 const struct muster_observed *muster_world_observed(const struct muster_world *w, uint32_t process)
 {
     return &w->observed[process];
+}
+
+struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w)
+{
+    return &w->leader_parser;
+}
+
+struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process)
+{
+    return &w->member_parser[process];
 }
 
 uint32_t muster_world_members(const struct muster_world *w)

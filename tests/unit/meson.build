@@ -166,6 +166,7 @@ unit_tests = {
   'schema': schema_dep,
   'recordings': schema_dep,
   'arena': sim_dep,
+  'parsed_records': sim_dep,
   'queue': sim_dep,
   'redis': sim_dep,
   'redis_garbage': sim_dep,

@@ -34,31 +34,19 @@ struct state {
 
 /* ---- what is said ---- */
 
-/* Read the vote of a record, on either wire. Parsing the whole record would take long. */
-static bool read_vote(struct muster_bytes data, bool legacy, struct vote *ret_vote)
-{
-    struct muster_astra_vote vote = {.circuit = MUSTER_CIRCUIT_UNKNOWN};
-    struct muster_bytes text = muster_check_set_value(data);
-    if (text.size == 0)
-        return false;
-    if (legacy) {
-        bool well = MUSTER_LEGACY_WIRE && muster_astra_vote_parse(&vote, text) == 0;
-        ret_vote->circuit = vote.circuit;
-        ret_vote->mode = vote.mode;
-        return well;
-    }
-    text = muster_check_member_from(text, MUSTER_FIELD_CIRCUIT);
-    return muster_text_take_u64(&text, ANSWERS - 1, &ret_vote->circuit) &&
-           muster_text_take_u64(&text, ANSWERS - 1, &ret_vote->mode);
-}
-
 HANDLER(on_request, struct voter, v)
 {
-    struct vote vote = {.message = r->message};
-    uint64_t ask = r->tag & 0xff;
-    bool legacy = ask == MUSTER_ASTRA_TAG + MUSTER_ASTRA_ASK_VOTE;
-    if ((legacy || ask == MUSTER_ASK_RECORD) && read_vote(r->data, legacy, &vote))
-        *RING_ADD(&v->votes) = vote;
+    const uint64_t ask = r->tag & 0xff;
+    if (ask == MUSTER_ASK_RECORD) {
+        const struct muster_member_record *said = muster_check_heartbeat(w, r);
+        if (said && said->circuit < ANSWERS && said->mode < ANSWERS)
+            *RING_ADD(&v->votes) = (struct vote){r->message, said->circuit, said->mode};
+    } else if (MUSTER_LEGACY_WIRE && ask == MUSTER_ASTRA_TAG + MUSTER_ASTRA_ASK_VOTE) {
+        struct muster_astra_vote said = {.circuit = MUSTER_CIRCUIT_UNKNOWN};
+        const struct muster_bytes text = muster_check_set_value(r->data);
+        if (text.size > 0 && muster_astra_vote_parse(&said, text) == 0)
+            *RING_ADD(&v->votes) = (struct vote){r->message, said.circuit, said.mode};
+    }
 }
 
 /* A vote counts from here: it may have been held up on its way for longer than its voter lived. */

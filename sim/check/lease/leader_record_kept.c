@@ -3,7 +3,7 @@
  */
 #include "core/coordinator/redis_state.h"
 #include "core/legacy_wire/astra_member.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
 #include "sim/world/digest_words.h"
@@ -49,8 +49,10 @@ struct process {
 /* at: when it came there if it is new. */
 static muster_time first_seen(struct state *s, const struct stood *x, muster_time at)
 {
-    uint64_t hash = muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, x->text, x->size);
-    for (uint64_t i = 0; i < RING_KEPT(&s->texts); i++)
+    uint64_t hash = XXH3_64bits(x->text, x->size);
+    const uint64_t kept = RING_KEPT(&s->texts);
+#pragma GCC unroll 8
+    for (uint64_t i = 0; i < kept; i++)
         if (s->texts.at[i].hash == hash)
             return s->texts.at[i].at;
     *RING_ADD(&s->texts) = (struct text){hash, at};
@@ -93,30 +95,34 @@ HANDLER(on_ended, void, none)
 
 /* ---- whose it is ---- */
 
-static struct muster_leader_record read_record(const struct stood *x)
+/* All 0 if the text is no record. Lives until the next call. */
+static const struct muster_leader_record *read_record(struct muster_world *w, const struct stood *x)
 {
-    const struct muster_leader_record none = {.released = false};
-    struct muster_leader_record r;
-    struct muster_bytes text = {(const uint8_t *)x->text, x->size};
-    return muster_leader_record_parse(&r, text) == 0 ? r : none;
+    static const struct muster_leader_record none = {.released = false};
+    const struct muster_leader_record *r =
+        muster_check_leader(w, (struct muster_bytes){(const uint8_t *)x->text, x->size});
+    return r ? r : &none;
 }
 
-static bool belongs_to_another(const struct stood *x, enum record which, const char *name)
+static bool belongs_to_another(struct muster_world *w, const struct stood *x, enum record which,
+                               const char *name)
 {
     if (which == RECORD_LOCK)
         return x->size > 0 && x->size <= MUSTER_NAME_MAX && strcmp(x->text, name) != 0;
-    struct muster_leader_record r = read_record(x);
-    return r.id[0] && !r.released && strcmp(r.id, name) != 0;
+    const struct muster_leader_record *r = read_record(w, x);
+    return r->id[0] && !r->released && strcmp(r->id, name) != 0;
 }
 
 /* A leader record that has not been renewed for as long as its lease lasts is known to be dead,
  * however long the store keeps it. */
-static bool is_dead(const struct stood *x, enum record which, const struct muster_config *c,
-                    muster_time now)
+static bool is_dead(struct muster_world *w, const struct stood *x, enum record which,
+                    const struct muster_config *c)
 {
+    const muster_time now = muster_world_now(w);
     return now + SLACK >= x->until ||
-           (which == RECORD_LEASE && muster_check_with_drift(c, now - x->since) >=
-                                         muster_check_lease_length(c, read_record(x).pair.attempt));
+           (which == RECORD_LEASE &&
+            muster_check_with_drift(c, now - x->since) >=
+                muster_check_lease_length(c, read_record(w, x)->pair.attempt));
 }
 
 /* ---- scripts ---- */
@@ -148,8 +154,8 @@ static void judge_script(struct muster_world *w, const struct muster_record *r, 
     else
         muster_key(&t, c->cluster, "leader");
     look(w, key, after, (uint32_t)r->executed.instance);
-    if (before.forgotten || !before.there || is_dead(&before, which, c, r->time) ||
-        !belongs_to_another(&before, which, name_of(w, r)))
+    if (before.forgotten || !before.there ||
+        !belongs_to_another(w, &before, which, name_of(w, r)) || is_dead(w, &before, which, c))
         return;
     muster_judged(w);
     if (!after->there || after->size != before.size ||
@@ -157,7 +163,7 @@ static void judge_script(struct muster_world *w, const struct muster_record *r, 
         muster_violated(w, "a command of %s has %s %s of %s, which had not ended", name_of(w, r),
                         after->there ? "overwritten" : "deleted",
                         which == RECORD_LOCK ? "the legacy lock" : "the leader record",
-                        which == RECORD_LOCK ? before.text : read_record(&before).id);
+                        which == RECORD_LOCK ? before.text : read_record(w, &before)->id);
 }
 
 HANDLER(on_executed, struct process, p)

@@ -85,7 +85,7 @@ HANDLER(on_released, const struct process, p)
 /* ---- a record of its own that it does not know ---- */
 
 /* The attempt of its own that the leader record shows; 0: it is another's, or released. */
-static uint64_t shown_attempt(const struct process *p, const struct muster_world *w,
+static uint64_t shown_attempt(const struct process *p, struct muster_world *w,
                               const struct muster_record *r)
 {
     const struct muster_leader_record *leader = muster_check_polled_leader(w, r);
@@ -157,7 +157,6 @@ const struct muster_property muster_check_own_attempt = {
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),
-    .size = muster_check_polled_leader_size,
     .tags = tags,
     .on = on,
 };

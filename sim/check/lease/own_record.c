@@ -2,7 +2,7 @@
 /* Property: a process replaces no leader record but its own, and renews none that is gone. */
 #include "core/base/text.h"
 #include "core/coordinator/redis_state.h"
-#include "sim/check/check.h"
+#include "sim/check/store_traffic.h"
 #include "sim/scenario.h"
 
 struct process {
@@ -30,17 +30,17 @@ HANDLER(on_campaign, struct process, p)
 
 HANDLER(on_request, const struct process, p)
 {
-    enum { ARRAY, EVALSHA, SCRIPT, KEYS, KEY, EXPECTED, VALUES }; /* of a script that replaces */
-    struct muster_flat_value v[VALUES];
-    struct muster_leader_record record;
+    enum { EVALSHA, SCRIPT, KEYS, KEY, EXPECTED }; /* the words of a script that replaces */
     if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) != MUSTER_ASK_SCRIPT ||
-        muster_check_values(r->data, v, VALUES) < VALUES ||
-        !muster_text_equal(v[KEYS].bytes, "1") ||
-        muster_leader_record_parse(&record, v[EXPECTED].bytes) != 0)
+        !muster_text_equal(muster_check_word(r->data, KEYS), "1"))
         return;
-    JUDGE(w, r, muster_incarnation_equal(record.incarnation, p->incarnation),
-          "replaces the leader record of %s, which leads or campaigns with epoch " U64, record.id,
-          record.pair.epoch);
+    const struct muster_leader_record *record =
+        muster_check_leader(w, muster_check_word(r->data, EXPECTED));
+    if (!record)
+        return;
+    JUDGE(w, r, muster_incarnation_equal(record->incarnation, p->incarnation),
+          "replaces the leader record of %s, which leads or campaigns with epoch " U64, record->id,
+          record->pair.epoch);
 }
 
 /* ---- records that are gone ---- */

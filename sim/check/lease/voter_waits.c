@@ -109,17 +109,14 @@ HANDLER(on_reply, struct process, p)
 HANDLER(on_request, struct process, p)
 {
     struct voter *v = &p->voter;
-    struct muster_member_record said;
-    struct muster_bytes text = muster_check_set_value(r->data);
-    struct muster_bytes fields = muster_check_member_from(text, MUSTER_FIELD_ECHO);
-    uint64_t echo;
-    if (fields.size == 0 || !muster_text_take_u64(&fields, UINT64_MAX, &echo) || echo <= v->echoed)
-        return; /* most heartbeats repeat the echo, and need not be parsed */
-    if (muster_member_record_parse(&said, text) != 0 || !muster_member_is_voting(&said) ||
-        said.promise.attempt != v->attempt)
+    if ((r->tag & 0xff) != MUSTER_ASK_RECORD)
         return;
-    v->echoed = said.echo;
-    if (said.echo == v->read)
+    const struct muster_member_record *said = muster_check_heartbeat(w, r);
+    if (!said || said->echo <= v->echoed || !muster_member_is_voting(said) ||
+        said->promise.attempt != v->attempt)
+        return;
+    v->echoed = said->echo;
+    if (said->echo == v->read)
         v->from = muster_time_max(v->from, v->read_at);
 }
 
@@ -171,7 +168,6 @@ const struct muster_property muster_check_voter_waits = {
     .applies = muster_to_clustered,
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),
-    .size = muster_check_polled_leader_size,
     .tags = tags,
     .on = on,
 };
