@@ -187,10 +187,11 @@ const struct muster_health *muster_health_reading_take(struct muster_health_read
 
 bool muster_check_written_state(const struct muster_record *r, struct muster_voter_state *ret)
 {
-    uint8_t file[2 * MUSTER_VOTER_STATE_PLACE] = {0};
+    uint8_t file[2 * MUSTER_VOTER_STATE_PLACE];
     if (r->kind != MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK || r->arg[0] != MUSTER_DISK_WRITE ||
         r->arg[1] != MUSTER_VOTER_STATE_FILE || r->arg[2] + r->data.size > sizeof file)
         return false;
+    memset(file, 0, sizeof file);
     memcpy(file + r->arg[2], r->data.at, r->data.size);
     return muster_voter_state_decode(ret, (struct muster_bytes){file, sizeof file}) == 0;
 }
@@ -301,6 +302,7 @@ const uint8_t muster_check_ledger_tags[] = {MUSTER_ASK_LEDGER_GET, 0};
 bool muster_check_is_heartbeat_taken(const struct muster_record *r)
 {
     struct muster_flat_value v;
+    struct muster_flat_reader reader = muster_flat_reader_of(r->data);
     return (r->tag & 0xff) == MUSTER_ASK_RECORD && r->status == MUSTER_STATUS_OK &&
-           muster_check_values(r->data, &v, 1) == 1 && v.type != MUSTER_FLAT_ERROR;
+           muster_flat_next(&reader, &v) == 0 && v.type != MUSTER_FLAT_ERROR;
 }

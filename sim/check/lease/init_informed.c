@@ -53,9 +53,9 @@ static void hear(struct heard *h, struct muster_bytes text, bool counts)
 HANDLER(on_reply, struct process, p)
 {
     struct muster_flat_value v;
-    uint32_t voters = muster_world_place(w, r->process)->voters;
     if (!p->asked || (r->tag & 0xff) != MUSTER_ASK_POLL)
         return;
+    const uint32_t voters = muster_world_place(w, r->process)->voters;
     struct muster_flat_reader reader = muster_flat_reader_of(r->data);
     for (uint32_t i = 0; muster_flat_next(&reader, &v) == 0; i++)
         if (i >= BEFORE_MEMBERS && i - BEFORE_MEMBERS < voters && v.type == MUSTER_FLAT_BULK)

@@ -64,6 +64,8 @@ static bool could_be_relieved(const struct muster_world *w, const struct muster_
     const struct process *p = muster_state_of(w, leader);
     uint64_t own = c->seal_targets && p->unanswered ? unreached(w, c, leader) : 0;
     bool dead_disk = c->hold_history && (p->failed || p->refused), could = false;
+    if (own == 0 && !dead_disk)
+        return false; /* the leader can act */
     for (uint32_t q = 0; q < muster_world_voters(w); q++) {
         uint64_t other = unreached(w, c, q);
         if (q == leader)

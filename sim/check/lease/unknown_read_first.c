@@ -52,9 +52,16 @@ HANDLER(on_request, struct process, p)
         run_script(lane_of(p, r->tag), w, r);
 }
 
+static bool has_unknown(const struct process *p)
+{
+    return p->lane[LANE_LEASE].unknown || p->lane[LANE_LOCK].unknown || p->lane[LANE_WORK].unknown;
+}
+
 HANDLER(on_reply, struct process, p)
 {
     struct muster_flat_value v;
+    if (r->status != MUSTER_STATUS_UNKNOWN && !has_unknown(p))
+        return;
     for (struct lane_state *lane = p->lane; lane < p->lane + LANES; lane++) {
         if (r->tag == lane->script && r->status == MUSTER_STATUS_UNKNOWN) {
             lane->unknown = true;

@@ -8,6 +8,14 @@ struct process {
     uint16_t kind;
 };
 
+__attribute__((cold, noinline)) static void report_overrun(struct muster_world *w, uint32_t process,
+                                                           const struct process *last)
+{
+    muster_violated(w, "%s has written outside of its memory, at the latest in record " U64 " (%s)",
+                    muster_world_name(w, process), last->number,
+                    muster_event_type(last->kind)->name);
+}
+
 static inline void judge_guards(struct muster_world *w, uint32_t process,
                                 const struct process *last)
 {
@@ -15,11 +23,7 @@ static inline void judge_guards(struct muster_world *w, uint32_t process,
         return;
     muster_judged(w);
     if (!muster_world_bounded(w, process))
-        muster_violated(w,
-                        "%s has written outside of its memory, at the latest in record " U64
-                        " (%s)",
-                        muster_world_name(w, process), last->number,
-                        muster_event_type(last->kind)->name);
+        report_overrun(w, process, last);
 }
 
 HANDLER(on_input, struct process, p)

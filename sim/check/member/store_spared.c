@@ -36,7 +36,7 @@ HANDLER(on_request, struct process, p)
 {
     if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) > MUSTER_TAG_NODE)
         return; /* what work asks follows what was submitted */
-    const struct muster_config *c = config_of(w, r);
+    const struct muster_config *c = muster_world_config_of(w, r->process);
     muster_time now = clock_of(w, r);
     if (p->count == 0 || now - p->from >= c->renew_every)
         *p = (struct process){.from = now, .before = p->more};

@@ -3,8 +3,6 @@
 #include "sim/check/store_traffic.h"
 #include "sim/world/digest_words.h"
 
-#include <stdio.h>
-
 struct process {
     struct muster_incarnation life;
     bool joined;         /* in that life */
@@ -42,10 +40,13 @@ HANDLER(on_push, struct process, p)
 {
     char life[2 * 16 + 1];
     struct muster_bytes message = muster_check_word(r->data, 2); /* behind "message", the channel */
-    if (!muster_text_equal(muster_text_token(&message), "Q"))
+    if (message.size == 0 || message.at[0] != 'Q' || /* nearly all messages end here */
+        !muster_text_equal(muster_text_token(&message), "Q"))
         return;
     (void)muster_text_token(&message); /* the name */
-    snprintf(life, sizeof life, "%016" PRIx64 "%016" PRIx64, p->life.high, p->life.low);
+    struct muster_text t = muster_text_in(life, sizeof life);
+    muster_text_add_hex(&t, p->life.high, 16);
+    muster_text_add_hex(&t, p->life.low, 16);
     if (muster_text_equal(muster_text_token(&message), life))
         p->heard = r->clock;
 }

@@ -98,9 +98,9 @@ static void on_ended(void *own, struct muster_world *w, const struct muster_reco
 
 HANDLER(on_write, struct process, p)
 {
-    const struct muster_recovery_config *c = &config_of(w, r)->recovery;
     if (r->out_disk.operation != MUSTER_DISK_WRITE || r->out_disk.file != MUSTER_LOCAL_LEDGER_FILE)
         return;
+    const struct muster_recovery_config *c = &config_of(w, r)->recovery;
     for (uint32_t i = 0; i < c->action_count; i++)
         p->writing[i] = c->action[i].scope == MUSTER_SCOPE_LOCAL ? p->ended[i] : 0;
 }

@@ -18,7 +18,9 @@ struct state {
 /* Whether it is the first of its kind; then it is kept. */
 static bool is_new(struct starts *s, struct start one)
 {
-    for (uint64_t i = 0; i < RING_KEPT(&s->newest); i++) {
+    const uint64_t kept = RING_KEPT(&s->newest);
+#pragma GCC unroll 8
+    for (uint64_t i = 0; i < kept; i++) {
         const struct start *before = &s->newest.at[i];
         if (before->intent == one.intent && before->attempt == one.attempt &&
             before->where == one.where)

@@ -166,9 +166,11 @@ HANDLER(on_reply, struct process, p)
         fault->quiet = calls[f] ? MUSTER_NEVER : muster_time_min(fault->quiet, r->time);
         if (calls[f])
             continue;
-        muster_time from = muster_time_max(fault->quiet, muster_world_calm_since(w));
-        fault->answered &= muster_time_since(r->time, from) <= time_to_answer(c);
         fault->gone = r->time;
+        if (!fault->answered)
+            continue;
+        muster_time from = muster_time_max(fault->quiet, muster_world_calm_since(w));
+        fault->answered = muster_time_since(r->time, from) <= time_to_answer(c);
     }
 }
 
