@@ -54,13 +54,15 @@ void tell_process(struct muster_world *w, uint32_t p, enum muster_verb verb, con
                   const char *more)
 {
     char data[512];
-    int n =
-        snprintf(data, sizeof data, "%s%s%s", text ? text : "", more ? " " : "", more ? more : "");
+    struct muster_text t = muster_text_in(data, sizeof data);
+    muster_text_add(&t, text ? text : "");
+    if (more) {
+        muster_text_add(&t, " ");
+        muster_text_add(&t, more);
+    }
     struct event *e = process_input(w, p, w->now, MUSTER_IN_COMMAND, 0, w->numbers);
     e->arg[0] = verb;
-    world_data(w, e,
-               (struct muster_bytes){(uint8_t *)data,
-                                     n < (int)sizeof data ? (size_t)n : sizeof data - 1});
+    world_data(w, e, muster_text_written(&t));
 }
 
 uint32_t tell_order(struct muster_world *w, uint32_t p, const struct muster_entry *e)

@@ -2,7 +2,6 @@
 /* work: items are submitted. */
 #include "sim/verbs/verb_helpers.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #define WORD "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
@@ -53,13 +52,19 @@ static void warn_of_work(const struct muster_scenario *s, uint32_t entry,
 static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
     const struct entry_state *state = &w->entry[e - w->scenario->timeline];
-    char round[16] = "", text[512];
+    char text[512];
+    struct muster_text t = muster_text_in(text, sizeof text);
+    muster_text_add(&t, "id=");
+    muster_text_add(&t, e->work.id);
     if (e->count > 1)
-        snprintf(round, sizeof round, ".%u", state->rounds);
-    bool several = state->count > 1;
-    snprintf(text, sizeof text, "id=%s%s%s%s action=%s idempotent=%s", e->work.id, round,
-             several ? "." : "", several ? w->process[p].name : "", e->work.action,
-             e->work.idempotent ? "yes" : "no");
+        muster_text_add_number(&t, ".", state->rounds);
+    if (state->count > 1) {
+        muster_text_add(&t, ".");
+        muster_text_add(&t, w->process[p].name);
+    }
+    muster_text_add(&t, " action=");
+    muster_text_add(&t, e->work.action);
+    muster_text_add(&t, e->work.idempotent ? " idempotent=yes" : " idempotent=no");
     tell_process(w, p, MUSTER_VERB_WORK, text, e->work.params);
     return p;
 }
