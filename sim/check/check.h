@@ -208,7 +208,7 @@ uint64_t muster_check_any(const struct muster_check_intents *s);
 
 /* Work items by intent, with room for all that the timeline can submit. */
 struct muster_check_item {
-    uint64_t intent;           /* 0: a free place */
+    uint64_t intent;
     uint64_t granted, started; /* highest numbers: journaled, accepted by the target */
     uint64_t effects;          /* accepted by the target */
     muster_time accepted;      /* true time; of the submission */
@@ -220,8 +220,9 @@ struct muster_check_item {
     bool was_granted_to_the_dead; /* … and the last grant was of such a number */
 };
 struct muster_check_items {
-    uint32_t mask;
-    struct muster_check_item *at; /* mask + 1 of them */
+    uint32_t count, mask;
+    struct muster_check_item *at; /* in the order of arrival, so that those in use are together */
+    uint32_t *index;              /* hash table by intent: 1 + a place in `at`; mask + 1 entries */
 };
 /* For a property whose shared state is such a table: its size and init. */
 size_t muster_check_items_size(const struct muster_world *w);

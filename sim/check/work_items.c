@@ -27,7 +27,7 @@ static uint64_t places(const struct muster_world *w)
 
 size_t muster_check_items_size(const struct muster_world *w)
 {
-    return places(w) * sizeof(struct muster_check_item);
+    return places(w) * (sizeof(struct muster_check_item) + sizeof(uint32_t));
 }
 
 void muster_check_items_init(void *self, const struct muster_world *w)
@@ -35,16 +35,19 @@ void muster_check_items_init(void *self, const struct muster_world *w)
     struct muster_check_items *items = self;
     items->mask = (uint32_t)places(w) - 1;
     items->at = muster_room(w);
+    items->index = (void *)(items->at + items->mask + 1);
 }
 
 struct muster_check_item *muster_check_items_take(struct muster_check_items *items, uint64_t intent)
 {
     for (uint64_t i = 0; i <= items->mask; i++) {
-        struct muster_check_item *one = &items->at[(intent + i) & items->mask];
-        if (one->intent == 0)
-            one->intent = intent;
-        if (one->intent == intent)
-            return one;
+        uint32_t *place = &items->index[(intent + i) & items->mask];
+        if (*place == 0) {
+            *place = ++items->count;
+            items->at[*place - 1].intent = intent;
+        }
+        if (items->at[*place - 1].intent == intent)
+            return &items->at[*place - 1];
     }
     return NULL;
 }

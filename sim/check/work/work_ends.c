@@ -102,7 +102,9 @@ static void end(void *self, struct muster_world *w)
     muster_time now = muster_world_now(w), well = assignable_since(w, c);
     well = muster_time_max(well, muster_world_calm_since(w));
     for (uint32_t i = 0; i <= items->mask; i++) {
-        const struct muster_check_item *item = &items->at[i];
+        if (items->index[i] == 0)
+            continue;
+        const struct muster_check_item *item = &items->at[items->index[i] - 1];
         uint32_t p = item->submitter;
         if (item->accepted == 0 || item->ended || p >= muster_world_members(w) ||
             !muster_is_up(w, p) || muster_world_observed(w, p)->refuses)
