@@ -18,6 +18,8 @@ struct muster_clock {
 /* elapsed * drift / 10^6, rounded towards 0, without overflow. */
 static inline int64_t muster_clock_gain(uint64_t elapsed, int32_t drift_ppm)
 {
+    if (elapsed <= INT64_MAX / MUSTER_PPM) /* 2.5 hours */
+        return (int64_t)elapsed * drift_ppm / (int64_t)MUSTER_PPM;
     int64_t whole = (int64_t)(elapsed / MUSTER_PPM) * drift_ppm;
     int64_t rest = (int64_t)(elapsed % MUSTER_PPM) * drift_ppm / (int64_t)MUSTER_PPM;
     return whole + rest;
