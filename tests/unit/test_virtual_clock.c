@@ -23,6 +23,15 @@ TEST(drift_is_exact_over_a_million_seconds)
     assert_int_equal(muster_clock_read(&slow, t), t - 500 * MUSTER_SECOND);
 }
 
+TEST(a_reading_does_not_jump_where_the_product_of_time_and_drift_would_overflow)
+{
+    const struct muster_clock fast = {0, 0, 899999}, slow = {0, 0, -899999};
+    for (muster_time t = INT64_MAX / MUSTER_PPM - 3; t < INT64_MAX / MUSTER_PPM + 3; t++) {
+        assert_int_equal(muster_clock_read(&fast, t), t + t * 899999 / MUSTER_PPM);
+        assert_int_equal(muster_clock_read(&slow, t), t - t * 899999 / MUSTER_PPM);
+    }
+}
+
 TEST(when_is_the_first_instant_that_reads_so)
 {
     struct muster_random r = {1};

@@ -372,3 +372,49 @@ TEST(the_room_of_a_property_is_aligned_behind_states_of_any_size)
     muster_arena_unmap(&a);
     muster_scenario_free(s);
 }
+
+static bool has_long_lease(const struct muster_world *w, uint32_t process)
+{
+    const struct muster_config *c = muster_world_config_of(w, process);
+    return c->lease_ttl > 20 * MUSTER_SECOND;
+}
+
+static struct {
+    muster_time first, last;
+} timers[3];
+
+static void note_timer(void *own, struct muster_world *w, const struct muster_record *r)
+{
+    assert_ptr_equal(own, muster_state_of(w, r->process));
+    timers[r->process].first = timers[r->process].first ? timers[r->process].first : r->time;
+    timers[r->process].last = r->time;
+}
+
+TEST(a_property_sees_a_process_only_while_it_applies_to_its_config)
+{
+    static const struct muster_on on[] = {{MUSTER_EVENT_INPUT + MUSTER_IN_TIMER, note_timer}, {0}};
+    static const struct muster_property choosy = {.name = "choosy",
+                                                  .by_default = true,
+                                                  .applies = has_long_lease,
+                                                  .per_process = 8,
+                                                  .on = on};
+    static const struct muster_property *const properties[] = {&choosy, NULL};
+    const struct muster_registry registry = {muster_registry_builtin.processes, properties};
+    struct muster_scenario *s =
+        load_with("version: 1\nduration: 40s\n"
+                  "cluster: {nodes: 3, configs: {longer: {lease_ttl: 30s}}}\n"
+                  "timeline:\n"
+                  "  - {at: 9s, crash: n2}\n"
+                  "  - {at: 10s, restart: n2, config: longer}\n"
+                  "  - {at: 20s, crash: n2}\n"
+                  "  - {at: 21s, restart: n2, config: first}\n",
+                  &registry);
+    struct muster_arena a;
+    assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
+    run(&a, s, 1);
+    assert_int_equal(timers[0].last + timers[2].last, 0);
+    assert_in_range(timers[1].first, 10 * MUSTER_SECOND, 15 * MUSTER_SECOND);
+    assert_in_range(timers[1].last, 15 * MUSTER_SECOND, 20 * MUSTER_SECOND);
+    muster_arena_unmap(&a);
+    muster_scenario_free(s);
+}
