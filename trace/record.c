@@ -77,9 +77,8 @@ const char *const *muster_event_names(void)
     return names;
 }
 
-/* Not inline: most records have no data, and need none of its registers. */
-__attribute__((noinline)) static uint64_t hash_data(uint64_t hash,
-                                                             struct muster_bytes data)
+/* Not inline: a record without data needs none of its registers. */
+__attribute__((noinline)) static uint64_t hash_data(uint64_t hash, struct muster_bytes data)
 {
 #ifdef MUSTER_HAS_WIDE_HASH
     if (muster_wide_hash_takes(data.size))

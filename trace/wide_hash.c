@@ -44,8 +44,8 @@ AVX2 static inline __m256i scramble(__m256i sum, const uint8_t *secret)
 /* The seed is added to the even words of the default secret, and subtracted from the odd ones. */
 AVX2 static inline void derive_secret(uint8_t secret[SECRET], uint64_t seed)
 {
-    const __m256i seeds = _mm256_broadcastsi128_si256(
-        _mm_set_epi64x((long long)(0 - seed), (long long)seed));
+    const __m256i seeds =
+        _mm256_broadcastsi128_si256(_mm_set_epi64x((long long)(0 - seed), (long long)seed));
 #pragma GCC unroll 6
     for (size_t i = 0; i < SECRET; i += VECTOR)
         _mm256_storeu_si256((void *)(secret + i), _mm256_add_epi64(load(XXH3_kSecret + i), seeds));

@@ -45,8 +45,8 @@ static inline const struct muster_leader_record *muster_check_leader(struct must
 }
 
 /* The same for the text that a reply to a poll begins with. */
-static inline const struct muster_leader_record *
-muster_check_polled_leader(struct muster_world *w, const struct muster_record *r)
+static inline const struct muster_leader_record *muster_check_polled_leader(
+    struct muster_world *w, const struct muster_record *r)
 {
     return muster_check_leader(w, muster_check_word(r->data, 0));
 }

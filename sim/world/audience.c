@@ -96,8 +96,7 @@ static struct property_call call_of(const struct muster_world *w, uint32_t use,
     if (r->process == MUSTER_NOBODY)
         return (struct property_call){row->record, 0, 0, use};
     assert(p->per_process <= UINT32_MAX);
-    return (struct property_call){row->record,
-                                  self + muster_property_shared(p),
+    return (struct property_call){row->record, self + muster_property_shared(p),
                                   (uint32_t)p->per_process, use};
 }
 

@@ -20,8 +20,8 @@
 struct property_call {
     void (*record)(void *own, struct muster_world *w, const struct muster_record *r);
     uintptr_t first_state; /* the address of `own` for process 0, or 0 … */
-    uint32_t per_process; /* … and the distance to that of the next one */
-    uint32_t use;         /* index of the property */
+    uint32_t per_process;  /* … and the distance to that of the next one */
+    uint32_t use;          /* index of the property */
 };
 
 struct audience {

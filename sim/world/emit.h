@@ -10,8 +10,9 @@
 void world_keep_facts(struct muster_world *w, struct muster_record *r);
 
 /* a: the audience of the record's process. */
-__attribute__((always_inline)) static inline uint64_t
-emit_record(struct muster_world *w, struct audience *a, struct muster_record *r)
+__attribute__((always_inline)) static inline uint64_t emit_record(struct muster_world *w,
+                                                                  struct audience *a,
+                                                                  struct muster_record *r)
 {
     const uint8_t interest = w->interest[kind_index(r->kind)];
     const struct property_call *calls = audience_calls(w, a, r);

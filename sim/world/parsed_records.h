@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Parses the records of the native wire for all properties at once. They see the same texts again
  * and again: the leader record in each poll, a heartbeat in several handlers. A parser keeps its
- * last text, and compares each new one with it, so its answer depends on the new text alone. That is
- * why the parsers are no part of a state's digest. Only for properties. */
+ * last text, and compares each new one with it, so its answer depends on the new text alone. The
+ * parsers are therefore no part of a state's digest. Only for properties. */
 #ifndef MUSTER_SIM_WORLD_PARSED_RECORDS_H
 #define MUSTER_SIM_WORLD_PARSED_RECORDS_H
 

@@ -45,8 +45,9 @@ static bool request_waits(const struct process *x, uint32_t i, uint32_t generati
     return (x->request_mask >> i & 1) && x->request[i].generation == generation;
 }
 
-__attribute__((flatten)) struct event *process_input(struct muster_world *w, uint32_t p, muster_time t, uint16_t kind,
-                            uint64_t message, uint64_t cause)
+__attribute__((flatten)) struct event *process_input(struct muster_world *w, uint32_t p,
+                                                     muster_time t, uint16_t kind, uint64_t message,
+                                                     uint64_t cause)
 {
     uint32_t slot = world_event(w, EV_INPUT, (uint16_t)p);
     struct event *e = &w->pool.event[slot];
@@ -58,9 +59,10 @@ __attribute__((flatten)) struct event *process_input(struct muster_world *w, uin
     return e;
 }
 
-__attribute__((flatten)) struct event *process_reply(struct muster_world *w, uint32_t p, uint32_t request,
-                            uint32_t generation, muster_time t, enum muster_status status,
-                            struct muster_bytes data, uint64_t cause)
+__attribute__((flatten)) struct event *process_reply(struct muster_world *w, uint32_t p,
+                                                     uint32_t request, uint32_t generation,
+                                                     muster_time t, enum muster_status status,
+                                                     struct muster_bytes data, uint64_t cause)
 {
     struct process *x = &w->process[p];
     if (!request_waits(x, request, generation))
@@ -199,7 +201,8 @@ static void set_timer(struct muster_world *w, struct process *x, uint32_t p, mus
 }
 
 /* Set the timer of a process that runs here and is not paused, for the first thing that is due. */
-__attribute__((always_inline)) static inline void arm(struct muster_world *w, struct process *x, uint32_t p)
+__attribute__((always_inline)) static inline void arm(struct muster_world *w, struct process *x,
+                                                      uint32_t p)
 {
     muster_time next = w->scenario->process->deadline(x->self);
     for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
@@ -263,8 +266,9 @@ static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
 }
 
 /* Give an input to a process that is alive and not paused. */
-__attribute__((always_inline)) static inline void deliver(struct muster_world *w, struct process *x, uint32_t p,
-                           struct muster_input *in, uint64_t message, uint64_t cause)
+__attribute__((always_inline)) static inline void deliver(struct muster_world *w, struct process *x,
+                                                          uint32_t p, struct muster_input *in,
+                                                          uint64_t message, uint64_t cause)
 {
     if (w->outside) {
         w->outside->input(w->outside->cookie, p, in);

@@ -138,12 +138,12 @@ struct process {
     size_t size;          /* bytes of its memory */
     uint32_t incarnation; /* number of starts so far */
     bool running, paused, timers_first;
-    bool wakes_late; /* its timer was set while it was slow */
-    bool begun;      /* it has received START */
-    bool stopped;    /* it has noted STOPPED after an orderly shutdown */
-    uint32_t config; /* index of its config */
+    bool wakes_late;                 /* its timer was set while it was slow */
+    bool begun;                      /* it has received START */
+    bool stopped;                    /* it has noted STOPPED after an orderly shutdown */
+    uint32_t config;                 /* index of its config */
     uint32_t request_mask, run_mask; /* a bit for each used entry of `request` and `run` */
-    struct audience *audience; /* the properties that judge it, as it was started with last */
+    struct audience *audience;       /* the properties that judge it, as it was started with last */
     struct muster_clock lease, wall;
     muster_dur slow;
     muster_time slow_until;     /* delayed inputs are delivered until then */
@@ -160,8 +160,8 @@ struct process {
     uint32_t power_cuts;       /* of its machine: the name of the boot */
     char name[MUSTER_NAME_MAX + 5];
     struct muster_disk disk;
-    struct muster_disk *backup; /* a copy of the disk; null: none was made */
-    uint32_t backup_by;         /* number of the entry that made it */
+    struct muster_disk *backup;             /* a copy of the disk; null: none was made */
+    uint32_t backup_by;                     /* number of the entry that made it */
     uint32_t slowed_by, disk_by, health_by; /* numbers of the entries that did it; 0: none */
     muster_time disk_free;     /* true time when the disk has finished all operations */
     struct event_list backlog; /* inputs that arrived during a pause */
@@ -298,8 +298,8 @@ struct muster_world {
     uint16_t *blocked;  /* [from * endpoints + to]: number of partitions that block it */
     struct muster_link_config *link; /* by the same index */
     struct held_packets *held;       /* by the same index */
-    muster_time held_until;          /* the latest `opens` of them */
     struct traffic *traffic;         /* same index */
+    muster_time held_until;          /* the latest `opens` in `held` */
     struct store store;
     struct target *target;
     uint32_t target_count; /* the scenario's targets and the default one */
@@ -316,9 +316,9 @@ struct muster_world {
 
     struct use *use;
     uint32_t use_count;
-    uint32_t judging; /* index of the property being judged */
+    uint32_t judging;                   /* index of the property being judged */
     struct judges watch[WATCHED_KINDS]; /* by kind: the properties that need it */
-    struct audience *audience; /* of the world's own records; the first of all (audience.h) */
+    struct audience *audience;       /* of the world's own records; the first of all (audience.h) */
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
     struct muster_leader_parser leader_parser;

@@ -40,7 +40,7 @@ HANDLER(on_push, struct process, p)
 {
     char life[2 * 16 + 1];
     struct muster_bytes message = muster_check_word(r->data, 2); /* behind "message", the channel */
-    if (message.size == 0 || message.at[0] != 'Q' || /* nearly all messages end here */
+    if (message.size == 0 || message.at[0] != 'Q' ||             /* nearly all messages end here */
         !muster_text_equal(muster_text_token(&message), "Q"))
         return;
     (void)muster_text_token(&message); /* the name */
