@@ -1,11 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # Records and the writing of traces: what a simulated run and a process in production share.
 xxhash_dep = dependency('libxxhash').partial_dependency(compile_args: true, includes: true)
+wide_hash = []
+wide_hash_args = []
+if host_machine.cpu_family() == 'x86_64' and host_machine.system() == 'linux'
+  wide_hash = static_library('muster-wide-hash', 'wide_hash.c', include_directories: root_inc,
+    c_args: [library_args, '-mavx2'], dependencies: xxhash_dep).extract_objects('wide_hash.c')
+  wide_hash_args = '-DMUSTER_HAS_WIDE_HASH'
+endif
 trace_lib = static_library('muster-trace',
-  files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'wide_hash.c', 'words.c',
-    'write.c'),
-  include_directories: root_inc,
-  c_args: [library_args, tuned_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
+  files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'words.c', 'write.c'),
+  objects: wide_hash, include_directories: root_inc,
+  c_args: [library_args, tuned_args, wide_hash_args, '-include', 'core/banned.h',
+    '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])
 if tuning == 'apply'
   trace_lib = custom_target(input: trace_lib, output: 'libmuster-trace-whole.a',

@@ -81,7 +81,7 @@ const char *const *muster_event_names(void)
 __attribute__((noinline)) static uint64_t hash_data(uint64_t hash, struct muster_bytes data)
 {
 #ifdef MUSTER_HAS_WIDE_HASH
-    if (muster_wide_hash_takes(data.size))
+    if (data.size > XXH3_MIDSIZE_MAX && __builtin_cpu_supports("avx2"))
         return muster_wide_hash(data.at, data.size, hash);
 #endif
     return XXH3_64bits_withSeed(data.at, data.size, hash);
