@@ -7,12 +7,15 @@
 #include "trace/line.h"
 
 #include "core/flat.h"
+#include "trace/plain_bytes.h"
 
 #include <assert.h>
 #include <stdlib.h>
 
 /* Room for all keys with their punctuation, the numbers and a status. */
-#define FIXED_ROOM 640
+#define FIXED_ROOM   640
+#define TEN_TO_THE_8 100000000
+#define ZEROS        (UINT64_C(0x0101010101010101) * '0')
 
 const char *const muster_line_statuses[MUSTER_LINE_STATUSES] = {
     [MUSTER_STATUS_OK] = "ok",           [MUSTER_STATUS_REFUSED] = "refused",
@@ -24,7 +27,7 @@ static const char hex_digits[] = "0123456789abcdef";
 
 /* The eight digits of a value below 10^8, the first in the lowest byte. The value is split into two
  * fours, four pairs and eight digits; each product and shift divides all parts at once. */
-static uint64_t eight_digits(uint32_t value)
+static inline uint64_t eight_digits(uint32_t value)
 {
     const uint64_t fours = value / 10000 | (uint64_t)(value % 10000) << 32;
     const uint64_t hundreds = fours * 10486 >> 20 & UINT64_C(0x0000007f0000007f);
@@ -33,16 +36,32 @@ static uint64_t eight_digits(uint32_t value)
     return tens | (pairs - 10 * tens) << 8;
 }
 
+/* Write a value below 10^8, with leading zeros. */
+static inline char *put_eight(char *at, uint32_t value)
+{
+    muster_word_put((uint8_t *)at, eight_digits(value) | ZEROS);
+    return at + 8;
+}
+
+/* Write a value below 10^8, without them. */
+static inline char *put_up_to_eight(char *at, uint32_t value)
+{
+    const uint64_t digits = eight_digits(value), last_digit = UINT64_C(1) << 56;
+    const uint32_t zeros = (uint32_t)__builtin_ctzll(digits | last_digit) / 8;
+    muster_word_put((uint8_t *)at, (digits | ZEROS) >> 8 * zeros);
+    return at + 8 - zeros;
+}
+
 char *muster_line_decimal(char *at, uint64_t value)
 {
-    const uint64_t digits = eight_digits((uint32_t)(value % 100000000));
-    uint32_t zeros = 0; /* the leading ones, which are left out */
-    if (value >= 100000000)
-        at = muster_line_decimal(at, value / 100000000);
+    if (value < TEN_TO_THE_8)
+        return put_up_to_eight(at, (uint32_t)value);
+    const uint64_t high = value / TEN_TO_THE_8;
+    if (high < TEN_TO_THE_8)
+        at = put_up_to_eight(at, (uint32_t)high);
     else
-        zeros = value > 0 ? (uint32_t)__builtin_ctzll(digits) / 8 : 7;
-    muster_word_put((uint8_t *)at, (digits | UINT64_C(0x0101010101010101) * '0') >> 8 * zeros);
-    return at + 8 - zeros;
+        at = put_eight(put_up_to_eight(at, (uint32_t)(high / TEN_TO_THE_8)), high % TEN_TO_THE_8);
+    return put_eight(at, value % TEN_TO_THE_8);
 }
 
 static char *put_hex(char *at, uint64_t value)
@@ -69,50 +88,29 @@ char *muster_line_hash(char *at, uint64_t value)
     return at;
 }
 
+/* Write a byte that is not plain. */
 static char *put_escaped(char *at, uint8_t c)
 {
-    if (c >= 0x20 && c < 0x7f) {
-        if (c == '"' || c == '\\')
-            *at++ = '\\';
-        *at++ = (char)c;
-    } else if (c == '\n') {
-        at = muster_line_put(at, "\\n");
-    } else {
-        at = muster_line_put(at, "\\u00");
-        *at++ = hex_digits[c >> 4];
-        *at++ = hex_digits[c & 15];
+    *at++ = '\\';
+    if (c == '"' || c == '\\' || c == '\n') {
+        *at++ = c == '\n' ? 'n' : (char)c;
+        return at;
     }
+    at = muster_line_put(at, "u00");
+    *at++ = hex_digits[c >> 4];
+    *at++ = hex_digits[c & 15];
     return at;
-}
-
-/* Copy eight bytes, if none of them needs an escape. */
-static bool copy_plain(char *to, const uint8_t *from)
-{
-    uint64_t word;
-    memcpy(&word, from, sizeof word);
-    if (muster_line_plain_bytes(word) < sizeof word)
-        return false;
-    memcpy(to, &word, sizeof word);
-    return true;
 }
 
 char *muster_line_text(char *at, struct muster_bytes text)
 {
     *at++ = '"';
-    for (size_t done = 0; done < text.size;) {
-        for (; text.size - done >= 8 && copy_plain(at, text.at + done); done += 8)
-            at += 8;
-        /* The last eight bytes overlap those before. If they are plain, that changes nothing. */
-        const size_t left = text.size - done;
-        if (left < 8 && text.size >= 8 && copy_plain(at + left - 8, text.at + text.size - 8)) {
-            at += left;
-            break;
-        }
-        if (left > 0)
-            at = put_escaped(at, text.at[done++]);
+    for (size_t plain; (plain = muster_plain_copy(at, text)) < text.size;) {
+        at = put_escaped(at + plain, text.at[plain]);
+        text = (struct muster_bytes){text.at + plain + 1, text.size - plain - 1};
     }
-    *at++ = '"';
-    return at;
+    at[text.size] = '"';
+    return at + text.size + 1;
 }
 
 static char *put_string(char *at, const char *text)
@@ -281,7 +279,7 @@ char *muster_line_names(char *at, const struct muster_record *r, const struct mu
     for (uint32_t i = 0; i < 4 && type->arg[i][0]; i++) {
         const char *word = muster_word_of(r, type->arg[i], r->arg[i], words);
         size_t length;
-        const char *name = argument_name(type, i, &length);
+        const char *name = word ? argument_name(type, i, &length) : NULL;
         if (!word || at + length + MUSTER_LINE_ESCAPED * strlen(word) + 16 > most)
             continue;
         at = muster_line_put(at, any ? "," : ",\"names\":{");

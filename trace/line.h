@@ -7,7 +7,6 @@
 #ifndef MUSTER_TRACE_LINE_H
 #define MUSTER_TRACE_LINE_H
 
-#include "core/base/little_endian.h"
 #include "trace/record.h"
 #include "trace/words.h"
 
@@ -39,18 +38,6 @@ static inline char *muster_line_put(char *at, const char *text)
     size_t n = strlen(text);
     memcpy(at, text, n);
     return at + n;
-}
-
-/* Of eight bytes that were copied from a text: how many at the beginning need no escape in a JSON
- * string. Each term sets the high bit of the first byte that it looks for; a borrow or a carry
- * spoils only later bytes. */
-static inline uint32_t muster_line_plain_bytes(uint64_t word)
-{
-    const uint64_t each = UINT64_C(0x0101010101010101), x = muster_word_little(word);
-    const uint64_t control = x - each * 0x20, high = x | (x + each);
-    const uint64_t quote = (x ^ each * '"') - each, backslash = (x ^ each * '\\') - each;
-    const uint64_t special = (control | high | quote | backslash) & each * 0x80;
-    return special ? (uint32_t)__builtin_ctzll(special) / 8 : sizeof word;
 }
 
 /* Write flat data as JSON. Null if the bytes are not exactly one flat value; the caller then

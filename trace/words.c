@@ -9,10 +9,16 @@
 
 #include <string.h>
 
+/* Most words differ in their first letters, and need no call. */
+static inline bool is(const char *word, const char *other)
+{
+    return word[0] == other[0] && strcmp(word, other) == 0;
+}
+
 static bool is_one_of(const char *word, const char *const *words)
 {
     for (; *words; words++)
-        if (strcmp(word, *words) == 0)
+        if (is(word, *words))
             return true;
     return false;
 }
@@ -71,7 +77,7 @@ static const char *const program_words[] = {NULL,   "start",       "extend",
 /* The word for an argument of an anomaly note: the decision, or a value that is unknown. */
 static const char *anomaly_text(const char *argument, uint64_t value)
 {
-    if (strcmp(argument, "decision") == 0)
+    if (is(argument, "decision"))
         return value < MUSTER_DECISION_COUNT ? muster_decision_text((enum muster_decision)value)
                                              : NULL;
     return value == MUSTER_FACT_UNKNOWN ? "unknown" : NULL;
@@ -84,44 +90,43 @@ const char *muster_word_of(const struct muster_record *r, const char *argument, 
         return words->endpoints[value];
     if (r->kind == MUSTER_EVENT_RESET && value >= words->member_count)
         return "store";
-    if (r->kind == MUSTER_EVENT_CLOCK && strcmp(argument, "which") == 0)
+    if (r->kind == MUSTER_EVENT_CLOCK && is(argument, "which"))
         return WORD(clock_words, value);
     uint16_t note = r->kind >= MUSTER_EVENT_NOTE ? (uint16_t)(r->kind - MUSTER_EVENT_NOTE) : 0;
     if (is_member(r, argument))
         return value < words->member_count ? words->members[value] : NULL;
-    if (strcmp(argument, "action") == 0)
+    if (is(argument, "action"))
         return value < words->action_count ? words->actions[value] : NULL;
-    if (strcmp(argument, "result") == 0)
+    if (is(argument, "result"))
         return muster_result_text(value);
-    if (note == MUSTER_NOTE_LEADER_LOST && strcmp(argument, "reason") == 0)
+    if (note == MUSTER_NOTE_LEADER_LOST && is(argument, "reason"))
         return WORD(lost_words, value);
     if ((note == MUSTER_NOTE_HANDOVER_REFUSED || note == MUSTER_NOTE_PAUSE_REFUSED) &&
-        strcmp(argument, "reason") == 0)
+        is(argument, "reason"))
         return WORD(refusal_words, value);
-    if (note == MUSTER_NOTE_VOTER_INIT_REFUSED && strcmp(argument, "reason") == 0)
+    if (note == MUSTER_NOTE_VOTER_INIT_REFUSED && is(argument, "reason"))
         return WORD(init_refusal_words, value);
-    if (note == MUSTER_NOTE_PROGRAM_STOPPING && strcmp(argument, "reason") == 0)
+    if (note == MUSTER_NOTE_PROGRAM_STOPPING && is(argument, "reason"))
         return WORD(stop_words, value);
-    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM && strcmp(argument, "operation") == 0)
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM && is(argument, "operation"))
         return WORD(program_words, value);
-    if (strcmp(argument, "how") == 0)
+    if (is(argument, "how"))
         return WORD(end_words, value);
-    if (note == MUSTER_NOTE_FALLBACK && strcmp(argument, "cause") == 0)
+    if (note == MUSTER_NOTE_FALLBACK && is(argument, "cause"))
         return muster_fallback_cause_text(value);
-    if (note == MUSTER_NOTE_CONSENSUS && strcmp(argument, "outcome") == 0)
+    if (note == MUSTER_NOTE_CONSENSUS && is(argument, "outcome"))
         return WORD(outcome_words, value);
     if (note == MUSTER_NOTE_ANOMALY)
         return anomaly_text(argument, value);
-    if (note == MUSTER_NOTE_HEALTH && strcmp(argument, "class") == 0)
+    if (note == MUSTER_NOTE_HEALTH && is(argument, "class"))
         return WORD(class_words, value);
-    if (strcmp(argument, "reaction") == 0)
+    if (is(argument, "reaction"))
         return WORD(reaction_words, value);
-    if (strcmp(argument, "mode") == 0 ||
-        (note == MUSTER_NOTE_FALLBACK && strcmp(argument, "from") == 0))
+    if (is(argument, "mode") || (note == MUSTER_NOTE_FALLBACK && is(argument, "from")))
         return muster_mode_text(value);
-    if (strcmp(argument, "circuit") == 0)
+    if (is(argument, "circuit"))
         return muster_circuit_text(value);
-    if (strcmp(argument, "type") == 0 && words->message_names)
+    if (is(argument, "type") && words->message_names)
         for (uint64_t i = 0; words->message_names[i]; i++)
             if (i == value)
                 return words->message_names[i];

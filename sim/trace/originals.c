@@ -62,7 +62,10 @@ static struct muster_bytes read_again(struct muster_reader *r, uint64_t number,
                                       struct muster_reader_block **blocks)
 {
     const uint64_t current = r->line;
-    struct muster_record_line line = {.before = (size_t)number - 1, .data = blocks};
+    struct muster_record record;
+    struct muster_record_line line = {.before = (size_t)number - 1,
+                                      .data = blocks,
+                                      .record = &record};
     char *copy = NULL;
     if (r->originals->depth == DEPTH_MAX)
         muster_reader_fail(r, "'as' leads through more than %d records to one with data",
@@ -77,7 +80,7 @@ static struct muster_bytes read_again(struct muster_reader *r, uint64_t number,
     const bool good = muster_reader_record(r, &line);
     r->originals->depth--;
     r->line = current;
-    return good ? line.record.data : (struct muster_bytes){NULL, 0};
+    return good ? record.data : (struct muster_bytes){NULL, 0};
 }
 
 static uint8_t *copy_data(struct muster_reader *r, struct muster_record_line *line,
@@ -85,7 +88,7 @@ static uint8_t *copy_data(struct muster_reader *r, struct muster_record_line *li
 {
     uint8_t *copy = data.size > 0 ? muster_reader_take(r, line->data, data.size) : NULL;
     if (copy)
-        line->record.data = (struct muster_bytes){memcpy(copy, data.at, data.size), data.size};
+        line->record->data = (struct muster_bytes){memcpy(copy, data.at, data.size), data.size};
     return copy;
 }
 
@@ -108,6 +111,6 @@ uint8_t *muster_reader_repeat(struct muster_reader *r, struct muster_record_line
     uint8_t *copy = copy_data(r, line, record ? record->data : read_again(r, number, &blocks));
     muster_reader_release(&blocks);
     if (copy && !is_near)
-        keep(r->originals, number, line->record.data);
+        keep(r->originals, number, line->record->data);
     return copy;
 }

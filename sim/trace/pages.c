@@ -17,7 +17,7 @@
 static void complete_brief(struct muster_record_line *line,
                            const struct muster_reader_place *before)
 {
-    struct muster_record *record = &line->record;
+    struct muster_record *record = line->record;
     if (!line->has_process)
         record->process = before->process;
     if (record->kind < MUSTER_EVENT_EFFECT)
@@ -29,7 +29,7 @@ static void complete_brief(struct muster_record_line *line,
 /* Add the clocks that a compact trace leaves out of an input. */
 static void complete_compact(struct muster_reader *r, struct muster_record_line *line)
 {
-    struct muster_record *record = &line->record;
+    struct muster_record *record = line->record;
     struct muster_last_input *last = &r->last_input[record->process];
     const struct muster_last_input expected = muster_last_input_at(last, record->time);
     record->clock = line->has_clock ? record->clock : expected.clock;
@@ -59,22 +59,23 @@ static bool add_record(struct muster_reader *r, struct muster_reader_page *page,
     struct muster_record_line line;
     line.before = end->records;
     line.data = &page->data;
+    line.record = &page->record[page->count];
     if (!muster_reader_next_line(r, lines, &line.text) || !muster_reader_record(r, &line))
         return false;
-    const bool is_input = line.record.kind < MUSTER_EVENT_EFFECT;
+    const bool is_input = line.record->kind < MUSTER_EVENT_EFFECT;
     if (r->trace->format == MUSTER_TRACE_FORMAT_BRIEF)
         complete_brief(&line, end);
-    if (!can_follow(r, &line.record, end))
+    if (!can_follow(r, line.record, end))
         return false;
     if (r->trace->format == MUSTER_TRACE_FORMAT_COMPACT && is_input)
         complete_compact(r, &line);
-    page->record[page->count++] = line.record;
+    page->count++;
     *end = (struct muster_reader_place){.records = end->records + 1,
                                         .offset = muster_trace_lines_offset(lines),
                                         .line = lines->number,
-                                        .input = is_input ? line.record.number : end->input,
-                                        .time = line.record.time,
-                                        .process = line.record.process};
+                                        .input = is_input ? line.record->number : end->input,
+                                        .time = line.record->time,
+                                        .process = line.record->process};
     return true;
 }
 
@@ -255,22 +256,29 @@ static struct muster_reader_page *find_page(struct muster_reader *r, size_t inde
     return page;
 }
 
-const struct muster_record *muster_trace_at(const struct muster_trace *t, size_t index)
+/* A record that is not in the newest page. Not inline: that would slow down all others. */
+static __attribute__((noinline)) const struct muster_record *find_record(struct muster_reader *r,
+                                                                         size_t index)
 {
-    struct muster_reader *r = t->reader;
-    if (!r)
-        return index < t->count ? &t->records[index] : NULL;
-    if (!has_record(r->newest, index))
-        r->newest = find_page(r, index);
-    if (r->newest)
+    if ((r->newest = find_page(r, index)))
         return &r->newest->record[index - r->newest->first];
-    if (index >= t->count)
+    if (index >= r->trace->count)
         return NULL;
     r->stand_in = (struct muster_record){.number = index + 1,
                                          .time = r->stretch[index / r->stride].begin.time,
                                          .kind = MUSTER_EVENT_CUT,
                                          .process = MUSTER_NOBODY};
     return &r->stand_in;
+}
+
+const struct muster_record *muster_trace_at(const struct muster_trace *t, size_t index)
+{
+    struct muster_reader *r = t->reader;
+    if (!r)
+        return index < t->count ? &t->records[index] : NULL;
+    if (has_record(r->newest, index))
+        return &r->newest->record[index - r->newest->first];
+    return find_record(r, index);
 }
 
 /* False if the index knows that no record of this one's stretch has one of the kinds. */

@@ -120,7 +120,7 @@ static void read_data(struct muster_reader *r, const json_t *json, const char *k
     }
     uint8_t *kept = size > 0 ? muster_reader_take(r, line->data, size) : NULL;
     if (kept)
-        line->record.data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
+        line->record->data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
 }
 
 /* The number with this key; null if the key is not one of a number. Arguments may have the names of
@@ -156,7 +156,7 @@ static uint64_t *number_at(struct muster_record *record, const char *key)
 static void read_field(struct muster_reader *r, struct muster_record_line *line, const char *key,
                        const json_t *value)
 {
-    struct muster_record *record = &line->record;
+    struct muster_record *record = line->record;
     uint64_t *number;
     if (strcmp(key, "k") == 0 || strcmp(key, "names") == 0)
         return; /* read before, because the names of the others depend on it; for people */
@@ -192,7 +192,7 @@ static void read_repeated(struct muster_reader *r, const json_t *as, const json_
         muster_reader_fail(r, "'as' does not name an earlier record with data");
         return;
     }
-    const size_t whole = line->record.data.size;
+    const size_t whole = line->record->data.size;
     for (size_t i = 0; i < json_array_size(edits); i += 2) {
         const json_t *text = json_array_get(edits, i + 1);
         if (!muster_line_read_number(json_array_get(edits, i), &at) || !json_is_string(text) ||
@@ -217,7 +217,7 @@ static void read_json(struct muster_reader *r, json_t *json, void *cookie)
             muster_reader_last_line(r, json, line->text);
         return;
     }
-    line->record.kind = read_kind(r, json_object_get(json, "k"));
+    line->record->kind = read_kind(r, json_object_get(json, "k"));
     if (r->failed)
         return;
     json_object_foreach(json, key, value)
@@ -233,15 +233,15 @@ static void read_json(struct muster_reader *r, json_t *json, void *cookie)
 
 bool muster_reader_record(struct muster_reader *r, struct muster_record_line *line)
 {
-    const struct muster_record empty = {.process = MUSTER_NOBODY};
+    static const struct muster_record empty = {.process = MUSTER_NOBODY};
     /* Enough scratch memory for any value of the line, as flat data. */
     if (!muster_reader_scratch(r, FLAT_GROWTH * line->text.size + MUSTER_LINE_PADDING))
         return false;
-    line->record = empty;
+    *line->record = empty;
     if (muster_scanner_record(r, line))
         return true;
-    line->record = empty;
+    *line->record = empty;
     if (!r->failed)
         muster_reader_parse(r, line->text, read_json, line);
-    return line->record.kind != 0 && !r->failed;
+    return line->record->kind != 0 && !r->failed;
 }

@@ -76,9 +76,9 @@ struct muster_reader {
 /* A line of a record while it is read. */
 struct muster_record_line {
     struct muster_text_line text;
-    size_t before;                     /* the number of records before it */
-    struct muster_reader_block **data; /* takes the record's data */
-    struct muster_record record;
+    size_t before;                         /* the number of records before it */
+    struct muster_reader_block **data;     /* takes the record's data */
+    struct muster_record *record;          /* takes the rest */
     bool has_process, has_clock, has_wall; /* the line has these keys */
 };
 

@@ -12,6 +12,7 @@
 #include "core/banned.h"
 
 #include "sim/trace/reader.h"
+#include "trace/plain_bytes.h"
 
 #include <stdlib.h>
 
@@ -56,6 +57,10 @@ struct muster_scanner *muster_scanner_new(void)
 
 /* ---- tokens ---- */
 
+#define EACH_BYTE(value) (UINT64_C(0x0101010101010101) * (value))
+
+static const uint32_t powers[] = {1, 10, 100, 1000, 10000, 100000, 1000000, 10000000, 100000000};
+
 /* The position behind a literal text; null if the line does not go on with it, or if `at` is null.
  * Inline, so that the compiler knows the text. */
 static inline __attribute__((always_inline)) const char *skip(const char *at, const char *literal)
@@ -75,52 +80,64 @@ static uint64_t first_bytes(uint64_t word, size_t size)
 }
 
 /* Like memcmp for short texts, but without a call. Reads both up to the end of their last word. */
-static bool are_equal(const char *a, const char *b, size_t size)
+static inline bool are_equal(const char *a, const char *b, size_t size)
 {
-    for (size_t i = 0; i < size; i += sizeof(uint64_t))
-        if (first_bytes(word_at(a + i) ^ word_at(b + i), size - i) != 0)
+    size_t i = 0;
+    for (; size - i > sizeof(uint64_t); i += sizeof(uint64_t))
+        if (word_at(a + i) != word_at(b + i))
             return false;
-    return true;
+    return first_bytes(word_at(a + i) ^ word_at(b + i), size - i) == 0;
 }
 
-/* Read the digits at the beginning of a word, all at once. Returns how many there are. */
-static uint32_t scan_digits(uint64_t word, uint64_t *ret)
+/* The digits that a word begins with, each as its value; the other bytes are 10 or more. */
+static inline uint64_t values_at(const char *at)
 {
-    const uint64_t each = UINT64_C(0x0101010101010101), x = word ^ each * '0';
-    const uint64_t others = (x | (x + each * (0x80 - 10))) & each * 0x80;
-    const uint32_t digits = others ? (uint32_t)__builtin_ctzll(others) / 8 : 8;
-    /* Put zeros before the digits; then join neighbours: to pairs, to fours, and to all eight. */
-    uint64_t value = digits > 0 ? x << 8 * (8 - digits) : 0;
-    value = (value * 10 + (value >> 8)) & UINT64_C(0x00ff00ff00ff00ff);
-    value = (value * 100 + (value >> 16)) & UINT64_C(0x0000ffff0000ffff);
-    *ret = (value * 10000 + (value >> 32)) & UINT32_MAX;
-    return digits;
+    return word_at(at) ^ EACH_BYTE('0');
 }
 
-static const char *scan_decimal(const char *at, uint64_t *ret)
+/* The high bit of the first byte that is no digit is set, and no bit before it. */
+static inline uint64_t find_others(uint64_t values)
 {
-    static const uint32_t powers[] = {1,      10,      100,      1000,     10000,
-                                      100000, 1000000, 10000000, 100000000};
+    return (values | (values + EACH_BYTE(0x80 - 10))) & EACH_BYTE(0x80);
+}
+
+/* The number that the first 1 to 8 values make. Zeros are put before them; then each product joins
+ * neighbours: to pairs, to fours, and to all eight. */
+static inline uint64_t join_digits(uint64_t values, uint32_t count)
+{
+    const uint64_t eight = values << 8 * (8 - count);
+    const uint64_t pairs = eight * (10 << 8 | 1) >> 8 & UINT64_C(0x00ff00ff00ff00ff);
+    const uint64_t fours = pairs * (100 << 16 | 1) >> 16 & UINT64_C(0x0000ffff0000ffff);
+    return fours * (UINT64_C(10000) << 32 | 1) >> 32;
+}
+
+static inline const char *scan_decimal(const char *at, uint64_t *ret)
+{
     const char *first = at;
-    uint64_t value = 0, part;
-    for (uint32_t count = 8; count == 8; at += count) {
-        count = scan_digits(word_at(at), &part);
-        value = value * powers[count] + part;
-    }
-    *ret = value;
+    uint64_t value = 0, others;
+    for (; (others = find_others(values_at(at))) == 0; at += 8)
+        value = value * powers[8] + join_digits(values_at(at), 8);
+    const uint32_t count = (uint32_t)__builtin_ctzll(others) / 8;
+    *ret = count > 0 ? value * powers[count] + join_digits(values_at(at), count) : value;
+    at += count;
     const size_t digits = (size_t)(at - first);
-    return digits == 1 || (digits > 1 && digits <= DIGITS_MAX && *first != '0') ? at : NULL;
+    return digits - 1 < (*first == '0' ? 1 : DIGITS_MAX) ? at : NULL;
 }
 
-static const char *scan_number(const char *at, uint64_t *ret)
+static const char *scan_large_number(const char *at, uint64_t *ret)
 {
     const char *first = skip(at, "\"0x");
     if (!first)
-        return scan_decimal(at, ret);
+        return NULL;
     *ret = 0;
     for (at = first; muster_line_hex_value(*at) >= 0; at++)
         *ret = *ret << 4 | (uint64_t)muster_line_hex_value(*at);
     return at > first && at - first <= 16 ? skip(at, "\"") : NULL;
+}
+
+static inline const char *scan_number(const char *at, uint64_t *ret)
+{
+    return *at == '"' ? scan_large_number(at, ret) : scan_decimal(at, ret);
 }
 
 /* Read the number of a key, if the line goes on with that key. */
@@ -153,27 +170,24 @@ static const char *scan_character(const char *at, uint8_t *ret)
     return at[1] == 'n' || at[1] == '"' || at[1] == '\\' ? at + 2 : NULL;
 }
 
-/* Read a quoted text to *to, which moves behind it. Up to 8 more bytes are overwritten there. */
-static const char *scan_text(const char *at, uint8_t **to)
+/* Read a quoted text to *to, which moves behind it. Up to a block more is overwritten there. */
+static inline const char *scan_text(const char *at, uint8_t **to)
 {
     uint8_t *end = *to;
     if (*at++ != '"')
         return NULL;
-    while (at) {
-        uint64_t word;
-        memcpy(&word, at, sizeof word);
-        memcpy(end, &word, sizeof word);
-        const uint32_t plain = muster_line_plain_bytes(word);
+    do {
+        size_t plain;
+        for (; (plain = muster_plain_in_block(at)) == MUSTER_PLAIN_BLOCK; at += plain, end += plain)
+            memcpy(end, at, MUSTER_PLAIN_BLOCK);
+        memcpy(end, at, MUSTER_PLAIN_BLOCK);
         at += plain;
         end += plain;
-        if (plain == sizeof word)
-            continue;
         if (*at == '"') {
             *to = end;
             return at + 1;
         }
-        at = scan_character(at, end++);
-    }
+    } while ((at = scan_character(at, end++)));
     return NULL;
 }
 
@@ -194,7 +208,7 @@ static void put_head(uint8_t *head, enum muster_flat_type type, size_t length)
     muster_flat_put_u32(head + 1, (uint32_t)length);
 }
 
-static const char *scan_flat_text(const char *at, enum muster_flat_type type, uint8_t **to)
+static inline const char *scan_flat_text(const char *at, enum muster_flat_type type, uint8_t **to)
 {
     uint8_t *head = *to;
     *to += MUSTER_FLAT_HEAD;
@@ -223,8 +237,12 @@ static const char *scan_flat_array(const char *at, uint32_t depth, uint8_t **to)
     *to += MUSTER_FLAT_HEAD;
     if (depth + 1 == NESTING_MAX)
         return NULL;
-    for (at++; at && *at != ']'; count++)
-        at = count == 0 || *at++ == ',' ? scan_flat(at, depth + 1, to) : NULL;
+    for (at++; at && *at != ']'; count++) {
+        if (count > 0 && *at++ != ',')
+            return NULL;
+        /* Nearly all elements are texts, and need no call. */
+        at = *at == '"' ? scan_flat_text(at, MUSTER_FLAT_BULK, to) : scan_flat(at, depth + 1, to);
+    }
     put_head(head, MUSTER_FLAT_ARRAY, count);
     return at ? at + 1 : NULL;
 }
@@ -253,18 +271,18 @@ static const char *scan_flat(const char *at, uint32_t depth, uint8_t **to)
 
 /* Measure a name up to its closing quote. Returns its place in a table; *ret_size is 0 if it is
  * empty, too long, or has an escape. */
-static uint32_t measure_name(const char *at, size_t *ret_size)
+static inline uint32_t measure_name(const char *at, size_t *ret_size)
 {
     size_t size = 0;
-    for (uint32_t plain = 8; plain == 8; size += plain)
-        plain = muster_line_plain_bytes(muster_word_little(word_at(at + size)));
+    for (size_t plain = MUSTER_PLAIN_BLOCK; plain == MUSTER_PLAIN_BLOCK; size += plain)
+        plain = muster_plain_in_block(at + size);
     *ret_size = at[size] == '"' && size < NAME_SIZE ? size : 0;
     /* Names often differ only in their endings. */
     const uint64_t ending = size < 8 ? first_bytes(word_at(at), size) : word_at(at + size - 8);
     return (uint32_t)((ending + size) * UINT64_C(0x9e3779b97f4a7c15) >> 40) % NAME_PLACES;
 }
 
-static bool is_name(const struct name *name, const char *at, size_t size)
+static inline bool is_name(const struct name *name, const char *at, size_t size)
 {
     return name->size == size && are_equal(name->text, at, size);
 }
@@ -340,7 +358,7 @@ static const char *scan_status(const char *at, uint16_t *ret)
 /* Read from `m` to `status`. */
 static const char *scan_fields(const char *at, struct muster_record_line *line)
 {
-    struct muster_record *record = &line->record;
+    struct muster_record *record = line->record;
     const bool is_input = record->kind < MUSTER_EVENT_EFFECT;
     at = scan_optional(at, ",\"m\":", &record->message);
     at = scan_optional(at, ",\"c\":", &record->cause);
@@ -355,9 +373,10 @@ static const char *scan_fields(const char *at, struct muster_record_line *line)
 }
 
 /* True if the line goes on with a separator and the key. */
-static bool has_key(const char *at, char separator, const struct key *key)
+static inline bool has_key(const char *at, char separator, const struct key *key)
 {
-    return at[0] == separator && are_equal(at + 1, key->text, key->size);
+    /* Most keys differ in their first letters. */
+    return at[2] == key->text[1] && at[0] == separator && are_equal(at + 1, key->text, key->size);
 }
 
 static const char *scan_arguments(const char *at, const struct kind *kind,
@@ -385,7 +404,7 @@ static const char *scan_data(struct muster_reader *r, const char *at, enum muste
         return at;
     uint8_t *kept = muster_reader_take(r, line->data, size);
     if (kept)
-        line->record.data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
+        line->record->data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
     return kept ? at : NULL;
 }
 
@@ -415,9 +434,9 @@ static const char *scan_repeated(struct muster_reader *r, const char *at,
         return NULL;
     if (!skip(at, ",\"edits\":["))
         return at;
-    at = scan_edit(r, skip(at, ",\"edits\":["), data, line->record.data.size);
+    at = scan_edit(r, skip(at, ",\"edits\":["), data, line->record->data.size);
     while (at && *at == ',')
-        at = scan_edit(r, at + 1, data, line->record.data.size);
+        at = scan_edit(r, at + 1, data, line->record->data.size);
     return skip(at, "]");
 }
 
@@ -441,11 +460,11 @@ static const char *scan_beginning(struct muster_reader *r, struct muster_record_
                                   const struct kind **ret_kind)
 {
     const char *at = skip(line->text.at, "{\"i\":");
-    at = at ? scan_number(at, &line->record.number) : NULL;
-    at = scan_optional(at, ",\"t\":", &line->record.time);
+    at = at ? scan_number(at, &line->record->number) : NULL;
+    at = scan_optional(at, ",\"t\":", &line->record->time);
     line->has_process = skip(at, ",\"p\":\"");
     if (line->has_process)
-        at = scan_process(r, skip(at, ",\"p\":\""), &line->record.process);
+        at = scan_process(r, skip(at, ",\"p\":\""), &line->record->process);
     return skip(at, ",\"k\":\"") ? scan_kind(r, skip(at, ",\"k\":\""), ret_kind) : NULL;
 }
 
@@ -455,15 +474,15 @@ bool muster_scanner_record(struct muster_reader *r, struct muster_record_line *l
     const char *at = scan_beginning(r, line, &found);
     if (!at)
         return false;
-    line->record.kind = found->name.number;
-    at = scan_arguments(scan_fields(at, line), found, &line->record);
+    line->record->kind = found->name.number;
+    at = scan_arguments(scan_fields(at, line), found, line->record);
     at = at ? scan_data(r, at, found->form, line) : NULL;
-    if (line->record.kind >= MUSTER_EVENT_EFFECT)
-        at = scan_optional(at, ",\"ends\":", &line->record.ends);
+    if (line->record->kind >= MUSTER_EVENT_EFFECT)
+        at = scan_optional(at, ",\"ends\":", &line->record->ends);
     if (r->trace->format != MUSTER_TRACE_FORMAT && skip(at, ",\"as\":"))
         at = scan_repeated(r, skip(at, ",\"as\":"), line);
     /* Reading an earlier line for `as` may have given the place to another kind. */
-    if (found->name.number == line->record.kind && skip(at, ",\"names\":"))
+    if (found->name.number == line->record->kind && skip(at, ",\"names\":"))
         at = scan_names(r, skip(at, ",\"names\":"), found);
     return at && *at == '}' && at + 1 == line->text.at + line->text.size;
 }

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define TEXT_MAX 26
+#define TEXT_MAX 35 /* more than two blocks of trace/plain_bytes.h */
 
 /* One byte after the other, as the format says. */
 static void escape(char *out, const uint8_t *text, size_t size)

@@ -64,14 +64,13 @@ static bool is_scanned(const struct muster_trace *t, const char *text, struct mu
     static struct muster_reader_block *data;
     struct muster_record_line line = {.text = {padded, strlen(text), false},
                                       .data = &data,
-                                      .record = {.process = MUSTER_NOBODY}};
+                                      .record = ret};
+    *ret = (struct muster_record){.process = MUSTER_NOBODY};
     muster_reader_release(&data);
     memset(padded, '\n', sizeof padded);
     memcpy(padded, text, line.text.size);
     assert_true(muster_reader_scratch(t->reader, 8 * sizeof padded));
-    const bool scanned = muster_scanner_record(t->reader, &line);
-    *ret = line.record;
-    return scanned;
+    return muster_scanner_record(t->reader, &line);
 }
 
 /* A blank before a line keeps the scanner from it, and means nothing in JSON. */
