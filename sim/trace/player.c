@@ -61,28 +61,33 @@ static const char *name_of(const struct muster_trace *t, uint16_t process)
     return process == MUSTER_NOBODY ? NULL : t->names[process];
 }
 
+static uint16_t kind_of(const struct muster_effect *e)
+{
+    return (uint16_t)(e->kind == MUSTER_OUT_NOTE ? MUSTER_EVENT_NOTE + e->note
+                                                 : MUSTER_EVENT_EFFECT + e->kind);
+}
+
 /* Make a record of an effect, with the number, time and process of *like. */
 static struct muster_record record_of(const struct muster_effect *e,
                                       const struct muster_record *like)
 {
-    bool note = e->kind == MUSTER_OUT_NOTE;
     struct muster_record r = {.number = like->number,
                               .time = like->time,
+                              .kind = kind_of(e),
                               .process = like->process,
                               .message = like->message,
                               .cause = like->cause,
                               .tag = e->tag,
                               .data = e->data};
-    r.kind = (uint16_t)(note ? MUSTER_EVENT_NOTE + e->note : MUSTER_EVENT_EFFECT + e->kind);
     memcpy(r.arg, e->arg, sizeof r.arg);
     return r;
 }
 
-static bool same_effect(const struct muster_record *a, const struct muster_record *b)
+static bool shows_effect(const struct muster_record *r, const struct muster_effect *e)
 {
-    return a->kind == b->kind && a->tag == b->tag && memcmp(a->arg, b->arg, sizeof a->arg) == 0 &&
-           a->data.size == b->data.size &&
-           (a->data.size == 0 || memcmp(a->data.at, b->data.at, a->data.size) == 0);
+    return r->kind == kind_of(e) && r->tag == e->tag &&
+           memcmp(r->arg, e->arg, sizeof r->arg) == 0 && r->data.size == e->data.size &&
+           (r->data.size == 0 || memcmp(r->data.at, e->data.at, r->data.size) == 0);
 }
 
 /* Report a difference. Only the first one counts. expected, actual: null if there is none. */
@@ -304,11 +309,13 @@ static void compare_effect(struct muster_player *x, const struct muster_record *
             report_difference(x, r, r, NULL, "no longer has this effect");
         return;
     }
-    struct muster_record actual = record_of(&p->out->at[p->next], r);
-    if (is_compared(x, r) && !same_effect(r, &actual))
-        report_difference(x, r, r, &actual, "has another effect");
-    else
+    const struct muster_effect *e = &p->out->at[p->next];
+    if (!is_compared(x, r) || shows_effect(r, e)) {
         p->next++;
+        return;
+    }
+    const struct muster_record actual = record_of(e, r);
+    report_difference(x, r, r, &actual, "has another effect");
 }
 
 /* Move behind a record that has been replayed. */
@@ -430,6 +437,11 @@ void muster_player_compare(struct muster_player *x, muster_time from, muster_tim
     x->from = from;
     x->until = until;
     x->node = node;
+}
+
+void muster_player_keep_no_checkpoints(struct muster_player *x)
+{
+    x->copy_due = SIZE_MAX;
 }
 
 uint64_t muster_player_compared(const struct muster_player *x)

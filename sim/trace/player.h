@@ -43,6 +43,9 @@ int muster_player_seek(struct muster_player *x, size_t position,
 int muster_player_advance(struct muster_player *x, size_t position, muster_time until,
                           struct muster_divergence *divergence);
 
+/* Spare the time and memory of checkpoints, until the player goes back for the first time. */
+void muster_player_keep_no_checkpoints(struct muster_player *x);
+
 /* Replay the whole trace from position 0, and compare the run hash of its records with the last
  * line. Returns what muster_player_step does. */
 int muster_player_play(struct muster_player *p, const struct muster_trace *t,

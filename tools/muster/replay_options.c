@@ -208,6 +208,8 @@ int muster_replay_run(const struct muster_replay_wish *wanted, const struct must
                                    .walks = wanted->step};
     if (!x.player)
         return muster_trace_file_code(d);
+    if (!x.walks)
+        muster_player_keep_no_checkpoints(x.player);
     go_ahead(&x, wanted);
     int code = muster_trace_verify(t, d) ? go_and_print(&x, wanted) : 0;
     if (!muster_trace_verify(t, d))

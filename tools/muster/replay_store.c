@@ -60,7 +60,7 @@ static void print_key(void *cookie, const struct muster_world_key *key)
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct muster_replay_rerun *x = cookie;
-    x->done = (struct progress){r->number, muster_record_hash(x->done.hash, r)};
+    x->done = (struct progress){r->number, muster_world_hash(w)};
     if (x->done.records != x->wanted.records || x->done.hash != x->wanted.hash)
         return;
     x->arrived = true;

@@ -15,9 +15,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#define PIECE_SIZE MUSTER_INPUT_BEGINNING
 #define UNIT_MAX   ((size_t)4) /* bytes of a character in UTF-32 */
 #define PATH_SHOWN 160         /* bytes of a path for which a message has room */
+/* A piece of ASCII is split at a power of two, and aligned blocks are written faster. */
+#define PIECE_SIZE (MUSTER_INPUT_BEGINNING + 2 * UNIT_MAX)
 
 static void complain_of_io(struct muster_diagnostics *d, const char *path, const char *what,
                            int error)
@@ -48,18 +49,26 @@ static size_t find_split(const uint8_t *piece)
 }
 
 /* Returns 0 or an errno. */
-static int write_as_utf8(int fd, struct muster_bytes saved)
+static int write_all(int fd, const void *bytes, size_t size)
 {
-    size_t size;
-    char *text = muster_saved_text_copy(saved, &size);
-    int error = 0;
-    for (size_t done = 0; done < size && !error;) {
-        const ssize_t n = write(fd, text + done, size - done);
+    for (size_t done = 0; done < size;) {
+        const ssize_t n = write(fd, (const char *)bytes + done, size - done);
         if (n >= 0)
             done += (size_t)n;
         else if (errno != EINTR)
-            error = errno;
+            return errno;
     }
+    return 0;
+}
+
+/* Likewise. */
+static int write_as_utf8(int fd, struct muster_bytes saved)
+{
+    size_t size;
+    if (muster_saved_text_is_plain(saved))
+        return write_all(fd, saved.at, saved.size);
+    char *text = muster_saved_text_copy(saved, &size);
+    const int error = write_all(fd, text, size);
     free(text);
     return error;
 }
