@@ -2,43 +2,77 @@
 /* Prints texts as JSON strings. */
 #include "reports/json_text.h"
 #include "config/yaml/utf8.h"
+#include "trace/plain_bytes.h"
 
-#include <inttypes.h>
+#define PIECE_MAX     4096 /* plain bytes that are copied at once */
+#define CHARACTER_MAX 12   /* bytes that one character may take: a surrogate pair */
 
-static bool is_utf8(const char *text)
+static bool is_utf8(const char *text, const char *end)
 {
-    uint32_t character, length;
-    while (*text && (length = muster_utf8_decode(text, &character)) > 0)
-        text += length;
-    return *text == 0;
+    uint32_t character, length = 1;
+    for (; text < end && length > 0; text += length) {
+        length = end - text >= MUSTER_PLAIN_BLOCK ? (uint32_t)muster_plain_in_block(text) : 0;
+        length = length > 0 ? length : muster_utf8_decode(text, &character);
+    }
+    return text == end;
 }
 
-static void print_character(FILE *out, uint32_t c)
+static char *put_unit(char *at, uint32_t unit)
 {
-    static const char escapes[] = "\"\"\\\\\bb\ff\nn\rr\tt";
-    for (const char *escape = escapes; *escape; escape += 2) {
-        if (c == (unsigned char)escape[0]) {
-            fprintf(out, "\\%c", escape[1]);
-            return;
-        }
+    at = muster_line_put(at, "\\u");
+    for (int shift = 12; shift >= 0; shift -= 4)
+        *at++ = "0123456789ABCDEF"[unit >> shift & 15];
+    return at;
+}
+
+static char *put_character(char *at, uint32_t c)
+{
+    static const char letters[] = {['"'] = '"',  ['\\'] = '\\', ['\b'] = 'b', ['\f'] = 'f',
+                                   ['\n'] = 'n', ['\r'] = 'r',  ['\t'] = 't'};
+    if (c < sizeof letters && letters[c]) {
+        *at++ = '\\';
+        *at++ = letters[c];
+    } else if (c >= 0x10000) {
+        at = put_unit(at, 0xd800 + ((c - 0x10000) >> 10));
+        at = put_unit(at, 0xdc00 + ((c - 0x10000) & 0x3ff));
+    } else if (c < 0x20 || c >= 0x80) {
+        at = put_unit(at, c);
+    } else {
+        *at++ = (char)c;
     }
-    if (c >= 0x10000) /* a surrogate pair */
-        fprintf(out, "\\u%04" PRIX32 "\\u%04" PRIX32, 0xd800 + ((c - 0x10000) >> 10),
-                0xdc00 + ((c - 0x10000) & 0x3ff));
-    else if (c < 0x20 || c >= 0x80)
-        fprintf(out, "\\u%04" PRIX32, c);
-    else
-        fputc((int)c, out);
+    return at;
+}
+
+void muster_json_add_text(struct muster_output *o, const char *text)
+{
+    const char *const end = text + strlen(text);
+    bool is_known = false, utf8 = false; /* the first byte beyond ASCII makes it matter */
+    muster_output_text(o, "\"");
+    while (text < end) {
+        const size_t size = end - text < PIECE_MAX ? (size_t)(end - text) : PIECE_MAX;
+        char *at = muster_output_room(o, PIECE_MAX + CHARACTER_MAX);
+        const size_t plain =
+            muster_plain_copy(at, (struct muster_bytes){(const uint8_t *)text, size});
+        at += plain;
+        text += plain;
+        if (text < end) {
+            uint32_t c = (unsigned char)*text;
+            if (c >= 0x80 && !is_known) {
+                utf8 = is_utf8(text, end);
+                is_known = true;
+            }
+            text += utf8 ? muster_utf8_decode(text, &c) : 1;
+            at = put_character(at, c);
+        }
+        muster_output_keep(o, at);
+    }
+    muster_output_text(o, "\"");
 }
 
 void muster_json_text(FILE *out, const char *text)
 {
-    bool utf8 = is_utf8(text);
-    fputc('"', out);
-    while (*text) {
-        uint32_t c = (unsigned char)*text;
-        text += utf8 ? muster_utf8_decode(text, &c) : 1;
-        print_character(out, c);
-    }
-    fputc('"', out);
+    struct muster_output o;
+    muster_output_begin(&o, out);
+    muster_json_add_text(&o, text);
+    muster_output_flush(&o);
 }

@@ -219,7 +219,8 @@ static char *read_chosen(const struct muster_story *s, struct choice *choice)
         muster_memory_short();
     for (struct chosen *c = choice->at; c < choice->at + choice->count; c++) {
         bool is_new;
-        const struct muster_told told = muster_story_told(s, c->index);
+        struct muster_told told;
+        muster_story_told(s, c->index, &told);
         const struct muster_record *r = muster_trace_at(s->trace, c->index);
         c->time = r->time;
         c->cause =
@@ -238,19 +239,30 @@ static char *read_chosen(const struct muster_story *s, struct choice *choice)
     return texts;
 }
 
+static void put_element(struct muster_output *o, bool is_first, int64_t value)
+{
+    if (!is_first)
+        muster_output_text(o, ",");
+    if (value < 0)
+        muster_output_text(o, "-");
+    muster_output_decimal(o, value < 0 ? 0 - (uint64_t)value : (uint64_t)value);
+}
+
 /* Write one number of each record that is written, as an array. */
 #define PUT_EACH(key, value)                                                                       \
     do {                                                                                           \
-        fprintf(out, ",\"%s\":[", key);                                                            \
+        muster_output_text(&o, ",\"" key "\":[");                                                  \
         for (const struct chosen *c = choice->at; c < choice->at + choice->count; c++)             \
-            fprintf(out, "%s%" PRId64, c > choice->at ? "," : "", (int64_t)(value));               \
-        fputc(']', out);                                                                           \
+            put_element(&o, c == choice->at, (int64_t)(value));                                    \
+        muster_output_text(&o, "]");                                                               \
     } while (0)
 
 static void put_records(FILE *out, const struct muster_story *s, struct choice *choice)
 {
+    struct muster_output o;
     char *texts = read_chosen(s, choice);
     fprintf(out, ",\"records\":{\"all\":%zu", s->trace->count);
+    muster_output_begin(&o, out);
     if (!choice->is_whole)
         PUT_EACH("number", c->index + 1);
     PUT_EACH("time", c->time);
@@ -258,6 +270,7 @@ static void put_records(FILE *out, const struct muster_story *s, struct choice *
     PUT_EACH("weight", c->weight);
     PUT_EACH("cause", c->cause);
     PUT_EACH("words", c->sentence);
+    muster_output_flush(&o);
     fprintf(out, ",\"texts\":[%s]}", texts);
     free(texts);
 }

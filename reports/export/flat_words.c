@@ -3,27 +3,30 @@
 #include "reports/export/flat_words.h"
 
 #include "core/flat.h"
+#include "reports/printable.h"
 
-#include <stdio.h>
+/* The bytes before the first 0. */
+static struct muster_bytes as_string(struct muster_bytes bytes)
+{
+    return (struct muster_bytes){bytes.at, strnlen((const char *)bytes.at, bytes.size)};
+}
 
-void muster_flat_words(struct muster_bytes flat, char *text, size_t size)
+size_t muster_flat_words(struct muster_bytes flat, char *text, size_t size)
 {
     struct muster_flat_value v;
-    size_t used = 0;
+    struct muster_text t = muster_text_in(text, size);
     struct muster_flat_reader r = muster_flat_reader_of(flat);
-    text[0] = 0;
-    while (used + 1 < size && muster_flat_next(&r, &v) == 0) {
-        const char *before = used > 0 ? " " : "";
-        int n = 0;
+    while (!muster_text_is_cut(&t) && muster_flat_next(&r, &v) == 0) {
+        if (v.type == MUSTER_FLAT_ARRAY)
+            continue;
+        if (t.length > 0)
+            muster_text_add(&t, " ");
         if (v.type == MUSTER_FLAT_INTEGER)
-            n = snprintf(text + used, size - used, "%s%lld", before, (long long)v.integer);
+            muster_printable_add_integer(&t, v.integer);
         else if (v.type == MUSTER_FLAT_NIL)
-            n = snprintf(text + used, size - used, "%snil", before);
-        else if (v.type != MUSTER_FLAT_ARRAY)
-            n = snprintf(text + used, size - used, "%s%.*s", before, (int)v.bytes.size,
-                         (const char *)v.bytes.at);
-        used += n > 0 ? (size_t)n : 0;
+            muster_text_add(&t, "nil");
+        else
+            muster_printable_add(&t, as_string(v.bytes), '?');
     }
-    for (char *at = text; *at; at++)
-        *at = *at >= 0x20 && *at < 0x7f ? *at : '?';
+    return muster_text_is_cut(&t) ? size - 1 : t.length;
 }

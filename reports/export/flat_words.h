@@ -6,7 +6,7 @@
 #include "core/types.h"
 
 /* Write flat data as words with blanks between them: "SET app:leader app1". What is not printable
- * ASCII becomes '?'. */
-void muster_flat_words(struct muster_bytes flat, char *text, size_t size);
+ * ASCII becomes '?'. Returns the length, which is less than size. */
+size_t muster_flat_words(struct muster_bytes flat, char *text, size_t size);
 
 #endif

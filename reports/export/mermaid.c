@@ -185,7 +185,8 @@ static const char *id_of(uint32_t participant, char room[12])
 
 static void put_step(const struct diagram *d, const struct step *step)
 {
-    const struct muster_told told = muster_story_told(d->story, step->index);
+    struct muster_told told;
+    muster_story_told(d->story, step->index, &told);
     const struct muster_record *r = muster_trace_at(d->x->trace, step->index);
     char text[1024], before[64], a[12], b[12];
     const uint32_t p = r->process < STORE ? r->process : STORE;

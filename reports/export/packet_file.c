@@ -2,6 +2,8 @@
 /* The format of pcapng files, and of the headers of packets. */
 #include "reports/export/packet_file.h"
 
+#include "core/base/little_endian.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -27,11 +29,11 @@ struct block {
     size_t used;
 };
 
-static void put(struct block *b, uint64_t value, size_t size)
+static inline void put(struct block *b, uint64_t value, size_t size)
 {
-    assert(b->used + size <= sizeof b->at);
-    for (size_t i = 0; i < size; i++)
-        b->at[b->used++] = (uint8_t)(value >> 8 * i);
+    assert(size <= sizeof value && b->used + sizeof value <= sizeof b->at);
+    muster_word_put(b->at + b->used, value);
+    b->used += size;
 }
 
 static size_t padding(size_t size)
@@ -39,7 +41,7 @@ static size_t padding(size_t size)
     return (4 - size % 4) % 4;
 }
 
-static void put_padded(struct block *b, const void *data, size_t size)
+static inline void put_padded(struct block *b, const void *data, size_t size)
 {
     assert(b->used + size + 3 <= sizeof b->at);
     memcpy(b->at + b->used, data, size);
@@ -47,39 +49,38 @@ static void put_padded(struct block *b, const void *data, size_t size)
     put(b, 0, padding(size));
 }
 
-static void put_option(struct block *b, uint16_t code, const void *value, size_t size)
+static inline void put_option(struct block *b, uint16_t code, const void *value, size_t size)
 {
     put(b, code, 2);
     put(b, size, 2);
     put_padded(b, value, size);
 }
 
-static void write_number(FILE *out, uint32_t value)
+static inline void write_number(struct muster_output *out, uint32_t value)
 {
-    const uint8_t at[4] = {(uint8_t)value, (uint8_t)(value >> 8), (uint8_t)(value >> 16),
-                           (uint8_t)(value >> 24)};
-    fwrite(at, 1, sizeof at, out);
+    const uint64_t little = muster_word_little(value);
+    muster_output_bytes(out, &little, sizeof value);
 }
 
 /* Write a block: its type, its length, a head with data (padded) and a tail, and its length again.
  * A packet begins in the head. */
-static void write_block(FILE *out, uint32_t type, const struct block *head,
+static void write_block(struct muster_output *out, uint32_t type, const struct block *head,
                         struct muster_bytes data, const struct block *tail)
 {
-    static const uint8_t zeros[3] = {0, 0, 0};
     const size_t pad = padding(head->used + data.size);
     uint32_t size = (uint32_t)(12 + head->used + data.size + pad + (tail ? tail->used : 0));
     write_number(out, type);
     write_number(out, size);
-    fwrite(head->at, 1, head->used, out);
-    fwrite(data.at ? data.at : zeros, 1, data.size, out);
-    fwrite(zeros, 1, pad, out);
+    muster_output_bytes(out, head->at, head->used);
+    if (data.size > 0)
+        muster_output_bytes(out, data.at, data.size);
+    muster_output_bytes(out, "\0\0\0", pad);
     if (tail)
-        fwrite(tail->at, 1, tail->used, out);
+        muster_output_bytes(out, tail->at, tail->used);
     write_number(out, size);
 }
 
-void muster_packet_file_begin(FILE *out)
+void muster_packet_file_begin(struct muster_output *out)
 {
     struct block section = {.used = 0}, interface = {.used = 0};
     const uint8_t nanoseconds = 9;
@@ -96,7 +97,7 @@ void muster_packet_file_begin(FILE *out)
     write_block(out, BLOCK_INTERFACE, &interface, (struct muster_bytes){0}, NULL);
 }
 
-void muster_packet_file_name(FILE *out, const uint8_t address[4], const char *name)
+void muster_packet_file_name(struct muster_output *out, const uint8_t address[4], const char *name)
 {
     struct block b = {.used = 0};
     uint8_t record[4 + 128];
@@ -125,21 +126,23 @@ static void put_32(uint8_t *at, uint32_t value)
     put_16(at + 2, value);
 }
 
-/* The sum of 16-bit words that the checksums of IP and TCP are made of. */
-static uint32_t add_words(uint32_t sum, const uint8_t *at, size_t size)
+/* The sum of 16-bit words that the checksums of IP and TCP are made of. Carries go round, so it can
+ * be made of wider words, and in little-endian order (RFC 1071). */
+static inline uint64_t add_words(uint64_t sum, const uint8_t *at, size_t size)
 {
-    for (size_t i = 0; i + 1 < size; i += 2)
-        sum += (uint32_t)at[i] << 8 | at[i + 1];
-    if (size % 2 == 1)
-        sum += (uint32_t)at[size - 1] << 8;
-    return (sum & 0xffff) + (sum >> 16);
+    size_t i = 0;
+    for (; size - i >= sizeof(uint64_t); i += sizeof(uint64_t))
+        sum += (muster_word_get(at + i) & UINT32_MAX) + (muster_word_get(at + i) >> 32);
+    for (; i < size; i++)
+        sum += (uint32_t)at[i] << i % 2 * 8;
+    return sum;
 }
 
-static uint32_t finish_sum(uint32_t sum)
+static void put_sum(uint8_t *at, uint64_t sum)
 {
     while (sum > 0xffff)
         sum = (sum & 0xffff) + (sum >> 16);
-    return ~sum & 0xffff;
+    put_16(at, __builtin_bswap16((uint16_t)~sum));
 }
 
 static void put_mac(uint8_t *at, const uint8_t address[4])
@@ -164,7 +167,7 @@ static void write_headers(uint8_t *at, const struct muster_packet *p)
     ip[9] = 6;              /* TCP */
     memcpy(ip + 12, p->from->address, 4);
     memcpy(ip + 16, p->to->address, 4);
-    put_16(ip + 10, finish_sum(add_words(0, ip, 20)));
+    put_sum(ip + 10, add_words(0, ip, 20));
     put_16(tcp, p->from->port);
     put_16(tcp + 2, p->to->port);
     put_32(tcp + 4, p->from->sequence);
@@ -172,24 +175,23 @@ static void write_headers(uint8_t *at, const struct muster_packet *p)
     tcp[12] = 5 << 4; /* five words */
     tcp[13] = (uint8_t)p->flags;
     put_16(tcp + 14, WINDOW);
-    uint32_t sum = add_words(6 + length - 20, ip + 12, 8); /* the pseudo header */
-    sum = add_words(sum, tcp, 20);
-    put_16(tcp + 16, finish_sum(add_words(sum, p->data.at, p->data.size)));
+    /* The pseudo header has the protocol, the length, and the addresses, which are before TCP. */
+    const uint64_t sum = add_words(__builtin_bswap16((uint16_t)(6 + length - 20)), ip + 12, 8 + 20);
+    put_sum(tcp + 16, add_words(sum, p->data.at, p->data.size));
 }
 
-void muster_packet_file_add(FILE *out, const struct muster_packet *p)
+void muster_packet_file_add(struct muster_output *out, const struct muster_packet *p)
 {
-    uint8_t headers[HEADERS];
-    struct block head = {.used = 0}, tail = {.used = 0};
+    struct block head, tail;
+    head.used = tail.used = 0;
     const uint32_t size = (uint32_t)(HEADERS + p->data.size);
     assert(p->data.size <= MUSTER_PACKET_MAX && strlen(p->comment) <= 60);
-    write_headers(headers, p);
     put(&head, 0, 4); /* the only interface */
     put(&head, p->time >> 32, 4);
     put(&head, p->time & UINT32_MAX, 4);
     put(&head, size, 4);
     put(&head, size, 4);
-    memcpy(head.at + head.used, headers, HEADERS);
+    write_headers(head.at + head.used, p);
     head.used += HEADERS;
     put_option(&tail, OPTION_COMMENT, p->comment, strlen(p->comment));
     put(&tail, 0, 4); /* end of the options */

@@ -4,9 +4,7 @@
 #ifndef MUSTER_REPORTS_EXPORT_PACKET_FILE_H
 #define MUSTER_REPORTS_EXPORT_PACKET_FILE_H
 
-#include "core/types.h"
-
-#include <stdio.h>
+#include "reports/output_buffer.h"
 
 enum {
     MUSTER_TCP_FIN = 1,
@@ -34,9 +32,9 @@ struct muster_packet {
     const char *comment;                 /* at most 60 bytes */
 };
 
-void muster_packet_file_begin(FILE *out);
+void muster_packet_file_begin(struct muster_output *out);
 /* Give an address a name. Call it before the first packet. */
-void muster_packet_file_name(FILE *out, const uint8_t address[4], const char *name);
-void muster_packet_file_add(FILE *out, const struct muster_packet *p);
+void muster_packet_file_name(struct muster_output *out, const uint8_t address[4], const char *name);
+void muster_packet_file_add(struct muster_output *out, const struct muster_packet *p);
 
 #endif

@@ -10,63 +10,87 @@
 #include "reports/json_text.h"
 #include "reports/story/story.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define SLICE     MUSTER_MICROSECOND
-#define ROWS      8   /* tracks of one kind, for spans that overlap */
-#define DEEDS     200 /* track of what a lane does */
-#define LANES_MAX (MUSTER_PROCESSES_MAX + 3)
-#define TEXT_SIZE 400
+#define SLICE        MUSTER_MICROSECOND
+#define ROWS         8   /* tracks of one kind, for spans that overlap */
+#define DEEDS        200 /* track of what a lane does */
+#define LANES_MAX    (MUSTER_PROCESSES_MAX + 3)
+#define TEXT_SIZE    400
+#define DETAILS_SIZE ((size_t)4 * TEXT_SIZE)
+#define HEAD_SIZE    80 /* of an event up to its name */
 
 struct events {
     const struct muster_export *x;
     const struct muster_story *story;
-    const char *comma;
+    bool has_begun; /* an event was written */
+    struct muster_output out;
 };
 
 /* ---- events ---- */
 
 /* A time in microseconds, with its nanoseconds. */
-static void put_time(FILE *out, const char *key, muster_time t)
+static void put_time(struct muster_output *out, muster_time t)
 {
-    fprintf(out, ",\"%s\":%" PRIu64 ".%03" PRIu64, key, t / 1000, t % 1000);
+    char *at = muster_line_decimal(muster_output_room(out, MUSTER_LINE_NUMBER + 4), t / 1000);
+    const uint32_t ns = (uint32_t)(t % 1000);
+    *at++ = '.';
+    *at++ = (char)('0' + ns / 100);
+    *at++ = (char)('0' + ns / 10 % 10);
+    *at++ = (char)('0' + ns % 10);
+    muster_output_keep(out, at);
 }
 
-/* Begin an event: its phase, track and name. More keys may follow, then "}". */
-static FILE *put_event(struct events *e, char phase, uint32_t lane, uint32_t track,
-                       const char *name)
+/* Begin an event: its phase and track. Its name must follow; then more keys may, then "}". */
+static struct muster_output *put_event(struct events *e, char phase, uint32_t lane, uint32_t track)
 {
-    FILE *out = e->x->out;
-    fprintf(out, "%s\n{\"ph\":\"%c\",\"pid\":%u,\"tid\":%u,\"name\":", e->comma, phase,
-            (unsigned)lane + 1, (unsigned)track);
-    muster_json_text(out, name);
-    e->comma = ",";
-    return out;
+    char *at = muster_output_room(&e->out, HEAD_SIZE);
+    if (e->has_begun)
+        *at++ = ',';
+    at = muster_line_put(at, "\n{\"ph\":\"");
+    *at++ = phase;
+    at = muster_line_decimal(muster_line_put(at, "\",\"pid\":"), lane + 1);
+    at = muster_line_decimal(muster_line_put(at, ",\"tid\":"), track);
+    muster_output_keep(&e->out, muster_line_put(at, ",\"name\":"));
+    e->has_begun = true;
+    return &e->out;
 }
 
 static void put_name(struct events *e, const char *what, uint32_t lane, uint32_t track,
                      const char *name)
 {
-    FILE *out = put_event(e, 'M', lane, track, what);
-    fputs(",\"args\":{\"name\":", out);
-    muster_json_text(out, name);
-    fputs("}}", out);
+    struct muster_output *out = put_event(e, 'M', lane, track);
+    muster_json_add_text(out, what);
+    muster_output_text(out, ",\"args\":{\"name\":");
+    muster_json_add_text(out, name);
+    muster_output_text(out, "}}");
+}
+
+static void put_lane(struct events *e, uint32_t lane)
+{
+    put_name(e, "process_name", lane, 0, e->story->lane[lane].name);
+    struct muster_output *out = put_event(e, 'M', lane, 0);
+    muster_output_text(out, "\"process_sort_index\",\"args\":{\"sort_index\":");
+    muster_output_decimal(out, lane);
+    muster_output_text(out, "}}");
 }
 
 static void put_slice(struct events *e, uint32_t lane, uint32_t track, const char *name,
                       muster_time from, muster_time until, const char *more)
 {
-    FILE *out = put_event(e, 'X', lane, track, name);
-    put_time(out, "ts", from);
-    put_time(out, "dur", until - from);
+    struct muster_output *out = put_event(e, 'X', lane, track);
+    muster_json_add_text(out, name);
+    muster_output_text(out, ",\"ts\":");
+    put_time(out, from);
+    muster_output_text(out, ",\"dur\":");
+    put_time(out, until - from);
     if (*more) {
-        fputs(",\"args\":{\"more\":", out);
-        muster_json_text(out, more);
-        fputc('}', out);
+        muster_output_text(out, ",\"args\":{\"more\":");
+        muster_json_add_text(out, more);
+        muster_output_text(out, "}");
     }
-    fputc('}', out);
+    muster_output_text(out, "}");
 }
 
 /* ---- the spans of the story ---- */
@@ -149,10 +173,34 @@ static void put_arrow(struct events *e, const struct muster_record *r, uint32_t 
         (kind == MUSTER_IN_REPLY && r->status == MUSTER_STATUS_OK) || kind == MUSTER_IN_MESSAGE;
     if (r->message == 0 || !(sends || ends || kind == MUSTER_EVENT_EXECUTED))
         return;
-    FILE *out = put_event(e, sends ? 's' : ends ? 'f' : 't', lane, DEEDS, "message");
-    put_time(out, "ts", r->time);
-    fprintf(out, ",\"cat\":\"message\",\"id\":%" PRIu64 "%s}", r->message,
-            sends ? "" : ",\"bp\":\"e\"");
+    struct muster_output *out = put_event(e, sends ? 's' : ends ? 'f' : 't', lane, DEEDS);
+    muster_output_text(out, "\"message\",\"ts\":");
+    put_time(out, r->time);
+    muster_output_text(out, ",\"cat\":\"message\",\"id\":");
+    muster_output_decimal(out, r->message);
+    if (!sends)
+        muster_output_text(out, ",\"bp\":\"e\"");
+    muster_output_text(out, "}");
+}
+
+/* The details of a slice: the sentence of each record, with its command or reply. */
+struct details {
+    size_t used;
+    char at[DETAILS_SIZE + sizeof(struct muster_told) + TEXT_SIZE]; /* room for one too many */
+};
+
+/* Add a record, unless the details get too long. */
+static void add_detail(struct details *d, const struct muster_record *r, const char *sentence)
+{
+    char *begin = d->used > 0 ? muster_line_put(d->at + d->used, "; ") : d->at;
+    char *end = muster_line_put(begin, sentence);
+    const bool is_flat = muster_event_type(r->kind)->form == MUSTER_DATA_FLAT;
+    const size_t words = is_flat ? muster_flat_words(r->data, end + 2, TEXT_SIZE) : 0;
+    if (d->used + (size_t)(end - begin) + words + 8 >= DETAILS_SIZE)
+        return;
+    if (words > 0)
+        end = muster_line_put(end, ": ") + words;
+    d->used = (size_t)(end - d->at);
 }
 
 /* All records of an instant in one slice. That with the greatest weight names it. */
@@ -160,24 +208,24 @@ static void put_deed(struct events *e, size_t first, uint32_t lane)
 {
     const struct muster_trace *t = e->x->trace;
     const muster_time now = muster_trace_at(t, first)->time;
-    char text[4 * TEXT_SIZE] = "", words[TEXT_SIZE];
-    struct muster_told named = {.words = ""};
-    size_t used = 0, i = first;
+    struct details details;
+    struct muster_told named;
+    muster_story_told(e->story, first, &named);
+    size_t i = first + 1;
+    details.used = 0;
+    add_detail(&details, muster_trace_at(t, first), named.words);
     for (const struct muster_record *r; (r = muster_trace_at(t, i)) && r->time == now; i++) {
         uint32_t other;
         if (!lane_of(t, r, &other) || other != lane)
             continue;
-        const struct muster_told told = muster_story_told(e->story, i);
-        if (i == first || told.weight > named.weight)
+        struct muster_told told;
+        muster_story_told(e->story, i, &told);
+        if (told.weight > named.weight)
             named = told;
-        words[0] = 0;
-        if (muster_event_type(r->kind)->form == MUSTER_DATA_FLAT)
-            muster_flat_words(r->data, words, sizeof words);
-        if (used + strlen(told.words) + strlen(words) + 8 < sizeof text)
-            used += (size_t)snprintf(text + used, sizeof text - used, "%s%s%s%s",
-                                     used > 0 ? "; " : "", told.words, *words ? ": " : "", words);
+        add_detail(&details, r, told.words);
     }
-    put_slice(e, lane, DEEDS, named.words, now, end_of_slice(t, lane, now, i), text);
+    details.at[details.used] = 0;
+    put_slice(e, lane, DEEDS, named.words, now, end_of_slice(t, lane, now, i), details.at);
 }
 
 static void put_deeds(struct events *e)
@@ -205,16 +253,15 @@ static void put_deeds(struct events *e)
 bool muster_export_perfetto(const struct muster_export *x)
 {
     struct muster_story *story = muster_story_tell(x->trace);
-    struct events e = {.x = x, .story = story, .comma = ""};
-    fputs("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[", x->out);
-    for (uint32_t i = 0; i < story->lane_count; i++) {
-        put_name(&e, "process_name", i, 0, story->lane[i].name);
-        fprintf(put_event(&e, 'M', i, 0, "process_sort_index"), ",\"args\":{\"sort_index\":%u}}",
-                (unsigned)i);
-    }
+    struct events e = {.x = x, .story = story};
+    muster_output_begin(&e.out, x->out);
+    muster_output_text(&e.out, "{\"displayTimeUnit\":\"ms\",\"traceEvents\":[");
+    for (uint32_t i = 0; i < story->lane_count; i++)
+        put_lane(&e, i);
     put_spans(&e);
     put_deeds(&e);
-    fputs("\n]}\n", x->out);
+    muster_output_text(&e.out, "\n]}\n");
+    muster_output_flush(&e.out);
     muster_story_free(story);
     return true;
 }

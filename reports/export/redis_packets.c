@@ -10,7 +10,6 @@
 #include "core/flat.h"
 
 #include <assert.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,8 +18,9 @@
 #define PORT_FIRST  40000
 #define PORTS       20000
 #define UNKNOWN     UINT8_MAX
-/* Where a request is executed shows only in a later record. So many records are looked at before
- * and behind the one that is written; a request that takes longer goes to the last known server. */
+/* Where a request is executed shows only in a later record. Up to so many records are looked at
+ * before and behind the one that is written; a request that takes longer goes to the last known
+ * server. */
 #define WINDOW   ((size_t)1 << 16)
 #define REQUESTS (4 * WINDOW) /* a record has at most one new message */
 
@@ -48,6 +48,8 @@ struct capture {
     bool is_named[SERVERS_MAX];
     uint8_t *payload;
     size_t room;
+    size_t ahead; /* index of the next record to look at */
+    struct muster_output out;
 };
 
 static bool is_subscription(struct muster_bytes flat)
@@ -65,11 +67,17 @@ static bool is_request(const struct muster_record *r)
            r->out_request.endpoint == MUSTER_ENDPOINT_STORE && r->data.size > 0;
 }
 
-/* The place of a record's message, which an earlier message gives up. */
-static struct request *request_of(struct capture *c, const struct muster_record *r)
+static bool is_reply(const struct muster_record *r)
 {
-    struct request *q = &c->request[r->message % REQUESTS];
-    const uint16_t lap = (uint16_t)(r->message / REQUESTS % UINT16_MAX + 1);
+    return r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY && r->status == MUSTER_STATUS_OK &&
+           r->in_reply.endpoint == MUSTER_ENDPOINT_STORE && r->data.size > 0;
+}
+
+/* The place of a message, which an earlier message gives up. */
+static struct request *request_of(struct capture *c, uint64_t message)
+{
+    struct request *q = &c->request[message % REQUESTS];
+    const uint16_t lap = (uint16_t)(message / REQUESTS % UINT16_MAX + 1);
     if (q->lap != lap)
         *q = (struct request){lap, UNKNOWN, FOR_COMMANDS};
     return q;
@@ -79,9 +87,23 @@ static struct request *request_of(struct capture *c, const struct muster_record 
 static void look_at(struct capture *c, const struct muster_record *r)
 {
     if (r->kind == MUSTER_EVENT_EXECUTED && r->executed.instance < SERVERS_MAX)
-        request_of(c, r)->server = (uint8_t)r->executed.instance;
+        request_of(c, r->message)->server = (uint8_t)r->executed.instance;
     if (is_request(r))
-        request_of(c, r)->purpose = is_subscription(r->data) ? FOR_SUBSCRIPTIONS : FOR_COMMANDS;
+        request_of(c, r->message)->purpose =
+            is_subscription(r->data) ? FOR_SUBSCRIPTIONS : FOR_COMMANDS;
+}
+
+/* The request of the record at an index, as far as the window tells it. Looking further than needed
+ * would make the reader drop the record's page, and read it again. */
+static const struct request *find_request(struct capture *c, size_t index, uint64_t message)
+{
+    const struct muster_trace *t = c->x->trace;
+    for (; c->ahead < t->count && c->ahead <= index + WINDOW; c->ahead++) {
+        if (c->ahead > index && request_of(c, message)->server != UNKNOWN)
+            break;
+        look_at(c, muster_trace_at(t, c->ahead));
+    }
+    return request_of(c, message);
 }
 
 static uint64_t find_begin_ns(const struct muster_trace *t)
@@ -99,29 +121,28 @@ static void name_server(struct capture *c, uint32_t server)
     char name[32];
     snprintf(name, sizeof name, server == 0 ? "store" : "store.%u", (unsigned)server);
     if (!c->is_named[server])
-        muster_packet_file_name(c->x->out, (const uint8_t[4]){10, 0, 1, (uint8_t)(server + 1)},
-                                name);
+        muster_packet_file_name(&c->out, (const uint8_t[4]){10, 0, 1, (uint8_t)(server + 1)}, name);
     c->is_named[server] = true;
 }
 
-static void name_members(const struct capture *c)
+static void name_members(struct capture *c)
 {
     const struct muster_trace *t = c->x->trace;
     for (uint32_t i = 0; i < t->name_count; i++)
-        muster_packet_file_name(c->x->out, (const uint8_t[4]){10, 0, 0, (uint8_t)(i + 1)},
+        muster_packet_file_name(&c->out, (const uint8_t[4]){10, 0, 0, (uint8_t)(i + 1)},
                                 t->names[i]);
 }
 
 /* ---- packets ---- */
 
-static void send_packet(const struct capture *c, const struct muster_record *r,
+static void send_packet(struct capture *c, const struct muster_record *r,
                         struct muster_packet_end *from, struct muster_packet_end *to,
                         uint32_t flags, struct muster_bytes data)
 {
     char comment[40];
-    snprintf(comment, sizeof comment, "record %" PRIu64, r->number);
+    *muster_line_decimal(muster_line_put(comment, "record "), r->number) = 0;
     const struct muster_packet p = {from, to, flags, data, c->begin_ns + r->time, comment};
-    muster_packet_file_add(c->x->out, &p);
+    muster_packet_file_add(&c->out, &p);
 }
 
 static void send_data(struct capture *c, const struct muster_record *r,
@@ -173,9 +194,8 @@ static void close_connections(struct capture *c, const struct muster_record *r, 
         }
 }
 
-static void send_request(struct capture *c, const struct muster_record *r)
+static void send_request(struct capture *c, const struct muster_record *r, const struct request *q)
 {
-    const struct request *q = request_of(c, r);
     uint8_t *last = &c->server[r->process];
     if (q->server != UNKNOWN)
         *last = q->server;
@@ -187,9 +207,8 @@ static void send_request(struct capture *c, const struct muster_record *r)
     send_data(c, r, &n->client, &n->server);
 }
 
-static void send_reply(struct capture *c, const struct muster_record *r)
+static void send_reply(struct capture *c, const struct muster_record *r, const struct request *q)
 {
-    const struct request *q = request_of(c, r);
     uint8_t server = q->server == UNKNOWN ? c->server[r->process] : q->server;
     struct connection *n = &c->at[r->process][server][q->purpose];
     if (n->open)
@@ -208,15 +227,18 @@ static void send_push(struct capture *c, const struct muster_record *r)
     }
 }
 
-static void add_record(struct capture *c, const struct muster_record *r)
+static void add_record(struct capture *c, size_t index)
 {
+    const struct muster_record *r = muster_trace_at(c->x->trace, index);
     if (r->process >= MUSTER_PROCESSES_MAX)
         return;
+    const struct request *q =
+        is_request(r) || is_reply(r) ? find_request(c, index, r->message) : NULL;
+    r = muster_trace_at(c->x->trace, index); /* it may have been dropped meanwhile */
     if (is_request(r))
-        send_request(c, r);
-    else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_REPLY && r->status == MUSTER_STATUS_OK &&
-             r->in_reply.endpoint == MUSTER_ENDPOINT_STORE && r->data.size > 0)
-        send_reply(c, r);
+        send_request(c, r, q);
+    else if (is_reply(r))
+        send_reply(c, r, q);
     else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_PUSH)
         send_push(c, r);
     else if ((r->kind == MUSTER_EVENT_RESET && !r->reset.silent) || r->kind == MUSTER_EVENT_CRASH)
@@ -231,15 +253,15 @@ bool muster_export_pcapng(const struct muster_export *x)
         return false;
     c->x = x;
     c->begin_ns = find_begin_ns(x->trace);
-    muster_packet_file_begin(x->out);
+    muster_output_begin(&c->out, x->out);
+    muster_packet_file_begin(&c->out);
     name_members(c);
     name_server(c, 0);
     muster_export_range(x, &first, &end);
-    for (size_t i = first, ahead = first > WINDOW ? first - WINDOW : 0; i < end; i++) {
-        for (; ahead < x->trace->count && ahead <= i + WINDOW; ahead++)
-            look_at(c, muster_trace_at(x->trace, ahead));
-        add_record(c, muster_trace_at(x->trace, i));
-    }
+    c->ahead = first > WINDOW ? first - WINDOW : 0;
+    for (size_t i = first; i < end; i++)
+        add_record(c, i);
+    muster_output_flush(&c->out);
     free(c->payload);
     free(c);
     return true;

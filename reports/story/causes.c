@@ -335,7 +335,9 @@ static void add_general_steps(struct teller *t, bool failed)
 
 static struct muster_step *add_record_step(struct teller *t, size_t record)
 {
-    return add_step(t, record, tell(t, "%s", muster_story_told(t->story, record).words), "");
+    struct muster_told told;
+    muster_story_told(t->story, record, &told);
+    return add_step(t, record, tell(t, "%s", told.words), "");
 }
 
 /* Add the record at which the run failed. Where there are neither faults nor leaders, as a user's
@@ -448,6 +450,9 @@ void explain_run(struct teller *t)
         s->title = tell(t, "As the scenario expects: %s", s->title);
     }
     qsort(s->step, s->step_count, sizeof *s->step, compare_steps);
-    for (uint32_t i = 0; i < s->step_count; i++)
-        s->step[i].lane = muster_story_told(s, s->step[i].record).lane;
+    for (uint32_t i = 0; i < s->step_count; i++) {
+        struct muster_told told;
+        muster_story_told(s, s->step[i].record, &told);
+        s->step[i].lane = told.lane;
+    }
 }

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Goes through the records of a trace once, and finds out who led, who was down, paused or cut off,
- * which faults struck whom, and which actions ran. */
+ * which faults struck whom, and which actions ran.
+ *
+ * Nearly all records of a long trace are routine: timers, commands, replies, renewals. They are
+ * passed over, so that their pages are not read. Of each member only the last input and the last
+ * renewal matter, and these are looked up. */
 #include "core/flat.h"
 #include "core/health/health.h"
 #include "reports/story/teller.h"
@@ -8,11 +12,13 @@
 #include <string.h>
 
 #define STORE_CRASH "crash"
+#define RENEWAL     (MUSTER_EVENT_NOTE + MUSTER_NOTE_LEASE_EXTENDED)
 
 /* The spans of a member that are open; NONE: that state does not last now. */
 struct member {
     size_t up, down, paused, slow, ill, cut, lead;
-    muster_time clock, clock_at; /* its lease clock at its last input, and the true time then */
+    muster_time clock, clock_at; /* its lease clock at its last input, and the true time then … */
+    size_t clock_until;          /* … of the records before this index */
 };
 
 struct scan {
@@ -24,6 +30,7 @@ struct scan {
     uint32_t endpoint_count;
     bool partition_changed;
     muster_time now;
+    size_t next_renewal; /* index of the first one that has not been followed; NONE: none */
 };
 
 /* ---- growing arrays ---- */
@@ -93,15 +100,30 @@ static void on_struck(struct scan *f, const struct muster_record *r)
 
 /* ---- leaders ---- */
 
+/* The true time for a time on the clock of a record's process; `past` if that is not after the
+ * clock of its last input. Records must be asked for in their order. */
+static muster_time true_time(struct scan *f, const struct muster_record *r, muster_time time,
+                             muster_time past)
+{
+    struct member *m = &f->member[r->process];
+    for (size_t i = (size_t)r->number; i-- > m->clock_until;) {
+        const struct muster_record *x = muster_trace_at(f->t->trace, i);
+        const bool is_state = x->kind == MUSTER_EVENT_STATE;
+        if (x->process != r->process || (x->kind >= MUSTER_EVENT_EFFECT && !is_state))
+            continue;
+        m->clock = is_state ? x->state.clock : x->clock;
+        m->clock_at = x->time;
+        break;
+    }
+    m->clock_until = (size_t)r->number;
+    return time > m->clock ? m->clock_at + (time - m->clock) : past;
+}
+
 /* The true time at which the lease of a record ends. Version 0.1.0 wrote only its end on the clock
  * of the process. */
-static muster_time lease_end(const struct scan *f, const struct muster_record *r)
+static muster_time lease_end(struct scan *f, const struct muster_record *r)
 {
-    const struct member *m = &f->member[r->process];
-    muster_time until = r->leader_elected.until;
-    if (r->ends > 0)
-        return r->ends;
-    return until > m->clock ? m->clock_at + (until - m->clock) : MUSTER_NEVER;
+    return r->ends > 0 ? r->ends : true_time(f, r, r->leader_elected.until, MUSTER_NEVER);
 }
 
 static void end_lead(struct scan *f, uint32_t p, muster_time at, size_t record)
@@ -130,13 +152,28 @@ static void on_elected(struct scan *f, const struct muster_record *r)
     f->member[r->process].lead = f->t->lead_count - 1;
 }
 
-static void on_extended(struct scan *f, const struct muster_record *r)
+/* Follow the last renewal of each leader before a record. */
+static void follow_renewals(struct scan *f, size_t before)
 {
-    size_t lead = f->member[r->process].lead;
-    if (lead == NONE)
+    const struct muster_trace *t = f->t->trace;
+    const struct muster_kinds renewals = muster_kinds_of(RENEWAL);
+    if (f->next_renewal >= before)
         return;
-    f->t->lead[lead].ends = lease_end(f, r);
-    f->t->lead[lead].renewed = r->time;
+    uint32_t waiting = 0;
+    bool waits[MUSTER_PROCESSES_MAX];
+    for (uint32_t p = 0; p < t->name_count; p++)
+        waiting += waits[p] = f->member[p].lead != NONE;
+    for (size_t i = before; waiting > 0 && i-- > f->next_renewal;) {
+        const struct muster_record r = *muster_trace_at(t, i);
+        if (r.kind != RENEWAL || r.process == MUSTER_NOBODY || !waits[r.process])
+            continue;
+        struct leadership *x = &f->t->lead[f->member[r.process].lead];
+        x->ends = lease_end(f, &r);
+        x->renewed = r.time;
+        waits[r.process] = false;
+        waiting--;
+    }
+    f->next_renewal = muster_trace_find(t, &renewals, before);
 }
 
 /* ---- the life of a member ---- */
@@ -155,8 +192,6 @@ static void on_started(struct scan *f, const struct muster_record *r)
 static void on_state(struct scan *f, const struct muster_record *r)
 {
     struct member *m = &f->member[r->process];
-    m->clock = r->state.clock;
-    m->clock_at = r->time;
     if (m->up == NONE)
         on_started(f, r);
     if (m->lead == NONE && r->state.epoch > 0)
@@ -358,8 +393,6 @@ static void on_action_ended(struct scan *f, const struct muster_record *r)
 
 static void on_skipped(struct scan *f, const struct muster_record *r)
 {
-    const struct member *m = &f->member[r->process];
-    muster_time until = r->action_skipped.until;
     if (r->action_skipped.result == MUSTER_RESULT_SKIPPED_NOT_LEADER ||
         r->action_skipped.result == MUSTER_RESULT_CONDITION_NOT_MET)
         return; /* every follower says so */
@@ -369,7 +402,7 @@ static void on_skipped(struct scan *f, const struct muster_record *r)
                           .subject = r->action_skipped.subject,
                           .result = r->action_skipped.result,
                           .record = r->number - 1,
-                          .until = until > m->clock ? m->clock_at + (until - m->clock) : 0};
+                          .until = true_time(f, r, r->action_skipped.until, 0)};
 }
 
 /* ---- all records ---- */
@@ -379,9 +412,6 @@ static void on_note(struct scan *f, const struct muster_record *r)
     switch (r->kind - MUSTER_EVENT_NOTE) {
     case MUSTER_NOTE_LEADER_ELECTED:
         on_elected(f, r);
-        break;
-    case MUSTER_NOTE_LEASE_EXTENDED:
-        on_extended(f, r);
         break;
     case MUSTER_NOTE_LEADER_LOST:
         end_lead(f, r->process, r->time, r->number - 1);
@@ -434,7 +464,8 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
             on_state(f, r);
         break;
     case MUSTER_EVENT_CRASH:
-        on_gone(f, r, "crashed");
+        if (m)
+            on_gone(f, r, "crashed");
         break;
     case MUSTER_EVENT_PAUSE:
         if (m)
@@ -479,18 +510,46 @@ static void on_record(struct scan *f, const struct muster_record *r)
     if (f->partition_changed && r->time > f->now)
         update_cuts(f, r->number - 1);
     f->now = r->time;
-    if (r->kind < MUSTER_EVENT_EFFECT) {
-        f->member[r->process].clock = r->clock;
-        f->member[r->process].clock_at = r->time;
-        if (r->kind == MUSTER_IN_START)
-            on_started(f, r);
-        else if (r->kind == MUSTER_IN_COMMAND)
-            on_struck(f, r);
-    } else if (r->kind >= MUSTER_EVENT_NOTE) {
+    if (r->kind == MUSTER_IN_START)
+        on_started(f, r);
+    else if (r->kind == MUSTER_IN_COMMAND)
+        on_struck(f, r);
+    else if (r->kind >= MUSTER_EVENT_NOTE && r->process != MUSTER_NOBODY)
         on_note(f, r);
-    } else if (r->kind >= MUSTER_EVENT_WORLD) {
+    else if (r->kind >= MUSTER_EVENT_WORLD && r->kind < MUSTER_EVENT_NOTE)
         on_world_event(f, r);
+}
+
+/* The kinds of records that are no routine: all that are more than traffic, and those kinds of
+ * traffic that on_record needs. */
+static struct muster_kinds kinds_of_changes(void)
+{
+    struct muster_kinds kinds = muster_story_kinds(MUSTER_DETAIL);
+    muster_kinds_add(&kinds, MUSTER_EVENT_PARTITION);
+    muster_kinds_add(&kinds, MUSTER_EVENT_HEAL);
+    return kinds;
+}
+
+/* Routine matters in the instant of a fault or a partition, and while the store is empty. */
+static bool needs_routine(const struct scan *f)
+{
+    const struct teller *t = f->t;
+    return f->partition_changed || f->store_empty != NONE ||
+           (t->fault_count > 0 && t->fault[t->fault_count - 1].from == f->now);
+}
+
+static void follow_changes(struct scan *f)
+{
+    const struct muster_trace *t = f->t->trace;
+    const struct muster_kinds changes = kinds_of_changes(), renewals = muster_kinds_of(RENEWAL);
+    f->next_renewal = muster_trace_find(t, &renewals, 0);
+    for (size_t i = 0; i < t->count;
+         i = needs_routine(f) ? i + 1 : muster_trace_find(t, &changes, i + 1)) {
+        follow_renewals(f, i);
+        const struct muster_record r = *muster_trace_at(t, i); /* looking back may drop its page */
+        on_record(f, &r);
     }
+    follow_renewals(f, t->count);
 }
 
 /* The number of endpoints that partitions of this trace name. */
@@ -521,8 +580,7 @@ void follow_records(struct teller *t)
         f->member[i] = (struct member){NONE, NONE, NONE, NONE, NONE, NONE, NONE, 0, 0};
         t->up_since[i] = MUSTER_NEVER;
     }
-    for (size_t i = 0; i < trace->count; i++)
-        on_record(f, muster_trace_at(trace, i));
+    follow_changes(f);
     if (f->partition_changed)
         update_cuts(f, trace->count);
     for (size_t i = 0; i < t->story->span_count; i++)

@@ -2,6 +2,7 @@
 /* Every kind of record as a sentence. */
 #include "core/base/text.h"
 #include "core/flat.h"
+#include "reports/printable.h"
 #include "reports/story/teller.h"
 
 #include <stdarg.h>
@@ -224,10 +225,8 @@ const char *result_words(uint64_t result)
 
 static void append(struct muster_text *t, const char *text, size_t size, size_t most)
 {
-    for (size_t i = 0; i < size && i < most; i++) {
-        char c = text[i] >= 0x20 && text[i] != 0x7f ? text[i] : ' ';
-        muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)&c, 1});
-    }
+    const struct muster_bytes shown = {(const uint8_t *)text, size < most ? size : most};
+    muster_printable_add(t, shown, ' ');
     if (size > most)
         muster_text_add(t, "…");
 }
@@ -236,11 +235,9 @@ static void append(struct muster_text *t, const char *text, size_t size, size_t 
 
 static void append_value(struct muster_text *t, const struct muster_flat_value *v)
 {
-    char number[32];
     switch (v->type) {
     case MUSTER_FLAT_INTEGER:
-        snprintf(number, sizeof number, "%lld", (long long)v->integer);
-        muster_text_add(t, number);
+        muster_printable_add_integer(t, v->integer);
         break;
     case MUSTER_FLAT_NIL:
         muster_text_add(t, "nothing");
@@ -299,7 +296,8 @@ static bool append_traffic(struct teller *t, struct muster_text *text,
                            const struct muster_record *r)
 {
     const char *name = r->process == MUSTER_NOBODY ? "" : member_name(t, r->process);
-    muster_text_add(text, r->kind == MUSTER_EVENT_EXECUTED ? "the store runs for " : "");
+    if (r->kind == MUSTER_EVENT_EXECUTED)
+        muster_text_add(text, "the store runs for ");
     muster_text_add(text, name);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
         bool health = r->out_request.endpoint == MUSTER_ENDPOINT_HEALTH;
@@ -433,17 +431,15 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
     }
 }
 
-struct muster_told muster_story_told(const struct muster_story *s, size_t record)
+void muster_story_told(const struct muster_story *s, size_t record, struct muster_told *ret)
 {
     const struct muster_record *r = muster_trace_at(s->trace, record);
     struct teller *t = s->teller;
     struct muster_memory *lasting = t->memory, passing = {0};
-    struct muster_told told;
-    told.lane = lane_of(t, r);
-    told.weight = muster_story_weight(r->kind);
+    ret->lane = lane_of(t, r);
+    ret->weight = muster_story_weight(r->kind);
     t->memory = &passing; /* parts of the sentence are not kept */
-    tell_record(t, r, told.words, sizeof told.words);
+    tell_record(t, r, ret->words, sizeof ret->words);
     t->memory = lasting;
     muster_memory_free(&passing);
-    return told;
 }

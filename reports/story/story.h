@@ -108,7 +108,7 @@ struct muster_story {
  * memory grows with the faults, elections and actions of the run, not with its records. */
 struct muster_story *muster_story_tell(const struct muster_trace *t);
 /* A record in words, by its index. Asks the trace for that record, and for its cause. */
-struct muster_told muster_story_told(const struct muster_story *s, size_t record);
+void muster_story_told(const struct muster_story *s, size_t record, struct muster_told *ret);
 void muster_story_free(struct muster_story *s);
 
 #endif

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reports for programs: valid JSON and XML whatever bytes a text has. */
+#include "reports/json_text.h"
+#include "reports/printable.h"
 #include "reports/report.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -63,6 +66,42 @@ TEST(what_is_no_utf8_is_taken_for_latin1)
     assert_json_text("\xe0\x80\x80", "\\u00E0\\u0080\\u0080");
     assert_json_text("\xed\xa0\x80", "\\u00ED\\u00A0\\u0080");
     assert_json_text("\xf4\x90\x80\x80", "\\u00F4\\u0090\\u0080\\u0080");
+}
+
+TEST(a_text_that_is_longer_than_the_buffer_comes_back_from_json)
+{
+    static char text[3 * MUSTER_OUTPUT_SIZE];
+    char *json = NULL;
+    size_t size, used = 0;
+    for (size_t plain = 0; used + plain + 8 < sizeof text; plain += 1 + plain / 16) {
+        memset(text + used, 'a' + (int)(plain % 26), plain);
+        used += plain + (size_t)sprintf(text + used + plain, "%s", plain % 2 ? "\"" : "…");
+    }
+    FILE *out = open_memstream(&json, &size);
+    muster_json_text(out, text);
+    fclose(out);
+    json_t *read = json_loads(json, JSON_DECODE_ANY, NULL);
+    assert_non_null(read);
+    assert_string_equal(json_string_value(read), text);
+    json_decref(read);
+    free(json);
+}
+
+TEST(bytes_become_printable_as_far_as_they_have_room)
+{
+    static const char bytes[] = "a \"quote\", a \\, and then\0\x1f\x7f\xff~ more than a block\n";
+    static const char all[] = "-12a \"quote\", a \\, and then****~ more than a block*";
+    for (size_t size = 1; size <= sizeof all; size++) {
+        char *room = malloc(size);
+        struct muster_text t = muster_text_in(room, size);
+        muster_printable_add_integer(&t, -12);
+        muster_printable_add(&t, (struct muster_bytes){(const uint8_t *)bytes, sizeof bytes - 1},
+                             '*');
+        assert_int_equal(t.length, strlen(all));
+        assert_int_equal(strlen(room), size - 1);
+        assert_memory_equal(room, all, size - 1);
+        free(room);
+    }
 }
 
 TEST(json_of_any_two_bytes_is_read_by_others)

@@ -61,9 +61,12 @@ TEST(blocks_of_any_length_end_on_four_bytes)
         FILE *out = open_memstream(&file, &length);
         struct muster_packet_end a = {{10, 0, 0, 1}, 40000, 7}, b = {{10, 0, 1, 1}, 6379, 9};
         const struct muster_packet p = {&a, &b, MUSTER_TCP_ACK, {text, size}, 5, "record 1"};
-        muster_packet_file_begin(out);
-        muster_packet_file_name(out, a.address, "n1");
-        muster_packet_file_add(out, &p);
+        struct muster_output buffer;
+        muster_output_begin(&buffer, out);
+        muster_packet_file_begin(&buffer);
+        muster_packet_file_name(&buffer, a.address, "n1");
+        muster_packet_file_add(&buffer, &p);
+        muster_output_flush(&buffer);
         fclose(out);
         assert_int_equal(a.sequence, 7 + size);
         uint32_t blocks = 0;

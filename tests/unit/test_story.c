@@ -133,9 +133,49 @@ TEST(a_trace_of_version_0_1_has_its_story)
     assert_non_null(leads);
     assert_true(leads->from == MUSTER_SECOND && leads->to == 2 * MUSTER_SECOND);
     assert_string_equal(leads->more, "lease of 3 s");
-    assert_string_equal(muster_story_told(s, 5).words, "n1 crashes");
+    struct muster_told told;
+    muster_story_told(s, 5, &told);
+    assert_string_equal(told.words, "n1 crashes");
     muster_story_free(s);
     muster_trace_free(t);
+}
+
+TEST(the_last_renewal_of_each_leader_counts_by_the_clock_of_its_own_last_input)
+{
+    struct muster_trace *t =
+        make_trace(START "{\"i\":4,\"t\":10,\"p\":\"n1\",\"k\":\"leader_elected\",\"ends\":100}\n"
+                         "{\"i\":5,\"t\":20,\"p\":\"n2\",\"k\":\"leader_elected\",\"ends\":100}\n"
+                         "{\"i\":6,\"t\":30,\"p\":\"n1\",\"k\":\"lease_extended\",\"ends\":900}\n"
+                         "{\"i\":7,\"t\":40,\"p\":\"n1\",\"k\":\"in.timer\",\"clock\":5000}\n"
+                         "{\"i\":8,\"t\":40,\"p\":\"n2\",\"k\":\"in.timer\",\"clock\":7000}\n"
+                         "{\"i\":9,\"t\":40,\"p\":\"n1\",\"k\":\"lease_extended\",\"until\":5200}\n"
+                         "{\"i\":10,\"t\":50,\"p\":\"n1\",\"k\":\"in.timer\",\"clock\":5100}\n"
+                         "{\"i\":11,\"t\":60,\"p\":\"n2\",\"k\":\"lease_extended\",\"ends\":300}\n"
+                         "{\"i\":12,\"t\":500,\"p\":\"n1\",\"k\":\"crash\"}\n"
+                         "{\"i\":13,\"t\":600,\"p\":\"n2\",\"k\":\"lease_extended\",\"ends\":700}\n"
+                         "{\"i\":14,\"t\":999,\"p\":\"n3\",\"k\":\"in.timer\",\"clock\":2000}\n",
+                   "");
+    struct muster_story *s = muster_story_tell(t);
+    assert_int_equal(find_span(s, MUSTER_SPAN_LEADS, MUSTER_LANE_OF_MEMBER(0))->to, 240);
+    assert_int_equal(find_span(s, MUSTER_SPAN_LEADS, MUSTER_LANE_OF_MEMBER(1))->to, 700);
+    muster_story_free(s);
+    muster_trace_free(t);
+}
+
+TEST(a_record_of_any_kind_without_a_process_befalls_no_member)
+{
+    for (const char *const *kind = muster_event_names(); *kind; kind++) {
+        char records[512];
+        if (muster_event_by_name(*kind) < MUSTER_EVENT_WORLD)
+            continue; /* the reader refuses it */
+        snprintf(records, sizeof records, START "{\"i\":4,\"t\":9,\"k\":\"%s\"}\n", *kind);
+        struct muster_trace *t = make_trace(records, "");
+        struct muster_story *s = muster_story_tell(t);
+        for (size_t i = 0; i < s->span_count; i++)
+            assert_true(s->span[i].kind == MUSTER_SPAN_UP || s->span[i].lane <= MUSTER_LANE_STORE);
+        muster_story_free(s);
+        muster_trace_free(t);
+    }
 }
 
 TEST(lines_keep_to_the_width_and_mark_the_failure)

@@ -107,7 +107,8 @@ static bool open_side(struct side *s, const struct muster_trace *t, const char *
          i = muster_trace_find(t, &kinds, i + 1)) {
         const struct happening *last = s->count > 0 ? &s->event[s->count - 1] : NULL;
         const muster_time time = muster_trace_at(t, i)->time;
-        const struct muster_told told = muster_story_told(s->story, i);
+        struct muster_told told;
+        muster_story_told(s->story, i, &told);
         if (last && last->time == time && strcmp(last->words, told.words) == 0)
             continue; /* a fault, and its effect */
         const char *words = muster_memory_copy(&s->story->memory, told.words, strlen(told.words));
