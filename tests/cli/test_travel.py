@@ -89,6 +89,25 @@ class Travel(Case):
             self.assertEqual(self.lasting(f"timeline: [{{at: 3s, {fault}}}, {{at: 6s, {undo}}}]\n",
                                           "2s", "4s", "8s"), [[], ["at: 3s, " + fault], []])
 
+    def test_slow_members_disks_and_links_are_listed_until_they_are_replaced(self):
+        link = "link: n1-store, latency: 80ms"
+        for fault, other, undo in (
+                ("slow: n1, by: 5ms", "slow: n2, by: 1ms", "slow: n1, by: 1ms"),
+                ("disk: full, of: n1", "disk: full, of: n2", "disk: error, of: n1"),
+                ("disk: read_only, of: n1", "disk: dump, of: n1", "disk: slow, latency: 1s"),
+                (link, "link: n1-n2, latency: 9ms", "link: store-n1, latency: 9ms"),
+                (link, "link: n2-store, latency: 9ms", "link: all-store, latency: 9ms"),
+                ("link: all-store, latency: 80ms", link, "link: store-all, latency: 9ms")):
+            timeline = (f"timeline: [{{at: 3s, {fault}}}, {{at: 4s, for: 1s, {other}}},"
+                        f" {{at: 7s, for: 1s, {undo}}}]\n")
+            self.assertEqual(self.lasting(timeline, "2s", "6s", "7.5s", "9s"),
+                             [[], ["at: 3s, " + fault], ["at: 7s, for: 1s, " + undo], []])
+
+    def test_disk_faults_that_are_over_at_once_are_not_listed(self):
+        self.assertEqual(self.lasting("timeline: [{at: 3s, disk: full, of: n1},"
+                                      " {at: 5s, disk: good, of: n1}, {at: 6s, disk: rot, of: n2}]",
+                                      "7s"), [[]])
+
     def test_times_are_taken_as_they_are_printed(self):
         def at(time, code=0):
             return self.run_("replay", TRACE, "--at", time, code=code)

@@ -118,28 +118,92 @@ static bool print_datagrams(const struct muster_replay_view *x)
     return count > 0;
 }
 
-/* Whether a crash, a pause or a blocked way has been undone before the position. */
-static bool is_undone(const struct muster_replay_view *x, const struct muster_record *harm)
+/* The kinds of records that may end the harm which a record begins. False: it begins none. */
+static bool find_undoing(const struct muster_record *r, struct muster_kinds *ret)
 {
-    const size_t position = muster_player_position(x->player);
-    const bool blocks = harm->kind == MUSTER_EVENT_PARTITION;
-    struct muster_kinds undoing = muster_kinds_of(blocks ? MUSTER_EVENT_HEAL : MUSTER_IN_START);
-    if (harm->kind == MUSTER_EVENT_PAUSE) {
-        muster_kinds_add(&undoing, MUSTER_EVENT_RESUME);
-        muster_kinds_add(&undoing, MUSTER_EVENT_CRASH);
+    *ret = muster_kinds_of(r->kind); /* the next setting replaces this one */
+    switch (r->kind) {
+    case MUSTER_EVENT_PARTITION:
+        *ret = muster_kinds_of(MUSTER_EVENT_HEAL);
+        return true;
+    case MUSTER_EVENT_CRASH:
+        *ret = muster_kinds_of(MUSTER_IN_START);
+        return true;
+    case MUSTER_EVENT_PAUSE:
+        *ret = muster_kinds_of(MUSTER_IN_START);
+        muster_kinds_add(ret, MUSTER_EVENT_RESUME);
+        muster_kinds_add(ret, MUSTER_EVENT_CRASH);
+        return true;
+    case MUSTER_EVENT_SLOW:
+        return r->slow.delay > 0;
+    case MUSTER_EVENT_DISK_FAULT:
+        return r->disk_fault.what == MUSTER_DISK_FAULT_FULL ||
+               r->disk_fault.what == MUSTER_DISK_FAULT_ERROR ||
+               r->disk_fault.what == MUSTER_DISK_FAULT_SLOW ||
+               r->disk_fault.what == MUSTER_DISK_FAULT_READ_ONLY;
+    default:
+        return r->kind == MUSTER_EVENT_LINK;
     }
-    for (size_t i = (size_t)harm->number; (i = muster_trace_find(x->trace, &undoing, i)) < position;
-         i++) {
-        const struct muster_record *r = muster_trace_at(x->trace, i);
-        if (blocks ? r->heal.from == harm->partition.from && r->heal.to == harm->partition.to
-                   : r->process == harm->process)
-            return true;
-    }
-    return false;
 }
 
-/* Whether a member is still down, paused or cut off by the fault of a record `fired`. The first
- * blocked way stands for a whole partition. */
+/* The ends of the link that a record `link` changes. The record has only their numbers; the entry
+ * that caused it tells of which kind they are. False if there is no such entry. */
+static bool find_ends(const struct muster_replay_view *x, const struct muster_record *r,
+                      struct muster_endpoint_ref ret[static 2])
+{
+    const struct muster_scenario *s = muster_player_scenario(x->player);
+    const struct muster_record *fired = muster_trace_at(x->trace, (size_t)r->cause - 1);
+    if (!fired || fired->kind != MUSTER_EVENT_FIRED || fired->fired.entry >= s->entry_count)
+        return false;
+    const struct muster_entry *e = &s->timeline[fired->fired.entry];
+    if (e->verb != MUSTER_DO_LINK)
+        return false;
+    ret[0] = (struct muster_endpoint_ref){e->link.a.kind, (uint32_t)r->link.from};
+    ret[1] = (struct muster_endpoint_ref){e->link.b.kind, (uint32_t)r->link.to};
+    for (uint32_t i = 0; i < 2 && e->ends; i++)
+        if (e->ends[i].at[0].is_endpoint)
+            ret[i] = e->ends[i].at[0].endpoint;
+    return true;
+}
+
+static bool covers(struct muster_endpoint_ref all, struct muster_endpoint_ref one)
+{
+    return all.kind == one.kind && (all.index == MUSTER_ANY || all.index == one.index);
+}
+
+/* Whether a later record, of a kind that find_undoing has named, ends a harm. */
+static bool undoes(const struct muster_replay_view *x, const struct muster_record *r,
+                   const struct muster_record *harm)
+{
+    struct muster_endpoint_ref later[2], earlier[2];
+    if (r->kind == MUSTER_EVENT_HEAL)
+        return r->heal.from == harm->partition.from && r->heal.to == harm->partition.to;
+    if (r->kind == MUSTER_EVENT_LINK)
+        return r->cause != harm->cause && find_ends(x, r, later) && find_ends(x, harm, earlier) &&
+               ((covers(later[0], earlier[0]) && covers(later[1], earlier[1])) ||
+                (covers(later[0], earlier[1]) && covers(later[1], earlier[0])));
+    const bool copies_disk =
+        r->kind == MUSTER_EVENT_DISK_FAULT && (r->disk_fault.what == MUSTER_DISK_FAULT_DUMP ||
+                                               r->disk_fault.what == MUSTER_DISK_FAULT_RESTORE);
+    return r->process == harm->process && !copies_disk;
+}
+
+/* Whether a record begins a harm that has not been undone before the position. */
+static bool lasts_on(const struct muster_replay_view *x, const struct muster_record *harm)
+{
+    const size_t position = muster_player_position(x->player);
+    struct muster_kinds undoing;
+    if (!find_undoing(harm, &undoing))
+        return false;
+    for (size_t i = (size_t)harm->number; (i = muster_trace_find(x->trace, &undoing, i)) < position;
+         i++)
+        if (undoes(x, muster_trace_at(x->trace, i), harm))
+            return false;
+    return true;
+}
+
+/* Whether the fault of a record `fired` still harms a member, a disk or a link. The first blocked
+ * way stands for a whole partition. */
 static bool still_harms(const struct muster_replay_view *x, uint64_t fired)
 {
     const muster_time at = muster_trace_at(x->trace, (size_t)fired - 1)->time;
@@ -149,16 +213,16 @@ static bool still_harms(const struct muster_replay_view *x, uint64_t fired)
             break;
         if (r.cause != fired)
             continue;
-        if (r.kind == MUSTER_EVENT_PARTITION)
-            return !is_undone(x, &r);
-        if ((r.kind == MUSTER_EVENT_CRASH || r.kind == MUSTER_EVENT_PAUSE) && !is_undone(x, &r))
+        if (lasts_on(x, &r))
             return true;
+        if (r.kind == MUSTER_EVENT_PARTITION)
+            break;
     }
     return false;
 }
 
 /* Print the timeline entries whose `for` has started and not ended, and those without `for` that
- * still harm a member. */
+ * still do harm. */
 static bool print_timeline_faults(const struct muster_replay_view *x)
 {
     const struct muster_scenario *s = muster_player_scenario(x->player);
