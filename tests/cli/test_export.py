@@ -189,6 +189,22 @@ class Export(Case):
             self.assertIn("cannot write", self.export("own-1.jsonl", form, "-o", "/dev/full",
                                                       code=74).stderr)
 
+    def test_a_time_outside_of_the_trace_is_refused_and_leaves_no_file(self):
+        lines = self.read("own-1.jsonl").splitlines(keepends=True)
+        last = json.loads(lines[-2])["t"]
+        for form in ("--perfetto", "--mermaid", "--pcapng", "--jsonl"):
+            done = self.export("own-1.jsonl", form, "--from", f"{last + 1}ns", "-o", "x", code=64)
+            self.assertRegex(done.stderr, "nothing to export: own-1.jsonl has nothing in that time;"
+                                          r" it goes from 0\.0s to \d+\.\d+s\n")
+            self.assertFalse(os.path.exists(self.path("x")))
+            self.export("own-1.jsonl", form, "--from", f"{last}ns", "-o", "y")
+        self.write("late.jsonl", lines[0] + '{"i":1,"t":5,"k":"cut"}\n')
+        self.export("late.jsonl", "--jsonl", "--until", "4ns", code=64)
+        self.export("late.jsonl", "--jsonl", "--until", "5ns")
+        self.write("empty.jsonl", lines[0])
+        self.assertIn("has no records",
+                      self.export("empty.jsonl", "--jsonl", "--from", "0s", code=64).stderr)
+
     def test_a_trace_that_was_cut_off(self):
         whole = self.read("own-1.jsonl").splitlines(keepends=True)
         for lines in (1, 2, 40, 400):

@@ -99,8 +99,32 @@ static int check_request(struct muster_options *o, struct request *r)
     return 0;
 }
 
+/* False, after a message, if the chosen time is before or after the whole trace. */
+static bool check_time(const struct muster_export *x)
+{
+    const struct muster_trace *t = x->trace;
+    char first[32], last[32];
+    if (!x->bounded)
+        return true;
+    if (t->count == 0) {
+        muster_options_say("nothing to export: %s has no records", t->path);
+        return false;
+    }
+    const muster_time began = muster_trace_at(t, 0)->time;
+    const muster_time ended = muster_time_max(muster_trace_at(t, t->count - 1)->time, t->failed_at);
+    if (x->from <= ended && x->until >= began)
+        return true;
+    muster_report_instant(began, first, sizeof first);
+    muster_report_instant(ended, last, sizeof last);
+    muster_options_say("nothing to export: %s has nothing in that time; it goes from %s to %s",
+                       t->path, first, last);
+    return false;
+}
+
 static int write_trace(struct request *r)
 {
+    if (!check_time(&r->x))
+        return MUSTER_EXIT_USAGE;
     bool standard = strcmp(r->output, "-") == 0;
     r->x.out = standard ? stdout : fopen(r->output, "we");
     if (!r->x.out) {
