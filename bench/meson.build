@@ -9,6 +9,10 @@ bench_programs += executable('kernel', 'kernel.c', dependencies: sim_dep, build_
 # The world with everything on.
 bench_programs += executable('world', 'all_on.c', dependencies: sim_dep, build_by_default: false)
 
+# Measures the time and the memory of a command; tests/long-traces uses it, too.
+cost_of_exe = executable('cost_of', 'cost_of.c', build_by_default: get_option('tests'))
+bench_programs += cost_of_exe
+
 # The nearest peer in C, where libraft-dev is installed.
 raft_dep = dependency('raft', required: false)
 if raft_dep.found() and cc.has_header('raft/fixture.h', dependencies: raft_dep)

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Commands that read traces need no more memory for a long one. A sanitizer keeps freed memory for a
 # while, so under one every program grows.
-cost_of_exe = executable('cost_of', 'cost_of.c')
 if get_option('b_sanitize') == 'none'
   test('long-traces', find_program('trace-costs'), args: [muster_exe, cost_of_exe], suite: 'cli',
     timeout: 900)
