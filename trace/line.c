@@ -278,9 +278,11 @@ char *muster_line_names(char *at, const struct muster_record *r, const struct mu
     at--; /* the brace */
     for (uint32_t i = 0; i < 4 && type->arg[i][0]; i++) {
         const char *word = muster_word_of(r, type->arg[i], r->arg[i], words);
+        if (!word)
+            continue;
         size_t length;
-        const char *name = word ? argument_name(type, i, &length) : NULL;
-        if (!word || at + length + MUSTER_LINE_ESCAPED * strlen(word) + 16 > most)
+        const char *name = argument_name(type, i, &length);
+        if (at + length + MUSTER_LINE_ESCAPED * strlen(word) + 16 > most)
             continue;
         at = muster_line_put(at, any ? "," : ",\"names\":{");
         at = put_name(at, name, length);

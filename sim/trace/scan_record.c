@@ -178,8 +178,11 @@ static inline const char *scan_text(const char *at, uint8_t **to)
         return NULL;
     do {
         size_t plain;
-        for (; (plain = muster_plain_in_block(at)) == MUSTER_PLAIN_BLOCK; at += plain, end += plain)
+        while ((plain = muster_plain_in_block(at)) == MUSTER_PLAIN_BLOCK) {
             memcpy(end, at, MUSTER_PLAIN_BLOCK);
+            at += MUSTER_PLAIN_BLOCK;
+            end += MUSTER_PLAIN_BLOCK;
+        }
         memcpy(end, at, MUSTER_PLAIN_BLOCK);
         at += plain;
         end += plain;
