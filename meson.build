@@ -11,8 +11,6 @@ root_inc = include_directories('.')
 add_project_arguments(cc.get_supported_arguments(
   '-D_GNU_SOURCE', '-Wshadow', '-Wstrict-prototypes', '-Wmissing-prototypes', '-Wundef', '-Wvla',
   '-Wno-missing-field-initializers', '-fvisibility=hidden', '-fno-strict-aliasing'), language: 'c')
-# Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
-add_project_arguments(cc.get_supported_arguments('-mstringop-strategy=libcall'), language: 'c')
 if host_machine.system() == 'linux' # calls of libc and Lua then need no stub
   add_project_arguments(cc.get_supported_arguments('-fno-plt'), language: 'c')
 endif
@@ -56,6 +54,8 @@ elif tuning == 'count'
 elif tuning == 'apply'
   tuned_args = ['-O2', '-flto', '-fprofile-use', '-fprofile-partial-training',
     '-Wno-missing-profile']
+  # Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
+  tuned_args += cc.get_supported_arguments('-mstringop-strategy=libcall')
   link_as_whole = [find_program('tools/link-whole.sh'), '@OUTPUT@', '@INPUT@', find_program('ar'),
     find_program('objcopy'), cc.cmd_array()]
 endif
