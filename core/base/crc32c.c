@@ -86,16 +86,24 @@ static uint64_t mix(uint64_t sum, uint64_t word)
     return sum ^ sum >> 32;
 }
 
+static uint64_t word_at(const uint8_t *at)
+{
+    uint64_t word;
+    memcpy(&word, at, sizeof word);
+    return word;
+}
+
+/* Two sums take the words in turns, so that a processor can work on both at once. */
 uint64_t muster_fingerprint(struct muster_bytes text)
 {
-    uint64_t sum = text.size * PRIME, word, last = 0;
-    const size_t rest = text.size % sizeof word, whole = text.size - rest;
-    for (size_t i = 0; i < whole; i += sizeof word) {
-        memcpy(&word, text.at + i, sizeof word);
-        sum = mix(sum, word);
+    uint8_t last[2 * sizeof(uint64_t)] = {0};
+    uint64_t even = text.size * PRIME, odd = PRIME;
+    const size_t rest = text.size % sizeof last, whole = text.size - rest;
+    if (rest > 0)
+        memcpy(last, text.at + whole, rest);
+    for (size_t i = 0; i < whole; i += sizeof last) {
+        even = mix(even, word_at(text.at + i));
+        odd = mix(odd, word_at(text.at + i + sizeof even));
     }
-    if (rest == 0)
-        return sum | 1;
-    memcpy(&last, text.at + whole, rest);
-    return mix(sum, last) | 1;
+    return mix(mix(even, word_at(last)) * PRIME, mix(odd, word_at(last + sizeof even))) | 1;
 }

@@ -18,7 +18,9 @@ void muster_memory_file_init(struct muster_memory_file *m, const struct muster_p
 
 static bool has_news(const struct muster_memory_file *m)
 {
-    return memcmp(&m->known, &m->disk, sizeof m->known) != 0;
+    const size_t used = offsetof(struct muster_cluster_memory, voter) +
+                        m->place->voters * sizeof m->known.voter[0];
+    return memcmp(&m->known, &m->disk, used) != 0;
 }
 
 muster_time muster_memory_file_deadline(const struct muster_memory_file *m)

@@ -439,7 +439,7 @@ static enum muster_result refusal(const struct muster_redis_coordinator *c, bool
     return MUSTER_RESULT_SKIPPED_NOT_LEADER;
 }
 
-static struct muster_standing standing(const void *self, muster_time now)
+void muster_redis_standing(const void *self, muster_time now, struct muster_standing *ret_standing)
 {
     const struct muster_redis_coordinator *c = self;
     const struct muster_lease *l = &c->lease;
@@ -447,7 +447,7 @@ static struct muster_standing standing(const void *self, muster_time now)
     const bool lost = has_lost_store(c, now);
     const bool leads = muster_lease_leads(l, now) && !c->yielding;
     const bool lacks_state = !muster_lease_is_fit(l) && c->place->index < c->place->voters;
-    return (struct muster_standing){
+    *ret_standing = (struct muster_standing){
         .leads = leads,
         .leadership_lasts = l->state == MUSTER_LEASE_LEADING,
         .epoch = leads ? l->pair.epoch : 0,
@@ -466,6 +466,13 @@ static struct muster_standing standing(const void *self, muster_time now)
         .unsaid = l->publish || c->unpublished || send_busy(c, MUSTER_ASK_RECORD),
         .leaving = c->life >= MUSTER_LIFE_LEAVING,
         .left = c->life == MUSTER_LIFE_LEFT};
+}
+
+static struct muster_standing standing(const void *self, muster_time now)
+{
+    struct muster_standing s;
+    muster_redis_standing(self, now, &s);
+    return s;
 }
 
 static struct muster_member_view member(const void *self, muster_time now, uint32_t index)

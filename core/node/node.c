@@ -11,12 +11,15 @@
 #include <assert.h>
 
 /* The parts ask for the standing about twelve times per input, but it changes once or twice. */
-static const struct muster_standing *standing(struct muster_node *n)
+static inline const struct muster_standing *standing(struct muster_node *n)
 {
-    if (!n->standing_known) {
+    if (n->standing_known)
+        return &n->standing;
+    if (n->kind == &muster_coordinator_redis)
+        muster_redis_standing(n->coordinator, n->now, &n->standing);
+    else
         n->standing = n->kind->standing(n->coordinator, n->now);
-        n->standing_known = true;
-    }
+    n->standing_known = true;
     return &n->standing;
 }
 
