@@ -42,10 +42,11 @@ if host_machine.system() != 'darwin'
   library_args += cc.get_supported_arguments('-fno-semantic-interposition')
 endif
 
-# For core, trace and sim, in which a run spends its time. With `apply` each of them is optimised as
-# a whole by `link_as_whole`, and is machine code after that.
+# For core, config, trace and sim, in which a run spends its time. With `apply` they are optimised
+# together when a program is linked; `to_machine_code` does that for libmuster.a.
 tuning = get_option('tuning')
 tuned_args = []
+to_machine_code = []
 if tuning != 'none' and not cc.has_argument('-fprofile-partial-training')
   error('tuning needs gcc 10 or later')
 elif tuning == 'count'
@@ -56,8 +57,8 @@ elif tuning == 'apply'
     '-Wno-missing-profile']
   # Else gcc copies and clears short runs of bytes with x86's `rep`, which is slow to start.
   tuned_args += cc.get_supported_arguments('-mstringop-strategy=libcall')
-  link_as_whole = [find_program('tools/link-whole.sh'), '@OUTPUT@', '@INPUT@', find_program('ar'),
-    find_program('objcopy'), cc.cmd_array()]
+  add_project_link_arguments('-flto=auto', language: 'c')
+  to_machine_code = ['-flto=auto', '-flinker-output=nolto-rel']
 endif
 
 # A parent project gets the library, and the programs only if it asks for them.

@@ -3,7 +3,7 @@ yaml_dep = dependency('yaml-0.1')
 config_sources = files()
 subdir('node')
 subdir('yaml')
-config_lib = static_library('muster-config', config_sources, c_args: library_args,
+config_lib = static_library('muster-config', config_sources, c_args: [library_args, tuned_args],
   include_directories: root_inc, dependencies: [core_dep, yaml_dep])
 config_dep = declare_dependency(link_with: config_lib, dependencies: [core_dep, yaml_dep],
   include_directories: root_inc)

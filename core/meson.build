@@ -16,8 +16,4 @@ subdir('work')
 core_lib = static_library('muster-core', core_sources,
   include_directories: root_inc,
   c_args: [library_args, tuned_args, '-include', 'core/banned.h'])
-if tuning == 'apply'
-  core_lib = custom_target(input: core_lib, output: 'libmuster-core-whole.a',
-    command: link_as_whole)
-endif
 core_dep = declare_dependency(link_with: core_lib, include_directories: root_inc)

@@ -32,9 +32,5 @@ sim_lib = static_library('muster-sim', sim_sources,
   include_directories: root_inc,
   c_args: [library_args, tuned_args, '-include', 'core/banned.h', '-DMUSTER_BANNED_SIM'],
   dependencies: [trace_dep, lua_dep, jansson_dep, xxhash_dep])
-if tuning == 'apply'
-  sim_lib = custom_target(input: sim_lib, output: 'libmuster-sim-whole.a',
-    command: link_as_whole)
-endif
 sim_dep = declare_dependency(link_with: sim_lib, include_directories: root_inc,
   dependencies: [trace_dep, lua_dep, jansson_dep])

@@ -22,7 +22,9 @@ for word; do
     fi
 done
 "$@"
-[ -z "$objcopy" ] || "$objcopy" --wildcard --keep-global-symbol='muster_*' "$object"
+# Link-time optimisation makes some static functions global, under names with a dot.
+[ -z "$objcopy" ] ||
+    "$objcopy" --wildcard --keep-global-symbol='muster_*' --localize-symbol='*.*' "$object"
 rm -f "$output"
 "$ar" rcs "$output" "$object"
 rm -f "$object"

@@ -71,7 +71,7 @@ objcopy = host_machine.system() == 'darwin' ? '' : find_program('objcopy')
 muster_archive = custom_target('muster-library', output: 'libmuster.a', input: library_parts,
   install: standalone, install_dir: get_option('libdir'),
   command: [find_program('library.sh'), '@OUTPUT@', find_program('ar'), objcopy, cc.cmd_array(),
-    '--', '@INPUT@', bundles_zlib ? zlib_archive : []])
+    to_machine_code, '--', '@INPUT@', bundles_zlib ? zlib_archive : []])
 muster_dep = declare_dependency(link_with: muster_archive, include_directories: root_inc,
   dependencies: [library_deps, bundles_zlib ? [] : zlib_dep])
 meson.override_dependency('muster', muster_dep)

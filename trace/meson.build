@@ -14,9 +14,5 @@ trace_lib = static_library('muster-trace',
   c_args: [library_args, tuned_args, wide_hash_args, '-include', 'core/banned.h',
     '-DMUSTER_BANNED_SIM'],
   dependencies: [config_dep, xxhash_dep])
-if tuning == 'apply'
-  trace_lib = custom_target(input: trace_lib, output: 'libmuster-trace-whole.a',
-    command: link_as_whole)
-endif
 trace_dep = declare_dependency(link_with: trace_lib, include_directories: root_inc,
   dependencies: config_dep)
