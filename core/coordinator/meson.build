@@ -3,6 +3,7 @@
 core_sources += files(
   'bulk_traffic.c',
   'coordinator_layouts.c',
+  'decision.c',
   'known_leader.c',
   'ledger_replication.c',
   'local_coordinator.c',
@@ -16,7 +17,6 @@ core_sources += files(
   'redis_coordinator.c',
   'redis_disk.c',
   'redis_ledger.c',
-  'redis_rest.c',
   'reply_errors.c',
   'settings_exchange.c',
   'store_commands.c',

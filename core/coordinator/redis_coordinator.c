@@ -2,6 +2,7 @@
 /* The Redis coordinator: the life of a member, and when it sends which request. */
 #include "core/coordinator/coordinator_layouts.h"
 #include "core/coordinator/coordinator_view.h"
+#include "core/coordinator/decision.h"
 #include "core/coordinator/known_leader.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/operator_commands.h"
@@ -214,54 +215,6 @@ static bool push(struct muster_redis_coordinator *c, const struct muster_input *
     return true;
 }
 
-/* ---- consensus ---- */
-
-/* Collect the votes of this electorate; the own vote is the current health. */
-static uint32_t collect_votes(const struct muster_redis_coordinator *c, muster_time now,
-                              struct muster_vote vote[MUSTER_VOTERS_MAX])
-{
-    uint32_t voters = 0;
-    for (uint32_t i = 0; i < c->place->voters; i++) {
-        if (!muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i))
-            continue;
-        const struct muster_member_record *r = &c->members.at[i].record;
-        struct muster_vote *v = &vote[voters++];
-        bool counts = muster_members_fresh(&c->members, now, i) &&
-                      r->electorate == c->lease.electorate.digest &&
-                      r->circuit <= MUSTER_CIRCUIT_OPEN && r->mode <= MUSTER_MODE_SAFE;
-        *v = (struct muster_vote){0};
-        if (i == c->place->index)
-            *v = (struct muster_vote){true, c->self.circuit, c->self.mode};
-        else if (counts)
-            *v = (struct muster_vote){true, (enum muster_circuit_state)r->circuit,
-                                      (enum muster_fallback_mode)r->mode};
-    }
-    return voters;
-}
-
-static void make_decision(struct muster_redis_coordinator *c, muster_time now,
-                          struct muster_effects *out)
-{
-    struct muster_vote vote[MUSTER_VOTERS_MAX];
-    uint32_t voters = collect_votes(c, now, vote);
-    struct muster_decision d = muster_votes_decide(vote, voters, c->cfg->quorum_threshold_ppm);
-    bool news = c->decision_epoch != c->lease.pair.epoch || d.outcome != c->decision.outcome ||
-                d.circuit != c->decision.circuit || d.mode != c->decision.mode;
-    if (news) {
-        c->decision_sequence =
-            c->decision_epoch == c->lease.pair.epoch ? c->decision_sequence + 1 : 1;
-        c->decision_epoch = c->lease.pair.epoch;
-        muster_put_note(out, MUSTER_NOTE_CONSENSUS, c->decision_epoch, c->decision_sequence,
-                        d.outcome, d.voting);
-    }
-    c->decision = d;
-    if (d.outcome != MUSTER_OUTCOME_DECIDED || send_busy(c, MUSTER_ASK_DECISION))
-        return;
-    struct muster_decision_record r = {c->lease.pair, c->decision_sequence, d.circuit, d.mode,
-                                       d.voting};
-    send_decision(c, &r, out);
-}
-
 static void heartbeat(struct muster_redis_coordinator *c, muster_time now,
                       struct muster_effects *out)
 {
@@ -274,7 +227,7 @@ static void heartbeat(struct muster_redis_coordinator *c, muster_time now,
     if (!send_busy(c, MUSTER_ASK_STATE) && muster_bulk_may(&c->bulk, now, MUSTER_BULK_STATE, out))
         send_state(c, out);
     if (muster_lease_leads(&c->lease, now))
-        make_decision(c, now, out);
+        decision_make(c, now, out);
 }
 
 /* ---- time ---- */
@@ -335,22 +288,61 @@ static void advance(void *self, muster_time now, struct muster_effects *out)
         c->life = MUSTER_LIFE_LEFT;
 }
 
+static muster_time poll_deadline(const struct muster_redis_coordinator *c)
+{
+    return send_busy(c, MUSTER_ASK_POLL) ? MUSTER_NEVER : next_poll(c);
+}
+
+static muster_time other_deadline(const struct muster_redis_coordinator *c)
+{
+    muster_time t = muster_time_min(c->heartbeat_at, muster_lease_deadline(&c->lease));
+    t = muster_time_min(t, muster_voter_init_deadline(&c->init));
+    t = muster_time_min(t, redis_disk_deadline(c));
+    t = muster_time_min(t, settings_deadline(c));
+    if (!c->store_lost)
+        t = muster_time_min(t, muster_time_add(c->answered, c->cfg->renew_deadline));
+    return t;
+}
+
 static muster_time deadline(const void *self)
 {
     const struct muster_redis_coordinator *c = self;
     if (c->life == MUSTER_LIFE_LOADING || c->life == MUSTER_LIFE_REFUSED ||
         c->life == MUSTER_LIFE_LEFT)
         return MUSTER_NEVER;
-    muster_time t = muster_time_min(c->heartbeat_at, muster_lease_deadline(&c->lease));
-    t = muster_time_min(t, muster_voter_init_deadline(&c->init));
-    t = muster_time_min(t, redis_disk_deadline(c));
-    t = muster_time_min(t, settings_deadline(c));
-    if (!send_busy(c, MUSTER_ASK_POLL))
-        t = muster_time_min(t, next_poll(c));
-    if (!c->store_lost)
-        t = muster_time_min(t, muster_time_add(c->answered, c->cfg->renew_deadline));
-    return t;
+    return muster_time_min(poll_deadline(c), other_deadline(c));
 }
+
+/* ---- rest ---- */
+
+/* True if one more answer or message of the store would change nothing: it cannot count as lost
+ * before the next heartbeat, and the subscription works. */
+static bool is_connected(const struct muster_redis_coordinator *c)
+{
+    return !has_lost_store(c, c->heartbeat_at) && send_busy(c, MUSTER_ASK_SUBSCRIBE) &&
+           c->subscription.ended == 0;
+}
+
+struct muster_redis_rest muster_redis_rest(const void *self, muster_time now)
+{
+    const struct muster_redis_coordinator *c = self;
+    if (c->life != MUSTER_LIFE_ACTIVE || !is_connected(c) || !muster_lease_rests(&c->lease, now) ||
+        !stuck_leader_rests(c))
+        return (struct muster_redis_rest){0, 0};
+    return (struct muster_redis_rest){other_deadline(c), poll_deadline(c)};
+}
+
+bool muster_redis_take(void *self, const struct muster_input *in, struct muster_effects *out)
+{
+    return in->kind == MUSTER_IN_PUSH ? push(self, in, out) : reply(self, in, out);
+}
+
+void muster_redis_poll(void *self, muster_time now, struct muster_effects *out)
+{
+    send_poll(self, now, out);
+}
+
+/* ---- the table ---- */
 
 static void leave(void *self, muster_time now, struct muster_effects *out)
 {
@@ -363,13 +355,6 @@ static void leave(void *self, muster_time now, struct muster_effects *out)
     c->lease.draining = true;
     muster_voter_init_stop(&c->init, &c->lease, out);
     muster_lease_step_down(&c->lease, now, MUSTER_LOST_SHUTDOWN, 0, out);
-}
-
-/* ---- the table ---- */
-
-bool muster_redis_take(void *self, const struct muster_input *in, struct muster_effects *out)
-{
-    return in->kind == MUSTER_IN_PUSH ? push(self, in, out) : reply(self, in, out);
 }
 
 static void handle(void *self, const struct muster_input *in, struct muster_effects *out)
@@ -564,7 +549,7 @@ static const struct muster_members *member_records(const void *self)
 
 static void votes(const void *self, muster_time now, struct muster_vote *ret_votes)
 {
-    (void)collect_votes(self, now, ret_votes);
+    (void)decision_collect_votes(self, now, ret_votes);
 }
 
 const struct muster_coordinator_view muster_view_of_redis = {member_records, votes};

@@ -99,7 +99,7 @@ static void vote(struct muster_node *n, enum muster_fallback_mode mode)
     n->self.circuit = n->health.circuit;
     n->self.mode = mode;
     n->self.failed = muster_health_failed(&n->health);
-    n->kind->vote(touch(n), &n->self);
+    n->kind->vote(n->coordinator, &n->self); /* no rest ends: the next heartbeat tells it */
 }
 
 /* Show the orchestrator the new sample and the members' published health. */
@@ -548,8 +548,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
     if (!n->orchestrator_rests && !standing(n)->leads && n->inherited > 0)
         correct_ledger(n);
     ask_targets(n, out);
-    if (!coordinator_rests(n))
-        n->kind->advance(touch(n), n->now, out);
+    advance_coordinator(n, out);
     end_with_leadership(n, out);
     end_with_refusal(n, out);
     seal(n, out);

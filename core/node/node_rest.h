@@ -3,7 +3,7 @@
  * core/node.
  *
  * A part rests from the end of an input at which it says so, until the next call that may change
- * it: such calls go through `touch` and `wake`. The coordinator's rest also ends at its deadline.
+ * it: such calls go through `touch` and `wake`. The coordinator's rest also ends at a set time.
  * A rest changes no effect and no deadline, which tests/resting compares.
  *
  * Only the Redis coordinator and the basic orchestrator rest. A program that has copied one of
@@ -11,7 +11,6 @@
 #ifndef MUSTER_CORE_NODE_NODE_REST_H
 #define MUSTER_CORE_NODE_NODE_REST_H
 
-#include "core/coordinator/redis_rest.h"
 #include "core/node/node_state.h"
 #include "core/recovery/basic_recovery.h"
 
@@ -19,14 +18,14 @@
 
 static inline bool coordinator_rests(const struct muster_node *n)
 {
-    return n->now < n->coordinator_rests_until;
+    return n->now < n->coordinator_rest.until;
 }
 
 /* The coordinator, for a call that may change it. */
 static inline void *touch(struct muster_node *n)
 {
     n->standing_known = false;
-    n->coordinator_rests_until = 0;
+    n->coordinator_rest.until = 0;
     return n->coordinator;
 }
 
@@ -42,15 +41,24 @@ static inline void tell_coordinator(struct muster_node *n, const struct muster_i
         n->standing_known = false;
 }
 
+static inline void advance_coordinator(struct muster_node *n, struct muster_effects *out)
+{
+    if (!coordinator_rests(n)) {
+        n->kind->advance(touch(n), n->now, out);
+    } else if (n->now >= n->coordinator_rest.poll_at) {
+        n->coordinator_rest.poll_at = MUSTER_NEVER;
+        muster_redis_poll(n->coordinator, n->now, out);
+    }
+}
+
 /* The deadline of the coordinator at the end of an input. Its rest begins here. */
 static inline muster_time coordinator_deadline(struct muster_node *n)
 {
-    if (coordinator_rests(n))
-        return n->coordinator_rests_until;
-    const muster_time deadline = n->kind->deadline(n->coordinator);
-    if (n->kind == &muster_coordinator_redis && muster_redis_rests(n->coordinator, n->now))
-        n->coordinator_rests_until = deadline;
-    return deadline;
+    if (!coordinator_rests(n) && n->kind == &muster_coordinator_redis)
+        n->coordinator_rest = muster_redis_rest(n->coordinator, n->now);
+    if (!coordinator_rests(n))
+        return n->kind->deadline(n->coordinator);
+    return muster_time_min(n->coordinator_rest.until, n->coordinator_rest.poll_at);
 }
 
 /* ---- the orchestrator, with its local ledger ---- */

@@ -44,8 +44,8 @@ static const struct muster_layout muster_probe_layout =
 static const struct muster_layout muster_node_layout =
     MUSTER_LAYOUT(struct muster_node,
                   LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
-                           orchestrator_rests, coordinator_rests_until, inside, coordinator,
-                           orchestrator, work, duty),
+                           orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator,
+                           work, duty),
                   KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
                        sampled, inherited, drain_by, started, led, draining, stopped, cycle_due),
                   PART(struct muster_node, health, muster_health_layout),

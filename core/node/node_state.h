@@ -4,6 +4,7 @@
 #ifndef MUSTER_CORE_NODE_NODE_STATE_H
 #define MUSTER_CORE_NODE_NODE_STATE_H
 
+#include "core/coordinator/redis_rest.h"
 #include "core/node/local_ledger.h"
 #include "core/node/node.h"
 #include "core/node/probe.h"
@@ -35,7 +36,7 @@ struct muster_node {
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */
     bool standing_known;
     bool orchestrator_rests; /* node_rest.h */
-    muster_time coordinator_rests_until;
+    struct muster_redis_rest coordinator_rest;
     bool started, inside, led, draining, stopped;
     bool cycle_due;                   /* an evaluation waits for the health sample under way */
     void *coordinator, *orchestrator; /* in `block` */
