@@ -42,7 +42,7 @@ if host_machine.system() != 'darwin'
   library_args += cc.get_supported_arguments('-fno-semantic-interposition')
 endif
 
-# For core, config, trace and sim, in which a run spends its time. With `apply` they are optimised
+# For core, config, trace, sim and reports, which take the time. With `apply` they are optimised
 # together when a program is linked; `to_machine_code` does that for libmuster.a.
 tuning = get_option('tuning')
 tuned_args = []
