@@ -3,7 +3,7 @@
 #include "core/node/reconfigure.h"
 
 #include "core/anomalies/enhanced_adapt.h"
-#include "core/node/node_rest.h"
+#include "core/node/node_state.h"
 #include "core/recovery/recovery_adapt.h"
 
 #include <assert.h>
@@ -24,11 +24,10 @@ void muster_node_adapt(struct muster_node *n, const struct muster_config *before
 {
     assert(n->started);
     assert((n->cfg.enhanced != NULL) == (before->enhanced != NULL));
-    (void)touch(n); /* its times are new */
     if (n->cfg.enhanced)
-        muster_enhanced_recovery_adapt(wake(n), &n->cfg, before, n->now);
+        muster_enhanced_recovery_adapt(n->orchestrator, &n->cfg, before, n->now);
     else
-        muster_basic_recovery_adapt(wake(n), &before->recovery, n->now);
+        muster_basic_recovery_adapt(n->orchestrator, &before->recovery, n->now);
     /* Let the next input take the sample: a deadline in the past would look like a stall. */
     const muster_time wanted = n->plan->sample_at(n->orchestrator);
     n->sample_at =

@@ -258,7 +258,8 @@ foreach name : ['node', 'node_start', 'node_voter_init', 'node_electorate', 'nod
     'coordinator_first_state', 'coordinator_life', 'coordinator_outage', 'coordinator_polls',
     'coordinator_requests', 'known_leader', 'node_first_state', 'node_handover', 'node_ledger_keys',
     'twin_questions', 'twin_record', 'bridge_lock', 'bridge_settling', 'node_authority',
-    'node_health_samples', 'node_local_ledger_times', 'node_report_members', 'node_routing']
+    'node_health_samples', 'node_local_ledger_times', 'node_report_members', 'node_routing',
+    'node_rest']
   program = executable('test_' + name, 'test_' + name + '.c',
     dependencies: [scripted_node_dep, cmocka_dep])
   test(name, program, suite: 'unit', timeout: 300, workdir: meson.project_source_root())
