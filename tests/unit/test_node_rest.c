@@ -108,6 +108,48 @@ TEST_IN(resting, resting_coordinator_polls_once_and_in_time)
     assert_int_equal(n->node->coordinator_rest.until, rest.until);
 }
 
+TEST_IN(resting, late_poll_is_sent_at_the_time_of_its_input)
+{
+    n->node->coordinator_rest = (struct muster_redis_rest){.until = n->now + 3, .poll_at = n->now};
+    n->node->promised_deadline = n->now++;
+    node_timer(n);
+    assert_int_equal(coordinator()->poll_sent, n->now);
+}
+
+/* An input long before the deadline, which touches both parts. */
+static void stir(void)
+{
+    (void)touch(n->node);
+    (void)wake(n->node);
+    n->node->promised_deadline = MUSTER_NEVER;
+    node_timer(n);
+}
+
+TEST_IN(resting, standing_and_rest_go_by_the_time_of_the_input)
+{
+    stir();
+    assert_true(n->node->standing.leads && coordinator_rests(n->node));
+    coordinator()->lease.leader.fresh_from = coordinator()->lease.leader.stalling_since = n->now;
+    stir();
+    assert_false(coordinator_rests(n->node));
+}
+
+TEST_IN(following, cooldown_that_counts_once_a_follower_leads_keeps_it_awake)
+{
+    orchestrator()->intents.cooldowns.until[MUSTER_ACTION_SAFE_MODE] = n->now + 1;
+    stir();
+    assert_false(n->node->orchestrator_rests);
+}
+
+TEST_IN(resting, local_ledger_that_waits_for_its_next_try_keeps_the_orchestrator_awake)
+{
+    n->node->local_ledger.boot = 1;
+    n->node->local_ledger.file.from = n->now + 1;
+    stir();
+    node_timer(n);
+    assert_int_equal(muster_node_deadline(n->node), n->now + 1);
+}
+
 /* A rest that begins anew has other times than this one. */
 static bool goes_on_after(const char *message)
 {
@@ -125,7 +167,7 @@ TEST_IN(resting, state_of_a_live_member_and_news_of_work_end_no_rest)
     assert_false(goes_on_after("W n2"));
 }
 
-/* The same for the reply to a request of this kind. */
+/* The same for the reply to a request of this kind. MUSTER_FLAT_NIL: the request has failed. */
 static bool goes_on_after_reply(enum muster_request_kind kind, enum muster_flat_type type)
 {
     uint8_t room[32];
@@ -134,6 +176,7 @@ static bool goes_on_after_reply(enum muster_request_kind kind, enum muster_flat_
     muster_flat_text(&w, type, "OK");
     struct muster_input in = {.kind = MUSTER_IN_REPLY,
                               .tag = coordinator()->tag[kind] = UINT64_C(1) << 40 | kind,
+                              .status = type == MUSTER_FLAT_NIL ? MUSTER_STATUS_UNKNOWN : 0,
                               .data = muster_flat_written(&w)};
     node_input(n, &in);
     return n->node->coordinator_rest.until == until;
@@ -149,6 +192,8 @@ TEST_IN(resting, success_of_a_routine_write_ends_no_rest_unless_the_next_one_wai
     assert_false(n->node->standing.unsaid);
     assert_false(goes_on_after_reply(MUSTER_ASK_WAKE, MUSTER_FLAT_STATUS));
     assert_false(goes_on_after_reply(MUSTER_ASK_HEALTH, MUSTER_FLAT_ERROR));
+    assert_true(goes_on_after_reply(MUSTER_ASK_HEALTH, MUSTER_FLAT_STATUS));
+    assert_false(goes_on_after_reply(MUSTER_ASK_HEALTH, MUSTER_FLAT_NIL));
     coordinator()->lease.publish = true;
     assert_false(goes_on_after_reply(MUSTER_ASK_RECORD, MUSTER_FLAT_STATUS));
 }
