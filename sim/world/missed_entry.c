@@ -24,14 +24,6 @@ static bool needs_leader(const struct muster_entry *e)
     return needs;
 }
 
-static bool has_had_leader(const struct muster_world *w)
-{
-    bool had = false;
-    for (uint32_t p = 0; p < w->process_count; p++)
-        had = had || w->process[p].claim.since > 0;
-    return had;
-}
-
 static void write_time(muster_time t, char text[32])
 {
     struct muster_text out = muster_text_in(text, 32);
@@ -47,11 +39,11 @@ static int explain_no_leader(const struct muster_world *w, const struct muster_e
     char now[32], lease[32] = "";
     write_time(w->now, now);
     int n = snprintf(text, size, "nobody leads at %s", now);
-    if (config && !has_had_leader(w) && w->now >= config->lease_ttl && !config->local &&
+    if (config && !w->counting.has_led && w->now >= config->lease_ttl && !config->local &&
         w->now < 2 * config->heartbeat_every + config->poll_every) {
         n += snprintf(text + n, size - (size_t)n,
                       " yet: new members first look for twins, for two heartbeat_every");
-    } else if (config && !has_had_leader(w)) {
+    } else if (config && !w->counting.has_led) {
         write_time(config->lease_ttl, lease);
         n += snprintf(text + n, size - (size_t)n,
                       " yet: the first leader is elected after one lease_ttl, which is %s", lease);

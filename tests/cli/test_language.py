@@ -141,9 +141,10 @@ class Language(Case):
                           f"lease_ttl, which is 15s; {advice}: {{at: 10s, {verb}}}\n", text)
             self.timeline(f"after: 10s, when: leader_elected, {verb}")
             self.run_("run", "x.yaml", program="muster")
-        self.timeline("at: 40s, crash: all", "at: 50s, pause: leader")
-        self.assertIn("    nobody leads at 50s; write `after: 50s, when: leader_elected` for",
-                      self.run_("run", "x.yaml", code=2, program="muster").stdout)
+        for crash in ("crash: all", "crash: leader, for: 2s"):
+            self.timeline(f"at: 40s, {crash}", "at: 50s, pause: leader")
+            self.assertIn("    nobody leads at 50s; write `after: 50s, when: leader_elected` for",
+                          self.run_("run", "x.yaml", code=2, program="muster").stdout)
 
     def test_a_member_that_cannot_be_hit(self):
         for entry, says in (("restart: n1", "n1 is running at 10s"),
