@@ -52,8 +52,9 @@ class CompactTraces(Case):
         part = self.muster("export", COMPACT, "--jsonl", "--from", "30s", "--until", "31s").stdout
         self.assertEqual([json.loads(line) for line in part.splitlines()[1:]],
                          [r for r in self.lines(FULL)[1:-1] if 30e9 <= r["t"] <= 31e9])
-        self.assertIn("is the trace itself",
-                      self.muster("export", FULL, "-o", FULL, code=64).stderr)
+        for command in (["export"], ["report", COMPACT]):
+            self.assertIn("is the trace itself",
+                          self.muster(*command, FULL, "-o", f"./{FULL}", code=64).stderr)
         self.assertRegex(self.muster("diff", FULL, COMPACT).stdout, r"^same: \d+ records\n$")
 
     def test_every_command_says_the_same_of_both(self):

@@ -52,6 +52,13 @@ class Files(Case):
         self.assertIn("only one of '--junit', '--json' and '--html' can be '-'",
                       self.run_("run", "calm.yaml", "--junit", "-", "--json=-", code=64).stderr)
 
+    def test_report_never_replaces_a_scenario(self):
+        for option in ("--json", "--junit", "--html", "--coverage"):
+            self.assertIn("'calm.yaml' is a scenario: name another file for the report",
+                          self.run_("run", option, "calm.yaml", "speak.yaml", code=64).stderr)
+        for _ in range(2):
+            self.run_("run", "calm.yaml", "--json", "report.yaml")
+
     def test_github_annotations(self):
         text = self.run_("run", "unmet.yaml", "--github", code=2).stdout
         self.assertRegex(text,

@@ -8,6 +8,7 @@
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/jobs.h"
+#include "tools/muster/paths.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/watchdog.h"
@@ -16,7 +17,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define SHOW_EVERY  MUSTER_SECOND         /* on a terminal */
@@ -94,19 +94,12 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
 
-static bool is_same_file(const char *a, const char *b)
-{
-    struct stat one, other;
-    return stat(a, &one) == 0 && stat(b, &other) == 0 && one.st_dev == other.st_dev &&
-           one.st_ino == other.st_ino;
-}
-
 /* Settle the name before the search, which may take hours. A name that was not given replaces no
  * file. */
 static int choose_output(struct explorer *x)
 {
     const size_t size = strlen(x->scenario->name) + 48;
-    if (x->options.output && is_same_file(x->options.output, x->options.input)) {
+    if (x->options.output && muster_is_same_file(x->options.output, x->options.input)) {
         muster_options_say("'%s' is the scenario itself; name another file with '-o'",
                            x->options.output);
         return MUSTER_EXIT_USAGE;

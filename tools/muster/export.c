@@ -3,13 +3,13 @@
 #include "reports/export/export.h"
 #include "reports/report.h"
 #include "tools/muster/options.h"
+#include "tools/muster/paths.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/trace_file.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
@@ -71,13 +71,6 @@ static int read_option(struct muster_options *o, struct request *r, int i, const
     return 0;
 }
 
-/* The trace is read while the output is written, so they must be two files. */
-static bool is_same_file(const char *a, const char *b)
-{
-    struct stat x, y;
-    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
-}
-
 static int check_request(struct muster_options *o, struct request *r)
 {
     bool standard = strcmp(r->output, "-") == 0;
@@ -92,7 +85,7 @@ static int check_request(struct muster_options *o, struct request *r)
             "no form given: --perfetto, --mermaid or --pcapng; --jsonl is for your own programs");
     if (r->form == OPT_PCAPNG && standard && isatty(STDOUT_FILENO))
         return muster_options_usage(o, "packets are no text: name a file with '-o'");
-    if (!standard && is_same_file(r->input, r->output))
+    if (!standard && muster_is_same_file(r->input, r->output))
         return muster_options_usage(o, "'%s' is the trace itself: name another file", r->output);
     if (r->x.from > r->x.until)
         return muster_options_usage(o, "'--from' is after '--until'");

@@ -182,3 +182,9 @@ void muster_paths_free(struct muster_paths *p)
     free(p->at);
     *p = (struct muster_paths){.at = NULL};
 }
+
+bool muster_is_same_file(const char *a, const char *b)
+{
+    struct stat x, y;
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}

@@ -22,4 +22,7 @@ int muster_paths_add(struct muster_paths *p, const char *path);
 int muster_paths_add_some(struct muster_paths *p, const char *folder);
 void muster_paths_free(struct muster_paths *p);
 
+/* True if both paths lead to one file: a command must not write its output over its input. */
+bool muster_is_same_file(const char *a, const char *b);
+
 #endif

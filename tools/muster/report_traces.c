@@ -5,6 +5,7 @@
 #include "reports/shown_path.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/paths.h"
 #include "tools/muster/recordings.h"
 #include "tools/muster/report_file.h"
 #include "tools/muster/trace_file.h"
@@ -165,6 +166,9 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     }
     if (code == 0 && count == 0)
         code = muster_options_usage(o, "no trace given");
+    for (i = 0; code == 0 && i < count; i++)
+        if (muster_is_same_file(paths[i], x.path))
+            code = muster_options_usage(o, "'%s' is the trace itself: name another file", x.path);
     if (code == 0)
         code = write_report(&x, paths, count);
     free(paths);

@@ -3,6 +3,7 @@
 #include "tools/muster/run_options.h"
 #include "reports/coverage_report.h"
 #include "tools/muster/jobs.h"
+#include "tools/muster/scenario_file.h"
 
 #include <errno.h>
 #include <string.h>
@@ -211,6 +212,22 @@ bool muster_run_takes_output(const struct muster_run_request *r)
     return is_output(r->junit) || is_output(r->json) || is_output(r->html);
 }
 
+/* `--json scenarios/NAME.yaml`, with the name of the report forgotten, must not replace that
+ * scenario. Returns 0, or an exit code after a message. */
+static int check_result_files(struct muster_options *o, const struct muster_run_request *r)
+{
+    const char *const paths[] = {r->junit, r->json, r->html, r->coverage};
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        struct stat st;
+        const char *path = paths[i];
+        if (path && (muster_ends_with(path, ".yaml") || muster_ends_with(path, ".yml")) &&
+            stat(path, &st) == 0 && st.st_size > 0 && muster_is_scenario_file(path, false))
+            return muster_options_usage(o, "'%s' is a scenario: name another file for the report",
+                                        path);
+    }
+    return 0;
+}
+
 int muster_run_read(struct muster_options *o, struct muster_run_request *r,
                     struct muster_suite *suite)
 {
@@ -245,7 +262,7 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
                                        "need the simulator; leave '--real' out");
     if (is_output(r->junit) + is_output(r->json) + is_output(r->html) > 1)
         return muster_options_usage(o, "only one of '--junit', '--json' and '--html' can be '-'");
-    if (r->process && (error = check_script(r->process)))
+    if ((error = check_result_files(o, r)) || (r->process && (error = check_script(r->process))))
         return error;
     o->at = 2;
     o->operands_only = false;
