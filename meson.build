@@ -43,7 +43,7 @@ if host_machine.system() != 'darwin'
 endif
 
 # For core, config, trace, sim and reports, which take the time. With `apply` they are optimised
-# together when a program is linked; `to_machine_code` does that for libmuster.a.
+# together when a program is linked; `to_machine_code` does that for the core and for libmuster.a.
 tuning = get_option('tuning')
 tuned_args = []
 to_machine_code = []
