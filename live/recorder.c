@@ -158,6 +158,8 @@ static void begin_segment(struct muster_live_recorder *r, const struct muster_re
         return;
     if (next && r->began)
         append_state(r, next);
+    /* From now on an idle disk has taken the head. settle() learns of an error. */
+    (void)muster_trace_writer_flush(r->writer);
     /* A large config or state makes a segment longer, so that it has more than its head. */
     const uint64_t share = r->o.max_size / SEGMENTS, head = muster_trace_writer_size(r->writer);
     r->most = share < SEGMENT_SIZE_MAX ? share : SEGMENT_SIZE_MAX;
@@ -197,10 +199,10 @@ static void give_up(struct muster_live_recorder *r, int error)
  * the last one is full, or has failed a while ago. */
 static void settle(struct muster_live_recorder *r, const struct muster_record *next)
 {
-    bool idle;
-    int error = r->writer ? -muster_trace_writer_flush(r->writer) : 0;
-    if (!error)
-        error = muster_segments_error(r->segments, &idle);
+    bool idle; /* asked before the flush, which gives the disk new work */
+    int error = muster_segments_error(r->segments, &idle);
+    if (r->writer && !error)
+        error = -muster_trace_writer_flush(r->writer);
     if (r->writer && error) {
         give_up(r, error);
     } else if (r->writer && r->reconfigured) {

@@ -260,6 +260,7 @@ TEST_IN(member, full_disk_stops_the_recording_and_not_the_member)
                         "recording_failed No space left on device; the member goes on, and "
                         "so does the recording once it can");
     faulty_io.write_error = 0;
+    faulty_io.delay_ms = 1; /* no disk has written bytes at the instant at which it gets them */
     live(0, 2 * third, f.run->count);
     muster_live_recorder_close(f.recorder);
     assert_int_equal(f.said_count, 2);
