@@ -45,7 +45,7 @@ int main(int argc, char **argv)
     }
     while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
         continue;
-    FILE *out = pid > 0 && getrusage(RUSAGE_CHILDREN, &used) == 0 ? fopen(argv[1], "w") : NULL;
+    FILE *out = pid > 0 && getrusage(RUSAGE_CHILDREN, &used) == 0 ? fopen(argv[1], "we") : NULL;
     if (!out) {
         perror("cost_of");
         return EXIT_TROUBLE;

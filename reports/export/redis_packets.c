@@ -227,18 +227,24 @@ static void send_push(struct capture *c, const struct muster_record *r)
     }
 }
 
+static void send_request_or_reply(struct capture *c, size_t index, uint64_t message)
+{
+    /* In this order, because looking ahead may drop the record's page. */
+    const struct request *q = find_request(c, index, message);
+    const struct muster_record *r = muster_trace_at(c->x->trace, index);
+    if (is_request(r))
+        send_request(c, r, q);
+    else if (is_reply(r))
+        send_reply(c, r, q);
+}
+
 static void add_record(struct capture *c, size_t index)
 {
     const struct muster_record *r = muster_trace_at(c->x->trace, index);
     if (r->process >= MUSTER_PROCESSES_MAX)
         return;
-    const struct request *q =
-        is_request(r) || is_reply(r) ? find_request(c, index, r->message) : NULL;
-    r = muster_trace_at(c->x->trace, index); /* it may have been dropped meanwhile */
-    if (is_request(r))
-        send_request(c, r, q);
-    else if (is_reply(r))
-        send_reply(c, r, q);
+    if (is_request(r) || is_reply(r))
+        send_request_or_reply(c, index, r->message);
     else if (r->kind == MUSTER_EVENT_INPUT + MUSTER_IN_PUSH)
         send_push(c, r);
     else if ((r->kind == MUSTER_EVENT_RESET && !r->reset.silent) || r->kind == MUSTER_EVENT_CRASH)

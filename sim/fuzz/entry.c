@@ -46,7 +46,7 @@ struct length {
 
 static struct length length_of(muster_dur d)
 {
-    struct length l;
+    struct length l = {0};
     struct muster_text t = muster_text_in(l.text, sizeof l.text);
     muster_text_add_duration(&t, d);
     return l;

@@ -261,13 +261,12 @@ static const char *scan_flat(const char *at, uint32_t depth, uint8_t **to)
         *to += MUSTER_FLAT_HEAD;
         return skip(at, "null");
     }
-    if (skip(at, "{\"+\":"))
-        at = scan_flat_text(skip(at, "{\"+\":"), MUSTER_FLAT_STATUS, to);
-    else if (skip(at, "{\"-\":"))
-        at = scan_flat_text(skip(at, "{\"-\":"), MUSTER_FLAT_ERROR, to);
-    else
-        return scan_flat_integer(at, to);
-    return skip(at, "}");
+    const char *status = skip(at, "{\"+\":"), *error = skip(at, "{\"-\":");
+    if (status)
+        return skip(scan_flat_text(status, MUSTER_FLAT_STATUS, to), "}");
+    if (error)
+        return skip(scan_flat_text(error, MUSTER_FLAT_ERROR, to), "}");
+    return scan_flat_integer(at, to);
 }
 
 /* ---- names ---- */

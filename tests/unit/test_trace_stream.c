@@ -144,9 +144,10 @@ static bool check_spelling(const struct muster_trace *t, const char *line)
     if (!is_scanned(t, line, &scanned) || scanned.number != 1)
         return false;
     struct muster_trace *read = parse_with_library(line);
-    if (!read)
+    if (read)
+        assert_same_record(&read->records[0], &scanned);
+    else
         fail_msg("only the scanner reads %s", line);
-    assert_same_record(&read->records[0], &scanned);
     muster_trace_free(read);
     return true;
 }
