@@ -203,9 +203,9 @@ static void trim_odd_blanks(const char **text, size_t *size)
 {
     const char *first = NULL, *end = *text;
     for (const char *at = *text; *at;) {
-        const struct muster_odd_character odd = (uint8_t)*at < 0xc2
-                                                    ? (struct muster_odd_character){.size = 0}
-                                                    : muster_odd_character_at(at);
+        struct muster_odd_character odd = {.size = 0};
+        if ((uint8_t)*at >= 0xc2)
+            odd = muster_odd_character_at(at);
         const bool is_blank = *at == ' ' || (odd.size > 0 && odd.kind == MUSTER_ODD_BLANK);
         first = first || is_blank ? first : at;
         at += odd.size > 0 ? odd.size : 1;

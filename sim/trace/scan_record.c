@@ -278,7 +278,7 @@ static inline uint32_t measure_name(const char *at, size_t *ret_size)
     size_t size = 0;
     for (size_t plain = MUSTER_PLAIN_BLOCK; plain == MUSTER_PLAIN_BLOCK; size += plain)
         plain = muster_plain_in_block(at + size);
-    *ret_size = at[size] == '"' && size < NAME_SIZE ? size : 0;
+    *ret_size = size < NAME_SIZE && at[size] == '"' ? size : 0;
     /* Names often differ only in their endings. */
     const uint64_t ending = size < 8 ? first_bytes(word_at(at), size) : word_at(at + size - 8);
     return (uint32_t)((ending + size) * UINT64_C(0x9e3779b97f4a7c15) >> 40) % NAME_PLACES;

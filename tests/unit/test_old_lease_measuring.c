@@ -3,12 +3,12 @@
 #include "tests/lib/settings_fixture.h"
 
 #define OLD(epoch, count)                                                                          \
-    (&(struct muster_leader_record){.pair = {epoch, 0xbeef}, .counter = count})
+    (&(struct muster_leader_record){.pair = {epoch, 0xbeef}, .counter = (count)})
 #define RELEASED(epoch, count)                                                                     \
-    (&(struct muster_leader_record){.released = true, .pair = {epoch, 0xbeef}, .counter = count})
+    (&(struct muster_leader_record){.released = true, .pair = {epoch, 0xbeef}, .counter = (count)})
 #define CURRENT(epoch, count)                                                                      \
     (&(struct muster_leader_record){.pair = {epoch, muster_attempt_with_length(7, S(15))},         \
-                                    .counter = count})
+                                    .counter = (count)})
 
 /* The next poll is sent a second after the last answer. True: n1 then asks for the TTL. */
 static bool asks_after(const struct muster_leader_record *leader)

@@ -127,6 +127,6 @@ static void find_of_member(struct findings *f, uint16_t member)
 
 void find_health(struct findings *f)
 {
-    for (uint16_t member = 0; member < f->e->members; member++)
-        find_of_member(f, member);
+    for (uint32_t member = 0; member < f->e->members; member++)
+        find_of_member(f, (uint16_t)member);
 }

@@ -430,6 +430,6 @@ static void find_of_member(struct findings *f, uint16_t member)
 void find_process_faults(struct findings *f)
 {
     leave_out_last_ends(f);
-    for (uint16_t member = 0; member < f->e->members; member++)
-        find_of_member(f, member);
+    for (uint32_t member = 0; member < f->e->members; member++)
+        find_of_member(f, (uint16_t)member);
 }

@@ -59,11 +59,11 @@ static uint16_t find_unseen(const struct findings *f, const struct contact *all,
                             const struct sighting *poll)
 {
     const struct contact *reader = &all[poll->member];
-    for (uint16_t i = 0; i < f->e->members; i++) {
+    for (uint32_t i = 0; i < f->e->members; i++) {
         const muster_time since = reader->unread[i];
         if (i != poll->member && since > 0 &&
             muster_time_min(reader->last, all[i].last) > since + findings_silence_limit(f))
-            return i;
+            return (uint16_t)i;
     }
     return MUSTER_NOBODY;
 }

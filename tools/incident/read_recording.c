@@ -187,12 +187,12 @@ static void read_poll(struct reader *r, muster_time sent, struct muster_bytes re
         leader = (struct muster_leader_record){0};
     (void)muster_text_parse_u64(next_text(&flat), &epoch);
     (void)next_text(&flat);
-    for (uint16_t i = 0; i < r->e->members; i++) {
+    for (uint32_t i = 0; i < r->e->members; i++) {
         struct muster_member_record v;
         if (muster_member_record_parse(&v, next_text(&flat)) != 0)
             continue;
         promises += i < r->e->voters && muster_pair_equal(v.promise, leader.pair);
-        read_heartbeat(r, i, &v);
+        read_heartbeat(r, (uint16_t)i, &v);
     }
     struct sighting *s = add_sighting(r, SEEN_POLL, sent);
     s->poll.epoch = epoch;

@@ -143,7 +143,7 @@ static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, 
 
 static bool open_pipe(int ends[static 2])
 {
-    if (pipe(ends) != 0)
+    if (pipe(ends) != 0) /* NOLINT(android-cloexec-pipe): macOS has no pipe2 */
         return false;
     fcntl(ends[0], F_SETFD, FD_CLOEXEC);
     fcntl(ends[1], F_SETFD, FD_CLOEXEC);

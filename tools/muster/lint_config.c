@@ -48,12 +48,12 @@ static int check_config(const char *path, enum muster_file_kind kind, bool verbo
         const struct muster_doc *root = muster_config_include(doc.root, &reading);
         bool daemon = kind == MUSTER_FILE_DAEMON;
         (void)muster_node_config_load(config, root, daemon ? muster_daemon_fields : NULL, d);
-        if (daemon)
+        if (daemon) {
             muster_fields_check_values(muster_daemon_fields, root, d);
-        if (daemon)
             muster_complain(
                 d, MUSTER_SEVERITY_NOTE, root->mark,
                 "what the daemon needs besides is checked by 'musterd --config %s --check'", path);
+        }
     }
     muster_diagnostics_print(d, stderr);
     if (verbose && doc.root && d->errors == 0)

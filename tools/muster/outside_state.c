@@ -209,7 +209,7 @@ static _Noreturn void run_child(const struct muster_scenario *s, struct muster_o
     const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
     dup2(null, STDOUT_FILENO); /* the real runs print what the library has to say */
     dup2(null, STDERR_FILENO);
-    setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
+    (void)setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
     setrlimit(RLIMIT_CORE, &no_core);
     setrlimit(RLIMIT_CPU, &seconds);
     look(s, found);

@@ -5,6 +5,7 @@
 #include "tools/muster/temporary_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -126,7 +127,7 @@ static int join_in_file(struct muster_trace *const *recordings, size_t count)
     if (!out)
         muster_memory_short();
     int result = write_joined(out, recordings, count);
-    if (result == 0 && (result = dup(fd)) < 0)
+    if (result == 0 && (result = fcntl(fd, F_DUPFD_CLOEXEC, 0)) < 0)
         result = -errno;
     (void)fclose(out);
     return result;
