@@ -23,6 +23,9 @@ static inline void muster_export_range(const struct muster_export *x, size_t *re
     *ret_end = muster_trace_until(x->trace, x->until);
 }
 
+/* The words with which an export marks the place where a trace without an end line stops. */
+#define MUSTER_EXPORT_CUT_WORDS "the trace stops here, without an end line"
+
 /* The trace in format 1, in which no line leaves anything out. Of a chosen time: the first line and
  * the records of that time, which is for reading, and no trace. */
 bool muster_export_jsonl(const struct muster_export *x);

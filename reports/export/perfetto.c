@@ -250,6 +250,16 @@ static void put_deeds(struct events *e)
     }
 }
 
+/* A mark across all tracks. */
+static void put_cut(struct events *e)
+{
+    struct muster_output *out = put_event(e, 'i', MUSTER_LANE_FAULTS, 0);
+    muster_json_add_text(out, MUSTER_EXPORT_CUT_WORDS);
+    muster_output_text(out, ",\"ts\":");
+    put_time(out, e->story->ended);
+    muster_output_text(out, ",\"s\":\"g\"}");
+}
+
 bool muster_export_perfetto(const struct muster_export *x)
 {
     struct muster_story *story = muster_story_tell(x->trace);
@@ -260,6 +270,8 @@ bool muster_export_perfetto(const struct muster_export *x)
         put_lane(&e, i);
     put_spans(&e);
     put_deeds(&e);
+    if (!x->trace->complete && story->ended <= x->until)
+        put_cut(&e);
     muster_output_text(&e.out, "\n]}\n");
     muster_output_flush(&e.out);
     muster_story_free(story);

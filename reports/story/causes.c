@@ -422,6 +422,18 @@ static void explain_failure(struct teller *t)
         add_last_records(t);
 }
 
+/* Empty if every recording has its end line. */
+static const char *describe_cut_recordings(struct teller *t)
+{
+    const uint32_t count = t->trace->cut_recordings;
+    if (count == 0)
+        return "";
+    return tell(t,
+                "%u %s no end line: the file was cut, or the member has died or still runs. What "
+                "the member did after its last record is unknown.",
+                count, count == 1 ? "recording has" : "recordings have");
+}
+
 void explain_run(struct teller *t)
 {
     struct muster_story *s = t->story;
@@ -431,7 +443,8 @@ void explain_run(struct teller *t)
     if (!trace->complete) {
         s->mood = MUSTER_MOOD_PLAIN;
         s->title = "The trace has no end";
-        s->why = "It was cut short, or the process still runs, so nobody has judged it.";
+        s->why = "The file was cut, or the process that writes it has died or still runs. The "
+                 "verdict, and all that came after the last record, are unknown.";
         add_general_steps(t, true);
         add_last_records(t);
     } else if (trace->property) {
@@ -439,6 +452,7 @@ void explain_run(struct teller *t)
     } else if (strcmp(verdict, "recorded") == 0) {
         s->mood = MUSTER_MOOD_PLAIN;
         s->title = "Recorded on real machines";
+        s->why = describe_cut_recordings(t);
         add_general_steps(t, false);
     } else {
         s->mood = MUSTER_MOOD_GOOD;

@@ -83,6 +83,7 @@ struct muster_trace {
     uint32_t involved_count;
     struct muster_reader_block *memory;
     struct muster_reader *reader; /* null: it was loaded whole */
+    uint32_t cut_recordings;      /* of joined recordings: how many had no last line */
 };
 
 /* ---- reading a trace as a stream, in memory that does not grow with its length ---- */

@@ -53,6 +53,8 @@ static int compare(struct operand both[static 2])
     int code = verify_both(both);
     if (code)
         return code;
+    for (int i = 0; i < 2; i++)
+        muster_trace_file_warn_of_cut(both[i].trace, &both[i].diagnostics);
     if (by_records)
         return print_divergence(a, b, &d);
     const bool differ = muster_diff_runs(stdout, a, b);

@@ -165,6 +165,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         return code ? code : MUSTER_EXIT_INTERNAL;
     struct muster_trace *t = muster_trace_file_verified(r.input, d);
     r.x.trace = t;
+    if (t)
+        muster_trace_file_warn_of_cut(t, d);
     code = t ? write_trace(&r) : 0;
     if (!t || !muster_trace_verify(t, d))
         code = muster_trace_file_code(d);

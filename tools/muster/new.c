@@ -120,6 +120,8 @@ static int read_file(struct muster_incident *incident, const char *path,
     memset(d, 0, sizeof *d);
     struct muster_trace *t = muster_trace_file_verified(path, d);
     const bool good = t && muster_incident_add(incident, t, d) && muster_trace_verify(t, d);
+    if (good)
+        muster_trace_file_warn_of_cut(t, d);
     muster_trace_free(t);
     return good ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
 }
@@ -137,6 +139,8 @@ static void read_older_files(struct muster_incident *incident, const char *path,
         if (more && read_file(incident, older, d) != 0) {
             muster_options_say("'%s' and older files are left out: %s", older, d->at[0].text);
             more = false;
+        } else if (more) {
+            muster_diagnostics_print(d, stderr);
         }
         free(older);
     }

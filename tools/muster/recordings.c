@@ -149,6 +149,8 @@ struct muster_trace *muster_recordings_join(struct muster_trace *const *recordin
     bool good = joined && muster_trace_verify(joined, d);
     for (size_t i = 0; i < count; i++)
         good = muster_trace_verify(recordings[i], d) && good;
+    for (size_t i = 0; good && i < count; i++)
+        joined->cut_recordings += !recordings[i]->complete;
     if (good)
         return joined;
     muster_trace_free(joined);

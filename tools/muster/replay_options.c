@@ -214,6 +214,8 @@ int muster_replay_run(const struct muster_replay_wish *wanted, const struct must
     int code = muster_trace_verify(t, d) ? go_and_print(&x, wanted) : 0;
     if (!muster_trace_verify(t, d))
         code = muster_trace_file_code(d);
+    else
+        muster_trace_file_warn_of_cut(t, d);
     muster_replay_rerun_free(x.rerun);
     muster_replay_close(x.player);
     return code;

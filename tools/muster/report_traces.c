@@ -107,6 +107,8 @@ static int read_trace(struct output *x, const char *path)
 {
     struct muster_diagnostics *d = new_diagnostics();
     struct muster_trace *t = muster_trace_file_verified(path, d);
+    if (t)
+        muster_trace_file_warn_of_cut(t, d);
     if (!t || !muster_recording_is(t))
         return add_and_free(x, t, d);
     x->recording[x->recordings++] = t;

@@ -3,6 +3,7 @@
 #include "tools/muster/trace_file.h"
 
 #include "config/yaml/saved_text.h"
+#include "reports/report.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -192,6 +193,21 @@ struct muster_trace *muster_trace_file_verified(const char *path, struct muster_
         return t;
     muster_trace_free(t);
     return NULL;
+}
+
+void muster_trace_file_warn_of_cut(const struct muster_trace *t, struct muster_diagnostics *d)
+{
+    char time[32], last[80] = "its first line";
+    if (t->complete)
+        return;
+    if (t->count > 0) {
+        muster_report_instant(muster_trace_at(t, t->count - 1)->time, time, sizeof time);
+        snprintf(last, sizeof last, "record %zu at %s", t->count, time);
+    }
+    muster_complain_of(d, MUSTER_SEVERITY_WARNING, t->path, 0,
+                       "the trace has no end line, so nothing is known after %s: the file was "
+                       "cut, or the process that writes it has died or still runs",
+                       last);
 }
 
 int muster_trace_file_code(const struct muster_diagnostics *d)

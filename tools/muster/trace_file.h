@@ -13,6 +13,9 @@ struct muster_trace *muster_trace_file_open(const char *path, struct muster_diag
 /* Open a trace likewise, and verify it. */
 struct muster_trace *muster_trace_file_verified(const char *path, struct muster_diagnostics *d);
 
+/* Add a warning to *d if a verified trace has no end line. */
+void muster_trace_file_warn_of_cut(const struct muster_trace *t, struct muster_diagnostics *d);
+
 /* The exit code for a trace that could not be opened or verified. */
 int muster_trace_file_code(const struct muster_diagnostics *d);
 

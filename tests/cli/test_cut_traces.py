@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Traces that lack their end or their beginning: what each command says of them."""
+
+import base64
+import gzip
+import json
+import re
+
+from common import Case
+
+SCENARIO = "version: 1\nseeds: 1..2\nduration: 60s\ntimeline: [{at: 30s, crash: leader}]\n"
+WHOLE, OTHER_SEED = "own-1.jsonl", "own-2.jsonl"
+WARNING = (r"^cut\.jsonl: warning: the trace has no end line, so nothing is known after "
+           r"record 299 at [\d.]+s: the file was cut, or the process .* still runs\n$")
+
+
+class CutTraces(Case):
+    def setUp(self):
+        super().setUp()
+        self.write("own.yaml", SCENARIO)
+        self.muster("run", "own.yaml", "--trace-dir", ".")
+        self.lines = self.read(WHOLE).splitlines(True)
+        self.write("cut.jsonl", "".join(self.lines[:300]))
+
+    def muster(self, *words, **more):
+        return self.run_(*words, program="muster", **more)
+
+    def test_every_reader_warns_once_of_a_missing_end_line(self):
+        commands = [(["export", "-o", "x" + ending], 0)
+                    for ending in (".json", ".mmd", ".pcapng", ".jsonl")]
+        commands += [(["report"], 0), (["replay", "--at", "1s"], 0), (["replay", "--step"], 0),
+                     (["diff", WHOLE], 3), (["diff", OTHER_SEED], 3)]
+        for part_of_a_line in ("", self.lines[300][:20]):
+            self.write("cut.jsonl", "".join(self.lines[:300]) + part_of_a_line)
+            for words, code in commands:
+                self.assertRegex(self.muster(*words, "cut.jsonl", code=code, input="").stderr,
+                                 WARNING, words)
+        for words, _ in commands:
+            self.assertEqual(self.muster(*words, words[-1] if words[0] == "diff" else WHOLE,
+                                         input="").stderr, "")
+        self.write("cut.jsonl", self.lines[0])
+        self.assertIn("nothing is known after its first line",
+                      self.muster("report", "cut.jsonl").stderr)
+
+    def test_an_incident_is_made_of_a_cut_trace_with_a_warning(self):
+        self.muster("export", WHOLE, "--until", "25s", "-o", "cut.jsonl")
+        said = self.muster("new", "--from", "cut.jsonl").stderr
+        self.assertEqual(said.count("cut.jsonl: warning: the trace has no end line"), 1)
+
+    def reported(self, *traces):
+        page = self.muster("report", *traces, "-o", "-").stdout
+        packed = re.search(r'id="report">([^<]*)<', page).group(1)
+        return json.loads(gzip.decompress(base64.b64decode(packed)))["runs"][0]
+
+    def test_a_report_says_that_the_end_is_missing_also_of_recordings(self):
+        self.assertEqual(self.reported("cut.jsonl")["title"], "The trace has no end")
+        header = self.lines[0].replace("own.yaml", "recording.yaml")
+        self.write("running.jsonl", header + "".join(self.lines[1:300]))
+        self.write("stopped.jsonl", header + "".join(self.lines[1:]))
+        self.assertIn("1 recording has no end line", self.reported("running.jsonl")["why"])
+        self.assertFalse(self.reported("stopped.jsonl").get("why"))
+
+    def test_perfetto_marks_where_the_trace_stops(self):
+        def marks(*words):
+            events = json.loads(self.muster("export", "--perfetto", *words).stdout)["traceEvents"]
+            return [round(event["ts"] * 1000) for event in events if "end line" in event["name"]]
+        self.assertEqual(marks("cut.jsonl"), [json.loads(self.lines[299])["t"]])
+        self.assertEqual(marks("cut.jsonl", "--until", "1ms") + marks(WHOLE), [])
