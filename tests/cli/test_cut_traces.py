@@ -66,3 +66,17 @@ class CutTraces(Case):
             return [round(event["ts"] * 1000) for event in events if "end line" in event["name"]]
         self.assertEqual(marks("cut.jsonl"), [json.loads(self.lines[299])["t"]])
         self.assertEqual(marks("cut.jsonl", "--until", "1ms") + marks(WHOLE), [])
+
+    def test_diff_does_not_take_a_cut_for_the_end_of_the_run(self):
+        unknown = r" \(the trace stops here; what follows is unknown\)\n"
+        self.assertRegex(self.muster("diff", WHOLE, "cut.jsonl", code=3).stdout,
+                         "  cut.jsonl:" + unknown)
+        self.assertRegex(self.muster("diff", "cut.jsonl", OTHER_SEED, code=3).stdout,
+                         r"\none trace stops before the first event:\n  seed 1 +[\d.]+s " + unknown)
+        self.write("cut.jsonl", self.muster("export", WHOLE, "--jsonl", "--until", "25s").stdout)
+        self.assertRegex(self.muster("diff", OTHER_SEED, "cut.jsonl", code=3).stdout,
+                         r"\nthen one trace stops:\n  seed 2 +30\.0s  n\d crashes\n"
+                         r"  seed 1 +2[\d.]+s " + unknown)
+        self.write("cut.jsonl", "".join(self.lines[:-1]))
+        self.assertIn("events, as far as the traces go\n",
+                      self.muster("diff", OTHER_SEED, "cut.jsonl", code=3).stdout)

@@ -27,6 +27,15 @@ static int verify_both(struct operand both[static 2])
     return code;
 }
 
+/* line: empty if the trace has no further record. */
+static void print_side(const struct muster_trace *t, const char *line)
+{
+    printf("  %s: %s\n", t->path,
+           line[0]       ? line
+           : t->complete ? "(nothing)"
+                         : MUSTER_DIFF_CUT_WORDS);
+}
+
 static int print_divergence(const struct muster_trace *a, const struct muster_trace *b,
                             const struct muster_divergence *d)
 {
@@ -36,8 +45,8 @@ static int print_divergence(const struct muster_trace *a, const struct muster_tr
     }
     printf("%s\n", d->text);
     if (d->number) {
-        printf("  %s: %s\n", a->path, d->expected[0] ? d->expected : "(nothing)");
-        printf("  %s: %s\n", b->path, d->actual[0] ? d->actual : "(nothing)");
+        print_side(a, d->expected);
+        print_side(b, d->actual);
     }
     return MUSTER_REPORT_DIVERGED;
 }

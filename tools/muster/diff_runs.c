@@ -246,14 +246,24 @@ static uint32_t first_alone(const struct side *s)
 
 /* ---- output ---- */
 
+/* True if a side has no event i, but its run may have had one after the trace stops. */
+static bool is_cut_before(const struct side *s, uint32_t i)
+{
+    return i >= s->count && !s->trace->complete;
+}
+
 static void print_event(FILE *out, const struct side *s, uint32_t i)
 {
     char time[48] = "";
-    if (i < s->count)
-        muster_report_instant(s->event[i].time / MUSTER_MILLISECOND * MUSTER_MILLISECOND, time,
-                              sizeof time);
+    if (i >= s->count && s->trace->complete) {
+        fprintf(out, "  %-10s %10s  (nothing more happens)\n", s->name, time);
+        return;
+    }
+    const bool is_cut = is_cut_before(s, i);
+    const muster_time at = is_cut ? s->story->ended : s->event[i].time;
+    muster_report_instant(at / MUSTER_MILLISECOND * MUSTER_MILLISECOND, time, sizeof time);
     fprintf(out, "  %-10s %10s  %s\n", s->name, time,
-            i < s->count ? s->event[i].words : "(nothing more happens)");
+            is_cut ? MUSTER_DIFF_CUT_WORDS : s->event[i].words);
 }
 
 static void print_common(FILE *out, const struct side *a, const struct side *b, uint32_t end)
@@ -304,7 +314,8 @@ static bool print_difference(FILE *out, const struct side *a, const struct side 
     uint32_t i = first_alone(a), k = first_alone(b);
     const bool verdicts = strcmp(a->trace->verdict, b->trace->verdict) != 0;
     if (i == a->count && k == b->count) {
-        fprintf(out, "the same happens in both, %" PRIu32 " events\n", a->count);
+        fprintf(out, "the same happens in both, %" PRIu32 " events%s\n", a->count,
+                a->trace->complete && b->trace->complete ? "" : ", as far as the traces go");
         return verdicts;
     }
     /* The earlier of the two is the first difference. */
@@ -312,8 +323,13 @@ static bool print_difference(FILE *out, const struct side *a, const struct side 
         k = opposite(a, i, b);
     else
         i = opposite(b, k, a);
-    print_common(out, a, b, i);
-    fprintf(out, "then they differ:\n");
+    const bool is_cut = is_cut_before(a, i) || is_cut_before(b, k);
+    if (i > 0 || !is_cut)
+        print_common(out, a, b, i);
+    fputs(!is_cut ? "then they differ:\n"
+          : i > 0 ? "then one trace stops:\n"
+                  : "one trace stops before the first event:\n",
+          out);
     print_event(out, a, i);
     print_event(out, b, k);
     return true;

@@ -7,6 +7,9 @@
 
 #include <stdio.h>
 
+/* Printed in place of a record or an event that a trace without an end line does not reach. */
+#define MUSTER_DIFF_CUT_WORDS "(the trace stops here; what follows is unknown)"
+
 /* Whether two traces have different seeds or scenarios, so that they differ in every latency. */
 bool muster_diff_is_of_runs(const struct muster_trace *a, const struct muster_trace *b);
 
