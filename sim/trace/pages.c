@@ -40,7 +40,13 @@ static void complete_compact(struct muster_reader *r, struct muster_record_line 
 static bool can_follow(struct muster_reader *r, const struct muster_record *record,
                        const struct muster_reader_place *before)
 {
-    if (record->number != before->records + 1)
+    if (before->records == 0 && record->number > 1)
+        muster_reader_fail(
+            r,
+            "'i' is %llu, but record 1 is next: this is a part of a trace, without its "
+            "first records; " MUSTER_READER_USE_WHOLE_FILE,
+            (unsigned long long)record->number);
+    else if (record->number != before->records + 1)
         muster_reader_fail(r, "'i' is %llu, but record %zu is next",
                            (unsigned long long)record->number, before->records + 1);
     else if (record->time < before->time)

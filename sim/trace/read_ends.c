@@ -147,11 +147,43 @@ static void read_header(struct muster_reader *r, json_t *json, void *unused)
         read_sources(r, &t->settings, json_object_get(json, "settings"), "settings");
 }
 
+static bool begins_with(struct muster_text_line line, const char *text)
+{
+    return line.size >= strlen(text) && memcmp(line.at, text, strlen(text)) == 0;
+}
+
+static bool is_record_or_end(struct muster_text_line line)
+{
+    return begins_with(line, "{\"i\":") || begins_with(line, "{\"end\":");
+}
+
+/* True if a file whose first line cannot be read as a header is a later part of a trace. A part may
+ * begin in the middle of a line, so this reads the second line, too. */
+static bool is_later_part(struct muster_reader *r, struct muster_text_line first)
+{
+    static const char key[] = "\"muster\":";
+    struct muster_text_line second;
+    if (memmem(first.at, first.size, key, sizeof key - 1))
+        return false; /* a header, damaged or of another format */
+    return is_record_or_end(first) ||
+           (muster_trace_lines_next(&r->unread, &second) == 0 && is_record_or_end(second));
+}
+
+static void read_first_line(struct muster_reader *r, struct muster_text_line line)
+{
+    muster_reader_parse(r, line, read_header, NULL);
+    if (r->trace->format != 0 || !is_later_part(r, line))
+        return;
+    r->failed = false; /* replace the parser's error */
+    muster_reader_fail(r, "this is a part of a trace: the first line, which has the scenario, is "
+                          "missing; " MUSTER_READER_USE_WHOLE_FILE);
+}
+
 void muster_reader_header(struct muster_reader *r)
 {
     struct muster_text_line line;
     if (muster_reader_next_line(r, &r->unread, &line))
-        muster_reader_parse(r, line, read_header, NULL);
+        read_first_line(r, line);
     if (r->trace->format == 0 && !r->failed) {
         r->line = 1;
         muster_reader_fail(r, "this is not a trace: it has no complete line");

@@ -15,6 +15,10 @@
 
 #define MUSTER_READER_PAGES (MUSTER_TRACE_HELD + 2) /* that are kept */
 
+/* The end of an error about a trace whose beginning is missing. */
+#define MUSTER_READER_USE_WHOLE_FILE                                                               \
+    "use the whole file, and choose a time with --from, --until or --at"
+
 /* A block of memory; all blocks of a list are freed together. */
 struct muster_reader_block {
     struct muster_reader_block *next;

@@ -80,3 +80,18 @@ class CutTraces(Case):
         self.write("cut.jsonl", "".join(self.lines[:-1]))
         self.assertIn("events, as far as the traces go\n",
                       self.muster("diff", OTHER_SEED, "cut.jsonl", code=3).stdout)
+
+    def test_a_part_without_the_beginning_is_named_with_its_remedy(self):
+        tail = "".join(self.lines[-300:])
+        no_header = "1: error: this is a part of a trace: the first line, which has the scenario"
+        for text, says in ((tail, no_header), (tail[9:], no_header), (self.lines[-1], no_header),
+                           (self.lines[0] + tail, "a part of a trace, without its first records")):
+            self.write("part.jsonl", text)
+            for words in (["replay"], ["report"], ["export", "--mermaid"], ["diff", WHOLE]):
+                said = self.muster(*words, "part.jsonl", code=65).stderr
+                self.assertIn(says, said)
+                self.assertIn("use the whole file, and choose a time with --from, --until or "
+                              "--at\n", said)
+        self.write("damaged.jsonl", self.lines[0][:50] + "\n" + "".join(self.lines[1:]))
+        self.assertIn("1: error: invalid JSON",
+                      self.muster("replay", "damaged.jsonl", code=65).stderr)
