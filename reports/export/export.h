@@ -8,6 +8,9 @@
 
 #include <stdio.h>
 
+/* The words with which an export marks the place where a trace without an end line stops. */
+#define MUSTER_EXPORT_CUT_WORDS "the trace stops here, without an end line"
+
 struct muster_export {
     const struct muster_trace *trace; /* verified */
     muster_time from, until;          /* only what happened in this time, both ends included */
@@ -23,11 +26,16 @@ static inline void muster_export_range(const struct muster_export *x, size_t *re
     *ret_end = muster_trace_until(x->trace, x->until);
 }
 
-/* The words with which an export marks the place where a trace without an end line stops. */
-#define MUSTER_EXPORT_CUT_WORDS "the trace stops here, without an end line"
+/* True if the chosen time leaves no record out. */
+static inline bool muster_export_is_whole(const struct muster_export *x)
+{
+    size_t first, end;
+    muster_export_range(x, &first, &end);
+    return first == 0 && end == x->trace->count;
+}
 
-/* The trace in format 1, in which no line leaves anything out. Of a chosen time: the first line and
- * the records of that time, which is for reading, and no trace. */
+/* The trace in format 1, in which no line leaves anything out. A part has the first line and the
+ * records of the chosen time, but no end line: its verdict and hash are those of the whole run. */
 bool muster_export_jsonl(const struct muster_export *x);
 
 /* Trace events in JSON, for ui.perfetto.dev and chrome://tracing: a track for each member, with its

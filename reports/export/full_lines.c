@@ -24,5 +24,6 @@ bool muster_export_jsonl(const struct muster_export *x)
         const struct muster_record *r = muster_trace_at(t, i);
         muster_trace_writer_append(w, r, r->process == MUSTER_NOBODY ? NULL : t->names[r->process]);
     }
-    return muster_trace_writer_close(w, t->complete && !x->bounded ? &last_line : NULL) != -ENOMEM;
+    const bool has_end = t->complete && muster_export_is_whole(x);
+    return muster_trace_writer_close(w, has_end ? &last_line : NULL) != -ENOMEM;
 }

@@ -95,3 +95,12 @@ class CutTraces(Case):
         self.write("damaged.jsonl", self.lines[0][:50] + "\n" + "".join(self.lines[1:]))
         self.assertIn("1: error: invalid JSON",
                       self.muster("replay", "damaged.jsonl", code=65).stderr)
+
+    def test_an_export_has_the_end_line_only_with_all_records(self):
+        done = self.muster("export", WHOLE, "--jsonl", "--from", "0s", "--until", "60s")
+        self.assertTrue(done.stdout == self.read(WHOLE))
+        self.assertEqual(done.stderr, "")
+        done = self.muster("export", WHOLE, "--until", "25s", "-o", "part.jsonl")
+        self.assertIn("note: the exported part has no end line", done.stderr)
+        self.assertNotIn('{"end":', self.read("part.jsonl"))
+        self.assertIn("identical as far as it goes", self.muster("replay", "part.jsonl").stdout)

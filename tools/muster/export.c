@@ -142,6 +142,15 @@ static int write_trace(struct request *r)
     return good ? 0 : MUSTER_EXIT_INTERNAL;
 }
 
+static void note_missing_end_line(const struct request *r, struct muster_diagnostics *d)
+{
+    const struct muster_trace *t = r->x.trace;
+    if (r->form == OPT_JSONL && t->complete && !muster_export_is_whole(&r->x))
+        muster_complain_of(d, MUSTER_SEVERITY_NOTE, t->path, 0,
+                           "the exported part has no end line, because the verdict and the hash "
+                           "are those of the whole run");
+}
+
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct request r = {.form = -1, .output = "-", .x = {.until = MUSTER_NEVER}};
@@ -168,6 +177,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (t)
         muster_trace_file_warn_of_cut(t, d);
     code = t ? write_trace(&r) : 0;
+    if (t && code == 0)
+        note_missing_end_line(&r, d);
     if (!t || !muster_trace_verify(t, d))
         code = muster_trace_file_code(d);
     muster_diagnostics_print(d, stderr);
