@@ -52,13 +52,20 @@ static size_t count_left_out(const struct diagram *d)
     return d->steps > MUSTER_MERMAID_STEPS ? d->steps - MUSTER_MERMAID_STEPS : 0;
 }
 
+/* True if a record is a disk fault that the note of its timeline entry tells already. */
+static bool repeats_entry(const struct muster_trace *t, const struct muster_record *r)
+{
+    return r->kind == MUSTER_EVENT_DISK_FAULT && r->cause > 0 && r->cause <= t->count &&
+           muster_trace_at(t, (size_t)r->cause - 1)->kind == MUSTER_EVENT_FIRED;
+}
+
 /* Add a record if it is a step. If there are too many, the first one gives way. */
 static void offer(struct diagram *d, size_t index)
 {
     const struct muster_record *r = muster_trace_at(d->x->trace, index);
     const bool sends = r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST ||
                        r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND;
-    if (is_step(d, r))
+    if (is_step(d, r) && !repeats_entry(d->x->trace, r))
         d->step[d->steps++ % MUSTER_MERMAID_STEPS] = (struct step){index, r->message, sends};
 }
 

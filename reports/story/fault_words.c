@@ -183,27 +183,36 @@ static const char *clock_words(struct teller *t, const struct fault *f, const ch
     return tell(t, "the clock of %s changes", who);
 }
 
+static const struct {
+    const char *fault, *one, *many;
+} disk_faults[MUSTER_DISK_FAULT_COUNT] = {
+    [MUSTER_DISK_FAULT_GOOD] = {"good", "works again", "work again"},
+    [MUSTER_DISK_FAULT_FULL] = {"full", "is full", "are full"},
+    [MUSTER_DISK_FAULT_ERROR] = {"error", "fails to sync", "fail to sync"},
+    [MUSTER_DISK_FAULT_SLOW] = {"slow", "is slow", "are slow"},
+    [MUSTER_DISK_FAULT_ROT] = {"rot", "has a wrong byte in each file",
+                               "have a wrong byte in each file"},
+    [MUSTER_DISK_FAULT_LOST] = {"lost", "is replaced by an empty one",
+                                "are replaced by empty ones"},
+    [MUSTER_DISK_FAULT_DUMP] = {"dump", "is copied, as for a backup",
+                                "are copied, as for a backup"},
+    [MUSTER_DISK_FAULT_RESTORE] = {"restore", "goes back to its copy", "go back to their copies"},
+    [MUSTER_DISK_FAULT_READ_ONLY] = {"read_only", "takes no writes", "take no writes"},
+};
+
+const char *disk_fault_words(uint64_t fault)
+{
+    return fault < MUSTER_DISK_FAULT_COUNT ? disk_faults[fault].one : "has an unknown fault";
+}
+
 static const char *disk_words(struct teller *t, const struct fault *f, const char *who,
                               bool several)
 {
-    static const struct {
-        const char *fault, *one, *many;
-    } table[] = {
-        {"good", "works again", "work again"},
-        {"full", "is full", "are full"},
-        {"error", "fails to sync", "fail to sync"},
-        {"slow", "is slow", "are slow"},
-        {"rot", "has a wrong byte in each file", "have a wrong byte in each file"},
-        {"lost", "is replaced by an empty one", "are replaced by empty ones"},
-        {"dump", "is copied, as for a backup", "are copied, as for a backup"},
-        {"restore", "goes back to its copy", "go back to their copies"},
-        {"read_only", "takes no writes", "take no writes"},
-    };
     const char *fault = f->value->text ? f->value->text : "";
-    for (size_t i = 0; i < sizeof table / sizeof *table; i++)
-        if (strcmp(fault, table[i].fault) == 0)
+    for (size_t i = 0; i < MUSTER_DISK_FAULT_COUNT; i++)
+        if (strcmp(fault, disk_faults[i].fault) == 0)
             return tell(t, "the disk%s of %s %s", several ? "s" : "", who,
-                        several ? table[i].many : table[i].one);
+                        several ? disk_faults[i].many : disk_faults[i].one);
     return tell(t, "the disk of %s: %s", who, fault);
 }
 

@@ -49,7 +49,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(RESET) = {MUSTER_DETAIL, "{p} loses its connection to {endpoint}"},
     WORLD(LOST) = {MUSTER_TRAFFIC, "a message of {p} to {to} is lost"},
     WORLD(DUPLICATED) = {MUSTER_TRAFFIC, "a message of {p} to {to} arrives twice"},
-    WORLD(DISK_FAULT) = {MUSTER_NOTABLE, "the disk of {p}: {data}"},
+    WORLD(DISK_FAULT) = {MUSTER_NOTABLE, "the disk of {p} {what}"},
     WORLD(DURABLE) = {MUSTER_TRAFFIC, "the disk of {p} keeps it"},
     WORLD(HEALTH_SET) = {MUSTER_DETAIL, "the health of {p} changes"},
     WORLD(TARGET_STARTED) = {MUSTER_NOTABLE, "the target begins the action of {p}"},
@@ -337,6 +337,8 @@ static void append_integer(struct teller *t, struct muster_text *text,
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST && strcmp(own, "reason") == 0 &&
             r->arg[i] < MUSTER_LOST_COUNT)
             word = reasons_lost[r->arg[i]];
+        if (r->kind == MUSTER_EVENT_DISK_FAULT)
+            word = disk_fault_words(r->disk_fault.what);
         if (!word && muster_word_is_time(own))
             word = tell_length(t, r->arg[i]);
         snprintf(number, sizeof number, "%llu", (unsigned long long)r->arg[i]);

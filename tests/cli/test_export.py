@@ -164,6 +164,19 @@ class Export(Case):
             self.assertRegex(line, r"^    (%% |participant \S+ as |Note over \S+: |"
                                    r"\w+(->>|-->>|-x)\w+: )")
 
+    def unmet_diagram(self, more, *words):
+        self.write("x.yaml", "version: 1\nduration: 60s\n" + more)
+        self.run_("run", "x.yaml", "--seed", "1", "--trace-dir", ".", code=2, program="muster")
+        return self.export("x-1.jsonl", "--mermaid", *words).stdout
+
+    def test_mermaid_tells_disk_faults_in_words_and_once(self):
+        text = self.unmet_diagram("timeline: [{at: 2s, disk: full, of: n1, for: 1s},"
+                                  " {at: 4s, disk: dump, of: n2}]\n"
+                                  "expect: [{by: 5s, leader: any}]\n", "--from", "2s")
+        self.assertEqual(re.findall(r"(\d)\.000 s  (the disk of .*)", text),
+                         [("2", "the disk of n1 is full"), ("3", "the disk of n1 works again"),
+                          ("4", "the disk of n2 is copied, as for a backup")])
+
     def test_mermaid_is_bounded(self):
         text = self.export("own-1.jsonl", "--mermaid", "--from", "20s", "--until", "50s").stdout
         self.assertRegex(text, r"%% \d+ earlier steps are left out")
