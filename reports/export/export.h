@@ -43,7 +43,8 @@ bool muster_export_jsonl(const struct muster_export *x);
 bool muster_export_perfetto(const struct muster_export *x);
 
 /* A Mermaid sequence diagram of what led to the end of the run, or of the chosen time. It has at
- * most MUSTER_MERMAID_STEPS arrows and notes. */
+ * most MUSTER_MERMAID_STEPS arrows and notes, and a last note if the run is unmet or the trace has
+ * no end line. */
 #define MUSTER_MERMAID_STEPS 60
 bool muster_export_mermaid(const struct muster_export *x);
 

@@ -13,6 +13,7 @@
 #define TEXT_SIZE  90
 #define STORE      MUSTER_PROCESSES_MAX /* as a participant */
 #define DEPTH      24                   /* records of one chain of causes */
+#define FEW        8 /* participants, up to which members without a step of their own are added */
 #define CAUSES_MAX (MUSTER_STEPS_MAX * DEPTH)
 
 /* A record that is an arrow or a note. */
@@ -28,6 +29,7 @@ struct diagram {
     struct step step[MUSTER_MERMAID_STEPS]; /* the last ones, as a ring by `steps` */
     size_t steps;                           /* how many were offered */
     bool takes_part[MUSTER_PROCESSES_MAX + 1];
+    uint32_t participants;
 };
 
 /* ---- what is shown ---- */
@@ -190,6 +192,34 @@ static const char *id_of(uint32_t participant, char room[12])
     return room;
 }
 
+/* "Note over m1,redis" */
+static void write_note_over_all(const struct diagram *d, char *text, size_t size)
+{
+    char a[12], b[12];
+    uint32_t first = 0, last = STORE;
+    while (first < STORE && !d->takes_part[first])
+        first++;
+    while (last > first && !d->takes_part[last])
+        last--;
+    if (first == last)
+        snprintf(text, size, "Note over %s", id_of(first, a));
+    else
+        snprintf(text, size, "Note over %s,%s", id_of(first, a), id_of(last, b));
+}
+
+/* Add a note for an end that no record shows, if it is within the chosen time. */
+static void put_ending(const struct diagram *d)
+{
+    const struct muster_trace *t = d->x->trace;
+    char text[256] = MUSTER_EXPORT_CUT_WORDS, before[64];
+    if (d->story->ended > d->x->until || (t->complete && strcmp(t->verdict, "unmet") != 0))
+        return;
+    if (t->complete)
+        snprintf(text, sizeof text, "not met: %s", t->text ? t->text : "");
+    write_note_over_all(d, before, sizeof before);
+    put_line(d, before, d->story->ended, text);
+}
+
 static void put_step(const struct diagram *d, const struct step *step)
 {
     struct muster_told told;
@@ -200,12 +230,7 @@ static void put_step(const struct diagram *d, const struct step *step)
     const bool arrives = !step->is_on_its_way;
     muster_flat_words(r->data, text, sizeof text);
     if (r->kind == MUSTER_EVENT_FIRED) {
-        unsigned first = 0, last = STORE;
-        while (first < STORE && !d->takes_part[first])
-            first++;
-        while (last > first && !d->takes_part[last])
-            last--;
-        snprintf(before, sizeof before, "Note over %s,%s", id_of(first, a), id_of(last, b));
+        write_note_over_all(d, before, sizeof before);
         snprintf(text, sizeof text, "%s", told.words);
     } else if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
         snprintf(before, sizeof before, "%s%sredis", id_of(p, a), arrives ? "->>" : "-x");
@@ -224,6 +249,28 @@ static void put_step(const struct diagram *d, const struct step *step)
 
 /* ---- the diagram ---- */
 
+static void add_participant(struct diagram *d, uint32_t participant)
+{
+    d->participants += !d->takes_part[participant];
+    d->takes_part[participant] = true;
+}
+
+/* Add the members, and Redis, that the timeline entry of a record `fired` has hit. */
+static void add_victims(struct diagram *d, size_t fired)
+{
+    const struct muster_trace *t = d->x->trace;
+    const muster_time at = muster_trace_at(t, fired)->time;
+    const struct muster_record *r;
+    for (size_t i = fired + 1; (r = muster_trace_at(t, i)) && r->time == at; i++) {
+        if (r->cause != fired + 1)
+            continue;
+        if (r->kind == MUSTER_EVENT_STORE)
+            add_participant(d, STORE);
+        else if (r->process < STORE && r->kind != MUSTER_EVENT_RESET && d->participants < FEW)
+            add_participant(d, r->process);
+    }
+}
+
 static void find_participants(struct diagram *d)
 {
     const struct muster_trace *t = d->x->trace;
@@ -231,12 +278,20 @@ static void find_participants(struct diagram *d)
         const struct muster_record *r = muster_trace_at(t, d->step[i % MUSTER_MERMAID_STEPS].index);
         if (r->process >= MUSTER_PROCESSES_MAX)
             continue;
-        d->takes_part[r->process] = true;
+        add_participant(d, r->process);
         if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND && r->out_send.to < t->name_count)
-            d->takes_part[r->out_send.to] = true;
+            add_participant(d, (uint32_t)r->out_send.to);
         if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST || r->kind == MUSTER_IN_REPLY)
-            d->takes_part[STORE] = true;
+            add_participant(d, STORE);
     }
+    for (size_t i = count_left_out(d); i < d->steps; i++) {
+        const size_t index = d->step[i % MUSTER_MERMAID_STEPS].index;
+        if (muster_trace_at(t, index)->kind == MUSTER_EVENT_FIRED)
+            add_victims(d, index);
+    }
+    const bool has_member = d->participants > (d->takes_part[STORE] ? 1 : 0);
+    for (uint32_t p = 0; !has_member && p < t->members && d->participants < FEW; p++)
+        add_participant(d, p);
 }
 
 static void put_head(const struct diagram *d)
@@ -280,6 +335,7 @@ bool muster_export_mermaid(const struct muster_export *x)
     put_head(&d);
     for (size_t i = count_left_out(&d); i < d.steps; i++)
         put_step(&d, &d.step[i % MUSTER_MERMAID_STEPS]);
+    put_ending(&d);
     muster_story_free(d.story);
     return true;
 }

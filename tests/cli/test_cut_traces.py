@@ -67,6 +67,12 @@ class CutTraces(Case):
         self.assertEqual(marks("cut.jsonl"), [json.loads(self.lines[299])["t"]])
         self.assertEqual(marks("cut.jsonl", "--until", "1ms") + marks(WHOLE), [])
 
+    def test_mermaid_ends_with_a_note_where_the_trace_stops(self):
+        self.assertRegex(self.muster("export", "--mermaid", "cut.jsonl").stdout,
+                         r"Note over \S+: [\d.]+ s  the trace stops here, without an end line\n$")
+        for words in (["cut.jsonl", "--until", "1ms"], [WHOLE]):
+            self.assertNotIn("end line", self.muster("export", "--mermaid", *words).stdout)
+
     def test_diff_does_not_take_a_cut_for_the_end_of_the_run(self):
         unknown = r" \(the trace stops here; what follows is unknown\)\n"
         self.assertRegex(self.muster("diff", WHOLE, "cut.jsonl", code=3).stdout,

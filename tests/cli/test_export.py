@@ -177,6 +177,21 @@ class Export(Case):
                          [("2", "the disk of n1 is full"), ("3", "the disk of n1 works again"),
                           ("4", "the disk of n2 is copied, as for a backup")])
 
+    def test_mermaid_of_an_unmet_run_has_participants_and_ends_with_the_reason(self):
+        late = "expect: [{by: 5s, leader: any}]\n"
+        for more, names, reason in (
+                ("timeline: [{at: 2s, disk: full, of: n2}, {at: 3s, store: crash}]\n" + late,
+                 ["n2", "Redis"], "expected {by: 5s, leader: any}"),
+                ("timeline: [{at: 2s, partition: [[n1], [n2, n3]]}]\n" + late,
+                 ["n1", "n2", "n3"], "expected {by: 5s, leader: any}"),
+                ("timeline: [{at: 5s, crash: leader}]\n", ["n1", "n2", "n3"], "nobody leads")):
+            text = self.unmet_diagram(more)
+            declared = dict(re.findall(r"participant (\w+) as (\w+)", text))
+            self.assertEqual(list(declared.values()), names)
+            self.assertLessEqual(set(",".join(re.findall(r"Note over (\S+):", text)).split(",")),
+                                 set(declared))
+            self.assertIn(": 5.000 s  not met: " + reason, text.splitlines()[-1])
+
     def test_mermaid_is_bounded(self):
         text = self.export("own-1.jsonl", "--mermaid", "--from", "20s", "--until", "50s").stdout
         self.assertRegex(text, r"%% \d+ earlier steps are left out")
