@@ -32,7 +32,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/shrink.c', 'muster/shrink_pool.c', 'muster/standard_input.c', 'muster/suite.c',
     'muster/found_warnings.c', 'muster/scenario_file.c', 'muster/warning_list.c',
     'muster/divergence.c', 'muster/fuzz_confirm.c', 'muster/fuzz_world.c',
-    'muster/outside_state.c',
+    'muster/outside_state.c', 'muster/lasting_store_faults.c',
     'muster/temporary_file.c', 'muster/trace_file.c', 'muster/watchdog.c'),
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])

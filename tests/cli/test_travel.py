@@ -103,6 +103,25 @@ class Travel(Case):
             self.assertEqual(self.lasting(timeline, "2s", "6s", "7.5s", "9s"),
                              [[], ["at: 3s, " + fault], ["at: 7s, for: 1s, " + undo], []])
 
+    def test_faults_of_the_store_are_listed_until_they_are_undone(self):
+        replica, masters = "store: {replicas: 1}\n", "store: {masters: 3}\n"
+        for store, fault, other, undo in (
+                (replica, "crash", "flushall", "restart"),
+                (replica, "crash", "failover, for: 1s", "crash, for: 1s"),
+                (masters, "crash, master: 2", "crash, master: 1, for: 1s", "restart, master: 2"),
+                (replica, "answer, error: OOM", "slow, latency: 1s, for: 1s", "restart"),
+                (replica, "answer, error: OOM", "reset", "answer, error: BUSY, for: 1s"),
+                (replica, "answer, error: OOM", "flushall", "demote"),
+                (replica, "slow, latency: 1s", "restart", "slow, latency: 2s, for: 1s"),
+                (replica, "failover", "crash, for: 1s", "rejoin"),
+                (replica, "failover", "reset", "failover, for: 1s")):
+            timeline = (f"timeline: [{{at: 3s, store: {fault}}}, {{at: 4s, store: {other}}},"
+                        f" {{at: 7s, store: {undo}}}]\n")
+            self.assertEqual(self.lasting(store + timeline, "2s", "6s", "9s"),
+                             [[], ["at: 3s, store: " + fault], []], timeline)
+        timeline = "timeline: [{at: 3s, store: stale_address}, {at: 4s, store: demote}]\n"
+        self.assertEqual(self.lasting(replica + timeline, "9s"), [["at: 3s, store: stale_address"]])
+
     def test_disk_faults_that_are_over_at_once_are_not_listed(self):
         self.assertEqual(self.lasting("timeline: [{at: 3s, disk: full, of: n1},"
                                       " {at: 5s, disk: good, of: n1}, {at: 6s, disk: rot, of: n2}]",

@@ -2,6 +2,7 @@
 /* Prints the state at one point of a trace: of its processes, from the player, and of everything
  * around them, from the records. */
 #include "reports/report.h"
+#include "tools/muster/lasting_store_faults.h"
 #include "tools/muster/replay_options.h"
 
 #include <inttypes.h>
@@ -134,6 +135,9 @@ static bool find_undoing(const struct muster_record *r, struct muster_kinds *ret
         muster_kinds_add(ret, MUSTER_EVENT_RESUME);
         muster_kinds_add(ret, MUSTER_EVENT_CRASH);
         return true;
+    case MUSTER_EVENT_STORE:
+        muster_kinds_add(ret, MUSTER_EVENT_ENDED);
+        return muster_store_fault_lasts(r);
     case MUSTER_EVENT_SLOW:
         return r->slow.delay > 0;
     case MUSTER_EVENT_DISK_FAULT:
@@ -176,6 +180,8 @@ static bool undoes(const struct muster_replay_view *x, const struct muster_recor
                    const struct muster_record *harm)
 {
     struct muster_endpoint_ref later[2], earlier[2];
+    if (harm->kind == MUSTER_EVENT_STORE)
+        return muster_store_fault_is_ended_by(muster_player_scenario(x->player), harm, r);
     if (r->kind == MUSTER_EVENT_HEAL)
         return r->heal.from == harm->partition.from && r->heal.to == harm->partition.to;
     if (r->kind == MUSTER_EVENT_LINK)
@@ -202,8 +208,8 @@ static bool lasts_on(const struct muster_replay_view *x, const struct muster_rec
     return true;
 }
 
-/* Whether the fault of a record `fired` still harms a member, a disk or a link. The first blocked
- * way stands for a whole partition. */
+/* Whether the fault of a record `fired` still harms a member, a disk, a link or Redis. The first
+ * blocked way stands for a whole partition. */
 static bool still_harms(const struct muster_replay_view *x, uint64_t fired)
 {
     const muster_time at = muster_trace_at(x->trace, (size_t)fired - 1)->time;
