@@ -117,10 +117,19 @@ struct muster_world_key {
     struct muster_bytes key, value; /* value: of a string */
     uint32_t parts;                 /* number of fields or elements of any other type; else 0 */
     uint64_t expires_ms;            /* from now; 0: never */
+    const char *type;               /* as the command TYPE names it */
+    uint32_t entry;                 /* its number in the instance, for muster_world_key_parts */
 };
 /* Call `see` for every key that has not expired, by instance, in the order of entries. */
 void muster_world_keys(const struct muster_world *w,
                        void (*see)(void *cookie, const struct muster_world_key *key), void *cookie);
+/* Call `see` for each part of a key that muster_world_keys is showing: a field of a hash with its
+ * value, a member of a sorted set with its score, a member of a set, an element of a list. The last
+ * two have a null value. The entries of a stream are left out. */
+void muster_world_key_parts(const struct muster_world *w, const struct muster_world_key *key,
+                            void (*see)(void *cookie, struct muster_bytes name,
+                                        const struct muster_bytes *value),
+                            void *cookie);
 
 /* The current activity of a world, for a watchdog. */
 struct muster_world_moment {

@@ -15,6 +15,7 @@ sim_sources += files(
   'hashes.c',
   'info.c',
   'key_moves.c',
+  'key_parts.c',
   'keyspace.c',
   'keyspace_copy.c',
   'keyspace_tree.c',

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
+#include "sim/redis/key_parts.h"
 #include "sim/redis/keyspace.h"
 #include "sim/script/script.h"
 #include "sim/world/draws.h"
@@ -225,12 +226,23 @@ void muster_world_keys(const struct muster_world *w,
                                                      w->scenario->store.masters > 1,
                                            .key = muster_keyspace_key(k, n),
                                            .parts = e->type == MUSTER_ENTRY_STRING ? 0 : e->count,
-                                           .expires_ms = e->expires ? e->expires - now + 1 : 0};
+                                           .expires_ms = e->expires ? e->expires - now + 1 : 0,
+                                           .type = muster_key_type(w->store.at[i].redis, n),
+                                           .entry = n};
             if (e->type == MUSTER_ENTRY_STRING)
                 key.value = muster_keyspace_value(k, n);
             see(cookie, &key);
         }
     }
+}
+
+void muster_world_key_parts(const struct muster_world *w, const struct muster_world_key *key,
+                            void (*see)(void *cookie, struct muster_bytes name,
+                                        const struct muster_bytes *value),
+                            void *cookie)
+{
+    const struct muster_keyspace *k = muster_redis_keyspace(w->store.at[key->instance].redis);
+    muster_key_parts(k, key->entry, see, cookie);
 }
 
 /* muster_world_create takes the world's memory first, so it is at the beginning of the arena. */

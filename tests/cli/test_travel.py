@@ -261,6 +261,25 @@ class Travel(Case):
         self.assertTrue(at("39s").endswith(
             "store\n    unknown: this version cannot repeat the run from its seed\n"))
 
+    def test_the_parts_of_keys_are_shown(self):
+        self.write("parts.lua", """
+            redis("HSET", "h", "owner", "n1", "note", "")
+            redis("SADD", "s", "a", "b")
+            redis("ZADD", "z", "2.5", "late", "1", "early")
+            redis("RPUSH", "l", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12)
+            redis("XADD", "x", "1-1", "a", "b")
+            sleep(99999)""")
+        self.write("parts.yaml", "version: 1\nduration: 5s\n"
+                                 "cluster: {process: parts.lua, nodes: 1}\n")
+        self.run_("run", "parts.yaml", "--seed", "1", "--trace-dir", "t", program="muster")
+        text = self.run_("replay", "t/parts-1.jsonl", "--at", "4s", program="muster").stdout
+        self.assertEqual(text.partition("\nstore\n")[2].splitlines(), [
+            "    master 0  h = (hash of 2)", "        owner = n1", "        note = ",
+            "    master 0  s = (set of 2)", "        a", "        b",
+            "    master 0  z = (zset of 2)", "        early = 1", "        late = 2.5",
+            "    master 0  l = (list of 12)", *(f"        {n}" for n in range(1, 11)),
+            "        2 more", "    master 0  x = (stream of 1)"])
+
     def test_keys_in_a_terminal(self):
         pid, terminal = pty.fork()
         if pid == 0:

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define KEYS_MAX          40    /* keys that are printed; the rest is counted */
+#define PARTS_MAX         10    /* likewise the fields, members or elements of one key */
 #define VALUE_MAX         100   /* bytes that are printed of a value */
 #define SNAPSHOT_DISTANCE 20000 /* records between two snapshots */
 
@@ -40,6 +41,21 @@ static void print_bytes(struct muster_bytes data, size_t max)
         printf("…");
 }
 
+/* cookie: counts the parts of the key. */
+static void print_part(void *cookie, struct muster_bytes name, const struct muster_bytes *value)
+{
+    uint32_t *count = cookie;
+    if ((*count)++ >= PARTS_MAX)
+        return;
+    printf("        ");
+    print_bytes(name, VALUE_MAX);
+    if (value) {
+        printf(" = ");
+        print_bytes(*value, VALUE_MAX);
+    }
+    printf("\n");
+}
+
 static void print_key(void *cookie, const struct muster_world_key *key)
 {
     struct muster_replay_rerun *x = cookie;
@@ -49,12 +65,16 @@ static void print_key(void *cookie, const struct muster_world_key *key)
            key->up ? "" : " (down)");
     print_bytes(key->key, VALUE_MAX);
     printf(" = ");
-    if (key->parts > 0)
-        printf("(%" PRIu32 " parts)", key->parts);
+    if (strcmp(key->type, "string") != 0)
+        printf("(%s of %" PRIu32 ")", key->type, key->parts);
     print_bytes(key->value, VALUE_MAX);
     if (key->expires_ms > 0)
         printf("  (%" PRIu64 " ms)", key->expires_ms);
     printf("\n");
+    uint32_t parts = 0;
+    muster_world_key_parts(x->world, key, print_part, &parts);
+    if (parts > PARTS_MAX)
+        printf("        %" PRIu32 " more\n", parts - PARTS_MAX);
 }
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
