@@ -98,6 +98,7 @@ static struct muster_kinds kinds_of_events(void)
 static bool open_side(struct side *s, const struct muster_trace *t, const char *name)
 {
     const struct muster_kinds kinds = kinds_of_events();
+    const struct happening *last = NULL;
     *s = (struct side){.trace = t, .story = muster_story_tell(t)};
     snprintf(s->name, sizeof s->name, "%s", name);
     s->event = calloc(EVENTS_MAX, sizeof *s->event);
@@ -105,14 +106,14 @@ static bool open_side(struct side *s, const struct muster_trace *t, const char *
         return false;
     for (size_t i = muster_trace_find(t, &kinds, 0); i != MUSTER_NO_RECORD && s->count < EVENTS_MAX;
          i = muster_trace_find(t, &kinds, i + 1)) {
-        const struct happening *last = s->count > 0 ? &s->event[s->count - 1] : NULL;
         const muster_time time = muster_trace_at(t, i)->time;
         struct muster_told told;
         muster_story_told(s->story, i, &told);
         if (last && last->time == time && strcmp(last->words, told.words) == 0)
             continue; /* a fault, and its effect */
         const char *words = muster_memory_copy(&s->story->memory, told.words, strlen(told.words));
-        s->event[s->count++] = (struct happening){.time = time, .words = words, .partner = ALONE};
+        s->event[s->count] = (struct happening){.time = time, .words = words, .partner = ALONE};
+        last = &s->event[s->count++];
     }
     return true;
 }

@@ -236,7 +236,6 @@ static int read_arguments(struct muster_options *o, struct request *r)
     }
     if (r->recordings == 0 && (r->since.kind || r->until.kind))
         return muster_options_usage(o, "'--since' and '--until' go with '--from'");
-    r->path = r->path ? r->path : r->recordings > 0 ? "incident.yaml" : "scenario.yaml";
     return 0;
 }
 
@@ -244,6 +243,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct request r = {.from = muster_memory_need((size_t)o->argc * sizeof *r.from)};
     int code = read_arguments(o, &r);
+    if (!r.path)
+        r.path = r.recordings > 0 ? "incident.yaml" : "scenario.yaml";
     if (code == 0)
         code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, NULL);
     free((void *)r.from);
