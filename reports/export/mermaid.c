@@ -76,7 +76,7 @@ static void offer(struct diagram *d, size_t index)
 static void find_arrivals(struct diagram *d)
 {
     const struct muster_trace *t = d->x->trace;
-    const bool recorded = strcmp(t->verdict, "recorded") == 0;
+    const bool recorded = muster_trace_is_recording(t);
     const size_t shown = d->steps - count_left_out(d);
     uint64_t highest = 0; /* of the messages that are looked for */
     size_t first = t->count, missing = 0;

@@ -378,7 +378,7 @@ static void on_action(struct scan *f, const struct muster_record *r)
     }
     /* Recordings tell nothing of targets: what a member started has run. */
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_STARTED &&
-        strcmp(f->t->trace->verdict, "recorded") == 0)
+        muster_trace_is_recording(f->t->trace))
         x->ran = true;
 }
 

@@ -34,6 +34,7 @@
 #include "trace/write.h"
 
 #include <stdio.h>
+#include <string.h>
 
 /* About how long the trace of a simulated run gets. Then it is cut off, to spare the disk. */
 #define MUSTER_TRACE_BYTES_MAX (UINT64_C(4) << 30)
@@ -85,6 +86,13 @@ struct muster_trace {
     struct muster_reader *reader; /* null: it was loaded whole */
     uint32_t cut_recordings;      /* of joined recordings: how many had no last line */
 };
+
+/* True if a trace is the recording of a member (live/recorder.h), not a simulated run. The header
+ * tells it, because a member that has died or still runs has written no last line. */
+static inline bool muster_trace_is_recording(const struct muster_trace *t)
+{
+    return strcmp(t->scenario, "recording.yaml") == 0;
+}
 
 /* ---- reading a trace as a stream, in memory that does not grow with its length ---- */
 

@@ -60,6 +60,18 @@ class CutTraces(Case):
         self.assertIn("1 recording has no end line", self.reported("running.jsonl")["why"])
         self.assertFalse(self.reported("stopped.jsonl").get("why"))
 
+    def test_an_action_in_a_recording_without_its_end_line_has_run(self):
+        self.write("ill.yaml", "version: 1\nduration: 120s\n"
+                   "timeline: [{at: 30s, health: {n1: {failed_components: 2}}}]\n")
+        self.muster("run", "ill.yaml", "--seed", "1", "--trace-dir", ".")
+        trace = self.read("ill-1.jsonl")
+        # A member does not see its target, so the file stops before the target's first record.
+        seen = trace[:trace.rindex("\n", 0, trace.index('"k":"target_started"')) + 1]
+        self.write("simulated.jsonl", seen)
+        self.write("running.jsonl", seen.replace("ill.yaml", "recording.yaml"))
+        self.assertIn("never ran", self.muster("export", "--perfetto", "simulated.jsonl").stdout)
+        self.assertNotIn("never ran", self.muster("export", "--perfetto", "running.jsonl").stdout)
+
     def test_perfetto_marks_where_the_trace_stops(self):
         def marks(*words):
             events = json.loads(self.muster("export", "--perfetto", *words).stdout)["traceEvents"]

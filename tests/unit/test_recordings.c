@@ -53,7 +53,7 @@ TEST(machines_that_started_at_other_times_get_one_axis)
 {
     /* n2 starts half a second after n1, on a machine that has run for longer. */
     struct muster_trace *both[] = {record("n1", 50, 1000000), record("n2", 9000, 1000500)};
-    assert_true(muster_recording_is(both[0]));
+    assert_true(muster_trace_is_recording(both[0]));
     assert_true(muster_recording_fits(both[0], both[1]));
     struct muster_trace *t = join(both);
     assert_int_equal(t->count, 6);

@@ -17,11 +17,6 @@
 /* A cause in a recording is the last input, so it is at most the effects of one call away. */
 #define CAUSES_KEPT (2 * MUSTER_EFFECTS_MAX)
 
-bool muster_recording_is(const struct muster_trace *t)
-{
-    return strcmp(t->scenario, "recording.yaml") == 0;
-}
-
 bool muster_recording_fits(const struct muster_trace *a, const struct muster_trace *b)
 {
     if (a->members != b->members)

@@ -5,8 +5,6 @@
 
 #include "sim/trace/trace.h"
 
-/* True if a trace is the recording of a member (live/recorder.h), not a simulated run. */
-bool muster_recording_is(const struct muster_trace *t);
 /* True if two recordings are of one cluster: their members have the same names. */
 bool muster_recording_fits(const struct muster_trace *a, const struct muster_trace *b);
 

@@ -76,7 +76,7 @@ uint32_t muster_report_file_add(struct muster_report_file *f, const struct muste
     const struct muster_run_json run = {.story = story,
                                         .scenario = suite ? suite->scenarios[scenario].name : name,
                                         .command = command,
-                                        .recorded = muster_recording_is(t),
+                                        .recorded = muster_trace_is_recording(t),
                                         .property = find_property(f, t->property)};
     fputs(f->count > 0 ? ",{" : "{", f->heads);
     muster_run_json_head(f->heads, &run);

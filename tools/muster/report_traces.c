@@ -52,7 +52,7 @@ static char *join_options(const struct muster_trace *t, const char *word)
 /* The command that repeats the run of a trace, from the heap; null: members have recorded it. */
 static char *make_command(const struct muster_trace *t)
 {
-    if (muster_recording_is(t))
+    if (muster_trace_is_recording(t))
         return NULL;
     char *process = join_options(t, MUSTER_SOURCE_PROCESS),
          *change = join_options(t, MUSTER_SOURCE_WITH);
@@ -109,7 +109,7 @@ static int read_trace(struct output *x, const char *path)
     struct muster_trace *t = muster_trace_file_verified(path, d);
     if (t)
         muster_trace_file_warn_of_cut(t, d);
-    if (!t || !muster_recording_is(t))
+    if (!t || !muster_trace_is_recording(t))
         return add_and_free(x, t, d);
     x->recording[x->recordings++] = t;
     muster_diagnostics_print(d, stderr);
