@@ -60,7 +60,7 @@ void *muster_arena_take(struct muster_arena *a, size_t size)
     size_t at = a->used;
     void *p = a->base + at;
     a->used += (size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
-    clear(a, at, at + size);
+    clear(a, at, a->used); /* with the padding, which a reset poisons, too */
     return p;
 }
 

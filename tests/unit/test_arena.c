@@ -25,6 +25,33 @@ TEST(arena_gives_zeroed_aligned_memory_after_a_poisoned_reset)
     assert_null(a.base);
 }
 
+/* The arena does not clear what it knows to be zero. Takes, reserves and resets in any order must
+ * not mislead it: their owners soil every byte, and a reset poisons the gaps between them, too. */
+TEST(arena_gives_zeroed_memory_whatever_came_before)
+{
+    static const uint8_t zeros[200];
+    uint32_t seed = 1;
+    for (int round = 0; round < 2000; round++) {
+        struct muster_arena a;
+        assert_int_equal(muster_arena_map(&a, 4096, NULL), 0);
+        for (int step = 0; step < 100; step++) {
+            seed = seed * 1664525 + 1013904223;
+            const uint32_t kind = (seed >> 8) % 16, size = (seed >> 16) % sizeof zeros;
+            if (kind < 2) {
+                muster_arena_reset(&a, kind == 0 ? 0 : 0xa5);
+                continue;
+            }
+            const bool reserves = kind == 2;
+            uint8_t *p = reserves ? muster_arena_reserve(&a, size) : muster_arena_take(&a, size);
+            if (p && !reserves)
+                assert_memory_equal(p, zeros, size);
+            if (p)
+                memset(p, 7, size);
+        }
+        muster_arena_unmap(&a);
+    }
+}
+
 TEST(arena_refuses_when_full_and_stays_usable)
 {
     struct muster_arena a;
