@@ -85,7 +85,31 @@ static void forget(struct state *s, muster_time now)
     }
 }
 
-HANDLER_DOES(on_fault, void, none, forget(muster_shared(w), r->time))
+/* Date the leader record of every instance. Members may read it on one instance, and send their
+ * first script only when a failover has brought it to another. */
+static void date_records(const struct muster_world *w)
+{
+    const struct muster_config *c = muster_check_config(w);
+    const struct muster_scenario *scenario = muster_world_scenario(w);
+    const struct state *s = muster_shared(w);
+    char key[MUSTER_KEY_MAX];
+    struct muster_text t = muster_text_in(key, sizeof key);
+    if (!c)
+        return;
+    muster_key(&t, c->cluster, "leader");
+    for (uint32_t i = 0; i < scenario->store.masters + scenario->store.replicas; i++) {
+        struct stood copy = s->stood[i * RECORDS + RECORD_LEASE]; /* it stays forgotten */
+        look(w, key, &copy, i);
+    }
+}
+
+HANDLER(on_store_fault, void, none)
+{
+    forget(muster_shared(w), r->time);
+    date_records(w);
+}
+
+HANDLER_DOES(on_clock_fault, void, none, forget(muster_shared(w), r->time))
 
 HANDLER(on_ended, void, none)
 {
@@ -199,8 +223,8 @@ static void digest(const void *self, const struct muster_world *w, struct muster
 }
 
 static const struct muster_on on[] = {
-    {EFFECT(REQUEST), on_request}, {EVENT(EXECUTED), on_executed}, {EVENT(STORE), on_fault},
-    {EVENT(CLOCK), on_fault},      {EVENT(ENDED), on_ended},       {0},
+    {EFFECT(REQUEST), on_request},  {EVENT(EXECUTED), on_executed}, {EVENT(STORE), on_store_fault},
+    {EVENT(CLOCK), on_clock_fault}, {EVENT(ENDED), on_ended},       {0},
 };
 static const uint8_t tags[] = {MUSTER_ASK_SCRIPT, MUSTER_ASTRA_TAG + MUSTER_ASTRA_ASK_LOCK, 0};
 
