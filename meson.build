@@ -70,7 +70,9 @@ subdir('core')
 subdir('config')
 subdir('trace')
 subdir('sim')
-subdir('wrap')
+subdir('sim/hosts/library')
+subdir('sim/runner')
+subdir('sim/musterd/incident')
 if with_live
   subdir('live')
 else
@@ -78,16 +80,16 @@ else
   uv_dep = (standalone and get_option('live').auto() ?
     dependency('libuv', version: '>=1.41', required: false) : live_dep)
 endif
-subdir('serve')
-subdir('real')
-subdir('viewer')
+subdir('sim/redis/server')
+subdir('sim/hosts/real')
+subdir('reports/viewer')
 subdir('reports')
 subdir('tools')
 if not standalone
   subdir_done()
 endif
 subdir('packaging')
-subdir('bench')
+subdir('tests/bench')
 if get_option('tests')
   subdir('examples')
   if get_option('legacy_wire') # the tests try that wire, too

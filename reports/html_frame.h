@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of a report without its data: what stands before it, with the viewer, and behind it. The
- * build makes both from viewer/. */
+ * build makes both from reports/viewer/. */
 #ifndef MUSTER_REPORTS_HTML_FRAME_H
 #define MUSTER_REPORTS_HTML_FRAME_H
 

@@ -6,7 +6,7 @@
  *   muster_html_end(h, "run-0");
  *   error = muster_html_close(h);
  *
- * viewer/report_data.ts tells which parts there are and what stands in them.
+ * reports/viewer/report_data.ts tells which parts there are and what stands in them.
  */
 #ifndef MUSTER_REPORTS_HTML_REPORT_H
 #define MUSTER_REPORTS_HTML_REPORT_H

@@ -2,7 +2,7 @@
 /* Writes a record as a line for people, with names for numbers and times in seconds. */
 #include "core/flat.h"
 #include "reports/report.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
 #include "trace/words.h"
 
 #include <stdarg.h>

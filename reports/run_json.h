@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writes the story of a run for the viewer of reports; viewer/report_data.ts describes the JSON. */
+/* Writes the story of a run for the viewer of reports; reports/viewer/report_data.ts describes the
+ * JSON. */
 #ifndef MUSTER_REPORTS_RUN_JSON_H
 #define MUSTER_REPORTS_RUN_JSON_H
 

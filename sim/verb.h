@@ -43,7 +43,7 @@ struct muster_timeline_verb {
     /* The assumptions (MUSTER_ASSUME_*) that it breaks; null: none. */
     uint32_t (*breaks)(const struct muster_scenario *s, const struct muster_entry *e);
 
-    /* Of verbs that only tell processes something: the COMMAND (sim/verbs/order_verbs.c). */
+    /* Of verbs that only tell processes something: the COMMAND (sim/musterd/order_verbs.c). */
     enum muster_verb tells;
     /* Do it to one process, and undo it when `for` is over; undo may be null. Returns the process
      * that `as` names: the same, or a twin of it. */

@@ -6,7 +6,8 @@
  * sync like all effects, so the properties judge what others could have heard of.
  *
  * `raft_commit_is_final` and `raft_progress` take all members for voters. For a cluster that
- * changes its members, leave them out of the list, or copy wrap/raft_properties.c and change it. */
+ * changes its members, leave them out of the list, or copy sim/hosts/library/raft_properties.c and
+ * change it. */
 #ifndef MUSTER_WRAP_RAFT_PROPERTIES_H
 #define MUSTER_WRAP_RAFT_PROPERTIES_H
 

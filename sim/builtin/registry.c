@@ -2,8 +2,8 @@
 /* The list of the shipped properties: safety first, then liveness. */
 #include "sim/builtin/registry.h"
 
-#include "sim/check/check.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/musterd/check/check.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws a plan: the cluster and its conditions, unless a scenario gives them, then the faults. Each
  * plan uses only a few kinds of faults, so that frequent kinds do not hide rare ones. */
-#include "sim/fuzz/changed_settings.h"
 #include "sim/fuzz/plan_inside.h"
+#include "sim/musterd/changed_settings.h"
 
 #include "core/anomalies/enhanced_state.h"
 #include "core/config.h"

@@ -2,7 +2,6 @@
 # Drawing, mutating and branching scenarios.
 sim_sources += files(
   'branch_plan.c',
-  'changed_settings.c',
   'draw.c',
   'drawn_config.c',
   'drawn_values.c',

@@ -6,7 +6,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,8 +2,8 @@
 /* Properties: the default ones, those a scenario names, what it takes for granted. */
 #include "sim/scenario/scenario_inside.h"
 
-#include "sim/command/command_process.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/hosts/real/command_process.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/near_file.h"
 #include "config/yaml/path_beside.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warnings about the config of a script. The script alone knows what its values mean, so muster
  * refuses none; but a key that it never reads, and a time without its unit, are typing mistakes. */
+#include "sim/hosts/lua/script.h"
 #include "sim/scenario/scenario_inside.h"
-#include "sim/script/script.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #define MUSTER_BANNED_ALLOW_HEAP
 #include "core/banned.h"
 
+#include "sim/hosts/lua/script.h"
 #include "sim/memory/copy_bytes.h"
-#include "sim/script/script.h"
 #include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
 

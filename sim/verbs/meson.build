@@ -1,19 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # The verbs of the timeline: how each is read, warned of, carried out and undone.
 sim_sources += files(
-  'anomaly_verb.c',
   'clock_verb.c',
   'disk_verb.c',
   'health_verb.c',
   'idle_store_faults.c',
   'link_verbs.c',
-  'order_verbs.c',
   'partition_verbs.c',
   'process_verbs.c',
-  'program_verb.c',
   'store_verb.c',
   'target_verb.c',
   'verb_helpers.c',
   'verb_list.c',
-  'work_verb.c',
 )

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See mistakes.h. */
-#include "sim/world/mistakes.h"
 #include "core/flat.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/world/mistakes.h"
 
 #include <stdio.h>
 #include <strings.h>

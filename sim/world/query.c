@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
+#include "sim/hosts/lua/script.h"
 #include "sim/redis/key_parts.h"
 #include "sim/redis/keyspace.h"
-#include "sim/script/script.h"
 #include "sim/world/draws.h"
 #include "sim/world/world_inside.h"
 

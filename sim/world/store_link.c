@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The simulated Redis servers: commands, replication, persistence. */
 #include "core/work/work.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"

@@ -5,7 +5,7 @@
 #define MUSTER_TESTS_LIB_CHECK_ENHANCED_H
 
 #include "core/flat.h"
-#include "sim/check/orders.h"
+#include "sim/musterd/check/orders.h"
 #include "tests/lib/check_world.h"
 
 enum { PURGE = 1, SAFE_MODE = 2, ENTER = 3, LAUNCH = 0 };

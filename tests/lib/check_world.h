@@ -4,7 +4,7 @@
 #ifndef MUSTER_TESTS_LIB_CHECK_WORLD_H
 #define MUSTER_TESTS_LIB_CHECK_WORLD_H
 
-#include "sim/check/check.h"
+#include "sim/musterd/check/check.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
 #include "sim/world/ask_property.h"

@@ -3,9 +3,9 @@
  * hold the same keys after each command. Streams that leave a difference are shrunk.
  *
  * Usage: compare-replica SEED COMMANDS */
-#include "serve/served_store.h"
 #include "sim/redis/keyspace_tree.h"
 #include "sim/redis/redis_digest.h"
+#include "sim/redis/server/served_store.h"
 #include "tests/live-redis/smaller.h"
 
 #include <stdio.h>

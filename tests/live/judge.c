@@ -12,7 +12,7 @@
 #include "core/lease/voter_state.h"
 #include "core/records/ledger.h"
 #include "sim/builtin/registry.h"
-#include "sim/check/check.h"
+#include "sim/musterd/check/check.h"
 #include "sim/trace/trace.h"
 #include "sim/world/ask_property.h"
 #include "sim/world/parsed_records.h"

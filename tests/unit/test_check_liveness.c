@@ -3,8 +3,8 @@
  * that. */
 #include "core/base/text.h"
 #include "sim/builtin/registry.h"
-#include "sim/check/orders.h"
-#include "sim/script/script.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/musterd/check/orders.h"
 #include "tests/lib/check_world.h"
 #include "tests/lib/voter_state_file.h"
 

@@ -2,7 +2,7 @@
 /* What properties say of operators' words: each part fires, and is silent next to that. */
 #include "tests/lib/check_world.h"
 
-#include "sim/check/orders.h"
+#include "sim/musterd/check/orders.h"
 #include "tests/lib/voter_state_file.h"
 
 #define STEP_DOWN  0

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Recordings of several members become one trace, in the order in which things happened. */
+#include "reports/recordings.h"
 #include "tests/lib/unit_test.h"
-#include "tools/muster/recordings.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster diff` shows the first record in which two traces differ; of runs with different seeds,
  * the first event. */
+#include "reports/diff_runs.h"
 #include "reports/report.h"
 #include "sim/trace/trace.h"
-#include "tools/muster/diff_runs.h"
 #include "tools/muster/options.h"
 #include "tools/muster/trace_file.h"
 

@@ -4,14 +4,14 @@
 #include "reports/report.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
+#include "sim/runner/jobs.h"
+#include "sim/runner/watchdog.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/jobs.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/standard_input.h"
-#include "tools/muster/watchdog.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "tools/muster/explore_options.h"
 
 #include "reports/report.h"
-#include "tools/muster/jobs.h"
+#include "sim/runner/jobs.h"
 
 #include <string.h>
 

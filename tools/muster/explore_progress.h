@@ -3,8 +3,8 @@
 #ifndef MUSTER_TOOLS_EXPLORE_PROGRESS_H
 #define MUSTER_TOOLS_EXPLORE_PROGRESS_H
 
+#include "sim/runner/explore_workers.h"
 #include "tools/muster/explore_options.h"
-#include "tools/muster/explore_workers.h"
 
 /* The share of the present round that is done, from 0 to below 1. No worker may be busy. */
 double muster_exploration_done(const struct muster_exploration *x);

@@ -5,7 +5,7 @@
 
 #include "reports/report.h"
 #include "reports/story/story_lines.h"
-#include "tools/muster/run_scenario.h"
+#include "sim/runner/run_scenario.h"
 
 struct muster_failure_request {
     const struct muster_scenario *scenario;

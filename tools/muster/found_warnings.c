@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Collects the warnings of scenarios, and finds entries without effect: see found_warnings.h. */
-#include "tools/muster/found_warnings.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
-#include "sim/script/script.h"
-#include "tools/muster/jobs.h"
-#include "tools/muster/outside_state.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/runner/jobs.h"
+#include "sim/runner/outside_state.h"
+#include "tools/muster/found_warnings.h"
 #include "tools/muster/suite.h"
 
 #include <inttypes.h>

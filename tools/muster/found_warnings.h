@@ -5,7 +5,7 @@
 #define MUSTER_TOOLS_WARNINGS_H
 
 #include "reports/report.h"
-#include "tools/muster/run_scenario.h"
+#include "sim/runner/run_scenario.h"
 
 struct muster_suite; /* tools/muster/suite.h */
 struct muster_suite_entry;

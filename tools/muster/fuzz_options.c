@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster fuzz`. */
 #include "reports/report.h"
-#include "tools/muster/fuzz.h"
+#include "sim/runner/fuzz.h"
 #include "tools/muster/options.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster list` prints scenarios, and the names that scenarios can use. */
 #include "reports/report.h"
-#include "tools/muster/guards.h"
+#include "sim/runner/guards.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 

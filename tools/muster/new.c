@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster new` writes a first scenario, which passes as it stands; or, from recordings, one that
  * reproduces an incident. */
-#include "tools/incident/incident.h"
+#include "sim/musterd/incident/incident.h"
 #include "tools/muster/options.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/trace_file.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster redis` serves the simulated Redis to any Redis client. */
-#include "serve/serve.h"
+#include "sim/redis/server/serve.h"
 #include "tools/muster/options.h"
 
 #define PORT_USUAL 6379

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Repeats a run in a child process, to write its trace and to draw its story. */
+#include "sim/runner/run_scenario.h"
+#include "sim/runner/temporary_file.h"
+#include "sim/runner/watchdog.h"
 #include "tools/muster/repeat_run.h"
-#include "tools/muster/run_scenario.h"
-#include "tools/muster/temporary_file.h"
 #include "tools/muster/trace_file.h"
-#include "tools/muster/watchdog.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster replay` executes traces again. */
 #include "reports/report.h"
+#include "sim/runner/jobs.h"
 #include "sim/trace/trace.h"
-#include "tools/muster/jobs.h"
 #include "tools/muster/options.h"
 #include "tools/muster/replay_options.h"
 #include "tools/muster/standard_input.h"

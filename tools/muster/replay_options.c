@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Handles `muster replay --at` and `--state`: finds the point of the trace and the processes to
  * show. */
-#include "tools/muster/replay_options.h"
 #include "reports/report.h"
+#include "sim/runner/watchdog.h"
 #include "tools/muster/options.h"
+#include "tools/muster/replay_options.h"
 #include "tools/muster/trace_file.h"
-#include "tools/muster/watchdog.h"
 
 #include <string.h>
 

@@ -2,10 +2,10 @@
 /* Prints the keys in Redis at one point of a trace. The trace does not contain them, so the run is
  * repeated from its seed, and used only if it reaches the same record with the same hash. A walk
  * keeps snapshots of that run, so that it is not repeated from its beginning each time. */
+#include "sim/runner/run_scenario.h"
+#include "sim/runner/watchdog.h"
 #include "sim/trace/checkpoints.h"
 #include "tools/muster/replay_options.h"
-#include "tools/muster/run_scenario.h"
-#include "tools/muster/watchdog.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster report` makes one HTML file of traces. */
 #include "config/yaml/memory.h"
+#include "reports/recordings.h"
 #include "reports/report.h"
+#include "reports/report_file.h"
 #include "reports/shown_path.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/paths.h"
-#include "tools/muster/recordings.h"
-#include "tools/muster/report_file.h"
 #include "tools/muster/trace_file.h"
 
 #include <stdlib.h>

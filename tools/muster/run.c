@@ -2,9 +2,9 @@
 /* `muster run` runs scenarios with their seeds in workers, and reports them in their order. */
 #include "reports/comparison.h"
 #include "reports/coverage_report.h"
+#include "sim/runner/jobs.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/found_warnings.h"
-#include "tools/muster/jobs.h"
 #include "tools/muster/last_failed.h"
 #include "tools/muster/lost_reader.h"
 #include "tools/muster/repeat_run.h"

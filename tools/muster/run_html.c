@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the report of a suite: see run_html.h. */
-#include "tools/muster/run_html.h"
+#include "reports/report_file.h"
+#include "sim/runner/temporary_file.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/repeat_run.h"
-#include "tools/muster/report_file.h"
+#include "tools/muster/run_html.h"
 #include "tools/muster/run_real.h"
-#include "tools/muster/temporary_file.h"
 #include "tools/muster/trace_file.h"
 
 #include <ctype.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster run`, and writes the result files that they name. */
-#include "tools/muster/run_options.h"
 #include "reports/coverage_report.h"
-#include "tools/muster/jobs.h"
+#include "sim/runner/jobs.h"
+#include "tools/muster/run_options.h"
 #include "tools/muster/scenario_file.h"
 
 #include <errno.h>

@@ -2,8 +2,8 @@
 /* `muster run` for scenarios over real processes: see run_real.h. */
 #include "tools/muster/run_real.h"
 
-#include "sim/command/command_process.h"
-#include "tools/muster/jobs.h"
+#include "sim/hosts/real/command_process.h"
+#include "sim/runner/jobs.h"
 
 #include <ctype.h>
 #include <inttypes.h>

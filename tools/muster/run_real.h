@@ -4,10 +4,10 @@
 #ifndef MUSTER_TOOLS_RUN_REAL_H
 #define MUSTER_TOOLS_RUN_REAL_H
 
-#include "real/real.h"
 #include "reports/story/story_lines.h"
+#include "sim/hosts/real/real.h"
+#include "sim/runner/run_scenario.h"
 #include "tools/muster/run_options.h"
-#include "tools/muster/run_scenario.h"
 
 /* Only the program `muster` has a runner, and says so before it reads its command line. */
 void muster_real_runs_use(const struct muster_real_runner *runner);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Loads scenarios and prints their errors. */
-#include "tools/muster/suite.h"
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
+#include "sim/runner/watchdog.h"
 #include "tools/muster/options.h"
 #include "tools/muster/standard_input.h"
-#include "tools/muster/watchdog.h"
+#include "tools/muster/suite.h"
 
 #include <stdlib.h>
 #include <string.h>

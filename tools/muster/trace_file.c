@@ -4,10 +4,10 @@
 
 #include "config/yaml/saved_text.h"
 #include "reports/report.h"
+#include "sim/runner/temporary_file.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
-#include "tools/muster/temporary_file.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -4,7 +4,7 @@
 #define MUSTER_TOOLS_WARNING_LIST_H
 
 #include "reports/report.h"
-#include "tools/muster/run_scenario.h"
+#include "sim/runner/run_scenario.h"
 
 struct muster_warnings {
     struct muster_report_warning *at; /* on the heap, as its texts */

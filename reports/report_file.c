@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the parts of a report: see report_file.h. */
+#include "config/yaml/path_beside.h"
+#include "reports/html_report.h"
+#include "reports/recordings.h"
+#include "reports/report_file.h"
+#include "reports/run_json.h"
+#include "sim/runner/guards.h"
+#include "tools/muster/options.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct muster_report_file {
+    struct muster_html *html;
+    const char *path;
+    const struct muster_registry *registry;
+    FILE *heads; /* of the runs so far: their part of the index */
+    char *heads_text;
+    size_t heads_size, size;
+    uint32_t count;
+};
+
+struct muster_report_file *muster_report_file_create(const char *path,
+                                                     const struct muster_registry *registry)
+{
+    struct muster_html *html = muster_html_create(path);
+    if (!html) {
+        muster_options_say("cannot write '%s': %s", path, strerror(errno));
+        return NULL;
+    }
+    struct muster_report_file *f = muster_memory_need(sizeof *f);
+    *f = (struct muster_report_file){.html = html, .path = path, .registry = registry};
+    f->heads = open_memstream(&f->heads_text, &f->heads_size);
+    if (!f->heads)
+        muster_memory_short();
+    return f;
+}
+
+/* Not a property, but what a run can fail for, too. */
+static const struct muster_property expectation = {
+    .name = "expect",
+    .rule = "What the scenario expects happens, and in time.",
+    .explain = "The expectation stands under `expect` in the scenario. That it is not met need not "
+               "be dangerous: the steps tell what kept it from happening."};
+
+static const struct muster_property *find_property(const struct muster_report_file *f,
+                                                   const char *name)
+{
+    for (const struct muster_property *const *p = f->registry->properties; name && *p; p++)
+        if (strcmp((*p)->name, name) == 0)
+            return *p;
+    for (size_t i = 0; name && i < MUSTER_GUARDS; i++)
+        if (strcmp(muster_guards[i].name, name) == 0)
+            return &muster_guards[i];
+    return name && strcmp(name, expectation.name) == 0 ? &expectation : NULL;
+}
+
+/* The name of a scenario's file, without its ending. */
+static void name_of_file(const char *path, char *name, size_t size)
+{
+    snprintf(name, size, "%s", muster_path_name(path));
+    char *dot = strrchr(name, '.');
+    if (dot && dot != name)
+        *dot = 0;
+}
+
+uint32_t muster_report_file_add(struct muster_report_file *f, const struct muster_trace *t,
+                                const char *command, const struct muster_report_suite *suite,
+                                uint32_t scenario)
+{
+    char name[256], part[32];
+    struct muster_story *story = muster_story_tell(t);
+    name_of_file(t->scenario, name, sizeof name);
+    const struct muster_run_json run = {.story = story,
+                                        .scenario = suite ? suite->scenarios[scenario].name : name,
+                                        .command = command,
+                                        .recorded = muster_trace_is_recording(t),
+                                        .property = find_property(f, t->property)};
+    fputs(f->count > 0 ? ",{" : "{", f->heads);
+    muster_run_json_head(f->heads, &run);
+    if (suite)
+        fprintf(f->heads, ",\"of\":%u", (unsigned)scenario);
+    fputc('}', f->heads);
+    muster_run_json_all(muster_html_begin(f->html), &run);
+    snprintf(part, sizeof part, "run-%u", (unsigned)f->count);
+    f->size += muster_html_end(f->html, part);
+    muster_run_json_trace(muster_html_begin(f->html), &run);
+    snprintf(part, sizeof part, "trace-%u", (unsigned)f->count);
+    f->size += muster_html_end(f->html, part);
+    muster_story_free(story);
+    return f->count++;
+}
+
+size_t muster_report_file_size(const struct muster_report_file *f)
+{
+    return f->size;
+}
+
+int muster_report_file_close(struct muster_report_file *f, const struct muster_report_suite *suite,
+                             const char *causes)
+{
+    if (fclose(f->heads) != 0)
+        muster_memory_short();
+    FILE *out = muster_html_begin(f->html);
+    fprintf(out, "{\"muster\":\"%s\",\"runs\":[%s]", MUSTER_VERSION, f->heads_text);
+    if (suite) {
+        fprintf(out, ",\"causes\":%s,\"suite\":", causes);
+        muster_report_json(out, suite);
+    }
+    fputs("}", out);
+    muster_html_end(f->html, "report");
+    int error = muster_html_close(f->html);
+    if (error)
+        muster_options_say("cannot write '%s': %s", f->path, strerror(-error));
+    free(f->heads_text);
+    free(f);
+    return error ? MUSTER_EXIT_IO : 0;
+}

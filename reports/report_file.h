@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A report that is being written: runs with their stories, and an index of them. */
+#ifndef MUSTER_TOOLS_REPORT_FILE_H
+#define MUSTER_TOOLS_REPORT_FILE_H
+
+#include "reports/report.h"
+#include "sim/trace/trace.h"
+
+struct muster_report_file;
+
+/* Create the file; "-" is standard output. Null after a message. */
+struct muster_report_file *muster_report_file_create(const char *path,
+                                                     const struct muster_registry *registry);
+
+/* Add the run of a trace. command: that repeats it; null: none does. suite: with the results of its
+ * scenario, which is number `scenario` in it; null: there is none. Returns the number that the run
+ * has in the report, from 0. */
+uint32_t muster_report_file_add(struct muster_report_file *f, const struct muster_trace *t,
+                                const char *command, const struct muster_report_suite *suite,
+                                uint32_t scenario);
+
+/* The size that the runs have in the file so far, in bytes. */
+size_t muster_report_file_size(const struct muster_report_file *f);
+
+/* Write the index and close the file. suite: its results; null: there are only runs. causes: a JSON
+ * array that groups its failures (reports/viewer/report_data.ts); ignored without a suite. Returns
+ * 0, or an exit code after a message. */
+int muster_report_file_close(struct muster_report_file *f, const struct muster_report_suite *suite,
+                             const char *causes);
+
+#endif

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The data in a report, as reports/run_json.c and reports/report_file.c write them. Times are
+ * in nanoseconds; `record` is an index into `records`, -1: none. Each part of the data is gzipped
+ * and in base64, in an element of its own, so that a report of many runs unpacks only what is
+ * opened: `report` (ReportData), and for each run `run-N` (RunData) and `trace-N` (a line for each
+ * record). */
+
+export type LaneKind = 'faults' | 'store' | 'member' | 'actions';
+
+export interface Lane {
+    id: number;
+    name: string;
+    kind: LaneKind;
+}
+
+/* Something that lasts. `what` says how it is drawn (draw_spans.ts). */
+export interface Span {
+    lane?: number; /* absent: it concerns all members */
+    what: string;
+    from: number;
+    to: number;
+    record?: number;
+    words?: string;
+    more?: string;
+}
+
+/* One of the few events that explain what happened. */
+export interface Step {
+    record: number;
+    time: number;
+    lane: number;
+    words: string;
+    more?: string;
+    hot?: boolean;
+}
+
+/* What is known of a run before its part is unpacked. */
+export interface RunHead {
+    scenario: string;
+    seed?: number; /* absent: members have recorded it on real machines */
+    verdict: string;
+    mood: 'good' | 'bad' | 'plain';
+    title: string;
+    why?: string;
+    of?: number; /* in a suite: the index of its scenario */
+}
+
+/* What a run is called in a line of text. */
+export function runName(run: RunHead): string {
+    return run.seed === undefined ? run.scenario : `${run.scenario}, seed ${String(run.seed)}`;
+}
+
+export interface RunData extends RunHead {
+    property?: string;
+    rule?: string;
+    explain?: string;
+    text?: string;
+    command?: string;
+    began: number;
+    ended: number;
+    shown: number;
+    failed?: { time: number; members: string[] };
+    lanes: Lane[];
+    settings?: Record<string, string>; /* by config: a mapping in YAML's flow style */
+    spans: Span[];
+    steps: Step[];
+    records: {
+        all: number; /* how many the trace has: of a long one only a part is here */
+        number?: number[]; /* their numbers in the trace, if some are missing */
+        time: number[];
+        lane: number[];
+        weight: number[];
+        cause: number[];
+        words: number[];
+        texts: string[];
+    };
+}
+
+/* What a run was measured by; some in groups. Names of times end in _ns. */
+export interface Numbers {
+    [name: string]: number | Numbers;
+}
+
+/* One seed of a scenario in the results of a suite. */
+export interface SeedResult {
+    seed: number;
+    verdict: string;
+    simulated_ns: number;
+    expected_failure?: boolean;
+    property?: string;
+    text?: string;
+    reproduce?: string;
+    numbers?: Numbers;
+}
+
+export interface ScenarioResult {
+    name: string;
+    path: string;
+    process?: string;
+    with?: string;
+    verdict: string;
+    error?: string;
+    defends?: string;
+    nodes: number;
+    not_run: number;
+    warnings?: { text: string; file: string; line: number }[];
+    runs: SeedResult[];
+}
+
+/* Seeds of one scenario that failed for the same reason; `run` is one that can be opened. */
+export interface Cause {
+    scenario: number;
+    run: number;
+    seeds: number[];
+}
+
+export interface ReportData {
+    muster: string;
+    runs: RunHead[];
+    suite?: ScenarioResult[];
+    causes?: Cause[];
+    coverage?: Coverage;
+}
+
+/* For each fault: while it lasted and after it, which rules fired in which state. */
+export type Coverage = Record<string, Record<string, Record<string, string[]>>>;
+
+async function unpack(id: string): Promise<string> {
+    const block = document.getElementById(id);
+    if (!block)
+        throw new Error(`the part “${id}” is missing: was the file cut off?`);
+    const packed = atob(block.textContent);
+    const bytes = new Uint8Array(packed.length);
+    for (let i = 0; i < packed.length; i++)
+        bytes[i] = packed.charCodeAt(i);
+    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+    return new Response(stream).text();
+}
+
+/* The results as `muster run --json` writes them: the last element may be the coverage. */
+type Results = (ScenarioResult | { muster_coverage: number; cells: Coverage })[];
+
+export async function readReport(): Promise<ReportData> {
+    const read = JSON.parse(await unpack('report')) as ReportData & { suite?: Results };
+    const suite = read.suite as Results | undefined;
+    const coverage = suite?.find((one) => 'cells' in one)?.cells;
+    return { ...read, ...coverage && { coverage },
+        ...suite && { suite: suite.filter((one) => 'runs' in one) } };
+}
+
+export async function readRun(index: number): Promise<RunData> {
+    return JSON.parse(await unpack(`run-${String(index)}`)) as RunData;
+}
+
+export async function readTrace(index: number): Promise<string> {
+    return unpack(`trace-${String(index)}`);
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: one attempt of one intent is handed out once, and starts at most once at a target. */
+#include "sim/musterd/check/orders.h"
+
+struct start {
+    uint64_t intent;
+    uint32_t attempt, where; /* the process that handed it out, or the target */
+};
+
+struct starts {
+    RING(struct start, 128) newest; /* twice what a simulated target remembers */
+};
+
+struct state {
+    struct starts handed, started;
+};
+
+/* Whether it is the first of its kind; then it is kept. */
+static bool is_new(struct starts *s, struct start one)
+{
+    const uint64_t kept = RING_KEPT(&s->newest);
+#pragma GCC unroll 8
+    for (uint64_t i = 0; i < kept; i++) {
+        const struct start *before = &s->newest.at[i];
+        if (before->intent == one.intent && before->attempt == one.attempt &&
+            before->where == one.where)
+            return false;
+    }
+    *RING_ADD(&s->newest) = one;
+    return true;
+}
+
+HANDLER(on_handed_out, struct state, s)
+{
+    struct start one = {r->tag, (uint32_t)r->out_action.attempt, r->process};
+    if (!muster_check_is_action(r) || is_new(&s->handed, one))
+        return;
+    muster_judged(w);
+    VIOLATED(w, r, "handed attempt %u of intent " U64 " out twice", one.attempt, one.intent);
+}
+
+HANDLER(on_started, struct state, s)
+{
+    struct start one = {r->target_started.intent, (uint32_t)r->target_started.attempt,
+                        (uint32_t)r->target_started.target};
+    muster_judged(w);
+    if (!is_new(&s->started, one))
+        muster_violated(w, "target %u started attempt %u of intent " U64 " of %s a second time",
+                        one.where, one.attempt, one.intent, name_of(w, r));
+}
+
+static const struct muster_on on[] = {
+    {EFFECT(ACTION), on_handed_out},
+    {EVENT(TARGET_STARTED), on_started},
+    {0},
+};
+
+const struct muster_property muster_check_effect_once = {
+    .name = "effect_once",
+    .rule = "one attempt of one intent is handed out once, and starts at most once at a target",
+    .explain =
+        "To the sender a reply that got lost and a message that came twice look alike. Intent and "
+        "attempt name the action, so that a target can recognise a repetition and do nothing (rule "
+        "R14). A violation means that a radio is restarted twice for one decision: the target does "
+        "not deduplicate, or the number of an intent or attempt was used twice. A scenario whose "
+        "target does not deduplicate says so: `assumptions: {fencing_targets: false}`.",
+    .assumes = MUSTER_ASSUME_FENCING,
+    .by_default = true,
+    .shared = sizeof(struct state),
+    .on = on,
+};

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a target starts no action with an epoch below one that it knows. */
+#include "sim/musterd/check/check.h"
+#include "sim/scenario.h"
+
+#define TARGETS (MUSTER_TARGETS_MAX + 1) /* the scenario's, and the default one */
+
+struct state {
+    uint64_t highest[TARGETS]; /* epoch that the target has seen */
+};
+
+HANDLER(on_sealed, struct state, s)
+{
+    uint64_t epoch = r->target_sealed.epoch, target = r->target_sealed.target;
+    if (epoch == 0 || target >= TARGETS)
+        return;
+    muster_judged(w);
+    if (r->target_sealed.highest < s->highest[target])
+        muster_violated(w,
+                        "target " U64 " knows of epoch " U64 " when %s seals it, though it had "
+                        "started or been sealed with epoch " U64,
+                        target, r->target_sealed.highest, name_of(w, r), s->highest[target]);
+    if (epoch > s->highest[target])
+        s->highest[target] = epoch;
+}
+
+HANDLER(on_started, struct state, s)
+{
+    uint64_t epoch = r->target_started.epoch, target = r->target_started.target;
+    if (epoch == 0 || target >= TARGETS)
+        return;
+    muster_judged(w);
+    if (epoch < s->highest[target])
+        muster_violated(w,
+                        "target " U64 " started intent " U64 " of %s with epoch " U64
+                        " after it had started or been sealed with epoch " U64,
+                        target, r->target_started.intent, name_of(w, r), epoch, s->highest[target]);
+    else
+        s->highest[target] = epoch;
+}
+
+static const struct muster_on on[] = {
+    {EVENT(TARGET_STARTED), on_started},
+    {EVENT(TARGET_SEALED), on_sealed},
+    {0},
+};
+
+const struct muster_property muster_check_no_stale_effect = {
+    .name = "no_stale_effect",
+    .rule = "a target starts no action with an epoch below one it has started or been sealed with",
+    .explain =
+        "A message of a leader that has been replaced can arrive at any time. Fencing is the "
+        "target's part: it keeps the highest epoch that it has seen, atomically with the action, "
+        "and refuses lower ones (Kleppmann 2016; Chubby's sequencers, Burrows 2006; rule R14). "
+        "Judged at each start, and at each seal by the epoch that the target still knows. A "
+        "violation means that a target does not compare epochs or forgets them, or that epochs do "
+        "not rise. A scenario whose target does not fence says so: `assumptions: {fencing_targets: "
+        "false}`.",
+    .assumes = MUSTER_ASSUME_FENCING,
+    .by_default = true,
+    .shared = sizeof(struct state),
+    .on = on,
+};

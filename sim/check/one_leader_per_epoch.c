@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: one attempt of one process wins an epoch. */
+#include "sim/musterd/check/check.h"
+
+HANDLER(on_elected, void, elections)
+{
+    uint64_t epoch = r->leader_elected.epoch, attempt = r->leader_elected.attempt;
+    bool forgotten;
+    muster_judged(w);
+    if (epoch == 0) {
+        VIOLATED(w, r, "was elected for epoch 0, which is nobody's");
+        return;
+    }
+    const struct muster_election *before = muster_elections_find(elections, epoch, &forgotten);
+    if (before && (before->attempt != attempt || before->process != r->process))
+        VIOLATED(w, r,
+                 "was elected for epoch " U64 " (attempt " X64
+                 "), which %s had won with attempt " X64,
+                 epoch, attempt, muster_world_name(w, (uint32_t)before->process), before->attempt);
+    muster_elections_add(elections, r);
+}
+
+static const struct muster_on on[] = {{NOTE(LEADER_ELECTED), on_elected}, {0}};
+
+const struct muster_property muster_check_one_leader_per_epoch = {
+    .name = "one_leader_per_epoch",
+    .rule = "an epoch belongs to one attempt of one process",
+    .explain =
+        "By the epoch a target tells an old leader's actions from a new one's (Chubby's "
+        "sequencers, Burrows 2006; fencing tokens, Kleppmann 2016). That works only while no two "
+        "leaders share one: Raft's election safety (Ongaro and Ousterhout 2014, 5.2). It follows "
+        "from rule R3: a voter promises an epoch to one attempt, and two majorities have a voter "
+        "in common. A violation means that a voter promised twice or forgot a promise, or that "
+        "somebody led without a majority.",
+    .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .shared = sizeof(struct muster_elections),
+    .on = on,
+};

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a script calls for time, tasks, leadership and events. */
+#include "sim/hosts/lua/member.h"
+
+#include <string.h>
+
+#define TEXT_MAX 1000         /* of what print() and events say */
+#define SLEEP_MS 315360000000 /* ten years: more than any run */
+
+struct muster_effect *script_effect(lua_State *l, uint16_t kind)
+{
+    struct script_member *m = script_member_of(l);
+    if (m->out->count == MUSTER_EFFECTS_MAX - 1) /* the last one is kept for a failure */
+        (void)script_fail(l, "more than %d calls without waiting", MUSTER_EFFECTS_MAX - 1);
+    return muster_effects_add(m->out, kind);
+}
+
+void script_effect_data(lua_State *l, struct muster_effect *e, const void *data, size_t size)
+{
+    struct muster_effects *out = script_member_of(l)->out;
+    if (size > MUSTER_EFFECTS_ROOM - sizeof(((struct script_machine *)0)->error) - out->used)
+        (void)script_fail(l, "more than %d KiB without waiting", MUSTER_EFFECTS_ROOM / 1024);
+    muster_effects_data(out, e, data, size);
+}
+
+/* ---- time ---- */
+
+muster_dur script_length(lua_State *l, int argument, const char *function)
+{
+    lua_Number ms = lua_tonumber(l, argument);
+    if (!lua_isnumber(l, argument) || !(ms >= 0 && ms <= (lua_Number)SLEEP_MS))
+        (void)script_fail(l, "%s() takes a length in milliseconds", function);
+    return (muster_dur)(ms * (lua_Number)MUSTER_MILLISECOND);
+}
+
+uint64_t script_token(lua_State *l, int argument, uint64_t otherwise)
+{
+    lua_Number token = luaL_optnumber(l, argument, (lua_Number)otherwise);
+    if (!(token >= 0 && token <= (lua_Number)MUSTER_INTEGER_MAX))
+        (void)script_fail(l, "a fencing token is a whole number from 0 on");
+    return (uint64_t)token;
+}
+
+static int call_sleep(lua_State *l)
+{
+    muster_dur length = script_length(l, 1, "sleep");
+    muster_time now = script_member_of(l)->in->now;
+    return script_task_wait(l, SCRIPT_TIME, 0, muster_time_add(now, length));
+}
+
+static int call_now(lua_State *l)
+{
+    const uint64_t milliseconds = script_member_of(l)->in->now / MUSTER_MILLISECOND;
+    lua_pushnumber(l, (lua_Number)milliseconds);
+    return 1;
+}
+
+static int call_wall(lua_State *l)
+{
+    lua_pushnumber(l, (lua_Number)script_member_of(l)->in->wall);
+    return 1;
+}
+
+static int call_task(lua_State *l)
+{
+    if (!lua_isfunction(l, 1))
+        return script_fail(l, "task() takes a function, and its arguments");
+    script_task_start(l);
+    return 0;
+}
+
+/* ---- leadership ---- */
+
+/* The token is the epoch; 0: it has none. It leads until it says otherwise, so `until` stays 0. */
+static int call_leading(lua_State *l)
+{
+    struct script_member *m = script_member_of(l);
+    bool leads = lua_toboolean(l, 1), led = m->leads;
+    m->leads = leads;
+    if (leads)
+        m->token = script_token(l, 2, 0);
+    else if (!led)
+        return 0;
+    struct muster_effect *e = script_effect(l, MUSTER_OUT_NOTE);
+    e->note = leads ? MUSTER_NOTE_LEADER_ELECTED : MUSTER_NOTE_LEADER_LOST;
+    e->arg[0] = m->token;
+    e->arg[2] = leads ? 0 : MUSTER_LOST_GAVE_UP;
+    return 0;
+}
+
+/* ---- events ---- */
+
+/* A note with all arguments from `first` on, with blanks between them. */
+static void add_note(lua_State *l, uint16_t note, int first)
+{
+    char text[TEXT_MAX];
+    size_t used = 0;
+    for (int i = first; i <= lua_gettop(l); i++) {
+        size_t size;
+        lua_getglobal(l, "tostring");
+        lua_pushvalue(l, i);
+        lua_call(l, 1, 1);
+        const char *word = luaL_checklstring(l, -1, &size);
+        if (size + 1 > sizeof text - used)
+            (void)script_fail(l, "more than %d bytes of text", TEXT_MAX - 1);
+        if (used > 0)
+            text[used++] = ' ';
+        memcpy(text + used, word, size);
+        used += size;
+        lua_pop(l, 1);
+    }
+    struct muster_effect *e = script_effect(l, MUSTER_OUT_NOTE);
+    e->note = note;
+    script_effect_data(l, e, text, used);
+}
+
+static int call_print(lua_State *l)
+{
+    add_note(l, MUSTER_SCRIPT_PRINTED, 1);
+    return 0;
+}
+
+static int say_event(lua_State *l)
+{
+    add_note(l, (uint16_t)lua_tointeger(l, lua_upvalueindex(1)), 1);
+    return 0;
+}
+
+/* event "granted": a function that says so. */
+static int call_event(lua_State *l)
+{
+    const char *name = luaL_checkstring(l, 1);
+    const char *const *known = script_member_of(l)->config->script->process.note_names;
+    for (uint16_t i = MUSTER_SCRIPT_EVENT - MUSTER_NOTE_CUSTOM; known[i]; i++) {
+        if (strcmp(known[i], name) != 0)
+            continue;
+        lua_pushinteger(l, MUSTER_NOTE_CUSTOM + i);
+        lua_pushcclosure(l, say_event, 1);
+        return 1;
+    }
+    return script_fail(l, "event \"%.40s\" must be declared before the script first waits", name);
+}
+
+/* Without an argument it counts one more. */
+static int say_count(lua_State *l)
+{
+    lua_Number amount = luaL_optnumber(l, 1, 1);
+    if (!(amount >= 0 && amount <= (lua_Number)MUSTER_INTEGER_MAX) ||
+        amount != (lua_Number)(uint64_t)amount)
+        return script_fail(l, "a counter takes a whole number from 0 on");
+    size_t size;
+    const char *name = lua_tolstring(l, lua_upvalueindex(2), &size);
+    struct muster_effect *e = script_effect(l, MUSTER_OUT_NOTE);
+    e->note = MUSTER_NOTE_COUNTED;
+    e->arg[0] = (uint64_t)lua_tointeger(l, lua_upvalueindex(1));
+    e->arg[1] = (uint64_t)amount;
+    script_effect_data(l, e, name, size);
+    return 0;
+}
+
+/* counter "retries": a function that counts. */
+static int call_counter(lua_State *l)
+{
+    const char *name = luaL_checkstring(l, 1);
+    const char *const *known = script_member_of(l)->config->script->process.counter_names;
+    for (int i = 0; known[i]; i++) {
+        if (strcmp(known[i], name) != 0)
+            continue;
+        lua_pushinteger(l, i);
+        lua_pushvalue(l, 1);
+        lua_pushcclosure(l, say_count, 2);
+        return 1;
+    }
+    return script_fail(l, "counter \"%.40s\" must be declared before the script first waits", name);
+}
+
+/* Properties are judged elsewhere: script_properties.c. */
+static int call_always(lua_State *l)
+{
+    (void)l;
+    return 0;
+}
+
+void script_add_basic_calls(lua_State *l)
+{
+    muster_lua_set_function(l, "sleep", call_sleep);
+    muster_lua_set_function(l, "now", call_now);
+    muster_lua_set_function(l, "wall", call_wall);
+    muster_lua_set_function(l, "task", call_task);
+    muster_lua_set_function(l, "leading", call_leading);
+    muster_lua_set_function(l, "print", call_print);
+    muster_lua_set_function(l, "event", call_event);
+    muster_lua_set_function(l, "counter", call_counter);
+    muster_lua_set_function(l, "always", call_always);
+}

@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See machine.h. */
+#include "sim/hosts/lua/machine.h"
+#include "sim/memory/heap.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define STEPS_SLICE 10000 /* a coroutine is counted so often */
+
+struct script_machine *script_machine_of(lua_State *l)
+{
+    void *self;
+    (void)lua_getallocf(l, &self);
+    return self;
+}
+
+static const char *name_of(const struct script_machine *m)
+{
+    return m->config->script->name;
+}
+
+int script_machine_line(lua_State *l)
+{
+    lua_Debug at;
+    const char *name = name_of(script_machine_of(l));
+    for (int i = 0; l && lua_getstack(l, i, &at); i++)
+        if (lua_getinfo(l, "Sl", &at) && at.source[0] == '@' && strcmp(at.source + 1, name) == 0)
+            return at.currentline;
+    return 0;
+}
+
+int script_fail(lua_State *l, const char *format, ...)
+{
+    char text[200];
+    va_list ap;
+    va_start(ap, format);
+    (void)vsnprintf(text, sizeof text, format, ap);
+    va_end(ap);
+    lua_pushfstring(l, "%s:%d: %s", name_of(script_machine_of(l)), script_machine_line(l), text);
+    return lua_error(l);
+}
+
+/* ---- bounds ---- */
+
+static int check_steps(lua_State *l)
+{
+    if (script_machine_of(l)->steps < SCRIPT_STEPS_MAX)
+        return 0;
+    return script_fail(l, "a million steps without waiting: an endless loop?");
+}
+
+/* Called after every slice of instructions. */
+static void count_steps(lua_State *l, lua_Debug *debug)
+{
+    (void)debug;
+    script_machine_of(l)->steps += STEPS_SLICE;
+    (void)check_steps(l);
+}
+
+static int collect(lua_State *l)
+{
+    (void)lua_gc(l, LUA_GCCOLLECT, 0);
+    return 0;
+}
+
+/* Lua 5.1 does not collect when memory runs out, only by its own pace; so collect in time. */
+static void make_room(const struct script_machine *m)
+{
+    if ((uint64_t)lua_gc(m->lua, LUA_GCCOUNT, 0) * 1024 > m->config->memory / 2)
+        (void)lua_cpcall(m->lua, collect, NULL);
+}
+
+/* ---- what every script can call ---- */
+
+/* As Lua's, but keys must have an order that does not come from an address. */
+static int ordered_next(lua_State *l)
+{
+    luaL_checktype(l, 1, LUA_TTABLE);
+    lua_settop(l, 2);
+    if (!lua_next(l, 1)) {
+        lua_pushnil(l);
+        return 1;
+    }
+    int type = lua_type(l, -2);
+    if (type == LUA_TSTRING || type == LUA_TNUMBER || type == LUA_TBOOLEAN)
+        return 2;
+    return script_fail(l, "a %s as key has no order that pairs() could go by",
+                       lua_typename(l, type));
+}
+
+static int pairs(lua_State *l)
+{
+    luaL_checktype(l, 1, LUA_TTABLE);
+    lua_pushvalue(l, lua_upvalueindex(1)); /* next */
+    lua_pushvalue(l, 1);
+    lua_pushnil(l);
+    return 3;
+}
+
+/* As Lua's: none: a share of 1; one or two: a whole number of 1..m, or m..n. */
+static int random_number(lua_State *l)
+{
+    struct muster_random *r = &script_machine_of(l)->random;
+    if (lua_gettop(l) == 0) {
+        lua_pushnumber(l, (lua_Number)(muster_random_next(r) >> 32) / (lua_Number)(1ULL << 32));
+        return 1;
+    }
+    int low = lua_gettop(l) == 1 ? 1 : luaL_checkint(l, 1);
+    int high = luaL_checkint(l, lua_gettop(l) == 1 ? 1 : 2);
+    luaL_argcheck(l, low <= high, lua_gettop(l), "interval is empty");
+    uint64_t width = (uint64_t)((int64_t)high - low) + 1;
+    lua_pushnumber(l, (lua_Number)(low + (int64_t)muster_random_below(r, width)));
+    return 1;
+}
+
+/* Lua's pcall() cannot be waited in, so this one runs its function as a coroutine of its own. Past
+ * the bound of steps it catches nothing. */
+static const char prelude[] =
+    "local create, resume, status, yield, check = ...\n"
+    "function pcall(f, ...)\n"
+    "  local inner = create(function(...) return f(...) end)\n"
+    "  local function pass(...)\n"
+    "    if status(inner) ~= 'dead' then return pass(resume(inner, yield())) end\n"
+    "    check()\n"
+    "    return ...\n"
+    "  end\n"
+    "  return pass(resume(inner, ...))\n"
+    "end\n";
+
+void script_machine_push_prelude(lua_State *l)
+{
+    const struct muster_bytes code = script_machine_of(l)->config->script->prelude;
+    if (luaL_loadbuffer(l, code.size > 0 ? (const char *)code.at : prelude,
+                        code.size > 0 ? code.size : sizeof prelude - 1, "=pcall"))
+        (void)lua_error(l);
+}
+
+static void add_pcall(lua_State *l)
+{
+    static const char *const parts[] = {"create", "resume", "status", "yield"};
+    script_machine_push_prelude(l);
+    lua_getfield(l, LUA_GLOBALSINDEX, LUA_COLIBNAME);
+    for (int i = 0; i < 4; i++)
+        lua_getfield(l, -1 - i, parts[i]);
+    lua_remove(l, -5);
+    lua_pushcfunction(l, check_steps);
+    lua_call(l, 5, 0);
+}
+
+/* ---- opening ---- */
+
+static void push_value(lua_State *l, const struct muster_script_value *v)
+{
+    if (!v->text) {
+        const lua_Number unit = v->is_length ? (lua_Number)MUSTER_MILLISECOND : 1;
+        lua_pushnumber(l, (lua_Number)v->number / unit);
+        return;
+    }
+    lua_pushstring(l, v->text);
+    bool is_boolean = strcmp(v->text, "true") == 0 || strcmp(v->text, "false") == 0;
+    if (v->is_quoted || !(is_boolean || lua_isnumber(l, -1)))
+        return;
+    if (is_boolean)
+        lua_pushboolean(l, v->text[0] == 't');
+    else
+        lua_pushnumber(l, lua_tonumber(l, -1));
+    lua_remove(l, -2);
+}
+
+static void add_surroundings(lua_State *l, const struct script_machine *m)
+{
+    const struct muster_script_config *c = m->config;
+    lua_createtable(l, 0, (int)c->count);
+    for (uint32_t i = 0; i < c->count; i++) {
+        push_value(l, &c->value[i]);
+        lua_setfield(l, -2, c->value[i].key);
+    }
+    lua_setglobal(l, "config");
+    lua_createtable(l, (int)m->place->count, 0);
+    for (uint32_t i = 0; i < m->place->count; i++) {
+        lua_pushstring(l, m->place->names[i]);
+        lua_rawseti(l, -2, (int)i + 1);
+    }
+    lua_setglobal(l, "members");
+    lua_pushstring(l, m->place->names[m->place->index]);
+    lua_setglobal(l, "me");
+    lua_pushnumber(l, (lua_Number)c->masters);
+    lua_setglobal(l, "masters");
+}
+
+static int furnish(lua_State *l)
+{
+    static const char *const hidden[] = {LUA_COLIBNAME, "collectgarbage", "xpcall", NULL};
+    const struct script_machine_use *use = lua_touserdata(l, 1);
+    muster_lua_open_libraries(l);
+    add_pcall(l);
+    lua_pushvalue(l, LUA_GLOBALSINDEX);
+    muster_lua_remove_fields(l, hidden);
+    lua_pushcfunction(l, ordered_next);
+    lua_pushvalue(l, -1);
+    lua_setfield(l, -3, "next");
+    lua_pushcclosure(l, pairs, 1);
+    lua_setfield(l, -2, "pairs");
+    use->add_calls(l);
+    lua_getfield(l, -1, "math");
+    muster_lua_set_function(l, "random", random_number);
+    lua_settop(l, 0);
+    add_surroundings(l, script_machine_of(l));
+    return 0;
+}
+
+bool script_machine_open(struct script_machine *m, const struct script_machine_use *use,
+                         void *memory)
+{
+    *m = (struct script_machine){.config = use->config, .place = use->place};
+    m->random.state = use->seed;
+    m->heap = muster_heap_format(memory, use->config->memory);
+    m->lua = lua_newstate(muster_lua_allocate, m);
+    if (m->lua)
+        lua_sethook(m->lua, count_steps, LUA_MASKCOUNT, STEPS_SLICE); /* coroutines inherit it */
+    else
+        script_machine_failed(m, NULL, LUA_ERRMEM);
+    return m->lua && script_machine_call(m, furnish, (void *)(uintptr_t)use);
+}
+
+/* ---- running ---- */
+
+bool script_machine_call(struct script_machine *m, lua_CFunction function, void *argument)
+{
+    make_room(m);
+    lua_State *l = m->lua;
+    m->steps = 0;
+    int status = lua_cpcall(l, function, argument);
+    if (status)
+        script_machine_failed(m, l, status);
+    lua_settop(l, 0);
+    return status == 0;
+}
+
+void script_machine_push(lua_State *l)
+{
+    const struct muster_lua_script *s = script_machine_of(l)->config->script;
+    if (luaL_loadbuffer(l, (const char *)s->code.at, s->code.size, s->name))
+        (void)lua_error(l);
+}
+
+void script_machine_failed(struct script_machine *m, lua_State *thread, int status)
+{
+    const char *name = name_of(m);
+    int line = thread ? script_machine_line(thread) : 0;
+    if (status == LUA_ERRMEM) {
+        snprintf(m->error, sizeof m->error, "%s:%d: out of memory, of which it has %u KiB", name,
+                 line, (unsigned)(m->config->memory / 1024));
+        return;
+    }
+    /* lua_tostring() of a number would make a string of it, which needs memory. */
+    const char *text = lua_type(thread, -1) == LUA_TSTRING ? lua_tostring(thread, -1) : NULL;
+    size_t size = strlen(name);
+    if (!text)
+        text = "an error that is no text";
+    if (strncmp(text, name, size) == 0 && text[size] == ':')
+        snprintf(m->error, sizeof m->error, "%s", text);
+    else
+        snprintf(m->error, sizeof m->error, "%s:%d: %s", name, line, text);
+}

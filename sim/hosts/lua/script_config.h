@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reading the config of a script: the slot config_load of its process. */
+#ifndef MUSTER_SIM_SCRIPT_SCRIPT_CONFIG_H
+#define MUSTER_SIM_SCRIPT_SCRIPT_CONFIG_H
+
+#include "sim/hosts/lua/script.h"
+
+int script_config_load(void *config, const struct muster_doc *mapping,
+                       struct muster_diagnostics *d);
+
+#endif

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* From the text of a script to what members run: its code, and the names that it declares. */
+#include "config/yaml/path_beside.h"
+#include "sim/hosts/lua/script_properties.h"
+#include "sim/hosts/lua/script_top.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define NAMES_MAX 64 /* of events, and of properties */
+
+/* What is being loaded, for the functions that run inside of Lua. */
+struct loading {
+    const struct muster_script_text *text;
+    struct muster_lua_script *script;
+    struct muster_memory *memory;
+};
+
+/* ---- code ---- */
+
+struct code {
+    struct muster_memory *memory;
+    char *at;
+    size_t used, room;
+};
+
+static int write_code(lua_State *l, const void *data, size_t size, void *cookie)
+{
+    struct code *c = cookie;
+    (void)l;
+    if (c->room - c->used < size) {
+        c->room = 2 * (c->room + size);
+        char *larger = muster_memory_take(c->memory, c->room);
+        if (c->used > 0)
+            memcpy(larger, c->at, c->used);
+        c->at = larger;
+    }
+    memcpy(c->at + c->used, data, size);
+    c->used += size;
+    return 0;
+}
+
+/* The function on top of the stack. */
+static struct muster_bytes dump(lua_State *l, struct muster_memory *memory)
+{
+    struct code code = {.memory = memory};
+    (void)lua_dump(l, write_code, &code);
+    return (struct muster_bytes){(const uint8_t *)code.at, code.used};
+}
+
+/* Lines in front of the text keep the numbers of its file. */
+struct lines {
+    const struct muster_script_text *text;
+    uint32_t left;
+};
+
+static const char *read_text(lua_State *l, void *cookie, size_t *ret_size)
+{
+    struct lines *x = cookie;
+    (void)l;
+    *ret_size = x->left > 0 ? 1 : x->text ? x->text->size : 0;
+    const char *at = x->left > 0 ? "\n" : x->text ? x->text->text : NULL;
+    if (x->left > 0)
+        x->left--;
+    else
+        x->text = NULL;
+    return at;
+}
+
+static int compile(lua_State *l)
+{
+    struct loading *x = lua_touserdata(l, 1);
+    struct lines lines = {x->text, x->text->line - 1};
+    lua_pushfstring(l, "@%s", x->script->name);
+    if (x->text->size > 0 && x->text->text[0] == LUA_SIGNATURE[0])
+        return script_fail(l, "this is compiled code; the text is wanted");
+    if (lua_load(l, read_text, &lines, lua_tostring(l, -1)))
+        return lua_error(l);
+    x->script->code = dump(l, x->memory);
+    script_machine_push_prelude(l);
+    x->script->prelude = dump(l, x->memory);
+    return 0;
+}
+
+/* ---- names ---- */
+
+/* Copy the names of a list of the registry behind those that are there; the array ends with
+ * null. */
+static const char **copy_names(lua_State *l, struct muster_memory *memory, const char *list,
+                               const char *const *before, int most)
+{
+    uint32_t n = 0;
+    lua_getfield(l, LUA_REGISTRYINDEX, list);
+    int count = (int)lua_objlen(l, -1);
+    if (count > most)
+        (void)script_fail(l, "more than %d %s", most, list);
+    while (before && before[n])
+        n++;
+    const char **names = muster_memory_take(memory, (n + (uint32_t)count + 1) * sizeof *names);
+    for (uint32_t i = 0; i < n; i++)
+        names[i] = before[i];
+    for (int i = 1; i <= count; i++) {
+        size_t size;
+        lua_rawgeti(l, -1, i);
+        const char *name = lua_tolstring(l, -1, &size);
+        names[n++] = muster_memory_copy(memory, name, size);
+        lua_pop(l, 1);
+    }
+    return names;
+}
+
+static int take_names(lua_State *l)
+{
+    struct loading *x = lua_touserdata(l, 1);
+    struct muster_lua_script *s = x->script;
+    s->process = muster_process_script;
+    s->process.note_names =
+        copy_names(l, x->memory, SCRIPT_EVENTS, muster_process_script.note_names, NAMES_MAX);
+    s->process.counter_names = copy_names(l, x->memory, SCRIPT_COUNTERS, NULL, MUSTER_COUNTERS_MAX);
+    s->property =
+        script_properties(copy_names(l, x->memory, SCRIPT_PROPERTIES, NULL, NAMES_MAX), x->memory);
+    return 0;
+}
+
+/* ---- the door ---- */
+
+/* Where the line begins behind its blanks. */
+static uint32_t first_column(struct muster_mark mark)
+{
+    const char *at = mark.source->text;
+    for (uint32_t line = 1; *at && line < mark.line; at++)
+        line += *at == '\n';
+    return (uint32_t)strspn(at, " ") + 1;
+}
+
+/* "lock.lua:3: what is wrong" as a complaint about that line. */
+static void complain(const struct loading *x, const char *error, struct muster_diagnostics *d)
+{
+    struct muster_mark mark = {x->text->file, x->text->line, 1};
+    size_t size = strlen(x->script->name);
+    const char *what = error;
+    if (!x->text->name && strncmp(error, x->script->name, size) == 0 && error[size] == ':') {
+        uint32_t line = 0;
+        for (what = error + size + 1; *what >= '0' && *what <= '9'; what++)
+            line = line * 10 + (uint32_t)(*what - '0');
+        what += strspn(what, ": ");
+        mark.line = line > 0 ? line : mark.line;
+    }
+    mark.column = first_column(mark);
+    muster_refuse(d, mark, "%s", what);
+}
+
+const struct muster_lua_script *muster_script_load(const struct muster_script_text *text,
+                                                   const struct muster_script_config *config,
+                                                   const struct muster_place *place,
+                                                   struct muster_memory *memory,
+                                                   struct muster_diagnostics *d)
+{
+    struct muster_memory scratch = {0};
+    struct muster_lua_script *script = muster_memory_take(memory, sizeof *script);
+    struct muster_script_config *own = muster_memory_take(&scratch, sizeof *own);
+    struct loading x = {text, script, memory};
+    struct script_machine m;
+    /* What is said of a run does not depend on where the script stands. */
+    script->name = text->name ? text->name : muster_path_name(text->file->path);
+    *own = *config;
+    own->script = script;
+    bool good = script_top_open(&m, own, place, muster_memory_take(&scratch, config->memory)) &&
+                script_machine_call(&m, compile, &x) && script_top_run(&m) &&
+                script_machine_call(&m, take_names, &x);
+    if (!good)
+        complain(&x, m.error, d);
+    muster_memory_free(&scratch);
+    return good ? script : NULL;
+}

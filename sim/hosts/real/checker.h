@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the program in `check`, by which users judge a trace themselves. */
+#ifndef MUSTER_REAL_CHECKER_H
+#define MUSTER_REAL_CHECKER_H
+
+#include "sim/hosts/real/real_run.h"
+
+/* Does nothing if the scenario names no such program. Unless it exits with 0, the run fails with
+ * the last line that it has printed. trace: the path of a file with all records. */
+void run_checker(struct real_run *run, const char *trace);
+
+#endif

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The table of `process: command`, and the properties of such members. */
+#include "sim/hosts/real/command_process.h"
+
+#include "sim/world.h"
+
+#define NOTE(id)  (MUSTER_EVENT_NOTE + (id))
+#define JOB_SLOTS (UINT32_C(1) << 19)
+#define JOBS_MAX  (JOB_SLOTS / 2)
+
+/* ---- the process ---- */
+
+static size_t member_size(const void *config, const struct muster_place *place)
+{
+    (void)config, (void)place;
+    return 0;
+}
+
+static void member_init(void *self, const void *config, const struct muster_place *place)
+{
+    (void)self, (void)config, (void)place;
+}
+
+/* Only a simulated world calls this, and it has no program to run. */
+static void member_handle(void *self, const struct muster_input *in, struct muster_effects *out)
+{
+    (void)self;
+    if (in->kind == MUSTER_IN_START)
+        muster_put_note_text(out, MUSTER_SERVICE_FAILED,
+                             "the members are real programs, which only `muster run` can start", 0);
+}
+
+static muster_time member_deadline(const void *self)
+{
+    (void)self;
+    return MUSTER_NEVER;
+}
+
+static const char *const note_names[] = {"service_failed", "printed", "job_done", NULL};
+
+const struct muster_process muster_process_command = {
+    .name = "command",
+    .summary = "a program in any language, as a real process in real time",
+    .config_size = sizeof(struct muster_service_config),
+    .config_load = muster_service_config_load,
+    .size = member_size,
+    .init = member_init,
+    .handle = member_handle,
+    .deadline = member_deadline,
+    .note_names = note_names,
+};
+
+/* ---- service_runs ---- */
+
+static void on_failure(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    (void)self;
+    if (r->kind == NOTE(MUSTER_SERVICE_FAILED))
+        muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
+}
+
+static void judge_at_end(void *self, struct muster_world *w)
+{
+    (void)self;
+    muster_judged(w);
+}
+
+static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
+
+static const struct muster_property service_runs = {
+    .name = "service_runs",
+    .rule = "every member starts, runs until it is told to stop, and then stops",
+    .explain = "A member could not be started, "
+               "exited by itself, ignored SIGTERM, or flooded its output.",
+    .class = MUSTER_SAFETY,
+    .kinds = failures,
+    .see = on_failure,
+    .end = judge_at_end,
+};
+
+/* ---- no_job_twice ---- */
+
+struct jobs {
+    uint32_t count;
+    struct job {
+        uint64_t name; /* its hash, never 0; 0: the slot is free */
+        muster_time at;
+        uint32_t member;
+    } slot[JOB_SLOTS];
+};
+
+static size_t jobs_size(const struct muster_world *w)
+{
+    (void)w;
+    return sizeof(struct jobs);
+}
+
+static void on_job(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    struct jobs *jobs = self;
+    if (r->kind != NOTE(MUSTER_SERVICE_JOB_DONE) || r->data.size == 0)
+        return;
+    const uint64_t name = XXH64(r->data.at, r->data.size, 0) | 1;
+    uint32_t i = (uint32_t)(name >> 32) % JOB_SLOTS;
+    while (jobs->slot[i].name != 0 && jobs->slot[i].name != name)
+        i = (i + 1) % JOB_SLOTS;
+    struct job *job = &jobs->slot[i];
+    muster_judged(w);
+    if (job->name == name)
+        muster_violated(w, "%s does job '%.*s', which %s has done at %" PRIu64 ".%03" PRIu64 " s",
+                        muster_world_name(w, r->process), (int)r->data.size,
+                        (const char *)r->data.at, muster_world_name(w, job->member),
+                        job->at / MUSTER_SECOND, job->at / MUSTER_MILLISECOND % 1000);
+    else if (jobs->count++ == JOBS_MAX)
+        muster_violated(w, "more than %" PRIu32 " jobs cannot be told apart; shorten the run",
+                        JOBS_MAX);
+    else
+        *job = (struct job){name, r->time, r->process};
+}
+
+static const uint16_t done[] = {NOTE(MUSTER_SERVICE_JOB_DONE), 0};
+
+static const struct muster_property no_job_twice = {
+    .name = "no_job_twice",
+    .rule = "no two lines that `acts` matches name the same job",
+    .explain = "The name of a job is what the "
+               "first group of the pattern in `acts` matches.",
+    .class = MUSTER_SAFETY,
+    .kinds = done,
+    .size = jobs_size,
+    .see = on_job,
+};
+
+/* ---- check ---- */
+
+/* The program has run by now, and has failed the run if it had to. */
+static void judge_checked(void *self, struct muster_world *w)
+{
+    const struct muster_service_config *c = muster_world_config(w);
+    (void)self;
+    if (c->check.word[0])
+        muster_judged(w);
+}
+
+const struct muster_property muster_service_check = {
+    .name = "check",
+    .rule = "the program in `check` exits with 0",
+    .explain = "That program gets the path of the trace as its last argument when the run is over.",
+    .class = MUSTER_SAFETY,
+    .end = judge_checked,
+};
+
+const struct muster_property *const muster_service_properties[] = {&service_runs, &no_job_twice,
+                                                                   &muster_service_check, NULL};

@@ -1,0 +1,283 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which scenarios real processes can play: see playable.h. Each why_not function returns a reason,
+ * or null. */
+#include "sim/hosts/real/playable.h"
+
+#include "sim/hosts/real/stores.h"
+#include "sim/musterd/check/check.h"
+#include "sim/world/virtual_disk.h"
+
+#include <stdio.h>
+
+#define DAEMON_RUN_MAX (600 * MUSTER_SECOND)
+
+const struct muster_service_config *service_config_of(const struct muster_scenario *s)
+{
+    return s->process == &muster_process_command ? s->config : NULL;
+}
+
+bool uses_redis_server(const struct muster_scenario *s)
+{
+    return !service_config_of(s) || service_config_of(s)->redis == MUSTER_SERVICE_REAL_REDIS;
+}
+
+bool changes_clock(const struct muster_scenario *s, enum muster_clock_which which)
+{
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (s->timeline[i].verb == MUSTER_DO_CLOCK && s->timeline[i].clock.which == which)
+            return true;
+    return false;
+}
+
+/* ---- what nobody sees ---- */
+
+/* These need the instant at which Redis executes a command, an executor reads its clock, or a
+ * client reconnects; or timers that are never a millisecond late. */
+static bool needs_instants(const struct muster_property *p)
+{
+    return p == &muster_check_leader_record_kept || p == &muster_check_decided_with_quorum ||
+           p == &muster_check_decision_agreed || p == &muster_check_reconnects_paced ||
+           p == &muster_check_no_late_effect || p == &muster_check_steps_down_in_time ||
+           strcmp(p->name, "lock_not_left") == 0;
+}
+
+/* These rest on a bound for round trips and syncs, which a busy machine does not keep. */
+static bool needs_bounds(const struct muster_property *p)
+{
+    return p == &muster_check_majority_keeps_leader || p == &muster_check_program_goes_round ||
+           p == &muster_check_stuck_member_waits || p == &muster_check_handover_helps ||
+           p == &muster_check_cooldown_ends || p == &muster_check_work_taken ||
+           p == &muster_check_votes_heard || p == &muster_check_worse_storm_blocks ||
+           p == &muster_check_subscription_watched;
+}
+
+static bool needs_simulator(const struct muster_property *p)
+{
+    return needs_instants(p) || needs_bounds(p);
+}
+
+static bool is_unseen(uint16_t kind)
+{
+    return kind == MUSTER_EVENT_EXECUTED || kind == MUSTER_EVENT_KEY_EXPIRED ||
+           kind == MUSTER_EVENT_TARGET_BUSY || kind == MUSTER_EVENT_RECONNECT_PAUSE ||
+           kind == MUSTER_EVENT_REPLICA_LEFT;
+}
+
+/* ---- entries ---- */
+
+/* Whether it names a target or a health source, which are reached without a network. */
+static bool is_local(struct muster_endpoint_ref e)
+{
+    return e.kind == MUSTER_AT_TARGET || e.kind == MUSTER_AT_HEALTH;
+}
+
+static bool has_local(const struct muster_selection *sides, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        for (uint32_t k = 0; k < sides[i].count; k++)
+            if (sides[i].at[k].is_endpoint && is_local(sides[i].at[k].endpoint))
+                return true;
+    return false;
+}
+
+static const char no_network[] = "no network lies between a member and its target or health file";
+static const char daemon_clock[] = "musterd goes by the machine's clocks";
+static const char server_clock[] = "a redis-server goes by the machine's clock";
+
+static const char *why_not_store(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    if (!uses_redis_server(s))
+        return e->store.stay.count > 0 ? "the fake Redis keeps no old master; say `redis: real`"
+                                       : NULL;
+    if (e->store.fault == MUSTER_STORE_ANSWER &&
+        !redis_server_can_answer(muster_redis_mode_that_answers(e->store.word)))
+        return "a redis-server cannot be made to answer that";
+    return NULL;
+}
+
+static const char *why_not_clock(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    if (e->clock.which == MUSTER_CLOCK_STORE)
+        return uses_redis_server(s) ? server_clock : NULL;
+    if (!service_config_of(s))
+        return daemon_clock;
+    if (e->clock.has_drift)
+        return "the clock of a running program cannot change its speed";
+    bool fakes_monotonic = service_config_of(s)->speed > 1 || changes_clock(s, MUSTER_CLOCK_LEASE);
+    for (uint32_t i = 0; i < s->members; i++)
+        fakes_monotonic = fakes_monotonic || s->clock[i].drift_ppm != 0;
+    return e->clock.which == MUSTER_CLOCK_WALL && fakes_monotonic
+               ? "libfaketime cannot step the time of day alone while it changes the other clocks"
+               : NULL;
+}
+
+static const char *why_not_target(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    const struct muster_target_config *before = &s->target[e->target.index],
+                                      *after = &e->target.config;
+    const bool same = before->fences == after->fences &&
+                      before->deduplicates == after->deduplicates &&
+                      strcmp(before->runs, after->runs) == 0;
+    return same ? NULL : "a running musterd keeps the commands of its actions";
+}
+
+static const char *why_not_entry(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    if (is_unseen(e->when))
+        return "only the simulator sees that event";
+    switch (e->verb) {
+    case MUSTER_DO_CRASH:
+        return e->crash.disk == MUSTER_DISK_TORN ? "a real disk tears no write on order" : NULL;
+    case MUSTER_DO_PARTITION:
+        return has_local(e->partition.side, e->partition.sides) ? no_network : NULL;
+    case MUSTER_DO_LINK:
+        return is_local(e->link.a) || is_local(e->link.b) ? no_network : NULL;
+    case MUSTER_DO_STORE:
+        return why_not_store(s, e);
+    case MUSTER_DO_CLOCK:
+        return why_not_clock(s, e);
+    case MUSTER_DO_TARGET:
+        return why_not_target(s, e);
+    case MUSTER_DO_SLOW:
+        return "the inputs of a real process cannot all be delayed";
+    case MUSTER_DO_DISK:
+        return "a real disk does not fail on order";
+    case MUSTER_DO_TWIN:
+        return "no second process is started with a member's name";
+    case MUSTER_DO_COMMAND:
+    case MUSTER_DO_PROGRAM:
+        return "only simulated members take such commands";
+    case MUSTER_DO_RESTART:
+    case MUSTER_DO_PAUSE:
+    case MUSTER_DO_RESUME:
+    case MUSTER_DO_STOP:
+    case MUSTER_DO_HEAL:
+    case MUSTER_DO_RESET:
+    case MUSTER_DO_NAME:
+        return NULL;
+    default: /* health, and an operator's orders */
+        return service_config_of(s) ? "only musterd understands that" : NULL;
+    }
+}
+
+/* ---- the rest of a scenario ---- */
+
+/* The other properties read the config and the notes of `process: muster`. */
+static bool can_judge_service(const struct muster_property *property)
+{
+    for (const struct muster_property *const *own = muster_service_properties; *own; own++)
+        if (*own == property)
+            return true;
+    return property == &muster_check_one_leader;
+}
+
+static const char *why_not_service(const struct muster_scenario *s)
+{
+    if (s->target_count > 0 || s->health_count > 0)
+        return "a program of your own knows neither `targets` nor `health`";
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (!can_judge_service(s->properties[i].property))
+            return "a program of your own tells of no epochs, leases or actions; did you mean "
+                   "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs` and "
+                   "`check`";
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (s->properties[i].property == &muster_check_one_leader &&
+            service_config_of(s)->leads.key)
+            return "a key has one owner, so `one_leader` could not fail; let `leads` tell what the "
+                   "member believes, by `output` or `url`";
+    return NULL;
+}
+
+static const char *why_not_daemons(const struct muster_scenario *s)
+{
+    if (s->duration > DAEMON_RUN_MAX)
+        return "it lasts longer than 10 minutes";
+    if (s->has_next || s->place[MUSTER_ELECTORATE_FIRST].generation > 1)
+        return "its voters change";
+    for (uint32_t i = 0; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        if (c->duty.has_program || c->duty.has_on_change)
+            return "the programs of `while_leading` and `on_change` are not watched";
+    }
+    if (muster_doc_get(s->root, "disk"))
+        return "a real disk has its own speed";
+    for (uint32_t i = 0; i < s->members; i++)
+        if (s->clock[i].offset || s->clock[i].drift_ppm || s->clock[i].wall_offset)
+            return daemon_clock;
+    for (uint32_t i = 0; i < s->target_count; i++)
+        if (s->target[i].fences != s->target[i].deduplicates ||
+            (s->target[i].fences && s->target[i].busy == MUSTER_BUSY_NEVER))
+            return "muster-fence fences, deduplicates and locks, or a target does none of that";
+    return NULL;
+}
+
+static const char *why_not_surroundings(const struct muster_scenario *s)
+{
+    if (!service_config_of(s) && s->process != &muster_process_node)
+        return "its members exist only in the simulator";
+    if (s->luck_count > 0 || s->change_count > 0)
+        return "only the simulator can order events as `luck` says";
+    if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))
+        return server_clock;
+    for (uint32_t i = 0; i < s->link_count; i++)
+        if (is_local(s->links[i].a) || is_local(s->links[i].b))
+            return no_network;
+    return service_config_of(s) ? why_not_service(s) : why_not_daemons(s);
+}
+
+/* The name or text of what the scenario demands and real processes do not show; else null. */
+static const char *unseen_demand(const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; i < s->property_count; i++) {
+        const struct muster_property *p = s->properties[i].property;
+        if (needs_simulator(p) && (s->properties[i].named || p == s->expect_failure))
+            return p->name;
+    }
+    for (uint32_t i = 0; i < s->expect_count; i++) {
+        const struct muster_expectation *x = &s->expect[i];
+        if (x->kind == MUSTER_EXPECT_EVENT && is_unseen(x->event))
+            return x->text;
+    }
+    return NULL;
+}
+
+bool real_can_play(const struct muster_scenario *s, char *why, size_t size)
+{
+    const char *reason = why_not_surroundings(s);
+    if (reason) {
+        (void)snprintf(why, size, "%s", reason);
+        return false;
+    }
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        reason = why_not_entry(s, &s->timeline[i]);
+        if (reason) {
+            (void)snprintf(why, size, "%s: %s", reason, s->timeline[i].text);
+            return false;
+        }
+    }
+    reason = unseen_demand(s);
+    if (reason)
+        (void)snprintf(why, size, "only the simulator can judge %s", reason);
+    return !reason;
+}
+
+void real_adapt(struct muster_scenario *to, const struct muster_scenario *from,
+                struct muster_memory *memory)
+{
+    struct muster_entry *timeline =
+        muster_memory_take(memory, (from->entry_count + 1) * sizeof *timeline);
+    struct muster_property_use *properties =
+        muster_memory_take(memory, (from->property_count + 1) * sizeof *properties);
+    *to = *from;
+    to->timeline = timeline;
+    to->properties = properties;
+    to->property_count = 0;
+    for (uint32_t i = 0; i < from->entry_count; i++) {
+        timeline[i] = from->timeline[i];
+        if (timeline[i].verb == MUSTER_DO_CRASH && timeline[i].crash.disk == MUSTER_DISK_KEPT)
+            timeline[i].crash.disk = MUSTER_DISK_CACHED;
+    }
+    for (uint32_t i = 0; i < from->property_count; i++)
+        if (!needs_simulator(from->properties[i].property))
+            properties[to->property_count++] = from->properties[i];
+}

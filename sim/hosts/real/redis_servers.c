@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Real servers of Redis: a process for each instance. Replicas follow through a relay, which gives
+ * them their lag. Commands to a server block the run; it answers within a millisecond. */
+#include "sim/hosts/real/stores.h"
+
+#include "sim/hosts/real/guard.h"
+#include "sim/hosts/real/relay.h"
+#include "sim/redis/server/resp.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#define ANSWER_WAIT_MS 10000
+#define START_WAIT     (30 * MUSTER_SECOND) /* real time */
+#define START_POLL_MS  5
+#define REPLY_ROOM     4096
+
+struct instance {
+    struct child child;
+    const char *folder, *dump; /* the file that SAVE writes, and that a start reads */
+    uint16_t port, master_port;
+    int admin; /* our own connection to it; -1: none */
+    enum muster_redis_mode mode;
+    uint32_t master; /* the instance that it follows; MUSTER_ANY: none */
+};
+
+struct servers {
+    struct real_run *run;
+    char program[PATH_MAX];
+    uint32_t count;
+    struct instance at[STORES_MAX];
+    const char *aside; /* where a `dump` is kept */
+    struct muster_buffer bytes;
+    uint8_t reply[REPLY_ROOM];
+};
+
+/* ---- commands ---- */
+
+static bool send_command(struct servers *x, int fd, const char *const *words)
+{
+    char head[32];
+    uint32_t count = 0;
+    while (words[count])
+        count++;
+    x->bytes.used = 0;
+    muster_buffer_append(&x->bytes, head, (size_t)snprintf(head, sizeof head, "*%u\r\n", count));
+    for (uint32_t i = 0; i < count; i++) {
+        const size_t size = strlen(words[i]);
+        muster_buffer_append(&x->bytes, head,
+                             (size_t)snprintf(head, sizeof head, "$%zu\r\n", size));
+        muster_buffer_append(&x->bytes, words[i], size);
+        muster_buffer_append(&x->bytes, "\r\n", 2);
+    }
+    return send(fd, x->bytes.at, x->bytes.used, MSG_NOSIGNAL) == (ssize_t)x->bytes.used;
+}
+
+/* False if no reply comes. */
+static bool receive_reply(struct servers *x, int fd, struct muster_bytes *ret_reply)
+{
+    struct pollfd readable = {fd, POLLIN, 0};
+    x->bytes.used = 0;
+    for (;;) {
+        size_t taken;
+        const int ready = poll(&readable, 1, ANSWER_WAIT_MS);
+        if (ready < 0 && errno == EINTR)
+            continue;
+        muster_buffer_reserve(&x->bytes, REPLY_ROOM);
+        const ssize_t size = ready == 1 ? read(fd, x->bytes.at + x->bytes.used, REPLY_ROOM) : 0;
+        if (size <= 0)
+            return false;
+        x->bytes.used += (size_t)size;
+        struct muster_flat_writer flat = muster_flat_writer_in(x->reply, sizeof x->reply);
+        const int error = muster_resp_read_reply((struct muster_bytes){x->bytes.at, x->bytes.used},
+                                                 &flat, &taken);
+        *ret_reply = muster_flat_written(&flat);
+        if (error != MUSTER_E_NOTFOUND)
+            return error == 0;
+    }
+}
+
+static void hang_up(struct instance *i)
+{
+    if (i->admin >= 0)
+        close(i->admin);
+    i->admin = -1;
+}
+
+static struct muster_bytes ask(void *self, uint32_t instance, const char *const *words)
+{
+    struct servers *x = self;
+    struct instance *i = &x->at[instance];
+    struct muster_bytes reply;
+    if (i->admin < 0 && i->child.pid)
+        i->admin = port_connect(i->port);
+    if (i->admin >= 0 && send_command(x, i->admin, words) && receive_reply(x, i->admin, &reply))
+        return reply;
+    hang_up(i);
+    return (struct muster_bytes){0};
+}
+
+static bool is_accepted(struct muster_bytes reply)
+{
+    return reply.size > 0 && reply.at[0] != MUSTER_FLAT_ERROR;
+}
+
+/* A command that must succeed, or the run is not the scenario's. */
+static void order(struct servers *x, uint32_t instance, const char *const *words)
+{
+    const struct muster_bytes reply = ask(x, instance, words);
+    if (reply.size == 0)
+        run_give_up(x->run, "redis-server does not answer %s", words[0]);
+    else if (!is_accepted(reply))
+        run_give_up(x->run, "redis-server refuses %s: %.*s", words[0],
+                    (int)(reply.size - MUSTER_FLAT_HEAD), reply.at + MUSTER_FLAT_HEAD);
+}
+
+/* ---- processes ---- */
+
+static void wait_until_ready(struct servers *x, uint32_t instance)
+{
+    struct child *c = &x->at[instance].child;
+    const muster_time deadline = boot_time() + START_WAIT;
+    while (!is_accepted(ask(x, instance, WORDS("PING")))) {
+        const bool has_ended = child_has_ended(c);
+        (void)child_read(c, NULL, NULL);
+        if (has_ended || boot_time() > deadline) {
+            run_give_up(x->run, "redis-server does not start: %s", c->last);
+            return;
+        }
+        (void)poll(NULL, 0, START_POLL_MS);
+    }
+}
+
+/* from_dump: else it begins with what its persistence has kept. */
+static void start_server(struct servers *x, uint32_t instance, bool from_dump)
+{
+    struct instance *i = &x->at[instance];
+    const enum muster_persistence persistence = x->run->scenario->store.persistence;
+    const bool persists = persistence != MUSTER_PERSIST_NONE;
+    const struct child_options options = {
+        .program = x->program,
+        .words =
+            WORDS("redis-server", "--bind", "127.0.0.1", "--port", run_text(x->run, "%u", i->port),
+                  "--save", "", "--appendonly", persists && !from_dump ? "yes" : "no",
+                  "--appendfsync", persistence == MUSTER_PERSIST_ALWAYS ? "always" : "everysec",
+                  "--repl-diskless-sync", "no", "--loglevel", "warning"),
+        .folder = i->folder};
+    if (!from_dump)
+        (void)unlink(i->dump); /* replication has left it there */
+    i->mode = MUSTER_REDIS_MASTER;
+    i->master = MUSTER_ANY;
+    const int error = child_start(&i->child, &x->run->loop, &options);
+    if (error)
+        run_give_up(x->run, "cannot start '%s': %s", x->program, strerror(-error));
+    else
+        wait_until_ready(x, instance);
+    if (persists && from_dump)
+        order(x, instance, WORDS("CONFIG", "SET", "appendonly", "yes"));
+}
+
+static void kill_server(struct instance *i)
+{
+    hang_up(i);
+    (void)child_kill(&i->child);
+}
+
+static void restore_dump(struct servers *x, uint32_t instance)
+{
+    struct instance *i = &x->at[instance];
+    kill_server(i);
+    remove_folder(i->folder);
+    run_make_folder(x->run, i->folder);
+    if (link(x->aside, i->dump) != 0 && errno != ENOENT) /* without a dump it begins empty */
+        run_give_up(x->run, "cannot restore '%s': %s", x->aside, strerror(errno));
+    start_server(x, instance, true);
+}
+
+static void strike(void *self, uint32_t instance, enum muster_store_fault fault)
+{
+    struct servers *x = self;
+    struct instance *i = &x->at[instance];
+    if (fault == MUSTER_STORE_CRASH || fault == MUSTER_STORE_RESTART)
+        kill_server(i);
+    if (fault == MUSTER_STORE_RESTART)
+        start_server(x, instance, false);
+    if (fault == MUSTER_STORE_RESTORE)
+        restore_dump(x, instance);
+    if (fault == MUSTER_STORE_DUMP && i->child.pid) {
+        order(x, instance, WORDS("SAVE"));
+        if (rename(i->dump, x->aside) != 0)
+            run_give_up(x->run, "cannot keep '%s': %s", i->dump, strerror(errno));
+    }
+}
+
+/* ---- roles and errors ---- */
+
+static bool is_replica(enum muster_redis_mode mode)
+{
+    return mode == MUSTER_REDIS_REPLICA || mode == MUSTER_REDIS_MASTERDOWN;
+}
+
+bool redis_server_can_answer(enum muster_redis_mode mode)
+{
+    return is_replica(mode) || mode == MUSTER_REDIS_OOM || mode == MUSTER_REDIS_NOREPLICAS;
+}
+
+/* A master that is to answer READONLY becomes a replica whose relay leads nowhere. */
+static void change_role(struct servers *x, uint32_t instance, enum muster_redis_mode mode,
+                        uint32_t master)
+{
+    struct instance *i = &x->at[instance];
+    order(x, instance,
+          WORDS("CONFIG", "SET", "replica-serve-stale-data",
+                mode == MUSTER_REDIS_MASTERDOWN ? "no" : "yes"));
+    order(x, instance, WORDS("CONFIG", "SET", "maxmemory", mode == MUSTER_REDIS_OOM ? "1" : "0"));
+    order(x, instance,
+          WORDS("CONFIG", "SET", "min-replicas-to-write",
+                mode == MUSTER_REDIS_NOREPLICAS ? "99" : "0"));
+    order(x, instance, WORDS("REPLICAOF", "NO", "ONE"));
+    if (is_replica(mode))
+        order(x, instance, WORDS("REPLICAOF", "127.0.0.1", run_text(x->run, "%u", i->master_port)));
+    i->mode = mode;
+    i->master = master;
+}
+
+static void follow(void *self)
+{
+    struct servers *x = self;
+    char how[CHILD_END_ROOM];
+    for (uint32_t n = 0; n < x->count && !muster_outside_has_failed(x->run->world); n++) {
+        struct instance *i = &x->at[n];
+        const struct muster_outside_store wanted = muster_outside_store(x->run->world, n);
+        const uint32_t master = wanted.follows ? wanted.master : MUSTER_ANY;
+        (void)child_read(&i->child, NULL, NULL);
+        if (i->child.pid && !i->child.output) {
+            run_give_up(x->run, "redis-server %s: %s", child_end(child_kill(&i->child), how),
+                        i->child.last);
+            return;
+        }
+        if (wanted.up && !i->child.pid)
+            start_server(x, n, false);
+        if (wanted.up && (wanted.mode != i->mode || master != i->master))
+            change_role(x, n, wanted.mode, master);
+    }
+}
+
+/* ---- the table ---- */
+
+/* Debian's redis-tools has the server under the name redis-check-rdb, and starts no service. */
+static void *open_servers(struct real_run *run)
+{
+    struct servers *x = muster_memory_take(&run->memory, sizeof *x);
+    x->run = run;
+    x->count = run->scenario->store.masters + run->scenario->store.replicas;
+    x->aside = run_text(run, "%s/aside.rdb", run->folder);
+    if (!find_in_path("redis-server", x->program) && !find_in_path("redis-check-rdb", x->program))
+        run_give_up(run, "there is no redis-server in PATH; Debian's package redis-tools will do");
+    for (uint32_t n = 0; n < x->count; n++) {
+        struct instance *i = &x->at[n];
+        i->folder = run_text(run, "%s/redis-%u", run->folder, n);
+        i->dump = run_text(run, "%s/dump.rdb", i->folder);
+        i->admin = -1;
+        i->port = run_reserve_port(run);
+        i->master_port = relay_for_replica(run, n);
+        run_make_folder(run, i->folder);
+    }
+    return x;
+}
+
+static uint16_t port_of(void *self, uint32_t instance)
+{
+    const struct servers *x = self;
+    return x->at[instance].port;
+}
+
+const struct store_kind redis_servers = {
+    .open = open_servers,
+    .port = port_of,
+    .ask = ask,
+    .strike = strike,
+    .follow = follow,
+};

@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Members that are programs of the user's: starts them, reads their output, notices their end. */
+#include "sim/hosts/real/service.h"
+
+#include "sim/hosts/real/service_state.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+#define OWN_VARIABLES 11
+#define WAKING_MAX    (250 * MUSTER_MILLISECOND) /* real time */
+/* What goes into the trace. Patterns see all lines, and whole. */
+#define LINES_KEPT   20000 /* of each member */
+#define LINE_KEPT    256   /* bytes */
+#define TRAFFIC_KEPT 100000
+/* More output is a flood, which would keep muster from all else. */
+#define LINES_A_SECOND 10000
+#define BYTES_A_SECOND (1 << 20)
+#define BURST          (2 * MUSTER_SECOND)
+
+static const char *name_of(const struct service_member *m)
+{
+    return m->service->run->scenario->names[m->index];
+}
+
+static __attribute__((format(printf, 2, 3))) void fail(struct service_member *m, const char *format,
+                                                       ...)
+{
+    char text[LINE_KEPT];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    service_note(m, MUSTER_SERVICE_FAILED, muster_text_bytes(text));
+}
+
+/* ---- starting ---- */
+
+static void *open_service(struct real_run *run)
+{
+    struct service *s = muster_memory_take(&run->memory, sizeof *s);
+    s->run = run;
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        s->member[p] = (struct service_member){.service = s, .index = p};
+        s->member[p].life.kill_at = s->member[p].life.restart_at = MUSTER_NEVER;
+        s->member[p].port = run_reserve_port(run);
+    }
+    service_clocks_open(s);
+    return s;
+}
+
+static void replace_pattern(regex_t *compiled, const char *before, const char *pattern)
+{
+    if (before)
+        regfree(compiled);
+    if (pattern && muster_service_pattern(compiled, pattern) != 0)
+        muster_memory_short(); /* the loader has compiled it, too */
+}
+
+static void end_life(struct service_member *m)
+{
+    watch_close(&m->life.probe.socket);
+    m->life = (struct life){.config = m->life.config,
+                            .kill_at = MUSTER_NEVER,
+                            .restart_at = MUSTER_NEVER};
+    m->key_command.used = 0;
+}
+
+static void begin_life(struct service_member *m, const struct muster_service_config *config)
+{
+    const struct muster_service_config *old = m->life.config;
+    replace_pattern(&m->leads, old ? old->leads.output : NULL, config->leads.output);
+    replace_pattern(&m->until, old ? old->leads.until : NULL, config->leads.until);
+    replace_pattern(&m->acts, old ? old->acts : NULL, config->acts);
+    end_life(m);
+    m->life.config = config;
+}
+
+/* Returns their number. */
+static uint32_t put_own_variables(const struct service_member *m, const char **at)
+{
+    struct real_run *run = m->service->run;
+    const struct real_member *member = &run->member[m->index];
+    const char *urls = "", *members = "";
+    for (uint32_t i = 0; i < run->scenario->store.masters; i++)
+        urls = run_text(run, "%s%sredis://127.0.0.1:%u", urls, i ? "," : "", member->store_port[i]);
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        members = run_text(run, "%s%s%s=%u", members, p ? "," : "", run->scenario->names[p],
+                           m->service->member[p].port);
+    const char *const own[OWN_VARIABLES] = {
+        run_text(run, "REDIS_URL=redis://127.0.0.1:%u", member->store_port[0]),
+        run_text(run, "REDIS_URLS=%s", urls),
+        "REDIS_HOST=127.0.0.1",
+        run_text(run, "REDIS_PORT=%u", member->store_port[0]),
+        run_text(run, "PORT=%u", m->port),
+        run_text(run, "MUSTER_NODE=%s", name_of(m)),
+        run_text(run, "MUSTER_PORTS=%s", members),
+        run_text(run, "MUSTER_STATE=%s", member->folder),
+        run_text(run, "MUSTER_SEED=%" PRIu64, run->seed),
+        run_text(run, "TMPDIR=%s", member->folder),
+        "PYTHONUNBUFFERED=1",
+    };
+    memcpy(at, own, sizeof own);
+    return OWN_VARIABLES;
+}
+
+static void start(void *self, uint32_t p, uint64_t flags)
+{
+    struct service *s = self;
+    struct service_member *m = &s->member[p];
+    struct real_run *run = s->run;
+    const struct muster_service_config *config = muster_world_config_of(run->world, p);
+    const char *variables[OWN_VARIABLES + CLOCK_VARIABLES_MAX + MUSTER_SERVICE_VARIABLES_MAX + 1];
+    struct muster_record started = {.kind = MUSTER_IN_START, .process = (uint16_t)p};
+    started.in_start.flags = flags;
+    begin_life(m, config);
+    uint32_t count = put_own_variables(m, variables);
+    count += service_clock_start(m, variables + count);
+    for (uint32_t i = 0; i < config->env_count; i++)
+        variables[count++] = run_text(run, "%s=%s", config->env[i].name, config->env[i].value);
+    variables[count] = NULL;
+    const struct child_options options = {.words = config->run.word,
+                                          .variables = variables,
+                                          .folder = run_folder_of(run, config->run.file)};
+    (void)run_record(run, &started);
+    const int error = child_start(&run->member[p].child, &run->loop, &options);
+    if (error)
+        fail(m, "cannot start '%s' in '%s': %s", options.words[0], options.folder,
+             strerror(-error));
+}
+
+/* ---- output ---- */
+
+static bool matches(const regex_t *compiled, const char *pattern, const char *line)
+{
+    return pattern && regexec(compiled, line, 0, NULL, 0) == 0;
+}
+
+/* Charge the member for a line. False if it floods. */
+static bool is_within_rate(struct service_member *m, size_t size)
+{
+    const muster_time now = boot_time();
+    const muster_dur cost =
+        muster_time_max(MUSTER_SECOND / LINES_A_SECOND, size * MUSTER_SECOND / BYTES_A_SECOND);
+    m->life.output_until = muster_time_max(m->life.output_until, now) + cost;
+    return m->life.output_until <= now + BURST;
+}
+
+static void on_line(void *cookie, const char *line)
+{
+    struct service_member *m = cookie;
+    const struct muster_service_config *config = m->life.config;
+    struct muster_bytes text = muster_text_bytes(line);
+    regmatch_t found[2];
+    if (muster_outside_has_failed(m->service->run->world))
+        return;
+    if (!is_within_rate(m, text.size)) {
+        fail(m, "%s floods its output: more than %d lines or 1 MiB a second, such as '%.60s'",
+             name_of(m), LINES_A_SECOND, line);
+        return;
+    }
+    text.size = text.size < LINE_KEPT ? text.size : LINE_KEPT;
+    if (m->lines++ < LINES_KEPT)
+        service_note(m, MUSTER_SERVICE_PRINTED, text);
+    const bool until = matches(&m->until, config->leads.until, line),
+               leads = matches(&m->leads, config->leads.output, line);
+    m->service->has_matched.until |= until;
+    m->service->has_matched.leads |= leads;
+    if (until || leads)
+        service_believes(m, !until);
+    if (!config->acts || regexec(&m->acts, line, 2, found, 0) != 0)
+        return;
+    m->service->has_matched.acts = true;
+    struct muster_bytes job = {0};
+    if (found[1].rm_so >= 0)
+        job = (struct muster_bytes){text.at + found[1].rm_so,
+                                    (size_t)(found[1].rm_eo - found[1].rm_so)};
+    service_note(m, MUSTER_SERVICE_JOB_DONE, job);
+    if (!config->leads.url)
+        service_is_awake(m);
+}
+
+static void add_unmatched(char *text, size_t size, const char *key, const char *pattern)
+{
+    const size_t used = strlen(text);
+    if (pattern)
+        (void)snprintf(text + used, size - used, "%s %s '%.60s'",
+                       used ? ", nor" : "no line matched", key, pattern);
+}
+
+void service_name_unmatched(const void *self, char *text, size_t size)
+{
+    const struct service *s = self;
+    const struct muster_service_config *config = s->run->scenario->config;
+    text[0] = 0;
+    if (!s->has_matched.leads)
+        add_unmatched(text, size, "leads.output", config->leads.output);
+    if (!s->has_matched.until)
+        add_unmatched(text, size, "leads.until", config->leads.until);
+    if (!s->has_matched.acts)
+        add_unmatched(text, size, "acts.output", config->acts);
+}
+
+/* The pipes do not tell which line was first. Leaders are read first, so that a handover that has
+ * happened since the last look does not seem to be two leaders. */
+static void observe(void *self)
+{
+    struct service *s = self;
+    const uint32_t members = s->run->scenario->members;
+    bool led[MUSTER_MEMBERS_MAX];
+    for (uint32_t p = 0; p < members; p++) {
+        led[p] = s->member[p].life.leads;
+        if (led[p])
+            (void)child_read(&s->run->member[p].child, on_line, &s->member[p]);
+    }
+    for (uint32_t p = 0; p < members; p++)
+        if (!led[p])
+            (void)child_read(&s->run->member[p].child, on_line, &s->member[p]);
+}
+
+/* ---- Redis ---- */
+
+static uint64_t record_traffic(struct service *s, struct muster_record *r)
+{
+    return s->traffic++ < TRAFFIC_KEPT ? run_record(s->run, r) : 0;
+}
+
+static uint64_t on_request(void *self, struct muster_record *r)
+{
+    struct service *s = self;
+    struct service_member *m = &s->member[r->process];
+    if (!s->run->member[r->process].child.pid)
+        return 0; /* the last bytes of a member that has died */
+    service_key_on_command(m, r->data);
+    if (!m->life.config->leads.url)
+        service_is_awake(m);
+    return record_traffic(s, r);
+}
+
+/* To the world a reply would begin the first step of a member that wakes up. */
+static void on_reply(void *self, struct muster_record *r, uint32_t master)
+{
+    struct service *s = self;
+    struct real_run *run = s->run;
+    if (!run->member[r->process].child.pid || s->member[r->process].life.is_waking)
+        return;
+    muster_outside_advance(run->world, run_now(run));
+    if (r->kind == MUSTER_IN_REPLY)
+        run_record_executed(run, r, muster_outside_route(run->world, r->process, master));
+    (void)record_traffic(s, r);
+}
+
+/* ---- stopping, and faults ---- */
+
+static void command(void *self, uint32_t p, const struct muster_input *in)
+{
+    struct service *s = self;
+    struct life *life = &s->member[p].life;
+    struct muster_record told = {.kind = MUSTER_IN_COMMAND, .process = (uint16_t)p};
+    assert(in->command.verb == MUSTER_VERB_SHUTDOWN);
+    told.in_command.verb = in->command.verb;
+    life->kill_at = muster_time_min(life->kill_at, run_now(s->run) + life->config->stop_timeout);
+    if (!life->is_waking)
+        (void)run_record(s->run, &told);
+}
+
+static void ended(void *self, uint32_t p, int status)
+{
+    struct service *s = self;
+    struct service_member *m = &s->member[p];
+    const struct real_member *member = &s->run->member[p];
+    const muster_dur restart_after = m->life.config->restart_after;
+    char how[CHILD_END_ROOM];
+    if (member->is_stopping) {
+        service_believes(m, false);
+        service_note(m, MUSTER_NOTE_STOPPED, (struct muster_bytes){0});
+        end_life(m);
+    } else if (restart_after > 0) {
+        muster_outside_advance(s->run->world, run_now(s->run));
+        muster_outside_died(s->run->world, p);
+        m->life.restart_at = run_now(s->run) + restart_after;
+    } else {
+        fail(m, "%s %s by itself%s%s", name_of(m), child_end(status, how),
+             member->child.last[0] ? "; its last line: " : "", member->child.last);
+    }
+}
+
+static void on_record(void *self, const struct muster_record *r)
+{
+    struct service *s = self;
+    struct service_member *m = &s->member[r->process];
+    if (r->kind == MUSTER_EVENT_CRASH)
+        end_life(m);
+    if (r->kind == MUSTER_EVENT_CLOCK)
+        service_clock_step(m, (int64_t)r->clock_changed.step);
+    if (r->kind == MUSTER_EVENT_PAUSE) {
+        watch_close(&m->life.probe.socket);
+        m->life.is_waking = true;
+    }
+    if (r->kind == MUSTER_EVENT_RESUME)
+        m->life.awake_by = run_now(s->run) + WAKING_MAX * s->run->speed;
+}
+
+static muster_time tend_member(struct service_member *m, muster_time now)
+{
+    struct real_run *run = m->service->run;
+    struct life *life = &m->life;
+    char timeout[32];
+    if (now >= life->restart_at) {
+        life->restart_at = MUSTER_NEVER;
+        muster_outside_restart(run->world, m->index);
+    }
+    if (!run->member[m->index].child.pid || run->member[m->index].paused)
+        return life->restart_at;
+    if (now >= life->kill_at) {
+        struct muster_text t = muster_text_in(timeout, sizeof timeout);
+        muster_text_add_duration(&t, life->config->stop_timeout);
+        fail(m, "%s ignores SIGTERM: it still runs after its stop_timeout of %s, and is killed",
+             name_of(m), timeout);
+    }
+    if (life->config->leads.url)
+        return muster_time_min(life->kill_at, service_probe_tend(m));
+    if (now >= life->awake_by)
+        service_is_awake(m);
+    return muster_time_min(life->kill_at, life->is_waking ? life->awake_by : MUSTER_NEVER);
+}
+
+static muster_time tend(void *self)
+{
+    struct service *s = self;
+    muster_time next = service_key_tend(s);
+    for (uint32_t p = 0; p < s->run->scenario->members; p++)
+        next = muster_time_min(next, tend_member(&s->member[p], run_now(s->run)));
+    return next;
+}
+
+const struct member_kind service_members = {
+    .open = open_service,
+    .start = start,
+    .command = command,
+    .observe = observe,
+    .tend = tend,
+    .ended = ended,
+    .on_record = on_record,
+    .on_request = on_request,
+    .on_reply = on_reply,
+};

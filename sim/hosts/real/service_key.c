@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `leads: {key: …}`: the leader is the member that has written the present value of a key. Members
+ * must write different values, such as their names or random tokens. */
+#include "sim/hosts/real/service_state.h"
+
+#include "sim/hosts/real/playable.h"
+
+static bool has_word(struct muster_bytes command, struct muster_bytes word)
+{
+    struct muster_flat_value v;
+    struct muster_flat_reader r = muster_flat_reader_of(command);
+    while (muster_flat_next(&r, &v) == 0)
+        if (v.type == MUSTER_FLAT_BULK && v.bytes.size == word.size &&
+            memcmp(v.bytes.at, word.at, word.size) == 0)
+            return true;
+    return false;
+}
+
+void service_key_on_command(struct service_member *m, struct muster_bytes command)
+{
+    const char *key = service_config_of(m->service->run->scenario)->leads.key;
+    if (!key || !has_word(command, muster_text_bytes(key)))
+        return;
+    m->key_command.used = 0;
+    muster_buffer_append(&m->key_command, command.at, command.size);
+}
+
+/* Empty if the key is missing or no string, or if Redis is down. */
+static struct muster_bytes read_key(struct real_run *run, const char *key)
+{
+    struct muster_flat_value v;
+    const uint32_t master = muster_outside_store(run->world, 0).master;
+    if (!muster_outside_store(run->world, master).up)
+        return (struct muster_bytes){0};
+    struct muster_flat_reader r =
+        muster_flat_reader_of(run->store_kind->ask(run->store, master, WORDS("GET", key)));
+    if (muster_flat_next(&r, &v) != 0 || v.type != MUSTER_FLAT_BULK)
+        return (struct muster_bytes){0};
+    v.bytes.size = v.bytes.size < MUSTER_RESP_TEXT_KEPT ? v.bytes.size : MUSTER_RESP_TEXT_KEPT;
+    return v.bytes;
+}
+
+/* Whether a member has sent the value in its present life, or the value is its name. */
+static bool may_own(const struct service_member *m, struct muster_bytes value)
+{
+    const struct real_run *run = m->service->run;
+    const struct muster_bytes command = {m->key_command.at, m->key_command.used};
+    return value.size > 0 && command.size > 0 &&
+           (has_word(command, value) || muster_text_equal(value, run->scenario->names[m->index]));
+}
+
+muster_time service_key_tend(struct service *s)
+{
+    struct real_run *run = s->run;
+    const char *key = service_config_of(run->scenario)->leads.key;
+    const muster_time now = run_now(run);
+    if (!key || now < s->key.next)
+        return key ? s->key.next : MUSTER_NEVER;
+    s->key.next = now + SERVICE_POLL_EVERY * run->speed;
+    const struct muster_bytes value = read_key(run, key);
+    const bool is_same = value.size > 0 && value.size == s->key.value.used &&
+                         memcmp(value.at, s->key.value.at, value.size) == 0;
+    s->key.value.used = 0;
+    if (value.size > 0)
+        muster_buffer_append(&s->key.value, value.at, value.size);
+    bool has_owner = false;
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        if (!is_same)
+            service_believes(&s->member[p], false);
+        has_owner = has_owner || s->member[p].life.leads;
+    }
+    uint32_t owners = 0, owner = 0;
+    for (uint32_t p = 0; !has_owner && p < run->scenario->members; p++) {
+        if (may_own(&s->member[p], value)) {
+            owners++;
+            owner = p;
+        }
+    }
+    if (owners == 1)
+        service_believes(&s->member[owner], true);
+    return s->key.next;
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files about programs of the user's share. Each calls only those above it here; service.c
+ * calls all. */
+#ifndef MUSTER_REAL_SERVICE_STATE_H
+#define MUSTER_REAL_SERVICE_STATE_H
+
+#include "sim/hosts/real/command_process.h"
+#include "sim/hosts/real/real_run.h"
+#include "sim/redis/server/resp.h"
+
+#define SERVICE_POLL_EVERY (50 * MUSTER_MILLISECOND) /* real time: of `url` and `key` */
+
+/* The question to a member's `url`. */
+struct probe {
+    struct watch *socket; /* null: none is under way */
+    char answer[16];      /* its beginning: "HTTP/1.1 200" */
+    size_t used;
+    muster_time asked, next;
+    muster_time first_yes; /* when the present series of answers "I lead" began; 0: there is none */
+    muster_time yes_asked; /* when the last of them was asked for */
+};
+
+/* One life of a member. */
+struct life {
+    const struct muster_service_config *config;
+    bool leads;                      /* as the world has been told */
+    bool is_waking;                  /* it was paused, and has not shown yet what it believes now */
+    muster_time awake_by;            /* by then it has had its chance */
+    muster_time kill_at, restart_at; /* MUSTER_NEVER: not due */
+    muster_time output_until; /* real time: so long its output so far takes at the allowed rate */
+    int64_t clock_offset;     /* ns: what libfaketime adds at its start */
+    struct probe probe;
+};
+
+struct service_member {
+    struct service *service;
+    uint32_t index;
+    uint16_t port;
+    struct life life;
+    regex_t leads, until, acts;       /* compiled where life.config has them */
+    int64_t clock_steps;              /* ns: all that the timeline has added to its clock */
+    uint32_t lines;                   /* of its output in the trace */
+    struct muster_buffer key_command; /* flat: its last command that named `key` */
+};
+
+struct service {
+    struct real_run *run;
+    struct service_member member[MUSTER_MEMBERS_MAX];
+    uint32_t traffic;     /* records of commands and replies in the trace */
+    const char *faketime; /* path of the library; null: no member needs it */
+    struct {
+        struct muster_buffer value; /* as it was last read */
+        muster_time next;           /* when it is read again */
+    } key;
+    struct {
+        bool leads, until, acts;
+    } has_matched; /* a line of any member */
+};
+
+/* --- service_state.c --- */
+
+/* Add a note of a member; text may be empty. */
+void service_note(struct service_member *m, uint16_t note, struct muster_bytes text);
+/* Tell the world whether a member believes that it leads, if that is news. */
+void service_believes(struct service_member *m, bool leads);
+/* A member that was paused has shown what it believes: `one_leader` counts it again. */
+void service_is_awake(struct service_member *m);
+
+/* --- service_clocks.c --- */
+
+#define CLOCK_VARIABLES_MAX 4
+/* Look for libfaketime if the scenario needs it. May give up the run. */
+void service_clocks_open(struct service *s);
+/* Set the clock of a member that starts. Adds its variables; returns their number. */
+uint32_t service_clock_start(struct service_member *m, const char *variables[CLOCK_VARIABLES_MAX]);
+void service_clock_step(struct service_member *m, int64_t step);
+
+/* --- service_probe.c --- */
+
+/* Ask a running member's `url` if it is time. Returns when to call again. */
+muster_time service_probe_tend(struct service_member *m);
+
+/* --- service_key.c --- */
+
+void service_key_on_command(struct service_member *m, struct muster_bytes command);
+/* Read `key` if it is time. Returns when to call again. */
+muster_time service_key_tend(struct service *s);
+
+#endif

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a member that starts can read its orders (phase and dry run), if its disk is whole. */
+#include "sim/musterd/check/orders.h"
+#include "sim/scenario.h"
+
+/* A process and its disk. */
+struct process {
+    const struct muster_config
+        *wrote[2];    /* by place on the disk: the config of who did; null: nobody */
+    bool damaged;     /* or replaced */
+    muster_time read; /* 1 + when it was read last, and the disk did answer */
+};
+
+HANDLER(on_write, struct process, p)
+{
+    if (r->out_disk.operation == MUSTER_DISK_WRITE && r->out_disk.file == MUSTER_ORDERS_FILE)
+        p->wrote[r->out_disk.offset != 0] = config_of(w, r);
+}
+
+HANDLER(on_read, struct process, p)
+{
+    if (r->in_disk.operation != MUSTER_DISK_READ || r->in_disk.file != MUSTER_ORDERS_FILE)
+        return;
+    p->read = r->status == MUSTER_STATUS_OK ? r->time + 1 : 0;
+    if (p->read != 0 && r->data.size > 0)
+        muster_judged(w);
+}
+
+HANDLER_DOES(on_crash, struct process, p, p->damaged |= r->crash.disk == DISK_LOST)
+HANDLER_DOES(on_disk_fault, struct process, p, p->damaged |= muster_check_damages_disk(r))
+
+HANDLER(on_lost, const struct process, p)
+{
+    const struct muster_config *c = config_of(w, r);
+    if (p->read != r->time + 1 || p->damaged || (p->wrote[0] && p->wrote[0] != c) ||
+        (p->wrote[1] && p->wrote[1] != c))
+        return; /* it came with the ledger; or the disk, or another config, is the reason */
+    muster_judged(w);
+    VIOLATED(w, r,
+             "says that what it was told of phase and dry run is lost, and its disk was neither "
+             "damaged nor replaced");
+}
+
+static const struct muster_on on[] = {
+    {EFFECT(DISK), on_write},           {INPUT(DISK), on_read},       {EVENT(CRASH), on_crash},
+    {EVENT(DISK_FAULT), on_disk_fault}, {NOTE(ORDERS_LOST), on_lost}, {0},
+};
+
+const struct muster_property muster_check_orders_found = {
+    .name = "orders_found",
+    .rule = "a member that starts can read its orders (phase and dry run), unless its disk is "
+            "damaged",
+    .explain =
+        "A member that cannot read its orders is in dry run until an operator ends that: safe, but "
+        "nothing is recovered meanwhile. A crash must not lead to that (rule R16). The orders "
+        "stand in two places of the disk, which are written in turn, so a torn write leaves the "
+        "other one whole. Judged by what happened to the disk when a member says that its orders "
+        "are lost; not where a member with another config wrote them. A violation means that a "
+        "torn write counts as damage, or goes over the only copy.",
+    .assumes = MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .applies = muster_to_enhanced,
+    .per_process = sizeof(struct process),
+    .on = on,
+};

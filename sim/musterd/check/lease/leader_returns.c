@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: once faults are over and a majority is up, a leader is back within the bound. */
+#include "core/lease/electorate.h"
+#include "core/lease/voter_state.h"
+#include "sim/musterd/check/check.h"
+#include "sim/world.h"
+
+#define ROUND_TRIPS 12 /* that a renewal has time for, each with a sync */
+
+struct process {
+    bool unfit;  /* it has said that it has no voter's state */
+    bool stated; /* its disk has held one … */
+    bool closed; /* … which version 0.1.0 cannot read, as a longer lease may rest on it */
+};
+
+struct state {
+    muster_dur set_back; /* the steps back of the store's clock, where version 0.1.0 takes part */
+    uint64_t highest;    /* epoch that the store has given out */
+    bool is_used;        /* since the last election it has given out one that is not above that */
+};
+
+/* ---- who can vote ---- */
+
+/* Since when a voter can promise: it has to be up for a full lease first (rule R5), and to have
+ * looked for a twin (rule R9), which takes longer where heartbeats are rare, and a store that can
+ * be read. */
+static muster_time fit_since(const struct muster_world *w, uint32_t process,
+                             const struct muster_config *c)
+{
+    const struct muster_observed *o = muster_world_observed(w, process);
+    muster_time calm = muster_world_calm_since(w), up = o->up_since;
+    muster_dur watch = muster_check_with_drift(c, 2 * c->heartbeat_every + 2 * c->poll_every);
+    bool looked = o->joined > 0 && o->joined - 1 <= calm;
+    return muster_time_max(up + muster_check_with_drift(c, c->lease_ttl),
+                           looked ? 0 : muster_time_max(up, calm) + watch);
+}
+
+/* The bound is for voters that are this quick. And one without a durable state neither promises nor
+ * echoes until it is told to (rule R7), where it has to: members that trusted the store until now
+ * have none. */
+static bool can_vote(const struct muster_world *w, const struct muster_place *place, uint32_t q)
+{
+    const struct process *p = muster_state_of(w, q);
+    const struct muster_config *c = muster_check_config_of(w, q);
+    if (!muster_is_up(w, q) || muster_world_round_trip(w, q) > c->renew_every / ROUND_TRIPS ||
+        (c->release_0_1 && p->closed))
+        return false;
+    return !p->unfit || p->stated || c->local || muster_electorate_trusts_store(place, c);
+}
+
+/* Since when a majority of an electorate has been fit; MUSTER_NEVER: it is not up. Members that
+ * were started with another generation have no say in it. */
+static muster_time majority_since(const struct muster_world *w, const struct muster_config *c,
+                                  const struct muster_place *place, enum muster_electorate which)
+{
+    const uint64_t generation = muster_electorate_generation(place);
+    muster_time best = MUSTER_NEVER;
+    for (uint32_t i = 0; i < place->voters; i++) {
+        muster_time t = fit_since(w, i, c);
+        uint32_t fit = 0;
+        for (uint32_t q = 0; q < place->voters; q++)
+            fit += muster_electorate_has(place, which, q) &&
+                   muster_electorate_generation(muster_world_place(w, q)) == generation &&
+                   can_vote(w, place, q) && fit_since(w, q, c) <= t;
+        if (fit > muster_electorate_size(place, which) / 2)
+            best = muster_time_min(best, t);
+    }
+    return best;
+}
+
+/* Since when somebody can campaign: a member that shuts down votes, but does not. */
+static muster_time candidate_since(const struct muster_world *w, const struct muster_config *c,
+                                   const struct muster_place *place)
+{
+    muster_time best = MUSTER_NEVER;
+    for (uint32_t q = 0; q < place->voters; q++)
+        if (muster_electorate_has(place, MUSTER_ELECTORATE_NOW, q) &&
+            !muster_world_observed(w, q)->drains && can_vote(w, place, q))
+            best = muster_time_min(best, fit_since(w, q, c));
+    return best;
+}
+
+/* Since when somebody can be elected, by one of the generations that members are of. */
+static muster_time electable_since(const struct muster_world *w, const struct muster_config *c)
+{
+    muster_time best = MUSTER_NEVER;
+    uint64_t seen = 0; /* the generation whose majorities are known */
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        const struct muster_place *place = muster_world_place(w, p);
+        if (muster_electorate_generation(place) == seen)
+            continue;
+        seen = muster_electorate_generation(place);
+        muster_time now = majority_since(w, c, place, MUSTER_ELECTORATE_NOW);
+        muster_time before = majority_since(w, c, place, MUSTER_ELECTORATE_BEFORE);
+        muster_time asks = candidate_since(w, c, place);
+        best = muster_time_min(best, muster_time_max(asks, muster_time_max(now, before)));
+    }
+    return best;
+}
+
+/* ---- who leads ---- */
+
+/* When the last lease ended; MUSTER_NEVER: one is valid. Of a leader that was elected just now
+ * (MUSTER_NOBODY: none was) only its former leases count. */
+static muster_time leaderless_since(const struct muster_world *w, uint32_t elected)
+{
+    muster_time since = 0;
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        if (p != elected && muster_leads(w, p))
+            return MUSTER_NEVER;
+        since = muster_time_max(since, p == elected ? muster_world_observed(w, p)->led_until
+                                                    : muster_led_until(w, p));
+    }
+    return since;
+}
+
+/* A member that has not measured the lease of version 0.1.0 cannot count the votes of that version.
+ * Its attempt is in vain, and an old member leads after it. */
+static muster_dur attempt_in_vain(const struct muster_world *w, const struct muster_config *c)
+{
+    uint32_t old = 0;
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        old += muster_check_config_of(w, p)->release_0_1;
+    bool is_mixed = old > 0 && old < muster_world_members(w);
+    return is_mixed ? muster_check_with_drift(c, c->confirm_timeout) : 0;
+}
+
+/* An attempt with a used epoch is in vain, too. The bound has room for one of default length. */
+static muster_dur attempt_with_used_epoch(const struct muster_world *w,
+                                          const struct muster_config *c)
+{
+    const struct state *s = muster_shared(w);
+    const muster_dur more = muster_time_since(c->confirm_timeout, 2 * c->renew_every);
+    return s->is_used && more > 0 ? muster_check_with_drift(c, more) : 0;
+}
+
+static void judge_failover(struct muster_world *w, uint32_t elected)
+{
+    const struct muster_config *c = muster_check_slowest_config(w);
+    muster_time now = muster_world_now(w);
+    if (!c || !muster_check_agrees(w))
+        return;
+    muster_dur bound = muster_check_failover_bound(c) + attempt_in_vain(w, c) +
+                       attempt_with_used_epoch(w, c) +
+                       ((const struct state *)muster_shared(w))->set_back;
+    muster_time from = muster_time_max(muster_world_calm_since(w), electable_since(w, c));
+    if (muster_time_add(from, bound) > now)
+        return;
+    muster_judged(w);
+    muster_time lost = leaderless_since(w, elected);
+    from = muster_time_max(from, lost);
+    if (lost != MUSTER_NEVER && now - from > bound)
+        muster_violated(w,
+                        "%s: no leader for " SECONDS " since " SECONDS
+                        ", with a majority up and no fault; the bound is " SECONDS,
+                        elected == MUSTER_NOBODY ? "at the end" : "elected too late",
+                        SECONDS_OF(now - from), SECONDS_OF(from), SECONDS_OF(bound));
+}
+
+/* ---- records ---- */
+
+HANDLER(on_acquired, void, own)
+{
+    struct state *s = muster_shared(w);
+    if (r->acquired.epoch > s->highest)
+        s->highest = r->acquired.epoch;
+    else
+        s->is_used = true;
+}
+
+HANDLER(on_elected, void, own)
+{
+    judge_failover(w, r->process);
+    ((struct state *)muster_shared(w))->is_used = false;
+}
+
+HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
+
+HANDLER(on_durable, struct process, p)
+{
+    struct muster_durable_view view;
+    if (r->durable.file != MUSTER_VOTER_STATE_FILE)
+        return;
+    muster_durable_parse(&view, r->data, MUSTER_VOTER_STATE_PLACE);
+    p->stated |= view.sequence[0] != 0; /* else torn */
+    p->closed = view.record[0].size > MUSTER_VOTER_STATE_OLD_SIZE;
+}
+
+HANDLER(on_crash, struct process, p)
+{
+    if (r->crash.disk == DISK_LOST)
+        p->stated = p->closed = false;
+}
+
+/* A record of version 0.1.0 does not tell the length of its lease. Members that have not measured
+ * it wait until the store lets the record expire. */
+HANDLER(on_clock, void, own)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    const int64_t step = (int64_t)r->clock_changed.step;
+    bool has_old = false;
+    for (uint32_t i = 0; i < s->config_count; i++)
+        has_old |= ((const struct muster_config *)s->configs[i])->release_0_1;
+    if (has_old && r->clock_changed.which == MUSTER_CLOCK_STORE && step < 0)
+        ((struct state *)muster_shared(w))->set_back += (muster_dur)-step;
+}
+
+static void end(void *self, struct muster_world *w)
+{
+    judge_failover(w, MUSTER_NOBODY);
+}
+
+static const struct muster_on on[] = {
+    {EVENT(DURABLE), on_durable},
+    {EVENT(CRASH), on_crash},
+    {EVENT(CLOCK), on_clock},
+    {NOTE(LEADER_ELECTED), on_elected},
+    {NOTE(VOTER_UNFIT), on_unfit},
+    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
+    {NOTE(NEWCOMER_WAITS), on_unfit},
+    {NOTE(ACQUIRED), on_acquired},
+    {0},
+};
+
+const struct muster_property muster_check_leader_returns = {
+    .name = "leader_returns",
+    .rule = "once faults are over and a majority of the voters is up, a leader is back within "
+            "lease_ttl + 2 x renew_every",
+    .explain =
+        "Safety alone is easy: a cluster without a leader never has two. The voters wait a full "
+        "lease_ttl after their last echo, then a campaign takes at most two renewals; Patroni and "
+        "the Kubernetes leader election state their bounds the same way, as a TTL and some "
+        "retries. The time runs from the loss of the leader, or from when faults are over and a "
+        "majority can vote, if that is later. A voter can vote when it has been up for a lease_ttl "
+        "and has a voter's state (rule R7), and its round trips and syncs take at most renew_every "
+        "/ 12. While voters change, a majority of both electorates is needed; and always a "
+        "candidate that is not shutting down. Not judged while members disagree about the "
+        "authority. A violation means that candidates get in each other's way, or that a dead "
+        "record in the store blocks them.",
+    .class = MUSTER_LIVENESS,
+    .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
+    .applies = muster_to_members,
+    .shared = sizeof(struct state),
+    .per_process = sizeof(struct process),
+    .on = on,
+    .end = end,
+};

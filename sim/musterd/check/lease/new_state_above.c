@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a voter without a state begins above every epoch that it knows of. */
+#include "core/lease/electorate.h"
+#include "core/lease/voter_state.h"
+#include "sim/musterd/check/check.h"
+
+/* The state that a voter has read or written last: it gets a random name when it is formed. */
+struct voter {
+    uint64_t high, low;
+};
+
+HANDLER(on_read, struct voter, v)
+{
+    struct muster_voter_state state;
+    if (muster_check_read_state(r, &state))
+        *v = (struct voter){state.disk_high, state.disk_low};
+}
+
+static void on_write(void *own, struct muster_world *w, const struct muster_record *r)
+{
+    struct voter *v = own, before = *v;
+    struct muster_voter_state state;
+    if (!muster_check_written_state(r, &state))
+        return;
+    *v = (struct voter){state.disk_high, state.disk_low};
+    if ((v->high == before.high && v->low == before.low) ||
+        muster_electorate_trusts_store(muster_world_place(w, r->process), config_of(w, r)))
+        return; /* the same state goes on; or there are no promises */
+    JUDGE(w, r, state.known <= state.epoch,
+          "forms a new durable state that is free to promise from epoch " U64
+          " on, and knows that the cluster is at " U64,
+          state.epoch + 1, state.known);
+}
+
+static const struct muster_on on[] = {
+    {INPUT(DISK), on_read},
+    {EFFECT(DISK), on_write},
+    {0},
+};
+
+const struct muster_property muster_check_new_state_above = {
+    .name = "new_state_above",
+    .rule = "a voter that forms a new durable state promises no epoch that it knows to have been",
+    .explain =
+        "A voter with an empty disk is new, or has lost its promises; it cannot tell which. If it "
+        "begins at the bottom while the cluster has an epoch, it may promise that one to somebody "
+        "else (rule R7; Raft and ZooKeeper have lost data to servers that came back with empty "
+        "disks). So a first state is formed only while nobody knows an epoch, and a later one on "
+        "an operator's word, above a floor. Judged when such a state is written, by the epoch that "
+        "it says it knows. A violation means that a bootstrap flag left in a config, or a number "
+        "from memory, costs a promise.",
+    .assumes = MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .applies = muster_to_members,
+    .per_process = sizeof(struct voter),
+    .on = on,
+};

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a process replaces no leader record but its own, and renews none that is gone. */
+#include "core/base/text.h"
+#include "core/coordinator/redis_state.h"
+#include "sim/musterd/check/store_traffic.h"
+#include "sim/scenario.h"
+
+struct process {
+    struct muster_incarnation incarnation;
+    muster_time gone; /* own clock: when its record was flushed; 0: it was not */
+    bool acquired;
+};
+
+struct state {
+    bool split;  /* two masters: which of them a process writes to is not known here */
+    bool errors; /* the store has answered errors, and perhaps does: then it refuses a FLUSHALL */
+};
+
+HANDLER(on_start, struct process, p)
+{
+    *p = (struct process){.incarnation = {r->in_start.high, r->in_start.low}};
+}
+
+/* A campaign takes a new record. */
+HANDLER(on_campaign, struct process, p)
+{
+    p->gone = 0;
+    p->acquired = r->kind == NOTE(ACQUIRED);
+}
+
+HANDLER(on_request, const struct process, p)
+{
+    enum { EVALSHA, SCRIPT, KEYS, KEY, EXPECTED }; /* the words of a script that replaces */
+    if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) != MUSTER_ASK_SCRIPT ||
+        !muster_text_equal(muster_check_word(r->data, KEYS), "1"))
+        return;
+    const struct muster_leader_record *record =
+        muster_check_leader(w, muster_check_word(r->data, EXPECTED));
+    if (!record)
+        return;
+    JUDGE(w, r, muster_incarnation_equal(record->incarnation, p->incarnation),
+          "replaces the leader record of %s, which leads or campaigns with epoch " U64, record->id,
+          record->pair.epoch);
+}
+
+/* ---- records that are gone ---- */
+
+static void set_gone(const struct muster_world *w, bool flushed)
+{
+    struct process *at = muster_state_of(w, 0);
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        at[p].gone = flushed && at[p].acquired ? muster_world_clock(w, p) : 0;
+}
+
+HANDLER(on_store, void, none)
+{
+    struct state *s = muster_shared(w);
+    uint64_t what = r->store.what;
+    bool flushed = what == MUSTER_STORE_FLUSHALL && !s->split && !s->errors;
+    s->errors |= what == MUSTER_STORE_ANSWER;
+    if (what == MUSTER_STORE_FAILOVER)
+        s->split = true;
+    else if (what == MUSTER_STORE_REJOIN)
+        s->split = false;
+    if (flushed || muster_check_shows_past(w, r))
+        set_gone(w, flushed);
+}
+
+/* A store that comes back may have an older state, with the record in it. */
+HANDLER(on_ended, void, none)
+{
+    if (muster_check_shows_past(w, r))
+        set_gone(w, false);
+}
+
+HANDLER(on_extended, const struct process, p)
+{
+    muster_dur length = muster_check_lease_used(config_of(w, r), r->lease_extended.attempt);
+    muster_time sent = muster_time_since(r->lease_extended.until, length);
+    if (p->gone == 0)
+        return;
+    JUDGE(w, r, sent <= p->gone,
+          "goes on with epoch " U64 " by a renewal that it sent " SECONDS
+          " after its record was flushed",
+          r->lease_extended.epoch, SECONDS_OF(sent - p->gone));
+}
+
+static const struct muster_on on[] = {
+    {EFFECT(REQUEST), on_request},
+    {INPUT(START), on_start},
+    {NOTE(CAMPAIGN), on_campaign},
+    {NOTE(ACQUIRED), on_campaign},
+    {NOTE(LEASE_EXTENDED), on_extended},
+    {EVENT(STORE), on_store},
+    {EVENT(ENDED), on_ended},
+    {0},
+};
+static const uint8_t tags[] = {MUSTER_ASK_SCRIPT, 0};
+
+const struct muster_property muster_check_own_record = {
+    .name = "own_record",
+    .rule = "a process replaces no leader record but its own, and renews none that is gone",
+    .explain =
+        "Members meet at the leader record: whoever finds it knows whom to promise. A record that "
+        "is missing at a renewal was flushed, evicted, or has expired, and somebody else may be "
+        "about to take its place; writing it again would undo that. And a tombstone on another's "
+        "record would end a leadership that is well (rule R1; deleting a lock without a look at "
+        "its owner is the classic fault of Redis locks). Judged by the record that a command wants "
+        "replaced, and after a FLUSHALL by renewals that were sent later and count all the same; "
+        "where the store is split, only by the first.",
+    .by_default = true,
+    .applies = muster_to_native_wire,
+    .shared = sizeof(struct state),
+    .per_process = sizeof(struct process),
+    .tags = tags,
+    .on = on,
+};

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: the legacy lock bears the name of no member that could lead and does not. */
+#include "core/legacy_wire/astra_wire.h"
+#include "sim/musterd/check/check.h"
+
+struct process {
+    bool stopped;       /* shut down: what arrives still is of its past */
+    uint64_t instance;  /* of the store, where it was heard last */
+    muster_time failed; /* 1 + true time at which a request of it failed last; 0: never */
+    muster_time idle;   /* since when the lock has borne its name for nothing; 0: it does not */
+};
+
+static bool speaks_legacy_wire(const struct muster_world *w, uint32_t process)
+{
+    return muster_to_clustered(w, process) && !muster_to_native_wire(w, process);
+}
+
+static bool is_named(const struct muster_world *w, const struct process *p,
+                     const struct muster_record *r)
+{
+    struct muster_bytes value;
+    muster_dur left;
+    return muster_world_stored(w, (uint32_t)p->instance, MUSTER_ASTRA_LEADER, &value, &left) &&
+           muster_text_equal(value, name_of(w, r));
+}
+
+HANDLER(on_reply, struct process, p)
+{
+    struct muster_flat_value v;
+    if (r->in_reply.endpoint == MUSTER_ENDPOINT_STORE &&
+        (r->status != MUSTER_STATUS_OK || muster_check_values(r->data, &v, 1) == 0 ||
+         v.type == MUSTER_FLAT_ERROR))
+        p->failed = r->time + 1;
+}
+
+/* A request without an answer may be done or not: then the lock is left to its TTL. */
+HANDLER(on_stopped, struct process, p)
+{
+    p->stopped = true;
+    if (p->failed != 0 && r->time - (p->failed - 1) < MUSTER_ASTRA_LOCK_TTL)
+        return;
+    JUDGE(w, r, !is_named(w, p, r),
+          "has shut down and left its name in the legacy lock, though the store had answered it "
+          "all the time");
+}
+
+HANDLER(on_executed, struct process, p)
+{
+    const struct muster_config *c = config_of(w, r);
+    bool claims = muster_world_observed(w, r->process)->claims;
+    p->instance = r->executed.instance;
+    if (p->stopped || claims || !is_named(w, p, r)) {
+        if (p->idle > 0 && claims) /* it has taken up what bore its name */
+            muster_judged(w);
+        p->idle = 0;
+        return;
+    }
+    p->idle = p->idle > 0 ? p->idle : r->time;
+    muster_time from = muster_time_max(p->idle, muster_world_calm_since(w));
+    /* Two looks at the lock, a jitter, and a campaign. */
+    muster_dur enough =
+        muster_check_with_drift(c, 2 * c->poll_every + c->jitter + 2 * c->request_timeout);
+    if (r->time < from + enough)
+        return;
+    muster_judged(w);
+    muster_violated(w,
+                    "the legacy lock has borne the name of %s for " SECONDS
+                    " without a fault, and it does not lead",
+                    name_of(w, r), SECONDS_OF(r->time - from));
+}
+
+HANDLER(on_restart, struct process, p)
+{
+    p->idle = 0;
+    p->stopped = false;
+}
+
+static const struct muster_on on[] = {
+    {INPUT(REPLY), on_reply},
+    {EVENT(EXECUTED), on_executed},
+    {NOTE(STOPPED), on_stopped},
+    {EVENT(RESTART), on_restart},
+    {0},
+};
+
+const struct muster_property muster_check_lock_not_left = {
+    .name = "lock_not_left",
+    .rule = "the legacy lock bears the name of no member that could lead and does not: a shutdown "
+            "gives it back, a restart takes it up again",
+    .explain =
+        "The legacy lock is a name with a TTL of half a minute. A member that keeps it when it "
+        "shuts down, or is kept out by its own old name after a restart, costs the cluster half a "
+        "minute without a leader each time, for nothing. So a member that shuts down deletes the "
+        "lock, if it is still its own, and one that finds its own name there takes the lock at "
+        "once. Judged by what stands in the store: when a member has stopped whom the store had "
+        "answered throughout, and when the name of one that is up stands there, without a fault, "
+        "for longer than two looks and a campaign take. A violation means that a leader is back "
+        "only when the TTL has ended.",
+    .class = MUSTER_LIVENESS,
+    .assumes = MUSTER_ASSUME_UNIQUE,
+    .applies = speaks_legacy_wire,
+    .per_process = sizeof(struct process),
+    .on = on,
+};

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a process sends the store a bounded number of commands, whatever it answers. */
+#include "core/work/work.h"
+#include "sim/musterd/check/check.h"
+
+#define POLLS           12 /* in a renew_every, while an attempt waits for its majority */
+#define POLLS_BY_MEMBER 2 /* more: a member says "look now" when it acquires, leads, promises … */
+#define BY_POLL         2 /* the poll, and the own record that may come of it */
+#define BY_HEARTBEAT    4 /* record, health, state, decision */
+#define BY_ORDER        16 /* more: an order is published, answered, looked at, led by */
+#define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
+#define BY_STALL        4  /* leader record read and renewed, own record, question for a twin */
+
+/* Commands that a process has sent since `from`, by its own clock. */
+struct process {
+    muster_time from;
+    uint64_t count;
+    uint64_t more;   /* that orders, new versions of the ledger and starts allow besides … */
+    uint64_t before; /* … and did in the span before: what follows from them may come in this one */
+};
+
+static uint64_t bound_of(const struct muster_world *w, const struct muster_config *c)
+{
+    uint64_t beats = c->renew_every / c->heartbeat_every + 1;
+    uint64_t paced = c->renew_every / c->poll_every + 1;
+    uint64_t polls = paced > POLLS ? paced : POLLS;
+    polls += POLLS_BY_MEMBER * (uint64_t)muster_world_members(w);
+    /* The own ledger, if it was refused, and one that others have and is gone from the store. */
+    uint64_t bound = (BY_POLL + 2 * (uint64_t)c->hold_history) * polls + BY_HEARTBEAT * beats;
+    if (c->wire == MUSTER_WIRE_BRIDGE) /* the same on another wire, at the pace of its polls */
+        bound += BY_POLL * paced + BY_HEARTBEAT * beats;
+    return bound;
+}
+
+HANDLER(on_request, struct process, p)
+{
+    if (r->out_request.endpoint != MUSTER_ENDPOINT_STORE || (r->tag & 0xff) > MUSTER_TAG_NODE)
+        return; /* what work asks follows what was submitted */
+    const struct muster_config *c = muster_world_config_of(w, r->process);
+    muster_time now = clock_of(w, r);
+    if (p->count == 0 || now - p->from >= c->renew_every)
+        *p = (struct process){.from = now, .before = p->more};
+    muster_judged(w);
+    if (++p->count <= BY_POLL * POLLS)
+        return; /* every bound is higher, and takes long to compute */
+    uint64_t most = bound_of(w, c) + p->more + p->before;
+    if (p->count > most)
+        VIOLATED(w, r,
+                 "has sent the store " U64 " commands within " SECONDS
+                 "; in a renew_every (" SECONDS ") they are at most " U64,
+                 p->count, SECONDS_OF(now - p->from), SECONDS_OF(c->renew_every), most);
+}
+
+/* ---- news to all members, which has no pace but its own ---- */
+
+static void allow(const struct muster_world *w, uint64_t more)
+{
+    for (uint32_t p = 0; p < muster_world_members(w); p++)
+        ((struct process *)muster_state_of(w, p))->more += more;
+}
+
+HANDLER_DOES(on_command, void, own, allow(w, BY_ORDER))
+
+/* After a stall a member trusts nothing that it knew (R13). */
+HANDLER_DOES(on_stalled, struct process, p, p->more += BY_STALL)
+
+/* It joins, votes, and leads perhaps. */
+HANDLER(on_restart, void, own)
+{
+    allow(w, BY_POLL * POLLS_BY_MEMBER);
+    muster_forget(own, w, r);
+}
+
+/* A new version of the ledger: each voter takes it over and says so, and all look. */
+HANDLER_DOES(on_ledger, void, own,
+             allow(w, BY_LEDGER + BY_POLL * (uint64_t)muster_world_members(w)))
+
+HANDLER(on_elected, void, own)
+{
+    if (r->leader_elected.attempt > 0)
+        on_ledger(own, w, r);
+}
+
+HANDLER(on_ended, void, own)
+{
+    if (r->action_ended.epoch > 0)
+        on_ledger(own, w, r);
+}
+
+static const struct muster_on on[] = {
+    {EFFECT(REQUEST), on_request},      {INPUT(COMMAND), on_command},
+    {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
+    {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
+    {EVENT(RESTART), on_restart},       {0},
+};
+
+const struct muster_property muster_check_store_spared = {
+    .name = "store_spared",
+    .rule = "in a renew_every a process sends the store a bounded number of commands, whatever it "
+            "answers",
+    .explain =
+        "Members that ask again at once do not help a store that is in trouble: retries without a "
+        "pace turn a short fault into a long one (metastable failures, Bronson and others 2021). "
+        "So errors are retried at the lease's own pace (rule R11). The bound follows from the "
+        "config: 12 polls in a renew_every (or renew_every / poll_every + 1, if that is more) and "
+        "2 for each member that may say \"look now\"; four times that, as a poll has the own "
+        "record and the ledger sent again that were refused, and a ledger fetched that is gone; "
+        "and 4 for each heartbeat. With the defaults and three members that is 76 in 3 s; a retry "
+        "without a pace makes hundreds. Each begin and end of a cluster action, and each new "
+        "leader, allows 4 more, for a version of the ledger, and 2 for each member; an operator's "
+        "order 16, and a member that starts again or has stalled 4, in that span and in the next. "
+        "What work items ask is not counted. A violation means that a failed command is sent again "
+        "as soon as its answer is there.",
+    .by_default = true,
+    .applies = muster_to_members,
+    .per_process = sizeof(struct process),
+    .on = on,
+};

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: a process has no more actions under way than it may. */
+#include "sim/musterd/check/orders.h"
+
+static uint32_t allowed(const struct muster_config *c)
+{
+    const struct muster_intents_options *o = c ? muster_check_options(c) : NULL;
+    return o ? o->concurrent_max : 1;
+}
+
+HANDLER(on_started, void, none)
+{
+    const struct muster_observed *o = muster_world_observed(w, r->process);
+    uint64_t intent = r->action_started.intent, other = 0;
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++) {
+        const struct muster_open_action *a = &o->open[i];
+        if (a->intent == 0 || a->intent == intent || !a->started || a->being_verified)
+            continue;
+        others++;
+        other = a->intent > other ? a->intent : other;
+    }
+    JUDGE(w, r, others < allowed(config_of(w, r)),
+          "started intent " U64 " while its intent " U64 " still runs", intent, other);
+}
+
+static const struct muster_on on[] = {{NOTE(ACTION_STARTED), on_started}, {0}};
+
+const struct muster_property muster_check_concurrency_kept = {
+    .name = "concurrency_kept",
+    .rule = "a process has no more actions under way than max_concurrent_actions",
+    .explain =
+        "Two actions at once hide from each other what they cause: nobody can tell afterwards "
+        "which one helped. The limit is `max_concurrent_actions`, by default 1; the second action "
+        "is skipped, with its reason. An action is under way until its last attempt has come back, "
+        "also between two attempts, but not while its success is verified. A violation means that "
+        "an action counts as over before its end is known, or that a trigger by hand goes around "
+        "the rule.",
+    .by_default = true,
+    .on = on,
+};

@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: an action does not start again before its cooldown is over: on one process, and a
+ * cluster action anywhere. */
+#include "core/node/local_ledger.h"
+#include "sim/musterd/check/check.h"
+
+/* The last start or known end of a cluster action. An end that comes when a successor has been
+ * elected already is no news to that one: for it, the action has just ended. */
+struct last {
+    muster_time at;  /* 1 + true time; 0: there was none */
+    uint64_t intent; /* started last: one that was only prepared binds nobody */
+    uint64_t epoch;  /* under which that was */
+    bool open;       /* nobody has said yet that it has ended */
+};
+
+struct process {
+    struct muster_check_intents started; /* and not ended: one that never started costs nothing */
+    /* 1 + reading of its clock at the last end of each action; 0: none in this life. */
+    muster_time ended[MUSTER_ACTIONS_MAX];
+    /* The same of local actions, as its disk has them, or as they are being written. */
+    muster_time on_disk[MUSTER_ACTIONS_MAX], writing[MUSTER_ACTIONS_MAX];
+    /* Of its cluster. */
+    uint64_t newest_epoch;
+    struct last last[MUSTER_ACTIONS_MAX];
+};
+
+static struct process *cluster_of(const struct muster_world *w, const struct muster_record *r)
+{
+    return muster_state_of(w, muster_check_cluster(w, r->process));
+}
+
+/* Nobody knows when the actions end that a former leader had under way: they may run on. */
+HANDLER(on_elected, void, own)
+{
+    struct process *cluster = cluster_of(w, r);
+    if (r->leader_elected.epoch <= cluster->newest_epoch)
+        return;
+    cluster->newest_epoch = r->leader_elected.epoch;
+    for (uint32_t i = 0; i < MUSTER_ACTIONS_MAX; i++) {
+        struct last *last = &cluster->last[i];
+        last->at = last->open ? r->time + 1 : last->at;
+        last->open = false;
+    }
+}
+
+static void judge_cluster(struct muster_world *w, const struct muster_record *r,
+                          const struct muster_action_config *action)
+{
+    struct last *last = &cluster_of(w, r)->last[r->action_started.action], before = *last;
+    *last = (struct last){r->time + 1, r->action_started.intent, r->action_started.epoch, true};
+    /* One leadership goes by its own ledger, in which a cooldown begins with the end: while one
+     * member's recovery is verified, another's may start. */
+    if (before.at == 0 || before.epoch == last->epoch || !muster_check_hands_on(w, r->process))
+        return;
+    muster_dur age = muster_time_since(r->time, before.at - 1);
+    JUDGE(w, r, muster_check_with_drift(muster_check_config(w), age) >= action->cooldown,
+          "started %s (intent " U64 ") " SECONDS
+          " after the cluster last began or ended it; its cooldown is " SECONDS,
+          action->name, r->action_started.intent, SECONDS_OF(age), SECONDS_OF(action->cooldown));
+}
+
+HANDLER(on_started, struct process, p)
+{
+    const struct muster_recovery_config *c = &muster_check_config(w)->recovery;
+    uint64_t which = r->action_started.action;
+    muster_check_replace(&p->started, 0, r->action_started.intent);
+    if (which >= c->action_count)
+        return;
+    const struct muster_action_config *action = &c->action[which];
+    if (r->action_started.epoch > 0)
+        judge_cluster(w, r, action);
+    if (p->ended[which] == 0)
+        return;
+    muster_dur age = muster_time_since(clock_of(w, r), p->ended[which] - 1);
+    JUDGE(w, r, age >= action->cooldown,
+          "started %s (intent " U64 ") " SECONDS " after its last end; its cooldown is " SECONDS,
+          action->name, r->action_started.intent, SECONDS_OF(age), SECONDS_OF(action->cooldown));
+}
+
+static void on_ended(void *own, struct muster_world *w, const struct muster_record *r)
+{
+    struct process *p = own, *cluster = cluster_of(w, r);
+    uint64_t which = r->action_ended.action, epoch = r->action_ended.epoch;
+    bool ran = muster_check_has(&p->started, r->action_ended.intent);
+    muster_check_replace(&p->started, r->action_ended.intent, 0);
+    if (which >= MUSTER_ACTIONS_MAX || !ran)
+        return;
+    p->ended[which] = clock_of(w, r) + 1;
+    struct last *last = &cluster->last[which];
+    if (epoch == 0 || last->intent != r->action_ended.intent)
+        return;
+    last->open = false;
+    if (epoch == cluster->newest_epoch)
+        last->at = r->time + 1;
+}
+
+/* ---- what the disk has of local actions ---- */
+
+HANDLER(on_write, struct process, p)
+{
+    if (r->out_disk.operation != MUSTER_DISK_WRITE || r->out_disk.file != MUSTER_LOCAL_LEDGER_FILE)
+        return;
+    const struct muster_recovery_config *c = &config_of(w, r)->recovery;
+    for (uint32_t i = 0; i < c->action_count; i++)
+        p->writing[i] = c->action[i].scope == MUSTER_SCOPE_LOCAL ? p->ended[i] : 0;
+}
+
+HANDLER(on_disk, struct process, p)
+{
+    uint64_t operation = r->in_disk.operation;
+    if (r->in_disk.file != MUSTER_LOCAL_LEDGER_FILE)
+        return;
+    if (r->status != MUSTER_STATUS_OK)
+        memset(p->writing, 0, sizeof p->writing);
+    else if (operation == MUSTER_DISK_SYNC)
+        memcpy(p->on_disk, p->writing, sizeof p->on_disk);
+    else if (operation == MUSTER_DISK_READ) /* at the start of a new life */
+        for (uint32_t i = 0; i < MUSTER_ACTIONS_MAX; i++)
+            p->ended[i] = muster_time_max(p->ended[i], p->on_disk[i]);
+}
+
+static void forget(struct process *p)
+{
+    memset(p->ended, 0, sizeof p->ended);
+}
+
+static void forget_disk(struct process *p)
+{
+    memset(p->on_disk, 0, sizeof p->on_disk);
+    memset(p->writing, 0, sizeof p->writing);
+}
+
+HANDLER(on_disk_fault, struct process, p)
+{
+    if (muster_check_damages_disk(r))
+        forget_disk(p);
+}
+
+HANDLER(on_new_life, struct process, p)
+{
+    if (r->kind == EVENT(CRASH) && r->crash.disk == DISK_LOST)
+        forget_disk(p);
+    memcpy(p->writing, p->on_disk, sizeof p->writing);
+    forget(p);
+    p->started = (struct muster_check_intents){0};
+}
+
+HANDLER(on_clock, struct process, p)
+{
+    if (!muster_check_lease_clock_went_back(r))
+        return;
+    forget(p);
+    forget_disk(p);
+}
+
+static const struct muster_on on[] = {
+    {NOTE(ACTION_STARTED), on_started},
+    {NOTE(ACTION_ENDED), on_ended},
+    {NOTE(LEADER_ELECTED), on_elected},
+    {EFFECT(DISK), on_write},
+    {INPUT(DISK), on_disk},
+    {EVENT(DISK_FAULT), on_disk_fault},
+    {EVENT(CLOCK), on_clock},
+    {EVENT(CRASH), on_new_life},
+    {EVENT(RESTART), on_new_life},
+    {0},
+};
+
+const struct muster_property muster_check_cooldown_kept = {
+    .name = "cooldown_kept",
+    .rule = "after an action has ended, whatever the result, the same process does not start it "
+            "again before its cooldown is over; nor does anybody start a cluster action again",
+    .explain =
+        "An action that is repeated at every poll does more harm than the fault. The cooldown runs "
+        "from the end, also after a failure, on the lease clock: a wall clock that jumps must not "
+        "shorten it. Judged by the true reading of that clock, within one life of the process, and "
+        "for a local action from one life to the next as soon as the disk has it; the retries of "
+        "one intent are one start. Cluster actions are judged over all leaders and "
+        "restarts as well, in true time, from the last start or end that a leader still knew of, "
+        "or from the election of one who found the action under way (rule R16); not where the "
+        "store is the authority, nor where drift, durable voters or unique ids are not assumed. A "
+        "violation means that failures do not count, that a clock was mistaken for another, or "
+        "that a leader did not go on with the ledger of the last one.",
+    .by_default = true,
+    .applies = muster_to_members,
+    .per_process = sizeof(struct process),
+    .on = on,
+};

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: every action that was started gets its terminal record in time. */
+#include "sim/musterd/check/orders.h"
+
+/* The attempt that a process has handed out last. */
+struct process {
+    uint64_t intent, attempt;
+    muster_time
+        succeeded; /* 1 + when it did during a shutdown, and has no end yet; 0: it has not */
+};
+
+HANDLER(on_handed_out, struct process, p)
+{
+    *p = (struct process){r->tag, r->out_action.attempt, 0};
+    if (!muster_check_is_action(r))
+        p->intent = 0;
+}
+
+HANDLER(on_came_back, struct process, p)
+{
+    if (muster_world_observed(w, r->process)->drains && p->intent == r->tag &&
+        p->attempt == r->in_action.attempt && r->in_action.result == MUSTER_RESULT_SUCCESS)
+        p->succeeded = r->time + 1;
+}
+
+/* Nobody will be there to see whether it has helped, nor to write down what it came to. */
+static void judge_shutdown(struct process *p, struct muster_world *w, const struct muster_record *r)
+{
+    if (p->succeeded == 0 || r->time < p->succeeded)
+        return;
+    muster_judged(w);
+    muster_violated(w,
+                    "intent " U64 " succeeded at " SECONDS
+                    " while %s was shutting down, which did not record its end at once",
+                    p->intent, SECONDS_OF(p->succeeded - 1), name_of(w, r));
+}
+
+HANDLER(on_ended, struct process, p)
+{
+    muster_judged(w);
+    if (p->intent != r->action_ended.intent)
+        return;
+    judge_shutdown(p, w, r);
+    p->succeeded = 0;
+}
+
+HANDLER(on_life_over, void, own)
+{
+    judge_shutdown(own, w, r);
+    muster_forget(own, w, r);
+}
+
+/* The longest that an attempt may take, at whatever step of a policy. */
+static muster_dur timeout_of(const struct muster_config *c, uint64_t action)
+{
+    const struct muster_enhanced_config *e = c->enhanced;
+    muster_dur longest = c->recovery.action[action].timeout;
+    for (uint32_t i = 0; e && i < e->step_count; i++)
+        if (e->step[i].action == action && e->step[i].timeout > longest)
+            longest = e->step[i].timeout;
+    return e ? longest / MUSTER_PPM * e->intents.timeout_ppm : longest;
+}
+
+/* Every attempt may use its whole timeout, and a request's besides for the way there and back; the
+ * longest wait is between them, and looks may come after them. */
+static muster_dur time_to_end(const struct muster_config *c, uint64_t action)
+{
+    const struct muster_intents_options *o = muster_check_options(c);
+    uint32_t retries = c->recovery.action[action].max_retries;
+    muster_dur sum = (timeout_of(c, action) + c->request_timeout) * (retries + 1);
+    if (o && o->backs_off)
+        sum += o->retry.cap * retries;
+    if (o)
+        sum += (o->verify_delay + c->request_timeout) * o->verify_attempts;
+    return muster_check_with_drift(c, sum);
+}
+
+static void end(void *self, struct muster_world *w)
+{
+    const struct muster_config *c = muster_check_config(w);
+    muster_time now = muster_world_now(w);
+    for (uint32_t i = 0; c && i < muster_world_members(w) * MUSTER_RUNS_MAX; i++) {
+        uint32_t p = i / MUSTER_RUNS_MAX;
+        const struct muster_observed *o = muster_world_observed(w, p);
+        const struct muster_open_action *a = &o->open[i % MUSTER_RUNS_MAX];
+        if (a->intent == 0 || !a->started || a->action >= c->recovery.action_count ||
+            !muster_is_up(w, p) ||
+            now - muster_time_max(a->since, o->up_since) <= time_to_end(c, a->action))
+            continue;
+        muster_judged(w);
+        muster_violated(w,
+                        "%s started %s (intent " U64 ") at " SECONDS
+                        " and it has no end after " SECONDS,
+                        muster_world_name(w, p), c->recovery.action[a->action].name, a->intent,
+                        SECONDS_OF(a->since), SECONDS_OF(now - a->since));
+    }
+}
+
+static const struct muster_on on[] = {
+    {EFFECT(ACTION), on_handed_out}, {INPUT(ACTION), on_came_back}, {NOTE(ACTION_ENDED), on_ended},
+    {NOTE(STOPPED), on_life_over},   {EVENT(CRASH), on_life_over},  {0},
+};
+
+const struct muster_property muster_check_intents_end = {
+    .name = "intents_end",
+    .rule = "every action that was started gets its terminal record once its timeouts are over",
+    .explain =
+        "While an action runs no other one does, so an intent without an end blocks recovery for "
+        "good. Each attempt has a timeout, and an outcome that nobody knows is an end, too: "
+        "`unknown`. A process that has crashed or stands still is not asked. What succeeds during "
+        "a shutdown is recorded at once: nobody will be there to see whether it has helped (rule "
+        "R12). A violation means that a process ignored an answer of the executor, or put a retry "
+        "off and forgot it.",
+    .class = MUSTER_LIVENESS,
+    .assumes = MUSTER_ASSUME_DRIFT,
+    .per_process = sizeof(struct process),
+    .on = on,
+    .end = end,
+};

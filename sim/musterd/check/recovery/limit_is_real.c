@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: an action waits for a limit only while enough actions may have run to fill it. */
+#include "sim/musterd/check/orders.h"
+
+/* An action that was prepared or started. */
+struct action {
+    uint64_t intent;
+    muster_time time; /* of its start; before that, when it was prepared */
+    uint16_t process;
+    bool is_safe_mode;
+    enum { PREPARED, STARTED, GIVEN_UP } state;
+};
+
+struct cluster {
+    RING(struct action, 2 * MUSTER_LIMIT_MAX) actions;
+    /* When a leader last went on with a ledger. It cannot know all that has happened since that
+     * was written, so every earlier action may count for it, as if it had just started. */
+    muster_time inherited;
+    bool may_be_damaged; /* a ledger that cannot be read fills the limits */
+};
+
+static struct cluster *cluster_of(const struct muster_world *w, const struct muster_record *r)
+{
+    return muster_state_of(w, muster_check_cluster(w, r->process));
+}
+
+/* ---- what may have run ---- */
+
+/* The prepared action with this intent; null: there is none. */
+static struct action *find_prepared(const struct muster_world *w, const struct muster_record *r,
+                                    uint64_t intent)
+{
+    struct cluster *x = cluster_of(w, r);
+    for (uint64_t i = 0; i < RING_KEPT(&x->actions); i++) {
+        struct action *a = RING_NEWEST(&x->actions, i);
+        if (a->intent == intent && a->process == r->process && a->state == PREPARED)
+            return a;
+    }
+    return NULL;
+}
+
+static struct action *add(const struct muster_world *w, const struct muster_record *r,
+                          uint64_t intent, uint64_t action)
+{
+    struct cluster *x = cluster_of(w, r);
+    struct action *a = RING_ADD(&x->actions);
+    *a = (struct action){intent, r->time, r->process,
+                         muster_check_is_safe_mode(config_of(w, r), action), PREPARED};
+    return a;
+}
+
+HANDLER_DOES(on_prepared, void, own,
+             (void)add(w, r, r->action_prepared.intent, r->action_prepared.action))
+
+HANDLER(on_started, void, own)
+{
+    struct action *a = find_prepared(w, r, r->action_started.intent);
+    a = a ? a : add(w, r, r->action_started.intent, r->action_started.action);
+    a->state = STARTED;
+    a->time = r->time;
+}
+
+HANDLER(on_ended, void, own)
+{
+    struct action *a = find_prepared(w, r, r->action_ended.intent);
+    if (a)
+        a->state = GIVEN_UP;
+}
+
+HANDLER_DOES(on_inherited, void, own, cluster_of(w, r)->inherited = r->time)
+HANDLER_DOES(on_disk_fault, void, own,
+             cluster_of(w, r)->may_be_damaged |= muster_check_may_damage_ledger(r))
+
+/* ---- what waits ---- */
+
+/* Whether the action may count for the process of the record, in a window that begins at `from`. */
+static bool may_count(const struct cluster *x, const struct action *a,
+                      const struct muster_record *r, muster_time from)
+{
+    if (a->state == PREPARED)
+        return true;
+    if (x->inherited >= a->time)
+        return x->inherited >= from;
+    return a->state == STARTED && a->time >= from && (a->process == r->process || x->inherited > 0);
+}
+
+/* Whether a limit may be full for as long as the process says. */
+static bool may_be_full(const struct muster_world *w, const struct muster_record *r,
+                        enum muster_limit limit, uint32_t max)
+{
+    const struct cluster *x = cluster_of(w, r);
+    const muster_dur window = muster_check_limit_window(limit);
+    const muster_dur drift = muster_check_with_drift(config_of(w, r), window) - window;
+    const muster_dur waits = muster_time_since(r->action_skipped.until, clock_of(w, r));
+    const muster_time from = muster_time_since(r->time + waits, window + 2 * drift + MUSTER_SECOND);
+    uint32_t count = 0;
+    for (uint64_t i = 0; i < RING_KEPT(&x->actions); i++) {
+        const struct action *a = &x->actions.at[i];
+        count += (limit == MUSTER_LIMIT_ACTIONS || a->is_safe_mode) && may_count(x, a, r, from);
+    }
+    return count >= max;
+}
+
+HANDLER(on_skipped, void, own)
+{
+    const struct cluster *x = cluster_of(w, r);
+    const struct muster_config *c = config_of(w, r);
+    const struct muster_limits_config *l = &c->enhanced->intents.limits;
+    if (r->action_skipped.result != MUSTER_RESULT_SKIPPED_RATE_LIMIT || x->may_be_damaged ||
+        RING_FORGETS(&x->actions))
+        return;
+    bool full = may_be_full(w, r, MUSTER_LIMIT_ACTIONS, l->max_actions_per_hour) ||
+                (muster_check_is_safe_mode(c, r->action_skipped.action) &&
+                 may_be_full(w, r, MUSTER_LIMIT_SAFE_MODE, l->max_safe_mode_entries_per_day));
+    JUDGE(w, r, full, "lets %s wait for a limit, though too few actions ran to fill it for so long",
+          c->recovery.action[r->action_skipped.action].name);
+}
+
+static const struct muster_on on[] = {
+    {NOTE(ACTION_PREPARED), on_prepared},
+    {NOTE(ACTION_STARTED), on_started},
+    {NOTE(ACTION_ENDED), on_ended},
+    {NOTE(ACTION_SKIPPED), on_skipped},
+    {NOTE(LEDGER_INHERITED), on_inherited},
+    {EVENT(DISK_FAULT), on_disk_fault},
+    {0},
+};
+
+const struct muster_property muster_check_limit_is_real = {
+    .name = "limit_is_real",
+    .rule = "an action waits for a limit only while so many actions ran, or may have run, within "
+            "its hour or its day",
+    .explain =
+        "A limit that is full too early keeps every recovery away for an hour, or a day. The "
+        "actions are counted anew from their starts. One that was prepared and given up does not "
+        "count, unless a leader has read a ledger since: that one cannot know. A violation means "
+        "that an action is counted twice, that one which never ran is counted, or that one stays "
+        "in its window for too long.",
+    .assumes = MUSTER_ASSUME_DRIFT,
+    .by_default = true,
+    .applies = muster_to_enhanced,
+    .per_process = sizeof(struct cluster),
+    .on = on,
+};

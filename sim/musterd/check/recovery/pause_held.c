@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: an acknowledged pause stands on the disks of those who elect the next leader. */
+#include "core/lease/electorate.h"
+#include "core/lease/voter_state.h"
+#include "core/records/pause.h"
+#include "sim/musterd/check/check.h"
+
+struct voter {
+    struct muster_pause durable; /* the newest order on its disk */
+};
+
+struct state {
+    uint64_t settled; /* the generation in which the electorate before counts no more */
+};
+
+HANDLER(on_durable, struct voter, v)
+{
+    struct muster_voter_state state;
+    if (muster_check_durable_state(r, &state) && muster_pause_is_newer(state.pause, v->durable))
+        v->durable = state.pause;
+}
+
+HANDLER(on_settled, void, own)
+{
+    struct state *s = muster_shared(w);
+    if (r->electorate_settled.generation > s->settled)
+        s->settled = r->electorate_settled.generation;
+}
+
+static void check_electorate(struct muster_world *w, const struct muster_record *r,
+                             enum muster_electorate which)
+{
+    const struct muster_place *place = muster_world_place(w, r->process);
+    const struct muster_pause order = {r->pause_durable.epoch, r->pause_durable.count};
+    uint32_t voters = muster_electorate_size(place, which), with = 0;
+    uint32_t needed =
+        muster_electorate_trusts_store(place, config_of(w, r)) ? voters : voters / 2 + 1;
+    for (uint32_t i = 0; i < place->voters; i++) {
+        const struct voter *v = muster_state_of(w, i);
+        with += muster_electorate_has(place, which, i) && !muster_pause_is_newer(order, v->durable);
+    }
+    JUDGE(w, r, with >= needed,
+          "acknowledged that the cluster's recovery is paused (word " U64 " of epoch " U64
+          "), and %u of %u voters%s have that on disk; it takes %u",
+          order.count, order.epoch, with, voters,
+          which == MUSTER_ELECTORATE_BEFORE ? " of the electorate before" : "", needed);
+}
+
+HANDLER(on_acknowledged, void, own)
+{
+    const struct state *s = muster_shared(w);
+    const struct muster_place *place = muster_world_place(w, r->process);
+    if (!r->pause_durable.on)
+        return;
+    check_electorate(w, r, MUSTER_ELECTORATE_NOW);
+    if (muster_electorate_changes(place) && s->settled < muster_electorate_generation(place))
+        check_electorate(w, r, MUSTER_ELECTORATE_BEFORE);
+}
+
+static const struct muster_on on[] = {
+    {EVENT(DURABLE), on_durable},
+    {NOTE(ELECTORATE_SETTLED), on_settled},
+    {NOTE(PAUSE_DURABLE), on_acknowledged},
+    {0},
+};
+
+const struct muster_property muster_check_pause_held = {
+    .name = "pause_held",
+    .rule = "a pause is acknowledged only when a majority of the voters has it on disk; where the "
+            "store says who leads, when all have",
+    .explain =
+        "An operator who reads that recovery is paused begins to work. The next leader must know "
+        "of the pause, whoever that is: so those who may elect it must have the order on disk "
+        "first (rule R16), as an entry of Raft's log must be before it counts as committed. Judged "
+        "by what the disks have acknowledged when a process says pause_durable; while voters "
+        "change, in both electorates. A violation means that the pause ends with the leader that "
+        "acknowledged it, and somebody acts on what is being worked on.",
+    .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .applies = muster_to_clustered,
+    .shared = sizeof(struct state),
+    .per_process = sizeof(struct voter),
+    .on = on,
+};

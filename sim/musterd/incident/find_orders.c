@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns what members were told (enum muster_verb) into entries. Their texts come from outside, so
+ * each is quoted. */
+#include "sim/musterd/incident/findings.h"
+
+#include "core/base/text.h"
+
+#include <inttypes.h>
+
+#define METADATA " metadata="
+
+/* The value of "key=value" among the words of a text; empty if it is not there. */
+static struct muster_bytes value_of(const char *text, const char *key)
+{
+    struct muster_bytes rest = muster_text_bytes(text), word, head;
+    while ((word = muster_text_token(&rest)).size > 0)
+        if (muster_text_split(&word, '=', &head) && muster_text_equal(head, key))
+            return word;
+    return muster_text_bytes("");
+}
+
+/* ", name: 12unit" if the text has a number for the key; else empty. */
+static const char *write_number(struct evidence *e, const char *text, const char *key,
+                                const char *name, const char *unit)
+{
+    uint64_t value;
+    if (muster_text_parse_u64(value_of(text, key), &value) != 0)
+        return "";
+    return evidence_text(e, ", %s: %" PRIu64 "%s", name, value, unit);
+}
+
+static const char *write_anomaly(struct evidence *e, const char *text)
+{
+    const char *metadata = strstr(text, METADATA);
+    const char *facts =
+        evidence_text(e, "%.*s", (int)(metadata ? (size_t)(metadata - text) : strlen(text)), text);
+    if (metadata)
+        evidence_remark(e, "The metadata of anomalies are left out; no decision depends on them.");
+    return evidence_text(e, "anomaly: {type: %s%s%s%s%s}",
+                         evidence_quote(e, value_of(facts, "type")),
+                         write_number(e, facts, "severity_ppm", "severity", "ppm"),
+                         write_number(e, facts, "confidence_ppm", "confidence", "ppm"),
+                         write_number(e, facts, "recurrence", "recurrence", ""),
+                         muster_text_equal(value_of(facts, "stands"), "yes") ? ", stands: true"
+                                                                             : "");
+}
+
+static const char *write_work(struct evidence *e, const char *text)
+{
+    return evidence_text(e, "work: {id: %s, action: %s%s}", evidence_quote(e, value_of(text, "id")),
+                         evidence_quote(e, value_of(text, "action")),
+                         muster_text_equal(value_of(text, "idempotent"), "yes")
+                             ? ", idempotent: true"
+                             : "");
+}
+
+/* The verb of an entry that names who is told with `on`; null: the order has none of these. */
+static const char *write_verb(struct evidence *e, uint64_t verb, const char *text)
+{
+    struct muster_bytes rest = muster_text_bytes(text);
+    const struct muster_bytes first = muster_text_token(&rest);
+    if (verb == MUSTER_VERB_TRIGGER || verb == MUSTER_VERB_PHASE)
+        return evidence_text(e, "%s: %s", verb == MUSTER_VERB_PHASE ? "phase" : "trigger",
+                             evidence_quote(e, first));
+    if (verb == MUSTER_VERB_SWITCHOVER && evidence_member(e, text) != MUSTER_NOBODY)
+        return evidence_text(e, "switchover: %s", text);
+    if (verb == MUSTER_VERB_DRY_RUN && (strcmp(text, "on") == 0 || strcmp(text, "off") == 0))
+        return strcmp(text, "on") == 0 ? "dry_run: true" : "dry_run: false";
+    if (verb == MUSTER_VERB_PAUSE || verb == MUSTER_VERB_RESUME)
+        return verb == MUSTER_VERB_PAUSE ? "pause_recovery: true" : "pause_recovery: false";
+    if (verb == MUSTER_VERB_ANOMALY)
+        return write_anomaly(e, text);
+    return verb == MUSTER_VERB_WORK ? write_work(e, text) : NULL;
+}
+
+/* The keys of an order's entry; null: a scenario cannot say it. */
+static const char *write_order(struct evidence *e, const struct sighting *s)
+{
+    const char *name = e->names[s->member];
+    if (s->order.verb == MUSTER_VERB_STEP_DOWN)
+        return evidence_text(e, "step_down: %s", name);
+    if (s->order.verb == MUSTER_VERB_ACKNOWLEDGE)
+        return evidence_text(e, "acknowledge: %s", name);
+    if (s->order.verb == MUSTER_VERB_VOTER_INIT)
+        return evidence_text(e, "voter_init: %s%s", name,
+                             write_number(e, s->order.text, "floor", "floor", ""));
+    const char *verb = write_verb(e, s->order.verb, s->order.text);
+    return verb ? evidence_text(e, "%s, on: %s", verb, name) : NULL;
+}
+
+/* True if an order stays in force, so that one from before the incident counts. */
+static bool is_standing(uint64_t verb)
+{
+    return verb == MUSTER_VERB_PHASE || verb == MUSTER_VERB_DRY_RUN || verb == MUSTER_VERB_PAUSE ||
+           verb == MUSTER_VERB_RESUME;
+}
+
+void find_orders(struct findings *f)
+{
+    struct evidence *e = f->e;
+    for (size_t i = 0; i < e->seen.count && e->seen.at[i].at < f->end; i++) {
+        const struct sighting *s = &e->seen.at[i];
+        if (s->kind != SEEN_ORDER || (s->at < f->begin && !is_standing(s->order.verb)))
+            continue;
+        const char *what = write_order(e, s);
+        const char *why = evidence_text(e, "%s is told so at %s.", e->names[s->member],
+                                        evidence_time(e, s->at, false));
+        if (what)
+            findings_add_instant(f, muster_time_max(s->at, f->begin), what, why);
+        else
+            evidence_remark(e, evidence_text(e, "A scenario cannot say what %s is told at %s: %s.",
+                                             e->names[s->member], evidence_time(e, s->at, false),
+                                             evidence_quote(e, muster_text_bytes(s->order.text))));
+    }
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Stories in which something happens while an action runs, or before its cooldown is over. */
+#include "sim/musterd/stories/story_parts.h"
+
+/* The leader dies while it answers an anomaly, so its successor cannot know the result. */
+void story_unfinished_action(struct muster_plan *p, const struct muster_plan_frame *f,
+                             struct muster_random *r)
+{
+    const muster_time at = draw_early_time(p, r);
+    add_anomaly(p, at, r);
+    add_leader_crash(p, f, at + draw_length(r, p->pace / 8, 2 * p->pace), r);
+}
+
+/* A member has a fault that it alone sees. An operator makes it the leader and runs the action by
+ * hand, which hangs. Meanwhile the fault goes and comes back, and the member steps down. */
+void story_relapse(struct muster_plan *p, const struct muster_plan_frame *f,
+                   struct muster_random *r)
+{
+    const char *who = draw_member(f, r);
+    muster_time at = draw_early_time(p, r);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.5}}", who);
+    at += draw_length(r, 2 * p->pace, 3 * p->pace);
+    add_entry(p, MUSTER_FAULT_TARGET, at, draw_stay(f, p->pace, p->pace, r),
+              "target: %s, result: hang", p->target);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    set_moment(add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, "trigger: safe_mode, on: %s", who),
+               NOTE(SEALED), 0);
+    at += draw_length(r, p->pace / 2, p->pace);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.99}}", who);
+    at += draw_length(r, 3 * p->pace, 7 * p->pace);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.5}}", who);
+    at += draw_length(r, p->pace / 4, p->pace);
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: %s", who);
+}
+
+/* All members lose their power long after an anomaly was answered. The next leader gets the same
+ * report. */
+void story_power_cut(struct muster_plan *p, const struct muster_plan_frame *f,
+                     struct muster_random *r)
+{
+    const char *type = draw_anomaly(p, r);
+    const muster_time at = draw_led_start(p, 32 * p->pace, r);
+    const muster_time cut = at + draw_length(r, 12 * p->pace, 24 * p->pace);
+    add_report(p, type, "0.75", at);
+    add_entry(p, MUSTER_FAULT_CRASH, cut, draw_stay(f, p->pace / 8, 2 * p->pace, r), "crash: all");
+    struct muster_plan_entry *again = add_report(p, type, "0.75", cut);
+    set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace));
+}
+
+/* An anomaly becomes critical while its first answer runs. */
+void story_worsening_anomaly(struct muster_plan *p, const struct muster_plan_frame *f,
+                             struct muster_random *r)
+{
+    (void)f;
+    const char *type = draw_anomaly(p, r);
+    const muster_time at = draw_led_start(p, 4 * p->pace, r);
+    struct muster_plan_entry *worse = add_report(p, type, "1", at);
+    set_moment(worse, NOTE(ACTION_STARTED), draw_length(r, MUSTER_MILLISECOND, p->pace));
+    add_report(p, type, "0.75", at);
+}
+
+/* A member falls ill, and the leader is told to stop while an action runs. */
+void story_shutdown_during_action(struct muster_plan *p, const struct muster_plan_frame *f,
+                                  struct muster_random *r)
+{
+    const muster_time at = draw_led_start(p, 12 * p->pace, r);
+    struct muster_plan_entry *stop =
+        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, 2 * p->pace, 8 * p->pace, r),
+                  "stop: leader");
+    set_moment(stop, NOTE(ACTION_STARTED), draw_length(r, MUSTER_MILLISECOND, p->pace / 4));
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {failed_components: 2}}",
+              draw_member(f, r));
+}
+
+/* Redis is out of reach until the leader has lost its lease, and an operator asks for an action
+ * just after that began. The leader can tell no voter, and gives the action up. The operator asks
+ * the next leader again. */
+void story_given_up_action(struct muster_plan *p, const struct muster_plan_frame *f,
+                           struct muster_random *r)
+{
+    const muster_time at = draw_led_start(p, 20 * p->pace, r);
+    add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, p->deadline, 2 * usual_lease(p), r),
+              "partition: [[all], [store]]");
+    add_entry(p, MUSTER_FAULT_TRIGGER, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,
+              "trigger: safe_mode, on: leader");
+    struct muster_plan_entry *again =
+        add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, "trigger: safe_mode, on: leader");
+    set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
+}

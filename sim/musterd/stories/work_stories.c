@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Stories after which members disagree on whether a work item has run. */
+#include "sim/musterd/stories/story_parts.h"
+
+#define ITEMS 6 /* submitted at once, so that most members get one */
+
+static void add_items(struct muster_plan *p, const char *submitter, bool idempotent, muster_time at,
+                      struct muster_random *r)
+{
+    struct muster_plan_entry *work =
+        add_entry(p, MUSTER_FAULT_WORK, at, 0,
+                  "work: {id: w%u, action: cache_purge, idempotent: %s}, on: %s",
+                  (unsigned)muster_random_below(r, 1000), idempotent ? "true" : "false", submitter);
+    work->every = MUSTER_MILLISECOND;
+    work->count = ITEMS;
+}
+
+/* Items have just started when Redis goes back to before their grants, and an assignee is shut
+ * down. The submitter stands still meanwhile, so the leader assigns the items again. */
+void story_lost_grant(struct muster_plan *p, const struct muster_plan_frame *f,
+                      struct muster_random *r)
+{
+    const uint32_t leader = draw_index(f, r);
+    const char *submitter = f->names[(leader + 1) % f->members];
+    const char *assignee = f->names[(leader + 2) % f->members];
+    const muster_dur stay = draw_stay(f, p->pace, 3 * p->pace, r);
+    const muster_dur lost = draw_length(r, p->pace / 16, p->pace / 2);
+    muster_time at = draw_led_start(p, stay + 2 * p->pace, r);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", f->names[leader]);
+    at += p->pace / 2;
+    add_items(p, submitter, false, at, r);
+    add_entry(p, MUSTER_FAULT_STORE_DUMP, at, 0, "store: dump")->event = NOTE(WORK_GRANTED);
+    set_moment(add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s", submitter),
+               NOTE(WORK_GRANTED), lost);
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, "store: restore"),
+               NOTE(WORK_GRANTED), lost);
+    set_moment(add_entry(p, MUSTER_FAULT_STOP, at, stay, "stop: %s", assignee), NOTE(WORK_GRANTED),
+               lost + MUSTER_MILLISECOND);
+}
+
+/* A follower is cut off from its target, starts an idempotent item, and crashes. The effect
+ * arrives when the item may have run elsewhere. */
+void story_late_run(struct muster_plan *p, const struct muster_plan_frame *f,
+                    struct muster_random *r)
+{
+    if (p->targets == 0)
+        return;
+    const uint32_t leader = draw_index(f, r);
+    const char *who = f->names[(leader + 1) % f->members];
+    const bool for_good = one_in(r, 2);
+    const muster_dur stay = draw_stay(f, 7 * p->pace, 12 * p->pace, r);
+    muster_time at = draw_led_start(p, stay + p->pace, r);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", f->names[leader]);
+    at += p->pace / 2;
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [%s]]", who, p->target);
+    add_items(p, f->names[leader], true, at, r);
+    struct muster_plan_entry *crash =
+        add_entry(p, MUSTER_FAULT_CRASH, at, for_good ? 0 : stay, "crash: %s", who);
+    set_own_moment(crash, NOTE(WORK_STARTED), draw_length(r, p->pace / 100, p->pace / 2));
+}
+
+/* A member is made the leader, and submits items, and stands still for long when they start.
+ * Redis loses its keys, so only the journal of that member tells of the items. */
+void story_absent_submitter(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    const char *who = draw_member(f, r);
+    const muster_dur stay = draw_stay(f, 11 * p->pace, 13 * p->pace, r);
+    muster_time at = draw_led_start(p, stay + 3 * p->pace, r);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    at += p->pace / 2;
+    add_items(p, who, false, at, r);
+    struct muster_plan_entry *pause = add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s", who);
+    pause->event = NOTE(WORK_STARTED);
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, "store: flushall"),
+               MUSTER_EVENT_PAUSE, draw_length(r, p->pace / 4, 2 * p->pace));
+}
+
+/* The leader stands still for long just after work has started, and Redis loses its keys. Then only
+ * the journal of that member tells of its items, and the others run many more meanwhile. */
+void story_absent_leader(struct muster_plan *p, const struct muster_plan_frame *f,
+                         struct muster_random *r)
+{
+    const muster_time at = draw_early_time(p, r);
+    const muster_dur paused = draw_length(r, p->pace / 32, p->pace / 4);
+    const muster_dur lost = paused + draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
+    set_moment(add_entry(p, MUSTER_FAULT_PAUSE, at, draw_stay(f, 18 * p->pace, 30 * p->pace, r),
+                         "pause: leader"),
+               NOTE(WORK_STARTED), paused);
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, "store: flushall"),
+               NOTE(WORK_STARTED), lost);
+}
+
+/* A member dies as it begins a work item, and meanwhile another one restarts, which may have
+ * submitted the item. */
+void story_orphaned_item(struct muster_plan *p, const struct muster_plan_frame *f,
+                         struct muster_random *r)
+{
+    const char *assignee = draw_member(f, r);
+    const char *submitter = draw_member(f, r);
+    if (f->items == 0 || !has_room(p, FAULT(CRASH), 2))
+        return;
+    const muster_time at = draw_time(p, r);
+    struct muster_plan_entry *dead =
+        add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 4 * p->pace, 16 * p->pace, r),
+                  "crash: %s", assignee);
+    set_own_moment(dead, NOTE(WORK_STARTED), 0);
+    struct muster_plan_entry *back =
+        add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
+                  "crash: %s", submitter);
+    back->event = MUSTER_EVENT_CRASH;
+    back->then = draw_length(r, MUSTER_MILLISECOND, 4 * p->pace);
+}
+
+/* Early work items have just started when Redis loses its last second, and the leader is paused
+ * until another member leads. */
+void story_forgotten_items(struct muster_plan *p, const struct muster_plan_frame *f,
+                           struct muster_random *r)
+{
+    const uint64_t needed = FAULT(WORK) | FAULT(STORE_CRASH) | FAULT(PAUSE);
+    if (!is_everybody(f) || !strstr(p->head, "persistence: everysec") || !has_room(p, needed, 3))
+        return;
+    struct muster_plan_entry *work =
+        add_entry(p, MUSTER_FAULT_WORK, p->first, 0, /* there is no leader yet */
+                  "work: {id: w%u, action: cache_purge}, on: any",
+                  (unsigned)muster_random_below(r, 1000));
+    work->every = 50 * MUSTER_MILLISECOND;
+    work->count = 4;
+    struct muster_plan_entry *crash =
+        add_entry(p, MUSTER_FAULT_STORE_CRASH, p->first, draw_stay(f, p->pace / 2, p->pace, r),
+                  "store: crash");
+    set_moment(crash, NOTE(WORK_STARTED), draw_length(r, MUSTER_MILLISECOND, p->pace / 10));
+    struct muster_plan_entry *pause =
+        add_entry(p, MUSTER_FAULT_PAUSE, p->first, draw_stay(f, 6 * p->pace, 10 * p->pace, r),
+                  "pause: leader");
+    set_moment(pause, crash->event, crash->then + draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
+}
+
+/* Work items wait for the first leader, and have just started when Redis loses its last second.
+ * Their submitter stands still meanwhile, so the leader assigns them again. */
+void story_reassigned_items(struct muster_plan *p, const struct muster_plan_frame *f,
+                            struct muster_random *r)
+{
+    const char *who = draw_member(f, r);
+    const muster_dur lost = draw_length(r, p->pace / 32, p->pace / 4);
+    const muster_dur paused = lost + draw_length(r, MUSTER_MILLISECOND, p->pace / 16);
+    struct muster_plan_entry *work = add_entry(p, MUSTER_FAULT_WORK, PLAN_FIRST, 0,
+                                               "work: {id: w%u, action: cache_purge}, on: %s",
+                                               (unsigned)muster_random_below(r, 1000), who);
+    work->every = 50 * MUSTER_MILLISECOND;
+    work->count = 4;
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_CRASH, PLAN_FIRST,
+                         draw_stay(f, p->pace / 8, p->pace, r), "store: crash"),
+               NOTE(WORK_STARTED), lost);
+    set_moment(add_entry(p, MUSTER_FAULT_PAUSE, PLAN_FIRST,
+                         draw_stay(f, 4 * p->pace, 10 * p->pace, r), "pause: %s", who),
+               NOTE(WORK_STARTED), paused);
+}

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Connections: sending, and ending them. */
+#include "sim/redis/server/server.h"
+
+#include <stdlib.h>
+
+struct muster_buffer *client_output(struct client *c)
+{
+    if (!c->changed) {
+        c->changed = true;
+        c->next_changed = c->server->changed;
+        c->server->changed = c;
+    }
+    return &c->output;
+}
+
+/* --- the end --- */
+
+static void on_closed(uv_handle_t *handle)
+{
+    struct client *c = handle->data;
+    muster_resp_close(&c->reader);
+    free(c->input.at);
+    free(c->output.at);
+    free(c->sending.at);
+    free(c);
+}
+
+static void leave_changed(struct client *c)
+{
+    struct client **at = &c->server->changed;
+    while (*at && *at != c)
+        at = &(*at)->next_changed;
+    if (*at)
+        *at = c->next_changed;
+}
+
+/* False when it has left already. */
+static bool leave(struct client *c)
+{
+    struct server *s = c->server;
+    if (c->closing)
+        return false;
+    c->closing = true;
+    leave_changed(c);
+    muster_redis_forget(s->store.redis, c->number);
+    s->client[c->number] = NULL;
+    if (c->number < s->first_free)
+        s->first_free = c->number;
+    return true;
+}
+
+void client_turn_away(struct client *c)
+{
+    c->closing = true;
+    uv_close(&c->handle, on_closed);
+}
+
+void client_close(struct client *c)
+{
+    if (leave(c))
+        uv_close(&c->handle, on_closed);
+}
+
+void client_reset(struct client *c)
+{
+    if (leave(c) && (c->handle.type != UV_TCP || uv_tcp_close_reset(&c->tcp, on_closed)))
+        uv_close(&c->handle, on_closed);
+}
+
+void client_demote(struct client *c)
+{
+    static const char unblocked[] = "-UNBLOCKED force unblock from blocking operation, instance "
+                                    "state changed (master -> replica?)\r\n";
+    c->is_behind = true;
+    if (!c->waits)
+        return;
+    muster_buffer_append(client_output(c), unblocked, sizeof unblocked - 1);
+    c->ends = true;
+}
+
+/* --- sending --- */
+
+static void send_output(struct client *c);
+
+static void on_written(uv_write_t *write, int status)
+{
+    struct client *c = write->data;
+    c->sending.used = 0;
+    if (status < 0)
+        client_close(c);
+    else
+        send_output(c);
+}
+
+static void send_output(struct client *c)
+{
+    if (c->closing || c->sending.used)
+        return;
+    if (c->output.used) {
+        uv_buf_t all = {.base = (char *)c->output.at, .len = c->output.used};
+        int sent = uv_try_write(&c->stream, &all, 1);
+        if (sent < 0 && sent != UV_EAGAIN) {
+            client_close(c);
+            return;
+        }
+        size_t done = sent > 0 ? (size_t)sent : 0;
+        if (done < c->output.used) {
+            struct muster_buffer swap = c->sending;
+            c->sending = c->output;
+            c->output = swap;
+            uv_buf_t rest = {.base = (char *)c->sending.at + done, .len = c->sending.used - done};
+            c->write.data = c;
+            if (uv_write(&c->write, &c->stream, &rest, 1, on_written))
+                client_close(c);
+            return;
+        }
+        c->output.used = 0;
+    }
+    if (c->ends)
+        client_close(c);
+}
+
+void server_flush(struct server *s)
+{
+    while (s->changed) {
+        struct client *c = s->changed;
+        s->changed = c->next_changed;
+        c->changed = false;
+        send_output(c);
+    }
+}

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares two runs record by record: see divergence.h. */
+#include "sim/runner/divergence.h"
+#include "trace/line.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define KEPT_LEAST ((size_t)1 << 20)
+#define KEPT_MOST  ((size_t)32 << 20) /* a quarter of a million records */
+#define LINE_SHOWN 800
+#define DATA_SHOWN 16 /* bytes from the first one that differs */
+
+void muster_run_log_begin(struct muster_run_log *log, uint64_t first)
+{
+    *log = (struct muster_run_log){.bytes = log->bytes, .capacity = log->capacity, .first = first};
+}
+
+static bool make_room(struct muster_run_log *log, size_t size)
+{
+    if (size <= log->capacity - log->used)
+        return true;
+    const size_t larger = log->capacity > 0 ? 2 * log->capacity : KEPT_LEAST;
+    uint8_t *moved = larger <= KEPT_MOST ? realloc(log->bytes, larger) : NULL;
+    if (!moved)
+        return false;
+    log->bytes = moved;
+    log->capacity = larger;
+    return size <= log->capacity - log->used;
+}
+
+void muster_run_log_keep(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct muster_run_log *log = cookie;
+    (void)w;
+    if (r->number < log->first || log->full)
+        return;
+    log->full = !make_room(log, sizeof *r + r->data.size);
+    if (log->full)
+        return;
+    memcpy(log->bytes + log->used, r, sizeof *r);
+    if (r->data.size > 0)
+        memcpy(log->bytes + log->used + sizeof *r, r->data.at, r->data.size);
+    log->used += sizeof *r + r->data.size;
+    log->count++;
+}
+
+/* Take the next record of the first run. False if there is none. */
+static bool take_kept(struct muster_run_log *log, struct muster_record *ret)
+{
+    if (log->compared == log->used)
+        return false;
+    memcpy(ret, log->bytes + log->compared, sizeof *ret);
+    ret->data.at = log->bytes + log->compared + sizeof *ret;
+    log->compared += sizeof *ret + ret->data.size;
+    return true;
+}
+
+/* r: null if the run has ended. */
+static void add_record(struct muster_text *t, const char *side, const struct muster_scenario *s,
+                       const struct muster_record *r)
+{
+    char line[LINE_SHOWN] = "(it has ended)";
+    const char *name = !r || r->process == MUSTER_NOBODY ? NULL
+                       : r->process < s->members         ? s->names[r->process]
+                                                         : "a twin";
+    const size_t length =
+        r ? muster_trace_line(line, sizeof line, r, name, s->process->note_names) : 0;
+    muster_text_add(t, side);
+    muster_text_add(t, line);
+    muster_text_add(t, length < sizeof line ? "\n" : "…\n");
+}
+
+static void add_bytes(struct muster_text *t, const char *side, struct muster_bytes data,
+                      size_t from)
+{
+    muster_text_add(t, side);
+    for (size_t i = from; i < data.size && i < from + DATA_SHOWN; i++) {
+        char hex[4];
+        snprintf(hex, sizeof hex, " %02x", data.at[i]);
+        muster_text_add(t, hex);
+    }
+    muster_text_add(t, from < data.size ? "\n" : " (they end here)\n");
+}
+
+/* In a long or binary message the lines alone do not show where the difference is. */
+static void add_data(struct muster_text *t, struct muster_bytes a, struct muster_bytes b)
+{
+    size_t same = 0;
+    while (same < a.size && same < b.size && a.at[same] == b.at[same])
+        same++;
+    if (same == a.size && same == b.size)
+        return;
+    muster_text_add(t, "their data differ from byte ");
+    muster_text_add_u64(t, same);
+    muster_text_add(t, " on (padding of a struct? an address?):\n");
+    add_bytes(t, "first: ", a, same);
+    add_bytes(t, "second:", b, same);
+}
+
+static void write_difference(struct muster_run_log *log, const struct muster_scenario *s,
+                             const struct muster_record *first, const struct muster_record *second)
+{
+    struct muster_text t = muster_text_in(log->difference, sizeof log->difference);
+    add_record(&t, "first:  ", s, first);
+    add_record(&t, "second: ", s, second);
+    if (first && second && first->kind == second->kind)
+        add_data(&t, first->data, second->data);
+}
+
+/* Compare all that the run hash covers. */
+static bool are_equal(const struct muster_record *a, const struct muster_record *b)
+{
+    return a->number == b->number && a->time == b->time && a->clock == b->clock &&
+           a->wall == b->wall && a->message == b->message && a->cause == b->cause &&
+           a->tag == b->tag && a->kind == b->kind && a->process == b->process &&
+           a->status == b->status && memcmp(a->arg, b->arg, sizeof a->arg) == 0 &&
+           a->data.size == b->data.size &&
+           (a->data.size == 0 || memcmp(a->data.at, b->data.at, a->data.size) == 0);
+}
+
+void muster_run_log_compare(void *cookie, const struct muster_world *w,
+                            const struct muster_record *r)
+{
+    struct muster_run_log *log = cookie;
+    struct muster_record kept;
+    if (r->number < log->first || log->difference[0])
+        return;
+    if (!take_kept(log, &kept)) {
+        if (!log->full)
+            write_difference(log, muster_world_scenario(w), NULL, r);
+    } else if (!are_equal(&kept, r)) {
+        write_difference(log, muster_world_scenario(w), &kept, r);
+    }
+}
+
+void muster_run_log_end(struct muster_run_log *log, const struct muster_scenario *s)
+{
+    struct muster_record kept;
+    if (!log->difference[0] && take_kept(log, &kept))
+        write_difference(log, s, &kept, NULL);
+}

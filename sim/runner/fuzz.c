@@ -1,0 +1,562 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
+ * failures. */
+#include "reports/coverage_report.h"
+#include "reports/report.h"
+#include "sim/runner/fuzz.h"
+#include "sim/runner/outside_state.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/options.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define SAME_MAX  5  /* findings of one property that are written to files … */
+#define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
+
+#define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
+#define BRANCHING   4   /* one in so many groups of inputs are branches */
+
+#define NOTED_EVERY (MUSTER_SECOND / 2)
+
+/* Set by signals between two rounds. During a round muster_jobs_run handles signals itself. */
+static volatile sig_atomic_t interrupted;
+
+static void interrupt(int number)
+{
+    (void)number;
+    interrupted = 1;
+}
+
+/* ---- making a round ---- */
+
+/* A kept plan by its age; 0: the newest. */
+static const struct muster_fuzz_kept *kept_at(const struct muster_fuzz *x, uint64_t age)
+{
+    return &x->kept[(x->kept_count - 1 - age) % MUSTER_FUZZ_CORPUS_MAX];
+}
+
+/* Choose a kept plan of a frame: in half of the cases from its newest quarter, where something new
+ * was found last. Null if the frame has none, or is too young. */
+static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, uint32_t frame,
+                                                  struct muster_random *r)
+{
+    uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
+    uint32_t count = 0;
+    if (x->turns[frame].runs < DRAWN_FIRST)
+        return NULL;
+    for (uint16_t age = 0; age < x->kept_count && age < MUSTER_FUZZ_CORPUS_MAX; age++)
+        if (kept_at(x, age)->frame == frame)
+            ages[count++] = age;
+    if (count == 0)
+        return NULL;
+    const bool new = muster_random_below(r, 2) == 0;
+    return kept_at(x, ages[muster_random_below(r, new ? count / 4 + 1 : count)]);
+}
+
+/* Make a branch, if the input's group is one of branches. All of them begin at one instant of one
+ * kept plan, so that they can share a snapshot. */
+static bool make_branch(struct muster_fuzz *x, uint32_t i, uint64_t seed)
+{
+    const uint64_t group = seed / MUSTER_FUZZ_BRANCHES;
+    struct muster_random r = {group ^ UINT64_C(0x6272616e6368)};
+    if (!x->branches || muster_random_below(&r, BRANCHING) != 0)
+        return false;
+    const uint32_t frame = muster_turns_choose(x->turns, x->frame_count, group);
+    const struct muster_fuzz_kept *from = choose_kept(x, frame, &r);
+    if (!from || from->instants.count == 0)
+        return false;
+    const muster_time at = from->instants.at[muster_random_below(&r, from->instants.count)];
+    x->frame_of[i] = frame;
+    muster_plan_branch(&x->plans[i], &x->frames[frame], from->plan, at, seed);
+    return true;
+}
+
+static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
+{
+    struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
+    if (make_branch(x, i, seed))
+        return;
+    const uint32_t frame = x->frame_of[i] = muster_turns_choose(x->turns, x->frame_count, seed);
+    const struct muster_fuzz_kept *from =
+        muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
+    if (!from) {
+        muster_plan_draw(&x->plans[i], &x->frames[frame], seed);
+        return;
+    }
+    const struct muster_fuzz_kept *other = choose_kept(x, frame, &r);
+    muster_plan_mutate(&x->plans[i], &x->frames[frame], from->plan, other->plan, seed);
+}
+
+static uint64_t shard_of(const struct muster_fuzz *x, uint64_t seed)
+{
+    return (seed - x->request.first) % x->request.shards;
+}
+
+static void clear_round(struct muster_fuzz *x)
+{
+    for (; x->count > 0; x->count--) {
+        free(x->text[x->count - 1]);
+        x->text[x->count - 1] = NULL;
+    }
+}
+
+/* Create the next inputs of this shard. False if none are left. */
+static bool make_round(struct muster_fuzz *x)
+{
+    clear_round(x);
+    while (x->count < MUSTER_FUZZ_ROUND && x->next <= x->request.last) {
+        uint64_t seed = x->next++;
+        if (shard_of(x, seed) != x->request.shard)
+            continue;
+        if (x->request.runs > 0 && x->runs + x->count == x->request.runs) {
+            x->next--;
+            break;
+        }
+        make_plan(x, x->count++, seed);
+    }
+    return x->count > 0;
+}
+
+/* ---- results ---- */
+
+/* Write the signature of a failure. A run that crashed its worker, and two runs that differ, have
+ * reported none. */
+static void write_signature(const struct muster_run_result *result,
+                            const struct muster_fuzz_told *told,
+                            char signature[static MUSTER_SIGNATURE_SIZE])
+{
+    if (told->signature[0])
+        memcpy(signature, told->signature, MUSTER_SIGNATURE_SIZE);
+    else if (strcmp(result->property, "no_crash") == 0)
+        muster_signature_crash(result->text, signature);
+    else
+        snprintf(signature, MUSTER_SIGNATURE_SIZE, "%s", result->property);
+}
+
+/* True if one more finding of a property should be shrunk and written. before: how many findings to
+ * count. */
+static bool is_wanted(const struct muster_fuzz *x, const char *property, uint32_t before)
+{
+    uint32_t written = 0, tried = 0;
+    for (uint32_t i = 0; i < before; i++) {
+        if (strcmp(x->findings[i].property, property) != 0)
+            continue;
+        written += i < x->settled && x->findings[i].path[0] != 0;
+        tried += x->findings[i].tried;
+    }
+    return written < SAME_MAX && tried < TRIED_MAX;
+}
+
+static void add_failure(struct muster_fuzz *x, uint32_t i)
+{
+    const struct muster_run_result *result = &x->results[i];
+    char signature[MUSTER_SIGNATURE_SIZE];
+    write_signature(result, &x->told[i], signature);
+    x->failed++;
+    x->code = muster_report_graver(x->code, result->code);
+    for (uint32_t k = 0; k < x->finding_count; k++) {
+        struct muster_fuzz_finding *f = &x->findings[k];
+        if (strcmp(f->signature, signature) == 0) {
+            x->findings[f->same ? f->same - 1 : k].count++;
+            return;
+        }
+    }
+    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX)
+        return;
+    struct muster_fuzz_finding *f = &x->findings[x->finding_count];
+    *f = (struct muster_fuzz_finding){.count = 1, .code = result->code, .input = i};
+    f->tried = is_wanted(x, result->property, x->finding_count);
+    x->finding_count++;
+    x->ways++;
+    memcpy(f->signature, signature, sizeof signature);
+    memcpy(f->difference, result->difference, sizeof f->difference);
+    snprintf(f->property, sizeof f->property, "%s", result->property);
+    if (f->tried)
+        x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, f));
+}
+
+/* Shrink the findings of the round, in the order of the inputs. */
+static void shrink_findings(struct muster_fuzz *x)
+{
+    for (; x->settled < x->finding_count; x->settled++) {
+        struct muster_fuzz_finding *f = &x->findings[x->settled];
+        f->tried = f->tried && is_wanted(x, f->property, x->settled);
+        if (f->tried && x->progress && x->request.shrinks) {
+            fprintf(stderr, "\r\033[K%" PRIu64 " runs; making %s smaller", x->runs, f->property);
+            fflush(stderr);
+        }
+        if (f->tried)
+            x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
+        else
+            muster_fuzz_drop_draft(f);
+        if (f->same) {
+            x->findings[f->same - 1].count += f->count;
+            x->ways--;
+        }
+    }
+}
+
+/* Remember the first microsecond after a run has reached a new cell. Later ones are the rarer. */
+static void add_instant(struct muster_fuzz_instants *list, const struct muster_plan *p,
+                        muster_time reached)
+{
+    const muster_time at = (reached / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
+    if (!muster_plan_can_branch(p, at) || (list->count > 0 && list->at[0] == at))
+        return;
+    memmove(&list->at[1], &list->at[0], sizeof list->at - sizeof list->at[0]);
+    list->at[0] = at;
+    list->count += list->count < MUSTER_FUZZ_INSTANTS_MAX;
+}
+
+/* Keep a plan for mutations and branches. It replaces the oldest in memory, whose file stays. */
+static void keep_plan(struct muster_fuzz *x, uint32_t i, struct muster_fuzz_instants instants)
+{
+    struct muster_fuzz_kept *place = &x->kept[x->kept_count % MUSTER_FUZZ_CORPUS_MAX];
+    if (!place->plan)
+        place->plan = malloc(sizeof *place->plan);
+    if (!place->plan)
+        return;
+    muster_plan_copy(place->plan, &x->plans[i]);
+    place->frame = x->frame_of[i];
+    place->instants = instants;
+    x->kept_count++;
+    x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
+}
+
+static bool was_judged(const struct muster_fuzz *x, uint32_t property)
+{
+    for (uint32_t i = 0; i < x->judged_count; i++)
+        if (x->judged[i] == property)
+            return true;
+    return false;
+}
+
+static void add_judged(struct muster_fuzz *x, uint32_t property)
+{
+    if (x->judged_count < MUSTER_FUZZ_JUDGED_MAX && !was_judged(x, property))
+        x->judged[x->judged_count++] = property;
+}
+
+static void merge_input(struct muster_fuzz *x, uint32_t i)
+{
+    const struct muster_fuzz_told *told = &x->told[i];
+    struct muster_fuzz_instants instants = {0};
+    uint32_t fresh = 0;
+    if (x->results[i].code == MUSTER_REPORT_INVALID) {
+        if (x->invalid++ == 0)
+            muster_options_say("input %" PRIu64 " is not a valid scenario: %s", x->plans[i].seed,
+                               x->results[i].text);
+        return;
+    }
+    if (x->text[i] && x->results[i].code == MUSTER_REPORT_PASSED) {
+        /* A scenario that failed once and passes now. It cannot be mutated, so its coverage is not
+         * counted. */
+        x->others++;
+        return;
+    }
+    if (!x->text[i])
+        muster_turns_charge(&x->turns[x->frame_of[i]], x->results[i].events);
+    for (uint32_t k = 0; k < told->judged_count; k++)
+        add_judged(x, told->judged[k]);
+    for (uint32_t k = 0; k < told->fresh_count; k++) {
+        if (!muster_coverage_add(x->coverage, told->fresh[k]))
+            continue;
+        fresh++;
+        add_instant(&instants, &x->plans[i], told->fresh_at[k]);
+    }
+    x->cells += fresh;
+    if (x->results[i].code != MUSTER_REPORT_PASSED)
+        add_failure(x, i);
+    else if (fresh > 0)
+        keep_plan(x, i, instants);
+}
+
+static void save_next(struct muster_fuzz *x)
+{
+    uint64_t next = x->merged < x->count ? x->plans[x->merged].seed : x->next;
+    if (x->draws)
+        x->code = muster_report_graver(x->code, muster_fuzz_save_next(x, next));
+    x->noted = muster_runner_now();
+}
+
+static bool has_first_failure(const struct muster_fuzz *x)
+{
+    return x->request.stops_at_first && x->failed > 0;
+}
+
+/* Merge results in the order of the inputs, whichever worker was faster. Inputs after the first one
+ * without a result do not count: they are created again. */
+void muster_fuzz_merge(struct muster_fuzz *x)
+{
+    while (x->merged < x->count && x->done[x->merged] && !has_first_failure(x))
+        merge_input(x, x->merged++);
+    if (x->merged > 0 && muster_runner_now() - x->noted >= NOTED_EVERY)
+        save_next(x);
+}
+
+static enum muster_jobs_end run_round(struct muster_fuzz *x)
+{
+    enum muster_jobs_end end = muster_fuzz_run(x);
+    if (end == MUSTER_JOBS_INTERRUPTED)
+        interrupted = 1; /* write findings without shrinking them */
+    for (uint32_t i = x->merged; has_first_failure(x) && i < x->count; i++) {
+        /* Later inputs do not count: how many of them ran depends on the workers. */
+        x->runs -= x->done[i];
+        x->simulated -= x->done[i] ? x->results[i].simulated : 0;
+    }
+    save_next(x);
+    shrink_findings(x);
+    return end == MUSTER_JOBS_DONE && interrupted ? MUSTER_JOBS_INTERRUPTED : end;
+}
+
+/* ---- a campaign ---- */
+
+/* Run the inputs and findings of earlier campaigns once, before anything else. */
+static enum muster_jobs_end run_files(struct muster_fuzz *x, const struct muster_paths *paths)
+{
+    for (size_t i = 0; i < paths->count && !has_first_failure(x);) {
+        clear_round(x);
+        for (; i < paths->count && x->count < MUSTER_FUZZ_ROUND; i++)
+            muster_fuzz_load_input(x, paths->at[i]);
+        enum muster_jobs_end end = run_round(x);
+        if (end != MUSTER_JOBS_DONE)
+            return end;
+    }
+    if (x->left_out == 1)
+        muster_options_say("%s", x->left_out_first);
+    if (x->left_out > 1)
+        muster_options_say("%s; left out in all: %" PRIu64, x->left_out_first, x->left_out);
+    if (x->others > 0)
+        muster_options_say("scenarios of another cluster that pass, and are not kept: %" PRIu64,
+                           x->others);
+    return MUSTER_JOBS_DONE;
+}
+
+/* Time is never up while the inputs from files run: the campaign builds on them. */
+bool muster_fuzz_is_over(const struct muster_fuzz *x)
+{
+    return has_first_failure(x) ||
+           (x->draws && x->request.time > 0 && muster_runner_now() - x->started >= x->request.time);
+}
+
+static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
+{
+    enum muster_jobs_end end = run_files(x, &x->request.merge);
+    x->runs = x->events = x->simulated = 0;
+    x->started = muster_runner_now();
+    x->draws = true;
+    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x)) {
+        const uint64_t kept_before = x->kept_count;
+        end = run_round(x);
+        /* While most inputs reach something new, a new state is not a rare one. */
+        x->branches = !x->request.no_branches && x->kept_count > 0 &&
+                      x->kept_count - kept_before < x->count / 2;
+    }
+    return end;
+}
+
+static bool is_only_counted(const struct muster_fuzz_finding *f)
+{
+    return !f->same && !f->path[0];
+}
+
+/* Print one line for all findings of a property that were only counted, at the first of them. */
+static void print_counted(const struct muster_fuzz *x, uint32_t first)
+{
+    const char *property = x->findings[first].property;
+    uint32_t ways = 0;
+    for (uint32_t i = 0; i < x->finding_count; i++) {
+        if (!is_only_counted(&x->findings[i]) || strcmp(x->findings[i].property, property) != 0)
+            continue;
+        if (i < first)
+            return;
+        ways++;
+    }
+    printf("%u more %s of %s, not written\n", (unsigned)ways, ways == 1 ? "way" : "ways", property);
+}
+
+static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    printf("%-24s  %6" PRIu64 " times  ", f->property, f->count);
+    if (f->unrepeatable) {
+        printf("not repeatable: %s\n    it fails like this only after other runs in the same "
+               "process: the code under test\n    keeps state outside of its block, such as a "
+               "static variable\n",
+               f->path);
+        return;
+    }
+    muster_failure_print_run(stdout, x->program, f->path);
+    puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
+    for (const char *line = f->difference; *line;) {
+        const size_t length = strcspn(line, "\n");
+        printf("    %.*s\n", (int)length, line);
+        line += length + (line[length] != 0);
+    }
+}
+
+static void print_findings(const struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (x->findings[i].path[0])
+            print_finding(x, &x->findings[i]);
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (is_only_counted(&x->findings[i]))
+            print_counted(x, i);
+}
+
+/* Print the properties that a scenario names and no run has checked: they could not fail. */
+static void print_unjudged(struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < x->suite.count; i++) {
+        const struct muster_scenario *s = x->suite.at[i].scenario;
+        for (uint32_t k = 0; s && !s->expect_failure && k < s->property_count; k++) {
+            const struct muster_property *p = s->properties[k].property;
+            const uint32_t key = muster_fuzz_property_key(p);
+            if (!s->properties[k].named || was_judged(x, key))
+                continue;
+            printf("%s was never put to the test\n", p->name);
+            add_judged(x, key); /* print it once */
+        }
+    }
+}
+
+static void print_summary(struct muster_fuzz *x, enum muster_jobs_end end)
+{
+    char wall[32], simulated[32];
+    muster_dur took = muster_runner_now() - x->started;
+    muster_report_duration(took, wall, sizeof wall);
+    muster_report_duration(x->simulated, simulated, sizeof simulated);
+    if (x->progress)
+        fputs("\r\033[K", stderr);
+    print_findings(x);
+    if (x->runs > 0 && !has_first_failure(x))
+        print_unjudged(x);
+    if (x->request.quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
+        return;
+    printf("%s%" PRIu64 " runs, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64
+           " failed in %u %s\n",
+           end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs, simulated, wall,
+           (unsigned)x->cells, x->kept_count, x->failed, (unsigned)x->ways,
+           x->ways == 1 ? "way" : "ways");
+    if (x->invalid > 0)
+        printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
+}
+
+/* ---- before and after ---- */
+
+static bool allocate(struct muster_fuzz *x)
+{
+    /* Shared memory is not copied for each fork, although each round writes it anew. */
+    x->plans = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->plans);
+    x->results = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->results);
+    x->coverage = calloc(1, sizeof *x->coverage);
+    x->told = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->told);
+    x->progress = !x->request.quiet && isatty(STDERR_FILENO);
+    return x->plans && x->results && x->coverage && x->told;
+}
+
+static void free_campaign(struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++)
+        free(x->kept[i].plan);
+    clear_round(x);
+    muster_jobs_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
+    muster_jobs_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);
+    muster_jobs_unshare(x->results, MUSTER_FUZZ_ROUND * sizeof *x->results);
+    free(x->coverage);
+    muster_fuzz_free_frames(x);
+    muster_paths_free(&x->request.merge);
+    muster_suite_free(&x->suite);
+    free(x);
+}
+
+/* Check before hours of work that all outputs can be written. */
+static int prepare_outputs(struct muster_fuzz *x)
+{
+    int code = 0;
+    if (x->request.corpus)
+        code = muster_fuzz_make_folder(x->request.corpus);
+    if (x->request.out)
+        code = muster_report_graver(code, muster_fuzz_make_folder(x->request.out));
+    if (x->request.coverage) {
+        struct muster_coverage *none = calloc(1, sizeof *none);
+        code = muster_report_graver(code, none ? muster_coverage_save(x->request.coverage, none)
+                                               : MUSTER_EXIT_INTERNAL);
+        free(none);
+    }
+    return code;
+}
+
+/* Findings may not be repeatable with such state, so say it before the work. One scenario is
+ * enough: a program wraps one library. */
+static void look_for_outside_state(struct muster_fuzz *x)
+{
+    struct muster_outside_state found;
+    x->takes_snapshots = true;
+    if (x->suite.count == 0)
+        return;
+    muster_outside_state_find(x->suite.at[0].scenario, &found);
+    x->takes_snapshots = !found.statics[0] && !found.heap[0];
+    if (found.statics[0])
+        muster_options_say("warning: %s", found.statics);
+    if (found.heap[0])
+        muster_options_say("warning: %s", found.heap);
+}
+
+static int start_campaign(struct muster_fuzz *x)
+{
+    const struct muster_suite_request request = {.registry = x->registry};
+    if (x->suite.paths.count > 0)
+        muster_suite_load(&x->suite, &request);
+    if (!allocate(x)) {
+        muster_options_say("out of memory");
+        return MUSTER_EXIT_INTERNAL;
+    }
+    int code = x->suite.code ? x->suite.code : muster_fuzz_make_frames(x);
+    if (code || (code = prepare_outputs(x)))
+        return code;
+    look_for_outside_state(x);
+    uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
+    x->next = next > x->request.first ? next : x->request.first;
+    x->started = muster_runner_now();
+    const struct sigaction look_out = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
+    sigaction(SIGINT, &look_out, NULL);
+    sigaction(SIGTERM, &look_out, NULL);
+    enum muster_jobs_end end = run_campaign(x);
+    if (x->request.coverage) /* before the summary, whose reader may have gone */
+        x->code =
+            muster_report_graver(x->code, muster_coverage_save(x->request.coverage, x->coverage));
+    print_summary(x, end);
+    if (end == MUSTER_JOBS_FAILED)
+        x->code = MUSTER_EXIT_INTERNAL;
+    return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct muster_fuzz *x = calloc(1, sizeof *x);
+    if (!x) {
+        muster_options_say("out of memory");
+        return MUSTER_EXIT_INTERNAL;
+    }
+    x->registry = registry;
+    x->program = o->argv[0];
+    x->stop = &interrupted;
+    int code = muster_fuzz_read(o, &x->request, &x->suite);
+    if (code == 0)
+        code = start_campaign(x);
+    free_campaign(x);
+    return code;
+}
+
+const struct muster_command muster_command_fuzz = {
+    .name = "fuzz",
+    .operands = "[SCENARIO…]",
+    .summary = "search for failures with random scenarios, guided by coverage",
+    .options = muster_fuzz_options,
+    .run = run,
+};

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster fuzz`: a campaign of random plans, mutations and branches, in rounds.
+ *
+ * Input n of a campaign depends only on its number and on the results of the previous rounds. The
+ * results of a round are merged in the order of its inputs. So the number of workers does not
+ * matter.
+ */
+#ifndef MUSTER_TOOLS_FUZZ_H
+#define MUSTER_TOOLS_FUZZ_H
+
+#include "core/base/crc32c.h"
+#include "sim/coverage/coverage.h"
+#include "sim/fuzz/plan.h"
+#include "sim/fuzz/turns.h"
+#include "sim/runner/jobs.h"
+#include "sim/shrink/search.h"
+#include "tools/muster/options.h"
+#include "tools/muster/paths.h"
+#include "tools/muster/suite.h"
+
+#include <signal.h>
+#include <string.h>
+
+#define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
+#define MUSTER_FUZZ_CORPUS_MAX   4096 /* plans kept in memory */
+#define MUSTER_FUZZ_FINDINGS_MAX 512
+#define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
+#define MUSTER_FUZZ_JUDGED_MAX   512  /* named properties in all scenarios together */
+#define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
+#define MUSTER_FUZZ_INSTANTS_MAX 4    /* of a kept plan, at which branches begin */
+#define MUSTER_FUZZ_BRANCHES     8    /* consecutive inputs that branch from one instant */
+#define MUSTER_FUZZ_SNAPSHOT_MAX ((size_t)32 << 20) /* bytes; each worker keeps one snapshot */
+
+struct muster_fuzz_request {
+    const char *corpus, *out, *coverage; /* null: not written */
+    struct muster_paths merge;
+    uint64_t first, last; /* numbers of inputs */
+    bool seeded;          /* --seeds was given */
+    uint64_t runs;        /* 0: limited by time only */
+    muster_dur time;      /* 0: limited by runs only */
+    bool shrinks;
+    muster_dur shrink_time; /* for each finding; 0: limited by a number of runs */
+    uint32_t shard, shards;
+    uint32_t nodes, jobs;
+    const char *stock; /* names of stock configs, with commas; null: all */
+    bool quiet;
+    bool no_branches;
+    bool stops_at_first; /* the first failure ends the campaign */
+};
+
+/* A number for a property, made from its name. Pointers do not work here, because every load of a
+ * scenario creates the properties of scripts anew. */
+static inline uint32_t muster_fuzz_property_key(const struct muster_property *p)
+{
+    return muster_crc32c(0, p->name, strlen(p->name));
+}
+
+/* Data that a run reports besides its result, in memory that worker and parent share. */
+struct muster_fuzz_told {
+    uint32_t fresh_count;
+    uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
+    muster_time fresh_at[MUSTER_FUZZ_FRESH_MAX]; /* when the run reached each of these cells */
+    char signature[MUSTER_SIGNATURE_SIZE];       /* of a failure; empty: the worker has died */
+    uint32_t judged_count; /* properties that the scenario names and the run has checked */
+    uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
+};
+
+/* The observers of a run. */
+struct muster_fuzz_watch {
+    struct muster_coverage_watch coverage;
+    struct muster_signature signature;
+    struct muster_run_log *log; /* null: the input is run once */
+    struct muster_fuzz_told *told;
+};
+
+/* The last times at which a run had just reached something new. */
+struct muster_fuzz_instants {
+    muster_time at[MUSTER_FUZZ_INSTANTS_MAX];
+    uint32_t count;
+};
+
+struct muster_fuzz_kept {
+    struct muster_plan *plan;
+    uint32_t frame;
+    struct muster_fuzz_instants instants;
+};
+
+/* Failures with one signature. The input is written at once, and shrunk after the round. */
+struct muster_fuzz_finding {
+    char signature[MUSTER_SIGNATURE_SIZE]; /* of the failure as found … */
+    char shrunk[MUSTER_SIGNATURE_SIZE];    /* … and after shrinking; empty: not shrunk */
+    uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
+    bool tried;     /* write it to a file */
+    uint32_t input; /* index in the round that found it */
+    uint64_t count;
+    int32_t code;
+    char property[64];
+    char path[288];    /* empty: the finding is only counted */
+    bool unrepeatable; /* the file does not fail like this when it is run alone */
+    char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
+};
+
+struct muster_fuzz {
+    struct muster_fuzz_request request;
+    const struct muster_registry *registry;
+    const char *program;
+    struct muster_suite suite;
+    struct muster_plan_frame *frames;
+    struct muster_plan *bases;
+    struct muster_scenario **stock; /* scenarios of stock configs that frames use; ends with null */
+    struct muster_turns *turns;     /* of each frame */
+    uint32_t frame_count;
+    bool takes_snapshots; /* false if members keep state outside of the world */
+
+    /* The current round. */
+    struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */
+    uint32_t frame_of[MUSTER_FUZZ_ROUND];
+    char *text[MUSTER_FUZZ_ROUND]; /* of a scenario that matches no frame; else null */
+    uint32_t count;
+    struct muster_fuzz_told *told;     /* for each plan, in shared memory */
+    struct muster_run_result *results; /* for each plan, in shared memory; `seed` is the index */
+    bool done[MUSTER_FUZZ_ROUND];
+    uint32_t merged; /* number of merged results: all before the first missing one */
+
+    struct muster_fuzz_kept kept[MUSTER_FUZZ_CORPUS_MAX];
+    uint64_t kept_count; /* in total; `kept` has the newest */
+    struct muster_coverage *coverage;
+    uint32_t cells;
+    struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
+    uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
+    uint32_t settled;             /* findings that have been shrunk */
+
+    struct muster_runner runner; /* used by a worker */
+    muster_time started, shown;
+    uint64_t runs, events, failed, invalid;
+    uint64_t left_out;                       /* number of files that could not be used … */
+    char left_out_first[512];                /* … and a message about the first */
+    uint32_t judged[MUSTER_FUZZ_JUDGED_MAX]; /* checked by any run, as above */
+    uint32_t judged_count;
+    uint64_t others; /* files with other clusters that passed */
+    muster_dur simulated;
+    uint64_t next;     /* number of the next input to create */
+    bool draws;        /* the round has new inputs, not files */
+    bool branches;     /* some of them may be branches */
+    muster_time noted; /* when `next` was last written to the corpus */
+    bool progress;
+    volatile sig_atomic_t *stop; /* not 0: interrupted */
+    int code;
+};
+
+/* fuzz_options.c: read the command line. Returns 0, or an exit code after a message. */
+extern const struct muster_option muster_fuzz_options[];
+int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_request *r,
+                     struct muster_suite *suite);
+
+/* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
+ * random and stock configs. Returns 0, or an exit code after a message. */
+int muster_fuzz_make_frames(struct muster_fuzz *x);
+void muster_fuzz_free_frames(struct muster_fuzz *x);
+
+/* fuzz_run.c: run the plans of the round, and fill results and told. */
+enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
+/* fuzz_world.c: run the first seed of a scenario in a worker. False if the arena is too small. */
+bool muster_fuzz_run_world(struct muster_fuzz *x, struct muster_scenario *s,
+                           struct muster_fuzz_watch *watch, struct muster_verdict *ret_verdict);
+/* Free a scenario that has run, now or when the worker's snapshot no longer needs it. */
+void muster_fuzz_release_scenario(struct muster_scenario *s);
+/* fuzz.c: merge the results that are complete, and write them at once, so that a killed campaign
+ * loses little. */
+void muster_fuzz_merge(struct muster_fuzz *x);
+/* True if time is up, or if the one failure that was asked for is found. */
+bool muster_fuzz_is_over(const struct muster_fuzz *x);
+
+/* fuzz_files.c. Errors are printed on standard error; functions that return int return an exit
+ * code.
+ * Write a plan into the corpus folder, unless it is there already. */
+int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan *p);
+/* Save the number of the next input, so that the next campaign continues there. */
+int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next);
+uint64_t muster_fuzz_load_next(const struct muster_fuzz *x);
+/* Write the input that failed into the folder of findings, and its path into *f. */
+int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f);
+/* Shrink the finding and write it, with a trace, in place of the draft. If it shrinks to the same
+ * as an earlier finding, delete the draft and set f->same. */
+int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f);
+void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
+/* fuzz_shrink.c: shrink a scenario that violates `property`, within the budget. *result lives in
+ * *memory. False if the scenario should stay as it is. */
+bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
+                        struct muster_memory *memory, struct muster_shrink_result *result);
+/* fuzz_confirm.c: whether `muster run` of a scenario with this text fails as the finding did. True
+ * also if that could not be tried. */
+bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                         const char *text);
+/* fuzz_files.c: use a file as the next input of the round: as a plan, or as it stands if it matches
+ * no frame. A file that cannot be used is counted. */
+void muster_fuzz_load_input(struct muster_fuzz *x, const char *path);
+/* The scenario of an input as text. room: used for a plan. */
+const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
+                                char room[static MUSTER_PLAN_TEXT_MAX]);
+/* Load a scenario from a text. Null on errors, which are in *d. */
+struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
+                                              const char *text, struct muster_diagnostics *d);
+/* Create a folder and its parents where they are missing. It is an error if we cannot write to it.
+ */
+int muster_fuzz_make_folder(const char *path);
+
+#endif

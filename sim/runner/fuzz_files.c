@@ -1,0 +1,384 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the files of a campaign: corpus, findings, and the number of the next input. Each file is
+ * written under a temporary name and renamed, so that a killed campaign leaves only complete files.
+ */
+#include "reports/report.h"
+#include "sim/runner/fuzz.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/options.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define PATH_SIZE 512
+
+static int report_write_error(const char *path)
+{
+    muster_options_say("cannot write '%s': %s", path, errno ? strerror(errno) : "write error");
+    return MUSTER_EXIT_IO;
+}
+
+static int write_file(const char *path, const char *comment, const char *text)
+{
+    char draft[PATH_SIZE + 8];
+    snprintf(draft, sizeof draft, "%s.tmp", path);
+    errno = 0;
+    FILE *out = fopen(draft, "we");
+    if (!out)
+        return report_write_error(path);
+    fputs(comment, out);
+    fputs(text, out);
+    bool bad = ferror(out) != 0;
+    if (fclose(out) != 0 || bad || rename(draft, path) != 0) {
+        int error = report_write_error(path);
+        unlink(draft);
+        return error;
+    }
+    return 0;
+}
+
+int muster_fuzz_make_folder(const char *path)
+{
+    struct stat st;
+    char part[PATH_SIZE];
+    for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+        snprintf(part, sizeof part, "%.*s", (int)(slash - path), path);
+        (void)mkdir(part, 0777);
+    }
+    errno = 0;
+    if (mkdir(path, 0777) != 0 && (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))) {
+        muster_options_say("cannot create folder '%s': %s", path, strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    if (access(path, W_OK | X_OK) == 0)
+        return 0;
+    muster_options_say("cannot write into folder '%s': %s", path, strerror(errno));
+    return MUSTER_EXIT_IO;
+}
+
+/* ---- the corpus ---- */
+
+static uint64_t hash_of(const char *text)
+{
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    for (; *text; text++)
+        hash = (hash ^ (uint8_t)*text) * UINT64_C(0x100000001b3);
+    return hash;
+}
+
+int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan *p)
+{
+    char path[PATH_SIZE], text[MUSTER_PLAN_TEXT_MAX];
+    if (!x->request.corpus)
+        return 0;
+    muster_plan_write(p, text);
+    snprintf(path, sizeof path, "%s/%016" PRIx64 ".yaml", x->request.corpus, hash_of(text));
+    return access(path, F_OK) == 0 ? 0 : write_file(path, "", text);
+}
+
+static void next_path(const struct muster_fuzz *x, char path[PATH_SIZE])
+{
+    snprintf(path, PATH_SIZE, "%s/next", x->request.corpus);
+}
+
+int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next)
+{
+    char path[PATH_SIZE], text[32];
+    if (!x->request.corpus)
+        return 0;
+    next_path(x, path);
+    snprintf(text, sizeof text, "%" PRIu64 "\n", next);
+    return write_file(path, "", text);
+}
+
+uint64_t muster_fuzz_load_next(const struct muster_fuzz *x)
+{
+    char path[PATH_SIZE], text[32] = "";
+    uint64_t next = 0;
+    next_path(x, path);
+    FILE *in = fopen(path, "re");
+    if (!in)
+        return 0;
+    if (fgets(text, sizeof text, in))
+        text[strcspn(text, "\n")] = 0;
+    (void)fclose(in);
+    return muster_options_number(text, 0, MUSTER_INTEGER_MAX, &next) ? next : 0;
+}
+
+/* ---- scenarios ---- */
+
+struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
+                                              const char *text, struct muster_diagnostics *d)
+{
+    struct muster_sources sources = {.sealed = true};
+    assert(text);
+    muster_source_add(&sources, path, text, strlen(text));
+    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, d);
+    if (!s)
+        muster_sources_free(&sources);
+    return s;
+}
+
+static bool matches_frame(const struct muster_plan_frame *f, const struct muster_scenario *s,
+                          struct muster_plan *p)
+{
+    uint32_t pinned = 0;
+    if (!muster_plan_read(p, f, s))
+        return false;
+    for (uint32_t i = 0; i < p->count; i++)
+        pinned += p->entry[i].pinned;
+    return pinned == (f->base ? f->base->count : 0);
+}
+
+/* Read a whole file. Null if that fails. The caller frees the text. */
+static char *read_file(const char *path)
+{
+    struct stat st;
+    FILE *in = fopen(path, "re");
+    if (!in)
+        return NULL;
+    const size_t size = fstat(fileno(in), &st) == 0 ? (size_t)st.st_size : 0;
+    char *text = malloc(size + 1);
+    if (text)
+        text[fread(text, 1, size, in)] = 0;
+    (void)fclose(in);
+    return text;
+}
+
+/* Take a scenario that matches no frame as an input as it stands. Returns null, or why that is
+ * impossible. */
+static const char *load_as_is(struct muster_fuzz *x, const char *path,
+                              const struct muster_scenario *s, struct muster_diagnostics *d)
+{
+    if (s->expect_failure)
+        return "it expects a failure";
+    char *text = read_file(path);
+    struct muster_scenario *alone = text ? muster_fuzz_load_text(x, path, text, d) : NULL;
+    if (!alone) {
+        free(text);
+        return "it has another cluster and needs other files";
+    }
+    muster_scenario_free(alone);
+    memset(&x->plans[x->count], 0, sizeof x->plans[x->count]);
+    x->plans[x->count].seed = s->seed_first;
+    x->text[x->count] = text;
+    return NULL;
+}
+
+void muster_fuzz_load_input(struct muster_fuzz *x, const char *path)
+{
+    struct muster_sources sources = {0};
+    const char *problem = "it does not load";
+    struct muster_diagnostics *d = calloc(1, sizeof *d);
+    struct muster_scenario *s = d ? muster_scenario_load(path, &sources, x->registry, d) : NULL;
+    for (uint32_t i = 0; s && i < x->frame_count && problem; i++) {
+        x->frame_of[x->count] = i;
+        if (matches_frame(&x->frames[i], s, &x->plans[x->count]))
+            problem = NULL;
+    }
+    if (s && problem)
+        problem = load_as_is(x, path, s, d);
+    if (!problem)
+        x->count++;
+    else if (x->left_out++ == 0)
+        snprintf(x->left_out_first, sizeof x->left_out_first, "'%s' is left out: %s", path,
+                 problem);
+    if (s)
+        muster_scenario_free(s);
+    else
+        muster_sources_free(&sources);
+    free(d);
+}
+
+const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
+                                char room[static MUSTER_PLAN_TEXT_MAX])
+{
+    if (x->text[input])
+        return x->text[input];
+    muster_plan_write(&x->plans[input], room);
+    return room;
+}
+
+/* ---- findings ---- */
+
+static void write_comment(char *text, size_t size, const struct muster_run_result *result)
+{
+    char why[sizeof result->text];
+    snprintf(why, sizeof why, "%s", result->text);
+    for (char *c = why; *c; c++)
+        *c = (unsigned char)*c < ' ' ? ' ' : *c;
+    snprintf(text, size, "# Found by muster fuzz: %s\n# %s\n", result->property, why);
+    for (const char *line = result->difference; *line;) {
+        const size_t used = strlen(text), length = strcspn(line, "\n");
+        snprintf(text + used, size - used, "# %.*s\n", (int)length, line);
+        line += length + (line[length] != 0);
+    }
+}
+
+/* Shrink the text of a failing plan. False if it should stay as it is. */
+static bool shrink_plan(const struct muster_fuzz *x, const char *plan, uint64_t seed,
+                        const struct muster_fuzz_finding *f, struct muster_memory *memory,
+                        struct muster_shrink_result *ret)
+{
+    struct muster_sources sources = {.sealed = true};
+    struct muster_diagnostics *d = muster_memory_take(memory, sizeof *d);
+    if (!x->request.shrinks || f->code == MUSTER_REPORT_DIVERGED)
+        return false;
+    muster_source_add(&sources, "plan.yaml", plan, strlen(plan));
+    const struct muster_shrink_request request = {
+        .root = muster_scenario_resolve("plan.yaml", &sources, memory, d),
+        .path = "muster fuzz",
+        .output = f->path,
+        .program = x->program,
+        .seed = seed,
+        .property = f->property,
+    };
+    bool shrunk = request.root && muster_fuzz_shrink(x, &request, memory, ret);
+    muster_sources_free(&sources);
+    return shrunk;
+}
+
+/* Write the trace of a finding beside it. */
+static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                        const char *text, const struct muster_run_result *result)
+{
+    static struct muster_diagnostics d;
+    char trace[PATH_SIZE];
+    snprintf(trace, sizeof trace, "%.*s.jsonl", (int)strlen(f->path) - 5, f->path);
+    memset(&d, 0, sizeof d);
+    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &d);
+    if (!s)
+        return;
+    const struct muster_failure_request request = {s, f->path, x->program, 0};
+    struct muster_report_failure *failure = muster_failure_make(result, &request);
+    if (failure)
+        muster_failure_repeat(failure, result->seed, s, trace, false, NULL);
+    muster_failure_free(failure);
+    muster_scenario_free(s);
+}
+
+/* Find an earlier finding that shrank to the same: 1 + its index, or 0. */
+static uint32_t find_same(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    for (uint32_t i = 0; i < x->settled; i++) {
+        const struct muster_fuzz_finding *other = &x->findings[i];
+        if (other->path[0] && strcmp(other->shrunk, f->shrunk) == 0)
+            return i + 1;
+    }
+    return 0;
+}
+
+/* Write the n-th path for a finding: PROPERTY-SEED.yaml, PROPERTY-SEED-2.yaml, … */
+static void name_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                         uint32_t n, char path[static sizeof f->path])
+{
+    char more[16] = "";
+    if (n > 1)
+        snprintf(more, sizeof more, "-%u", (unsigned)n);
+    snprintf(path, sizeof f->path, "%.*s/%.32s-%" PRIu64 "%s.yaml", MUSTER_FUZZ_FOLDER_MAX,
+             x->request.out, f->property, x->plans[f->input].seed, more);
+}
+
+/* Read a finding without the line that contains its own path. Null if it cannot be read. */
+static char *read_nameless(const char *path)
+{
+    char *text = read_file(path);
+    char *line = text ? strstr(text, "\n# Again: ") : NULL;
+    if (line) {
+        const char *rest = line + 1 + strcspn(line + 1, "\n");
+        memmove(line, rest, strlen(rest) + 1);
+    }
+    return text;
+}
+
+/* If an earlier campaign has written the same finding under another number, keep that file instead.
+ */
+static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    char path[sizeof f->path];
+    char *text = read_nameless(f->path);
+    for (uint32_t n = 1; text; n++) {
+        name_finding(x, f, n, path);
+        if (strcmp(path, f->path) == 0)
+            break;
+        char *earlier = read_nameless(path);
+        bool alike = earlier && strcmp(earlier, text) == 0;
+        free(earlier);
+        if (!alike)
+            continue;
+        muster_fuzz_drop_draft(f);
+        memcpy(f->path, path, sizeof path);
+        break;
+    }
+    free(text);
+}
+
+int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    char comment[1024 + MUSTER_DIFFERENCE_SIZE] = "";
+    if (!x->request.out)
+        return 0;
+    const char *text = muster_fuzz_text_of(x, f->input, room);
+    if (text[0] != '#') /* else the input is an earlier finding with a heading */
+        write_comment(comment, sizeof comment, &x->results[f->input]);
+    uint32_t n = 1;
+    do
+        name_finding(x, f, n++, f->path);
+    while (access(f->path, F_OK) == 0);
+    int error = write_file(f->path, comment, text);
+    if (error)
+        f->path[0] = 0;
+    return error;
+}
+
+void muster_fuzz_drop_draft(struct muster_fuzz_finding *f)
+{
+    if (f->path[0])
+        unlink(f->path);
+    f->path[0] = 0;
+}
+
+int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    const char *text = muster_fuzz_text_of(x, f->input, room);
+    const uint64_t seed = muster_plan_first_seed(&x->plans[f->input]);
+    struct muster_memory memory = {0};
+    struct muster_shrink_result small = {0};
+    struct muster_run_result copy = x->results[f->input];
+    const bool too_long =
+        strcmp(f->property, MUSTER_LIMITS) == 0; /* hundreds of such runs are, too */
+    int error = 0;
+    if (!f->path[0])
+        return 0;
+    copy.seed = seed;
+    if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
+        memcpy(f->shrunk, f->signature, sizeof f->shrunk); /* an earlier campaign has shrunk it */
+    } else if (!too_long && shrink_plan(x, text, seed, f, &memory, &small) &&
+               (*x->stop || muster_fuzz_confirm(x, f, small.text))) {
+        text = small.text;
+        memcpy(f->shrunk, small.outcome.signature, sizeof f->shrunk);
+        copy.seed = small.seed;
+        copy.failed_record = UINT64_MAX; /* the number belonged to the run before shrinking */
+    } else if (!too_long && !*x->stop) { /* keep the draft */
+        f->unrepeatable = !muster_fuzz_confirm(x, f, text);
+    }
+    f->same = f->shrunk[0] ? find_same(x, f) : 0;
+    if (f->same)
+        muster_fuzz_drop_draft(f);
+    else if (text == small.text)
+        error = write_file(f->path, "", text);
+    if (!f->same && error == 0) {
+        reuse_earlier_finding(x, f);
+        if (!too_long && !*x->stop && !f->unrepeatable)
+            write_trace(x, f, text, &copy);
+    }
+    muster_memory_free(&memory);
+    return error;
+}

@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Creates the frames of a campaign: from scenarios, or from a number of members and stock configs.
+ */
+#include "reports/report.h"
+#include "sim/hosts/lua/script.h"
+#include "sim/hosts/real/command_process.h"
+#include "sim/runner/fuzz.h"
+#include "tools/muster/options.h"
+#include "tools/muster/run_real.h"
+#include "tools/muster/stock.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The shares of the time; that of a scenario or a stock config is 1. No other frame runs the
+ * coordinator of the legacy wire alone, so its stock config gets more. */
+#define DRAWN_WEIGHT  12
+#define LEGACY_WEIGHT 4
+#define LEGACY_STOCK  "astra"
+
+/* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
+static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s,
+                      uint32_t weight)
+{
+    const char *problem = "it expects a failure";
+    struct muster_plan_frame *f = &x->frames[x->frame_count];
+    struct muster_plan *base = &x->bases[x->frame_count];
+    if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem))
+        x->turns[x->frame_count++].weight = weight;
+    else if (!x->request.quiet)
+        muster_options_say("'%s' is left out: %s", path, problem);
+}
+
+/* ---- stock configs ---- */
+
+static uint32_t stock_count(void)
+{
+    uint32_t n = 0;
+    while (muster_stocks[n].name)
+        n++;
+    return n;
+}
+
+/* True if a list of names separated by commas has this name. */
+static bool is_listed(const char *list, const char *name)
+{
+    const size_t size = strlen(name);
+    for (const char *at = list; at; at = strchr(at, ',')) {
+        at += *at == ',';
+        if (strncmp(at, name, size) == 0 && (at[size] == ',' || at[size] == 0))
+            return true;
+    }
+    return false;
+}
+
+/* Check that every name in a list is known. */
+static int check_names(const char *list)
+{
+    uint32_t wanted = 1, found = is_listed(list, "none");
+    for (const char *c = list; *c; c++)
+        wanted += *c == ',';
+    for (uint32_t i = 0; muster_stocks[i].name; i++)
+        found += is_listed(list, muster_stocks[i].name);
+    if (found == wanted)
+        return 0;
+    muster_options_say("'%s' is not a list of stock configs, such as 'policies,work'; known are:",
+                       list);
+    for (uint32_t i = 0; muster_stocks[i].name; i++)
+        muster_options_say("    %s", muster_stocks[i].name);
+    return MUSTER_EXIT_USAGE;
+}
+
+/* Add a stock config. One that does not load does not suit this number of members; that is reported
+ * only if it was asked for. */
+static int add_stock(struct muster_fuzz *x, const struct muster_stock *stock, uint32_t place)
+{
+    char path[64];
+    static char text[MUSTER_PLAN_TEXT_MAX];
+    struct muster_diagnostics *d = calloc(1, sizeof *d);
+    if (!d)
+        return MUSTER_EXIT_INTERNAL;
+    snprintf(path, sizeof path, "%s.yaml", stock->name);
+    snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)x->request.nodes);
+    x->stock[place] = muster_fuzz_load_text(x, path, text, d);
+    if (x->stock[place])
+        add_frame(x, path, x->stock[place],
+                  strcmp(stock->name, LEGACY_STOCK) == 0 ? LEGACY_WEIGHT : 1);
+    else if (x->request.stock)
+        muster_diagnostics_print(d, stderr);
+    free(d);
+    return x->stock[place] || !x->request.stock ? 0 : MUSTER_EXIT_INVALID;
+}
+
+static int add_stocks(struct muster_fuzz *x)
+{
+    const char *wanted = x->request.stock;
+    int code = wanted ? check_names(wanted) : 0;
+    for (uint32_t i = 0, place = 0; muster_stocks[i].name && code == 0; i++) {
+        if (wanted && !is_listed(wanted, muster_stocks[i].name))
+            continue;
+        code = add_stock(x, &muster_stocks[i], place);
+        place += x->stock[place] != NULL;
+    }
+    return code;
+}
+
+/* ---- all frames ---- */
+
+/* The program's own process, if it has one; else null. Without a scenario only muster's own core
+ * can be fuzzed, which is not what such a program is for. */
+static const struct muster_process *own_process(const struct muster_registry *registry)
+{
+    const struct muster_process *const *p = registry->processes;
+    while (*p == &muster_process_node || *p == &muster_process_command ||
+           muster_process_is_script(*p))
+        p++;
+    return *p;
+}
+
+int muster_fuzz_make_frames(struct muster_fuzz *x)
+{
+    const uint32_t most = x->suite.count > 0 ? x->suite.count : 1 + stock_count();
+    const struct muster_process *own = own_process(x->registry);
+    int code = 0;
+    if (own && x->suite.count == 0) {
+        muster_options_say("give a scenario with 'cluster: {process: %s, nodes: 3}': without "
+                           "one, muster's own core would be fuzzed",
+                           own->name);
+        return MUSTER_EXIT_USAGE;
+    }
+    for (uint32_t i = 0; i < x->suite.count; i++)
+        if (muster_refuse_real(x->suite.at[i].scenario))
+            return MUSTER_EXIT_USAGE;
+    x->frames = calloc(most, sizeof *x->frames);
+    x->bases = calloc(most, sizeof *x->bases);
+    x->stock = calloc(most, sizeof *x->stock);
+    x->turns = calloc(most, sizeof *x->turns);
+    if (!x->frames || !x->bases || !x->stock || !x->turns)
+        return MUSTER_EXIT_INTERNAL;
+    for (uint32_t i = 0; i < x->suite.count; i++)
+        add_frame(x, x->suite.at[i].path, x->suite.at[i].scenario, 1);
+    if (x->suite.count == 0 && (!x->request.stock || is_listed(x->request.stock, "none"))) {
+        muster_plan_frame_empty(&x->frames[x->frame_count], x->request.nodes);
+        x->turns[x->frame_count++].weight = DRAWN_WEIGHT;
+    }
+    if (x->suite.count == 0)
+        code = add_stocks(x);
+    if (code || x->frame_count > 0)
+        return code;
+    muster_options_say("no scenario is left to fuzz");
+    return MUSTER_EXIT_INVALID;
+}
+
+void muster_fuzz_free_frames(struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; x->stock && x->stock[i]; i++)
+        muster_scenario_free(x->stock[i]);
+    free(x->frames);
+    free(x->bases);
+    free(x->stock);
+    free(x->turns);
+}

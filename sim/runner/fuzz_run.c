@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the inputs of one round of `muster fuzz` in workers. */
+#include "reports/report.h"
+#include "sim/runner/fuzz.h"
+#include "tools/muster/options.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define CHECKED_EVERY  64                        /* every 64th input is run twice */
+#define SLOW           (50 * MUSTER_MILLISECOND) /* such inputs are handed out one by one */
+#define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
+
+/* ---- in a worker ---- */
+
+static bool open_worker(void *cookie)
+{
+    struct muster_fuzz *x = cookie;
+    signal(SIGTERM, SIG_DFL); /* remove the parent's handler */
+    return muster_runner_open(&x->runner);
+}
+
+static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *s,
+                          const struct muster_verdict *v)
+{
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (s->properties[i].named && (v->judged[i / 64] >> i % 64 & 1))
+            told->judged[told->judged_count++] =
+                muster_fuzz_property_key(s->properties[i].property);
+}
+
+static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint64_t number,
+                         struct muster_fuzz_told *told, struct muster_run_result *result)
+{
+    struct muster_fuzz_watch watch;
+    struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
+    memset(&watch, 0, sizeof watch);
+    watch.coverage.seen = x->coverage;
+    watch.coverage.fresh = told->fresh;
+    watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
+    watch.told = told;
+    watch.log = number % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
+    muster_run_log_begin(&x->runner.log, 1);
+    bool ran = muster_fuzz_run_world(x, s, &watch, &v);
+    told->fresh_count = watch.coverage.fresh_count;
+    if (!ran) {
+        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory",
+                               "the world does not fit into its arena");
+        return;
+    }
+    muster_run_result_set(result, &v);
+    report_judged(told, s, &v);
+    if (v.code != MUSTER_RUN_PASSED)
+        muster_signature_write(&watch.signature, s, result->property, result->text,
+                               told->signature);
+    if (watch.log)
+        muster_runner_repeat(&x->runner, s, s->seed_first, result);
+    if (result->difference[0])
+        snprintf(told->signature, sizeof told->signature, "determinism");
+}
+
+static void run_input(void *cookie, uint64_t index, struct muster_run_result *result)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    static struct muster_diagnostics d;
+    struct muster_fuzz *x = cookie;
+    const char *text = muster_fuzz_text_of(x, (uint32_t)index, room);
+    memset(result, 0, sizeof *result);
+    result->seed = index;
+    memset(&d, 0, sizeof d);
+    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &d);
+    if (!s) {
+        muster_run_result_fail(result, MUSTER_REPORT_INVALID, "plan",
+                               d.count > 0 ? d.at[0].text : "");
+        return;
+    }
+    run_scenario(x, s, x->plans[index].seed, &x->told[index], result);
+    muster_fuzz_release_scenario(s);
+}
+
+/* ---- in the parent ---- */
+
+/* False when the campaign is over: the next campaign creates the rest of the round again. */
+static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
+{
+    (void)range;
+    return !muster_fuzz_is_over(cookie);
+}
+
+static void show_progress(struct muster_fuzz *x)
+{
+    muster_time now = muster_runner_now();
+    if (!x->progress || now - x->shown < PROGRESS_EVERY)
+        return;
+    x->shown = now;
+    uint64_t ms = (now - x->started) / MUSTER_MILLISECOND + 1;
+    fprintf(stderr,
+            "\r\033[K%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " events/s, %u cells, %" PRIu64
+            " kept, "
+            "%" PRIu64 " failed (%u ways)",
+            x->runs, x->runs * 1000 / ms, x->events / ms * 1000, (unsigned)x->cells, x->kept_count,
+            x->failed, (unsigned)x->ways);
+    fflush(stderr);
+}
+
+static void on_result(void *cookie, const struct muster_run_result *result)
+{
+    struct muster_fuzz *x = cookie;
+    x->results[result->seed] = *result;
+    x->done[result->seed] = true;
+    x->runs++;
+    x->events += result->events;
+    x->simulated += result->simulated;
+    muster_fuzz_merge(x);
+    show_progress(x);
+}
+
+enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
+{
+    struct muster_jobs_range ranges[MUSTER_FUZZ_ROUND];
+    size_t n = 0;
+    const muster_dur wall = muster_runner_now() - x->started;
+    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : MUSTER_FUZZ_BRANCHES;
+    for (uint32_t i = 0; i < x->count; i++) { /* the branches of an instant go to one worker */
+        if (i == 0 || x->plans[i].seed / range != x->plans[i - 1].seed / range)
+            ranges[n++] = (struct muster_jobs_range){0, i, i};
+        ranges[n - 1].last = i;
+    }
+    for (uint32_t i = 0; i < x->count; i++) {
+        x->told[i].fresh_count = x->told[i].judged_count = 0;
+        x->told[i].signature[0] = 0;
+    }
+    memset(x->done, 0, sizeof x->done);
+    x->merged = 0;
+    const struct muster_jobs jobs = {
+        .workers = x->request.jobs,
+        .ranges = ranges,
+        .count = n,
+        .cookie = x,
+        .open = open_worker,
+        .work = run_input,
+        .wanted = is_wanted,
+        .done = on_result,
+    };
+    return muster_jobs_run(&jobs);
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Shrinks the findings of `muster fuzz` before they are written. */
+#include "sim/runner/fuzz.h"
+#include "sim/runner/shrink_pool.h"
+
+/* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
+ * events, so that findings do not depend on the machine; the time limit is for runs that never end.
+ */
+#define RUNS_MAX   2000
+#define EVENTS_MAX UINT64_C(20000000)
+#define TIME_MAX   (60 * MUSTER_SECOND)
+/* How long a campaign may continue after its `--time` to shrink its last findings. */
+#define TIME_OVER (10 * MUSTER_SECOND)
+
+static muster_time deadline(const struct muster_fuzz *x)
+{
+    muster_dur own = x->request.shrink_time > 0 ? x->request.shrink_time : TIME_MAX;
+    muster_time at = muster_runner_now() + own;
+    muster_time last = x->started + x->request.time + TIME_OVER;
+    return x->draws && x->request.time > 0 && last < at ? last : at;
+}
+
+bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
+                        struct muster_memory *memory, struct muster_shrink_result *result)
+{
+    const bool timed = x->request.shrink_time > 0;
+    struct muster_shrink_pool pool = {.registry = x->registry,
+                                      .jobs = x->request.jobs,
+                                      .stop = x->stop,
+                                      .runs_max = timed ? 0 : RUNS_MAX,
+                                      .events_max = timed ? 0 : EVENTS_MAX};
+    pool.deadline = deadline(x);
+    struct muster_shrink_request own = *request;
+    own.registry = x->registry;
+    own.ops = muster_shrink_pool_open(&pool);
+    bool good = own.ops && muster_shrink(&own, memory, result) == 0 && !pool.failed;
+    if (pool.interrupted)
+        *x->stop = 1; /* the signal also ends the campaign */
+    muster_shrink_pool_close(&pool);
+    return good;
+}

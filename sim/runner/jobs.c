@@ -1,0 +1,427 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A pool of forked workers. Each gets ranges of seeds from one pipe and writes results to another.
+ */
+#include "reports/report.h"
+#include "sim/runner/jobs.h"
+#include "sim/runner/temporary_file.h"
+#include "sim/runner/watchdog.h"
+#include "tools/muster/options.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#ifdef __linux__
+#include <malloc.h>
+#include <sys/prctl.h>
+#endif
+
+#define DEFAULT_MAX     16
+#define HEAP_KEPT       (16 << 20) /* bytes */
+#define SIGNAL_CHECK_MS 50         /* the parent looks for SIGINT and SIGTERM at least so often */
+
+struct worker {
+    pid_t pid; /* 0: none */
+    int down, up;
+    int said;                      /* a temporary file with its standard error */
+    struct muster_jobs_range left; /* the part of its range without results */
+    bool busy;
+    bool again; /* an earlier worker was killed at the next seed */
+    size_t got; /* received bytes of the next result */
+    struct muster_run_result result;
+};
+
+struct pool {
+    const struct muster_jobs *jobs;
+    struct worker *worker;
+    size_t next; /* index of the next range */
+    pid_t parent;
+    sigset_t before;
+};
+
+uint32_t muster_jobs_default(void)
+{
+    long processors = sysconf(_SC_NPROCESSORS_ONLN);
+    return processors < 1 ? 1 : processors > DEFAULT_MAX ? DEFAULT_MAX : (uint32_t)processors;
+}
+
+void *muster_jobs_share(size_t size)
+{
+    void *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    return at == MAP_FAILED ? NULL : at;
+}
+
+void muster_jobs_unshare(void *at, size_t size)
+{
+    if (at)
+        munmap(at, size);
+}
+
+/* ---- in a worker ---- */
+
+static bool read_whole(int fd, void *data, size_t size)
+{
+    for (size_t done = 0; done < size;) {
+        ssize_t n = read(fd, (char *)data + done, size - done);
+        if (n > 0)
+            done += (size_t)n;
+        else if (n == 0 || errno != EINTR)
+            return false;
+    }
+    return true;
+}
+
+static bool write_whole(int fd, const void *data, size_t size)
+{
+    for (size_t done = 0; done < size;) {
+        ssize_t n = write(fd, (const char *)data + done, size - done);
+        if (n >= 0)
+            done += (size_t)n;
+        else if (errno != EINTR)
+            return false;
+    }
+    return true;
+}
+
+/* Run ranges until the pipe closes. Ends by exit(), so that a coverage build can write its counts.
+ */
+static _Noreturn void run_ranges(const struct muster_jobs *j, int down, int up)
+{
+    struct muster_jobs_range range;
+    struct muster_run_result result;
+    memset(&result, 0, sizeof result);
+    if (!j->open(j->cookie))
+        exit(MUSTER_EXIT_INTERNAL);
+    while (read_whole(down, &range, sizeof range)) {
+        for (uint64_t seed = range.first;; seed++) {
+            result.scenario = range.scenario;
+            j->work(j->cookie, seed, &result);
+            if (!write_whole(up, &result, sizeof result))
+                exit(MUSTER_EXIT_INTERNAL);
+            if (seed == range.last)
+                break;
+        }
+    }
+    exit(0);
+}
+
+static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, int up)
+{
+    /* End with the parent. Without prctl a worker ends when it cannot write its next result. */
+#ifdef __linux__
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+#endif
+    if (getppid() != p->parent)
+        exit(MUSTER_EXIT_INTERNAL); /* the parent has ended already */
+    for (uint32_t i = 0; i < p->jobs->workers; i++) {
+        if (&p->worker[i] == w || !p->worker[i].pid)
+            continue;
+        close(p->worker[i].down);
+        close(p->worker[i].up);
+        close(p->worker[i].said);
+    }
+    dup2(w->said, STDERR_FILENO);
+    /* Ctrl-C reaches the whole process group, but only the parent reacts. */
+    signal(SIGINT, SIG_IGN);
+    signal(SIGPIPE, SIG_IGN);
+    sigprocmask(SIG_SETMASK, &p->before, NULL);
+#ifdef M_TRIM_THRESHOLD
+    /* Keep freed memory: the next run needs it again, and the kernel would clear it anew. */
+    mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
+    mallopt(M_MMAP_THRESHOLD, HEAP_KEPT / 2);
+#endif
+    run_ranges(p->jobs, down, up);
+}
+
+/* ---- in the parent ---- */
+
+static bool open_pipe(int ends[static 2])
+{
+    if (pipe(ends) != 0) /* NOLINT(android-cloexec-pipe): macOS has no pipe2 */
+        return false;
+    fcntl(ends[0], F_SETFD, FD_CLOEXEC);
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC);
+    return true;
+}
+
+static bool start_worker(struct pool *p, struct worker *w)
+{
+    int down[2], up[2];
+    if (!open_pipe(down))
+        return false;
+    if (!open_pipe(up)) {
+        close(down[0]);
+        close(down[1]);
+        return false;
+    }
+    w->said = muster_temporary_file_unnamed();
+    fflush(stdout); /* else the child prints buffered output again */
+    fflush(stderr);
+    w->pid = w->said < 0 ? -1 : fork();
+    if (w->pid == 0) {
+        close(down[1]);
+        close(up[0]);
+        become_worker(p, w, down[0], up[1]);
+    }
+    close(down[0]);
+    close(up[1]);
+    if (w->pid < 0) {
+        if (w->said >= 0)
+            close(w->said);
+        close(down[1]);
+        close(up[0]);
+        w->pid = 0;
+        return false;
+    }
+    w->down = down[1];
+    w->up = up[0];
+    w->busy = false;
+    w->got = 0;
+    return true;
+}
+
+static bool hand_out(struct pool *p, struct worker *w, const struct muster_jobs_range *range)
+{
+    if (!w->pid && !start_worker(p, w))
+        return false;
+    w->left = *range;
+    w->busy = true;
+    w->again = false;
+    /* If the worker is dead already, the end of its results shows that. */
+    (void)write_whole(w->down, range, sizeof *range);
+    return true;
+}
+
+/* Take the next range that is still wanted. False if there is none. */
+static bool next_range(struct pool *p, struct muster_jobs_range *range)
+{
+    while (p->next < p->jobs->count) {
+        *range = p->jobs->ranges[p->next++];
+        if (p->jobs->wanted(p->jobs->cookie, range))
+            return true;
+    }
+    return false;
+}
+
+void muster_jobs_death(int status, char *text, size_t size)
+{
+    if (WIFSIGNALED(status) && WTERMSIG(status) == MUSTER_WATCHDOG_SIGNAL)
+        snprintf(text, size, "standing still for %d s", MUSTER_WATCHDOG_SECONDS);
+    else if (WIFSIGNALED(status))
+        snprintf(text, size, "signal %d (%s)", WTERMSIG(status), strsignal(WTERMSIG(status)));
+    else
+        snprintf(text, size, "exit status %d", WEXITSTATUS(status));
+}
+
+/* Read the first line of the worker's standard error. True if there are more lines. */
+static bool read_first_line(const struct worker *w, char *text, size_t size)
+{
+    ssize_t n = pread(w->said, text, size - 1, 0);
+    text[n > 0 ? n : 0] = 0;
+    size_t line = strcspn(text, "\n");
+    bool more = text[line] && text[line + 1];
+    text[line] = 0;
+    return more;
+}
+
+/* Print the worker's standard error, such as a sanitizer's warning. */
+static void print_stderr(const struct worker *w)
+{
+    char text[4096];
+    off_t at = 0;
+    ssize_t n;
+    while ((n = pread(w->said, text, sizeof text, at)) > 0) {
+        fwrite(text, 1, (size_t)n, stderr);
+        at += n;
+    }
+}
+
+static int reap(struct worker *w)
+{
+    int status = 0;
+    close(w->down);
+    close(w->up);
+    while (waitpid(w->pid, &status, 0) < 0 && errno == EINTR)
+        continue;
+    w->pid = 0;
+    return status;
+}
+
+/* True if the worker was killed from outside, by an operator or for lack of memory. The code under
+ * test does not die of these signals. */
+static bool was_killed(int status)
+{
+    return WIFSIGNALED(status) && (WTERMSIG(status) == SIGKILL || WTERMSIG(status) == SIGTERM);
+}
+
+static void make_crash(const struct worker *w, int status, struct muster_run_result *result)
+{
+    char death[96], said[320];
+    bool killed = was_killed(status);
+    muster_jobs_death(status, death, sizeof death);
+    if (read_first_line(w, said, sizeof said))
+        print_stderr(w); /* a sanitizer's report, printed as it is */
+    memset(result, 0, sizeof *result);
+    result->scenario = w->left.scenario;
+    result->seed = w->left.first;
+    result->hung = WIFSIGNALED(status) && WTERMSIG(status) == MUSTER_WATCHDOG_SIGNAL;
+    result->code = killed ? MUSTER_REPORT_INTERNAL : MUSTER_REPORT_VIOLATED;
+    snprintf(result->property, sizeof result->property, killed ? "worker" : "no_crash");
+    if (killed)
+        snprintf(result->text, sizeof result->text,
+                 "the worker was killed from outside twice: %s; the run has no verdict", death);
+    else
+        snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
+                 said[0] ? ": " : "", said);
+}
+
+/* A worker has died. Its run is a failure, and a new worker gets the rest of its range. If the
+ * worker was killed from outside, its run is repeated once. */
+static bool replace_worker(struct pool *p, struct worker *w)
+{
+    int status = reap(w);
+    bool orderly = !w->busy && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    if (!w->busy) {
+        print_stderr(w);
+        close(w->said);
+        return orderly;
+    }
+    struct muster_jobs_range rest = w->left;
+    if (was_killed(status) && !w->again) {
+        close(w->said);
+        bool given = hand_out(p, w, &rest);
+        w->again = true;
+        return given;
+    }
+    struct muster_run_result crash;
+    make_crash(w, status, &crash);
+    close(w->said);
+    w->busy = false;
+    p->jobs->done(p->jobs->cookie, &crash);
+    bool more = rest.first < rest.last;
+    rest.first++;
+    if (!more || !p->jobs->wanted(p->jobs->cookie, &rest))
+        return true;
+    return hand_out(p, w, &rest);
+}
+
+/* Read results of a worker, or notice that it has died. */
+static bool receive(struct pool *p, struct worker *w)
+{
+    ssize_t n = read(w->up, (char *)&w->result + w->got, sizeof w->result - w->got);
+    if (n < 0)
+        return errno == EINTR || errno == EAGAIN;
+    if (n == 0)
+        return replace_worker(p, w);
+    w->got += (size_t)n;
+    if (w->got < sizeof w->result)
+        return true;
+    w->got = 0;
+    assert(w->busy);
+    assert(w->result.seed == w->left.first);
+    p->jobs->done(p->jobs->cookie, &w->result);
+    w->busy = w->left.first++ < w->left.last;
+    w->again = false;
+    return true;
+}
+
+/* Hand out ranges. Returns the number of busy workers, or -1 if none could be started. */
+static int keep_busy(struct pool *p)
+{
+    int busy = 0;
+    struct muster_jobs_range range;
+    for (uint32_t i = 0; i < p->jobs->workers; i++) {
+        struct worker *w = &p->worker[i];
+        if (!w->busy && next_range(p, &range) && !hand_out(p, w, &range)) {
+            p->next--;
+            break;
+        }
+        busy += w->busy;
+    }
+    return busy == 0 && p->next < p->jobs->count ? -1 : busy;
+}
+
+/* Take SIGINT and SIGTERM, which are blocked, if they are pending. True if one was. */
+static bool take_signals(void)
+{
+    static const int numbers[] = {SIGINT, SIGTERM};
+    bool taken = false;
+    sigset_t pending, one;
+    sigpending(&pending);
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+        int number;
+        sigemptyset(&one);
+        sigaddset(&one, numbers[i]);
+        if (sigismember(&pending, numbers[i]) == 1)
+            taken |= sigwait(&one, &number) == 0;
+    }
+    return taken;
+}
+
+static enum muster_jobs_end run_loop(struct pool *p)
+{
+    struct pollfd fd[MUSTER_JOBS_MAX];
+    for (;;) {
+        int busy = keep_busy(p);
+        if (busy <= 0)
+            return busy == 0 ? MUSTER_JOBS_DONE : MUSTER_JOBS_FAILED;
+        for (uint32_t i = 0; i < p->jobs->workers; i++)
+            fd[i] = (struct pollfd){p->worker[i].busy ? p->worker[i].up : -1, POLLIN, 0};
+        if (poll(fd, p->jobs->workers, SIGNAL_CHECK_MS) < 0 && errno != EINTR)
+            return MUSTER_JOBS_FAILED;
+        if (take_signals())
+            return MUSTER_JOBS_INTERRUPTED;
+        for (uint32_t i = 0; i < p->jobs->workers; i++)
+            if (fd[i].revents && !receive(p, &p->worker[i]))
+                return MUSTER_JOBS_FAILED;
+    }
+}
+
+/* Stop all workers. Idle ones exit when their pipe closes; only after an interrupt are some busy.
+ */
+static void stop_workers(struct pool *p)
+{
+    for (uint32_t i = 0; i < p->jobs->workers; i++) {
+        struct worker *w = &p->worker[i];
+        if (!w->pid)
+            continue;
+        if (w->busy)
+            kill(w->pid, SIGTERM);
+        reap(w);
+        print_stderr(w);
+        close(w->said);
+    }
+}
+
+enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
+{
+    assert(j->workers >= 1);
+    assert(j->workers <= MUSTER_JOBS_MAX);
+    struct pool p = {.jobs = j, .parent = getpid()};
+    sigset_t caught;
+    sigemptyset(&caught);
+    sigaddset(&caught, SIGINT);
+    sigaddset(&caught, SIGTERM);
+    sigprocmask(SIG_BLOCK, &caught, &p.before);
+    void (*pipes)(int) = signal(SIGPIPE, SIG_IGN);
+    p.worker = calloc(j->workers, sizeof *p.worker);
+    enum muster_jobs_end end = MUSTER_JOBS_FAILED;
+    if (p.worker)
+        end = run_loop(&p);
+    if (end == MUSTER_JOBS_FAILED)
+        muster_options_say("cannot keep workers running: %s", strerror(errno));
+    if (p.worker)
+        stop_workers(&p);
+    if (take_signals() && end == MUSTER_JOBS_DONE)
+        end = MUSTER_JOBS_INTERRUPTED; /* a signal came while the workers exited */
+    free(p.worker);
+    signal(SIGPIPE, pipes);
+    sigprocmask(SIG_SETMASK, &p.before, NULL);
+    return end;
+}

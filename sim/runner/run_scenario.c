@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
+#include "reports/report.h"
+#include "sim/runner/run_scenario.h"
+#include "sim/runner/watchdog.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#define CHECKED_EVERY 20 /* every 20th seed is run twice */
+#define POISON_FIRST  0  /* the cheapest, for most runs are carried out once */
+#define POISON_SECOND 0x5a
+
+muster_time muster_runner_now(void)
+{
+    struct timespec t;
+    clock_gettime(CLOCK_MONOTONIC, &t);
+    return (muster_time)t.tv_sec * MUSTER_SECOND + (muster_time)t.tv_nsec;
+}
+
+bool muster_runner_open(struct muster_runner *r)
+{
+    /* The low 32 bits of the address differ, too: Lua orders tables and functions as keys by them.
+     */
+    void *elsewhere = (void *)(uintptr_t)UINT64_C(0x310012345000);
+    if (muster_arena_map(&r->first, MUSTER_RUNNER_ARENA, NULL))
+        return false;
+    if (muster_arena_map(&r->second, MUSTER_RUNNER_ARENA, elsewhere) == 0)
+        return true;
+    muster_arena_unmap(&r->first);
+    return false;
+}
+
+bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
+                        muster_record_sink sink, void *cookie, struct muster_verdict *verdict)
+{
+    struct muster_world *w = muster_world_create(a, s, seed);
+    if (!w)
+        return false;
+    muster_world_sink(w, sink, cookie);
+    muster_watchdog_begin(a);
+    while (muster_world_run(w, MUSTER_NEVER))
+        continue;
+    muster_world_finish(w, verdict);
+    muster_watchdog_end();
+    return true;
+}
+
+void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,
+                            const char *text)
+{
+    result->code = muster_report_graver(result->code, code);
+    snprintf(result->property, sizeof result->property, "%s", property);
+    snprintf(result->text, sizeof result->text, "%s", text);
+}
+
+void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v)
+{
+    result->code = (int32_t)v->code;
+    result->hash = v->hash;
+    result->events = v->events;
+    result->simulated = v->ended;
+    result->expected_failure = v->expected_failure;
+    result->numbers = v->numbers;
+    result->mistakes = v->mistakes;
+    if (v->code == MUSTER_RUN_PASSED)
+        return;
+    result->timed = true;
+    result->failed_at = v->failed_at;
+    result->failed_record = v->failed_record;
+    muster_run_result_fail(result, (int)v->code, v->property ? v->property : "internal", v->text);
+    if (v->mark.source) {
+        snprintf(result->file, sizeof result->file, "%s", v->mark.source->path);
+        result->line = v->mark.line;
+        result->column = v->mark.column;
+    }
+}
+
+static bool run_once(struct muster_arena *a, uint8_t poison, const struct muster_scenario *s,
+                     uint64_t seed, muster_record_sink sink, void *cookie,
+                     struct muster_verdict *verdict, struct muster_run_result *result)
+{
+    muster_arena_reset(a, poison);
+    if (muster_runner_once(a, s, seed, sink, cookie, verdict))
+        return true;
+    char text[128];
+    snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
+             MUSTER_RUNNER_ARENA >> 20);
+    muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory", text);
+    return false;
+}
+
+/* ---- a second run ---- */
+
+static bool run_second(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                       struct muster_verdict *verdict, struct muster_run_result *result)
+{
+    if (!run_once(&r->second, POISON_SECOND, s, seed, muster_run_log_compare, &r->log, verdict,
+                  result))
+        return false;
+    muster_run_log_end(&r->log, s);
+    return true;
+}
+
+/* The log holds only a part of a long run. Repeat both runs for each further part. */
+static void find_difference(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                            struct muster_run_result *result)
+{
+    struct muster_run_log *log = &r->log;
+    struct muster_verdict v;
+    while (!log->difference[0] && log->full && log->count > 0) {
+        muster_run_log_begin(log, log->first + log->count);
+        if (!run_once(&r->first, POISON_FIRST, s, seed, muster_run_log_keep, log, &v, result) ||
+            !run_second(r, s, seed, &v, result))
+            return;
+    }
+    snprintf(result->difference, sizeof result->difference, "%s",
+             log->difference[0] ? log->difference
+                                : "the difference did not occur again when both runs were "
+                                  "repeated\n");
+}
+
+void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                          struct muster_run_result *result)
+{
+    struct muster_verdict again;
+    char text[256];
+    if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
+        return;
+    snprintf(text, sizeof text,
+             "%s, seed %" PRIu64 ": two runs give two hashes, %016" PRIx64 " and %016" PRIx64,
+             s->name, seed, result->hash, again.hash);
+    muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism", text);
+    result->timed = false;
+    result->file[0] = 0;
+    find_difference(r, s, seed, result);
+}
+
+/* ---- the run ---- */
+
+/* The receivers of a run's records. */
+struct audience {
+    struct muster_trace_writer *writer; /* may be null */
+    struct muster_coverage_watch watch; /* unused unless `seen` is set */
+    struct muster_run_log *log;         /* may be null */
+};
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct audience *x = cookie;
+    if (x->writer)
+        muster_trace_record(x->writer, w, r);
+    if (x->watch.seen)
+        muster_coverage_record(&x->watch, w, r);
+    if (x->log)
+        muster_run_log_keep(x->log, w, r);
+}
+
+static void close_trace(struct muster_trace_writer *writer, const char *path,
+                        const struct muster_verdict *v, struct muster_run_result *result)
+{
+    char text[512];
+    int error = muster_trace_close(writer, v);
+    if (error) {
+        unlink(path); /* an incomplete trace looks like an interrupted run */
+        snprintf(text, sizeof text, "cannot write trace '%s': %s", path, strerror(-error));
+        muster_run_result_fail(result, MUSTER_REPORT_IO, "trace", text);
+    } else {
+        snprintf(result->trace, sizeof result->trace, "%s", path);
+    }
+}
+
+void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                       const char *trace, struct muster_run_result *result)
+{
+    const uint32_t scenario = result->scenario;
+    struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
+    struct audience audience;
+    memset(&audience, 0, sizeof audience);
+    audience.watch.seen = r->coverage;
+    audience.log = r->check_all || seed % CHECKED_EVERY == 1 ? &r->log : NULL;
+    muster_run_log_begin(&r->log, 1);
+    memset(result, 0, sizeof *result);
+    result->scenario = scenario;
+    result->seed = seed;
+    if (trace && !(audience.writer = muster_trace_create_as(trace, s, seed, r->compact))) {
+        char text[512];
+        snprintf(text, sizeof text, "cannot create trace '%s': %s", trace, strerror(errno));
+        muster_run_result_fail(result, MUSTER_REPORT_IO, "trace", text);
+        return;
+    }
+    muster_time before = muster_runner_now();
+    bool heard = trace || r->coverage || audience.log;
+    bool ran =
+        run_once(&r->first, POISON_FIRST, s, seed, heard ? on_record : NULL, &audience, &v, result);
+    if (ran)
+        muster_run_result_set(result, &v);
+    if (ran && r->deeds)
+        muster_world_entries(&r->first, r->deeds);
+    if (trace)
+        close_trace(audience.writer, trace, &v, result);
+    result->wall = muster_runner_now() - before;
+    if (ran && audience.log)
+        muster_runner_repeat(r, s, seed, result);
+}

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs one seed of a scenario, with its trace and a second run for comparison. */
+#ifndef MUSTER_TOOLS_RUNNER_H
+#define MUSTER_TOOLS_RUNNER_H
+
+#include "sim/coverage/coverage.h"
+#include "sim/runner/divergence.h"
+#include "sim/trace/trace.h"
+
+/* The result of a run. Without pointers, because workers send it through a pipe. */
+struct muster_run_result {
+    uint32_t scenario; /* index in the suite */
+    int32_t code;      /* enum muster_report_code */
+    uint64_t seed;
+    uint64_t hash, events;
+    muster_dur simulated, wall;
+    bool expected_failure, timed;
+    bool hung; /* the run hangs, and other seeds probably would, too */
+    uint32_t line, column;
+    muster_time failed_at;
+    uint64_t failed_record;
+    struct muster_numbers numbers;
+    struct muster_mistakes mistakes;
+    char property[64];
+    char text[512];
+    char file[256];
+    char trace[512];                         /* path of the trace, if one was written */
+    char difference[MUSTER_DIFFERENCE_SIZE]; /* both records where two runs of one seed differ */
+};
+
+/* Record a failure. The more serious of two codes is kept, the last property and text. */
+void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,
+                            const char *text);
+/* Copy the verdict of a run. */
+void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v);
+
+#define MUSTER_RUNNER_ARENA ((size_t)256 << 20)
+
+struct muster_runner {
+    struct muster_arena first, second; /* at different addresses, which must not matter */
+    bool check_all;                    /* run every seed twice, not only every 20th */
+    bool compact;                      /* traces are written compact */
+    struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
+    uint8_t *deeds;                    /* receives those of the timeline's entries; may be null */
+    struct muster_run_log log;         /* of a first run that is to be compared with a second */
+};
+
+/* Map the arenas. False if there is not enough memory. */
+bool muster_runner_open(struct muster_runner *r);
+
+/* Run a seed. trace: path for the trace, or null. Overwrites *result except `scenario`. */
+void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                       const char *trace, struct muster_run_result *result);
+
+/* Run a seed once in an empty arena, without comparison. False if the arena is too small. */
+bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed,
+                        muster_record_sink sink, void *cookie, struct muster_verdict *verdict);
+
+/* Run a seed a second time, in other memory. r->log has the records of the first run, *result its
+ * verdict. If the two differ, the result becomes a failure that shows where. */
+void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
+                          struct muster_run_result *result);
+
+/* The machine's monotonic clock in ns, for measuring speed. */
+muster_time muster_runner_now(void);
+
+#endif

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the tries of a search in workers. */
+#include "reports/report.h"
+#include "sim/runner/jobs.h"
+#include "sim/runner/shrink_pool.h"
+#include "sim/runner/watchdog.h"
+#include "tools/muster/options.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/resource.h>
+
+#define SHARED (MUSTER_SHRINK_BATCH_MAX * sizeof(struct muster_shrink_outcome))
+
+static bool is_over(void *cookie)
+{
+    struct muster_shrink_pool *p = cookie;
+    p->interrupted = p->interrupted || (p->stop && *p->stop);
+    return p->interrupted || p->failed || muster_runner_now() >= p->deadline;
+}
+
+static bool is_budget_spent(void *cookie)
+{
+    const struct muster_shrink_pool *p = cookie;
+    return is_over(cookie) || (p->runs_max > 0 && p->runs_spent >= p->runs_max) ||
+           (p->events_max > 0 && p->events_spent >= p->events_max);
+}
+
+/* ---- in a worker ---- */
+
+static bool open_worker(void *cookie)
+{
+    struct muster_shrink_pool *p = cookie;
+    const struct rlimit none = {0, 0};
+    signal(SIGTERM, SIG_DFL);      /* remove the parent's handler */
+    setrlimit(RLIMIT_CORE, &none); /* shrinking a crash causes hundreds of them */
+    return muster_arena_map(&p->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
+}
+
+static void run_try(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct muster_shrink_pool *p = cookie;
+    const uint32_t i = result->scenario;
+    memset(result, 0, sizeof *result);
+    result->scenario = i;
+    result->seed = seed;
+    muster_watchdog_begin(&p->arena);
+    muster_shrink_run(&p->tries[i], p->registry, &p->arena, &p->outcomes[i]);
+    muster_watchdog_end();
+}
+
+/* ---- in the parent ---- */
+
+static bool is_needed(void *cookie, const struct muster_jobs_range *range)
+{
+    struct muster_shrink_pool *p = cookie;
+    return range->scenario < p->found && (p->count == 1 || !is_over(p));
+}
+
+static void on_result(void *cookie, const struct muster_run_result *result)
+{
+    struct muster_shrink_pool *p = cookie;
+    struct muster_shrink_outcome *o = &p->outcomes[result->scenario];
+    p->runs++;
+    if (strstr(result->text, "standing still"))
+        muster_watchdog_shorten(); /* most of the next tries will hang, too */
+    if (result->code == MUSTER_REPORT_INTERNAL)
+        o->loaded = false; /* killed from outside, so there is no result */
+    else if (result->code != MUSTER_REPORT_PASSED && o->loaded)
+        muster_shrink_crashed(o, result->text);
+    if (result->scenario < p->found && p->wanted(p->goal, o))
+        p->found = result->scenario;
+}
+
+/* Count the budget spent. Tries after the first wanted one do not count: whether they ran depends
+ * on timing. */
+static void count_spent(struct muster_shrink_pool *p)
+{
+    for (uint32_t i = 0; i < p->count && i <= p->found; i++) {
+        p->runs_spent++;
+        p->events_spent += p->outcomes[i].events;
+    }
+}
+
+static uint32_t run_batch(void *cookie, const struct muster_shrink_try *tries, uint32_t count,
+                          bool (*wanted)(const void *goal, const struct muster_shrink_outcome *o),
+                          const void *goal, struct muster_shrink_outcome *ret, uint64_t *runs)
+{
+    struct muster_shrink_pool *p = cookie;
+    struct muster_jobs_range ranges[MUSTER_SHRINK_BATCH_MAX];
+    for (uint32_t i = 0; i < count; i++)
+        ranges[i] = (struct muster_jobs_range){i, tries[i].seed, tries[i].seed};
+    memset(p->outcomes, 0, count * sizeof *p->outcomes);
+    p->tries = tries;
+    p->count = p->found = count;
+    p->wanted = wanted;
+    p->goal = goal;
+    p->runs = 0;
+    const struct muster_jobs jobs = {
+        .workers = p->jobs < count ? p->jobs : count,
+        .ranges = ranges,
+        .count = count,
+        .cookie = p,
+        .open = open_worker,
+        .work = run_try,
+        .wanted = is_needed,
+        .done = on_result,
+    };
+    enum muster_jobs_end end = muster_jobs_run(&jobs);
+    p->interrupted = p->interrupted || end == MUSTER_JOBS_INTERRUPTED;
+    p->failed = p->failed || end == MUSTER_JOBS_FAILED;
+    *runs += p->runs;
+    count_spent(p);
+    if (p->found < count)
+        *ret = p->outcomes[p->found];
+    return p->found;
+}
+
+static void on_progress(void *cookie, const struct muster_shrink_stats *stats)
+{
+    struct muster_shrink_pool *p = cookie;
+    if (p->progress)
+        p->progress(stats);
+}
+
+const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_pool *p)
+{
+    p->outcomes = muster_jobs_share(SHARED);
+    if (!p->outcomes) {
+        muster_options_say("out of memory");
+        return NULL;
+    }
+    p->ops = (struct muster_shrink_ops){p, run_batch, is_budget_spent, on_progress};
+    return &p->ops;
+}
+
+void muster_shrink_pool_close(struct muster_shrink_pool *p)
+{
+    muster_jobs_unshare(p->outcomes, SHARED);
+    p->outcomes = NULL;
+}
