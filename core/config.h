@@ -18,7 +18,7 @@ extern "C" {
 #define MUSTER_PARAMS_MAX     511 /* bytes of an action's parameters, without the final 0 */
 #define MUSTER_METADATA_MAX   255 /* bytes of an anomaly's metadata, likewise */
 
-/* Times of the legacy wire (docs/legacy-wire.md); no config changes them. */
+/* Times of the legacy wire (docs/musterd/astraguard-migration.md); no config changes them. */
 #define MUSTER_ASTRA_LOCK_TTL    (30 * MUSTER_SECOND)
 #define MUSTER_ASTRA_RENEW_EVERY (15 * MUSTER_SECOND)
 #define MUSTER_ASTRA_VOTE_TTL    (30 * MUSTER_SECOND)
@@ -39,7 +39,7 @@ struct muster_action_config {
     uint32_t max_retries; /* attempts after a failure */
 };
 
-/* The basic recovery orchestrator (docs/recovery.md). */
+/* The basic recovery orchestrator (docs/musterd/recovery.md). */
 struct muster_recovery_config {
     bool enabled;
     muster_dur poll_interval;          /* between evaluations */
@@ -61,7 +61,7 @@ struct muster_intents_options;
 /* For programs written for version 0.1.0. */
 #define muster_acting_options muster_intents_options
 
-/* The authority that decides who leads (docs/lease.md). */
+/* The authority that decides who leads (docs/internals/lease-protocol.md). */
 enum muster_lease_authority {
     MUSTER_AUTHORITY_DEFAULT = 0, /* voters if there are at least three, else the store */
     MUSTER_AUTHORITY_VOTERS = 1,  /* a majority of the voters, whatever the store does */

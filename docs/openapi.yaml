@@ -4,7 +4,7 @@ info:
   version: "1"
   description: >-
     Shows what one member of a muster cluster knows, and gives it commands. Later versions may add
-    paths and fields; they keep those that are here. admin-api.md is the manual.
+    paths and fields; they keep those that are here. reference/admin-api.md is the manual.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:8008

@@ -15,7 +15,7 @@
  *          # or a path, several addresses, Sentinels: live/store_fields.h
  *   health: {file: /run/muster/health.json}
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
- *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/while-leading.md
+ *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/musterd/singleton-services.md
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
  *   log: {level: info, file: /var/log/muster/n1.log}   # default: standard output

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The health source on a real machine: a JSON file, read anew at every request.
  *
- * The file has the health state described in docs/recovery.md; it is turned into the text of
- * core/health/health.h. A request ends in a REPLY input:
+ * The file has the health state described in docs/musterd/recovery.md; it is turned into the text
+ * of core/health/health.h. A request ends in a REPLY input:
  *
  *   OK       the text, as a flat bulk
  *   REFUSED  no such file, not a regular file (a FIFO is never waited for), larger than
@@ -44,7 +44,7 @@ void muster_live_health_request(struct muster_live_health *h, uint64_t tag, must
 void muster_live_health_close(struct muster_live_health *h, void (*closed)(void *cookie),
                               void *cookie);
 
-/* Turn a health state in JSON (docs/recovery.md) into the core's health text.
+/* Turn a health state in JSON (docs/musterd/recovery.md) into the core's health text.
  *
  * Read as people and programs write it: words in either case, `half-open`, `OK`; numbers in quotes;
  * `"circuit_breaker": "OPEN"` for its state; keys like FailedComponents; null for UNKNOWN. Numbers

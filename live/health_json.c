@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the health state in JSON (docs/recovery.md) into the core's health text. */
+/* Turns the health state in JSON (docs/musterd/recovery.md) into the core's health text. */
 #include "live/health_file.h"
 
 #include "config/diagnostics.h"

@@ -3,7 +3,7 @@
  *
  * A key changes only if these rules name it, so a new key needs a restart until somebody has found
  * that it is safe. Safe means: for the member's own state, and beside members that still have the
- * old value (docs/configuration.md). */
+ * old value (docs/musterd/configuration.md). */
 #ifndef MUSTER_CONFIG_NODE_RELOAD_RULES_H
 #define MUSTER_CONFIG_NODE_RELOAD_RULES_H
 

@@ -48,8 +48,8 @@ struct muster_enhanced_config {
     uint32_t zoned_count;
 };
 
-/* The defaults of docs/config-keys.md: no policies, phases that do not decide, breaker and
- * backoff on, no blast radius. */
+/* The defaults of docs/reference/config-keys.md: no policies, phases that do not decide, breaker
+ * and backoff on, no blast radius. */
 void muster_enhanced_config_defaults(struct muster_enhanced_config *c,
                                      const struct muster_recovery_config *recovery);
 

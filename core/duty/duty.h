@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The leader's duty: the user's program runs on the member that leads (`while_leading`), and
  * another one is told when the role of a member changes (`on_change`). Rule R17 of
- * docs/while-leading.md.
+ * docs/musterd/singleton-services.md.
  *
  * The member decides when the program starts and stops. A guard outside of the member enforces two
  * limits, TERM and KILL, so that they apply even if the member is killed or stands still. The

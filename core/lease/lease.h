@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The leader lease of one member: voter, candidate and leader in one pure state machine (rules R1
- * to R7 and R11 to R15, docs/lease.md).
+ * to R7 and R11 to R15, docs/internals/lease-protocol.md).
  *
  * Members meet in Redis but do not trust it. A voter durably promises one (epoch, attempt) at a
  * time and echoes the renewals of that pair. A candidate leads once a majority of the configured

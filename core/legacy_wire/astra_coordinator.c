@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The coordinator of the legacy wire: the member that holds the lock leads (docs/legacy-wire.md).
+/* The coordinator of the legacy wire: the member that holds the lock leads
+ * (docs/musterd/astraguard-migration.md).
  *
  * This wire has no epochs, but targets need numbers that rise. So the epoch of a leadership is the
  * store's clock when the lock was taken, in us since 1970, or one more than the highest epoch that

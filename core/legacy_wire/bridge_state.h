@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The bridge: a member of the native wire (redis_state.h) that also takes part in the legacy
  * wire. It lets a cluster change from one to the other member by member, without ever having two
- * leaders (docs/legacy-wire.md).
+ * leaders (docs/musterd/astraguard-migration.md).
  *
  * A campaign begins only while this member holds the legacy lock. It asks for the lock only when it
  * wants to campaign and a majority of the voters speaks the native wire; otherwise it could not

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The admin API of musterd (docs/admin-api.md): HTTP on a Unix socket, and on TCP if asked for.
+/* The admin API of musterd (docs/reference/admin-api.md): HTTP on a Unix socket, and on TCP if
+ * asked for.
  *
  * Clients are served by a thread of their own (http_server.h), which reads and checks a request and
  * writes its answer. The member's thread only copies what the member knows, or gives it one command

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# For Fedora. docs/installing.md says how the archive is made.
+# For Fedora. docs/installation.md says how the archive is made.
 Name:           muster
 Version:        0.2.0
 Release:        1%{?dist}

@@ -1,4 +1,4 @@
-# A limit of the origin's wire, and there to document it: see docs/guarantees.md. The leader stands
+# A limit of the origin's wire, and there to document it: see docs/musterd/guarantees.md. The leader stands
 # still, and the store loses the lock: another takes it at once, while the first one's time still runs.
 include: astra.inc.yaml
 name: astra-lock-forgotten

@@ -37,7 +37,7 @@ const struct muster_field muster_expect_fields[] = {
           .example = "{role: leader}"),
     FIELD("counter", TEXT,
           "how often something happens: `elections`, `store_commands`, one of your "
-          "own ([numbers](numbers.md))"),
+          "own ([numbers](../testing/comparing-settings.md))"),
     FIELD("leaderless", MAPPING, "for how long nobody leads, at most",
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
     FIELD("recovery", MAPPING, "how long a fault lasts, at most", .fields = muster_recovery_fields,

@@ -19,7 +19,8 @@ def read(*path):
 
 class Guarantees(unittest.TestCase):
     def setUp(self):
-        pages = read("docs", "lease.md") + read("docs", "legacy-wire.md")
+        pages = read("docs/internals/lease-protocol.md")
+        pages += read("docs/musterd/astraguard-migration.md")
         tables = re.findall(r"scenarios \| known bugs \|\n((?:\|.*\n)+)", pages)
         rows = [line.strip("| ").split(" | ") for table in tables for line in table.splitlines()]
         self.rows = [row for row in rows if "`" in "".join(row)]
@@ -54,7 +55,7 @@ class Guarantees(unittest.TestCase):
 class Lock(unittest.TestCase):
     def test_it_is_the_one_in_the_examples_and_fails_as_told(self):
         lock = read("examples", "lock", "lock.lua")
-        for page in (read("README.md"), read("docs", "your-own-lock.md")):
+        for page in (read("README.md"), read("docs/testing/lua-models.md")):
             self.assertIn(f"```lua\n{lock}```\n", page)
             done = subprocess.run([PROGRAMS["muster"], "run", "examples/lock"], cwd=ROOT,
                                   text=True, check=False, capture_output=True)
@@ -73,7 +74,7 @@ class ReferencePages(unittest.TestCase):
         for kind in ("config", "scenario"):
             done = subprocess.run([PROGRAMS["muster"], "schema", "--markdown", kind], text=True,
                                   check=True, capture_output=True)
-            page = os.path.join("docs", f"{kind}-keys.md")
+            page = os.path.join("docs/reference", f"{kind}-keys.md")
             self.assertEqual(read(page), done.stdout,
                              f"not current: muster schema --markdown {kind} > {page}")
 
@@ -82,7 +83,7 @@ class LockTable(unittest.TestCase):
     def test_it_says_what_the_program_finds(self):
         done = subprocess.run([os.path.join(ROOT, "tools", "lock-table")], text=True, check=True,
                               capture_output=True, env={**os.environ, "MUSTER": PROGRAMS["muster"]})
-        self.assertIn(done.stdout, read("docs", "your-own-lock.md"))
+        self.assertIn(done.stdout, read("docs/testing/lua-models.md"))
 
 
 if __name__ == "__main__":

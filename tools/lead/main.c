@@ -18,7 +18,7 @@ static const char usage[] =
     "usage: muster-lead --config FILE [--local] [--] PROGRAM [ARGUMENT...]\n\n"
     "a member of a muster cluster that runs PROGRAM while it leads, and ends when PROGRAM does\n\n"
     "  --config FILE  name, Redis and times of this member, as for musterd "
-    "(docs/while-leading.md)\n"
+    "(docs/musterd/singleton-services.md)\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
     "PROGRAM gets standard input and output, and MUSTER_EPOCH. It is stopped, TERM then KILL,\n"

@@ -151,7 +151,8 @@ static void print_intro(FILE *out, const char *title, const char *kind, const ch
 
 static void print_scenario(struct page *p)
 {
-    print_intro(p->out, "Scenario keys", "scenario", "[writing a scenario](writing-a-scenario.md)");
+    print_intro(p->out, "Scenario keys", "scenario",
+                "[writing a scenario](../testing/scenarios.md)");
     fputs(
         "| range | `1ms..5ms`; both ends belong to it |\n"
         "| who | `n2`, `leader`, `follower` (one, drawn), `followers`, `all`, `any` (one, drawn), "
@@ -166,7 +167,7 @@ static void print_scenario(struct page *p)
 
 static void print_config(struct page *p)
 {
-    print_intro(p->out, "Config keys", "config", "[configuration](configuration.md)");
+    print_intro(p->out, "Config keys", "config", "[configuration](../musterd/configuration.md)");
     for (const struct muster_schema_part *part = muster_schema_config_parts(); part->title;
          part++) {
         fprintf(p->out, "\n## %s\n", part->title);

@@ -13,7 +13,7 @@
 
 static const char usage[] =
     "usage: musterctl [options] COMMAND [OPERAND…]\n\n"
-    "show a cluster of musterd, and give it commands (docs/musterctl.md)\n\n"
+    "show a cluster of musterd, and give it commands (docs/musterd/musterctl.md)\n\n"
     "questions:\n"
     "  list                    the members, their roles, states and health\n"
     "  top                     the same, live; --interval SECONDS, --count N\n"

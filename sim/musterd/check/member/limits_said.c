@@ -69,7 +69,8 @@ const struct muster_property muster_check_limits_said = {
     .rule = "a member whose config gives up guarantees says so before it takes part",
     .explain =
         "With one or two voters, with `authority: store`, and on the legacy wire much of what "
-        "docs/guarantees.md promises does not hold. A config may choose that, or slip into it by "
+        "docs/musterd/guarantees.md "
+        "promises does not hold. A config may choose that, or slip into it by "
         "its number of voters; whoever reads the log of a member has to learn of it there, before "
         "the member acts. So each says it in notes of its own: `authority_store`, `two_voters`, "
         "`wire_astra`, `wire_bridge`. A violation means that a member has joined silently.",
