@@ -3,8 +3,8 @@ info:
   title: musterd admin API
   version: "1"
   description: >-
-    Shows what one member of a muster cluster knows, and gives it commands. Later versions may add
-    paths and fields; they keep those that are here. reference/admin-api.md is the manual.
+    Inspect and control one member of a musterd cluster. Later versions may add
+    paths and fields, but keep existing ones. See reference/admin-api.md.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:8008
@@ -17,7 +17,7 @@ paths:
   /livez:
     get:
       operationId: livez
-      summary: 200 while the member's loop runs
+      summary: Check that the event loop is running
       security: []
       responses:
         "200": {$ref: "#/components/responses/Probe"}
@@ -25,7 +25,7 @@ paths:
   /readyz:
     get:
       operationId: readyz
-      summary: 200 if the member takes its full part in the cluster
+      summary: Check that the member is ready
       security: []
       responses:
         "200": {$ref: "#/components/responses/Probe"}
@@ -33,7 +33,7 @@ paths:
   /leader:
     get:
       operationId: leader
-      summary: 200 on the member that leads, 503 on all others
+      summary: Check that this member is the leader
       security: []
       responses:
         "200": {$ref: "#/components/responses/Probe"}
@@ -41,71 +41,71 @@ paths:
   /status:
     get:
       operationId: status
-      summary: This member in detail
+      summary: Get this member's status
       responses:
         "200":
-          description: The answer
+          description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}
         default: {$ref: "#/components/responses/Error"}
   /members:
     get:
       operationId: members
-      summary: All members, as this one sees them
+      summary: List the members as this one sees them
       responses:
         "200":
-          description: The answer
+          description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}
         default: {$ref: "#/components/responses/Error"}
   /consensus:
     get:
       operationId: consensus
-      summary: The votes on circuit and fallback mode
+      summary: Get the votes on circuit and fallback mode
       responses:
         "200":
-          description: The answer
+          description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/Consensus"}}}
         default: {$ref: "#/components/responses/Error"}
   /why-not:
     get:
       operationId: whyNot
-      summary: Why this member does not lead, and what would stop each action now
+      summary: Explain why this member does not lead and what blocks each action
       responses:
         "200":
-          description: The answer
+          description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/WhyNot"}}}
         default: {$ref: "#/components/responses/Error"}
   /history:
     get:
       operationId: history
-      summary: Rows of this member's history, the newest first
+      summary: List this member's history, newest first
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 50}}
         - name: before
           in: query
-          description: Only rows with a lower id. Give the last id of a page to get the next one.
+          description: Only rows with a lower id. Pass the last id of a page to get the next one.
           schema: {type: integer, minimum: 1}
         - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode]}}
         - {name: action, in: query, schema: {type: string, maxLength: 31}}
       responses:
         "200":
-          description: The answer
+          description: Success
           content: {application/json: {schema: {$ref: "#/components/schemas/History"}}}
         default: {$ref: "#/components/responses/Error"}
   /metrics:
     get:
       operationId: metrics
-      summary: Metrics in the text format of Prometheus
+      summary: Get metrics in the Prometheus text format
       responses:
         "200":
-          description: monitoring.md lists them
+          description: See monitoring.md
           content: {text/plain: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Error"}
 
   /switchover:
     post:
       operationId: switchover
-      summary: The leader lets its actions end and hands over; done when the successor leads
-      description: Without `to` the healthiest live voter follows.
+      summary: Drain actions and hand over; done when the successor leads
+      description: The default successor is the healthiest live voter.
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         content:
@@ -124,13 +124,13 @@ paths:
   /step-down:
     post:
       operationId: stepDown
-      summary: The leader gives up its leadership at once
+      summary: Give up the lease immediately
       parameters: [{$ref: "#/components/parameters/Wait"}]
       responses: *outcomes
   /pause:
     post:
       operationId: pause
-      summary: No cluster action starts any more, whoever leads; done when a majority has stored it
+      summary: Pause cluster actions across failovers; done when a majority has stored it
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         content:
@@ -144,13 +144,13 @@ paths:
   /resume:
     post:
       operationId: resume
-      summary: Ends the pause; done when a majority has stored it
+      summary: Resume cluster actions; done when a majority has stored it
       parameters: [{$ref: "#/components/parameters/Wait"}]
       responses: *outcomes
   /trigger:
     post:
       operationId: trigger
-      summary: Runs an action unless a rule stops it; done when it has succeeded
+      summary: Run an action unless it is blocked; done when it has succeeded
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -167,7 +167,7 @@ paths:
   /anomaly:
     post:
       operationId: anomaly
-      summary: Reports an anomaly; done when the member has decided on it
+      summary: Report an anomaly; done when it has been evaluated
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -182,12 +182,12 @@ paths:
                 severity: {$ref: "#/components/schemas/Share"}
                 confidence: {$ref: "#/components/schemas/Share"}
                 recurrence: {type: integer, minimum: 0}
-                metadata: {type: object, description: At most 255 bytes without blanks}
+                metadata: {type: object, description: At most 255 bytes as compact JSON}
       responses: *outcomes
   /work:
     post:
       operationId: work
-      summary: Submits a work item; done when it is in the journal
+      summary: Submit a work item; done when it is in the journal
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -206,7 +206,7 @@ paths:
   /phase:
     post:
       operationId: phase
-      summary: Enters a mission phase; done when it is stored
+      summary: Enter a mission phase; done when it is stored
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -222,7 +222,7 @@ paths:
   /dry-run:
     post:
       operationId: dryRun
-      summary: Begins or ends a dry run; done when it is stored
+      summary: Enable or disable dry run; done when it is stored
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -238,13 +238,13 @@ paths:
   /acknowledge:
     post:
       operationId: acknowledge
-      summary: Ends the block of a storm on this member
+      summary: Acknowledge a storm and unblock recovery on this member
       parameters: [{$ref: "#/components/parameters/Wait"}]
       responses: *outcomes
   /voter-init:
     post:
       operationId: voterInit
-      summary: Lets a voter that has lost its disk vote again; done when its new state is stored
+      summary: Reinitialize a voter that lost its disk; done when its new state is stored
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -260,13 +260,13 @@ paths:
   /reload:
     post:
       operationId: reload
-      summary: Reads the config file again, and takes all of it or nothing
+      summary: Reload the config file atomically
       parameters: [{$ref: "#/components/parameters/Wait"}]
       responses: *outcomes
   /log-level:
     post:
       operationId: logLevel
-      summary: Sets the log level until the next reload
+      summary: Set the log level until the next reload
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -285,31 +285,31 @@ components:
     token:
       type: http
       scheme: bearer
-      description: The word in `token_file`. Needed on a port if the config names that file.
+      description: The contents of `token_file`. Required over TCP when that file is configured.
   parameters:
     Wait:
       name: wait
       in: query
-      description: Seconds to wait for the outcome; then the answer is 202.
+      description: Seconds to wait for the outcome before returning 202.
       schema: {type: integer, minimum: 0, maximum: 300, default: 30}
   responses:
     Probe:
-      description: Yes or no, with the reason; a daemon that is stopping may answer with an error
+      description: The result and its reason; a stopping daemon may return an error
       content:
         application/json:
           schema:
             oneOf: [{$ref: "#/components/schemas/Probe"}, {$ref: "#/components/schemas/Error"}]
     Done:
-      description: The command has had its effect
+      description: The command completed
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Pending:
-      description: The member has taken the command, and goes on with it
+      description: The command was accepted and is still in progress
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Refused:
-      description: Nothing has changed
+      description: The command was refused and nothing changed
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Failed:
-      description: The member has begun the command, and it did not end well
+      description: The command started but failed
       content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
     Error:
       description: 400, 401, 403, 404, 405, 413, 429 or 503
@@ -337,16 +337,16 @@ components:
         member: {type: string}
         outcome: {enum: [done, pending, refused, failed]}
         message: {type: string}
-        intent: {type: [integer, "null"], description: "Of a triggered action, as in the history"}
+        intent: {type: [integer, "null"], description: "The triggered action's ID in the history"}
     Probe:
       type: object
       required: [ok, member, reason]
       properties:
         ok: {type: boolean}
         member: {type: string}
-        reason: {type: [string, "null"], description: "Why not"}
-        leader: {type: [string, "null"], description: "Only of /leader"}
-        epoch: {type: [integer, "null"], description: "Only of /leader"}
+        reason: {type: [string, "null"], description: "Why the check failed"}
+        leader: {type: [string, "null"], description: "Returned by /leader only"}
+        epoch: {type: [integer, "null"], description: "Returned by /leader only"}
     Health:
       description: Null without a health file, or without a recent heartbeat
       type: [object, "null"]
@@ -362,28 +362,28 @@ components:
                  version, uptime_seconds]
       properties:
         cluster: {type: string}
-        member: {type: string, description: "The member that answers"}
-        leader: {type: [string, "null"], description: "Null if this member knows none"}
-        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        member: {type: string, description: "The responding member"}
+        leader: {type: [string, "null"], description: "Null if no leader is known"}
+        epoch: {type: [integer, "null"], description: "The leader's epoch"}
         role: {$ref: "#/components/schemas/Role"}
-        leader_seconds: {type: [number, "null"], description: "Since this member has known the leader"}
-        lease_seconds: {type: [number, "null"], description: "What is left of its own lease"}
+        leader_seconds: {type: [number, "null"], description: "Time since this leader was first seen"}
+        lease_seconds: {type: [number, "null"], description: "Time left on this member's lease"}
         ready: {type: boolean}
-        not_ready: {type: [string, "null"], description: "Why not"}
+        not_ready: {type: [string, "null"], description: "Why the check failed"}
         voters: {type: integer}
         voters_live: {type: integer}
         store: {enum: [up, lost, none]}
         health: {$ref: "#/components/schemas/Health"}
         program:
-          description: That of `while_leading`; null without one
+          description: The `while_leading` program; null if not configured
           type: [object, "null"]
           required: [state, epoch, running_seconds, starts, failures]
           properties:
             state: {enum: [idle, running, stopping, restarting]}
             epoch: {type: [integer, "null"]}
             running_seconds: {type: [number, "null"]}
-            starts: {type: integer, description: "Since the daemon started"}
-            failures: {type: integer, description: "In a row"}
+            starts: {type: integer, description: "Starts since the daemon started"}
+            failures: {type: integer, description: "Consecutive failures"}
         recovery:
           type: object
           required: [orchestrator, paused, dry_run, phase, mode, storm, running]
@@ -403,9 +403,9 @@ components:
       required: [cluster, member, leader, epoch, members]
       properties:
         cluster: {type: string}
-        member: {type: string, description: "The member that answers"}
-        leader: {type: [string, "null"], description: "Null if this member knows none"}
-        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        member: {type: string, description: "The responding member"}
+        leader: {type: [string, "null"], description: "Null if no leader is known"}
+        epoch: {type: [integer, "null"], description: "The leader's epoch"}
         members:
           type: array
           items:
@@ -416,7 +416,7 @@ components:
               role: {$ref: "#/components/schemas/Role"}
               state: {enum: [live, joining, unfit, draining, suspect, gone, unknown]}
               voter: {type: boolean}
-              silent_seconds: {type: [number, "null"], description: "Since its last heartbeat"}
+              silent_seconds: {type: [number, "null"], description: "Time since last heartbeat"}
               health: {$ref: "#/components/schemas/Health"}
     Consensus:
       type: object
@@ -424,9 +424,9 @@ components:
                  votes, applied]
       properties:
         cluster: {type: string}
-        member: {type: string, description: "The member that answers"}
-        leader: {type: [string, "null"], description: "Null if this member knows none"}
-        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        member: {type: string, description: "The responding member"}
+        leader: {type: [string, "null"], description: "Null if no leader is known"}
+        epoch: {type: [integer, "null"], description: "The leader's epoch"}
         outcome: {enum: [decided, no_quorum, split_brain]}
         circuit: {$ref: "#/components/schemas/Circuit"}
         mode: {$ref: "#/components/schemas/Mode"}
@@ -444,7 +444,7 @@ components:
               circuit: {$ref: "#/components/schemas/Circuit"}
               mode: {$ref: "#/components/schemas/Mode"}
         applied:
-          description: The leader's decision that this member has applied last
+          description: The last leader decision that this member applied
           type: [object, "null"]
           required: [circuit, mode, epoch, sequence, age_seconds]
           properties:
@@ -458,9 +458,9 @@ components:
       required: [cluster, member, leader, epoch, not_leading, actions]
       properties:
         cluster: {type: string}
-        member: {type: string, description: "The member that answers"}
-        leader: {type: [string, "null"], description: "Null if this member knows none"}
-        epoch: {type: [integer, "null"], description: "Of that leadership"}
+        member: {type: string, description: "The responding member"}
+        leader: {type: [string, "null"], description: "Null if no leader is known"}
+        epoch: {type: [integer, "null"], description: "The leader's epoch"}
         not_leading: {type: [string, "null"], description: "Null on the leader"}
         actions:
           type: array
@@ -490,10 +490,10 @@ components:
               time: {type: string, format: date-time}
               kind: {enum: [started, ended, skipped, leader, mode]}
               action: {type: [string, "null"]}
-              subject: {type: [string, "null"], description: "The member that it was for"}
+              subject: {type: [string, "null"], description: "The member being recovered"}
               result: {type: [string, "null"]}
               reason: {type: [string, "null"]}
               epoch: {type: [integer, "null"]}
               intent: {type: [integer, "null"]}
               attempts: {type: [integer, "null"]}
-              seconds: {type: [number, "null"], description: "How long an ended action took"}
+              seconds: {type: [number, "null"], description: "Duration of a finished action"}

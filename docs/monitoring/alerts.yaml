@@ -1,5 +1,5 @@
-# Alert rules for Prometheus. They assume one job for each cluster, with a name that begins with
-# "muster". Put the address of your copy of the manual before each runbook_url.
+# Prometheus alert rules. They assume one job per cluster, with a name that starts with
+# "muster". Prefix each runbook_url with the URL of your copy of the manual.
 groups:
   - name: muster
     rules:
@@ -22,7 +22,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.instance }} cannot be scraped"
           runbook_url: docs/monitoring.md#mustermemberdown
       - alert: MusterNoVoterToSpare
         expr: >-
@@ -38,14 +38,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not take its full part in the cluster"
+          summary: "{{ $labels.instance }} is not ready"
           runbook_url: docs/monitoring.md#mustermembernotready
       - alert: MusterRedisLost
         expr: muster_store_up == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not reach Redis"
+          summary: "{{ $labels.instance }} cannot reach Redis"
           runbook_url: docs/monitoring.md#musterredislost
       - alert: MusterLeaderChangesOften
         expr: max by (job) (increase(muster_leader_changes_total[30m])) > 4
@@ -66,19 +66,19 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The program of {{ $labels.job }} runs nowhere"
+          summary: "The program of {{ $labels.job }} is not running"
           runbook_url: docs/monitoring.md#musterprogramnotrunning
       - alert: MusterProgramFailing
         expr: sum by (job) (increase(muster_events_total{event="program_failed"}[15m])) > 2
         labels: {severity: warning}
         annotations:
-          summary: "The program of {{ $labels.job }} keeps ending by itself"
+          summary: "The program of {{ $labels.job }} keeps exiting"
           runbook_url: docs/monitoring.md#musterprogramfailing
       - alert: MusterDiskFailing
         expr: increase(muster_disk_failures_total[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} refuses its state"
+          summary: "The disk of {{ $labels.instance }} is failing"
           runbook_url: docs/monitoring.md#musterdiskfailing
       - alert: MusterActionsFailing
         expr: >-
@@ -100,17 +100,17 @@ groups:
         for: 4h
         labels: {severity: warning}
         annotations:
-          summary: "Recovery of {{ $labels.job }} has been paused, or a dry run, for hours"
+          summary: "Recovery of {{ $labels.job }} has been paused or in dry run for hours"
           runbook_url: docs/monitoring.md#musterrecoveryoff
       - alert: MusterWorkUnknown
         expr: increase(muster_events_total{event="work_alert"}[15m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not know how a work item ended"
+          summary: "{{ $labels.instance }} has a work item with an unknown outcome"
           runbook_url: docs/monitoring.md#musterworkunknown
       - alert: MusterWrongTokens
         expr: increase(muster_api_requests_total{code="401"}[15m]) > 10
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} gets requests without its token"
+          summary: "{{ $labels.instance }} is receiving unauthenticated requests"
           runbook_url: docs/monitoring.md#musterwrongtokens

@@ -38,7 +38,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
-              summary: n1 does not answer Prometheus
+              summary: n1 cannot be scraped
               runbook_url: docs/monitoring.md#mustermemberdown
   - interval: 1m
     input_series:
@@ -66,7 +66,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
-              summary: n1 does not take its full part in the cluster
+              summary: n1 is not ready
               runbook_url: docs/monitoring.md#mustermembernotready
   - interval: 1m
     input_series:
@@ -79,7 +79,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: critical}
             exp_annotations:
-              summary: n1 does not reach Redis
+              summary: n1 cannot reach Redis
               runbook_url: docs/monitoring.md#musterredislost
   - interval: 1m
     input_series:
@@ -120,7 +120,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
-              summary: The program of muster runs nowhere
+              summary: The program of muster is not running
               runbook_url: docs/monitoring.md#musterprogramnotrunning
   - interval: 1m
     input_series:
@@ -133,7 +133,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
-              summary: The program of muster keeps ending by itself
+              summary: The program of muster keeps exiting
               runbook_url: docs/monitoring.md#musterprogramfailing
   - interval: 1m
     input_series:
@@ -146,7 +146,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
-              summary: The disk of n1 refuses its state
+              summary: The disk of n1 is failing
               runbook_url: docs/monitoring.md#musterdiskfailing
   - interval: 1m
     input_series:
@@ -187,7 +187,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
-              summary: Recovery of muster has been paused, or a dry run, for hours
+              summary: Recovery of muster has been paused or in dry run for hours
               runbook_url: docs/monitoring.md#musterrecoveryoff
   - interval: 1m
     input_series:
@@ -200,7 +200,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: warning, event: "work_alert"}
             exp_annotations:
-              summary: n1 does not know how a work item ended
+              summary: n1 has a work item with an unknown outcome
               runbook_url: docs/monitoring.md#musterworkunknown
   - interval: 1m
     input_series:
@@ -213,5 +213,5 @@ tests:
         exp_alerts:
           - exp_labels: {job: muster, instance: n1, severity: warning, code: "401"}
             exp_annotations:
-              summary: n1 gets requests without its token
+              summary: n1 is receiving unauthenticated requests
               runbook_url: docs/monitoring.md#musterwrongtokens

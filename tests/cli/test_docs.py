@@ -21,7 +21,7 @@ class Guarantees(unittest.TestCase):
     def setUp(self):
         pages = read("docs/internals/lease-protocol.md")
         pages += read("docs/musterd/astraguard-migration.md")
-        tables = re.findall(r"scenarios \| known bugs \|\n((?:\|.*\n)+)", pages)
+        tables = re.findall(r"Scenarios \| Known bugs \|\n((?:\|.*\n)+)", pages)
         rows = [line.strip("| ").split(" | ") for table in tables for line in table.splitlines()]
         self.rows = [row for row in rows if "`" in "".join(row)]
         self.scenarios = {os.path.basename(path)[:-len(".yaml")]: path for path in glob.glob(
