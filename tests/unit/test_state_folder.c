@@ -9,7 +9,7 @@
 #include "tests/lib/scratch.h"
 
 #define MIB          (UINT64_C(1) << 20)
-#define FOLDER_BOUND (64 * MIB) /* as in docs/musterd/operating.md */
+#define FOLDER_BOUND (64 * MIB) /* as in docs/musterd/deployment.md */
 #define FAULTS       8000       /* at least, in the month */
 
 /* Two faults that never end, so that an action is due every five minutes; and everything that a

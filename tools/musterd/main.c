@@ -15,7 +15,7 @@
 static const char usage[] =
     "usage: musterd --config FILE [--check] [--local]\n\n"
     "a member of a muster cluster: orchestrator and coordinator, on a real machine\n\n"
-    "  --config FILE  name, Redis, health and actions of this member (docs/musterd/operating.md)\n"
+    "  --config FILE  name, Redis, health and actions of this member (docs/musterd/deployment.md)\n"
     "  --check        check the file and everything that it names, then exit\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
