@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What the documentation names is there, and what it measures is so."""
+"""Check the manual's commands, links and tables against the program and the source tree."""
 
 import glob
 import os
 import re
+import shutil
 import subprocess
+import tempfile
 import unittest
 
 from common import PROGRAMS
@@ -52,21 +54,112 @@ class Guarantees(unittest.TestCase):
                          [f"R{n}" for n in range(1, 18)])
 
 
-class Lock(unittest.TestCase):
-    def test_it_is_the_one_in_the_examples_and_fails_as_told(self):
-        lock = read("examples", "lock", "lock.lua")
-        for page in (read("README.md"), read("docs/testing/lua-models.md")):
-            self.assertIn(f"```lua\n{lock}```\n", page)
-            done = subprocess.run([PROGRAMS["muster"], "run", "examples/lock"], cwd=ROOT,
-                                  text=True, check=False, capture_output=True)
-            words = [line.split() for line in done.stdout.splitlines()]
-            for line in re.findall("^(?:passed|FAILED)  .*|^  seed .*\n.*", page, re.M):
-                with self.subTest("run examples/lock, and copy this line", line=line):
-                    if line[0] == " ":
-                        self.assertIn(line, done.stdout)
-                        continue
-                    name, run_hash = line.split()[1], line.split()[-1]
-                    self.assertIn((name, run_hash), [(w[1], w[-1]) for w in words if len(w) > 9])
+def output_pattern(shown):
+    """`…` matches any text within a line or, on a line of its own, any number of lines."""
+    return "".join(r"(?:.*\n)*" if line == "…"
+                   else ".*".join(map(re.escape, line.split("…"))) + "\n"
+                   for line in shown.splitlines())
+
+
+class Transcripts(unittest.TestCase):
+    def follow(self, page):
+        """Run the page's `console` blocks in one shell, in a stand-in for a built checkout."""
+        blocks = "".join(re.findall(r"^```console\n(.*?)^```", read(page), re.M | re.S))
+        steps = [step.split("\n", 1) for step in re.split(r"^\$ ", blocks, flags=re.M)[1:]]
+        self.assertTrue(steps)
+        # A NUL ends each command's output. The exit status is preserved for `echo $?`.
+        script = "".join(f"{command}\n(s=$?; printf '\\0'; exit $s)\n" for command, _ in steps)
+        with tempfile.TemporaryDirectory() as checkout:
+            for name in ("examples", "scenarios"):
+                shutil.copytree(os.path.join(ROOT, name), os.path.join(checkout, name))
+            tools = os.path.join(checkout, "build", "tools")
+            os.makedirs(tools)
+            os.symlink(PROGRAMS["muster"], os.path.join(tools, "muster"))
+            # Only the guides may assume that muster is already on the PATH.
+            path = f"{tools}:{os.defpath}" if page.startswith("docs/testing/") else os.defpath
+            done = subprocess.run(["sh", "-c", script], cwd=checkout, encoding="utf-8", check=False,
+                                  env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
+                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=300)
+        outputs = done.stdout.split("\0")[:-1]
+        self.assertEqual(len(outputs), len(steps), done.stdout)
+        for (command, shown), output in zip(steps, outputs):
+            self.assertTrue(re.fullmatch(output_pattern(shown), output),
+                            f"{page}: $ {command}\nthe page shows:\n{shown}it prints:\n{output}")
+
+    def test_readme(self):
+        self.follow("README.md")
+
+    def test_tutorial(self):
+        self.follow("docs/tutorial.md")
+
+    def test_comparing_settings(self):
+        self.follow("docs/testing/comparing-settings.md")
+
+    def test_model_checking(self):
+        self.follow("docs/testing/model-checking.md")
+
+    def test_lua_guide_shows_the_example_files(self):
+        for name in ("lock.lua", "lock.yaml"):
+            self.assertIn(read("examples/lock", name), read("docs/testing/lua-models.md"))
+
+
+def source_files():
+    for directory, children, names in os.walk(ROOT):
+        children[:] = [name for name in children
+                       if not re.match(r"build|node_modules|__pycache__|\.(?!ci$)", name)
+                       and not os.path.isdir(os.path.join(directory, name, "meson-private"))]
+        yield from (os.path.relpath(os.path.join(directory, name), ROOT) for name in names)
+
+
+def prose(page):
+    return re.sub(r"^ *```.*?^ *```", "", read(page), flags=re.M | re.S)
+
+
+def anchors(page):
+    """The anchors that GitHub generates for a page's headings."""
+    slugs = [re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
+             for heading in re.findall(r"^#+ (.*)", prose(page), re.M)]
+    return set(slugs) | {f"{slug}-{n}" for slug in slugs for n in range(1, slugs.count(slug))}
+
+
+def links(page):
+    """A page's local links, as (path from the root, anchor)."""
+    for target in re.findall(r"\]\(([^):\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+        path, _, anchor = target.partition("#")
+        yield os.path.normpath(os.path.join(os.path.dirname(page), path)) if path else page, anchor
+
+
+class Links(unittest.TestCase):
+    def setUp(self):
+        self.pages = [name for name in source_files() if name.endswith(".md")]
+
+    def assert_resolve(self, references):
+        self.assertTrue(references)
+        broken = [f"{source}: {path}#{anchor}" for source, path, anchor in references
+                  if not os.path.exists(os.path.join(ROOT, path))
+                  or (anchor and anchor not in anchors(path))]
+        if broken:
+            self.fail("broken links:\n" + "\n".join(broken))
+
+    def test_links_in_pages(self):
+        self.assert_resolve([(page, *link) for page in self.pages for link in links(page)])
+
+    def test_paths_in_sources_and_alert_rules(self):
+        references = []
+        for name in source_files():
+            if name == "tests/style/selftest":  # builds imaginary trees
+                continue
+            with open(os.path.join(ROOT, name), encoding="utf-8", errors="replace") as file:
+                found = re.findall(r"(docs/[\w/-]+\.(?:md|yaml|json|png))(?:#([\w-]+))?",
+                                   re.sub(r"https?://\S+", "", file.read()))
+            references += [(name, *link) for link in found]
+        self.assertIn(("docs/monitoring/alerts.yaml", "docs/monitoring.md", "musternoleader"),
+                      references)
+        self.assert_resolve(references)
+
+    def test_every_page_is_linked_from_another(self):
+        linked = {path for page in self.pages for path, _ in links(page) if path != page}
+        self.assertEqual({page for page in self.pages if page.startswith("docs/")} - linked, set())
 
 
 class ReferencePages(unittest.TestCase):
