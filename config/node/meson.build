@@ -10,6 +10,7 @@ config_sources += files(
   'electorate_fields.c',
   'enhanced_fields.c',
   'enhanced_write.c',
+  'file_kind.c',
   'include.c',
   'legacy_keys.c',
   'member_names.c',

@@ -15,27 +15,11 @@
 #ifndef MUSTER_CORE_NODE_SEAL_H
 #define MUSTER_CORE_NODE_SEAL_H
 
+#include "core/base/effect_ids.h"
 #include "core/config.h"
 #include "core/port.h"
 
 #define MUSTER_SEALS_MAX 8
-
-/* The tags of seals are in [2^52, 3 * 2^51): above the intents of orchestrators (history.h) and
- * below those of work (work_record.h). */
-#define MUSTER_SEAL_TAG      (UINT64_C(1) << 52)
-#define MUSTER_SEAL_TAG_MASK ((UINT64_C(1) << 51) - 1)
-#define MUSTER_SEAL_PROBE    (UINT64_C(1) << 50) /* set in the tags of probes */
-
-/* True for the tag of a seal or a probe. */
-static inline bool muster_seal_owns(uint64_t tag)
-{
-    return tag >= MUSTER_SEAL_TAG && tag <= (MUSTER_SEAL_TAG | MUSTER_SEAL_TAG_MASK);
-}
-/* True for the tag of a probe. */
-static inline bool muster_seal_is_probe(uint64_t tag)
-{
-    return muster_seal_owns(tag) && (tag & MUSTER_SEAL_PROBE) != 0;
-}
 
 struct muster_seal {
     const struct muster_config *cfg;

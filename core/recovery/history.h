@@ -23,6 +23,7 @@
 #ifndef MUSTER_CORE_RECOVERY_HISTORY_H
 #define MUSTER_CORE_RECOVERY_HISTORY_H
 
+#include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "core/config.h"
 #include "core/port.h"
@@ -31,7 +32,6 @@
 #define MUSTER_HISTORY_TEXT_MAX 31  /* bytes of an operator's reason, without the final 0 */
 #define MUSTER_HISTORY_BATCH    8   /* lines of one sync */
 #define MUSTER_HISTORY_LINE_MAX 512
-#define MUSTER_HISTORY_FILE     1 /* number of the file on disk */
 
 #define MUSTER_HISTORY_DAY         (86400 * MUSTER_SECOND)
 #define MUSTER_HISTORY_DAYS_MAX    36500

@@ -41,6 +41,7 @@
 #ifndef MUSTER_CORE_RECOVERY_INTENTS_H
 #define MUSTER_CORE_RECOVERY_INTENTS_H
 
+#include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "core/config.h"
 #include "core/health/breaker.h"
@@ -49,8 +50,6 @@
 #include "core/recovery/history.h"
 #include "core/recovery/orchestrator.h"
 #include "core/recovery/rules.h"
-
-#define MUSTER_RUNS_MAX 8 /* intents under way, with those being verified */
 
 /* Fixed at init. The basic orchestrator has the defaults of muster_intents_options_basic. */
 struct muster_intents_options {

@@ -10,6 +10,7 @@
 #ifndef MUSTER_CORE_WORK_WORK_RECORD_H
 #define MUSTER_CORE_WORK_WORK_RECORD_H
 
+#include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "core/config.h"
 #include "core/port.h"
@@ -17,16 +18,6 @@
 #define MUSTER_WORK_PARAMS_MAX 255 /* bytes, without the final 0 */
 #define MUSTER_WORK_RECORD_MAX 480 /* bytes of a record, with the final 0 */
 #define MUSTER_WORK_HEAD_MAX   128 /* of its changing part with the intent */
-
-/* Intents of work items lie in [3 * 2^51, 2^53). Those of the orchestrators, and tags of seals
- * (node/seal.h), are smaller: targets, executors and the node tell them apart by that. */
-#define MUSTER_WORK_INTENTS      (UINT64_C(3) << 51)
-#define MUSTER_WORK_INTENTS_MASK ((UINT64_C(1) << 51) - 1)
-
-static inline bool muster_work_is_intent(uint64_t intent)
-{
-    return intent >= MUSTER_WORK_INTENTS && intent <= MUSTER_INTEGER_MAX;
-}
 
 /* If two records have the same number, the one with the later state is newer. */
 enum muster_work_state {

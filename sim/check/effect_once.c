@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: one attempt of one intent is handed out once, and starts at most once at a target. */
-#include "sim/musterd/check/orders.h"
+#include "sim/check/handlers.h"
 
 struct start {
     uint64_t intent;

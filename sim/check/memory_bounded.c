@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a process writes nothing outside of its memory. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 /* The last input of a process. */
 struct process {

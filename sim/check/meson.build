@@ -2,6 +2,7 @@
 # Properties that apply to any system.
 sim_sources += files(
   'effect_once.c',
+  'handlers.c',
   'memory_bounded.c',
   'no_late_effect.c',
   'no_stale_effect.c',

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: no cluster action starts after its time. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 HANDLER(on_started, void, none)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a target starts no action with an epoch below one that it knows. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 #include "sim/scenario.h"
 
 #define TARGETS (MUSTER_TARGETS_MAX + 1) /* the scenario's, and the default one */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: no two members believe at one instant that they lead. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 struct member {
     bool asleep; /* paused, or awake again and in its first step */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a target that can be busy never runs actions of two leaders side by side. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 #include "sim/world.h"
 
 #define RUNNING_MAX 32 /* actions of one leader at one target; further ones are not followed */

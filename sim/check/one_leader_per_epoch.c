@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: one attempt of one process wins an epoch. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 HANDLER(on_elected, void, elections)
 {

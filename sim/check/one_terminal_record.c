@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an intent starts once and ends once. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 struct intent {
     uint64_t number;

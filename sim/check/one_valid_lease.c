@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: at no instant do two processes have a lease that is valid by their own clocks. */
-#include "sim/musterd/check/check.h"
+#include "sim/check/handlers.h"
 
 HANDLER(on_lease, void, none)
 {

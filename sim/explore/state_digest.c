@@ -3,8 +3,6 @@
  * digests are kept until a record or a step makes them stale. */
 #include "sim/explore/state_digest.h"
 
-#include "core/base/layout.h"
-#include "core/node/node_state.h"
 #include "sim/explore/world_digest.h"
 #include "sim/explore/zero_blocks.h"
 #include "sim/world/audience.h"
@@ -19,7 +17,7 @@ struct parts {
     uint64_t property[MUSTER_JUDGED_MAX]; /* of those without a `digest` */
     struct member_part {
         bool fresh;
-        uint64_t state;    /* its disk, and the memory of a member of muster */
+        uint64_t state;    /* its disk, and its memory if it has no `digest` */
         uint64_t observed; /* what properties are told of it */
     } member[];
 };
@@ -37,23 +35,11 @@ struct muster_digester {
 
 bool muster_digester_knows(const struct muster_process *process)
 {
-    return process->digest || process == &muster_process_node;
+    const struct muster_system *system = muster_system_named(process->name);
+    return process->digest || (system->mark_state && system->process == process);
 }
 
-/* ---- members of muster ---- */
-
-/* Their layouts list every field but pointers and caches (core/base/layout.h). */
-static void mark_fields(const struct muster_layout *layout, uint32_t items, uint8_t *mask)
-{
-    for (uint32_t i = 0; i < items; i++, mask += layout->size) {
-        for (const struct muster_layout_row *row = layout->row; row->size > 0; row++) {
-            if (row->layout)
-                mark_fields(row->layout, (uint32_t)(row->size / row->layout->size), mask + row->at);
-            else if (row->name)
-                memset(mask + row->at, UINT8_MAX, row->size);
-        }
-    }
-}
+/* ---- members without a `digest` ---- */
 
 static size_t blocks_of(const struct process *x)
 {
@@ -62,16 +48,8 @@ static size_t blocks_of(const struct process *x)
 
 static uint64_t *make_mask(struct muster_digester *g, const struct process *x)
 {
-    struct muster_state state = {0};
     uint64_t *mask = muster_memory_take(g->memory, blocks_of(x) * BLOCK * sizeof *mask);
-    const bool told = muster_node_list_parts(x->self, &state);
-    assert(told);
-    for (uint32_t i = 0; i < state.count; i++) {
-        const struct muster_state_part *part = &state.part[i];
-        const size_t offset = (size_t)((uint8_t *)part->at - (uint8_t *)x->self);
-        assert(offset + part->items * part->layout->size <= x->size);
-        mark_fields(part->layout, part->items, (uint8_t *)mask + offset);
-    }
+    g->w->system->mark_state(x->self, (uint8_t *)mask, x->size);
     return mask;
 }
 
@@ -121,7 +99,7 @@ static void refresh_member(struct muster_digester *g, const struct process *x,
                            struct member_part *part)
 {
     struct muster_digest d = {0};
-    if (g->w->scenario->process == &muster_process_node && x->running && x->begun)
+    if (!g->w->scenario->process->digest && x->running && x->begun)
         digest_node(g, &d, x);
     digest_disk(&d, &x->disk);
     if (x->backup)
@@ -208,7 +186,7 @@ static void digest_members(const struct muster_digester *g, const struct muster_
         struct muster_digest own = {.now = muster_clock_read(&x->lease, w->now)};
         if (x->running && r)
             process->digest_renamed(x->self, r->renamed, &own);
-        else if (x->running && process != &muster_process_node)
+        else if (x->running && process->digest)
             process->digest(x->self, &own);
         DIGEST_WORDS(d, g->parts->member[p].state, own.hash);
     }
@@ -300,7 +278,7 @@ uint64_t muster_digester_digest(struct muster_digester *g)
         return d.hash;
     digest_world(&d, w, NULL);
     digest_members(g, NULL, &d);
-    if (digest_properties(g, &d) || w->scenario->process == &muster_process_node)
+    if (digest_properties(g, &d) || !w->scenario->process->digest)
         digest_times(g, NULL, &d);
     return d.hash;
 }

@@ -3,12 +3,13 @@
 #include "sim/fuzz/plan_inside.h"
 
 #include "config/yaml/fields.h"
-#include "core/anomalies/enhanced_state.h"
 #include "sim/verb.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+
+#define BURST_MAX 32 /* anomaly reports in a row */
 
 /* ---- words ---- */
 
@@ -270,7 +271,7 @@ static bool write_anomaly(struct muster_plan_entry *e, const struct muster_plan 
                     confidence, more, leader ? "" : ", on: ", leader ? "" : who))
         return false;
     e->every = 10 * MUSTER_MILLISECOND;
-    e->count = burst ? (uint32_t)muster_random_between(r, 2, 2 * MUSTER_ANOMALIES_MAX) : 1;
+    e->count = burst ? (uint32_t)muster_random_between(r, 2, BURST_MAX) : 1;
     return true;
 }
 

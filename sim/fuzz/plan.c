@@ -2,8 +2,6 @@
 /* Makes frames, and reads plans from scenarios. */
 #include "sim/fuzz/plan_inside.h"
 
-#include "core/anomalies/enhanced_state.h"
-
 #include <assert.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -43,6 +41,7 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
     _Static_assert(sizeof names == sizeof f->names, "a name for each member");
     assert(nodes >= 1 && nodes <= MUSTER_MEMBERS_MAX);
     *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes};
+    f->system = muster_default_system;
     memcpy(f->names, names, sizeof f->names);
     f->bounds = (struct muster_fuzz_bounds){.faults = MUSTER_FAULTS_ALL,
                                             .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
@@ -155,26 +154,6 @@ static bool read_entries(struct muster_plan *p, const struct muster_plan_frame *
     return true;
 }
 
-static void read_anomalies(struct muster_plan *p, const struct muster_enhanced_config *c)
-{
-    for (uint32_t i = 0; i < c->policy_count && p->anomalies < MUSTER_PLAN_ANOMALIES_MAX; i++) {
-        bool other = strcmp(c->policy[i].type, MUSTER_ANOMALY_UNKNOWN) == 0;
-        snprintf(p->anomaly[p->anomalies++], sizeof p->anomaly[0], "%s",
-                 other ? "odd" : c->policy[i].type);
-    }
-}
-
-static void read_phases(struct muster_plan *p, const struct muster_phase_config *c)
-{
-    for (uint32_t i = 0; i < c->phase_count; i++) {
-        uint32_t at = 0;
-        while (at < p->phases && strcmp(p->phase[at], c->phase[i].name) != 0)
-            at++;
-        if (at == p->phases && at < MUSTER_PLAN_PHASES_MAX)
-            snprintf(p->phase[p->phases++], sizeof p->phase[0], "%s", c->phase[i].name);
-    }
-}
-
 /* The assumptions that the scenario declares as true. */
 static uint32_t read_upheld(const struct muster_scenario *s)
 {
@@ -194,9 +173,8 @@ static void read_configs(struct muster_plan *p, const struct muster_scenario *s)
 static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_scenario *s)
 {
-    const bool own = plan_runs_muster(s);
-    const struct muster_config *config = own ? s->config : NULL;
-    muster_dur still = plan_quiet(s);
+    const struct muster_fuzz_profile profile = plan_profile(s);
+    const muster_dur still = profile.quiet;
     p->seed = s->seed_first;
     p->orders_events = s->luck_count > 0;
     p->duration = s->duration;
@@ -211,23 +189,20 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->targets = s->target_count;
     p->assumptions = s->assumptions;
     p->upheld = read_upheld(s);
-    p->drift_ppm = config ? config->max_clock_drift_ppm : 500;
-    p->pace = config ? config->renew_every : s->duration / 30;
-    p->deadline = config ? config->renew_deadline : 3 * p->pace;
-    p->possible = f->base ? f->base->possible : plan_possible(s, f);
+    p->drift_ppm = f->system->max_drift_ppm ? f->system->max_drift_ppm(s->config) : 500;
+    p->pace = profile.pace;
+    p->deadline = profile.deadline;
+    p->possible = f->base ? f->base->possible : f->bounds.faults & profile.faults;
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
     if (!plan_has_own_surroundings(f))
         p->allowed = f->base->allowed;
-    p->notes = own ? NULL : s->process->note_names;
+    p->notes = s->process->note_names;
     if (p->targets > 0)
         snprintf(p->target, sizeof p->target, "%s", s->target[0].name);
-    if (config && config->enhanced)
-        read_anomalies(p, config->enhanced);
-    for (uint32_t i = 0; own && i < s->config_count; i++) {
-        const struct muster_config *c = s->configs[i];
-        if (c->enhanced)
-            read_phases(p, &c->enhanced->phases);
-    }
+    for (uint32_t i = 0; i < MUSTER_PLAN_ANOMALIES_MAX && profile.anomalies[i]; i++)
+        snprintf(p->anomaly[p->anomalies++], sizeof p->anomaly[0], "%s", profile.anomalies[i]);
+    for (uint32_t i = 0; i < MUSTER_PLAN_PHASES_MAX && profile.phases[i]; i++)
+        snprintf(p->phase[p->phases++], sizeof p->phase[0], "%s", profile.phases[i]);
     if (p->possible & FAULT(RESTART))
         read_configs(p, s);
     uint64_t nameless =
@@ -257,7 +232,7 @@ bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
     p->name = f->name;
     if (strncmp(s->name, f->name, length) != 0 || s->name[length] != '-' ||
         strspn(s->name + length + 1, "0123456789") != strlen(s->name + length + 1) ||
-        s->members != f->members)
+        s->members != f->members || muster_system_of(s) != f->system)
         return false;
     for (uint32_t i = 0; i < f->members; i++)
         if (strcmp(s->names[i], f->names[i]) != 0)
@@ -274,27 +249,15 @@ static void drop_broken_assumptions(struct muster_plan *p, const struct muster_s
     p->assumptions &= ~muster_scenario_breaks(s) | p->upheld;
 }
 
-/* The failover bound holds while a round trip and a sync take at most renew_every / 12. */
-static bool is_quick(const struct muster_scenario *s)
-{
-    const struct muster_config *c = s->config;
-    muster_dur slowest = s->disk.max + s->disk.tail_max;
-    slowest += 2 * (s->stream.latency.max + s->stream.latency.tail_max);
-    for (uint32_t i = 0; i < s->link_count; i++)
-        slowest += 2 * (s->links[i].link.latency.max + s->links[i].link.latency.tail_max);
-    return slowest <= c->renew_every / 12;
-}
-
 /* Add liveness properties if the scenario names none: most bugs show in what remains after the
  * faults. */
 static bool add_liveness(struct muster_plan *p, const struct muster_scenario *s)
 {
     size_t used = strlen(p->head);
-    if (muster_doc_get(s->root, "eventually") || !plan_runs_muster(s))
+    const char *liveness = plan_profile(s).liveness;
+    if (muster_doc_get(s->root, "eventually") || !liveness)
         return true;
-    int n = snprintf(p->head + used, sizeof p->head - used,
-                     "eventually: [%smembers_listed, intents_end, faults_answered]\n",
-                     is_quick(s) ? "leader_returns, leadership_stable, " : "");
+    int n = snprintf(p->head + used, sizeof p->head - used, "eventually: [%s]\n", liveness);
     return n > 0 && (size_t)n < sizeof p->head - used;
 }
 
@@ -302,6 +265,7 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
                           const struct muster_scenario *s, const char **problem)
 {
     *f = (struct muster_plan_frame){.name = s->name, .members = s->members, .bounds = s->fuzz};
+    f->system = muster_system_of(s);
     memcpy(f->names, s->names, s->members * sizeof f->names[0]);
     f->spares_members = !is_everybody(f);
     for (uint32_t i = 0; i < s->entry_count; i++)

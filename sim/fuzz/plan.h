@@ -16,20 +16,19 @@
 #include "core/base/text.h"
 #include "core/random.h"
 #include "sim/luck.h"
-#include "sim/scenario.h"
+#include "sim/system.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
 #define MUSTER_PLAN_WHAT_MAX      192
 #define MUSTER_PLAN_HEAD_MAX      8192
 #define MUSTER_PLAN_PART_MAX      512
 #define MUSTER_PLAN_TEXT_MAX      32768 /* bytes of a plan as YAML */
-#define MUSTER_PLAN_ANOMALIES_MAX 6
-#define MUSTER_PLAN_PHASES_MAX    8
 #define MUSTER_PLAN_CHANGES_MAX   8 /* of luck: so often can a branch branch again */
 
 /* Data that all plans of one origin share. */
 struct muster_plan_frame {
     const char *name; /* plans are named NAME-SEED */
+    const struct muster_system *system;
     uint32_t members;
     const char *names[MUSTER_MEMBERS_MAX];
     struct muster_fuzz_bounds bounds;

@@ -33,12 +33,6 @@ static inline bool plan_has_own_surroundings(const struct muster_plan_frame *f)
     return !f->base || f->bounds.surroundings;
 }
 
-/* Whether the members are muster's own, so that their configs are struct muster_config. */
-static inline bool plan_runs_muster(const struct muster_scenario *s)
-{
-    return strcmp(s->process->name, "muster") == 0;
-}
-
 /* Whether the entry crashes a member that is not restarted. */
 static inline bool plan_crash_is_for_good(const struct muster_plan_entry *e)
 {
@@ -55,6 +49,11 @@ static inline void plan_remove_entries(struct muster_plan *p, uint32_t from, uin
 }
 
 /* ---- drawn_values.c ---- */
+
+static inline unsigned below(struct muster_random *r, uint32_t n)
+{
+    return (unsigned)muster_random_below(r, n);
+}
 
 static inline bool one_in(struct muster_random *r, uint32_t n)
 {
@@ -103,15 +102,20 @@ muster_time draw_time(const struct muster_plan *p, struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
-/* stories/choose_stories.c: add stories to the drawn faults, or put them in their place.
- * aimed: the frame with the members that the drawn faults hit. */
-void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
-                      const struct muster_plan_frame *aimed, struct muster_random *r);
 /* repair_plan.c: move all entries into their bounds, and sort them. */
 void plan_repair(struct muster_plan *p);
 
 /* ---- sections ---- */
 
+struct plan_line {
+    char *at;
+    size_t size, used;
+};
+/* draw.c: append to a line. A part that does not fit is left out entirely. */
+void plan_append(struct plan_line *o, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* draw.c: sometimes drop an assumption; then derive p->allowed from p->possible. */
+void draw_assumptions(struct muster_plan *p, struct muster_random *r);
 /* draw.c: draw p->network, p->clocks and p->disk. */
 void draw_network(struct muster_plan *p, struct muster_random *r);
 void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
@@ -128,25 +132,28 @@ bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e
 
 /* ---- fault_limits.c ---- */
 
-/* Features of a cluster that decide which faults make sense. */
-struct plan_makeup {
-    uint32_t replicas;
-    bool trusted; /* for at least one member, leases depend on the data in Redis */
-    bool old;     /* some members run as version 0.1.0 */
-    bool changes; /* members can be restarted with another configuration */
-};
-
-/* Faults that do nothing in such a cluster, or that it does not promise to survive. */
-uint64_t plan_senseless(struct plan_makeup m);
+/* Operator commands, which a system has to ask for in its fuzz profile. */
 #define PLAN_ENHANCED_FAULTS (FAULT(ANOMALY) | FAULT(PHASE) | FAULT(DRY_RUN) | FAULT(ACKNOWLEDGE))
-/* The time without faults that liveness properties need, from the times of a config. */
-muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur beat,
-                           muster_dur poll);
-/* The faults that make sense in a scenario … */
-uint64_t plan_possible(const struct muster_scenario *s, const struct muster_plan_frame *f);
-/* … and the faults that break one of these assumptions. */
+#define PLAN_COMMANDS                                                                              \
+    (PLAN_ENHANCED_FAULTS | FAULT(TRIGGER) | FAULT(STEP_DOWN) | FAULT(SWITCHOVER) |                \
+     FAULT(PAUSE_RECOVERY) | FAULT(VOTER_INIT) | FAULT(WORK) | FAULT(PROGRAM))
+
+/* Faults that do nothing with so many Redis replicas. changes: there are several configs. */
+uint64_t plan_senseless(uint32_t replicas, bool changes);
+/* The faults that break one of these assumptions. */
 uint64_t plan_breaking(uint32_t assumptions);
-/* The time without faults that liveness properties need at the end. */
-muster_dur plan_quiet(const struct muster_scenario *s);
+/* The system's profile, without the faults that have nothing to act on in this scenario. */
+struct muster_fuzz_profile plan_profile(const struct muster_scenario *s);
+
+/* ---- registered in sim/builtin ---- */
+
+extern const struct plan_generators {
+    /* Generate a cluster of the default system, for a frame without a scenario. */
+    void (*cluster)(struct muster_plan *p, const struct muster_plan_frame *f,
+                    struct muster_random *r);
+    /* Add the built-in fault patterns that the plan allows. */
+    void (*patterns)(struct muster_plan *p, const struct muster_plan_frame *f,
+                     const struct muster_plan_frame *aimed, struct muster_random *r);
+} plan_generators;
 
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* anomaly: a detector reports that something is wrong. */
+#include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
 #include <inttypes.h>

@@ -3,7 +3,10 @@
 sim_sources += files(
   'anomaly_verb.c',
   'changed_settings.c',
+  'fuzz_profile.c',
+  'musterd_system.c',
   'order_verbs.c',
   'program_verb.c',
+  'random_cluster.c',
   'work_verb.c',
 )

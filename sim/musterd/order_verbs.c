@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What an operator, or a mission, tells processes: trigger, command, phase, dry_run, acknowledge,
  * step_down, switchover, pause_recovery, voter_init. */
+#include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
 #include <inttypes.h>

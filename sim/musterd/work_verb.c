@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* work: items are submitted. */
+#include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
 #include <string.h>

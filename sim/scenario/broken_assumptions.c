@@ -18,16 +18,16 @@ static bool is_about(const struct muster_selection *who, uint32_t member)
 
 bool drifts_too_far(const struct muster_scenario *s, uint32_t member, int32_t ppm)
 {
-    const struct muster_config *config = own_config(s);
-    if (!config)
+    const struct muster_system *system = muster_system_of(s);
+    if (!system->max_drift_ppm)
         return false;
-    int64_t most = config->max_clock_drift_ppm;
+    int64_t most = system->max_drift_ppm(s->config);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         if (e->verb != MUSTER_DO_RESTART || e->restart.config == 0 || !is_about(&e->who, member))
             continue;
-        config = s->configs[e->restart.config - 1];
-        most = config->max_clock_drift_ppm > most ? config->max_clock_drift_ppm : most;
+        const int64_t allowed = system->max_drift_ppm(s->configs[e->restart.config - 1]);
+        most = allowed > most ? allowed : most;
     }
     return ppm > most || -(int64_t)ppm > most;
 }

@@ -6,7 +6,6 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
-#include "sim/hosts/lua/script.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -118,10 +117,10 @@ static const struct muster_doc *lay_over(struct loader *l, const struct muster_d
     const struct muster_doc *cluster = muster_field_value(root, "cluster"),
                             *old = muster_field_value(cluster, "config"),
                             *process = muster_field_value(cluster, "process");
-    bool script = process && process->text &&
-                  strcmp(script_process_name(process->text), muster_process_script.name) == 0;
-    for (const struct muster_doc *one = script ? change->first : NULL; one; one = one->next)
-        warn_of_lost_unit(muster_doc_get(old, one->key), one, l->d);
+    const struct muster_host *host =
+        muster_host_named(process && process->text ? process->text : "");
+    for (const struct muster_doc *one = change->first; one && host->lint_override; one = one->next)
+        host->lint_override(muster_doc_get(old, one->key), one, l->d);
     struct muster_doc config = *change;
     config.key = "config";
     config.mark = old ? old->mark : cluster ? cluster->mark : root->mark;

@@ -102,7 +102,7 @@ static bool try_round(struct loader *l, const struct muster_doc *cluster, uint64
         more = more || value[i] < c->high;
     }
     const struct muster_doc *config = muster_config_chosen(b, cluster, value, &l->memory);
-    if (strcmp(process->name, "muster") == 0)
+    if (muster_system_of(l->s)->config_includes)
         config = muster_config_include(config, &reading);
     const uint32_t errors = l->d->errors;
     void *scratch = muster_memory_take(&l->memory, process->config_size + 1);

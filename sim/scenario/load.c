@@ -189,7 +189,7 @@ static void load_process(struct loader *l, const struct muster_doc *cluster)
     const char *names[64];
     uint32_t n = 0;
     const struct muster_doc *node = muster_field_value(cluster, "process");
-    const char *name = "muster";
+    const char *name = muster_default_system->process->name;
     if (node && muster_doc_expect(node, MUSTER_NODE_SCALAR, "the name of a process", l->d) == 0)
         name = script_process_name(node->text);
     for (const struct muster_process *const *p = l->registry->processes; p && *p; p++) {
@@ -290,7 +290,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     const struct muster_doc *root = read_files(l, path, sources);
     if (root)
         load_all(l, root, path);
-    l->s->root = root && l->script ? inline_script(root, sources, &l->memory, d) : root;
+    l->s->root = root && d->errors == errors ? inline_script(root, sources, &l->memory, d) : root;
     struct muster_scenario *s = l->s;
     if (root && d->errors == errors) {
         s->sources = *sources;

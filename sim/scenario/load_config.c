@@ -4,9 +4,6 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
-#include "config/node/node_config.h"
-
-#include <string.h>
 
 static void load_one(struct loader *l, const struct muster_doc *cluster,
                      const struct muster_doc *config, const char *name)
@@ -53,23 +50,23 @@ void load_configs(struct loader *l, const struct muster_doc *cluster)
         return;
     const struct muster_doc *config = muster_field_value(cluster, "config");
     const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
-    bool own = strcmp(process->name, "muster") == 0;
+    const struct muster_system *system = muster_system_of(l->s);
     const struct muster_doc *run = muster_field_value(config, "run");
-    if (own && run) {
+    if (run && system == muster_default_system) { /* `process` was probably forgotten */
         COMPLAIN(l, run->key_mark,
                  "unknown key 'run'; to run a program of your own, add 'process: command' to "
                  "'cluster'");
         config = NULL; /* its other keys are that program's, too */
     }
-    if (own) /* another's `include` means what that process says */
+    if (system->config_includes)
         config = muster_config_include(config, &reading);
     uint32_t errors = l->d->errors;
     load_one(l, cluster, config, NULL);
     l->s->config = l->s->configs[0];
-    if (own)
-        muster_node_config_fits(own_config(l->s), l->s->names, l->s->members, config, l->d);
+    if (system->check_config)
+        system->check_config(l->s, config, l->d);
     if (!process->config_load && config)
         COMPLAIN(l, config->mark, "process '%s' has no config", process->name);
     if (l->d->errors == errors) /* else each of the others would say the same again */
-        load_others(l, cluster, config, own ? &reading : NULL);
+        load_others(l, cluster, config, system->config_includes ? &reading : NULL);
 }

@@ -91,8 +91,9 @@ const struct muster_doc *muster_scenario_resolve(const char *path, struct muster
     for (size_t i = 0; root && i < sizeof done / sizeof *done; i++)
         edits[count++] = (struct muster_doc_edit){muster_doc_get(root, done[i]), NULL};
     const struct muster_reading reading = {sources, l->env, &l->memory, d};
-    /* Another process's `include` means what that process says. */
-    if (config && (!process || !process->text || strcmp(process->text, "muster") == 0))
+    const struct muster_system *system =
+        process && process->text ? muster_system_named(process->text) : muster_default_system;
+    if (config && system->config_includes)
         edits[count++] = (struct muster_doc_edit){config, muster_config_include(config, &reading)};
     const struct muster_doc *all = root ? muster_doc_copy(root, edits, count, memory) : NULL;
     if (all)

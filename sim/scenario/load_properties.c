@@ -2,17 +2,13 @@
 /* Properties: the default ones, those a scenario names, what it takes for granted. */
 #include "sim/scenario/scenario_inside.h"
 
-#include "sim/hosts/lua/script.h"
-#include "sim/hosts/real/command_process.h"
-
 #include <string.h>
 
 /* Those that the members' script declares, or those of real programs; else null. */
 static const struct muster_property *const *own_properties(const struct loader *l)
 {
-    if (l->s->process == &muster_process_command)
-        return muster_service_properties;
-    return l->script ? l->script->property : NULL;
+    const struct muster_host *host = muster_host_of(l->s);
+    return host->properties ? host->properties(l->s) : NULL;
 }
 
 static const struct muster_property *find_in(const struct muster_property *const *p,
@@ -116,8 +112,10 @@ static void load_assumptions(struct loader *l, const struct muster_doc *root)
  * of the script are judged instead, and what the scenario names. */
 static void use_defaults(struct loader *l, struct muster_property_use *all)
 {
+    const struct muster_property *errors = muster_host_of(l->s)->error_property;
+    const bool own = own_properties(l);
     for (const struct muster_property *const *p = l->registry->properties; p && *p; p++) {
-        if (l->script ? *p == &muster_script_runs : (*p)->by_default && !own_properties(l))
+        if (own ? *p == errors : (*p)->by_default)
             use(l, all, *p);
     }
     for (const struct muster_property *const *p = own_properties(l); p && *p; p++)
@@ -128,11 +126,11 @@ static void use_defaults(struct loader *l, struct muster_property_use *all)
  * failure is not: two leaders would end its runs before that failure. */
 static void use_one_leader(struct loader *l, struct muster_property_use *all)
 {
-    if (l->s->process != &muster_process_command || l->s->expect_failure)
+    const struct muster_host *host = muster_host_of(l->s);
+    if (!host->implies_one_leader || l->s->expect_failure)
         return;
-    const struct muster_service_config *c = l->s->config;
     const struct muster_property *one_leader = find_property(l, "one_leader");
-    if (one_leader && (c->leads.output || c->leads.url))
+    if (one_leader && host->implies_one_leader(l->s))
         use(l, all, one_leader);
 }
 

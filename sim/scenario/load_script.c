@@ -5,21 +5,18 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/near_file.h"
 #include "config/yaml/path_beside.h"
-#include "sim/hosts/lua/script.h"
 
 #include <string.h>
 
-#define SUFFIX ".lua"
+const char *script_process_name(const char *process)
+{
+    const struct muster_host *host = muster_host_named(process);
+    return host->process ? host->process->name : process;
+}
 
 static bool is_file(const char *process)
 {
-    size_t size = strlen(process);
-    return size >= sizeof SUFFIX && strcmp(process + size - (sizeof SUFFIX - 1), SUFFIX) == 0;
-}
-
-const char *script_process_name(const char *process)
-{
-    return is_file(process) ? muster_process_script.name : process;
+    return strcmp(script_process_name(process), process) != 0;
 }
 
 const char *near_script(struct loader *l, const struct muster_doc *process)
@@ -28,7 +25,9 @@ const char *near_script(struct loader *l, const struct muster_doc *process)
     if (l->sources->sealed)
         return NULL;
     const char *path = muster_path_beside(&l->memory, from, process->text);
-    const char *near = muster_near_file(&l->memory, path, SUFFIX);
+    const char *near = NULL;
+    for (const struct muster_host *const *h = muster_hosts; *h && !near; h++)
+        near = (*h)->script_suffix ? muster_near_file(&l->memory, path, (*h)->script_suffix) : NULL;
     return near ? muster_path_beside(&l->memory, process->text, near) : NULL;
 }
 
@@ -85,24 +84,13 @@ static bool find_text(struct loader *l, const struct muster_doc *cluster,
 
 void load_script(struct loader *l, const struct muster_doc *cluster)
 {
-    struct muster_scenario *s = l->s;
+    const struct muster_host *host = muster_host_of(l->s);
+    const struct muster_doc *script = muster_field_value(cluster, "script");
     struct muster_script_text text = {0};
-    if (!muster_process_is_script(s->process)) {
-        const struct muster_doc *script = muster_field_value(cluster, "script");
-        if (script)
-            COMPLAIN(l, script->key_mark, "'script' needs 'process: lua'");
-        return;
-    }
-    if (!find_text(l, cluster, &text))
-        return;
-    for (uint32_t i = 0; i < s->config_count; i++)
-        ((struct muster_script_config *)s->configs[i])->masters = s->store.masters;
-    l->script = muster_script_load(&text, s->config, &s->place[0], &l->memory, l->d);
-    if (!l->script)
-        return;
-    s->process = &l->script->process;
-    for (uint32_t i = 0; i < s->config_count; i++)
-        ((struct muster_script_config *)s->configs[i])->script = l->script;
+    if (!host->load && script)
+        COMPLAIN(l, script->key_mark, "'script' needs 'process: lua'");
+    if (host->load && find_text(l, cluster, &text))
+        host->load(l->s, &text, &l->memory, l->d);
 }
 
 /* ---- a scenario that needs no other file ---- */
@@ -120,7 +108,8 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     if (!file)
         return root;
     const struct muster_doc_edit name = {process,
-                                         muster_doc_scalar(muster_process_script.name, false, m)};
+                                         muster_doc_scalar(script_process_name(process->text),
+                                                           false, m)};
     struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &name, 1, m);
     muster_doc_append(with, "script", muster_doc_scalar(file->text, true, m), m);
     const struct muster_doc_edit whole = {cluster, with};

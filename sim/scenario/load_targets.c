@@ -100,7 +100,7 @@ static struct muster_target_config usual_target(const struct muster_scenario *s)
 {
     struct muster_target_config t = {.takes = 100 * MUSTER_MILLISECOND, .heals = MUSTER_ANY};
     muster_fields_default(muster_target_fields, &t);
-    t.busy = own_config(s) ? MUSTER_BUSY_FOR_OTHER_LEADERS : MUSTER_BUSY_NEVER;
+    t.busy = muster_system_of(s)->target_busy;
     return t;
 }
 

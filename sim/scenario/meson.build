@@ -24,6 +24,5 @@ sim_sources += files(
   'load_world.c',
   'loader_helpers.c',
   'replace_process.c',
-  'script_warnings.c',
   'warnings.c',
 )

@@ -5,7 +5,8 @@
 
 #include "config/yaml/fields.h"
 #include "config/yaml/memory.h"
-#include "sim/scenario.h"
+#include "sim/hosts.h"
+#include "sim/system.h"
 
 #define BINDINGS_MAX MUSTER_BINDINGS_MAX
 #define ENTRIES_MAX  4096
@@ -18,7 +19,6 @@ struct loader {
     const struct muster_registry *registry;
     struct muster_diagnostics *d;
     struct muster_sources *sources;
-    const struct muster_lua_script *script; /* of the members; null: they run none */
     const struct muster_doc *env;           /* what ${…} stands for; may be null */
     const char *binding[BINDINGS_MAX + 1];  /* names given with `as`; ends with null */
     uint32_t bindings;
@@ -115,10 +115,9 @@ struct muster_link_config link_before(const struct muster_scenario *s,
                                       const struct muster_link_rule *rule);
 
 /* action_names.c */
-/* The config of our own process; null of another's, whose actions are not known here. */
-const struct muster_config *own_config(const struct muster_scenario *s);
-bool is_configured(const struct muster_config *config, const char *action);
-/* Complain of an action that our own process cannot know: neither its config nor muster names it.
+/* False if the system lists its actions, and this one is not in its first config. */
+bool may_run_action(const struct muster_scenario *s, const char *action);
+/* Complain of an action that the system cannot know.
  * more: one further word that will do; may be null. */
 void check_action(struct loader *l, const struct muster_doc *node, const char *more);
 
@@ -179,12 +178,6 @@ void lint_link(const struct muster_link_rule *rule, struct muster_mark mark,
 /* broken_assumptions.c: warnings. */
 void lint_assumptions(const struct muster_scenario *s, struct muster_diagnostics *d);
 
-/* script_warnings.c */
-void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d);
-/* Warn of a number that takes the place of a time: a script gets it as milliseconds. before: the
- * old value; may be null. */
-void warn_of_lost_unit(const struct muster_doc *before, const struct muster_doc *node,
-                       struct muster_diagnostics *d);
 /* Whether a clock may not drift so much, by the config that allows most of those with which its
  * member (MUSTER_ANY: some member) is started. */
 bool drifts_too_far(const struct muster_scenario *s, uint32_t member, int32_t ppm);

@@ -81,17 +81,15 @@ static bool is_run(const struct muster_scenario *s, const char *action)
         if (e->verb == MUSTER_DO_WORK && strcmp(e->work.action, action) == 0)
             return true;
     }
-    const struct muster_config *config = own_config(s);
-    return !config || is_configured(config, action) || strcmp(action, "default") == 0;
+    return may_run_action(s, action) || strcmp(action, "default") == 0;
 }
 
 static void lint_expectation(const struct muster_scenario *s, const struct muster_expectation *x,
                              struct muster_diagnostics *d)
 {
-    const struct muster_config *config = own_config(s);
     if (x->timing == MUSTER_EXPECT_BY && x->at == 0)
         WARN(d, x->mark, "at time 0 nothing has happened yet");
-    if (x->kind == MUSTER_EXPECT_RESULT && config && !is_configured(config, x->word))
+    if (x->kind == MUSTER_EXPECT_RESULT && !may_run_action(s, x->word))
         WARN(d, x->mark, "action '%s' is not in the config: it has no results", x->word);
 }
 
@@ -149,12 +147,8 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
     for (uint32_t i = 0; i < s->expect_count; i++)
         lint_expectation(s, &s->expect[i], d);
     lint_assumptions(s, d);
-    lint_script(s, d);
-    const struct muster_config *config = own_config(s);
-    const struct muster_doc *cluster = muster_doc_get(s->root, "cluster");
-    if (s->voters == 2 && config && !muster_config_trusts_store(config, s->voters) &&
-        !muster_doc_get(cluster, "voters"))
-        WARN(d, whole,
-             "two voters tolerate no loss; one or three do better, and 'voters: 2' says that two "
-             "are meant");
+    if (muster_host_of(s)->lint)
+        muster_host_of(s)->lint(s, d);
+    if (muster_system_of(s)->lint)
+        muster_system_of(s)->lint(s, d);
 }

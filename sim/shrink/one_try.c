@@ -2,7 +2,7 @@
 /* Loads and runs one try, and records its outcome. */
 #include "sim/shrink/search.h"
 
-#include "core/config.h"
+#include "sim/system.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,46 +20,19 @@ struct observer {
 
 /* ---- limits ---- */
 
-/* Whether members of version 0.1.0 have different lengths of leases. Then there can be two leaders.
- */
-static bool is_old_at_odds(const struct muster_scenario *s)
-{
-    muster_dur length = 0;
-    for (uint32_t i = 0; i < s->config_count; i++) {
-        const struct muster_config *c = s->configs[i];
-        if (!c->release_0_1)
-            continue;
-        if (length > 0 && length != c->lease_ttl)
-            return true;
-        length = c->lease_ttl;
-    }
-    return false;
-}
-
-static bool is_own(const struct muster_scenario *s)
-{
-    return strcmp(s->process->name, "muster") == 0;
-}
-
 static uint32_t limits_of(const struct muster_scenario *s)
 {
+    const struct muster_system *system = muster_system_of(s);
     uint32_t limits = 0;
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (s->timeline[i].verb == MUSTER_DO_LINK && s->timeline[i].lasts == 0)
             limits |= MUSTER_SHRINK_LINKS;
-    if (!is_own(s))
-        return limits;
-    if (s->assumptions & muster_scenario_breaks(s) & MUSTER_ASSUME_DRIFT)
+    if (system->max_drift_ppm && (s->assumptions & muster_scenario_breaks(s) & MUSTER_ASSUME_DRIFT))
         limits |= MUSTER_SHRINK_DRIFTS;
-    uint32_t trusting = 0;
-    for (uint32_t i = 0; i < s->config_count; i++)
-        trusting += muster_config_trusts_store(s->configs[i], s->voters);
-    if (trusting > 0)
-        limits |= MUSTER_SHRINK_STORE;
-    if (trusting == s->config_count)
-        limits |= MUSTER_SHRINK_ALONE;
-    if (is_old_at_odds(s))
-        limits |= MUSTER_SHRINK_OLD;
+    if (system->shrink_constraints) {
+        const struct muster_shrink_constraints c = system->shrink_constraints(s);
+        limits |= (uint32_t)c.never_add << 8 | (uint32_t)c.never_change << 16;
+    }
     return limits;
 }
 
@@ -173,8 +146,8 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         o->down += !muster_world_running(w, p);
     snprintf(o->property, sizeof o->property, "%s", v.property ? v.property : "");
     snprintf(o->text, sizeof o->text, "%s", v.text);
-    o->at_end = !is_own(s) && v.code == MUSTER_RUN_UNMET && v.failed_at == s->duration &&
-                strcmp(o->property, "expect") != 0;
+    o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
+                v.failed_at == s->duration && strcmp(o->property, "expect") != 0;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
     if (v.mark.source && strcmp(o->property, "expect") == 0) {
         o->expectation = find_expectation(s, v.mark);

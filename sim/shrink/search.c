@@ -15,8 +15,8 @@
 /* Whether an expectation fails as it did first, and the same decides who leads. */
 static bool same_way(const struct goal *goal, const struct muster_shrink_outcome *o)
 {
-    static const uint32_t deciders = MUSTER_SHRINK_STORE | MUSTER_SHRINK_ALONE;
-    return strcmp(o->way, goal->way) == 0 && ((o->limits ^ goal->limits) & deciders) == 0;
+    return strcmp(o->way, goal->way) == 0 &&
+           ((o->limits ^ goal->limits) & MUSTER_SHRINK_NEVER_CHANGE) == 0;
 }
 
 /* Whether the cluster has had as good a chance to recover as in the first run. */

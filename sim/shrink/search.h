@@ -40,14 +40,13 @@
 #define MUSTER_SHRINK_PATH      "shrunk.yaml" /* what messages of a try call its file */
 #define MUSTER_SHRINK_BATCH_MAX 64            /* the most tries in one batch */
 
-/* Features of a scenario with which the core promises less. */
+/* Features of a scenario with which a system guarantees less. */
 enum muster_shrink_limit {
     MUSTER_SHRINK_DRIFTS = 1, /* a clock exceeds the drift that the scenario assumes */
-    MUSTER_SHRINK_STORE = 2,  /* Redis is the authority, and may lose data */
-    MUSTER_SHRINK_LINKS = 4,  /* a link stays changed until the end */
-    MUSTER_SHRINK_OLD = 8,    /* members of version 0.1.0 have different lengths of leases */
-    MUSTER_SHRINK_ALONE = 16, /* no member needs votes */
-    MUSTER_SHRINK_ANY = 31,
+    MUSTER_SHRINK_LINKS = 2,  /* a link stays changed until the end */
+    /* The next two bytes are the system's struct muster_shrink_constraints. */
+    MUSTER_SHRINK_NEVER_CHANGE = 0xff0000,
+    MUSTER_SHRINK_ANY = 0xffffff,
 };
 
 /* The outcome of one try. It has no pointers, so that it can be passed between processes. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Steps on keys and values: remove keys, and simplify values. */
 #include "sim/shrink/search_inside.h"
+#include "sim/system.h"
 
 #include <string.h>
 
@@ -31,7 +32,7 @@ static bool stays_whole(const struct muster_doc *node)
 static bool is_process(const struct muster_doc *node)
 {
     return node->key && (strcmp(node->key, "process") == 0 || strcmp(node->key, "script") == 0) &&
-           !(node->text && strcmp(node->text, "muster") == 0); /* the default */
+           !(node->text && muster_system_named(node->text) == muster_default_system);
 }
 
 /* True for a key that gives the members more room, and for a section with one. The failing run may

@@ -3,7 +3,7 @@
 #define MUSTER_BANNED_ALLOW_HEAP
 #include "core/banned.h"
 
-#include "sim/hosts/lua/script.h"
+#include "sim/hosts.h"
 #include "sim/memory/copy_bytes.h"
 #include "sim/trace/checkpoints.h"
 #include "sim/trace/player.h"
@@ -558,7 +558,8 @@ bool muster_player_look(const struct muster_player *x, struct muster_world_momen
                                         .now = r->time,
                                         .member = name_of(x->trace, r->process),
                                         .input = muster_event_type(r->kind)->name};
-    if (muster_process_is_script(x->scenario->process))
-        muster_script_place(x->player[r->process].self, ret->place, sizeof ret->place);
+    const struct muster_host *host = muster_host_of(x->scenario);
+    if (host->locate)
+        host->locate(x->player[r->process].self, ret->place, sizeof ret->place);
     return true;
 }

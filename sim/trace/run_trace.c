@@ -6,7 +6,7 @@
 
 #include "sim/trace/trace.h"
 
-#include "config/node/core_config.h"
+#include "sim/system.h"
 
 #include <errno.h>
 
@@ -14,12 +14,14 @@
 static uint32_t write_settings(const struct muster_scenario *s, struct muster_memory *m,
                                struct muster_trace_settings settings[1 + MUSTER_CONFIGS_MAX])
 {
-    if (s->process != &muster_process_node)
+    const struct muster_system *system = muster_system_of(s);
+    if (!system->write_config)
         return 0;
-    char *room = muster_memory_take(m, MUSTER_CORE_CONFIG_TEXT_MAX);
+    char *room = muster_memory_take(m, MUSTER_CONFIG_TEXT_MAX);
     for (uint32_t i = 0; i < s->config_count; i++) {
-        struct muster_text t = muster_text_in(room, MUSTER_CORE_CONFIG_TEXT_MAX);
-        muster_core_config_write(s->configs[i], &t);
+        struct muster_text t = muster_text_in(room, MUSTER_CONFIG_TEXT_MAX);
+        system->write_config(s->configs[i], &t);
+        assert(!muster_text_is_cut(&t));
         const char *text = muster_memory_copy(m, room, t.length);
         settings[i] = (struct muster_trace_settings){i > 0 ? s->config_names[i] : "",
                                                      {(const uint8_t *)text, t.length}};
@@ -30,14 +32,15 @@ static uint32_t write_settings(const struct muster_scenario *s, struct muster_me
 static void name_actions(const struct muster_scenario *s, struct muster_memory *m,
                          struct muster_words *words)
 {
-    if (s->process != &muster_process_node)
+    const struct muster_system *system = muster_system_of(s);
+    if (!system->action_name)
         return;
-    const struct muster_config *c = s->config;
-    const char **names = muster_memory_take(m, (c->recovery.action_count + 1) * sizeof *names);
-    for (uint32_t i = 0; i < c->recovery.action_count; i++)
-        names[i] = c->recovery.action[i].name;
+    while (system->action_name(s->config, words->action_count))
+        words->action_count++;
+    const char **names = muster_memory_take(m, (words->action_count + 1) * sizeof *names);
+    for (uint32_t i = 0; i < words->action_count; i++)
+        names[i] = system->action_name(s->config, i);
     words->actions = names;
-    words->action_count = c->recovery.action_count;
 }
 
 struct muster_trace_writer *muster_trace_create_as(const char *path,

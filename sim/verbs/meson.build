@@ -11,5 +11,4 @@ sim_sources += files(
   'store_verb.c',
   'target_verb.c',
   'verb_helpers.c',
-  'verb_list.c',
 )

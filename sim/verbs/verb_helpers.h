@@ -3,7 +3,6 @@
 #ifndef MUSTER_SIM_VERBS_VERB_HELPERS_H
 #define MUSTER_SIM_VERBS_VERB_HELPERS_H
 
-#include "core/anomalies/enhanced_state.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/verb.h"
 #include "sim/world/entry_effects.h"
@@ -28,11 +27,6 @@ const char *take_line(struct loader *l, const struct muster_doc *node, const cha
 
 /* Whether an entry with this verb comes before another. */
 bool has_before(const struct muster_scenario *s, uint32_t entry, enum muster_verb_kind verb);
-
-/* Warn where the members have the basic orchestrator; else its config, or null where the process is
- * not ours. */
-const struct muster_enhanced_config *warn_of_basic(const struct muster_scenario *s, uint32_t entry,
-                                                   struct muster_diagnostics *d);
 
 /* idle_store_faults.c */
 const char *why_store_fault_is_idle(const struct muster_scenario *s, const struct muster_entry *e);

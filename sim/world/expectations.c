@@ -206,11 +206,10 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
         return false;
     if (!x->word)
         return true;
-    const struct muster_config *config =
-        w->scenario->config; /* only muster's own process has actions */
-    uint64_t action = r->arg[ended ? 3 : 1];
-    return config && action < config->recovery.action_count &&
-           strcmp(config->recovery.action[action].name, x->word) == 0;
+    const uint32_t action = (uint32_t)r->arg[ended ? 3 : 1];
+    const char *name =
+        w->system->action_name ? w->system->action_name(w->scenario->config, action) : NULL;
+    return name && strcmp(name, x->word) == 0;
 }
 
 void expect_on_record(struct muster_world *w, const struct muster_record *r)

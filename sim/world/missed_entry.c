@@ -34,20 +34,14 @@ static void write_time(muster_time t, char text[32])
 static int explain_no_leader(const struct muster_world *w, const struct muster_entry *e, char *text,
                              size_t size)
 {
-    const bool own = strcmp(w->scenario->process->name, "muster") == 0;
-    const struct muster_config *config = own ? w->scenario->config : NULL;
-    char now[32], lease[32] = "";
+    char now[32], reason[96];
+    struct muster_text t = muster_text_in(reason, sizeof reason);
     write_time(w->now, now);
-    int n = snprintf(text, size, "nobody leads at %s", now);
-    if (config && !w->counting.has_led && w->now >= config->lease_ttl && !config->local &&
-        w->now < 2 * config->heartbeat_every + config->poll_every) {
-        n += snprintf(text + n, size - (size_t)n,
-                      " yet: new members first look for twins, for two heartbeat_every");
-    } else if (config && !w->counting.has_led) {
-        write_time(config->lease_ttl, lease);
-        n += snprintf(text + n, size - (size_t)n,
-                      " yet: the first leader is elected after one lease_ttl, which is %s", lease);
+    if (w->system->explain_no_leader && !w->counting.has_led) {
+        muster_text_add(&t, " yet: ");
+        w->system->explain_no_leader(w->scenario->config, w->now, &t);
     }
+    const int n = snprintf(text, size, "nobody leads at %s%s", now, t.length > 0 ? reason : "");
     for (uint32_t i = 0; i < w->verdict.mistakes.count; i++)
         if (w->verdict.mistakes.at[i].kind == MUSTER_MISTAKE_COMMAND)
             return n + snprintf(text + n, size - (size_t)n,

@@ -1,16 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See mistakes.h. */
-#include "core/flat.h"
-#include "sim/hosts/lua/script.h"
 #include "sim/world/mistakes.h"
+#include "core/flat.h"
 
 #include <stdio.h>
 #include <strings.h>
-
-static bool is_own(const struct muster_world *w)
-{
-    return strcmp(w->scenario->process->name, "muster") == 0;
-}
 
 /* ---- which errors ---- */
 
@@ -67,8 +61,8 @@ static void count_mistake(struct muster_world *w, uint32_t p, enum muster_mistak
         all->count++;
         m->kind = kind;
         snprintf(m->text, sizeof m->text, "%s", text);
-        if (muster_process_is_script(w->scenario->process))
-            m->line = (uint32_t)muster_script_line(w->process[p].self, tag);
+        if (w->host->waiting_line)
+            m->line = (uint32_t)w->host->waiting_line(w->process[p].self, tag);
     }
     m->count++;
     muster_member_set_add(&m->made_by, w->process[p].member);
@@ -90,7 +84,8 @@ void mistake_in_command(struct muster_world *w, const struct event *e, struct mu
     struct muster_flat_value v;
     char error[512], text[sizeof((struct muster_mistake *)0)->text];
     struct muster_flat_reader r = muster_flat_reader_of(reply);
-    if (is_own(w) || !x->running || muster_flat_next(&r, &v) != 0 || v.type != MUSTER_FLAT_ERROR)
+    if (w->system->handles_errors || !x->running || muster_flat_next(&r, &v) != 0 ||
+        v.type != MUSTER_FLAT_ERROR)
         return;
     copy_text(error, sizeof error, v.bytes);
     if (!is_mistake((struct muster_bytes){e->data, e->size}, error))
@@ -108,7 +103,7 @@ void mistake_in_action(struct muster_world *w, uint32_t p, const struct muster_e
 {
     struct muster_bytes name = muster_flat_first(e->data);
     char text[sizeof((struct muster_mistake *)0)->text];
-    if (is_own(w) || name.size == 0)
+    if (w->system->handles_errors || name.size == 0)
         return;
     copy_text(text, sizeof text, name);
     count_mistake(w, p, MUSTER_MISTAKE_ACTION, text, e->tag);

@@ -52,9 +52,8 @@ static uint32_t find_raised(const struct muster_world *w, const struct muster_re
         return MUSTER_NUMBER_HANDOVERS;
     case NOTE(ACTION_STARTED):
         return MUSTER_NUMBER_RECOVERIES;
-    case ACTION: /* muster's own members begin one with ACTION_STARTED; attempts and seals follow */
-        return w->scenario->process == &muster_process_node ? MUSTER_NUMBER_COUNT
-                                                            : MUSTER_NUMBER_RECOVERIES;
+    case ACTION: /* named actions begin with ACTION_STARTED; attempts and seals follow */
+        return w->system->action_name ? MUSTER_NUMBER_COUNT : MUSTER_NUMBER_RECOVERIES;
     case NOTE(ACTION_SKIPPED):
         if (r->action_skipped.result < MUSTER_RESULT_SKIPPED_COOLDOWN ||
             r->action_skipped.result >= MUSTER_RESULT_COUNT)

@@ -5,7 +5,7 @@
 #ifndef MUSTER_SIM_WORLD_OBSERVED_H
 #define MUSTER_SIM_WORLD_OBSERVED_H
 
-#include "core/recovery/intents.h"
+#include "core/base/effect_ids.h"
 #include "trace/record.h"
 
 struct muster_world;

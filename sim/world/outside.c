@@ -2,7 +2,6 @@
 /* A world whose members run outside of it: see outside.h. */
 #include "sim/world/outside.h"
 
-#include "core/recovery/history.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
 #include "sim/world/world_inside.h"
@@ -10,10 +9,11 @@
 #define DURABLE_SHOWN 512 /* bytes from the end of a file, as in a simulated run */
 #define WALL_AT_START INT64_C(1767225600000000000) /* of every world, in ns since 1970 */
 
-void muster_outside_attach(struct muster_world *w, const struct muster_outside *outside)
+void muster_outside_attach(struct muster_world *w, const struct muster_host *host, void *self)
 {
     assert(w->now == 0 && w->events == 0);
-    w->outside = outside;
+    w->host = host;
+    w->outside = self;
 }
 
 void muster_outside_set_clocks(struct muster_world *w, muster_time reading)

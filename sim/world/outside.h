@@ -2,31 +2,28 @@
 /* A world whose members run outside of it, as real processes.
  *
  * The world still fires the timeline, judges properties and expectations, and measures. But it runs
- * no member and carries out no effect. Its caller moves it along with the real time, does to the
- * real processes what its records say, and hands in what these processes do. */
+ * no member and carries out no effect. Its host (sim/hosts.h) advances the time, applies faults to
+ * the processes, and reports what they do. */
 #ifndef MUSTER_SIM_WORLD_OUTSIDE_H
 #define MUSTER_SIM_WORLD_OUTSIDE_H
 
 #include "core/random.h"
+#include "sim/hosts.h"
 #include "sim/redis/redis.h"
 #include "sim/world.h"
 
-struct muster_outside {
-    /* A member is to start (START), or gets an operator's command (COMMAND). Must not call the
-     * world, except to ask it something. */
-    void (*input)(void *cookie, uint32_t process, const struct muster_input *in);
-    void *cookie;
-};
-
-/* Call this before the world runs. *outside must outlive the world. */
-void muster_outside_attach(struct muster_world *w, const struct muster_outside *outside);
+/* Let a host run the members. Call this before the world runs. *host and *self, which is passed to
+ * its functions and is not null, must outlive the world. */
+void muster_outside_attach(struct muster_world *w, const struct muster_host *host, void *self);
 /* Let the lease clocks of all members read `reading` at time 0: they share one machine.
  * Only at that time. */
 void muster_outside_set_clocks(struct muster_world *w, muster_time reading);
 
 /* ---- time ---- */
 
-/* When muster_world_run has something to do next. */
+/* Run the world's own events up to a time. False when the run has failed or reached its end. */
+bool muster_outside_run(struct muster_world *w, muster_time until);
+/* When that has something to do next. */
 muster_time muster_outside_next(const struct muster_world *w);
 /* Move the time towards t without running an event; it stops at muster_outside_next. */
 void muster_outside_advance(struct muster_world *w, muster_time t);

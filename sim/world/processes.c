@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
-#include "core/recovery/history.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
@@ -271,7 +270,7 @@ __attribute__((always_inline)) static inline void deliver(struct muster_world *w
                                                           uint64_t message, uint64_t cause)
 {
     if (w->outside) {
-        w->outside->input(w->outside->cookie, p, in);
+        (in->kind == MUSTER_IN_START ? w->host->start : w->host->deliver)(w->outside, p, in);
         return;
     }
     in->now = muster_time_max(muster_clock_read(&x->lease, w->now), x->last_now);
@@ -535,6 +534,8 @@ void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash ho
     process_retire(w, p);
     x->power_cuts += how != MUSTER_DISK_CACHED;
     muster_disk_crash(&x->disk, how, &x->disks);
+    if (w->outside)
+        w->host->kill(w->outside, p, how == MUSTER_DISK_GONE);
     world_say(w, MUSTER_EVENT_CRASH, (uint16_t)p, how, 0, 0, 0, NULL);
     programs_orphan(w, p, how != MUSTER_DISK_CACHED);
 }
@@ -543,6 +544,8 @@ void process_pause(struct muster_world *w, uint32_t p)
 {
     w->process[p].paused = true;
     w->paused++;
+    if (w->outside)
+        w->host->pause(w->outside, p, true);
     world_say(w, MUSTER_EVENT_PAUSE, (uint16_t)p, 0, 0, 0, 0, NULL);
 }
 
@@ -552,6 +555,8 @@ void process_resume(struct muster_world *w, uint32_t p)
     x->paused = false;
     w->paused--;
     w->calm_since = muster_time_max(w->calm_since, w->now);
+    if (w->outside)
+        w->host->pause(w->outside, p, false);
     world_say(w, MUSTER_EVENT_RESUME, (uint16_t)p, 0, 0, 0, 0, NULL);
     /* After a pause, a real event loop may check its timers or its sockets first: choose at random.
      */

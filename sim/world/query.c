@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
-#include "sim/hosts/lua/script.h"
 #include "sim/redis/key_parts.h"
 #include "sim/redis/keyspace.h"
 #include "sim/world/draws.h"
@@ -46,15 +45,10 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->process[process].observed;
 }
 
-struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w)
+void *muster_world_cache(struct muster_world *w, uint32_t process)
 {
-    return &w->leader_parser;
-}
-
-struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process)
-{
-    assert(process < w->process_count);
-    return &w->process[process].member_parser;
+    assert(process < w->process_capacity);
+    return (uint8_t *)w->cache + process * w->system->cache_size;
 }
 
 uint32_t muster_world_members(const struct muster_world *w)
@@ -257,8 +251,8 @@ bool muster_world_look(const struct muster_arena *a, struct muster_world_moment 
     const struct process *x = &w->process[w->inside - 1];
     ret->member = x->name;
     ret->input = muster_event_type(w->inside_kind)->name;
-    if (muster_process_is_script(w->scenario->process))
-        muster_script_place(x->self, ret->place, sizeof ret->place);
+    if (w->host->locate)
+        w->host->locate(x->self, ret->place, sizeof ret->place);
     return true;
 }
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The simulated Redis servers: commands, replication, persistence. */
-#include "core/work/work.h"
-#include "sim/hosts/lua/script.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
@@ -10,6 +8,8 @@
 
 #define LUA_MEMORY     (80 * 1024)  /* 22 KiB for the state, the rest for scripts and garbage */
 #define LUA_WORK       (240 * 1024) /* additional, for scripts that rewrite the table of work */
+#define WORK_KEYS      256
+#define WORK_DATA      (60 * 1024)
 #define SWEEP_EVERY_MS 1000
 #define SWEEP_MOST     20
 #define IMAGE          STORES_MAX /* in place of an instance: the keys in the AOF */
@@ -31,8 +31,8 @@ static struct muster_redis_limits limits_of(const struct muster_world *w)
                                     .data = 16384 + 4096 * w->process_capacity,
                                     .scripts = 8};
     if (has_work(w->scenario)) { /* and the table of work items */
-        l.keys += 2 * MUSTER_WORK_BOARD_MAX;
-        l.data += MUSTER_WORK_BOARD_MAX * MUSTER_WORK_RECORD_MAX;
+        l.keys += WORK_KEYS;
+        l.data += WORK_DATA;
     }
     l.clients = 2 * w->process_capacity + 1; /* commands, subscriptions, the operator */
     return l;
@@ -90,7 +90,7 @@ bool store_create(struct muster_world *w)
     if (!copies_create(w, &l))
         return false;
     /* The stream is read by replicas, by the AOF, and by record_expired. */
-    if (st->count == 1 && !st->image && !muster_process_is_script(s->process))
+    if (st->count == 1 && !st->image && !w->host->records_expiry)
         muster_redis_omit_stream(st->at[0].redis);
     return true;
 }
@@ -269,7 +269,7 @@ static void execute(struct muster_world *w, const struct event *e, struct muster
 static void record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream)
 {
     struct muster_flat_value v, word[2] = {{0}};
-    if (!muster_process_is_script(w->scenario->process))
+    if (!w->host->records_expiry)
         return;
     struct muster_flat_reader r = muster_flat_reader_of(stream);
     while (muster_flat_next(&r, &v) == 0) {

@@ -9,9 +9,8 @@
  * A target may be busy, as the lock of muster-fence makes it: while it runs an action of a leader,
  * other actions and seals wait. An action that is still waiting at its not_after ends as FENCED.
  */
+#include "core/base/effect_ids.h"
 #include "core/base/text.h"
-#include "core/node/seal.h"
-#include "core/work/work_record.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"

@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
 #include "sim/world/emit.h"
 #include "sim/world/network.h"
+#include "sim/world/outside.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
 #include "sim/world/store_client.h"
@@ -104,6 +105,8 @@ void world_keep_facts(struct muster_world *w, struct muster_record *r)
         r->ends = world_lease_end(w, r->process);
     if (r->process != MUSTER_NOBODY)
         muster_observe(&w->process[r->process].observed, w, r);
+    if (w->outside && r->kind >= MUSTER_EVENT_WORLD && r->kind < MUSTER_EVENT_NOTE)
+        w->host->record(w->outside, r);
 }
 
 uint64_t world_emit(struct muster_world *w, struct muster_record *r)
@@ -155,7 +158,8 @@ static bool properties_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     w->use = muster_arena_take(w->arena, s->property_count * sizeof *w->use + 1);
-    if (!w->use)
+    w->cache = muster_arena_take(w->arena, w->process_capacity * w->system->cache_size + 1);
+    if (!w->use || !w->cache)
         return false;
     assert(s->property_count <= MUSTER_JUDGED_MAX);
     w->use_count = s->property_count;
@@ -296,6 +300,8 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     if (!w || !world_tables(w, a))
         return NULL;
     w->scenario = s;
+    w->host = muster_host_of(s);
+    w->system = muster_system_of(s);
     w->arena = a;
     w->seed = w->first_seed = seed;
     w->end = s->duration;
@@ -434,7 +440,7 @@ void world_run_events(struct muster_world *w, muster_time until)
         run_entry(w, muster_queue_pop(&w->queue));
 }
 
-bool muster_world_run(struct muster_world *w, muster_time until)
+bool muster_outside_run(struct muster_world *w, muster_time until)
 {
     if (until > w->end)
         until = w->end;
@@ -444,6 +450,14 @@ bool muster_world_run(struct muster_world *w, muster_time until)
         world_run_events(w, until);
     if (!w->failed && w->now < until)
         w->now = until;
+    return !w->failed && w->now < w->end;
+}
+
+bool muster_world_run(struct muster_world *w, muster_time until)
+{
+    if (!w->outside)
+        return muster_outside_run(w, until);
+    w->host->run(w->outside, muster_time_min(until, w->end));
     return !w->failed && w->now < w->end;
 }
 
@@ -487,6 +501,8 @@ static void judge_expected_failure(struct muster_world *w)
 void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
 {
     if (!w->stopped) {
+        if (w->outside)
+            w->host->close(w->outside);
         w->stopped = true;
         expect_finish(w); /* each of these does nothing if the run has failed */
         finish_properties(w);

@@ -4,7 +4,8 @@
 #ifndef MUSTER_SIM_WORLD_WORLD_INSIDE_H
 #define MUSTER_SIM_WORLD_WORLD_INSIDE_H
 
-#include "sim/redis/redis.h"
+#include "sim/hosts.h"
+#include "sim/system.h"
 #include "sim/world.h"
 #include "sim/world/ask_property.h"
 #include "sim/world/connection.h"
@@ -12,9 +13,9 @@
 #include "sim/world/judges.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
-#include "sim/world/parsed_records.h"
 #include "sim/world/programs.h"
 #include "sim/world/queue.h"
+#include "sim/world/store_state.h"
 #include "sim/world/virtual_clock.h"
 #include "sim/world/virtual_disk.h"
 
@@ -24,7 +25,6 @@
 #define REQUESTS_MAX       32  /* outstanding requests of one process */
 #define RUNS_MAX           24  /* running actions, work items and seals of one process */
 #define TWINS_MAX          4
-#define STORES_MAX         (1 + MUSTER_REPLICAS_MAX) /* or MUSTER_MASTERS_MAX */
 #define NO_SLOT            UINT32_MAX
 #define GUARD              64
 #define INSTANT_EVENTS_MAX 100000
@@ -167,7 +167,6 @@ struct process {
     struct event_list backlog; /* inputs that arrived during a pause */
     struct claim claim;
     struct muster_observed observed;
-    struct muster_member_parser member_parser;
     uint32_t instance; /* the instance of Redis that it uses; with several masters it uses all */
     bool stays;        /* it stays with that instance after a failover (`stay`) */
     struct connection to[CONNECTIONS_MAX]; /* by master, usually only the first; SUBSCRIPTION */
@@ -179,32 +178,6 @@ struct process {
     /* health source */
     const char *health;
     muster_time circuit_open_since; /* MUSTER_NEVER: it is not open */
-};
-
-struct store_instance {
-    struct muster_redis *redis;
-    bool up;
-    bool detached;                /* a former master that has not rejoined: it has no replicas */
-    uint32_t down_by, answers_by; /* numbers of the entries that let it crash or answer errors */
-    muster_time applied_until;    /* keeps the order of its replication stream */
-};
-
-struct store {
-    struct muster_lua *lua;
-    struct store_instance at[STORES_MAX];
-    uint32_t count, master;
-    uint32_t address; /* the instance that new connections reach; the master, unless stale */
-    uint32_t stale;   /* number of faults that keep the address stale */
-    struct muster_clock clock;
-    struct muster_redis *image; /* the keys in an AOF with appendfsync everysec; may be null */
-    muster_time image_until;
-    uint32_t generation; /* of the replication stream: parts of an earlier stream are dropped */
-    struct muster_keyspace *dump;  /* a copy of the keys for `dump`; null: no entry needs it */
-    struct muster_keyspace *spare; /* temporary copy for a restart; null: no entry needs it */
-    bool has_dump;
-    uint32_t dump_by, slowed_by, stale_by; /* numbers of the entries that did it */
-    muster_dur slow;
-    uint64_t next_sweep;
 };
 
 struct target {
@@ -321,9 +294,11 @@ struct muster_world {
     struct audience *audience;       /* of the world's own records; the first of all (audience.h) */
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
-    struct muster_leader_parser leader_parser;
 
-    const struct muster_outside *outside; /* runs the members instead; null: they run here */
+    const struct muster_system *system;
+    void *cache; /* muster_world_cache */
+    const struct muster_host *host;
+    void *outside; /* the state of a host that runs the members itself; null: they run here */
     muster_record_sink sink;
     void *sink_cookie;
     struct muster_effects *effects; /* scratch, not part of a snapshot */

@@ -5,10 +5,10 @@
 #define MUSTER_TESTS_LIB_CHECK_WORLD_H
 
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/check/parsed_records.h"
 #include "sim/scenario.h"
 #include "sim/world.h"
 #include "sim/world/ask_property.h"
-#include "sim/world/parsed_records.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>
@@ -30,8 +30,7 @@ struct muster_world {
     muster_dur left;                  /* how long they live on */
     const struct muster_property *property;
     struct muster_observed observed[MEMBERS];
-    struct muster_leader_parser leader_parser;
-    struct muster_member_parser member_parser[MEMBERS];
+    struct muster_parsers parsers[MEMBERS];
     uint64_t memory[24576];
     uint64_t judged, violated;
     char text[256];
@@ -52,14 +51,9 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->observed[process];
 }
 
-struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w)
+void *muster_world_cache(struct muster_world *w, uint32_t process)
 {
-    return &w->leader_parser;
-}
-
-struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process)
-{
-    return &w->member_parser[process];
+    return &w->parsers[process];
 }
 
 uint32_t muster_world_members(const struct muster_world *w)

@@ -13,9 +13,9 @@
 #include "core/records/ledger.h"
 #include "sim/builtin/registry.h"
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/check/parsed_records.h"
 #include "sim/trace/trace.h"
 #include "sim/world/ask_property.h"
-#include "sim/world/parsed_records.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -55,8 +55,7 @@ struct muster_world {
     muster_time now;
     bool running[MUSTER_PROCESSES_MAX];
     struct muster_observed observed[MUSTER_PROCESSES_MAX];
-    struct muster_leader_parser leader_parser;
-    struct muster_member_parser member_parser[MUSTER_PROCESSES_MAX];
+    struct muster_parsers parsers[MUSTER_PROCESSES_MAX];
     struct disk disk[MUSTER_PROCESSES_MAX];
     struct use *use, *judging;
     struct muster_trace *trace[TRACES_MAX]; /* records point into them */
@@ -94,14 +93,9 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->observed[process];
 }
 
-struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w)
+void *muster_world_cache(struct muster_world *w, uint32_t process)
 {
-    return &w->leader_parser;
-}
-
-struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process)
-{
-    return &w->member_parser[process];
+    return &w->parsers[process];
 }
 
 uint32_t muster_world_members(const struct muster_world *w)

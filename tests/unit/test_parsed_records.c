@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The parsers that properties share: an answer depends on the text alone, not on earlier ones. */
 #include "core/random.h"
-#include "sim/world/parsed_records.h"
+#include "sim/musterd/check/parsed_records.h"
 #include "tests/lib/unit_test.h"
 
 #include <string.h>

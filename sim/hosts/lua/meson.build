@@ -2,6 +2,7 @@
 # Members that are Lua scripts.
 sim_sources += files(
   'basic_calls.c',
+  'lua_host.c',
   'machine.c',
   'member_calls.c',
   'script_config.c',
@@ -9,6 +10,7 @@ sim_sources += files(
   'script_process.c',
   'script_properties.c',
   'script_top.c',
+  'script_warnings.c',
   'store_calls.c',
   'tasks.c',
 )

@@ -6,8 +6,7 @@
 #ifndef MUSTER_SIM_SCRIPT_SCRIPT_H
 #define MUSTER_SIM_SCRIPT_SCRIPT_H
 
-#include "config/yaml/memory.h"
-#include "sim/process.h"
+#include "sim/hosts.h"
 
 #define MUSTER_SCRIPT_VALUES_MAX 64
 #define MUSTER_SCRIPT_MEMORY     (192 * 1024) /* bytes, unless the config says otherwise */
@@ -26,15 +25,6 @@ struct muster_lua_script {
     struct muster_bytes prelude;                   /* what every script begins with, compiled */
     struct muster_process process;                 /* `lua` with the names of the events */
     const struct muster_property *const *property; /* those it declares; ends with null */
-};
-
-/* Where a script stands. */
-struct muster_script_text {
-    const struct muster_source *file;
-    const char *name; /* of the text in messages; null: the file's */
-    uint32_t line;    /* of the file: there the text begins */
-    const char *text;
-    size_t size;
 };
 
 /* A value of `config` in the script. */
@@ -75,6 +65,15 @@ void muster_script_place(const void *self, char *text, size_t size);
 
 /* The line at which a member waits for the end of a request or an action with this tag; 0: none. */
 int muster_script_line(const void *self, uint64_t tag);
+
+/* script_warnings.c */
+void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d);
+/* Warn of a number that takes the place of a time: a script gets it as milliseconds. before: the
+ * old value; may be null. */
+void warn_of_lost_unit(const struct muster_doc *before, const struct muster_doc *node,
+                       struct muster_diagnostics *d);
+
+extern const struct muster_host muster_host_lua;
 
 /* Judged in every run of a script: none ends in an error. */
 extern const struct muster_property muster_script_runs;

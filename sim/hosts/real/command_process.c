@@ -152,3 +152,29 @@ const struct muster_property muster_service_check = {
 
 const struct muster_property *const muster_service_properties[] = {&service_runs, &no_job_twice,
                                                                    &muster_service_check, NULL};
+
+/* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
+
+static bool runs(const struct muster_scenario *s)
+{
+    return s->process == &muster_process_command;
+}
+
+static const struct muster_property *const *properties(const struct muster_scenario *s)
+{
+    (void)s;
+    return muster_service_properties;
+}
+
+static bool implies_one_leader(const struct muster_scenario *s)
+{
+    const struct muster_service_config *c = s->config;
+    return c->leads.output || c->leads.url;
+}
+
+const struct muster_host muster_host_command = {
+    .runs = runs,
+    .process = &muster_process_command,
+    .properties = properties,
+    .implies_one_leader = implies_one_leader,
+};

@@ -5,7 +5,7 @@
 #define MUSTER_SIM_COMMAND_COMMAND_PROCESS_H
 
 #include "core/base/field.h"
-#include "sim/process.h"
+#include "sim/hosts.h"
 
 #include <regex.h>
 
@@ -47,6 +47,7 @@ struct muster_service_config {
 enum muster_service_redis { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
 
 extern const struct muster_process muster_process_command;
+extern const struct muster_host muster_host_command;
 /* Judged in every run of that process; ends with null. */
 extern const struct muster_property *const muster_service_properties[];
 /* The one among them that stands for the program in `check`. */

@@ -8,9 +8,7 @@
 #include "sim/hosts/real/relay.h"
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
-#include "sim/musterd/real/daemons.h"
 #include "sim/trace/trace.h"
-#include "sim/world/virtual_disk.h"
 
 #include <errno.h>
 #include <string.h>
@@ -20,10 +18,10 @@
 #define SLEEP_MAX  (100 * MUSTER_MILLISECOND) /* real time */
 
 struct conductor {
-    struct real_run run;
+    struct real_run run;             /* first, so that one pointer serves for both */
     struct muster_scenario scenario; /* as real processes play it */
     struct muster_arena arena;
-    struct muster_outside outside;
+    const char *trace_path;
     struct muster_trace_writer *trace;
     uint64_t hash;                    /* of the records as they are written */
     const struct muster_entry *entry; /* the one that has fired last */
@@ -37,21 +35,41 @@ struct conductor {
 
 /* ---- from the world to the processes ---- */
 
-static void on_input(void *cookie, uint32_t p, const struct muster_input *in)
+static void start_member(void *self, uint32_t p, const struct muster_input *in)
 {
-    struct real_run *run = cookie;
+    struct real_run *run = self;
     struct real_member *m = &run->member[p];
-    if (in->kind == MUSTER_IN_START) {
-        (void)child_kill(&m->child); /* it may have said that it stops, and not be gone yet */
-        m->paused = m->is_stopping = false;
-        run->member_kind->start(run->members, p, in->start.flags);
-        return;
-    }
+    (void)child_kill(&m->child); /* it may have said that it stops, and not be gone yet */
+    m->paused = m->is_stopping = false;
+    run->member_kind->start(run->members, p, in->start.flags);
+}
+
+static void deliver_command(void *self, uint32_t p, const struct muster_input *in)
+{
+    struct real_run *run = self;
+    struct real_member *m = &run->member[p];
     assert(in->kind == MUSTER_IN_COMMAND);
     if (in->command.verb == MUSTER_VERB_SHUTDOWN && !m->is_stopping)
         child_signal(&m->child, SIGTERM);
     m->is_stopping = m->is_stopping || in->command.verb == MUSTER_VERB_SHUTDOWN;
     run->member_kind->command(run->members, p, in);
+}
+
+static void pause_member(void *self, uint32_t p, bool paused)
+{
+    struct real_run *run = self;
+    run->member[p].paused = paused;
+    child_signal(&run->member[p].child, paused ? SIGSTOP : SIGCONT);
+}
+
+static void kill_member(void *self, uint32_t p, bool loses_disk)
+{
+    struct real_run *run = self;
+    (void)child_kill(&run->member[p].child);
+    if (loses_disk) {
+        remove_folder(run->member[p].folder);
+        run_make_folder(run, run->member[p].folder);
+    }
 }
 
 static void reset_member(const struct conductor *c, struct real_run *run,
@@ -69,20 +87,12 @@ static void reset_member(const struct conductor *c, struct real_run *run,
     relays_reset(run, &which);
 }
 
-static void strike_member(struct conductor *c, const struct muster_record *r)
+static void strike_member(void *self, const struct muster_record *r)
 {
+    struct conductor *c = self;
     struct real_run *run = &c->run;
-    struct real_member *m = &run->member[r->process];
-    if (r->kind == MUSTER_EVENT_CRASH)
-        (void)child_kill(&m->child);
-    if (r->kind == MUSTER_EVENT_CRASH && r->crash.disk == MUSTER_DISK_GONE) {
-        remove_folder(m->folder);
-        run_make_folder(run, m->folder);
-    }
-    if (r->kind == MUSTER_EVENT_PAUSE || r->kind == MUSTER_EVENT_RESUME) {
-        m->paused = r->kind == MUSTER_EVENT_PAUSE;
-        child_signal(&m->child, m->paused ? SIGSTOP : SIGCONT);
-    }
+    if (r->process == MUSTER_NOBODY)
+        return;
     if (r->kind == MUSTER_EVENT_RESET)
         reset_member(c, run, r);
     run->member_kind->on_record(run->members, r);
@@ -103,9 +113,6 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         c->reroutes = c->reroutes || changes_master(c->entry);
     } else if (r->kind == MUSTER_EVENT_STORE) {
         strike_store(&c->run, c->entry, &written);
-    } else if (r->kind > MUSTER_EVENT_WORLD && r->kind < MUSTER_EVENT_NOTE &&
-               r->process != MUSTER_NOBODY) {
-        strike_member(c, r);
     }
     c->hash = muster_record_hash(c->hash, &written);
     muster_trace_record(c->trace, w, &written);
@@ -148,7 +155,7 @@ static bool take_turn(struct conductor *c)
     c->late = muster_time_max(c->late, muster_time_since(now, c->due) / run->speed);
     run->member_kind->observe(run->members);
     reap_members(c);
-    if (!muster_world_run(run->world, muster_time_max(now, muster_world_now(run->world))))
+    if (!muster_outside_run(run->world, muster_time_max(now, muster_world_now(run->world))))
         return false;
     run->store_kind->follow(run->store);
     if (c->reroutes)
@@ -170,11 +177,13 @@ static void start_clock(struct real_run *run)
     muster_outside_set_clocks(run->world, run->began);
 }
 
-static void play(struct conductor *c)
+static void play(void *self, muster_time until)
 {
+    struct conductor *c = self;
     struct real_run *run = &c->run;
+    assert(until == run->scenario->duration); /* real time cannot be suspended */
     start_clock(run);
-    if (run->member_kind->wait_for_start && muster_world_run(run->world, 0)) {
+    if (run->member_kind->wait_for_start && muster_outside_run(run->world, 0)) {
         run->member_kind->wait_for_start(run->members);
         start_clock(run);
     }
@@ -192,16 +201,35 @@ static void play(struct conductor *c)
 static void choose_kinds(struct real_run *run)
 {
     const struct muster_service_config *service = service_config_of(run->scenario);
-    run->member_kind = service ? &service_members : &daemon_members;
+    run->member_kind = member_kind_of(run->scenario);
     run->store_kind = uses_redis_server(run->scenario) ? &redis_servers : &fake_store;
     run->speed = service ? service->speed : 1;
 }
 
+static void close_run(void *self)
+{
+    struct conductor *c = self;
+    struct real_run *run = &c->run;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        (void)child_kill(&run->member[p].child);
+    if (!muster_outside_has_failed(run->world) && muster_trace_writer_flush(c->trace) == 0)
+        run_checker(run, c->trace_path);
+}
+
+static const struct muster_host real_time_host = {
+    .start = start_member,
+    .deliver = deliver_command,
+    .pause = pause_member,
+    .kill = kill_member,
+    .record = strike_member,
+    .run = play,
+    .close = close_run,
+};
+
 static void set_up(struct conductor *c)
 {
     struct real_run *run = &c->run;
-    c->outside = (struct muster_outside){on_input, run};
-    muster_outside_attach(run->world, &c->outside);
+    muster_outside_attach(run->world, &real_time_host, c);
     (void)uv_timer_init(&run->loop, &c->timer);
     (void)uv_signal_init(&run->loop, &c->children);
     c->children.data = c;
@@ -235,6 +263,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
     *c = (struct conductor){.run = {.scenario = &c->scenario,
                                     .seed = request->seed,
                                     .folder = folder},
+                            .trace_path = request->trace,
                             .hash = MUSTER_HASH_START};
     real_adapt(&c->scenario, request->scenario, &run->memory);
     choose_kinds(run);
@@ -248,11 +277,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
     }
     set_up(c);
     if (!muster_outside_has_failed(run->world))
-        play(c);
-    for (uint32_t p = 0; p < run->scenario->members; p++)
-        (void)child_kill(&run->member[p].child);
-    if (!muster_outside_has_failed(run->world) && muster_trace_writer_flush(c->trace) == 0)
-        run_checker(run, request->trace);
+        (void)muster_world_run(run->world, MUSTER_NEVER);
     muster_world_finish(run->world, &result->verdict);
     result->verdict.hash = c->hash;
     result->late = c->late;

@@ -3,13 +3,11 @@
  * or null. */
 #include "sim/hosts/real/playable.h"
 
+#include "sim/check/handlers.h"
 #include "sim/hosts/real/stores.h"
-#include "sim/musterd/check/check.h"
 #include "sim/world/virtual_disk.h"
 
 #include <stdio.h>
-
-#define DAEMON_RUN_MAX (600 * MUSTER_SECOND)
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
 {
@@ -31,29 +29,10 @@ bool changes_clock(const struct muster_scenario *s, enum muster_clock_which whic
 
 /* ---- what nobody sees ---- */
 
-/* These need the instant at which Redis executes a command, an executor reads its clock, or a
- * client reconnects; or timers that are never a millisecond late. */
-static bool needs_instants(const struct muster_property *p)
+static bool needs_simulator(const struct muster_scenario *s, const struct muster_property *p)
 {
-    return p == &muster_check_leader_record_kept || p == &muster_check_decided_with_quorum ||
-           p == &muster_check_decision_agreed || p == &muster_check_reconnects_paced ||
-           p == &muster_check_no_late_effect || p == &muster_check_steps_down_in_time ||
-           strcmp(p->name, "lock_not_left") == 0;
-}
-
-/* These rest on a bound for round trips and syncs, which a busy machine does not keep. */
-static bool needs_bounds(const struct muster_property *p)
-{
-    return p == &muster_check_majority_keeps_leader || p == &muster_check_program_goes_round ||
-           p == &muster_check_stuck_member_waits || p == &muster_check_handover_helps ||
-           p == &muster_check_cooldown_ends || p == &muster_check_work_taken ||
-           p == &muster_check_votes_heard || p == &muster_check_worse_storm_blocks ||
-           p == &muster_check_subscription_watched;
-}
-
-static bool needs_simulator(const struct muster_property *p)
-{
-    return needs_instants(p) || needs_bounds(p);
+    const struct member_kind *kind = member_kind_of(s);
+    return kind->needs_simulator && kind->needs_simulator(p);
 }
 
 static bool is_unseen(uint16_t kind)
@@ -81,7 +60,6 @@ static bool has_local(const struct muster_selection *sides, uint32_t count)
 }
 
 static const char no_network[] = "no network lies between a member and its target or health file";
-static const char daemon_clock[] = "musterd goes by the machine's clocks";
 static const char server_clock[] = "a redis-server goes by the machine's clock";
 
 static const char *why_not_store(const struct muster_scenario *s, const struct muster_entry *e)
@@ -100,7 +78,7 @@ static const char *why_not_clock(const struct muster_scenario *s, const struct m
     if (e->clock.which == MUSTER_CLOCK_STORE)
         return uses_redis_server(s) ? server_clock : NULL;
     if (!service_config_of(s))
-        return daemon_clock;
+        return MACHINE_CLOCKS;
     if (e->clock.has_drift)
         return "the clock of a running program cannot change its speed";
     bool fakes_monotonic = service_config_of(s)->speed > 1 || changes_clock(s, MUSTER_CLOCK_LEASE);
@@ -171,7 +149,7 @@ static bool can_judge_service(const struct muster_property *property)
     return property == &muster_check_one_leader;
 }
 
-static const char *why_not_service(const struct muster_scenario *s)
+const char *why_not_service(const struct muster_scenario *s)
 {
     if (s->target_count > 0 || s->health_count > 0)
         return "a program of your own knows neither `targets` nor `health`";
@@ -188,32 +166,9 @@ static const char *why_not_service(const struct muster_scenario *s)
     return NULL;
 }
 
-static const char *why_not_daemons(const struct muster_scenario *s)
-{
-    if (s->duration > DAEMON_RUN_MAX)
-        return "it lasts longer than 10 minutes";
-    if (s->has_next || s->place[MUSTER_ELECTORATE_FIRST].generation > 1)
-        return "its voters change";
-    for (uint32_t i = 0; i < s->config_count; i++) {
-        const struct muster_config *c = s->configs[i];
-        if (c->duty.has_program || c->duty.has_on_change)
-            return "the programs of `while_leading` and `on_change` are not watched";
-    }
-    if (muster_doc_get(s->root, "disk"))
-        return "a real disk has its own speed";
-    for (uint32_t i = 0; i < s->members; i++)
-        if (s->clock[i].offset || s->clock[i].drift_ppm || s->clock[i].wall_offset)
-            return daemon_clock;
-    for (uint32_t i = 0; i < s->target_count; i++)
-        if (s->target[i].fences != s->target[i].deduplicates ||
-            (s->target[i].fences && s->target[i].busy == MUSTER_BUSY_NEVER))
-            return "muster-fence fences, deduplicates and locks, or a target does none of that";
-    return NULL;
-}
-
 static const char *why_not_surroundings(const struct muster_scenario *s)
 {
-    if (!service_config_of(s) && s->process != &muster_process_node)
+    if (!member_kind_of(s))
         return "its members exist only in the simulator";
     if (s->luck_count > 0 || s->change_count > 0)
         return "only the simulator can order events as `luck` says";
@@ -222,7 +177,7 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
     for (uint32_t i = 0; i < s->link_count; i++)
         if (is_local(s->links[i].a) || is_local(s->links[i].b))
             return no_network;
-    return service_config_of(s) ? why_not_service(s) : why_not_daemons(s);
+    return member_kind_of(s)->why_not(s);
 }
 
 /* The name or text of what the scenario demands and real processes do not show; else null. */
@@ -230,7 +185,7 @@ static const char *unseen_demand(const struct muster_scenario *s)
 {
     for (uint32_t i = 0; i < s->property_count; i++) {
         const struct muster_property *p = s->properties[i].property;
-        if (needs_simulator(p) && (s->properties[i].named || p == s->expect_failure))
+        if (needs_simulator(s, p) && (s->properties[i].named || p == s->expect_failure))
             return p->name;
     }
     for (uint32_t i = 0; i < s->expect_count; i++) {
@@ -278,6 +233,6 @@ void real_adapt(struct muster_scenario *to, const struct muster_scenario *from,
             timeline[i].crash.disk = MUSTER_DISK_CACHED;
     }
     for (uint32_t i = 0; i < from->property_count; i++)
-        if (!needs_simulator(from->properties[i].property))
+        if (!needs_simulator(from, from->properties[i].property))
             properties[to->property_count++] = from->properties[i];
 }

@@ -12,6 +12,10 @@ bool uses_redis_server(const struct muster_scenario *s);
 /* Whether the timeline changes this clock of some member. */
 bool changes_clock(const struct muster_scenario *s, enum muster_clock_which which);
 
+#define MACHINE_CLOCKS "musterd goes by the machine's clocks"
+/* As `why_not` in struct member_kind. */
+const char *why_not_service(const struct muster_scenario *s);
+
 /* As `can_play` in struct muster_real_runner. */
 bool real_can_play(const struct muster_scenario *s, char *why, size_t size);
 

@@ -17,6 +17,10 @@ struct real_run;
 
 /* What the members are: programs of the user's, or musterd. `self` is what `open` has returned. */
 struct member_kind {
+    /* The reason why such members cannot run a scenario; null: they can. */
+    const char *(*why_not)(const struct muster_scenario *s);
+    /* Whether a property cannot be checked in real time. May be null. */
+    bool (*needs_simulator)(const struct muster_property *p);
     /* Prepare what all members need. May fail the run. */
     void *(*open)(struct real_run *run);
     /* Start run->member[p]. flags: MUSTER_START_*. */
@@ -38,6 +42,9 @@ struct member_kind {
     uint64_t (*on_request)(void *self, struct muster_record *r);
     void (*on_reply)(void *self, struct muster_record *r, uint32_t master);
 };
+
+/* Null if the process exists only in the simulator. Defined in sim/builtin. */
+const struct member_kind *member_kind_of(const struct muster_scenario *s);
 
 /* What Redis is: the fake, or redis-server. Instances are numbered as in the world. */
 struct store_kind {

@@ -2,6 +2,7 @@
 /* Members that are programs of the user's: starts them, reads their output, notices their end. */
 #include "sim/hosts/real/service.h"
 
+#include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/service_state.h"
 
 #include <inttypes.h>
@@ -336,6 +337,7 @@ static muster_time tend(void *self)
 }
 
 const struct member_kind service_members = {
+    .why_not = why_not_service,
     .open = open_service,
     .start = start,
     .command = command,

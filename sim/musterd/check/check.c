@@ -33,17 +33,6 @@ const struct muster_config *muster_check_config_of(const struct muster_world *w,
                : NULL;
 }
 
-void muster_check_violated(struct muster_world *w, const struct muster_record *r,
-                           const char *format, ...)
-{
-    char text[256];
-    va_list ap;
-    va_start(ap, format);
-    vsnprintf(text, sizeof text, format, ap);
-    va_end(ap);
-    muster_violated(w, "%s %s", name_of(w, r), text);
-}
-
 /* For MUSTER_NOBODY, that of the scenario. */
 static const struct muster_config *find_config(const struct muster_world *w, uint32_t process)
 {
@@ -148,21 +137,6 @@ bool muster_check_read_state(const struct muster_record *r, struct muster_voter_
 {
     return r->in_disk.operation == MUSTER_DISK_READ && r->in_disk.file == MUSTER_VOTER_STATE_FILE &&
            r->status == MUSTER_STATUS_OK && muster_voter_state_decode(ret, r->data) == 0;
-}
-
-void muster_elections_add(struct muster_elections *e, const struct muster_record *elected)
-{
-    struct muster_election *slot = &e->at[elected->arg[0] % MUSTER_ELECTIONS_KEPT];
-    if (slot->epoch <= elected->arg[0]) /* twice, where voters have lost their disks */
-        *slot = (struct muster_election){elected->arg[0], elected->arg[1], elected->process};
-}
-
-const struct muster_election *muster_elections_find(const struct muster_elections *e,
-                                                    uint64_t epoch, bool *ret_forgotten)
-{
-    const struct muster_election *slot = &e->at[epoch % MUSTER_ELECTIONS_KEPT];
-    *ret_forgotten = slot->epoch > epoch;
-    return slot->epoch == epoch && epoch != 0 ? slot : NULL;
 }
 
 const struct muster_health *muster_health_reading_take(struct muster_health_reading *x,

@@ -1,4 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # The properties; here what several of them share.
-sim_sources += files('check.c', 'disturbances.c', 'given_keys.c', 'orders.c', 'store_traffic.c',
-  'work_items.c')
+sim_sources += files(
+  'check.c',
+  'disturbances.c',
+  'given_keys.c',
+  'orders.c',
+  'parsed_records.c',
+  'store_traffic.c',
+  'work_items.c',
+)

@@ -14,11 +14,6 @@ const struct muster_intents_options *muster_check_options(const struct muster_co
     return c->enhanced ? &c->enhanced->intents : c->intents;
 }
 
-bool muster_check_is_action(const struct muster_record *r)
-{
-    return r->out_action.attempt != 0 && !muster_work_is_intent(r->tag);
-}
-
 struct muster_bytes muster_check_action_name(const struct muster_record *r)
 {
     struct muster_flat_value v[2]; /* an array that begins with it */

@@ -11,9 +11,6 @@ const struct muster_intents_options *muster_check_options(const struct muster_co
 
 /* ---- actions: records out.action ---- */
 
-/* Whether it is an action of the orchestrator: no seal, which does nothing, and no run of a work
- * item, which knows neither phases nor dry run nor a pause. */
-bool muster_check_is_action(const struct muster_record *r);
 /* Its name; empty: the record has none. */
 struct muster_bytes muster_check_action_name(const struct muster_record *r);
 /* Its index in the config; MUSTER_ACTIONS_MAX: it is not there. */

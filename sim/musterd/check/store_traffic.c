@@ -11,6 +11,6 @@ struct muster_bytes muster_check_set_value(struct muster_bytes request)
 const struct muster_member_record *muster_check_heartbeat(struct muster_world *w,
                                                           const struct muster_record *r)
 {
-    return muster_member_parser_read(muster_world_member_parser(w, r->process),
+    return muster_member_parser_read(&muster_world_parsers(w, r->process)->member,
                                      muster_check_set_value(r->data));
 }

@@ -5,7 +5,7 @@
 #define MUSTER_SIM_CHECK_STORE_TRAFFIC_H
 
 #include "sim/musterd/check/check.h"
-#include "sim/world/parsed_records.h"
+#include "sim/musterd/check/parsed_records.h"
 
 /* Element `index` of an array that begins with texts, such as a command or a push; 0 is the first.
  * Empty if there is no such text. */
@@ -41,7 +41,7 @@ static inline bool muster_check_is_poll_reply(const struct muster_world *w,
 static inline const struct muster_leader_record *muster_check_leader(struct muster_world *w,
                                                                      struct muster_bytes text)
 {
-    return muster_leader_parser_read(muster_world_leader_parser(w), text);
+    return muster_leader_parser_read(&muster_world_parsers(w, 0)->leader, text);
 }
 
 /* The same for the text that a reply to a poll begins with. */

@@ -322,6 +322,8 @@ static void on_record(void *self, const struct muster_record *r)
 }
 
 const struct member_kind daemon_members = {
+    .why_not = why_not_daemons,
+    .needs_simulator = daemon_needs_simulator,
     .open = open_daemons,
     .start = start,
     .wait_for_start = wait_for_start,

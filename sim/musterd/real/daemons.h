@@ -7,4 +7,8 @@
 
 extern const struct member_kind daemon_members;
 
+/* daemon_limits.c: functions of that table. */
+const char *why_not_daemons(const struct muster_scenario *s);
+bool daemon_needs_simulator(const struct muster_property *p);
+
 #endif

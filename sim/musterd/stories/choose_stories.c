@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the stories of a plan, from the tables below. A new row, or a row in another place,
  * changes what a seed draws, and so the times in docs/internals/scoreboard.md. */
+#include "sim/musterd/musterd.h"
 #include "sim/musterd/stories/story_parts.h"
 
 #define KEPT_MAX          2  /* drawn entries that stay beside a story that replaces them */

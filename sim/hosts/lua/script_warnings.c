@@ -135,7 +135,7 @@ void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d)
                             *script = muster_doc_get(cluster, "script");
     /* The script of `--process` need not know the scenario's keys. */
     const bool replaced = process_is_replaced(&s->sources);
-    if (!muster_process_is_script(s->process) || !script || script->kind != MUSTER_NODE_SCALAR)
+    if (!script || script->kind != MUSTER_NODE_SCALAR)
         return;
     for (const struct muster_doc *one = config ? config->first : NULL; one; one = one->next) {
         if (!replaced || comes_from(one, MUSTER_SOURCE_WITH))

@@ -7,8 +7,7 @@
 #define MUSTER_SIM_WORLD_PARSED_RECORDS_H
 
 #include "core/records/records.h"
-
-struct muster_world;
+#include "sim/system.h"
 
 /* Both begin zeroed. */
 struct muster_leader_parser {
@@ -29,8 +28,15 @@ const struct muster_leader_record *muster_leader_parser_read(struct muster_leade
 const struct muster_member_record *muster_member_parser_read(struct muster_member_parser *p,
                                                              struct muster_bytes text);
 
-/* A world has one parser for leader records, and one for the heartbeats of each process. */
-struct muster_leader_parser *muster_world_leader_parser(struct muster_world *w);
-struct muster_member_parser *muster_world_member_parser(struct muster_world *w, uint32_t process);
+/* The contents of muster_world_cache. All processes share the leader parser of process 0. */
+struct muster_parsers {
+    struct muster_leader_parser leader;
+    struct muster_member_parser member;
+};
+
+static inline struct muster_parsers *muster_world_parsers(struct muster_world *w, uint32_t process)
+{
+    return muster_world_cache(w, process);
+}
 
 #endif

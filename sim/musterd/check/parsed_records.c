@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See parsed_records.h. */
-#include "sim/world/parsed_records.h"
+#include "sim/musterd/check/parsed_records.h"
 
 #include <string.h>
 

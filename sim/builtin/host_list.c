@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The hosts that ship with muster. */
+#include "sim/hosts/lua/script.h"
+#include "sim/hosts/real/command_process.h"
+
+/* C state machines and wrapped libraries need nothing beyond their struct muster_process. */
+static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SIMULATED};
+
+const struct muster_host *const muster_hosts[] = {&muster_host_lua, &muster_host_command, NULL};
+
+const struct muster_host *muster_host_of(const struct muster_scenario *s)
+{
+    for (const struct muster_host *const *h = muster_hosts; *h; h++)
+        if ((*h)->runs(s))
+            return *h;
+    return &state_machines;
+}
+
+const struct muster_host *muster_host_named(const char *process)
+{
+    const char *suffix = strrchr(process, '.');
+    for (const struct muster_host *const *h = muster_hosts; *h; h++)
+        if (strcmp(process, (*h)->process->name) == 0 ||
+            (suffix && suffix != process && (*h)->script_suffix &&
+             strcmp(suffix, (*h)->script_suffix) == 0))
+            return *h;
+    return &state_machines;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The systems that have hooks: musterd, and those that the program registers at start-up. */
+#include "sim/musterd/musterd.h"
+
+const struct muster_system *const muster_default_system = &musterd_system;
+const struct plan_generators plan_generators = {musterd_draw_cluster, plan_add_stories};
+
+static const struct muster_system no_hooks;
+static const struct muster_system *systems[1 + MUSTER_SYSTEMS_MAX] = {&musterd_system};
+
+/* The slot with that name, else the first free one, else null. */
+static const struct muster_system **find_slot(const char *process)
+{
+    for (uint32_t i = 0; i <= MUSTER_SYSTEMS_MAX; i++)
+        if (!systems[i] || strcmp(systems[i]->process->name, process) == 0)
+            return &systems[i];
+    return NULL;
+}
+
+bool muster_system_register(const struct muster_system *system)
+{
+    const struct muster_system **slot = find_slot(system->process->name);
+    if (!slot || *slot)
+        return false;
+    *slot = system;
+    return true;
+}
+
+const struct muster_system *muster_system_named(const char *process)
+{
+    const struct muster_system **slot = find_slot(process);
+    return slot && *slot ? *slot : &no_hooks;
+}
+
+const struct muster_system *muster_system_of(const struct muster_scenario *s)
+{
+    return s->process ? muster_system_named(s->process->name) : &no_hooks;
+}

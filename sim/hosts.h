@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The host interface. A host is a way to run the code under test: a C state machine, a Lua script
+ * or a real program. The framework reaches hosts only through this table; sim/builtin lists them.
+ * Every function may be null. This header is internal. */
+#ifndef MUSTER_SIM_HOSTS_H
+#define MUSTER_SIM_HOSTS_H
+
+#include "sim/scenario.h"
+
+enum muster_host_capability {
+    MUSTER_HOST_VIRTUAL_TIME = 1, /* the seed determines the run: needed by fuzz and shrink */
+    MUSTER_HOST_SNAPSHOTS = 2,    /* all node state is in the arena: needed by explore */
+    MUSTER_HOST_REPLAY = 4,       /* a node can be rerun from its recorded inputs */
+    MUSTER_HOST_SIMULATED = 7,
+};
+
+/* Where a script stands. */
+struct muster_script_text {
+    const struct muster_source *file;
+    const char *name; /* of the text in messages; null: the file's */
+    uint32_t line;    /* of the file: there the text begins */
+    const char *text;
+    size_t size;
+};
+
+struct muster_host {
+    /* Whether it is the host of a scenario, which may be partly loaded. Needed in muster_hosts. */
+    bool (*runs)(const struct muster_scenario *s);
+    uint32_t capabilities;
+    const struct muster_process *process; /* the value of `cluster.process` that selects it */
+
+    /* ---- Loading. Errors and warnings go to *d. ---- */
+
+    const char *script_suffix; /* a file with this suffix selects it, too; null: no scripts */
+    /* Compile the script, after the configs are loaded. Results live in *memory. */
+    void (*load)(struct muster_scenario *s, const struct muster_script_text *text,
+                 struct muster_memory *memory, struct muster_diagnostics *d);
+    void (*lint)(const struct muster_scenario *s, struct muster_diagnostics *d);
+    /* Check a config value that overrides `before`, which may be null. */
+    void (*lint_override)(const struct muster_doc *before, const struct muster_doc *value,
+                          struct muster_diagnostics *d);
+    /* A null-terminated list that is checked instead of the default properties. */
+    const struct muster_property *const *(*properties)(const struct muster_scenario *s);
+    const struct muster_property *error_property; /* is checked before them; may be null */
+    bool (*implies_one_leader)(const struct muster_scenario *s);
+
+    /* ---- Nodes inside the arena. The world runs them through struct muster_process. `node` is
+     * the memory of one, and is only read. ---- */
+
+    bool records_expiry; /* expired Redis keys appear in the trace */
+    /* Write the source position that is executing, such as "lock.lua:6". */
+    void (*locate)(const void *node, char *text, size_t size);
+    /* The source line that waits for the request or action with this tag; 0: none. */
+    int (*waiting_line)(const void *node, uint64_t tag);
+
+    /* ---- Nodes outside the arena (sim/world/outside.h). A host sets all of these or none. `self`
+     * is its state for one run. Only `run` and `close` may change the world. ---- */
+
+    void (*start)(void *self, uint32_t node, const struct muster_input *start);
+    void (*deliver)(void *self, uint32_t node, const struct muster_input *command);
+    void (*pause)(void *self, uint32_t node, bool paused);
+    void (*kill)(void *self, uint32_t node, bool loses_disk);
+    /* The world has recorded a fault or another event of its own. */
+    void (*record)(void *self, const struct muster_record *r);
+    /* The body of muster_world_run: interleave the nodes with muster_outside_run until that time
+     * is reached or the run has failed. */
+    void (*run)(void *self, muster_time until);
+    /* End all nodes. Called once, before the verdict is final. */
+    void (*close)(void *self);
+};
+
+/* All hosts but that of C state machines; null-terminated. */
+extern const struct muster_host *const muster_hosts[];
+
+/* The host of a scenario. Never null. */
+const struct muster_host *muster_host_of(const struct muster_scenario *s);
+/* The host that a value of `cluster.process` selects, such as "lua" or "lock.lua"; else that of C
+ * state machines. */
+const struct muster_host *muster_host_named(const char *process);
+
+#endif

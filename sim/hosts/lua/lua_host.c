@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The host of Lua scripts. */
+#include "sim/hosts/lua/script.h"
+
+static bool runs(const struct muster_scenario *s)
+{
+    return muster_process_is_script(s->process);
+}
+
+static void load(struct muster_scenario *s, const struct muster_script_text *text,
+                 struct muster_memory *memory, struct muster_diagnostics *d)
+{
+    for (uint32_t i = 0; i < s->config_count; i++)
+        ((struct muster_script_config *)s->configs[i])->masters = s->store.masters;
+    const struct muster_lua_script *script =
+        muster_script_load(text, s->config, &s->place[0], memory, d);
+    if (!script)
+        return;
+    s->process = &script->process;
+    for (uint32_t i = 0; i < s->config_count; i++)
+        ((struct muster_script_config *)s->configs[i])->script = script;
+}
+
+static const struct muster_property *const *properties(const struct muster_scenario *s)
+{
+    const struct muster_script_config *c = s->config;
+    return c->script ? c->script->property : NULL;
+}
+
+const struct muster_host muster_host_lua = {
+    .runs = runs,
+    .capabilities = MUSTER_HOST_SIMULATED,
+    .process = &muster_process_script,
+    .script_suffix = ".lua",
+    .load = load,
+    .lint = lint_script,
+    .lint_override = warn_of_lost_unit,
+    .properties = properties,
+    .error_property = &muster_script_runs,
+    .records_expiry = true,
+    .locate = muster_script_place,
+    .waiting_line = muster_script_line,
+};

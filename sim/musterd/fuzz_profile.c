@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The faults, time scale and liveness properties with which a scenario of musterd is fuzzed. */
+#include "sim/musterd/musterd.h"
+
+#define LIVENESS "members_listed, intents_end, faults_answered"
+
+/* The time that liveness properties need after the last fault: lease_ttl for a
+ * restarted voter, the failover bound, heartbeats until all members are listed, and some time for
+ * messages on their way. */
+muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur beat, muster_dur poll)
+{
+    muster_dur lead = 2 * lease_ttl + 2 * renew, listed = 3 * beat + 4 * poll + renew;
+    muster_dur longer = lead > listed ? lead : listed;
+    return longer + longer / 100 + 2 * renew + MUSTER_SECOND;
+}
+
+/* The additional time for work items: until the vote of a lost member expires, and for two more
+ * runs. */
+static muster_dur work_quiet(muster_dur vote_ttl, muster_dur work_timeout, muster_dur renew)
+{
+    return vote_ttl + 2 * work_timeout + 4 * renew;
+}
+
+/* The failover bound holds while a round trip and a sync take at most renew_every / 12. */
+static bool is_quick(const struct muster_scenario *s)
+{
+    const struct muster_config *c = s->config;
+    muster_dur slowest = s->disk.max + s->disk.tail_max;
+    slowest += 2 * (s->stream.latency.max + s->stream.latency.tail_max);
+    for (uint32_t i = 0; i < s->link_count; i++)
+        slowest += 2 * (s->links[i].link.latency.max + s->links[i].link.latency.tail_max);
+    return slowest <= c->renew_every / 12;
+}
+
+uint64_t musterd_unsurvivable(bool trusted, bool old)
+{
+    /* Version 0.1.0 refuses to start with a state that it cannot read. */
+    uint64_t set = old ? FAULT(VOTER_INIT) : 0;
+    if (trusted)
+        set |= FAULT(STORE_FLUSHALL) | FAULT(STORE_EVICT) | FAULT(STORE_DUMP) |
+               FAULT(STORE_RESTORE) | FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) |
+               FAULT(STORE_STALE_ADDRESS) | FAULT(CLOCK_STORE);
+    return set;
+}
+
+static uint64_t accepted_commands(const struct muster_config *c)
+{
+    uint64_t set = PLAN_COMMANDS;
+    if (!c->enhanced)
+        set &= ~PLAN_ENHANCED_FAULTS;
+    else if (!c->enhanced->intents.bounded)
+        set &= ~FAULT(ACKNOWLEDGE);
+    if (c->work_items == 0)
+        set &= ~FAULT(WORK);
+    if (!c->duty.has_program && !c->duty.has_on_change)
+        set &= ~FAULT(PROGRAM);
+    return set;
+}
+
+static void add_anomalies(struct muster_fuzz_profile *p, const struct muster_enhanced_config *c)
+{
+    for (uint32_t i = 0; i < c->policy_count && i < MUSTER_PLAN_ANOMALIES_MAX; i++) {
+        const char *type = c->policy[i].type;
+        p->anomalies[i] = strcmp(type, MUSTER_ANOMALY_UNKNOWN) == 0 ? "odd" : type;
+    }
+}
+
+static void add_phase(struct muster_fuzz_profile *p, const char *name)
+{
+    for (uint32_t i = 0; i < MUSTER_PLAN_PHASES_MAX; i++) {
+        if (!p->phases[i] || strcmp(p->phases[i], name) == 0) {
+            p->phases[i] = name;
+            return;
+        }
+    }
+}
+
+void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p)
+{
+    const struct muster_config *first = s->config;
+    p->faults |= accepted_commands(first);
+    p->pace = first->renew_every;
+    p->deadline = first->renew_deadline;
+    p->quiet = 0;
+    p->liveness = is_quick(s) ? "leader_returns, leadership_stable, " LIVENESS : LIVENESS;
+    if (first->enhanced)
+        add_anomalies(p, first->enhanced);
+    for (uint32_t i = 0; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        muster_dur quiet =
+            plan_quiet_time(c->lease_ttl, c->renew_every, c->heartbeat_every, c->poll_every);
+        if (c->work_items > 0)
+            quiet += work_quiet(c->vote_ttl, c->work_timeout, c->renew_every);
+        p->quiet = muster_time_max(p->quiet, quiet);
+        p->faults &=
+            ~musterd_unsurvivable(muster_config_trusts_store(c, s->voters), c->release_0_1);
+        for (uint32_t k = 0; c->enhanced && k < c->enhanced->phases.phase_count; k++)
+            add_phase(p, c->enhanced->phases.phase[k].name);
+    }
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* musterd as a system under test: what sim/builtin registers, and what the files here share. */
+#ifndef MUSTER_SIM_MUSTERD_MUSTERD_H
+#define MUSTER_SIM_MUSTERD_MUSTERD_H
+
+#include "core/anomalies/enhanced_state.h"
+#include "sim/fuzz/plan_inside.h"
+
+extern const struct muster_system musterd_system;
+
+/* The first config of a scenario; null if it tests another system. */
+const struct muster_config *own_config(const struct muster_scenario *s);
+/* Warn where the members have the basic orchestrator; else its config, or null where the process is
+ * not ours. */
+const struct muster_enhanced_config *warn_of_basic(const struct muster_scenario *s, uint32_t entry,
+                                                   struct muster_diagnostics *d);
+
+/* ---- fuzzing ---- */
+
+void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p);
+/* The faults that a cluster does not promise to survive. trusted: the leases of some member depend
+ * on the data in Redis. old: some member runs as version 0.1.0. */
+uint64_t musterd_unsurvivable(bool trusted, bool old);
+/* The time without faults that liveness properties need, from the times of a config. */
+muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur beat,
+                           muster_dur poll);
+/* As `cluster` in struct plan_generators. */
+void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame *f,
+                          struct muster_random *r);
+/* stories/choose_stories.c: add stories to the drawn faults, or put them in their place.
+ * aimed: the frame with the members that the drawn faults hit. */
+void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
+                      const struct muster_plan_frame *aimed, struct muster_random *r);
+
+#endif
