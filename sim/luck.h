@@ -64,8 +64,7 @@ struct muster_luck {
 };
 
 /* From an instant on, the world draws from a seed that is made of the one so far and this one. What
- * has been drawn stays: a packet on its way, or a member's own generator. `muster fuzz` writes such
- * changes where it branches. */
+ * has been drawn stays: a packet on its way, or a member's own generator. */
 struct muster_luck_change {
     muster_time at; /* later than 0 */
     uint64_t seed;

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# Drawing, mutating and branching scenarios.
+# Drawing and mutating scenarios.
 sim_sources += files(
-  'branch_plan.c',
   'draw.c',
   'drawn_config.c',
   'drawn_values.c',

@@ -176,7 +176,6 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     const struct muster_fuzz_profile profile = plan_profile(s);
     const muster_dur still = profile.quiet;
     p->seed = s->seed_first;
-    p->orders_events = s->luck_count > 0;
     p->duration = s->duration;
     p->first = muster_time_max(PLAN_FIRST, f->bounds.from);
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
@@ -213,7 +212,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
 
 static bool read_changes(struct muster_plan *p, const struct muster_scenario *s)
 {
-    if (s->change_count == 0 || p->orders_events)
+    if (s->change_count == 0 || s->luck_count > 0)
         return true;
     if (s->change_count > MUSTER_PLAN_CHANGES_MAX)
         return false;

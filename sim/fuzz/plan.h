@@ -23,7 +23,7 @@
 #define MUSTER_PLAN_HEAD_MAX      8192
 #define MUSTER_PLAN_PART_MAX      512
 #define MUSTER_PLAN_TEXT_MAX      32768 /* bytes of a plan as YAML */
-#define MUSTER_PLAN_CHANGES_MAX   8 /* of luck: so often can a branch branch again */
+#define MUSTER_PLAN_CHANGES_MAX   8 /* of luck, which corpora of version 0.2.0 contain */
 
 /* Data that all plans of one origin share. */
 struct muster_plan_frame {
@@ -59,7 +59,6 @@ struct muster_plan {
     uint64_t first_seed; /* the seed of the run, if its luck changes */
     struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
     uint32_t change_count;
-    bool orders_events; /* its scenario has spans of `luck`, so it has no branches */
     muster_dur duration;
     muster_time first, calm; /* faults are drawn between these times */
     uint32_t voters, replicas, targets;
@@ -104,12 +103,6 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
 void muster_plan_mutate(struct muster_plan *p, const struct muster_plan_frame *f,
                         const struct muster_plan *from, const struct muster_plan *other,
                         uint64_t seed);
-
-/* Whether a branch can begin at this time: faults are still drawn there. */
-bool muster_plan_can_branch(const struct muster_plan *p, muster_time at);
-/* *p gets a branch of *from: the same run before `at`, and then other faults and other luck. */
-void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f,
-                        const struct muster_plan *from, muster_time at, uint64_t seed);
 
 /* The seed with which the run of a plan begins. */
 static inline uint64_t muster_plan_first_seed(const struct muster_plan *p)

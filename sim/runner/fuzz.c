@@ -18,7 +18,6 @@
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
 #define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
-#define BRANCHING   4   /* one in so many groups of inputs are branches */
 
 #define NOTED_EVERY (MUSTER_SECOND / 2)
 
@@ -57,29 +56,9 @@ static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, u
     return kept_at(x, ages[muster_random_below(r, new ? count / 4 + 1 : count)]);
 }
 
-/* Make a branch, if the input's group is one of branches. All of them begin at one instant of one
- * kept plan, so that they can share a snapshot. */
-static bool make_branch(struct muster_fuzz *x, uint32_t i, uint64_t seed)
-{
-    const uint64_t group = seed / MUSTER_FUZZ_BRANCHES;
-    struct muster_random r = {group ^ UINT64_C(0x6272616e6368)};
-    if (!x->branches || muster_random_below(&r, BRANCHING) != 0)
-        return false;
-    const uint32_t frame = muster_turns_choose(x->turns, x->frame_count, group);
-    const struct muster_fuzz_kept *from = choose_kept(x, frame, &r);
-    if (!from || from->instants.count == 0)
-        return false;
-    const muster_time at = from->instants.at[muster_random_below(&r, from->instants.count)];
-    x->frame_of[i] = frame;
-    muster_plan_branch(&x->plans[i], &x->frames[frame], from->plan, at, seed);
-    return true;
-}
-
 static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
 {
     struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
-    if (make_branch(x, i, seed))
-        return;
     const uint32_t frame = x->frame_of[i] = muster_turns_choose(x->turns, x->frame_count, seed);
     const struct muster_fuzz_kept *from =
         muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
@@ -200,20 +179,8 @@ static void shrink_findings(struct muster_fuzz *x)
     }
 }
 
-/* Remember the first microsecond after a run has reached a new cell. Later ones are the rarer. */
-static void add_instant(struct muster_fuzz_instants *list, const struct muster_plan *p,
-                        muster_time reached)
-{
-    const muster_time at = (reached / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
-    if (!muster_plan_can_branch(p, at) || (list->count > 0 && list->at[0] == at))
-        return;
-    memmove(&list->at[1], &list->at[0], sizeof list->at - sizeof list->at[0]);
-    list->at[0] = at;
-    list->count += list->count < MUSTER_FUZZ_INSTANTS_MAX;
-}
-
-/* Keep a plan for mutations and branches. It replaces the oldest in memory, whose file stays. */
-static void keep_plan(struct muster_fuzz *x, uint32_t i, struct muster_fuzz_instants instants)
+/* Keep a plan for mutations. It replaces the oldest in memory, whose file stays. */
+static void keep_plan(struct muster_fuzz *x, uint32_t i)
 {
     struct muster_fuzz_kept *place = &x->kept[x->kept_count % MUSTER_FUZZ_CORPUS_MAX];
     if (!place->plan)
@@ -222,7 +189,6 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i, struct muster_fuzz_inst
         return;
     muster_plan_copy(place->plan, &x->plans[i]);
     place->frame = x->frame_of[i];
-    place->instants = instants;
     x->kept_count++;
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
@@ -244,7 +210,6 @@ static void add_judged(struct muster_fuzz *x, uint32_t property)
 static void merge_input(struct muster_fuzz *x, uint32_t i)
 {
     const struct muster_fuzz_told *told = &x->told[i];
-    struct muster_fuzz_instants instants = {0};
     uint32_t fresh = 0;
     if (x->results[i].code == MUSTER_REPORT_INVALID) {
         if (x->invalid++ == 0)
@@ -262,17 +227,13 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         muster_turns_charge(&x->turns[x->frame_of[i]], x->results[i].events);
     for (uint32_t k = 0; k < told->judged_count; k++)
         add_judged(x, told->judged[k]);
-    for (uint32_t k = 0; k < told->fresh_count; k++) {
-        if (!muster_coverage_add(x->coverage, told->fresh[k]))
-            continue;
-        fresh++;
-        add_instant(&instants, &x->plans[i], told->fresh_at[k]);
-    }
+    for (uint32_t k = 0; k < told->fresh_count; k++)
+        fresh += muster_coverage_add(x->coverage, told->fresh[k]);
     x->cells += fresh;
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
     else if (fresh > 0)
-        keep_plan(x, i, instants);
+        keep_plan(x, i);
 }
 
 static void save_next(struct muster_fuzz *x)
@@ -349,13 +310,8 @@ static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
     x->runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->draws = true;
-    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x)) {
-        const uint64_t kept_before = x->kept_count;
+    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
         end = run_round(x);
-        /* While most inputs reach something new, a new state is not a rare one. */
-        x->branches = !x->request.no_branches && x->kept_count > 0 &&
-                      x->kept_count - kept_before < x->count / 2;
-    }
     return end;
 }
 
@@ -496,11 +452,9 @@ static int prepare_outputs(struct muster_fuzz *x)
 static void look_for_outside_state(struct muster_fuzz *x)
 {
     struct muster_outside_state found;
-    x->takes_snapshots = true;
     if (x->suite.count == 0)
         return;
     muster_outside_state_find(x->suite.at[0].scenario, &found);
-    x->takes_snapshots = !found.statics[0] && !found.heap[0];
     if (found.statics[0])
         muster_options_say("warning: %s", found.statics);
     if (found.heap[0])

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster fuzz`: a campaign of random plans, mutations and branches, in rounds.
+/* `muster fuzz`: a campaign of random plans and mutations, in rounds.
  *
  * Input n of a campaign depends only on its number and on the results of the previous rounds. The
  * results of a round are merged in the order of its inputs. So the number of workers does not
@@ -27,9 +27,6 @@
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
 #define MUSTER_FUZZ_JUDGED_MAX   512  /* named properties in all scenarios together */
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
-#define MUSTER_FUZZ_INSTANTS_MAX 4    /* of a kept plan, at which branches begin */
-#define MUSTER_FUZZ_BRANCHES     8    /* consecutive inputs that branch from one instant */
-#define MUSTER_FUZZ_SNAPSHOT_MAX ((size_t)32 << 20) /* bytes; each worker keeps one snapshot */
 
 struct muster_fuzz_request {
     const char *corpus, *out, *coverage; /* null: not written */
@@ -44,7 +41,6 @@ struct muster_fuzz_request {
     uint32_t nodes, jobs;
     const char *stock; /* names of stock configs, with commas; null: all */
     bool quiet;
-    bool no_branches;
     bool stops_at_first; /* the first failure ends the campaign */
 };
 
@@ -59,30 +55,14 @@ static inline uint32_t muster_fuzz_property_key(const struct muster_property *p)
 struct muster_fuzz_told {
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
-    muster_time fresh_at[MUSTER_FUZZ_FRESH_MAX]; /* when the run reached each of these cells */
     char signature[MUSTER_SIGNATURE_SIZE];       /* of a failure; empty: the worker has died */
     uint32_t judged_count; /* properties that the scenario names and the run has checked */
     uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
 };
 
-/* The observers of a run. */
-struct muster_fuzz_watch {
-    struct muster_coverage_watch coverage;
-    struct muster_signature signature;
-    struct muster_run_log *log; /* null: the input is run once */
-    struct muster_fuzz_told *told;
-};
-
-/* The last times at which a run had just reached something new. */
-struct muster_fuzz_instants {
-    muster_time at[MUSTER_FUZZ_INSTANTS_MAX];
-    uint32_t count;
-};
-
 struct muster_fuzz_kept {
     struct muster_plan *plan;
     uint32_t frame;
-    struct muster_fuzz_instants instants;
 };
 
 /* Failures with one signature. The input is written at once, and shrunk after the round. */
@@ -110,7 +90,6 @@ struct muster_fuzz {
     struct muster_scenario **stock; /* scenarios of stock configs that frames use; ends with null */
     struct muster_turns *turns;     /* of each frame */
     uint32_t frame_count;
-    bool takes_snapshots; /* false if members keep state outside of the world */
 
     /* The current round. */
     struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */
@@ -141,7 +120,6 @@ struct muster_fuzz {
     muster_dur simulated;
     uint64_t next;     /* number of the next input to create */
     bool draws;        /* the round has new inputs, not files */
-    bool branches;     /* some of them may be branches */
     muster_time noted; /* when `next` was last written to the corpus */
     bool progress;
     volatile sig_atomic_t *stop; /* not 0: interrupted */
@@ -160,11 +138,6 @@ void muster_fuzz_free_frames(struct muster_fuzz *x);
 
 /* fuzz_run.c: run the plans of the round, and fill results and told. */
 enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
-/* fuzz_world.c: run the first seed of a scenario in a worker. False if the arena is too small. */
-bool muster_fuzz_run_world(struct muster_fuzz *x, struct muster_scenario *s,
-                           struct muster_fuzz_watch *watch, struct muster_verdict *ret_verdict);
-/* Free a scenario that has run, now or when the worker's snapshot no longer needs it. */
-void muster_fuzz_release_scenario(struct muster_scenario *s);
 /* fuzz.c: merge the results that are complete, and write them at once, so that a killed campaign
  * loses little. */
 void muster_fuzz_merge(struct muster_fuzz *x);

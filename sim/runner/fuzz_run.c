@@ -11,10 +11,30 @@
 #include <unistd.h>
 
 #define CHECKED_EVERY  64                        /* every 64th input is run twice */
+#define BATCH          8                         /* inputs that a worker gets at once */
+#define POISON         0                         /* of the arena: the cheapest */
 #define SLOW           (50 * MUSTER_MILLISECOND) /* such inputs are handed out one by one */
 #define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
 
 /* ---- in a worker ---- */
+
+/* The observers of a run. */
+struct watch {
+    struct muster_coverage_watch coverage;
+    struct muster_signature signature;
+    struct muster_run_log *log; /* null: the input is run once */
+};
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct watch *x = cookie;
+    if (x->log)
+        muster_run_log_keep(x->log, w, r);
+    if (r->kind < MUSTER_EVENT_WORLD)
+        return; /* most records are inputs and effects, which coverage and signature ignore */
+    muster_coverage_record(&x->coverage, w, r);
+    muster_signature_record(&x->signature, r);
+}
 
 static bool open_worker(void *cookie)
 {
@@ -35,16 +55,16 @@ static void report_judged(struct muster_fuzz_told *told, const struct muster_sce
 static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint64_t number,
                          struct muster_fuzz_told *told, struct muster_run_result *result)
 {
-    struct muster_fuzz_watch watch;
+    struct watch watch;
     struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
     memset(&watch, 0, sizeof watch);
     watch.coverage.seen = x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
-    watch.told = told;
     watch.log = number % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
     muster_run_log_begin(&x->runner.log, 1);
-    bool ran = muster_fuzz_run_world(x, s, &watch, &v);
+    muster_arena_reset(&x->runner.first, POISON);
+    bool ran = muster_runner_once(&x->runner.first, s, s->seed_first, on_record, &watch, &v);
     told->fresh_count = watch.coverage.fresh_count;
     if (!ran) {
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory",
@@ -78,7 +98,7 @@ static void run_input(void *cookie, uint64_t index, struct muster_run_result *re
         return;
     }
     run_scenario(x, s, x->plans[index].seed, &x->told[index], result);
-    muster_fuzz_release_scenario(s);
+    muster_scenario_free(s);
 }
 
 /* ---- in the parent ---- */
@@ -123,13 +143,11 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
     struct muster_jobs_range ranges[MUSTER_FUZZ_ROUND];
     size_t n = 0;
     const muster_dur wall = muster_runner_now() - x->started;
-    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : MUSTER_FUZZ_BRANCHES;
-    for (uint32_t i = 0; i < x->count; i++) { /* the branches of an instant go to one worker */
-        if (i == 0 || x->plans[i].seed / range != x->plans[i - 1].seed / range)
+    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : BATCH;
+    for (uint32_t i = 0; i < x->count; i++) {
+        if (i % range == 0)
             ranges[n++] = (struct muster_jobs_range){0, i, i};
         ranges[n - 1].last = i;
-    }
-    for (uint32_t i = 0; i < x->count; i++) {
         x->told[i].fresh_count = x->told[i].judged_count = 0;
         x->told[i].signature[0] = 0;
     }

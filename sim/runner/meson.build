@@ -9,7 +9,6 @@ runner_sources = files(
   'fuzz_frames.c',
   'fuzz_run.c',
   'fuzz_shrink.c',
-  'fuzz_world.c',
   'guards.c',
   'jobs.c',
   'outside_state.c',

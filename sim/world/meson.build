@@ -3,7 +3,7 @@
 sim_sources += files(
   'ask_property.c',
   'audience.c',
-  'branch.c',
+  'change_luck.c',
   'entry_effects.c',
   'expectations.c',
   'expected_leaders.c',

@@ -51,7 +51,7 @@ enum event_type {
     EV_EXPECT,      /* expectations are checked */
     EV_GUARD,       /* a program or its guard has something to do (programs.h) */
     EV_FAULT_END,   /* the `for` of a fault of `luck` ends (steering.h) */
-    EV_LUCK,        /* another seed decides from now on (branch.h) */
+    EV_LUCK,        /* another seed decides from now on (sim/luck.h) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -437,7 +437,7 @@ uint32_t select_leader(const struct muster_world *w, bool valid);
 uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s,
                           uint16_t found[SIDE_MAX]);
 
-/* branch.c: schedule the entries from a time until a change of luck, and that change. */
+/* change_luck.c: schedule the entries from a time until a change of luck, and that change. */
 void luck_plan_from(struct muster_world *w, uint32_t change, muster_time from);
 void luck_change(struct muster_world *w, uint32_t change); /* EV_LUCK */
 

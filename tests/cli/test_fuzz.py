@@ -45,17 +45,11 @@ class Fuzz(Case):
         self.assertEqual(self.contents("found1"), self.contents("found2"))
         self.assertEqual(self.read("c1.json"), self.read("c2.json"))
 
-    def test_branches_are_scenarios_whatever_the_workers(self):
-        for name, *options in (("one", "--jobs", "1"), ("two", "--jobs", "2"),
-                               ("plain", "--no-branches")):
-            self.run_("fuzz", "--nodes", "3", "--stock", "lone-member", "--seeds", "1..1200",
-                      "--corpus", name, "--quiet", *options, program="muster")
-        self.assertEqual(self.contents("one"), self.contents("two"))
-        branches = [name for name in self.listed("one") if "\nluck:" in self.read("one/" + name)]
-        self.assertGreater(len(branches), 3)
-        self.run_("run", *("one/" + name for name in branches), program="muster")
-        for name in self.listed("plain"):
-            self.assertNotIn("\nluck:", self.read("plain/" + name))
+    def test_no_branches_is_accepted_and_changes_nothing(self):
+        for name, *options in ("usual",), ("plain", "--no-branches"):
+            self.run_("fuzz", "--stock", "lone-member", "--runs", "20", "--corpus", name, *options,
+                      program="muster")
+        self.assertEqual(self.contents("usual"), self.contents("plain"))
 
     def test_a_finding_is_a_scenario_that_fails_alike(self):
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)

@@ -149,7 +149,7 @@ unit_tests = {
   'core_config': config_dep,
   'duty_config': config_dep,
   'document_write': sim_dep,
-  'branch': sim_dep,
+  'change_luck': sim_dep,
   'explore': sim_dep,
   'explore_names': sim_dep,
   'shrink': sim_dep,

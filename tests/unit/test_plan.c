@@ -85,22 +85,19 @@ TEST(what_is_mutated_stays_a_scenario)
     }
 }
 
-TEST(a_branch_stays_a_scenario_and_reads_back_with_its_luck)
+TEST(a_plan_reads_back_with_its_changes_of_luck)
 {
     struct muster_plan_frame f;
-    uint32_t deepest = 0;
     muster_plan_frame_empty(&f, 3);
-    for (uint64_t seed = 1; seed < DRAWS; seed++) {
-        const muster_time at = (2000 + seed % 16 * 500) * MUSTER_MILLISECOND;
-        if (seed % 16 == 1 || !muster_plan_can_branch(&plan, at))
-            muster_plan_draw(&plan, &f, seed);
-        other = plan;
-        muster_plan_branch(&plan, &f, &other, at, seed);
+    muster_plan_draw(&plan, &f, 42);
+    plan.first_seed = 42;
+    for (uint64_t n = 1; n <= MUSTER_PLAN_CHANGES_MAX; n++) {
+        plan.seed = n;
+        plan.change[plan.change_count++] = (struct muster_luck_change){n * MUSTER_SECOND, n};
         assert_round_trip(&f);
-        assert_int_equal(muster_plan_first_seed(&again), muster_plan_first_seed(&other));
-        deepest = plan.change_count > deepest ? plan.change_count : deepest;
+        assert_int_equal(again.change_count, n);
+        assert_int_equal(muster_plan_first_seed(&again), 42);
     }
-    assert_int_equal(deepest, MUSTER_PLAN_CHANGES_MAX);
 }
 
 TEST(the_same_seed_draws_the_same_plan)

@@ -36,7 +36,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_RUNS] = {"--runs", "N", "number of inputs to run"},
     [OPT_TIME] = {"--time", "T", "how long to run, such as 10m [60s, unless --seeds or --runs]"},
     [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
-    [OPT_NO_BRANCHES] = {"--no-branches", NULL, "never go on from the middle of an earlier run"},
+    [OPT_NO_BRANCHES] = {"--no-branches", NULL, "has no effect; accepted for compatibility"},
     [OPT_JOBS] = {"--jobs", "N", "worker processes; findings do not depend on it [processors]",
                   "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR",
@@ -119,7 +119,6 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     if (i == OPT_COVERAGE)
         r->coverage = value;
     r->quiet |= i == OPT_QUIET;
-    r->no_branches |= i == OPT_NO_BRANCHES;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;
 }
