@@ -2,13 +2,13 @@
 /* Reads and writes coverage, as JSON and as a table. */
 #include "reports/coverage_report.h"
 #include "reports/report.h"
+#include "sim/runner/atomic_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* ---- JSON ---- */
 
@@ -163,27 +163,18 @@ int muster_coverage_load(const char *path, struct muster_coverage *c)
 
 int muster_coverage_save(const char *path, struct muster_coverage *c)
 {
-    char *draft = NULL;
     int error = muster_coverage_load(path, c);
     if (error)
         return error;
-    if (asprintf(&draft, "%s.tmp", path) < 0)
-        return MUSTER_REPORT_INTERNAL;
-    errno = 0;
-    FILE *out = fopen(draft, "we");
-    bool bad = !out;
+    FILE *out = muster_atomic_open(path);
     if (out) {
         muster_coverage_json(out, c, 0);
         fputs("\n", out);
-        bad = ferror(out) != 0;
-        bad = fclose(out) != 0 || bad || rename(draft, path) != 0;
     }
-    if (bad) {
-        complain("cannot write", path, errno ? strerror(errno) : "write error");
-        unlink(draft);
-    }
-    free(draft);
-    return bad ? MUSTER_REPORT_IO : 0;
+    if (muster_atomic_commit(out, path, false))
+        return 0;
+    complain("cannot write", path, strerror(errno));
+    return MUSTER_REPORT_IO;
 }
 
 /* ---- for people ---- */

@@ -11,15 +11,6 @@
 #endif
 #include <xxhash.h>
 
-int muster_report_graver(int a, int b)
-{
-    static const int order[] = {70, 74, 65, 64, 3, 1, 2};
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
-        if (a == order[i] || b == order[i])
-            return order[i];
-    return 0;
-}
-
 const char *muster_report_verdict(enum muster_report_code code)
 {
     switch (code) {

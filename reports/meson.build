@@ -11,6 +11,6 @@ reports_lib = static_library('muster-reports', html_frame_source, story_source,
   'printable.c', 'readable.c', 'run_json.c', 'shown_path.c', 'sign_test.c', 'terminal.c',
   'diff_runs.c', 'recordings.c', 'report_file.c'),
   include_directories: root_inc, c_args: [library_args, tuned_args],
-  dependencies: [sim_dep, xxhash_dep, jansson_dep, zlib_dep])
+  dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])
 reports_dep = declare_dependency(link_with: reports_lib, include_directories: root_inc,
-  dependencies: [sim_dep, xxhash_dep, zlib_dep])
+  dependencies: [runner_dep, xxhash_dep, zlib_dep])

@@ -7,20 +7,10 @@
 #define MUSTER_REPORTS_REPORT_H
 
 #include "sim/coverage/coverage.h"
+#include "sim/runner/outcome.h"
 #include "sim/world.h"
 
 #include <stdio.h>
-
-/* How a run ended. The values are exit codes of the program. */
-enum muster_report_code {
-    MUSTER_REPORT_PASSED = 0,
-    MUSTER_REPORT_VIOLATED = 1, /* a safety property was violated */
-    MUSTER_REPORT_UNMET = 2,    /* an expectation or a liveness property was not met */
-    MUSTER_REPORT_DIVERGED = 3, /* two runs or a replay differ */
-    MUSTER_REPORT_INVALID = 65, /* the scenario's file is invalid … */
-    MUSTER_REPORT_INTERNAL = 70,
-    MUSTER_REPORT_IO = 74, /* … or cannot be read */
-};
 
 /* Everything that a report says of a failed run. Texts are never null. */
 struct muster_report_failure {
@@ -106,8 +96,6 @@ struct muster_report_total {
 };
 void muster_report_sum(const struct muster_report_scenario *s, struct muster_report_total *total);
 
-/* The more serious of two exit codes, in the order 70, 74, 65, 64, 3, 1, 2, 0. */
-int muster_report_graver(int a, int b);
 const char *muster_report_verdict(enum muster_report_code code);
 /* The verdict of a scenario. A scenario without failures is "incomplete" if some seeds did not run,
  * and "not_run" if none did. */

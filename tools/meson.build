@@ -14,7 +14,7 @@ foreach name : stock_names
 endforeach
 stock_source = custom_target('stock', input: stock_files, output: 'stock.c',
   command: [find_program('embed-stock'), '@OUTPUT@', '@INPUT@'])
-muster_lib = static_library('muster-tool', stock_source, incident_sources, runner_sources,
+muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files(
     'muster/completion.c',
     'muster/diff.c',
@@ -25,6 +25,8 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources, runne
     'muster/export.c',
     'muster/failure.c',
     'muster/found_warnings.c',
+    'muster/fuzz_command.c',
+    'muster/fuzz_frames.c',
     'muster/fuzz_options.c',
     'muster/last_failed.c',
     'muster/lasting_store_faults.c',
@@ -79,7 +81,8 @@ muster_exe = executable('muster', main_files, install: standalone, build_by_defa
 meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.
-library_parts = [muster_lib, reports_lib, wrap_lib, sim_lib, trace_lib, config_lib, core_lib]
+library_parts = [muster_lib, reports_lib, runner_lib, wrap_lib,
+  sim_lib, trace_lib, config_lib, core_lib]
 library_deps = [yaml_dep, lua_dep, jansson_dep, cc.find_library('m', required: false)]
 zlib_archive = ''
 if get_option('bundle_zlib').allowed()

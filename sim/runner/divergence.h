@@ -3,8 +3,8 @@
  *
  * The records of the first run are kept while it happens. Repeating it later would not do: state
  * that makes two runs differ, such as a static variable, makes a third run differ from both. */
-#ifndef MUSTER_TOOLS_DIVERGENCE_H
-#define MUSTER_TOOLS_DIVERGENCE_H
+#ifndef MUSTER_SIM_RUNNER_DIVERGENCE_H
+#define MUSTER_SIM_RUNNER_DIVERGENCE_H
 
 #include "sim/world.h"
 

@@ -3,23 +3,17 @@
  * their socket hands it over: while a worker is busy, the parent only sets `pause`. */
 #include "sim/runner/explore_workers.h"
 
-#include "reports/report.h"
 #include "sim/explore/drawn_runs.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
-#include "tools/muster/options.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
 #define LOOK_EVERY_MS 20 /* at limits, and for a trail to split */
 #define SURVIVED      99 /* exit code of a child whose run has ended in order */
@@ -46,6 +40,7 @@ struct worker {
 struct muster_explore_pool {
     struct muster_walk_setup setup;
     const struct worker *finder;
+    muster_message_sink say;
     uint32_t count;
     struct worker worker[];
 };
@@ -121,10 +116,7 @@ static void confirm_failure(const struct muster_walk_setup *setup, struct worker
 static bool receive_byte(int socket)
 {
     char byte;
-    ssize_t n;
-    while ((n = read(socket, &byte, 1)) < 0 && errno == EINTR)
-        continue;
-    return n == 1;
+    return muster_subprocess_receive(socket, &byte, 1);
 }
 
 /* A worker searches, or draws runs. It creates its world with its first trail. */
@@ -166,62 +158,44 @@ static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
             confirm_failure(&setup, me, runner.w, &arena);
         me->desk->end = end;
         muster_watchdog_end();
-        if (write(me->socket, "", 1) != 1)
+        if (!muster_subprocess_send(me->socket, "", 1))
             break;
     }
     exit(0);
-}
-
-static _Noreturn void become_worker(struct muster_explore_pool *pool, struct worker *me,
-                                    pid_t parent)
-{
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-    if (getppid() != parent)
-        exit(MUSTER_EXIT_INTERNAL);
-    for (const struct worker *other = pool->worker; other < me; other++)
-        close(other->socket);
-    /* These signals reach the whole process group, but only the parent reacts. */
-    signal(SIGINT, SIG_IGN);
-    signal(SIGTERM, SIG_IGN);
-    work(pool->setup, me);
 }
 
 /* ---- starting and ending ---- */
 
 static bool start_worker(struct muster_explore_pool *pool, struct worker *w)
 {
-    const pid_t parent = getpid();
-    int ends[2];
-    w->desk = muster_jobs_share(sizeof *w->desk);
-    w->trail = muster_jobs_share(TRAIL_SIZE);
-    w->order = muster_jobs_share(ORDER_SIZE);
-    if (!w->desk || !w->trail || !w->order || socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0)
+    w->desk = muster_subprocess_share(sizeof *w->desk);
+    w->trail = muster_subprocess_share(TRAIL_SIZE);
+    w->order = muster_subprocess_share(ORDER_SIZE);
+    if (!w->desk || !w->trail || !w->order)
         return false;
-    fflush(stdout); /* else the child prints buffered output again */
-    const pid_t pid = fork();
-    w->socket = ends[pid == 0];
-    close(ends[pid != 0]);
-    if (pid == 0)
-        become_worker(pool, w, parent);
-    if (pid < 0)
-        close(w->socket);
+    const pid_t pid = muster_subprocess_fork_worker(&w->socket);
+    if (pid == 0) {
+        for (const struct worker *other = pool->worker; other < w; other++)
+            close(other->socket);
+        signal(SIGTERM, SIG_IGN); /* it may reach the whole process group; the parent reacts */
+        work(pool->setup, w);
+    }
     w->pid = pid > 0 ? pid : 0;
     return pid > 0;
 }
 
 struct muster_explore_pool *muster_explore_pool_open(const struct muster_walk_setup *setup,
-                                                     uint32_t workers)
+                                                     uint32_t workers, muster_message_sink say)
 {
     struct muster_explore_pool *pool = calloc(1, sizeof *pool + workers * sizeof *pool->worker);
     if (!pool)
         muster_memory_short();
     pool->setup = *setup;
+    pool->say = say;
     while (pool->count < workers) {
         if (start_worker(pool, &pool->worker[pool->count++]))
             continue;
-        muster_options_say("cannot start a worker: %s", strerror(errno));
+        pool->say("cannot start a worker: %s", strerror(errno));
         muster_explore_pool_close(pool);
         return NULL;
     }
@@ -230,12 +204,10 @@ struct muster_explore_pool *muster_explore_pool_open(const struct muster_walk_se
 
 static int end_worker(struct worker *w)
 {
-    int status = 0;
     if (w->busy)
         kill(w->pid, SIGKILL);
     close(w->socket);
-    while (waitpid(w->pid, &status, 0) < 0 && errno == EINTR)
-        continue;
+    const int status = muster_subprocess_wait(w->pid);
     w->pid = 0;
     return status;
 }
@@ -246,9 +218,9 @@ void muster_explore_pool_close(struct muster_explore_pool *pool)
         struct worker *w = &pool->worker[i];
         if (w->pid)
             end_worker(w);
-        muster_jobs_unshare(w->desk, sizeof *w->desk);
-        muster_jobs_unshare(w->trail, TRAIL_SIZE);
-        muster_jobs_unshare(w->order, ORDER_SIZE);
+        muster_subprocess_unshare(w->desk, sizeof *w->desk);
+        muster_subprocess_unshare(w->trail, TRAIL_SIZE);
+        muster_subprocess_unshare(w->order, ORDER_SIZE);
     }
     free(pool);
 }
@@ -273,7 +245,7 @@ static void hand_out(struct worker *w, struct muster_exploration *x, uint64_t st
     w->desk->end = MUSTER_WALK_PAUSED;
     atomic_store(&w->desk->pause, false);
     w->busy = true;
-    (void)send(w->socket, "", 1, MSG_NOSIGNAL); /* if the worker is dead, reading shows it */
+    (void)muster_subprocess_send(w->socket, "", 1); /* if the worker is dead, reading shows it */
 }
 
 static void add_counts(struct muster_walk_counts *sum, const struct muster_walk_counts *c)
@@ -291,13 +263,10 @@ static void add_counts(struct muster_walk_counts *sum, const struct muster_walk_
 static bool dies_from_the_start(const struct muster_walk_setup *setup,
                                 const struct muster_order_found *order)
 {
-    int status = 0;
-    fflush(stdout);
-    const pid_t pid = fork();
+    const pid_t pid = muster_subprocess_fork(true);
     if (pid == 0) {
         struct muster_memory memory = {0};
         struct muster_arena arena;
-        close(STDERR_FILENO); /* the worker has printed the message of its assert */
         muster_watchdog_shorten();
         if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
             muster_memory_short();
@@ -305,30 +274,28 @@ static bool dies_from_the_start(const struct muster_walk_setup *setup,
         muster_order_run(setup, order, &arena, &memory);
         _exit(SURVIVED);
     }
-    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
-        continue;
+    const int status = muster_subprocess_wait(pid);
     return !WIFEXITED(status) || WEXITSTATUS(status) != SURVIVED;
 }
 
 /* A worker has died. The run on its trail violates `no_crash`, unless the cause lies elsewhere. */
-static enum muster_explore_end judge_death(const struct muster_walk_setup *setup, struct worker *w)
+static enum muster_explore_end judge_death(const struct muster_explore_pool *pool, struct worker *w)
 {
     char death[96], text[160];
     const int status = end_worker(w);
     if (w->desk->end == MUSTER_WALK_FAILED)
         return MUSTER_EXPLORE_FOUND;
-    muster_jobs_death(status, death, sizeof death);
+    muster_subprocess_death(status, death, sizeof death);
     if (WIFSIGNALED(status) ? WTERMSIG(status) == SIGKILL
                             : WEXITSTATUS(status) == MUSTER_EXIT_INTERNAL) {
-        muster_options_say("a worker has ended with %s; if memory is short, lower '--memory'",
-                           death);
+        pool->say("a worker has ended with %s; if memory is short, lower '--memory'", death);
         return MUSTER_EXPLORE_BROKEN;
     }
     muster_order_of_trail(w->trail, w->order);
-    if (!dies_from_the_start(setup, w->order)) {
-        muster_options_say("a worker has ended with %s, but its run alone does not; if a "
-                           "`digest` is at fault, '--no-merge' gets by without it",
-                           death);
+    if (!dies_from_the_start(&pool->setup, w->order)) {
+        pool->say("a worker has ended with %s, but its run alone does not; if a "
+                  "`digest` is at fault, '--no-merge' gets by without it",
+                  death);
         return MUSTER_EXPLORE_BROKEN;
     }
     snprintf(text, sizeof text, "the run has ended with %s", death);
@@ -345,13 +312,13 @@ static enum muster_explore_end take_back(struct muster_explore_pool *pool, struc
     w->busy = false;
     add_counts(&x->totals.counts, &w->desk->counts);
     if (!alive)
-        return judge_death(&pool->setup, w);
+        return judge_death(pool, w);
     if (w->desk->end == MUSTER_WALK_FAILED)
         return MUSTER_EXPLORE_FOUND;
     if (w->desk->end == MUSTER_WALK_TOO_DEEP) {
-        muster_options_say("a run has more than %u steps between '--from' and '--until'; choose a "
-                           "shorter span",
-                           (unsigned)MUSTER_TRAIL_DEPTH_MAX);
+        pool->say("a run has more than %u steps between '--from' and '--until'; choose a "
+                  "shorter span",
+                  (unsigned)MUSTER_TRAIL_DEPTH_MAX);
         return MUSTER_EXPLORE_BROKEN;
     }
     if (w->desk->end == MUSTER_WALK_DONE)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs a search (sim/explore/walk.h) on forked workers that share one table of states. A worker
  * without a trail gets half of another's. */
-#ifndef MUSTER_TOOLS_EXPLORE_WORKERS_H
-#define MUSTER_TOOLS_EXPLORE_WORKERS_H
+#ifndef MUSTER_SIM_RUNNER_EXPLORE_WORKERS_H
+#define MUSTER_SIM_RUNNER_EXPLORE_WORKERS_H
 
 #include "sim/explore/counterexample.h"
 #include "sim/runner/run_scenario.h"
@@ -31,9 +31,9 @@ void muster_exploration_free(struct muster_exploration *x);
 struct muster_explore_pool;
 
 /* setup: its table is shared memory; counts and callbacks are set here. Null, after a message, if
- * the workers cannot be started. */
+ * the workers cannot be started. say: receives all messages of the pool. */
 struct muster_explore_pool *muster_explore_pool_open(const struct muster_walk_setup *setup,
-                                                     uint32_t workers);
+                                                     uint32_t workers, muster_message_sink say);
 /* End the workers; pool may be null. */
 void muster_explore_pool_close(struct muster_explore_pool *pool);
 

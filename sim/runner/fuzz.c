@@ -1,18 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
-#include "reports/coverage_report.h"
-#include "reports/report.h"
 #include "sim/runner/fuzz.h"
-#include "sim/runner/outside_state.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/options.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define SAME_MAX  5  /* findings of one property that are written to files … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
@@ -20,15 +13,6 @@
 #define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
 
 #define NOTED_EVERY (MUSTER_SECOND / 2)
-
-/* Set by signals between two rounds. During a round muster_jobs_run handles signals itself. */
-static volatile sig_atomic_t interrupted;
-
-static void interrupt(int number)
-{
-    (void)number;
-    interrupted = 1;
-}
 
 /* ---- making a round ---- */
 
@@ -164,10 +148,8 @@ static void shrink_findings(struct muster_fuzz *x)
     for (; x->settled < x->finding_count; x->settled++) {
         struct muster_fuzz_finding *f = &x->findings[x->settled];
         f->tried = f->tried && is_wanted(x, f->property, x->settled);
-        if (f->tried && x->progress && x->request.shrinks) {
-            fprintf(stderr, "\r\033[K%" PRIu64 " runs; making %s smaller", x->runs, f->property);
-            fflush(stderr);
-        }
+        if (f->tried && x->progress && x->request.shrinks)
+            x->progress(x, f);
         if (f->tried)
             x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
         else
@@ -193,18 +175,14 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i)
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
 
-static bool was_judged(const struct muster_fuzz *x, uint32_t property)
+bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property)
 {
     for (uint32_t i = 0; i < x->judged_count; i++)
         if (x->judged[i] == property)
-            return true;
-    return false;
-}
-
-static void add_judged(struct muster_fuzz *x, uint32_t property)
-{
-    if (x->judged_count < MUSTER_FUZZ_JUDGED_MAX && !was_judged(x, property))
+            return false;
+    if (x->judged_count < MUSTER_FUZZ_JUDGED_MAX)
         x->judged[x->judged_count++] = property;
+    return true;
 }
 
 static void merge_input(struct muster_fuzz *x, uint32_t i)
@@ -213,8 +191,8 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     uint32_t fresh = 0;
     if (x->results[i].code == MUSTER_REPORT_INVALID) {
         if (x->invalid++ == 0)
-            muster_options_say("input %" PRIu64 " is not a valid scenario: %s", x->plans[i].seed,
-                               x->results[i].text);
+            x->say("input %" PRIu64 " is not a valid scenario: %s", x->plans[i].seed,
+                   x->results[i].text);
         return;
     }
     if (x->text[i] && x->results[i].code == MUSTER_REPORT_PASSED) {
@@ -226,9 +204,9 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     if (!x->text[i])
         muster_turns_charge(&x->turns[x->frame_of[i]], x->results[i].events);
     for (uint32_t k = 0; k < told->judged_count; k++)
-        add_judged(x, told->judged[k]);
+        muster_fuzz_add_judged(x, told->judged[k]);
     for (uint32_t k = 0; k < told->fresh_count; k++)
-        fresh += muster_coverage_add(x->coverage, told->fresh[k]);
+        fresh += muster_coverage_add(&x->coverage, told->fresh[k]);
     x->cells += fresh;
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
@@ -263,7 +241,7 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
 {
     enum muster_jobs_end end = muster_fuzz_run(x);
     if (end == MUSTER_JOBS_INTERRUPTED)
-        interrupted = 1; /* write findings without shrinking them */
+        *x->stop = 1; /* write findings without shrinking them */
     for (uint32_t i = x->merged; has_first_failure(x) && i < x->count; i++) {
         /* Later inputs do not count: how many of them ran depends on the workers. */
         x->runs -= x->done[i];
@@ -271,29 +249,28 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
     }
     save_next(x);
     shrink_findings(x);
-    return end == MUSTER_JOBS_DONE && interrupted ? MUSTER_JOBS_INTERRUPTED : end;
+    return end == MUSTER_JOBS_DONE && *x->stop ? MUSTER_JOBS_INTERRUPTED : end;
 }
 
 /* ---- a campaign ---- */
 
 /* Run the inputs and findings of earlier campaigns once, before anything else. */
-static enum muster_jobs_end run_files(struct muster_fuzz *x, const struct muster_paths *paths)
+static enum muster_jobs_end run_files(struct muster_fuzz *x, char *const *paths, size_t count)
 {
-    for (size_t i = 0; i < paths->count && !has_first_failure(x);) {
+    for (size_t i = 0; i < count && !has_first_failure(x);) {
         clear_round(x);
-        for (; i < paths->count && x->count < MUSTER_FUZZ_ROUND; i++)
-            muster_fuzz_load_input(x, paths->at[i]);
+        for (; i < count && x->count < MUSTER_FUZZ_ROUND; i++)
+            muster_fuzz_load_input(x, paths[i]);
         enum muster_jobs_end end = run_round(x);
         if (end != MUSTER_JOBS_DONE)
             return end;
     }
     if (x->left_out == 1)
-        muster_options_say("%s", x->left_out_first);
+        x->say("%s", x->left_out_first);
     if (x->left_out > 1)
-        muster_options_say("%s; left out in all: %" PRIu64, x->left_out_first, x->left_out);
+        x->say("%s; left out in all: %" PRIu64, x->left_out_first, x->left_out);
     if (x->others > 0)
-        muster_options_say("scenarios of another cluster that pass, and are not kept: %" PRIu64,
-                           x->others);
+        x->say("scenarios of another cluster that pass, and are not kept: %" PRIu64, x->others);
     return MUSTER_JOBS_DONE;
 }
 
@@ -304,213 +281,28 @@ bool muster_fuzz_is_over(const struct muster_fuzz *x)
            (x->draws && x->request.time > 0 && muster_runner_now() - x->started >= x->request.time);
 }
 
-static enum muster_jobs_end run_campaign(struct muster_fuzz *x)
+enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count)
 {
-    enum muster_jobs_end end = run_files(x, &x->request.merge);
+    /* Shared memory is not copied for each fork, although each round writes it anew. */
+    x->plans = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->plans);
+    x->results = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->results);
+    x->told = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->told);
+    if (!x->plans || !x->results || !x->told)
+        muster_memory_short();
+    const uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
+    x->next = next > x->request.first ? next : x->request.first;
+    x->started = muster_runner_now();
+    enum muster_jobs_end end = run_files(x, paths, count);
     x->runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->draws = true;
     while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
         end = run_round(x);
-    return end;
-}
-
-static bool is_only_counted(const struct muster_fuzz_finding *f)
-{
-    return !f->same && !f->path[0];
-}
-
-/* Print one line for all findings of a property that were only counted, at the first of them. */
-static void print_counted(const struct muster_fuzz *x, uint32_t first)
-{
-    const char *property = x->findings[first].property;
-    uint32_t ways = 0;
-    for (uint32_t i = 0; i < x->finding_count; i++) {
-        if (!is_only_counted(&x->findings[i]) || strcmp(x->findings[i].property, property) != 0)
-            continue;
-        if (i < first)
-            return;
-        ways++;
-    }
-    printf("%u more %s of %s, not written\n", (unsigned)ways, ways == 1 ? "way" : "ways", property);
-}
-
-static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
-{
-    printf("%-24s  %6" PRIu64 " times  ", f->property, f->count);
-    if (f->unrepeatable) {
-        printf("not repeatable: %s\n    it fails like this only after other runs in the same "
-               "process: the code under test\n    keeps state outside of its block, such as a "
-               "static variable\n",
-               f->path);
-        return;
-    }
-    muster_failure_print_run(stdout, x->program, f->path);
-    puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
-    for (const char *line = f->difference; *line;) {
-        const size_t length = strcspn(line, "\n");
-        printf("    %.*s\n", (int)length, line);
-        line += length + (line[length] != 0);
-    }
-}
-
-static void print_findings(const struct muster_fuzz *x)
-{
-    for (uint32_t i = 0; i < x->finding_count; i++)
-        if (x->findings[i].path[0])
-            print_finding(x, &x->findings[i]);
-    for (uint32_t i = 0; i < x->finding_count; i++)
-        if (is_only_counted(&x->findings[i]))
-            print_counted(x, i);
-}
-
-/* Print the properties that a scenario names and no run has checked: they could not fail. */
-static void print_unjudged(struct muster_fuzz *x)
-{
-    for (uint32_t i = 0; i < x->suite.count; i++) {
-        const struct muster_scenario *s = x->suite.at[i].scenario;
-        for (uint32_t k = 0; s && !s->expect_failure && k < s->property_count; k++) {
-            const struct muster_property *p = s->properties[k].property;
-            const uint32_t key = muster_fuzz_property_key(p);
-            if (!s->properties[k].named || was_judged(x, key))
-                continue;
-            printf("%s was never put to the test\n", p->name);
-            add_judged(x, key); /* print it once */
-        }
-    }
-}
-
-static void print_summary(struct muster_fuzz *x, enum muster_jobs_end end)
-{
-    char wall[32], simulated[32];
-    muster_dur took = muster_runner_now() - x->started;
-    muster_report_duration(took, wall, sizeof wall);
-    muster_report_duration(x->simulated, simulated, sizeof simulated);
-    if (x->progress)
-        fputs("\r\033[K", stderr);
-    print_findings(x);
-    if (x->runs > 0 && !has_first_failure(x))
-        print_unjudged(x);
-    if (x->request.quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
-        return;
-    printf("%s%" PRIu64 " runs, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64
-           " failed in %u %s\n",
-           end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs, simulated, wall,
-           (unsigned)x->cells, x->kept_count, x->failed, (unsigned)x->ways,
-           x->ways == 1 ? "way" : "ways");
-    if (x->invalid > 0)
-        printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
-}
-
-/* ---- before and after ---- */
-
-static bool allocate(struct muster_fuzz *x)
-{
-    /* Shared memory is not copied for each fork, although each round writes it anew. */
-    x->plans = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->plans);
-    x->results = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->results);
-    x->coverage = calloc(1, sizeof *x->coverage);
-    x->told = muster_jobs_share(MUSTER_FUZZ_ROUND * sizeof *x->told);
-    x->progress = !x->request.quiet && isatty(STDERR_FILENO);
-    return x->plans && x->results && x->coverage && x->told;
-}
-
-static void free_campaign(struct muster_fuzz *x)
-{
     for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++)
         free(x->kept[i].plan);
     clear_round(x);
-    muster_jobs_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
-    muster_jobs_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);
-    muster_jobs_unshare(x->results, MUSTER_FUZZ_ROUND * sizeof *x->results);
-    free(x->coverage);
-    muster_fuzz_free_frames(x);
-    muster_paths_free(&x->request.merge);
-    muster_suite_free(&x->suite);
-    free(x);
+    muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
+    muster_subprocess_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);
+    muster_subprocess_unshare(x->results, MUSTER_FUZZ_ROUND * sizeof *x->results);
+    return end;
 }
-
-/* Check before hours of work that all outputs can be written. */
-static int prepare_outputs(struct muster_fuzz *x)
-{
-    int code = 0;
-    if (x->request.corpus)
-        code = muster_fuzz_make_folder(x->request.corpus);
-    if (x->request.out)
-        code = muster_report_graver(code, muster_fuzz_make_folder(x->request.out));
-    if (x->request.coverage) {
-        struct muster_coverage *none = calloc(1, sizeof *none);
-        code = muster_report_graver(code, none ? muster_coverage_save(x->request.coverage, none)
-                                               : MUSTER_EXIT_INTERNAL);
-        free(none);
-    }
-    return code;
-}
-
-/* Findings may not be repeatable with such state, so say it before the work. One scenario is
- * enough: a program wraps one library. */
-static void look_for_outside_state(struct muster_fuzz *x)
-{
-    struct muster_outside_state found;
-    if (x->suite.count == 0)
-        return;
-    muster_outside_state_find(x->suite.at[0].scenario, &found);
-    if (found.statics[0])
-        muster_options_say("warning: %s", found.statics);
-    if (found.heap[0])
-        muster_options_say("warning: %s", found.heap);
-}
-
-static int start_campaign(struct muster_fuzz *x)
-{
-    const struct muster_suite_request request = {.registry = x->registry};
-    if (x->suite.paths.count > 0)
-        muster_suite_load(&x->suite, &request);
-    if (!allocate(x)) {
-        muster_options_say("out of memory");
-        return MUSTER_EXIT_INTERNAL;
-    }
-    int code = x->suite.code ? x->suite.code : muster_fuzz_make_frames(x);
-    if (code || (code = prepare_outputs(x)))
-        return code;
-    look_for_outside_state(x);
-    uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
-    x->next = next > x->request.first ? next : x->request.first;
-    x->started = muster_runner_now();
-    const struct sigaction look_out = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
-    sigaction(SIGINT, &look_out, NULL);
-    sigaction(SIGTERM, &look_out, NULL);
-    enum muster_jobs_end end = run_campaign(x);
-    if (x->request.coverage) /* before the summary, whose reader may have gone */
-        x->code =
-            muster_report_graver(x->code, muster_coverage_save(x->request.coverage, x->coverage));
-    print_summary(x, end);
-    if (end == MUSTER_JOBS_FAILED)
-        x->code = MUSTER_EXIT_INTERNAL;
-    return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
-}
-
-static int run(struct muster_options *o, const struct muster_registry *registry)
-{
-    struct muster_fuzz *x = calloc(1, sizeof *x);
-    if (!x) {
-        muster_options_say("out of memory");
-        return MUSTER_EXIT_INTERNAL;
-    }
-    x->registry = registry;
-    x->program = o->argv[0];
-    x->stop = &interrupted;
-    int code = muster_fuzz_read(o, &x->request, &x->suite);
-    if (code == 0)
-        code = start_campaign(x);
-    free_campaign(x);
-    return code;
-}
-
-const struct muster_command muster_command_fuzz = {
-    .name = "fuzz",
-    .operands = "[SCENARIO…]",
-    .summary = "search for failures with random scenarios, guided by coverage",
-    .options = muster_fuzz_options,
-    .run = run,
-};

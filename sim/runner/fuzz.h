@@ -5,8 +5,8 @@
  * results of a round are merged in the order of its inputs. So the number of workers does not
  * matter.
  */
-#ifndef MUSTER_TOOLS_FUZZ_H
-#define MUSTER_TOOLS_FUZZ_H
+#ifndef MUSTER_SIM_RUNNER_FUZZ_H
+#define MUSTER_SIM_RUNNER_FUZZ_H
 
 #include "core/base/crc32c.h"
 #include "sim/coverage/coverage.h"
@@ -14,9 +14,6 @@
 #include "sim/fuzz/turns.h"
 #include "sim/runner/jobs.h"
 #include "sim/shrink/search.h"
-#include "tools/muster/options.h"
-#include "tools/muster/paths.h"
-#include "tools/muster/suite.h"
 
 #include <signal.h>
 #include <string.h>
@@ -29,8 +26,7 @@
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
 
 struct muster_fuzz_request {
-    const char *corpus, *out, *coverage; /* null: not written */
-    struct muster_paths merge;
+    const char *corpus, *out; /* folders that exist; null: not written */
     uint64_t first, last; /* numbers of inputs */
     bool seeded;          /* --seeds was given */
     uint64_t runs;        /* 0: limited by time only */
@@ -38,9 +34,7 @@ struct muster_fuzz_request {
     bool shrinks;
     muster_dur shrink_time; /* for each finding; 0: limited by a number of runs */
     uint32_t shard, shards;
-    uint32_t nodes, jobs;
-    const char *stock; /* names of stock configs, with commas; null: all */
-    bool quiet;
+    uint32_t jobs;
     bool stops_at_first; /* the first failure ends the campaign */
 };
 
@@ -81,15 +75,20 @@ struct muster_fuzz_finding {
 };
 
 struct muster_fuzz {
+    /* Set and owned by the caller. */
     struct muster_fuzz_request request;
     const struct muster_registry *registry;
     const char *program;
-    struct muster_suite suite;
     struct muster_plan_frame *frames;
-    struct muster_plan *bases;
-    struct muster_scenario **stock; /* scenarios of stock configs that frames use; ends with null */
     struct muster_turns *turns;     /* of each frame */
     uint32_t frame_count;
+    volatile sig_atomic_t *stop; /* not 0: interrupted */
+    muster_message_sink say;
+    /* Called after each run, with null, and before a finding is shrunk. May be null. */
+    void (*progress)(const struct muster_fuzz *x, const struct muster_fuzz_finding *shrinking);
+    /* Called when a finding that is worth repeating has been written: `text` fails with `seed`. */
+    void (*found)(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                  const char *text, uint64_t seed);
 
     /* The current round. */
     struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */
@@ -103,14 +102,14 @@ struct muster_fuzz {
 
     struct muster_fuzz_kept kept[MUSTER_FUZZ_CORPUS_MAX];
     uint64_t kept_count; /* in total; `kept` has the newest */
-    struct muster_coverage *coverage;
+    struct muster_coverage coverage;
     uint32_t cells;
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
     uint32_t settled;             /* findings that have been shrunk */
 
     struct muster_runner runner; /* used by a worker */
-    muster_time started, shown;
+    muster_time started;
     uint64_t runs, events, failed, invalid;
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
@@ -121,20 +120,14 @@ struct muster_fuzz {
     uint64_t next;     /* number of the next input to create */
     bool draws;        /* the round has new inputs, not files */
     muster_time noted; /* when `next` was last written to the corpus */
-    bool progress;
-    volatile sig_atomic_t *stop; /* not 0: interrupted */
     int code;
 };
 
-/* fuzz_options.c: read the command line. Returns 0, or an exit code after a message. */
-extern const struct muster_option muster_fuzz_options[];
-int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_request *r,
-                     struct muster_suite *suite);
-
-/* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
- * random and stock configs. Returns 0, or an exit code after a message. */
-int muster_fuzz_make_frames(struct muster_fuzz *x);
-void muster_fuzz_free_frames(struct muster_fuzz *x);
+/* Run a campaign: first the files in `paths`, then new inputs. The caller has set the first
+ * group of fields and zeroed the rest. The results are in *x; nothing needs to be freed. */
+enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count);
+/* Count a property as checked, by its key. False if it was already. */
+bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property);
 
 /* fuzz_run.c: run the plans of the round, and fill results and told. */
 enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
@@ -144,8 +137,7 @@ void muster_fuzz_merge(struct muster_fuzz *x);
 /* True if time is up, or if the one failure that was asked for is found. */
 bool muster_fuzz_is_over(const struct muster_fuzz *x);
 
-/* fuzz_files.c. Errors are printed on standard error; functions that return int return an exit
- * code.
+/* fuzz_files.c. Errors go to `say`; functions that return int return an exit code.
  * Write a plan into the corpus folder, unless it is there already. */
 int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan *p);
 /* Save the number of the next input, so that the next campaign continues there. */
@@ -153,7 +145,7 @@ int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next);
 uint64_t muster_fuzz_load_next(const struct muster_fuzz *x);
 /* Write the input that failed into the folder of findings, and its path into *f. */
 int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f);
-/* Shrink the finding and write it, with a trace, in place of the draft. If it shrinks to the same
+/* Shrink the finding and write it in place of the draft. If it shrinks to the same
  * as an earlier finding, delete the draft and set f->same. */
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f);
 void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
@@ -174,8 +166,5 @@ const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
 /* Load a scenario from a text. Null on errors, which are in *d. */
 struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
                                               const char *text, struct muster_diagnostics *d);
-/* Create a folder and its parents where they are missing. It is an error if we cannot write to it.
- */
-int muster_fuzz_make_folder(const char *path);
 
 #endif

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs a finding as `muster run` would: in a new process, after no other run. Workers of the fuzzer
  * and of the search run many scenarios, and the code under test may remember them. */
-#include "reports/report.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/watchdog.h"
 
@@ -17,7 +16,6 @@ struct confirmation {
 static bool open_worker(void *cookie)
 {
     struct confirmation *c = cookie;
-    signal(SIGTERM, SIG_DFL); /* remove the parent's handler */
     if (c->fuzz->results[c->finding->input].hung)
         muster_watchdog_shorten();
     c->fuzz->runner.check_all = c->finding->code == MUSTER_REPORT_DIVERGED;
@@ -28,13 +26,6 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 {
     struct confirmation *c = cookie;
     muster_runner_run(&c->fuzz->runner, c->scenario, seed, NULL, result);
-}
-
-static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
-{
-    (void)cookie;
-    (void)range;
-    return true;
 }
 
 static void on_result(void *cookie, const struct muster_run_result *result)
@@ -59,7 +50,7 @@ bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding
                                      .cookie = &c,
                                      .open = open_worker,
                                      .work = run_seed,
-                                     .wanted = is_wanted,
+                                     .say = x->say,
                                      .done = on_result};
     const enum muster_jobs_end end = muster_jobs_run(&jobs);
     if (end == MUSTER_JOBS_INTERRUPTED)

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writes the files of a campaign: corpus, findings, and the number of the next input. Each file is
- * written under a temporary name and renamed, so that a killed campaign leaves only complete files.
- */
-#include "reports/report.h"
+/* Writes the files of a campaign: corpus, findings, and the number of the next input. */
+#include "core/base/text.h"
+#include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/options.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -17,47 +14,15 @@
 
 #define PATH_SIZE 512
 
-static int report_write_error(const char *path)
+static int write_file(const struct muster_fuzz *x, const char *path, const char *comment,
+                      const char *text)
 {
-    muster_options_say("cannot write '%s': %s", path, errno ? strerror(errno) : "write error");
-    return MUSTER_EXIT_IO;
-}
-
-static int write_file(const char *path, const char *comment, const char *text)
-{
-    char draft[PATH_SIZE + 8];
-    snprintf(draft, sizeof draft, "%s.tmp", path);
-    errno = 0;
-    FILE *out = fopen(draft, "we");
-    if (!out)
-        return report_write_error(path);
-    fputs(comment, out);
-    fputs(text, out);
-    bool bad = ferror(out) != 0;
-    if (fclose(out) != 0 || bad || rename(draft, path) != 0) {
-        int error = report_write_error(path);
-        unlink(draft);
-        return error;
-    }
-    return 0;
-}
-
-int muster_fuzz_make_folder(const char *path)
-{
-    struct stat st;
-    char part[PATH_SIZE];
-    for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-        snprintf(part, sizeof part, "%.*s", (int)(slash - path), path);
-        (void)mkdir(part, 0777);
-    }
-    errno = 0;
-    if (mkdir(path, 0777) != 0 && (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))) {
-        muster_options_say("cannot create folder '%s': %s", path, strerror(errno));
-        return MUSTER_EXIT_IO;
-    }
-    if (access(path, W_OK | X_OK) == 0)
+    FILE *out = muster_atomic_open(path);
+    if (out)
+        fprintf(out, "%s%s", comment, text);
+    if (muster_atomic_commit(out, path, false))
         return 0;
-    muster_options_say("cannot write into folder '%s': %s", path, strerror(errno));
+    x->say("cannot write '%s': %s", path, strerror(errno));
     return MUSTER_EXIT_IO;
 }
 
@@ -78,7 +43,7 @@ int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan 
         return 0;
     muster_plan_write(p, text);
     snprintf(path, sizeof path, "%s/%016" PRIx64 ".yaml", x->request.corpus, hash_of(text));
-    return access(path, F_OK) == 0 ? 0 : write_file(path, "", text);
+    return access(path, F_OK) == 0 ? 0 : write_file(x, path, "", text);
 }
 
 static void next_path(const struct muster_fuzz *x, char path[PATH_SIZE])
@@ -93,7 +58,7 @@ int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next)
         return 0;
     next_path(x, path);
     snprintf(text, sizeof text, "%" PRIu64 "\n", next);
-    return write_file(path, "", text);
+    return write_file(x, path, "", text);
 }
 
 uint64_t muster_fuzz_load_next(const struct muster_fuzz *x)
@@ -107,7 +72,8 @@ uint64_t muster_fuzz_load_next(const struct muster_fuzz *x)
     if (fgets(text, sizeof text, in))
         text[strcspn(text, "\n")] = 0;
     (void)fclose(in);
-    return muster_options_number(text, 0, MUSTER_INTEGER_MAX, &next) ? next : 0;
+    (void)muster_text_parse_u64((struct muster_bytes){(const uint8_t *)text, strlen(text)}, &next);
+    return next <= MUSTER_INTEGER_MAX ? next : 0;
 }
 
 /* ---- scenarios ---- */
@@ -243,25 +209,6 @@ static bool shrink_plan(const struct muster_fuzz *x, const char *plan, uint64_t 
     return shrunk;
 }
 
-/* Write the trace of a finding beside it. */
-static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                        const char *text, const struct muster_run_result *result)
-{
-    static struct muster_diagnostics d;
-    char trace[PATH_SIZE];
-    snprintf(trace, sizeof trace, "%.*s.jsonl", (int)strlen(f->path) - 5, f->path);
-    memset(&d, 0, sizeof d);
-    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &d);
-    if (!s)
-        return;
-    const struct muster_failure_request request = {s, f->path, x->program, 0};
-    struct muster_report_failure *failure = muster_failure_make(result, &request);
-    if (failure)
-        muster_failure_repeat(failure, result->seed, s, trace, false, NULL);
-    muster_failure_free(failure);
-    muster_scenario_free(s);
-}
-
 /* Find an earlier finding that shrank to the same: 1 + its index, or 0. */
 static uint32_t find_same(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
@@ -331,7 +278,7 @@ int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
     do
         name_finding(x, f, n++, f->path);
     while (access(f->path, F_OK) == 0);
-    int error = write_file(f->path, comment, text);
+    int error = write_file(x, f->path, comment, text);
     if (error)
         f->path[0] = 0;
     return error;
@@ -348,24 +295,21 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
     const char *text = muster_fuzz_text_of(x, f->input, room);
-    const uint64_t seed = muster_plan_first_seed(&x->plans[f->input]);
+    uint64_t seed = muster_plan_first_seed(&x->plans[f->input]);
     struct muster_memory memory = {0};
     struct muster_shrink_result small = {0};
-    struct muster_run_result copy = x->results[f->input];
     const bool too_long =
         strcmp(f->property, MUSTER_LIMITS) == 0; /* hundreds of such runs are, too */
     int error = 0;
     if (!f->path[0])
         return 0;
-    copy.seed = seed;
     if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
         memcpy(f->shrunk, f->signature, sizeof f->shrunk); /* an earlier campaign has shrunk it */
     } else if (!too_long && shrink_plan(x, text, seed, f, &memory, &small) &&
                (*x->stop || muster_fuzz_confirm(x, f, small.text))) {
         text = small.text;
         memcpy(f->shrunk, small.outcome.signature, sizeof f->shrunk);
-        copy.seed = small.seed;
-        copy.failed_record = UINT64_MAX; /* the number belonged to the run before shrinking */
+        seed = small.seed;
     } else if (!too_long && !*x->stop) { /* keep the draft */
         f->unrepeatable = !muster_fuzz_confirm(x, f, text);
     }
@@ -373,11 +317,11 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     if (f->same)
         muster_fuzz_drop_draft(f);
     else if (text == small.text)
-        error = write_file(f->path, "", text);
+        error = write_file(x, f->path, "", text);
     if (!f->same && error == 0) {
         reuse_earlier_finding(x, f);
         if (!too_long && !*x->stop && !f->unrepeatable)
-            write_trace(x, f, text, &copy);
+            x->found(x, f, text, seed);
     }
     muster_memory_free(&memory);
     return error;

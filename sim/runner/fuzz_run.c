@@ -1,20 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the inputs of one round of `muster fuzz` in workers. */
-#include "reports/report.h"
 #include "sim/runner/fuzz.h"
-#include "tools/muster/options.h"
 
-#include <inttypes.h>
-#include <signal.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define CHECKED_EVERY  64                        /* every 64th input is run twice */
 #define BATCH          8                         /* inputs that a worker gets at once */
 #define POISON         0                         /* of the arena: the cheapest */
 #define SLOW           (50 * MUSTER_MILLISECOND) /* such inputs are handed out one by one */
-#define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
 
 /* ---- in a worker ---- */
 
@@ -39,7 +32,6 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
 static bool open_worker(void *cookie)
 {
     struct muster_fuzz *x = cookie;
-    signal(SIGTERM, SIG_DFL); /* remove the parent's handler */
     return muster_runner_open(&x->runner);
 }
 
@@ -58,7 +50,7 @@ static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint6
     struct watch watch;
     struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
     memset(&watch, 0, sizeof watch);
-    watch.coverage.seen = x->coverage;
+    watch.coverage.seen = &x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
     watch.log = number % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
@@ -110,22 +102,6 @@ static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
     return !muster_fuzz_is_over(cookie);
 }
 
-static void show_progress(struct muster_fuzz *x)
-{
-    muster_time now = muster_runner_now();
-    if (!x->progress || now - x->shown < PROGRESS_EVERY)
-        return;
-    x->shown = now;
-    uint64_t ms = (now - x->started) / MUSTER_MILLISECOND + 1;
-    fprintf(stderr,
-            "\r\033[K%" PRIu64 " runs, %" PRIu64 "/s, %" PRIu64 " events/s, %u cells, %" PRIu64
-            " kept, "
-            "%" PRIu64 " failed (%u ways)",
-            x->runs, x->runs * 1000 / ms, x->events / ms * 1000, (unsigned)x->cells, x->kept_count,
-            x->failed, (unsigned)x->ways);
-    fflush(stderr);
-}
-
 static void on_result(void *cookie, const struct muster_run_result *result)
 {
     struct muster_fuzz *x = cookie;
@@ -135,7 +111,8 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     x->events += result->events;
     x->simulated += result->simulated;
     muster_fuzz_merge(x);
-    show_progress(x);
+    if (x->progress)
+        x->progress(x, NULL);
 }
 
 enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
@@ -157,6 +134,7 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
         .workers = x->request.jobs,
         .ranges = ranges,
         .count = n,
+        .say = x->say,
         .cookie = x,
         .open = open_worker,
         .work = run_input,

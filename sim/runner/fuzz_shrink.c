@@ -25,6 +25,7 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
 {
     const bool timed = x->request.shrink_time > 0;
     struct muster_shrink_pool pool = {.registry = x->registry,
+                                      .say = x->say,
                                       .jobs = x->request.jobs,
                                       .stop = x->stop,
                                       .runs_max = timed ? 0 : RUNS_MAX,

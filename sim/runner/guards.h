@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The checks that every run makes without a property: by the event loop, by the workers, and by
  * running a seed twice. */
-#ifndef MUSTER_TOOLS_GUARDS_H
-#define MUSTER_TOOLS_GUARDS_H
+#ifndef MUSTER_SIM_RUNNER_GUARDS_H
+#define MUSTER_SIM_RUNNER_GUARDS_H
 
 #include "sim/process.h"
 

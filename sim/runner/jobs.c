@@ -1,25 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A pool of forked workers. Each gets ranges of seeds from one pipe and writes results to another.
- */
-#include "reports/report.h"
+/* A pool of forked workers. Each reads ranges of seeds from its socket and writes back results. */
 #include "sim/runner/jobs.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
-#include "tools/muster/options.h"
 
 #include <assert.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #ifdef __linux__
 #include <malloc.h>
-#include <sys/prctl.h>
 #endif
 
 #define DEFAULT_MAX     16
@@ -28,20 +22,17 @@
 
 struct worker {
     pid_t pid; /* 0: none */
-    int down, up;
+    int socket;
     int said;                      /* a temporary file with its standard error */
     struct muster_jobs_range left; /* the part of its range without results */
     bool busy;
     bool again; /* an earlier worker was killed at the next seed */
-    size_t got; /* received bytes of the next result */
-    struct muster_run_result result;
 };
 
 struct pool {
     const struct muster_jobs *jobs;
     struct worker *worker;
     size_t next; /* index of the next range */
-    pid_t parent;
     sigset_t before;
 };
 
@@ -51,58 +42,22 @@ uint32_t muster_jobs_default(void)
     return processors < 1 ? 1 : processors > DEFAULT_MAX ? DEFAULT_MAX : (uint32_t)processors;
 }
 
-void *muster_jobs_share(size_t size)
-{
-    void *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    return at == MAP_FAILED ? NULL : at;
-}
-
-void muster_jobs_unshare(void *at, size_t size)
-{
-    if (at)
-        munmap(at, size);
-}
-
 /* ---- in a worker ---- */
 
-static bool read_whole(int fd, void *data, size_t size)
-{
-    for (size_t done = 0; done < size;) {
-        ssize_t n = read(fd, (char *)data + done, size - done);
-        if (n > 0)
-            done += (size_t)n;
-        else if (n == 0 || errno != EINTR)
-            return false;
-    }
-    return true;
-}
-
-static bool write_whole(int fd, const void *data, size_t size)
-{
-    for (size_t done = 0; done < size;) {
-        ssize_t n = write(fd, (const char *)data + done, size - done);
-        if (n >= 0)
-            done += (size_t)n;
-        else if (errno != EINTR)
-            return false;
-    }
-    return true;
-}
-
-/* Run ranges until the pipe closes. Ends by exit(), so that a coverage build can write its counts.
+/* Run ranges until the socket ends. Ends by exit(), so that a coverage build can write its counts.
  */
-static _Noreturn void run_ranges(const struct muster_jobs *j, int down, int up)
+static _Noreturn void run_ranges(const struct muster_jobs *j, int socket)
 {
     struct muster_jobs_range range;
     struct muster_run_result result;
     memset(&result, 0, sizeof result);
     if (!j->open(j->cookie))
         exit(MUSTER_EXIT_INTERNAL);
-    while (read_whole(down, &range, sizeof range)) {
+    while (muster_subprocess_receive(socket, &range, sizeof range)) {
         for (uint64_t seed = range.first;; seed++) {
             result.scenario = range.scenario;
             j->work(j->cookie, seed, &result);
-            if (!write_whole(up, &result, sizeof result))
+            if (!muster_subprocess_send(socket, &result, sizeof result))
                 exit(MUSTER_EXIT_INTERNAL);
             if (seed == range.last)
                 break;
@@ -111,24 +66,16 @@ static _Noreturn void run_ranges(const struct muster_jobs *j, int down, int up)
     exit(0);
 }
 
-static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, int up)
+static _Noreturn void become_worker(struct pool *p, struct worker *w)
 {
-    /* End with the parent. Without prctl a worker ends when it cannot write its next result. */
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-    if (getppid() != p->parent)
-        exit(MUSTER_EXIT_INTERNAL); /* the parent has ended already */
     for (uint32_t i = 0; i < p->jobs->workers; i++) {
         if (&p->worker[i] == w || !p->worker[i].pid)
             continue;
-        close(p->worker[i].down);
-        close(p->worker[i].up);
+        close(p->worker[i].socket);
         close(p->worker[i].said);
     }
     dup2(w->said, STDERR_FILENO);
-    /* Ctrl-C reaches the whole process group, but only the parent reacts. */
-    signal(SIGINT, SIG_IGN);
+    signal(SIGTERM, SIG_DFL); /* remove the parent's handler */
     signal(SIGPIPE, SIG_IGN);
     sigprocmask(SIG_SETMASK, &p->before, NULL);
 #ifdef M_TRIM_THRESHOLD
@@ -136,54 +83,23 @@ static _Noreturn void become_worker(struct pool *p, struct worker *w, int down, 
     mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
     mallopt(M_MMAP_THRESHOLD, HEAP_KEPT / 2);
 #endif
-    run_ranges(p->jobs, down, up);
+    run_ranges(p->jobs, w->socket);
 }
 
 /* ---- in the parent ---- */
 
-static bool open_pipe(int ends[static 2])
-{
-    if (pipe(ends) != 0) /* NOLINT(android-cloexec-pipe): macOS has no pipe2 */
-        return false;
-    fcntl(ends[0], F_SETFD, FD_CLOEXEC);
-    fcntl(ends[1], F_SETFD, FD_CLOEXEC);
-    return true;
-}
-
 static bool start_worker(struct pool *p, struct worker *w)
 {
-    int down[2], up[2];
-    if (!open_pipe(down))
-        return false;
-    if (!open_pipe(up)) {
-        close(down[0]);
-        close(down[1]);
-        return false;
-    }
     w->said = muster_temporary_file_unnamed();
-    fflush(stdout); /* else the child prints buffered output again */
-    fflush(stderr);
-    w->pid = w->said < 0 ? -1 : fork();
-    if (w->pid == 0) {
-        close(down[1]);
-        close(up[0]);
-        become_worker(p, w, down[0], up[1]);
-    }
-    close(down[0]);
-    close(up[1]);
-    if (w->pid < 0) {
-        if (w->said >= 0)
-            close(w->said);
-        close(down[1]);
-        close(up[0]);
-        w->pid = 0;
+    if (w->said < 0)
         return false;
-    }
-    w->down = down[1];
-    w->up = up[0];
-    w->busy = false;
-    w->got = 0;
-    return true;
+    const pid_t pid = muster_subprocess_fork_worker(&w->socket);
+    if (pid == 0)
+        become_worker(p, w);
+    if (pid < 0)
+        close(w->said);
+    w->pid = pid > 0 ? pid : 0;
+    return pid > 0;
 }
 
 static bool hand_out(struct pool *p, struct worker *w, const struct muster_jobs_range *range)
@@ -194,7 +110,7 @@ static bool hand_out(struct pool *p, struct worker *w, const struct muster_jobs_
     w->busy = true;
     w->again = false;
     /* If the worker is dead already, the end of its results shows that. */
-    (void)write_whole(w->down, range, sizeof *range);
+    (void)muster_subprocess_send(w->socket, range, sizeof *range);
     return true;
 }
 
@@ -203,20 +119,10 @@ static bool next_range(struct pool *p, struct muster_jobs_range *range)
 {
     while (p->next < p->jobs->count) {
         *range = p->jobs->ranges[p->next++];
-        if (p->jobs->wanted(p->jobs->cookie, range))
+        if (!p->jobs->wanted || p->jobs->wanted(p->jobs->cookie, range))
             return true;
     }
     return false;
-}
-
-void muster_jobs_death(int status, char *text, size_t size)
-{
-    if (WIFSIGNALED(status) && WTERMSIG(status) == MUSTER_WATCHDOG_SIGNAL)
-        snprintf(text, size, "standing still for %d s", MUSTER_WATCHDOG_SECONDS);
-    else if (WIFSIGNALED(status))
-        snprintf(text, size, "signal %d (%s)", WTERMSIG(status), strsignal(WTERMSIG(status)));
-    else
-        snprintf(text, size, "exit status %d", WEXITSTATUS(status));
 }
 
 /* Read the first line of the worker's standard error. True if there are more lines. */
@@ -244,11 +150,8 @@ static void print_stderr(const struct worker *w)
 
 static int reap(struct worker *w)
 {
-    int status = 0;
-    close(w->down);
-    close(w->up);
-    while (waitpid(w->pid, &status, 0) < 0 && errno == EINTR)
-        continue;
+    close(w->socket);
+    const int status = muster_subprocess_wait(w->pid);
     w->pid = 0;
     return status;
 }
@@ -264,7 +167,7 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
 {
     char death[96], said[320];
     bool killed = was_killed(status);
-    muster_jobs_death(status, death, sizeof death);
+    muster_subprocess_death(status, death, sizeof death);
     if (read_first_line(w, said, sizeof said))
         print_stderr(w); /* a sanitizer's report, printed as it is */
     memset(result, 0, sizeof *result);
@@ -281,17 +184,11 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
                  said[0] ? ": " : "", said);
 }
 
-/* A worker has died. Its run is a failure, and a new worker gets the rest of its range. If the
- * worker was killed from outside, its run is repeated once. */
+/* A busy worker has died. Its run is a failure, and a new worker gets the rest of its range. If
+ * the worker was killed from outside, its run is repeated once. */
 static bool replace_worker(struct pool *p, struct worker *w)
 {
     int status = reap(w);
-    bool orderly = !w->busy && WIFEXITED(status) && WEXITSTATUS(status) == 0;
-    if (!w->busy) {
-        print_stderr(w);
-        close(w->said);
-        return orderly;
-    }
     struct muster_jobs_range rest = w->left;
     if (was_killed(status) && !w->again) {
         close(w->said);
@@ -306,7 +203,7 @@ static bool replace_worker(struct pool *p, struct worker *w)
     p->jobs->done(p->jobs->cookie, &crash);
     bool more = rest.first < rest.last;
     rest.first++;
-    if (!more || !p->jobs->wanted(p->jobs->cookie, &rest))
+    if (!more || (p->jobs->wanted && !p->jobs->wanted(p->jobs->cookie, &rest)))
         return true;
     return hand_out(p, w, &rest);
 }
@@ -314,18 +211,12 @@ static bool replace_worker(struct pool *p, struct worker *w)
 /* Read results of a worker, or notice that it has died. */
 static bool receive(struct pool *p, struct worker *w)
 {
-    ssize_t n = read(w->up, (char *)&w->result + w->got, sizeof w->result - w->got);
-    if (n < 0)
-        return errno == EINTR || errno == EAGAIN;
-    if (n == 0)
+    struct muster_run_result result;
+    if (!muster_subprocess_receive(w->socket, &result, sizeof result))
         return replace_worker(p, w);
-    w->got += (size_t)n;
-    if (w->got < sizeof w->result)
-        return true;
-    w->got = 0;
     assert(w->busy);
-    assert(w->result.seed == w->left.first);
-    p->jobs->done(p->jobs->cookie, &w->result);
+    assert(result.seed == w->left.first);
+    p->jobs->done(p->jobs->cookie, &result);
     w->busy = w->left.first++ < w->left.last;
     w->again = false;
     return true;
@@ -372,7 +263,7 @@ static enum muster_jobs_end run_loop(struct pool *p)
         if (busy <= 0)
             return busy == 0 ? MUSTER_JOBS_DONE : MUSTER_JOBS_FAILED;
         for (uint32_t i = 0; i < p->jobs->workers; i++)
-            fd[i] = (struct pollfd){p->worker[i].busy ? p->worker[i].up : -1, POLLIN, 0};
+            fd[i] = (struct pollfd){p->worker[i].busy ? p->worker[i].socket : -1, POLLIN, 0};
         if (poll(fd, p->jobs->workers, SIGNAL_CHECK_MS) < 0 && errno != EINTR)
             return MUSTER_JOBS_FAILED;
         if (take_signals())
@@ -383,7 +274,7 @@ static enum muster_jobs_end run_loop(struct pool *p)
     }
 }
 
-/* Stop all workers. Idle ones exit when their pipe closes; only after an interrupt are some busy.
+/* Stop all workers. Idle ones exit when their socket closes; only after an interrupt are some busy.
  */
 static void stop_workers(struct pool *p)
 {
@@ -403,7 +294,7 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
 {
     assert(j->workers >= 1);
     assert(j->workers <= MUSTER_JOBS_MAX);
-    struct pool p = {.jobs = j, .parent = getpid()};
+    struct pool p = {.jobs = j};
     sigset_t caught;
     sigemptyset(&caught);
     sigaddset(&caught, SIGINT);
@@ -415,7 +306,7 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
     if (p.worker)
         end = run_loop(&p);
     if (end == MUSTER_JOBS_FAILED)
-        muster_options_say("cannot keep workers running: %s", strerror(errno));
+        j->say("cannot keep workers running: %s", strerror(errno));
     if (p.worker)
         stop_workers(&p);
     if (take_signals() && end == MUSTER_JOBS_DONE)

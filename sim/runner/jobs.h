@@ -1,20 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Distributes runs over forked workers. They are processes, not threads, so that a crash affects
  * one run only. */
-#ifndef MUSTER_TOOLS_JOBS_H
-#define MUSTER_TOOLS_JOBS_H
+#ifndef MUSTER_SIM_RUNNER_JOBS_H
+#define MUSTER_SIM_RUNNER_JOBS_H
 
 #include "sim/runner/run_scenario.h"
+#include "sim/runner/subprocess.h"
 
 #define MUSTER_JOBS_MAX 256
 
 /* The usual number of workers: one for each processor, at most 16. */
 uint32_t muster_jobs_default(void);
-
-/* Zeroed memory that parent and workers share. Null when memory is short. */
-void *muster_jobs_share(size_t size);
-/* Unmap shared memory; at may be null. */
-void muster_jobs_unshare(void *at, size_t size);
 
 /* A piece of work: some seeds of one scenario. */
 struct muster_jobs_range {
@@ -26,12 +22,13 @@ struct muster_jobs {
     uint32_t workers;
     const struct muster_jobs_range *ranges; /* handed out in this order */
     size_t count;
+    muster_message_sink say;
     void *cookie;
     /* In a worker, once, before any run. False: the worker cannot run anything. */
     bool (*open)(void *cookie);
     /* In a worker: run one seed. result->scenario is set. */
     void (*work)(void *cookie, uint64_t seed, struct muster_run_result *result);
-    /* In the parent, before a range is handed out. False skips the range. */
+    /* In the parent, before a range is handed out. False skips the range. May be null. */
     bool (*wanted)(void *cookie, const struct muster_jobs_range *range);
     /* In the parent: a result has come. Results of one range come in the order of seeds; ranges are
      * not ordered. */
@@ -46,8 +43,5 @@ enum muster_jobs_end { MUSTER_JOBS_DONE, MUSTER_JOBS_INTERRUPTED, MUSTER_JOBS_FA
  * SIGTERM to the parent stop everything: INTERRUPTED, even at the very end. FAILED, after a
  * message, if no process can be created. */
 enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j);
-
-/* Describe how a child process has died: "signal 6 (Aborted)". */
-void muster_jobs_death(int status, char *text, size_t size);
 
 #endif

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # Worker processes and fuzzing campaigns.
 runner_sources = files(
+  'atomic_file.c',
   'divergence.c',
   'explore_workers.c',
   'fuzz.c',
   'fuzz_confirm.c',
   'fuzz_files.c',
-  'fuzz_frames.c',
   'fuzz_run.c',
   'fuzz_shrink.c',
   'guards.c',
@@ -14,6 +14,10 @@ runner_sources = files(
   'outside_state.c',
   'run_scenario.c',
   'shrink_pool.c',
+  'subprocess.c',
   'temporary_file.c',
   'watchdog.c',
 )
+runner_lib = static_library('muster-runner', runner_sources, c_args: library_args,
+  dependencies: [wrap_dep, xxhash_dep])
+runner_dep = declare_dependency(link_with: runner_lib, dependencies: wrap_dep)

@@ -5,7 +5,6 @@
 #include "sim/runner/outside_state.h"
 #include "wrap/wrap.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +12,6 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #if defined(__GLIBC__) && (__GLIBC__ > 2 || __GLIBC_MINOR__ >= 33)
@@ -205,12 +203,9 @@ static void look(const struct muster_scenario *s, struct muster_outside_state *f
 
 static _Noreturn void run_child(const struct muster_scenario *s, struct muster_outside_state *found)
 {
-    const struct rlimit no_core = {0, 0}, seconds = {SECONDS_MAX, SECONDS_MAX};
-    const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    dup2(null, STDOUT_FILENO); /* the real runs print what the library has to say */
-    dup2(null, STDERR_FILENO);
+    const struct rlimit seconds = {SECONDS_MAX, SECONDS_MAX};
+    dup2(STDERR_FILENO, STDOUT_FILENO);     /* the real runs print what the library has to say */
     (void)setvbuf(stdout, NULL, _IONBF, 0); /* else the first printf allocates a buffer */
-    setrlimit(RLIMIT_CORE, &no_core);
     setrlimit(RLIMIT_CPU, &seconds);
     look(s, found);
     _exit(0);
@@ -220,17 +215,15 @@ void muster_outside_state_find(const struct muster_scenario *s, struct muster_ou
 {
     *ret = (struct muster_outside_state){.heap = ""};
     struct muster_outside_state *found =
-        muster_process_is_wrapped(s->process) ? muster_jobs_share(sizeof *found) : NULL;
+        muster_process_is_wrapped(s->process) ? muster_subprocess_share(sizeof *found) : NULL;
     if (!found)
         return;
-    fflush(stdout);
-    const pid_t pid = fork();
+    const pid_t pid = muster_subprocess_fork(true);
     if (pid == 0)
         run_child(s, found);
-    while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
-        continue;
+    muster_subprocess_wait(pid);
     *ret = *found;
-    muster_jobs_unshare(found, sizeof *found);
+    muster_subprocess_unshare(found, sizeof *found);
 }
 
 #else

@@ -4,8 +4,8 @@
  *
  * The simulator itself changes no static variable during a run, and does not call malloc. So
  * whatever has changed there after a run is the work of the library, or of its properties. */
-#ifndef MUSTER_TOOLS_OUTSIDE_STATE_H
-#define MUSTER_TOOLS_OUTSIDE_STATE_H
+#ifndef MUSTER_SIM_RUNNER_OUTSIDE_STATE_H
+#define MUSTER_SIM_RUNNER_OUTSIDE_STATE_H
 
 #include "sim/scenario.h"
 

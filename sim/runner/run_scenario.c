@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
-#include "reports/report.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/watchdog.h"
 
@@ -48,6 +47,15 @@ bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s,
     muster_world_finish(w, verdict);
     muster_watchdog_end();
     return true;
+}
+
+int muster_report_graver(int a, int b)
+{
+    static const int order[] = {70, 74, 65, 64, 3, 1, 2};
+    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
+        if (a == order[i] || b == order[i])
+            return order[i];
+    return 0;
 }
 
 void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs one seed of a scenario, with its trace and a second run for comparison. */
-#ifndef MUSTER_TOOLS_RUNNER_H
-#define MUSTER_TOOLS_RUNNER_H
+#ifndef MUSTER_SIM_RUNNER_RUNNER_H
+#define MUSTER_SIM_RUNNER_RUNNER_H
 
 #include "sim/coverage/coverage.h"
 #include "sim/runner/divergence.h"
+#include "sim/runner/outcome.h"
 #include "sim/trace/trace.h"
 
 /* The result of a run. Without pointers, because workers send it through a pipe. */

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the tries of a search in workers. */
-#include "reports/report.h"
-#include "sim/runner/jobs.h"
 #include "sim/runner/shrink_pool.h"
+#include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
-#include "tools/muster/options.h"
 
-#include <errno.h>
 #include <string.h>
 #include <sys/resource.h>
 
@@ -32,7 +29,6 @@ static bool open_worker(void *cookie)
 {
     struct muster_shrink_pool *p = cookie;
     const struct rlimit none = {0, 0};
-    signal(SIGTERM, SIG_DFL);      /* remove the parent's handler */
     setrlimit(RLIMIT_CORE, &none); /* shrinking a crash causes hundreds of them */
     return muster_arena_map(&p->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
 }
@@ -100,6 +96,7 @@ static uint32_t run_batch(void *cookie, const struct muster_shrink_try *tries, u
         .workers = p->jobs < count ? p->jobs : count,
         .ranges = ranges,
         .count = count,
+        .say = p->say,
         .cookie = p,
         .open = open_worker,
         .work = run_try,
@@ -125,9 +122,9 @@ static void on_progress(void *cookie, const struct muster_shrink_stats *stats)
 
 const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_pool *p)
 {
-    p->outcomes = muster_jobs_share(SHARED);
+    p->outcomes = muster_subprocess_share(SHARED);
     if (!p->outcomes) {
-        muster_options_say("out of memory");
+        p->say("out of memory");
         return NULL;
     }
     p->ops = (struct muster_shrink_ops){p, run_batch, is_budget_spent, on_progress};
@@ -136,6 +133,6 @@ const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_poo
 
 void muster_shrink_pool_close(struct muster_shrink_pool *p)
 {
-    muster_jobs_unshare(p->outcomes, SHARED);
+    muster_subprocess_unshare(p->outcomes, SHARED);
     p->outcomes = NULL;
 }

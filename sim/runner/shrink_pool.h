@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the tries of a search (sim/shrink/search.h) in forked workers. A try that crashes its worker
  * is a violation of no_crash. */
-#ifndef MUSTER_TOOLS_SHRINK_POOL_H
-#define MUSTER_TOOLS_SHRINK_POOL_H
+#ifndef MUSTER_SIM_RUNNER_SHRINK_POOL_H
+#define MUSTER_SIM_RUNNER_SHRINK_POOL_H
 
+#include "sim/runner/outcome.h"
 #include "sim/shrink/search.h"
 
 #include <signal.h>
@@ -11,6 +12,7 @@
 struct muster_shrink_pool {
     /* Set by the caller. */
     const struct muster_registry *registry;
+    muster_message_sink say;
     uint32_t jobs;
     muster_time deadline;              /* by muster_runner_now(); MUSTER_NEVER: none */
     uint64_t runs_max, events_max;     /* a budget that is the same on every machine, with any
@@ -19,7 +21,7 @@ struct muster_shrink_pool {
     void (*progress)(const struct muster_shrink_stats *stats); /* may be null */
     /* Results. */
     bool interrupted; /* SIGINT or SIGTERM came: only single tries still run */
-    bool failed;      /* no processes or no memory; the error was printed */
+    bool failed;      /* no processes or no memory; `say` has got the error */
     /* Private. */
     struct muster_shrink_outcome *outcomes; /* shared with the workers */
     const struct muster_shrink_try *tries;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that a process and its children need for a moment. They are in memory where the system
  * allows that, else in TMPDIR or /tmp. */
-#ifndef MUSTER_TOOLS_TEMPORARY_FILE_H
-#define MUSTER_TOOLS_TEMPORARY_FILE_H
+#ifndef MUSTER_SIM_RUNNER_TEMPORARY_FILE_H
+#define MUSTER_SIM_RUNNER_TEMPORARY_FILE_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -2,8 +2,8 @@
 /* Ends a process that hangs. A timer ticks once a second. Counting ticks instead of reading a clock
  * avoids false alarms after the machine has slept or the program was stopped. */
 #include "sim/runner/watchdog.h"
+#include "sim/runner/outcome.h"
 #include "sim/world.h"
-#include "tools/muster/options.h"
 
 #include <inttypes.h>
 #include <signal.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ends a process that hangs: the code under test may loop for ever, and its worker cannot report
  * that. */
-#ifndef MUSTER_TOOLS_WATCHDOG_H
-#define MUSTER_TOOLS_WATCHDOG_H
+#ifndef MUSTER_SIM_RUNNER_WATCHDOG_H
+#define MUSTER_SIM_RUNNER_WATCHDOG_H
 
 #include "sim/arena.h"
 #include "sim/trace/player.h"

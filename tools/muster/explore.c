@@ -118,7 +118,7 @@ static int prepare_search(struct explorer *x)
 {
     const struct muster_explore_options *o = &x->options;
     if (o->merges && muster_digester_knows(x->scenario->process)) {
-        void *table = muster_jobs_share(o->memory + TABLE_HEAD);
+        void *table = muster_subprocess_share(o->memory + TABLE_HEAD);
         if (!table) {
             muster_options_say("cannot get %zu MiB for the table of states; lower '--memory'",
                                o->memory >> 20);
@@ -430,7 +430,7 @@ static int run_rounds(struct explorer *x)
     const muster_time deadline = muster_time_add(muster_runner_now(), x->options.time);
     const uint64_t states = muster_time_add(all_states(&x->search), x->options.states);
     enum muster_explore_end end = MUSTER_EXPLORE_DONE;
-    x->pool = muster_explore_pool_open(&x->setup, x->options.jobs);
+    x->pool = muster_explore_pool_open(&x->setup, x->options.jobs, muster_options_say);
     if (!x->pool)
         return MUSTER_EXIT_INTERNAL;
     signal(SIGINT, on_interrupt);
@@ -474,7 +474,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = run_rounds(&x);
     muster_explore_pool_close(x.pool);
-    muster_jobs_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
+    muster_subprocess_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
     muster_exploration_free(&x.search);
     muster_scenario_free(x.scenario);
     muster_memory_free(&x.memory);

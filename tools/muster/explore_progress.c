@@ -6,14 +6,13 @@
 #include "tools/muster/explore_progress.h"
 
 #include "core/base/crc32c.h"
+#include "sim/runner/atomic_file.h"
 #include "tools/muster/options.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
@@ -158,20 +157,12 @@ static void put_all(struct checked_file *f, const struct muster_exploration *x,
 int muster_exploration_save(const struct muster_exploration *x,
                             const struct muster_search_identity *identity, const char *path)
 {
-    char draft[PATH_MAX + 8];
-    snprintf(draft, sizeof draft, "%s.new", path);
-    struct checked_file f = {.file = fopen(draft, "wbe")};
-    bool written = f.file != NULL;
-    if (written) {
+    struct checked_file f = {.file = muster_atomic_open(path)};
+    if (f.file)
         put_all(&f, x, identity);
-        written = fflush(f.file) == 0 && !ferror(f.file) && fsync(fileno(f.file)) == 0;
-        written = fclose(f.file) == 0 && written;
-    }
-    if (written && rename(draft, path) == 0)
+    if (muster_atomic_commit(f.file, path, true))
         return 0;
     muster_options_say("cannot write '%s': %s", path, strerror(errno));
-    if (f.file)
-        unlink(draft);
     return MUSTER_EXIT_IO;
 }
 

@@ -22,13 +22,13 @@ bool muster_deeds_open(struct muster_deeds *x, const struct muster_suite *suite)
         x->first[i] = x->size;
         x->size += suite->at[i].scenario ? suite->at[i].scenario->entry_count : 0;
     }
-    x->at = x->first ? muster_jobs_share(x->size) : NULL;
+    x->at = x->first ? muster_subprocess_share(x->size) : NULL;
     return x->at != NULL;
 }
 
 void muster_deeds_close(struct muster_deeds *x)
 {
-    muster_jobs_unshare(x->at, x->size);
+    muster_subprocess_unshare(x->at, x->size);
     free(x->first);
     *x = (struct muster_deeds){NULL, 0, NULL};
 }

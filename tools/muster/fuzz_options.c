@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster fuzz`. */
-#include "reports/report.h"
-#include "sim/runner/fuzz.h"
-#include "tools/muster/options.h"
+#include "tools/muster/fuzz_command.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -71,14 +69,15 @@ static bool read_shard(const char *value, struct muster_fuzz_request *r)
 }
 
 static int read_value(const struct muster_options *o, int i, const char *value,
-                      struct muster_fuzz_request *r)
+                      struct muster_fuzz_command *c)
 {
+    struct muster_fuzz_request *r = &c->campaign.request;
     uint64_t number;
     switch (i) {
     case OPT_NODES:
         if (!muster_options_number(value, 1, MUSTER_MEMBERS_MAX, &number))
             return muster_options_invalid(o, i, value, "expected 1 to 256");
-        r->nodes = (uint32_t)number;
+        c->nodes = (uint32_t)number;
         return 0;
     case OPT_SEEDS:
         if (!muster_options_range(value, &r->first, &r->last))
@@ -111,14 +110,14 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         break;
     }
     if (i == OPT_STOCK)
-        r->stock = value;
+        c->stock = value;
     if (i == OPT_CORPUS)
         r->corpus = value;
     if (i == OPT_OUT)
         r->out = value;
     if (i == OPT_COVERAGE)
-        r->coverage = value;
-    r->quiet |= i == OPT_QUIET;
+        c->coverage = value;
+    c->quiet |= i == OPT_QUIET;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;
 }
@@ -149,9 +148,9 @@ static int check_request(const struct muster_options *o, struct muster_fuzz_requ
     return 0;
 }
 
-int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_request *r,
-                     struct muster_suite *suite)
+int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c)
 {
+    struct muster_fuzz_request *r = &c->campaign.request;
     const char *value;
     bool named = false, runs = false;
     int i, error = 0;
@@ -162,21 +161,21 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_request *r,
             return MUSTER_EXIT_USAGE;
         named |= i == MUSTER_OPTION_OPERAND;
         runs |= i == OPT_RUNS;
-        if (i >= 0 && (error = read_value(o, i, value, r)))
+        if (i >= 0 && (error = read_value(o, i, value, c)))
             return error;
     }
-    if (named && (r->nodes > 0 || r->stock))
+    if (named && (c->nodes > 0 || c->stock))
         return muster_options_usage(o, "'--nodes' and '--stock' are for runs without a scenario");
     if ((error = check_request(o, r, runs)))
         return error;
-    r->nodes = r->nodes ? r->nodes : 3;
+    c->nodes = c->nodes ? c->nodes : 3;
     if (r->corpus)
-        error = add_inputs(&r->merge, r->corpus);
+        error = add_inputs(&c->merge, r->corpus);
     o->at = 2;
     o->operands_only = false;
     while ((i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        int failed = i == OPT_MERGE               ? muster_paths_add_some(&r->merge, value)
-                     : i == MUSTER_OPTION_OPERAND ? muster_paths_add(&suite->paths, value)
+        int failed = i == OPT_MERGE               ? muster_paths_add_some(&c->merge, value)
+                     : i == MUSTER_OPTION_OPERAND ? muster_paths_add(&c->suite.paths, value)
                                                   : 0;
         error = muster_report_graver(error, failed);
     }

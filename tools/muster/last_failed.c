@@ -2,6 +2,7 @@
 /* The file of failed runs: see last_failed.h. */
 #include "tools/muster/last_failed.h"
 
+#include "sim/runner/atomic_file.h"
 #include "tools/muster/options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -138,8 +139,7 @@ static void read_file(struct muster_failed_list *l, const char *path)
 
 static void write_file(const struct muster_failed_list *l, const char *path)
 {
-    char *draft = NULL;
-    FILE *out = asprintf(&draft, "%s.new", path) < 0 ? NULL : fopen(draft, "we");
+    FILE *out = muster_atomic_open(path);
     size_t first = l->count > LINES_MAX ? l->count - LINES_MAX : 0;
     for (size_t i = first; out && i < l->count; i++) {
         for (uint32_t k = 0; k < l->at[i].count; k++)
@@ -151,11 +151,7 @@ static void write_file(const struct muster_failed_list *l, const char *path)
             fprintf(out, "\t" WITH "%s", l->at[i].change);
         fputc('\n', out);
     }
-    bool bad = !out || ferror(out);
-    bad = (out && fclose(out) != 0) || bad;
-    if (draft && (bad || rename(draft, path) != 0))
-        unlink(draft);
-    free(draft);
+    (void)muster_atomic_commit(out, path, false);
 }
 
 static void read_list(struct muster_failed_list *l)

@@ -4,13 +4,7 @@
 #define MUSTER_TOOLS_OPTIONS_H
 
 #include "sim/process.h"
-
-/* Exit codes besides those of a run, which are in reports/report.h. */
-#define MUSTER_EXIT_USAGE       64
-#define MUSTER_EXIT_INVALID     65
-#define MUSTER_EXIT_INTERNAL    70
-#define MUSTER_EXIT_IO          74
-#define MUSTER_EXIT_INTERRUPTED 130
+#include "sim/runner/outcome.h"
 
 struct muster_option {
     const char *name;  /* with its dashes */

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Repeats a run in a child process, to write its trace and to draw its story. */
+#include "tools/muster/repeat_run.h"
 #include "sim/runner/run_scenario.h"
+#include "sim/runner/subprocess.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
-#include "tools/muster/repeat_run.h"
 #include "tools/muster/trace_file.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #define STORY_RECORDS_MAX 1000000 /* of a longer run without a trace file no story is told */
@@ -50,11 +47,6 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
 {
     struct muster_arena arena;
     struct muster_verdict v;
-    const struct rlimit none = {0, 0};
-    int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    if (null >= 0)
-        dup2(null, STDERR_FILENO); /* its messages were printed the first time */
-    setrlimit(RLIMIT_CORE, &none);
     muster_watchdog_shorten(); /* a run that hangs now has hung before */
     x->writer = muster_trace_create_as(x->trace, x->scenario, seed, x->compact);
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) == 0 &&
@@ -93,13 +85,10 @@ char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const ch
                            .trace = trace ? trace : file.path,
                            .in_memory = !trace,
                            .compact = compact || !trace};
-    fflush(stdout);
-    fflush(stderr);
-    pid_t pid = fork();
+    pid_t pid = muster_subprocess_fork(true); /* its messages were printed the first time */
     if (pid == 0)
         run_child(&x, seed);
-    while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
-        continue;
+    muster_subprocess_wait(pid);
     if (look)
         story = draw_story(x.trace, look);
     if (!trace)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster replay` executes traces again. */
 #include "reports/report.h"
-#include "sim/runner/jobs.h"
+#include "sim/runner/subprocess.h"
 #include "sim/trace/trace.h"
 #include "tools/muster/options.h"
 #include "tools/muster/replay_options.h"
@@ -146,13 +146,10 @@ static int replay_file(const struct replay_trace *x, const char *path)
 /* Replay in a child process: the inputs in a trace may be new to this version and crash it. */
 static int replay_in_child(const struct replay_trace *x, const char *path)
 {
-    int status = 0;
     char death[96];
     struct termios terminal;
     bool is_terminal = tcgetattr(STDIN_FILENO, &terminal) == 0;
-    fflush(stdout);
-    fflush(stderr);
-    pid_t pid = fork();
+    pid_t pid = muster_subprocess_fork(false);
     if (pid == 0) {
         int code = replay_file(x, path);
         exit(fflush(stdout) == 0 && !ferror(stdout) ? code
@@ -162,13 +159,12 @@ static int replay_in_child(const struct replay_trace *x, const char *path)
         muster_options_say("cannot start a process: %s", strerror(errno));
         return MUSTER_EXIT_INTERNAL;
     }
-    while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
-        continue;
+    const int status = muster_subprocess_wait(pid);
     if (WIFEXITED(status))
         return WEXITSTATUS(status);
     if (is_terminal)
         tcsetattr(STDIN_FILENO, TCSANOW, &terminal); /* the child may have died in --step */
-    muster_jobs_death(status, death, sizeof death);
+    muster_subprocess_death(status, death, sizeof death);
     printf("CRASHED    %s\n  the code under test died of %s\n", path, death);
     return MUSTER_REPORT_DIVERGED;
 }

@@ -442,7 +442,7 @@ static bool prepare(struct run *x)
     x->color = !x->request.no_color && !getenv("NO_COLOR") && isatty(fileno(x->out));
     x->progress = !x->request.quiet && isatty(STDERR_FILENO);
     if (x->request.coverage) {
-        x->coverage = muster_jobs_share(sizeof *x->coverage);
+        x->coverage = muster_subprocess_share(sizeof *x->coverage);
         if (!x->coverage)
             return false;
     }
@@ -451,7 +451,7 @@ static bool prepare(struct run *x)
 
 static void free_run(struct run *x)
 {
-    muster_jobs_unshare(x->coverage, sizeof *x->coverage);
+    muster_subprocess_unshare(x->coverage, sizeof *x->coverage);
     muster_deeds_close(&x->deeds);
     for (uint32_t i = 0; x->scenarios && i < x->suite.count; i++) {
         struct muster_report_scenario *s = &x->scenarios[i];
@@ -489,6 +489,7 @@ static int run_suite(struct run *x)
         .workers = x->request.jobs,
         .ranges = x->ranges,
         .count = x->range_count,
+        .say = muster_options_say,
         .cookie = x,
         .open = open_worker,
         .work = run_seed,

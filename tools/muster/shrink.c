@@ -319,6 +319,7 @@ static int run_search(struct run_search *x)
 {
     const muster_time before = muster_runner_now();
     x->pool.registry = x->registry;
+    x->pool.say = muster_options_say;
     x->pool.jobs = x->jobs;
     x->pool.deadline = MUSTER_NEVER;
     x->pool.stop = &stop;

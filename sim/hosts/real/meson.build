@@ -31,5 +31,5 @@ real_lib = static_library('muster-real', files(
     '../../musterd/real/target_server.c',
     'traffic.c',
   ),
-  include_directories: root_inc, dependencies: serve_dep)
-real_dep = declare_dependency(link_with: real_lib, dependencies: serve_dep)
+  include_directories: root_inc, dependencies: [serve_dep, runner_dep])
+real_dep = declare_dependency(link_with: real_lib, dependencies: [serve_dep, runner_dep])

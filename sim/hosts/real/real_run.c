@@ -3,6 +3,7 @@
 #include "sim/hosts/real/real_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/runner/atomic_file.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -80,11 +81,10 @@ const char *run_text(struct real_run *run, const char *format, ...)
 
 void run_write_file(struct real_run *run, const char *path, const char *text)
 {
-    char next[PATH_MAX];
-    (void)snprintf(next, sizeof next, "%s/next", run->folder);
-    FILE *file = fopen(next, "we");
-    const bool written = file && fputs(text, file) >= 0;
-    if (!file || fclose(file) != 0 || !written || rename(next, path) != 0)
+    FILE *file = muster_atomic_open(path);
+    if (file)
+        fputs(text, file);
+    if (!muster_atomic_commit(file, path, false))
         run_give_up(run, "cannot write '%s': %s", path, strerror(errno));
 }
 

@@ -3,14 +3,12 @@
 #include "sim/musterd/incident/trial.h"
 
 #include "sim/runner/run_scenario.h"
+#include "sim/runner/subprocess.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #define PATH  "incident.yaml"
@@ -26,15 +24,14 @@ struct watcher {
 void trials_open(struct trials *t)
 {
     *t = (struct trials){0};
-    t->shared =
-        mmap(NULL, sizeof *t->shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (t->shared == MAP_FAILED || muster_arena_map(&t->arena, MUSTER_RUNNER_ARENA, NULL) != 0)
+    t->shared = muster_subprocess_share(sizeof *t->shared);
+    if (!t->shared || muster_arena_map(&t->arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         muster_memory_short();
 }
 
 void trials_close(struct trials *t)
 {
-    munmap(t->shared, sizeof *t->shared);
+    muster_subprocess_unshare(t->shared, sizeof *t->shared);
     muster_arena_unmap(&t->arena);
 }
 
@@ -102,12 +99,9 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
 
 static void run_in_child(struct trials *t, const struct muster_scenario *s, uint64_t seed)
 {
-    const struct rlimit no_core = {0, 0};
     struct trial_outcome *o = t->shared;
     struct watcher x = {.o = o, .scenario = s};
     struct muster_verdict v;
-    setrlimit(RLIMIT_CORE, &no_core);
-    close(STDERR_FILENO); /* an assert would be printed for each seed; `muster run` shows it */
     struct muster_world *w = muster_world_create(&t->arena, s, seed);
     if (!w)
         return;
@@ -128,14 +122,13 @@ const struct trial_outcome *trial_run(struct trials *t, const struct muster_scen
 {
     assert(s->entry_count <= TRIAL_ENTRIES_MAX);
     *t->shared = (struct trial_outcome){.property = "no_crash", .text = "the run crashed"};
-    const pid_t child = fork();
+    const pid_t child = muster_subprocess_fork(true); /* `muster run` shows a failed assert */
     if (child == 0) {
         run_in_child(t, s, seed);
         _exit(0);
     }
     t->error = child < 0 ? errno : t->error;
-    while (child > 0 && waitpid(child, NULL, 0) < 0 && errno == EINTR)
-        continue;
+    muster_subprocess_wait(child);
     t->runs++;
     t->events += t->shared->events;
     return t->shared;

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Creates the frames of a campaign: from scenarios, or from a number of members and stock configs.
  */
-#include "reports/report.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/hosts/real/command_process.h"
-#include "sim/runner/fuzz.h"
-#include "tools/muster/options.h"
+#include "tools/muster/fuzz_command.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/stock.h"
 
@@ -19,15 +17,15 @@
 #define LEGACY_STOCK  "astra"
 
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
-static void add_frame(struct muster_fuzz *x, const char *path, const struct muster_scenario *s,
-                      uint32_t weight)
+static void add_frame(struct muster_fuzz_command *c, const char *path,
+                      const struct muster_scenario *s, uint32_t weight)
 {
     const char *problem = "it expects a failure";
-    struct muster_plan_frame *f = &x->frames[x->frame_count];
-    struct muster_plan *base = &x->bases[x->frame_count];
+    struct muster_plan_frame *f = &c->campaign.frames[c->campaign.frame_count];
+    struct muster_plan *base = &c->bases[c->campaign.frame_count];
     if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem))
-        x->turns[x->frame_count++].weight = weight;
-    else if (!x->request.quiet)
+        c->campaign.turns[c->campaign.frame_count++].weight = weight;
+    else if (!c->quiet)
         muster_options_say("'%s' is left out: %s", path, problem);
 }
 
@@ -72,7 +70,8 @@ static int check_names(const char *list)
 
 /* Add a stock config. One that does not load does not suit this number of members; that is reported
  * only if it was asked for. */
-static int add_stock(struct muster_fuzz *x, const struct muster_stock *stock, uint32_t place)
+static int add_stock(struct muster_fuzz_command *c, const struct muster_stock *stock,
+                     uint32_t place)
 {
     char path[64];
     static char text[MUSTER_PLAN_TEXT_MAX];
@@ -80,26 +79,26 @@ static int add_stock(struct muster_fuzz *x, const struct muster_stock *stock, ui
     if (!d)
         return MUSTER_EXIT_INTERNAL;
     snprintf(path, sizeof path, "%s.yaml", stock->name);
-    snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)x->request.nodes);
-    x->stock[place] = muster_fuzz_load_text(x, path, text, d);
-    if (x->stock[place])
-        add_frame(x, path, x->stock[place],
+    snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)c->nodes);
+    c->loaded[place] = muster_fuzz_load_text(&c->campaign, path, text, d);
+    if (c->loaded[place])
+        add_frame(c, path, c->loaded[place],
                   strcmp(stock->name, LEGACY_STOCK) == 0 ? LEGACY_WEIGHT : 1);
-    else if (x->request.stock)
+    else if (c->stock)
         muster_diagnostics_print(d, stderr);
     free(d);
-    return x->stock[place] || !x->request.stock ? 0 : MUSTER_EXIT_INVALID;
+    return c->loaded[place] || !c->stock ? 0 : MUSTER_EXIT_INVALID;
 }
 
-static int add_stocks(struct muster_fuzz *x)
+static int add_stocks(struct muster_fuzz_command *c)
 {
-    const char *wanted = x->request.stock;
+    const char *wanted = c->stock;
     int code = wanted ? check_names(wanted) : 0;
     for (uint32_t i = 0, place = 0; muster_stocks[i].name && code == 0; i++) {
         if (wanted && !is_listed(wanted, muster_stocks[i].name))
             continue;
-        code = add_stock(x, &muster_stocks[i], place);
-        place += x->stock[place] != NULL;
+        code = add_stock(c, &muster_stocks[i], place);
+        place += c->loaded[place] != NULL;
     }
     return code;
 }
@@ -117,46 +116,46 @@ static const struct muster_process *own_process(const struct muster_registry *re
     return *p;
 }
 
-int muster_fuzz_make_frames(struct muster_fuzz *x)
+int muster_fuzz_make_frames(struct muster_fuzz_command *c)
 {
-    const uint32_t most = x->suite.count > 0 ? x->suite.count : 1 + stock_count();
-    const struct muster_process *own = own_process(x->registry);
+    const uint32_t most = c->suite.count > 0 ? c->suite.count : 1 + stock_count();
+    const struct muster_process *own = own_process(c->campaign.registry);
     int code = 0;
-    if (own && x->suite.count == 0) {
+    if (own && c->suite.count == 0) {
         muster_options_say("give a scenario with 'cluster: {process: %s, nodes: 3}': without "
                            "one, muster's own core would be fuzzed",
                            own->name);
         return MUSTER_EXIT_USAGE;
     }
-    for (uint32_t i = 0; i < x->suite.count; i++)
-        if (muster_refuse_real(x->suite.at[i].scenario))
+    for (uint32_t i = 0; i < c->suite.count; i++)
+        if (muster_refuse_real(c->suite.at[i].scenario))
             return MUSTER_EXIT_USAGE;
-    x->frames = calloc(most, sizeof *x->frames);
-    x->bases = calloc(most, sizeof *x->bases);
-    x->stock = calloc(most, sizeof *x->stock);
-    x->turns = calloc(most, sizeof *x->turns);
-    if (!x->frames || !x->bases || !x->stock || !x->turns)
+    c->campaign.frames = calloc(most, sizeof *c->campaign.frames);
+    c->bases = calloc(most, sizeof *c->bases);
+    c->loaded = calloc(most, sizeof *c->loaded);
+    c->campaign.turns = calloc(most, sizeof *c->campaign.turns);
+    if (!c->campaign.frames || !c->bases || !c->loaded || !c->campaign.turns)
         return MUSTER_EXIT_INTERNAL;
-    for (uint32_t i = 0; i < x->suite.count; i++)
-        add_frame(x, x->suite.at[i].path, x->suite.at[i].scenario, 1);
-    if (x->suite.count == 0 && (!x->request.stock || is_listed(x->request.stock, "none"))) {
-        muster_plan_frame_empty(&x->frames[x->frame_count], x->request.nodes);
-        x->turns[x->frame_count++].weight = DRAWN_WEIGHT;
+    for (uint32_t i = 0; i < c->suite.count; i++)
+        add_frame(c, c->suite.at[i].path, c->suite.at[i].scenario, 1);
+    if (c->suite.count == 0 && (!c->stock || is_listed(c->stock, "none"))) {
+        muster_plan_frame_empty(&c->campaign.frames[c->campaign.frame_count], c->nodes);
+        c->campaign.turns[c->campaign.frame_count++].weight = DRAWN_WEIGHT;
     }
-    if (x->suite.count == 0)
-        code = add_stocks(x);
-    if (code || x->frame_count > 0)
+    if (c->suite.count == 0)
+        code = add_stocks(c);
+    if (code || c->campaign.frame_count > 0)
         return code;
     muster_options_say("no scenario is left to fuzz");
     return MUSTER_EXIT_INVALID;
 }
 
-void muster_fuzz_free_frames(struct muster_fuzz *x)
+void muster_fuzz_free_frames(struct muster_fuzz_command *c)
 {
-    for (uint32_t i = 0; x->stock && x->stock[i]; i++)
-        muster_scenario_free(x->stock[i]);
-    free(x->frames);
-    free(x->bases);
-    free(x->stock);
-    free(x->turns);
+    for (uint32_t i = 0; c->loaded && c->loaded[i]; i++)
+        muster_scenario_free(c->loaded[i]);
+    free(c->campaign.frames);
+    free(c->bases);
+    free(c->loaded);
+    free(c->campaign.turns);
 }

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See atomic_file.h. */
+#include "sim/runner/atomic_file.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <unistd.h>
+
+#define DRAFT_SIZE (PATH_MAX + 1) /* a name that is cut to this is still too long to open */
+
+FILE *muster_atomic_open(const char *path)
+{
+    char draft[DRAFT_SIZE];
+    snprintf(draft, sizeof draft, "%s.tmp", path);
+    errno = 0;
+    return fopen(draft, "we");
+}
+
+bool muster_atomic_commit(FILE *out, const char *path, bool sync)
+{
+    char draft[DRAFT_SIZE];
+    if (!out)
+        return false;
+    snprintf(draft, sizeof draft, "%s.tmp", path);
+    const bool written = fflush(out) == 0 && !ferror(out) && (!sync || fsync(fileno(out)) == 0);
+    if (fclose(out) == 0 && written && rename(draft, path) == 0)
+        return true;
+    const int error = errno ? errno : EIO;
+    unlink(draft);
+    errno = error;
+    return false;
+}

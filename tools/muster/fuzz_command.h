@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the parts of `muster fuzz` share. */
+#ifndef MUSTER_TOOLS_FUZZ_COMMAND_H
+#define MUSTER_TOOLS_FUZZ_COMMAND_H
+
+#include "sim/runner/fuzz.h"
+#include "tools/muster/options.h"
+#include "tools/muster/suite.h"
+
+struct muster_fuzz_command {
+    struct muster_fuzz campaign;
+    struct muster_suite suite;
+    struct muster_paths merge; /* inputs of earlier campaigns */
+    const char *coverage;      /* null: not written */
+    const char *stock;         /* names of stock configs, with commas; null: all */
+    uint32_t nodes;
+    bool quiet;
+    struct muster_plan *bases;       /* of each frame */
+    struct muster_scenario **loaded; /* the stock configs that frames use; ends with null */
+};
+
+/* fuzz_options.c: read the command line. Returns 0, or an exit code after a message. */
+extern const struct muster_option muster_fuzz_options[];
+int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
+
+/* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
+ * random and stock configs. Returns 0, or an exit code after a message. */
+int muster_fuzz_make_frames(struct muster_fuzz_command *c);
+void muster_fuzz_free_frames(struct muster_fuzz_command *c);
+
+#endif
