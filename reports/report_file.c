@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the parts of a report: see report_file.h. */
+#include "reports/report_file.h"
 #include "config/yaml/path_beside.h"
 #include "reports/html_report.h"
 #include "reports/recordings.h"
-#include "reports/report_file.h"
 #include "reports/run_json.h"
 #include "sim/runner/guards.h"
-#include "tools/muster/options.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -16,6 +15,7 @@ struct muster_report_file {
     struct muster_html *html;
     const char *path;
     const struct muster_registry *registry;
+    muster_message_sink say;
     FILE *heads; /* of the runs so far: their part of the index */
     char *heads_text;
     size_t heads_size, size;
@@ -23,15 +23,16 @@ struct muster_report_file {
 };
 
 struct muster_report_file *muster_report_file_create(const char *path,
-                                                     const struct muster_registry *registry)
+                                                     const struct muster_registry *registry,
+                                                     muster_message_sink say)
 {
     struct muster_html *html = muster_html_create(path);
     if (!html) {
-        muster_options_say("cannot write '%s': %s", path, strerror(errno));
+        say("cannot write '%s': %s", path, strerror(errno));
         return NULL;
     }
     struct muster_report_file *f = muster_memory_need(sizeof *f);
-    *f = (struct muster_report_file){.html = html, .path = path, .registry = registry};
+    *f = (struct muster_report_file){.html = html, .path = path, .registry = registry, .say = say};
     f->heads = open_memstream(&f->heads_text, &f->heads_size);
     if (!f->heads)
         muster_memory_short();
@@ -113,7 +114,7 @@ int muster_report_file_close(struct muster_report_file *f, const struct muster_r
     muster_html_end(f->html, "report");
     int error = muster_html_close(f->html);
     if (error)
-        muster_options_say("cannot write '%s': %s", f->path, strerror(-error));
+        f->say("cannot write '%s': %s", f->path, strerror(-error));
     free(f->heads_text);
     free(f);
     return error ? MUSTER_EXIT_IO : 0;

@@ -10,7 +10,8 @@ struct muster_report_file;
 
 /* Create the file; "-" is standard output. Null after a message. */
 struct muster_report_file *muster_report_file_create(const char *path,
-                                                     const struct muster_registry *registry);
+                                                     const struct muster_registry *registry,
+                                                     muster_message_sink say);
 
 /* Add the run of a trace. command: that repeats it; null: none does. suite: with the results of its
  * scenario, which is number `scenario` in it; null: there is none. Returns the number that the run

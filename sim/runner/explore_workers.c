@@ -371,8 +371,8 @@ enum muster_explore_end muster_explore_pool_run(struct muster_explore_pool *pool
     enum muster_explore_end end = MUSTER_EXPLORE_PAUSED;
     while (end == MUSTER_EXPLORE_PAUSED) {
         const uint64_t states = x->totals.counts.states - states_before;
-        const bool over =
-            *limits->stop || states >= limits->states || muster_runner_now() >= limits->deadline;
+        const bool over = muster_interrupted || states >= limits->states ||
+                          muster_runner_now() >= limits->deadline;
         const bool crowded = x->seen && muster_seen_is_crowded(x->seen);
         for (uint32_t i = 0; i < pool->count && x->trail_count > 0 && !over && !crowded; i++)
             if (!pool->worker[i].busy)

@@ -7,8 +7,6 @@
 #include "sim/explore/counterexample.h"
 #include "sim/runner/run_scenario.h"
 
-#include <signal.h>
-
 /* Where a search stands. It goes in rounds: without faults, with up to one, with up to two … */
 struct muster_exploration {
     struct muster_exploration_totals {
@@ -39,7 +37,7 @@ void muster_explore_pool_close(struct muster_explore_pool *pool);
 
 enum muster_explore_end {
     MUSTER_EXPLORE_DONE,   /* the round is exhausted */
-    MUSTER_EXPLORE_PAUSED, /* a limit is reached; x has the rest of the round */
+    MUSTER_EXPLORE_PAUSED, /* a limit or an interrupt; x has the rest of the round */
     MUSTER_EXPLORE_FOUND,  /* a run has failed */
     MUSTER_EXPLORE_BROKEN, /* after a message */
 };
@@ -47,7 +45,6 @@ enum muster_explore_end {
 struct muster_explore_limits {
     muster_time deadline; /* by muster_runner_now */
     uint64_t states;      /* about so many more */
-    const volatile sig_atomic_t *stop;
 };
 
 /* Work on the trails of x, and add to its totals. */

@@ -240,8 +240,6 @@ void muster_fuzz_merge(struct muster_fuzz *x)
 static enum muster_jobs_end run_round(struct muster_fuzz *x)
 {
     enum muster_jobs_end end = muster_fuzz_run(x);
-    if (end == MUSTER_JOBS_INTERRUPTED)
-        *x->stop = 1; /* write findings without shrinking them */
     for (uint32_t i = x->merged; has_first_failure(x) && i < x->count; i++) {
         /* Later inputs do not count: how many of them ran depends on the workers. */
         x->runs -= x->done[i];
@@ -249,7 +247,7 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
     }
     save_next(x);
     shrink_findings(x);
-    return end == MUSTER_JOBS_DONE && *x->stop ? MUSTER_JOBS_INTERRUPTED : end;
+    return end == MUSTER_JOBS_DONE && muster_interrupted ? MUSTER_JOBS_INTERRUPTED : end;
 }
 
 /* ---- a campaign ---- */

@@ -15,7 +15,6 @@
 #include "sim/runner/jobs.h"
 #include "sim/shrink/search.h"
 
-#include <signal.h>
 #include <string.h>
 
 #define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
@@ -82,7 +81,6 @@ struct muster_fuzz {
     struct muster_plan_frame *frames;
     struct muster_turns *turns;     /* of each frame */
     uint32_t frame_count;
-    volatile sig_atomic_t *stop; /* not 0: interrupted */
     muster_message_sink say;
     /* Called after each run, with null, and before a finding is shrunk. May be null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_fuzz_finding *shrinking);

@@ -53,8 +53,6 @@ bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding
                                      .say = x->say,
                                      .done = on_result};
     const enum muster_jobs_end end = muster_jobs_run(&jobs);
-    if (end == MUSTER_JOBS_INTERRUPTED)
-        *x->stop = 1; /* the signal also ends the campaign */
     muster_scenario_free(s);
     return c.fails || end != MUSTER_JOBS_DONE;
 }

@@ -306,11 +306,11 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
         memcpy(f->shrunk, f->signature, sizeof f->shrunk); /* an earlier campaign has shrunk it */
     } else if (!too_long && shrink_plan(x, text, seed, f, &memory, &small) &&
-               (*x->stop || muster_fuzz_confirm(x, f, small.text))) {
+               (muster_interrupted || muster_fuzz_confirm(x, f, small.text))) {
         text = small.text;
         memcpy(f->shrunk, small.outcome.signature, sizeof f->shrunk);
         seed = small.seed;
-    } else if (!too_long && !*x->stop) { /* keep the draft */
+    } else if (!too_long && !muster_interrupted) { /* keep the draft */
         f->unrepeatable = !muster_fuzz_confirm(x, f, text);
     }
     f->same = f->shrunk[0] ? find_same(x, f) : 0;
@@ -320,7 +320,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         error = write_file(x, f->path, "", text);
     if (!f->same && error == 0) {
         reuse_earlier_finding(x, f);
-        if (!too_long && !*x->stop && !f->unrepeatable)
+        if (!too_long && !muster_interrupted && !f->unrepeatable)
             x->found(x, f, text, seed);
     }
     muster_memory_free(&memory);

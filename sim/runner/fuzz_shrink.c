@@ -27,7 +27,6 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
     struct muster_shrink_pool pool = {.registry = x->registry,
                                       .say = x->say,
                                       .jobs = x->request.jobs,
-                                      .stop = x->stop,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);
@@ -35,8 +34,6 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
     own.registry = x->registry;
     own.ops = muster_shrink_pool_open(&pool);
     bool good = own.ops && muster_shrink(&own, memory, result) == 0 && !pool.failed;
-    if (pool.interrupted)
-        *x->stop = 1; /* the signal also ends the campaign */
     muster_shrink_pool_close(&pool);
     return good;
 }

@@ -36,6 +36,21 @@ struct pool {
     sigset_t before;
 };
 
+volatile sig_atomic_t muster_interrupted;
+
+static void on_interrupt(int number)
+{
+    (void)number;
+    muster_interrupted = 1;
+}
+
+void muster_catch_interrupts(void)
+{
+    muster_interrupted = 0;
+    signal(SIGINT, on_interrupt);
+    signal(SIGTERM, on_interrupt);
+}
+
 uint32_t muster_jobs_default(void)
 {
     long processors = sysconf(_SC_NPROCESSORS_ONLN);
@@ -252,6 +267,7 @@ static bool take_signals(void)
         if (sigismember(&pending, numbers[i]) == 1)
             taken |= sigwait(&one, &number) == 0;
     }
+    muster_interrupted |= taken;
     return taken;
 }
 

@@ -7,7 +7,13 @@
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
 
+#include <signal.h>
+
 #define MUSTER_JOBS_MAX 256
+
+/* Set when SIGINT or SIGTERM comes during muster_jobs_run, or after muster_catch_interrupts. */
+extern volatile sig_atomic_t muster_interrupted;
+void muster_catch_interrupts(void);
 
 /* The usual number of workers: one for each processor, at most 16. */
 uint32_t muster_jobs_default(void);

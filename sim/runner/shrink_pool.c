@@ -12,8 +12,7 @@
 static bool is_over(void *cookie)
 {
     struct muster_shrink_pool *p = cookie;
-    p->interrupted = p->interrupted || (p->stop && *p->stop);
-    return p->interrupted || p->failed || muster_runner_now() >= p->deadline;
+    return muster_interrupted || p->failed || muster_runner_now() >= p->deadline;
 }
 
 static bool is_budget_spent(void *cookie)
@@ -104,7 +103,6 @@ static uint32_t run_batch(void *cookie, const struct muster_shrink_try *tries, u
         .done = on_result,
     };
     enum muster_jobs_end end = muster_jobs_run(&jobs);
-    p->interrupted = p->interrupted || end == MUSTER_JOBS_INTERRUPTED;
     p->failed = p->failed || end == MUSTER_JOBS_FAILED;
     *runs += p->runs;
     count_spent(p);

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the tries of a search (sim/shrink/search.h) in forked workers. A try that crashes its worker
- * is a violation of no_crash. */
+ * is a violation of no_crash. After an interrupt (jobs.h) only single tries still run. */
 #ifndef MUSTER_SIM_RUNNER_SHRINK_POOL_H
 #define MUSTER_SIM_RUNNER_SHRINK_POOL_H
 
 #include "sim/runner/outcome.h"
 #include "sim/shrink/search.h"
-
-#include <signal.h>
 
 struct muster_shrink_pool {
     /* Set by the caller. */
@@ -17,10 +15,8 @@ struct muster_shrink_pool {
     muster_time deadline;              /* by muster_runner_now(); MUSTER_NEVER: none */
     uint64_t runs_max, events_max;     /* a budget that is the same on every machine, with any
                                           number of jobs; looked at between batches; 0: none */
-    const volatile sig_atomic_t *stop; /* not 0: treat as an interrupt; may be null */
     void (*progress)(const struct muster_shrink_stats *stats); /* may be null */
     /* Results. */
-    bool interrupted; /* SIGINT or SIGTERM came: only single tries still run */
     bool failed;      /* no processes or no memory; `say` has got the error */
     /* Private. */
     struct muster_shrink_outcome *outcomes; /* shared with the workers */

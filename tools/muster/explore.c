@@ -39,14 +39,6 @@ struct explorer {
     bool terminal; /* standard error is one */
 };
 
-static volatile sig_atomic_t interrupted;
-
-static void on_interrupt(int signal)
-{
-    (void)signal;
-    interrupted = 1;
-}
-
 /* ---- input ---- */
 
 static struct muster_scenario *load_text(struct explorer *x, const char *path, const char *text)
@@ -314,14 +306,14 @@ static int report_stopped(const struct explorer *x)
     else
         printf("\nwith '--progress FILE' a search can be continued\n");
     print_table_note(x);
-    return interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
+    return muster_interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
 }
 
 static int report_drawn(const struct explorer *x)
 {
     const uint64_t runs = x->search.totals.counts.runs;
     printf("\nnot exhausted: nothing is violated in %" PRIu64 " drawn run%s\n", runs, plural(runs));
-    return interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
+    return muster_interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
 }
 
 /* ---- a counterexample ---- */
@@ -401,11 +393,10 @@ static enum muster_explore_end run_round(struct explorer *x, muster_time deadlin
         const muster_time show_at = muster_runner_now() + (x->terminal ? SHOW_EVERY : PRINT_EVERY);
         const struct muster_explore_limits limits = {muster_time_min(deadline, show_at),
                                                      muster_time_since(states,
-                                                                       all_states(&x->search)),
-                                                     &interrupted};
+                                                                       all_states(&x->search))};
         const enum muster_explore_end end = muster_explore_pool_run(x->pool, &x->search, &limits);
         const muster_time now = muster_runner_now();
-        if (end != MUSTER_EXPLORE_PAUSED || interrupted || now >= deadline ||
+        if (end != MUSTER_EXPLORE_PAUSED || muster_interrupted || now >= deadline ||
             all_states(&x->search) >= states)
             return end;
         show_progress(x);
@@ -433,8 +424,7 @@ static int run_rounds(struct explorer *x)
     x->pool = muster_explore_pool_open(&x->setup, x->options.jobs, muster_options_say);
     if (!x->pool)
         return MUSTER_EXIT_INTERNAL;
-    signal(SIGINT, on_interrupt);
-    signal(SIGTERM, on_interrupt);
+    muster_catch_interrupts();
     print_bound(x);
     fflush(stdout);
     while (end == MUSTER_EXPLORE_DONE && x->search.totals.faults <= x->options.faults) {

@@ -7,7 +7,6 @@
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/trace_file.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -118,27 +117,14 @@ static int write_trace(struct request *r)
 {
     if (!check_time(&r->x))
         return MUSTER_EXIT_USAGE;
-    bool standard = strcmp(r->output, "-") == 0;
-    r->x.out = standard ? stdout : fopen(r->output, "we");
-    if (!r->x.out) {
-        muster_options_say("cannot write '%s': %s", r->output, strerror(errno));
+    r->x.out = muster_output_open(r->output);
+    if (!r->x.out)
         return MUSTER_EXIT_IO;
-    }
     bool good = forms[r->form].write(&r->x);
     if (!good)
         muster_options_say("out of memory");
-    errno = 0;
-    bool bad = fflush(r->x.out) != 0 || ferror(r->x.out);
-    int error = errno;
-    if (!standard && fclose(r->x.out) != 0) {
-        bad = true;
-        error = errno;
-    }
-    if (bad && !standard) { /* muster_main checks standard output */
-        muster_options_say("cannot write '%s': %s", r->output,
-                           error ? strerror(error) : "write error");
+    if (muster_output_close(r->x.out, r->output) != 0)
         return MUSTER_EXIT_IO;
-    }
     return good ? 0 : MUSTER_EXIT_INTERNAL;
 }
 

@@ -16,15 +16,6 @@
 
 #define PROGRESS_EVERY (200 * MUSTER_MILLISECOND)
 
-/* Set by signals between two rounds. During a round muster_jobs_run handles signals itself. */
-static volatile sig_atomic_t interrupted;
-
-static void interrupt(int number)
-{
-    (void)number;
-    interrupted = 1;
-}
-
 static void show_progress(const struct muster_fuzz *x, const struct muster_fuzz_finding *shrinking)
 {
     static muster_time shown;
@@ -211,9 +202,7 @@ static int start_campaign(struct muster_fuzz_command *c)
         return code;
     look_for_outside_state(c);
     x->progress = !c->quiet && isatty(STDERR_FILENO) ? show_progress : NULL;
-    const struct sigaction look_out = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
-    sigaction(SIGINT, &look_out, NULL);
-    sigaction(SIGTERM, &look_out, NULL);
+    muster_catch_interrupts();
     enum muster_jobs_end end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
@@ -230,7 +219,6 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         muster_memory_short();
     c->campaign.registry = registry;
     c->campaign.program = o->argv[0];
-    c->campaign.stop = &interrupted;
     c->campaign.say = muster_options_say;
     c->campaign.found = write_trace;
     int code = muster_fuzz_read(o, c);

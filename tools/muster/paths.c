@@ -188,3 +188,23 @@ bool muster_is_same_file(const char *a, const char *b)
     struct stat x, y;
     return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
+
+FILE *muster_output_open(const char *path)
+{
+    FILE *out = strcmp(path, "-") == 0 ? stdout : fopen(path, "we");
+    if (!out)
+        muster_options_say("cannot write '%s': %s", path, strerror(errno));
+    return out;
+}
+
+int muster_output_close(FILE *out, const char *path)
+{
+    if (out == stdout)
+        return 0; /* muster_main checks standard output */
+    errno = 0;
+    bool bad = ferror(out) != 0;
+    if (fclose(out) == 0 && !bad)
+        return 0;
+    muster_options_say("cannot write '%s': %s", path, errno ? strerror(errno) : "write error");
+    return MUSTER_EXIT_IO;
+}

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the operands of a command line into a list of scenario files. */
+/* Turns the operands of a command line into scenario files to read and outputs to write. */
 #ifndef MUSTER_TOOLS_PATHS_H
 #define MUSTER_TOOLS_PATHS_H
 
 #include <stdbool.h>
-#include <stddef.h>
+#include <stdio.h>
 
 struct muster_paths {
     char **at;
@@ -24,5 +24,10 @@ void muster_paths_free(struct muster_paths *p);
 
 /* True if both paths lead to one file: a command must not write its output over its input. */
 bool muster_is_same_file(const char *a, const char *b);
+
+/* Open a file for writing; "-" is standard output. Null after a message. */
+FILE *muster_output_open(const char *path);
+/* Close it. Returns 0, or an exit code after a message if any write has failed. */
+int muster_output_close(FILE *out, const char *path);
 
 #endif

@@ -73,7 +73,7 @@ static char *make_command(const struct muster_trace *t)
 static int add_run(struct output *x, const struct muster_trace *t)
 {
     if (!x->file)
-        x->file = muster_report_file_create(x->path, x->registry);
+        x->file = muster_report_file_create(x->path, x->registry, muster_options_say);
     if (!x->file)
         return MUSTER_EXIT_IO;
     char *command = make_command(t);

@@ -183,7 +183,7 @@ int muster_run_html(const char *path, const struct muster_report_suite *report,
     struct html_suite x = {.report = report, .suite = suite, .request = request};
     char *causes = NULL;
     size_t size;
-    x.file = muster_report_file_create(path, registry);
+    x.file = muster_report_file_create(path, registry, muster_options_say);
     if (!x.file)
         return MUSTER_EXIT_IO;
     x.causes = open_memstream(&causes, &size);

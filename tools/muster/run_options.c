@@ -273,40 +273,21 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
     return 0;
 }
 
-static FILE *open_output(const char *path)
-{
-    FILE *out = is_output(path) ? stdout : fopen(path, "we");
-    if (!out)
-        muster_options_say("cannot write '%s': %s", path, strerror(errno));
-    return out;
-}
-
-static int close_output(FILE *out, const char *path)
-{
-    if (out == stdout)
-        return 0; /* muster_main checks standard output */
-    errno = 0;
-    bool bad = ferror(out) != 0;
-    if (fclose(out) == 0 && !bad)
-        return 0;
-    muster_options_say("cannot write '%s': %s", path, errno ? strerror(errno) : "write error");
-    return MUSTER_EXIT_IO;
-}
-
 int muster_run_write(const struct muster_run_request *r, const struct muster_report_suite *suite)
 {
     int error = 0;
     if (r->junit) {
-        FILE *out = open_output(r->junit);
+        FILE *out = muster_output_open(r->junit);
         if (out)
             muster_report_junit(out, suite);
-        error = out ? close_output(out, r->junit) : MUSTER_EXIT_IO;
+        error = out ? muster_output_close(out, r->junit) : MUSTER_EXIT_IO;
     }
     if (r->json) {
-        FILE *out = open_output(r->json);
+        FILE *out = muster_output_open(r->json);
         if (out)
             muster_report_json(out, suite);
-        error = muster_report_graver(error, out ? close_output(out, r->json) : MUSTER_EXIT_IO);
+        error =
+            muster_report_graver(error, out ? muster_output_close(out, r->json) : MUSTER_EXIT_IO);
     }
     return error;
 }

@@ -130,7 +130,7 @@ static int explain_no_failure(const struct run_search *x, const struct muster_sh
     const char *what = x->property ? x->property : "anything";
     if (x->pool.failed)
         return MUSTER_EXIT_INTERNAL;
-    if (x->pool.interrupted)
+    if (muster_interrupted)
         return MUSTER_EXIT_INTERRUPTED;
     if (o->code != 0 && !muster_shrink_fails(o))
         muster_options_say("'%s' with seed %" PRIu64
@@ -229,11 +229,9 @@ static int choose_output(struct run_search *x)
 static int write_scenario(const struct run_search *x)
 {
     bool standard = strcmp(x->output, "-") == 0;
-    FILE *out = standard ? stdout : fopen(x->output, "we");
-    if (!out) {
-        muster_options_say("cannot write '%s': %s", x->output, strerror(errno));
+    FILE *out = muster_output_open(x->output);
+    if (!out)
         return MUSTER_EXIT_IO;
-    }
     struct stat st;
     const bool regular = fstat(fileno(out), &st) == 0 && S_ISREG(st.st_mode);
     fwrite(x->result.text, 1, x->result.size, out);
@@ -293,15 +291,6 @@ static int print_result(struct run_search *x, muster_dur wall)
 
 /* ---- the command ---- */
 
-/* Set by signals between two batches. During a batch the pool handles signals itself. */
-static volatile sig_atomic_t stop;
-
-static void on_interrupt(int signal)
-{
-    (void)signal;
-    stop = 1;
-}
-
 static void clear_progress(const struct run_search *x)
 {
     if (x->pool.progress)
@@ -322,9 +311,7 @@ static int run_search(struct run_search *x)
     x->pool.say = muster_options_say;
     x->pool.jobs = x->jobs;
     x->pool.deadline = MUSTER_NEVER;
-    x->pool.stop = &stop;
-    signal(SIGINT, on_interrupt);
-    signal(SIGTERM, on_interrupt);
+    muster_catch_interrupts();
     x->pool.progress = isatty(STDERR_FILENO) ? show_progress : NULL;
     const struct muster_shrink_ops *ops = muster_shrink_pool_open(&x->pool);
     if (!ops)
@@ -349,7 +336,7 @@ static int run_search(struct run_search *x)
     code = write_scenario(x);
     if (code == 0)
         code = print_result(x, muster_runner_now() - before);
-    if (!x->pool.interrupted)
+    if (!muster_interrupted)
         return code;
     muster_options_say("interrupted: this is the best so far");
     return code ? code : MUSTER_EXIT_INTERRUPTED;
