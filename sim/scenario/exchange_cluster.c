@@ -62,7 +62,7 @@ const struct muster_doc *exchange_cluster(struct loader *l, const struct muster_
     muster_doc_keys(doc.root, known, l->d);
     const struct muster_doc *process =
         muster_field_value(muster_field_value(doc.root, "cluster"), "process");
-    if (process && process->text && script_process_name(process->text) != process->text) {
+    if (process && process->text && is_script_file(process->text)) {
         COMPLAIN(l, process->mark, "give a script with '--process %.60s'", process->text);
         return root;
     }

@@ -14,7 +14,7 @@ const char *script_process_name(const char *process)
     return host->process ? host->process->name : process;
 }
 
-static bool is_file(const char *process)
+bool is_script_file(const char *process)
 {
     return strcmp(script_process_name(process), process) != 0;
 }
@@ -47,7 +47,7 @@ static bool find_text(struct loader *l, const struct muster_doc *cluster,
 {
     const struct muster_doc *process = muster_field_value(cluster, "process"),
                             *inside = muster_field_value(cluster, "script");
-    if (is_file(process->text)) {
+    if (is_script_file(process->text)) {
         const char *path =
             muster_path_beside(&l->memory, process->mark.source->path, process->text);
         if (inside)
@@ -101,7 +101,7 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
 {
     const struct muster_doc *cluster = muster_field_value(root, "cluster"),
                             *process = muster_field_value(cluster, "process");
-    if (!process || process->kind != MUSTER_NODE_SCALAR || !is_file(process->text))
+    if (!process || process->kind != MUSTER_NODE_SCALAR || !is_script_file(process->text))
         return root;
     const char *path = muster_path_beside(m, process->mark.source->path, process->text);
     const struct muster_source *file = muster_source_open(sources, path, d, process->mark);

@@ -89,6 +89,7 @@ void load_configs(struct loader *l, const struct muster_doc *cluster);
 void load_script(struct loader *l, const struct muster_doc *cluster);
 /* What the table of processes calls it: "lua" for a file such as lock.lua. */
 const char *script_process_name(const char *process);
+bool is_script_file(const char *process);
 /* The script beside the scenario that a wrong name of a process or of a file is nearest to; null:
  * none is near. */
 const char *near_script(struct loader *l, const struct muster_doc *process);

@@ -6,6 +6,7 @@
 #include "sim/explore/symmetry.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
+#include "sim/system.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
@@ -74,8 +75,9 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     muster_sources_free(&sources);
     if (!s)
         return code;
-    code =
-        muster_refuse_real(s) ? MUSTER_EXIT_USAGE : muster_explore_options_fit(o, s, &x->options);
+    code = muster_host_lacks(s, MUSTER_HOST_SNAPSHOTS)
+               ? MUSTER_EXIT_USAGE
+               : muster_explore_options_fit(o, s, &x->options);
     const struct muster_doc *root =
         code ? NULL : muster_scenario_resolve(path, &s->sources, &x->memory, x->d);
     if (root) {
@@ -195,7 +197,7 @@ static void print_judged(const struct muster_scenario *s)
     }
     if (any)
         printf("\n");
-    else if (strcmp(s->process->name, "muster") != 0)
+    else if (!muster_system_of(s)->checks_leaders)
         printf("  two leaders are NOT looked for; that needs `always: [one_leader]`\n");
 }
 

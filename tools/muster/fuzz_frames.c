@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Creates the frames of a campaign: from scenarios, or from a number of members and stock configs.
  */
-#include "sim/hosts/lua/script.h"
-#include "sim/hosts/real/command_process.h"
 #include "tools/muster/fuzz_command.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/stock.h"
@@ -110,8 +108,8 @@ static int add_stocks(struct muster_fuzz_command *c)
 static const struct muster_process *own_process(const struct muster_registry *registry)
 {
     const struct muster_process *const *p = registry->processes;
-    while (*p == &muster_process_node || *p == &muster_process_command ||
-           muster_process_is_script(*p))
+    while (*p &&
+           (*p == muster_default_system->process || *p == muster_host_named((*p)->name)->process))
         p++;
     return *p;
 }
@@ -128,7 +126,7 @@ int muster_fuzz_make_frames(struct muster_fuzz_command *c)
         return MUSTER_EXIT_USAGE;
     }
     for (uint32_t i = 0; i < c->suite.count; i++)
-        if (muster_refuse_real(c->suite.at[i].scenario))
+        if (muster_host_lacks(c->suite.at[i].scenario, MUSTER_HOST_VIRTUAL_TIME))
             return MUSTER_EXIT_USAGE;
     c->campaign.frames = calloc(most, sizeof *c->campaign.frames);
     c->bases = calloc(most, sizeof *c->bases);

@@ -26,12 +26,13 @@ void muster_real_runs_use(const struct muster_real_runner *r)
     runner = r;
 }
 
-bool muster_refuse_real(const struct muster_scenario *s)
+bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed)
 {
-    if (s->process == &muster_process_command)
+    const bool lacks = !(muster_host_of(s)->capabilities & needed);
+    if (lacks)
         muster_options_say("the members of %s are real programs, which only `muster run` can start",
                            s->path);
-    return s->process == &muster_process_command;
+    return lacks;
 }
 
 /* ---- before the runs ---- */
@@ -59,7 +60,7 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
 {
     char why[WHY_ROOM] = "this program runs no real processes; `muster` does",
          traces[PATH_MAX + 64];
-    const bool is_service = e->scenario->process == &muster_process_command;
+    const bool is_service = !(muster_host_of(e->scenario)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     if (!is_service && !request->real)
         return;
     x->request = request;

@@ -5,6 +5,7 @@
 #define MUSTER_TOOLS_RUN_REAL_H
 
 #include "reports/story/story_lines.h"
+#include "sim/hosts.h"
 #include "sim/hosts/real/real.h"
 #include "sim/runner/run_scenario.h"
 #include "tools/muster/run_options.h"
@@ -12,8 +13,8 @@
 /* Only the program `muster` has a runner, and says so before it reads its command line. */
 void muster_real_runs_use(const struct muster_real_runner *runner);
 
-/* For commands that need the simulator: true, after a message, if the members are programs. */
-bool muster_refuse_real(const struct muster_scenario *s);
+/* True, after a message, if the scenario's host cannot do what a command needs. */
+bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed);
 
 /* The real runs of one command. None when zeroed. */
 struct muster_real_runs {

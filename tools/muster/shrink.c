@@ -101,7 +101,7 @@ static int open_scenario(struct run_search *x)
     struct muster_scenario *s = muster_scenario_load(x->path, &x->sources, x->registry, x->d);
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
-    if (muster_refuse_real(s)) {
+    if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME)) {
         muster_scenario_free(s);
         return MUSTER_EXIT_USAGE;
     }
