@@ -16,7 +16,6 @@
 #define MUSTER_REDIS_ARGUMENTS 4096  /* a longer command is refused */
 #define MUSTER_REDIS_QUEUE     16384 /* bytes for the commands of all open MULTIs */
 #define MUSTER_REDIS_WATCHES   64
-#define MUSTER_REDIS_POLLS     3
 #define MUSTER_REDIS_LISTING   4096 /* bytes */
 #define MUSTER_REDIS_LEVELS    3 /* of commands under way: a client's, of its EXEC, of a script */
 
@@ -73,18 +72,6 @@ struct muster_redis_script {
     uint64_t number; /* counts up: the least is the oldest */
 };
 
-/* An MGET that a client may send again: polls.h. */
-struct muster_poll {
-    uint8_t *flat;
-    size_t size;
-    struct muster_bytes *argv; /* into `flat` */
-    uint32_t argc;
-    bool has_entries;
-    uint32_t *entry;   /* by argument … */
-    uint32_t database; /* … in this database … */
-    uint64_t version;  /* … and this version of the keyspace */
-};
-
 /* The values of the last reply to HGETALL or SMEMBERS. All members read the table of work after a
  * change. They are stale when any key was touched, or the keyspace has another version. */
 struct muster_listing {
@@ -123,8 +110,6 @@ struct muster_redis {
     uint64_t queue_used;
     uint32_t watch_count;
     struct muster_redis_watch *watches;
-    struct muster_poll polls[MUSTER_REDIS_POLLS];
-    uint32_t oldest_poll;
     uint32_t own_guess; /* the entry that muster_lookup_own found last */
     struct muster_listing listing;
 };
@@ -140,9 +125,7 @@ struct muster_call {
     bool scripted;    /* from redis.call */
     bool may_wait;    /* not in a script or a transaction, nor for a simulated client */
     bool applied;     /* from a master's stream: expiry is the master's business */
-    const struct muster_bytes
-        *only;                /* the key that has data, for a client that has waited for it */
-    struct muster_poll *poll; /* of an MGET that the server has kept; else null */
+    const struct muster_bytes *only; /* the key that has data, for a client that has waited for it */
     struct muster_flat_writer *reply;
     struct muster_flat_writer *stream; /* null when applied, or nobody reads it */
     struct muster_flat_writer *pushes; /* null when applied */

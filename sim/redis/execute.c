@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From an argument vector to a reply: the gates in the order of Redis's own, then the command. */
-#include "sim/redis/polls.h"
+#include "sim/redis/call.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -138,19 +138,8 @@ static void execute(struct muster_call *c)
 void muster_redis_execute(struct muster_redis *r, uint64_t now_ms, uint32_t client,
                           struct muster_bytes flat, struct muster_redis_out *out)
 {
-    assert(client < r->limits.clients);
-    struct muster_call c = {.r = r,
-                            .client = client,
-                            .reply = &out->reply,
-                            .stream = r->has_no_stream ? NULL : &out->stream,
-                            .pushes = &out->pushes};
-    r->now_ms = now_ms;
-    c.poll = muster_poll_find(r, flat);
-    c.argv = c.poll ? c.poll->argv : r->argv[0];
-    c.argc = c.poll ? c.poll->argc : muster_argv_split(flat, r->argv[0], r->limits.arguments);
-    execute(&c);
-    if (c.command && c.command->run == muster_run_mget && !c.poll)
-        muster_poll_keep(r, flat, c.argc);
+    const uint32_t argc = muster_argv_split(flat, r->argv[0], r->limits.arguments);
+    muster_redis_execute_argv(r, now_ms, client, r->argv[0], argc, out);
 }
 
 void muster_redis_execute_argv(struct muster_redis *r, uint64_t now_ms, uint32_t client,

@@ -39,7 +39,6 @@ sim_sources += files(
   'lua_struct.c',
   'lua_text.c',
   'modes.c',
-  'polls.c',
   'pubsub.c',
   'random_members.c',
   'redis_digest.c',

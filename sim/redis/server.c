@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A server: making one, its modes, restarting it, forgetting a client. */
-#include "sim/redis/polls.h"
+#include "sim/redis/call.h"
 #include "sim/redis/session.h"
 
 #include <assert.h>
@@ -40,7 +40,7 @@ struct muster_redis *muster_redis_create(struct muster_arena *a,
     r->keys = muster_keyspace_create(a, limits);
     bool complete = r->clients && r->watches && r->scripts && r->queue && r->session && r->keys;
     r->sources = muster_arena_reserve(a, r->limits.arguments * sizeof(r->sources[0]));
-    complete = complete && r->sources && muster_polls_create(r, a);
+    complete = complete && r->sources;
     for (uint32_t i = 0; i < MUSTER_REDIS_LEVELS; i++) {
         r->argv[i] = muster_arena_reserve(a, r->limits.arguments * sizeof(struct muster_bytes));
         complete = complete && r->argv[i];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Commands on strings. */
-#include "sim/redis/polls.h"
+#include "sim/redis/call.h"
 
 #include <assert.h>
 #include <math.h>
@@ -194,10 +194,9 @@ void muster_run_mget(struct muster_call *c)
 {
     const struct muster_redis *r = c->r;
     const struct muster_keyspace *k = r->keys;
-    const uint32_t *known = c->poll ? muster_poll_entries(r, c->poll) : NULL;
     muster_flat_array(c->reply, c->argc - 1);
     for (uint32_t i = 1; i < c->argc; i++) {
-        uint32_t n = known ? known[i] : muster_keyspace_find(k, r->database, c->argv[i]);
+        uint32_t n = muster_keyspace_find(k, r->database, c->argv[i]);
         if (n && muster_entry_expired(muster_entry(k, n), r->now_ms))
             n = muster_lookup_expired(c, c->argv[i], n);
         if (n && muster_entry(k, n)->type == MUSTER_ENTRY_STRING)

@@ -4,9 +4,8 @@
 
 #define EXPECT_READONLY(line) assert_non_null(strstr(ask(line), "modify a readonly table"))
 
-/* ---- kept MGETs (sim/redis/polls.h) ---- */
+/* ---- repeated MGETs ---- */
 
-/* The first MGET is kept, the second finds its entries, the third uses them. */
 static void expect_thrice(const char *line, const char *reply)
 {
     for (int i = 0; i < 3; i++)
@@ -63,7 +62,7 @@ TEST_IN(set_up, a_repeated_mget_sees_the_keys_of_another_server_after_a_resync)
     expect_thrice("MGET|a|b", "[1 2]");
 }
 
-TEST_IN(set_up, more_mgets_than_are_kept_take_turns)
+TEST_IN(set_up, different_mgets_take_turns)
 {
     EXPECT("MSET|a|1|b|2", "+OK");
     for (int i = 0; i < 2; i++) {
