@@ -7,19 +7,23 @@ installed_targets = [muster_archive] # for the test that installs them
 
 # ---- the library ----
 
-public_headers = run_command('public-headers', check: true).stdout().split()
-foreach header : public_headers
+# The list defines the API: the installed headers, the exports of libmuster.so and the reference.
+public_headers = []
+foreach header : fs.read('public-headers.txt').split()
+  public_headers += files('..' / header)
   install_headers('..' / header, subdir: 'muster' / fs.parent(header))
 endforeach
+exports = custom_target(output: 'libmuster.exports', input: public_headers, capture: true,
+  command: [find_program('list-exports'), host_machine.system(), '@INPUT@'])
 
 # Programs fill in structs of the headers, and until 1.0 a minor version may change these.
 version_parts = meson.project_version().split('.')
 abi_version = version_parts[0] == '0' ? '0.' + version_parts[1] : version_parts[0]
 if host_machine.system() == 'darwin'
-  export_args = ['-Wl,-exported_symbol,_muster_*']
+  export_args = ['-Wl,-exported_symbols_list,' + exports.full_path()]
   shared_name = 'libmuster.' + abi_version + '.dylib'
 else
-  export_args = ['-Wl,--version-script=' + meson.current_source_dir() / 'libmuster.map']
+  export_args = ['-Wl,--version-script=' + exports.full_path()]
   export_args += cc.get_supported_link_arguments('-Wl,-Bsymbolic-functions')
   shared_name = 'libmuster.so.' + abi_version
 endif
@@ -28,7 +32,7 @@ with_shared = (get_option('default_library') != 'static' and get_option('b_stati
   not get_option('fuzz').enabled())
 if with_shared
   installed_targets += shared_library('muster', link_whole: library_parts,
-    dependencies: [library_deps, zlib_dep], link_args: export_args, link_depends: 'libmuster.map',
+    dependencies: [library_deps, zlib_dep], link_args: export_args, link_depends: exports,
     override_options: ['b_lundef=' + (get_option('b_sanitize') == 'none').to_string()],
     version: meson.project_version(), soversion: abi_version, install: true)
 endif
@@ -67,6 +71,7 @@ endforeach
 install_subdir('../scenarios', install_dir: datadir / 'muster')
 install_subdir('../examples', install_dir: datadir / 'muster',
   exclude_files: ['meson.build', 'raft/meson.build'])
+install_data('../sim/hosts/library/raft_properties.c', install_dir: datadir / 'muster' / 'examples')
 install_subdir('../docs', install_dir: docdir)
 install_data('../README.md', '../CHANGELOG.md', '../LICENSE', install_dir: docdir)
 

@@ -11,6 +11,10 @@
 #include "config/document.h"
 #include "config/yaml/memory.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 struct muster_document_style {
     bool raw;         /* ${…} stays as it stands; else it is written so that it is read as text */
     const char *head; /* lines of a comment above it all, without '#'; may be null */
@@ -24,5 +28,9 @@ struct muster_document_style {
 const char *muster_document_write(const struct muster_doc *root,
                                   const struct muster_document_style *style,
                                   struct muster_memory *m, size_t *ret_size);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -125,7 +125,8 @@ struct muster_call {
     bool scripted;    /* from redis.call */
     bool may_wait;    /* not in a script or a transaction, nor for a simulated client */
     bool applied;     /* from a master's stream: expiry is the master's business */
-    const struct muster_bytes *only; /* the key that has data, for a client that has waited for it */
+    const struct muster_bytes
+        *only; /* the key that has data, for a client that has waited for it */
     struct muster_flat_writer *reply;
     struct muster_flat_writer *stream; /* null when applied, or nobody reads it */
     struct muster_flat_writer *pushes; /* null when applied */

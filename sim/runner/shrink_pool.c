@@ -4,6 +4,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 
+#include <err.h>
 #include <string.h>
 #include <sys/resource.h>
 
@@ -12,7 +13,8 @@
 static bool is_over(void *cookie)
 {
     struct muster_shrink_pool *p = cookie;
-    return muster_interrupted || p->failed || muster_runner_now() >= p->deadline;
+    p->interrupted = p->interrupted || muster_interrupted || (p->stop && *p->stop);
+    return p->interrupted || p->failed || muster_runner_now() >= p->deadline;
 }
 
 static bool is_budget_spent(void *cookie)
@@ -103,6 +105,7 @@ static uint32_t run_batch(void *cookie, const struct muster_shrink_try *tries, u
         .done = on_result,
     };
     enum muster_jobs_end end = muster_jobs_run(&jobs);
+    p->interrupted = p->interrupted || end == MUSTER_JOBS_INTERRUPTED;
     p->failed = p->failed || end == MUSTER_JOBS_FAILED;
     *runs += p->runs;
     count_spent(p);
@@ -120,6 +123,8 @@ static void on_progress(void *cookie, const struct muster_shrink_stats *stats)
 
 const struct muster_shrink_ops *muster_shrink_pool_open(struct muster_shrink_pool *p)
 {
+    if (!p->say)
+        p->say = warnx;
     p->outcomes = muster_subprocess_share(SHARED);
     if (!p->outcomes) {
         p->say("out of memory");

@@ -36,6 +36,10 @@
 #include "sim/shrink/signature.h"
 #include "sim/world.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_SHRINK_ITEMS_MAX 256 /* the most items of a timeline whose effects are recorded */
 #define MUSTER_SHRINK_PATH      "shrunk.yaml" /* what messages of a try call its file */
 #define MUSTER_SHRINK_BATCH_MAX 64            /* the most tries in one batch */
@@ -144,5 +148,9 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
 
 /* Whether a scenario with this outcome can be shrunk. */
 bool muster_shrink_fails(const struct muster_shrink_outcome *o);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -111,7 +111,7 @@ static const char *assertion_in(const char *text)
     return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
 }
 
-void muster_signature_crash(const char *text, char line[static MUSTER_SIGNATURE_SIZE])
+void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
     char plain[MUSTER_SIGNATURE_SIZE - 16];
     muster_signature_plain(assertion_in(text), NULL, plain, sizeof plain);
@@ -131,7 +131,7 @@ static const char *name_of(uint16_t kind, const struct muster_scenario *scenario
 
 void muster_signature_write(const struct muster_signature *s,
                             const struct muster_scenario *scenario, const char *property,
-                            const char *text, char line[static MUSTER_SIGNATURE_SIZE])
+                            const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
     char plain[MUSTER_SIGNATURE_SIZE / 2] = "";
     const char *name[MUSTER_SIGNATURE_KINDS];

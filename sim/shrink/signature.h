@@ -21,6 +21,10 @@
 
 #include "sim/scenario.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_SIGNATURE_KINDS 3
 #define MUSTER_SIGNATURE_SIZE  256
 
@@ -32,17 +36,23 @@ struct muster_signature {
 
 /* Take a record into account. Call it with every record of a run, in order. */
 void muster_signature_record(struct muster_signature *s, const struct muster_record *r);
+/* Its name in version 0.1.0. */
+#define muster_signature_see muster_signature_record
 
 /* Write the signature of a run that failed, with the property and text of its verdict. */
 void muster_signature_write(const struct muster_signature *s,
                             const struct muster_scenario *scenario, const char *property,
-                            const char *text, char line[static MUSTER_SIGNATURE_SIZE]);
+                            const char *text, char line[MUSTER_SIGNATURE_SIZE]);
 
 /* Write the signature of a crash, from the text of the violation of no_crash. */
-void muster_signature_crash(const char *text, char line[static MUSTER_SIGNATURE_SIZE]);
+void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE]);
 
 /* Replace numbers by # and members by NODE. names: the members; ends with null; may be null. The
  * result is cut off if it does not fit. */
 void muster_signature_plain(const char *text, const char *const *names, char *plain, size_t size);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

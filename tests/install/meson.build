@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 test('library-names', find_program('../../tools/library-names'), args: muster_archive,
   suite: 'style')
+test('released-headers', find_program('compile-released-headers'),
+  args: ['-I', meson.project_source_root()], suite: 'install', timeout: 120)
 
 # Its programs are built by the plain `cc` of this machine.
 if (with_shared and get_option('b_sanitize') == 'none' and not get_option('b_coverage') and

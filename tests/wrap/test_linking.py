@@ -60,7 +60,8 @@ class Foreign(Linking):
 
 class Cplusplus(Linking):
     def test_every_installed_header_compiles_with_old_and_new_standards(self):
-        headers = self.execute([os.path.join(ROOT, "packaging", "public-headers")], 0).split()
+        with open(os.path.join(ROOT, "packaging", "public-headers.txt"), encoding="utf-8") as file:
+            headers = file.read().split()
         self.assertIn("sim/process.h", headers)
         self.write("all.cc", "".join(f'#include "{header}"\n' for header in headers))
         for compiler, standard in ("g++", "c++11"), ("g++", "c++20"), ("clang++", "c++17"):

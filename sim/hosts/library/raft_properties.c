@@ -490,7 +490,8 @@ static const struct muster_property progress = {
     .applies = is_wrapped,
 };
 
-const struct muster_property *const muster_raft_properties[] = {
+/* Weak, so that a copy of this file that is linked before libmuster.a replaces the original. */
+__attribute__((weak)) const struct muster_property *const muster_raft_properties[] = {
     &vote_kept,       &log_matching, &log_kept, &leader_completeness, &state_machine_safety,
     &commit_is_final, &progress,     NULL,
 };
