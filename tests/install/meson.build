@@ -10,3 +10,5 @@ if (with_shared and get_option('b_sanitize') == 'none' and not get_option('b_cov
   test('installed-files', find_program('test-installed-files'), args: meson.project_build_root(),
     depends: installed_targets, suite: 'install', timeout: 240)
 endif
+
+test('api-reference', find_program('test-api-reference'), suite: 'install', timeout: 120)
