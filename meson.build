@@ -15,8 +15,6 @@ if host_machine.system() == 'linux' # calls of libc and Lua then need no stub
   add_project_arguments(cc.get_supported_arguments('-fno-plt'), language: 'c')
 endif
 add_project_arguments('-DMUSTER_VERSION="' + meson.project_version() + '"', language: 'c')
-add_project_arguments('-DMUSTER_LEGACY_WIRE=' + get_option('legacy_wire').to_int().to_string(),
-  language: 'c')
 if get_option('fuzz').enabled()
   if cc.get_id() != 'clang'
     error('fuzz targets need clang: CC=clang meson setup build-fuzz -Dfuzz=enabled')

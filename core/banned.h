@@ -38,11 +38,6 @@
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
-#ifdef MUSTER_BANNED_SIM
-/* Its inline functions mention malloc, but nobody here calls them. */
-#define XXH_INLINE_ALL
-#include <xxhash.h>
-#endif
 
 /* An undeclared name, so that the compiler's message contains the function. */
 #define MUSTER_BANNED(function) muster_banned_##function

@@ -1,4 +1,8 @@
 # The product's brain: pure, links nothing but libc's memory and string functions.
+# For base/configured.h.
+configure_file(output: 'build_options.h',
+  configuration: {'MUSTER_LEGACY_WIRE': get_option('legacy_wire').to_int()})
+
 core_sources = files()
 subdir('anomalies')
 subdir('base')

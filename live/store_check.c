@@ -2,6 +2,7 @@
 /* Tries on Redis everything that the daemon will do there. */
 #include "live/store_check.h"
 
+#include "core/base/configured.h"
 #include "core/coordinator/reply_errors.h"
 #include "core/flat.h"
 #include "core/legacy_wire/astra_wire.h"

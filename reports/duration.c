@@ -2,14 +2,10 @@
 /* Sums, verdicts and times, for all reports. */
 #include "core/base/little_endian.h"
 #include "reports/report.h"
+#include "trace/inline_xxhash.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#ifndef XXH_INLINE_ALL
-#define XXH_INLINE_ALL
-#endif
-#include <xxhash.h>
 
 const char *muster_report_verdict(enum muster_report_code code)
 {

@@ -2,15 +2,11 @@
 /* The table of events, built from the X-macros, and the run hash. */
 #include "trace/record.h"
 #include "core/base/little_endian.h"
+#include "trace/inline_xxhash.h"
 #include "trace/wide_hash.h"
 
 #include <assert.h>
 #include <string.h>
-
-#ifndef XXH_INLINE_ALL
-#define XXH_INLINE_ALL
-#endif
-#include <xxhash.h>
 
 /* The data of the world's own records: bytes for the content of a disk, else text. */
 #define WORLD_FORM(id)                                                                             \

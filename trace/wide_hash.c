@@ -2,8 +2,7 @@
 /* See wide_hash.h. This file alone is compiled with -mavx2. */
 #include "trace/wide_hash.h"
 
-#define XXH_INLINE_ALL
-#include <xxhash.h>
+#include "trace/inline_xxhash.h"
 
 __attribute__((flatten)) uint64_t muster_wide_hash(const uint8_t *at, size_t size, uint64_t seed)
 {

@@ -6,6 +6,7 @@
 #include "trace/write.h"
 
 #include "config/yaml/memory.h"
+#include "trace/inline_xxhash.h"
 #include "trace/line.h"
 #include "trace/repeats.h"
 
@@ -16,11 +17,6 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#ifndef XXH_INLINE_ALL
-#define XXH_INLINE_ALL
-#endif
-#include <xxhash.h>
 
 /* A file is written in aligned blocks of this size, for which Linux needs a quarter less time. */
 #define BLOCK_SIZE  ((size_t)256 << 10)

@@ -3,6 +3,7 @@
 #include "core/config.h"
 
 #include "core/base/config_fields.h"
+#include "core/base/configured.h"
 #include "core/base/text.h"
 
 #include <assert.h>

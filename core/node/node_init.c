@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The parts of a member: which ones its config asks for, their memory, and their first state. */
+#include "core/base/configured.h"
 #include "core/node/node_state.h"
 
 #include <assert.h>

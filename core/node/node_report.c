@@ -3,6 +3,7 @@
 #include "core/node/node_report.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "core/base/configured.h"
 #include "core/lease/electorate.h"
 #include "core/node/node_state.h"
 

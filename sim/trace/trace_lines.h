@@ -4,11 +4,7 @@
 #define MUSTER_SIM_TRACE_TRACE_LINES_H
 
 #include "core/types.h"
-
-#ifndef XXH_INLINE_ALL
-#define XXH_INLINE_ALL
-#endif
-#include <xxhash.h>
+#include "trace/inline_xxhash.h"
 
 #define MUSTER_LINE_SIZE_MAX ((size_t)32 << 20)
 /* Behind every line stands a newline, and so many bytes can be read from there on. So a parser

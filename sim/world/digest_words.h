@@ -5,9 +5,7 @@
 #define MUSTER_SIM_WORLD_DIGEST_WORDS_H
 
 #include "config/process.h"
-
-#define XXH_INLINE_ALL
-#include <xxhash.h>
+#include "trace/inline_xxhash.h"
 
 static inline void digest_memory(struct muster_digest *d, const void *at, size_t size)
 {

@@ -19,7 +19,7 @@
     "duration: 300s\n"
 
 static const struct muster_process *const processes[] = {&muster_process_node, NULL};
-extern const struct muster_property *const shrink_properties[];
+static const struct muster_property *const shrink_properties[8];
 static const struct muster_registry registry = {processes, shrink_properties};
 
 struct fixture {

@@ -8,7 +8,8 @@
  *
  * The name says condition and result. TEST_IN and TEST_AFTER first call a function that brings
  * about a situation; after TEST_IN the file's `tear_down` runs. main() is in unit_test.c and runs
- * the tests of a file in their order.
+ * the tests of one file in their order: `unit_core lease` runs test_lease.c. Many files share a
+ * program, so their names must be static, but each runs in its own process.
  *
  * At most once in a file: TESTS_SHARE names what runs before the first test and after the last;
  * TESTS_NEED names a function without which the file is skipped when it returns false. */
@@ -26,34 +27,42 @@
 /* cmocka hands a `state` to each function; ours keep theirs in variables of the file. */
 #pragma GCC diagnostic ignored "-Wunused-parameter"
 
-/* Have main() run a test. line: where it stands in its file; set_up, tear_down: may be null. */
-void unit_test_add(int line, const char *name, CMUnitTestFunction test, CMFixtureFunction set_up,
-                   CMFixtureFunction tear_down);
+#define TESTS_MAX 128 /* in one file */
 
 struct unit_test_file {
     CMFixtureFunction set_up, tear_down; /* may be null */
     bool (*is_possible)(void);           /* null: always */
     const char *need;                    /* its name */
+    const char *path;
+    size_t count;
+    struct CMUnitTest tests[TESTS_MAX];
+    int lines[TESTS_MAX];
 };
-extern struct unit_test_file unit_test_file;
+
+/* The entry for a source file, created on first use. It keeps `path`. */
+struct unit_test_file *unit_test_file(const char *path);
+
+/* Register a test at a line of a source file. set_up, tear_down: may be null. */
+void unit_test_add(const char *path, int line, const char *name, CMUnitTestFunction test,
+                   CMFixtureFunction set_up, CMFixtureFunction tear_down);
 
 #define TESTS_SHARE(first, last)                                                                   \
     __attribute__((constructor)) static void share(void)                                           \
     {                                                                                              \
-        unit_test_file.set_up = first;                                                             \
-        unit_test_file.tear_down = last;                                                           \
+        unit_test_file(__FILE__)->set_up = first;                                                  \
+        unit_test_file(__FILE__)->tear_down = last;                                                \
     }
 #define TESTS_NEED(function)                                                                       \
     __attribute__((constructor)) static void need(void)                                            \
     {                                                                                              \
-        unit_test_file.is_possible = function;                                                     \
-        unit_test_file.need = #function;                                                           \
+        unit_test_file(__FILE__)->is_possible = function;                                          \
+        unit_test_file(__FILE__)->need = #function;                                                \
     }
 #define TEST_BETWEEN(set_up, tear_down, name)                                                      \
     static void name(void **state);                                                                \
     __attribute__((constructor)) static void add_##name(void)                                      \
     {                                                                                              \
-        unit_test_add(__LINE__, #name, name, set_up, tear_down);                                   \
+        unit_test_add(__FILE__, __LINE__, #name, name, set_up, tear_down);                         \
     }                                                                                              \
     static void name(void **state)
 #define TEST_IN(set_up, name)    TEST_BETWEEN(set_up, tear_down, name)

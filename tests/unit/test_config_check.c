@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A config with the legacy wire or with programs: its derived values, its errors, and the order of
  * these errors. */
+#include "core/base/configured.h"
 #include "core/base/field.h"
 #include "core/config.h"
 #include "tests/lib/unit_test.h"

@@ -84,8 +84,8 @@ static const struct muster_property never = {
     .class = MUSTER_LIVENESS,
     .end = end_never,
 };
-const struct muster_property *const shrink_properties[] = {&not_both, &not_two, &clocks_run, &never,
-                                                           NULL};
+static const struct muster_property *const shrink_properties[8] = {
+    &not_both, &not_two, &clocks_run, &never, NULL};
 
 static const char storm[] =
     HEAD "env: {PLACE: n5}\n"

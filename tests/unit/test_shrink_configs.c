@@ -53,8 +53,8 @@ static const struct muster_property none_paused = {
     .kinds = pause_kinds,
     .see = see_pause,
 };
-const struct muster_property *const shrink_properties[] = {&none_long, &none_longer, &none_paused,
-                                                           NULL};
+static const struct muster_property *const shrink_properties[8] = {
+    &none_long, &none_longer, &none_paused, NULL};
 
 #define CHANGED                                                                                    \
     HEAD "cluster: {nodes: 3, configs: {longer: {lease_ttl: 30s, poll_interval: 9s}}}\n"           \

@@ -3,6 +3,7 @@
 #include "sim/hosts/real/command_process.h"
 
 #include "sim/world.h"
+#include "trace/inline_xxhash.h"
 
 #define NOTE(id)  (MUSTER_EVENT_NOTE + (id))
 #define JOB_SLOTS (UINT32_C(1) << 19)

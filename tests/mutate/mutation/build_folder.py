@@ -81,7 +81,8 @@ class BuildFolder:
     def parser_flags(self) -> list[str]:
         """The flags of the core that libclang needs, from any folder."""
         words = self.compile_words()
-        flags = [f'-I{self.root}', *(word for word in words if word.startswith(('-D', '-std=')))]
+        flags = [f'-I{self.root}', f'-I{self.folder}',
+                 *(word for word in words if word.startswith(('-D', '-std=')))]
         for word, following in zip(words, words[1:]):
             if word == '-include':
                 flags += [word, following]

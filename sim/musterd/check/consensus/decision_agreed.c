@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a decision that is applied is the answer of a quorum. */
+#include "core/base/configured.h"
 #include "core/coordinator/redis_state.h"
 #include "core/lease/electorate.h"
 #include "core/legacy_wire/astra_member.h"
