@@ -48,10 +48,17 @@ def boottime():
     return time.clock_gettime_ns(time.CLOCK_BOOTTIME)
 
 
+reserved_ports = []
+
+
 def free_port():
-    with socket.socket() as s:
-        s.bind(('127.0.0.1', 0))
-        return s.getsockname()[1]
+    """A port that no concurrent test gets, even while our server is down. The socket that holds it
+    does not listen, so a server with SO_REUSEADDR can."""
+    holder = socket.socket()
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    holder.bind(('127.0.0.1', 0))
+    reserved_ports.append(holder)
+    return holder.getsockname()[1]
 
 
 class Redis:

@@ -25,6 +25,12 @@ class Case(unittest.TestCase):
         self.addCleanup(client.close)
         return client
 
+    def accepts(self):
+        try:
+            return self.connect()
+        except ConnectionRefusedError:
+            return None
+
     def order(self, *words):
         self.assertEqual(self.tester.ask(*words), "OK")
 
@@ -116,7 +122,7 @@ class Orders(Case):
         self.assert_ended(self.client)
         with self.assertRaises(ConnectionRefusedError):
             self.server.client()
-        time.sleep(0.5)
+        self.wait_until(self.accepts)
         self.assertEqual(self.connect().ask("GET", "key"), "1")
         self.order("MUSTER.CRASH")
         time.sleep(0.1)
@@ -126,7 +132,7 @@ class Orders(Case):
         self.assertIsNone(self.connect().ask("GET", "key"))
         self.order("MUSTER.CRASH")
         self.tester.close()
-        time.sleep(0.1)
+        self.wait_until(self.accepts)
         self.assertEqual(self.connect().ask("PING"), "PONG")
 
     def test_a_reply_is_lost_and_the_command_was_executed(self):
