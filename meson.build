@@ -86,6 +86,11 @@ subdir('tools')
 if not standalone
   subdir_done()
 endif
+programs = []
+foreach name : ['muster', 'musterd', 'musterctl', 'fence', 'guard', 'lead']
+  programs += get_variable(name + '_exe', [])
+endforeach
+alias_target('programs', programs)
 subdir('packaging')
 subdir('tests/bench')
 if get_option('tests')

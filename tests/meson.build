@@ -1,7 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-# Suites: unit (one program a module), fuzz (inputs that fuzzers know), style (rules a machine can
-# check), cli (the command line as a user meets it), sim (every scenario). Known bugs and the matrix
-# of compilers build trees of their own; tools/test runs them.
+# Suites by subject: unit, fuzz (stored inputs of the parsers), style, cli, sim (scenarios),
+# conformance, wrap, install, live (real processes) and admin. These decide when a test runs:
+#   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
+#   browser, sanitizers   not in tools/test --quick
+#   slow        only in tools/test --all
+#   sample      a part of a slow test, so not in tools/test --all
+#   lint        only in tools/test --lint, which .ci/run calls
+#   tooling     installs packages or makes another build, so `meson test` needs --setup=all for it
+# Long tests have a priority, so that they start first. Timeouts assume an idle machine.
+add_test_setup('plain', exclude_suites: ['tooling', 'sample'], is_default: true)
+add_test_setup('all', timeout_multiplier: 3)
 python = find_program('python3')
 
 subdir('unit')
@@ -51,9 +59,9 @@ if is_variable('muster_exe')
   test('saved-files', find_program('saved/saved-files'), suite: 'cli', timeout: 600,
     args: [muster_exe, get_variable('musterd_exe', [])])
   test('incident', find_program('incident/known-faults'), args: muster_exe, suite: 'sim',
-    timeout: 900)
+    timeout: 900, priority: 1)
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],
-    workdir: meson.project_source_root(), suite: 'sim', timeout: 600, is_parallel: false)
+    workdir: meson.project_source_root(), suite: 'sim', timeout: 600, priority: 2)
   # What a script can call, in scripts that check it themselves.
   test('scripts', muster_exe, args: ['run', 'tests/scripts', '--check-determinism'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 60)
@@ -61,3 +69,27 @@ if is_variable('muster_exe')
   test('findings', muster_exe, args: ['run', 'tests/findings', '--strict'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 60)
 endif
+
+# By name: the suites, the script, and its arguments.
+tooling_tests = {
+  'report': ['browser', '../tools/test-report', []],
+  'clang-sanitizers': [['sanitizers', 'sample'], 'matrix/compare-builds',
+    ['--only', 'clang ASan+UBSan', '--seeds', '2..2', '--every', '4']],
+  'compilers': ['slow', 'matrix/compare-builds', ['--seeds', '1..3']],
+  'known-bugs': ['slow', 'known-bugs/find-with-scenarios', '--quick'],
+  'without-legacy-wire': ['slow', 'matrix/without-legacy-wire', []],
+  'mutation-tool': ['slow', '../tools/test-mutate', []],
+  'mutation': ['slow', '../tools/mutate', ['--changed', '--build', meson.project_build_root()]],
+  'clients': [['slow', 'realtime'], '../tools/test-clients', []],
+  'monitoring': [['slow', 'realtime'], '../tools/test-monitoring', []],
+  'services': [['slow', 'realtime'], '../tools/test-services', []],
+  'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
+  'lint-c': ['lint', '../tools/tidy', []],
+  'lint-scripts': ['lint', '../tools/lint-scripts', []],
+  'lint-services': ['lint', '../tools/test-services', '--lint'],
+}
+foreach name, entry : tooling_tests
+  test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]], timeout: 1800,
+    priority: name == 'without-legacy-wire' ? -1 : 3, # it reuses a build of `compilers`
+    env: {'MUSTER_TEST_BUILD': meson.project_build_root()})
+endforeach

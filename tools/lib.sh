@@ -21,6 +21,8 @@ FUZZ_PACKAGES="clang libclang-rt-dev"
 TIDY_PACKAGES="clang-tidy cppcheck"
 # shellcheck disable=SC2034
 MUTATE_PACKAGES="libcmocka-dev python3-clang"
+# shellcheck disable=SC2034
+LINT_PACKAGES="flake8 mypy shellcheck python3-redis python3-typeshed"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
@@ -84,6 +86,11 @@ packages_need() {
     rm -f "$log"
 }
 
+# Print the packages of Node.js, unless it is already installed in some way.
+node_packages() {
+    command -v npm >/dev/null || echo nodejs npm
+}
+
 # Install what the package.json in the current folder names. Only errors are shown.
 npm_install() {
     npm install --loglevel=error --prefer-offline --no-package-lock --no-audit --no-fund \
@@ -142,4 +149,11 @@ build_tree() {
     # shellcheck disable=SC2086 # a list of names without blanks
     build_step ninja -C "$folder" ${targets-}
     [ "$steps" -eq 0 ] || say "built in $(($(date +%s) - began)) s"
+}
+
+# Set $build to an up-to-date build folder. When Meson runs a script as a test, MUSTER_TEST_BUILD
+# names its folder, which must not be rebuilt while other tests use it.
+build_for_test() {
+    build=${MUSTER_TEST_BUILD:-$root/build}
+    [ -n "${MUSTER_TEST_BUILD-}" ] || build_tree "$build"
 }

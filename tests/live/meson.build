@@ -2,44 +2,47 @@
 # Three daemons on a real Redis; judged by the simulator's properties.
 live_target = executable('live_target', 'target.c')
 live_judge = executable('live_judge', 'judge.c', dependencies: sim_dep)
-test('live', find_program('suite'), suite: 'live', timeout: 400, is_parallel: false,
+test('live', find_program('suite'), suite: ['live', 'realtime'], timeout: 400, priority: 1,
   args: [musterd_exe, muster_exe, fence_exe, live_target, live_judge])
-test('enhanced', find_program('enhanced'), suite: 'live', timeout: 240, is_parallel: false,
+test('enhanced', find_program('enhanced'), suite: ['live', 'realtime'], timeout: 240,
   args: [musterd_exe, muster_exe, fence_exe, live_target])
-test('wire', find_program('wire'), suite: 'live', timeout: 240, is_parallel: false,
+test('wire', find_program('wire'), suite: ['live', 'realtime'], timeout: 240,
   args: [musterd_exe, muster_exe, fence_exe, live_target])
-test('refusals', find_program('refusals'), suite: 'live', timeout: 240, args: musterd_exe)
-test('trouble', find_program('trouble'), suite: 'live', timeout: 240, args: musterd_exe)
-test('recording', find_program('recording'), suite: 'live', timeout: 240,
+test('refusals', find_program('refusals'), suite: ['live', 'realtime'], timeout: 240,
+  args: musterd_exe)
+test('trouble', find_program('trouble'), suite: ['live', 'realtime'], timeout: 240,
+  args: musterd_exe)
+test('recording', find_program('recording'), suite: ['live', 'realtime'], timeout: 240,
   args: [musterd_exe, muster_exe])
 live_names = shared_library('live_names', 'names.c', name_prefix: '',
   dependencies: cc.find_library('dl', required: false))
-test('failovers', find_program('failovers'), suite: 'live', timeout: 300, is_parallel: false,
+test('failovers', find_program('failovers'), suite: ['live', 'realtime'], timeout: 300,
   args: [musterd_exe, fence_exe, live_target, live_judge, live_names])
 live_cluster = [musterd_exe, fence_exe, live_target, live_judge]
-test('takeover', find_program('takeover'), suite: 'live', timeout: 120, is_parallel: false,
+test('takeover', find_program('takeover'), suite: ['live', 'realtime'], timeout: 120,
   args: [musterd_exe, fence_exe, live_target])
-test('stuck-leader', find_program('stuck-leader'), suite: 'live', timeout: 120, is_parallel: false,
+test('stuck-leader', find_program('stuck-leader'), suite: ['live', 'realtime'], timeout: 120,
   args: [musterd_exe, fence_exe, live_target])
-test('late-member', find_program('late-member'), suite: 'live', timeout: 240, is_parallel: false,
+test('late-member', find_program('late-member'), suite: ['live', 'realtime'], timeout: 240,
   args: live_cluster)
-test('two-databases', find_program('two-databases'), suite: 'live', timeout: 240,
-  is_parallel: false, args: live_cluster)
-test('lease-changes', find_program('lease-changes'), suite: 'live', timeout: 240,
-  is_parallel: false, args: [live_cluster, '--count', '2'])
-test('reload', find_program('reload'), suite: 'live', timeout: 240, is_parallel: false,
+test('two-databases', find_program('two-databases'), suite: ['live', 'realtime'], timeout: 240,
+  args: live_cluster)
+test('lease-changes', find_program('lease-changes'), suite: ['live', 'realtime'], timeout: 240,
+  args: [live_cluster, '--count', '2'])
+test('reload', find_program('reload'), suite: ['live', 'realtime'], timeout: 240,
   args: [live_cluster, muster_exe, '--count', '2'])
-test('tls', find_program('tls'), suite: 'live', timeout: 240, args: musterd_exe)
-test('service', find_program('service'), suite: 'live', timeout: 240, args: musterd_exe,
-  depends: guard_exe)
+test('tls', find_program('tls'), suite: ['live', 'realtime'], timeout: 240, args: musterd_exe)
+test('service', find_program('service'), suite: ['live', 'realtime'], timeout: 240,
+  args: musterd_exe, depends: guard_exe)
 live_writer = executable('live_writer', 'writer.c')
-test('while-leading', find_program('while-leading'), suite: 'live', timeout: 240,
-  is_parallel: false, depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
-test('never-twice', find_program('never-twice'), suite: 'live', timeout: 300, is_parallel: false,
+test('while-leading', find_program('while-leading'), suite: ['live', 'realtime'], timeout: 240,
+  depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
+test('never-twice', find_program('never-twice'), suite: ['live', 'realtime'], timeout: 300,
   depends: guard_exe, args: [musterd_exe, muster_exe, live_writer])
-test('log-lines', find_program('log-lines'), suite: 'live', timeout: 240, args: musterd_exe)
+test('log-lines', find_program('log-lines'), suite: ['live', 'realtime'], timeout: 240,
+  args: musterd_exe)
 events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)
-test('both-worlds', find_program('both-worlds'), suite: 'live', timeout: 400, is_parallel: false,
-  args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])
-test('real-incident', find_program('real-incident'), suite: 'live', timeout: 300,
-  is_parallel: false, args: [musterd_exe, muster_exe, fence_exe, live_target])
+test('both-worlds', find_program('both-worlds'), suite: ['live', 'realtime', 'slow'], timeout: 400,
+  priority: 1, args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])
+test('real-incident', find_program('real-incident'), suite: ['live', 'realtime'], timeout: 300,
+  args: [musterd_exe, muster_exe, fence_exe, live_target])

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the tests beside this file, or the named ones, and prints the line that tools/test reads."""
+"""Runs the tests beside this file, or the named ones, and prints a summary line."""
 import sys
 import unittest
 from pathlib import Path

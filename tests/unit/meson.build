@@ -355,6 +355,8 @@ if live_dep.found()
   }
 endif
 
+slow_tests = ['recording_ring', 'state_folder'] # each simulates a month
+
 foreach program_name, program : unit_programs
   sources = [program.get('sources', [])]
   foreach name : program['tests']
@@ -364,7 +366,8 @@ foreach program_name, program : unit_programs
   unit_exe = executable('unit_' + program_name, sources, override_options: ['optimization=0'],
     dependencies: [program['dependencies'], cmocka_dep], link_args: program.get('link_args', []))
   foreach name : program['tests']
-    test(name, unit_exe, args: name, suite: 'unit', timeout: 300, env: program.get('env', {}),
-      depends: program.get('depends', []), workdir: meson.project_source_root())
+    test(name, unit_exe, args: name, suite: ['unit', name in slow_tests ? 'slow' : []],
+      timeout: 300, env: program.get('env', {}), depends: program.get('depends', []),
+      workdir: meson.project_source_root())
   endforeach
 endforeach

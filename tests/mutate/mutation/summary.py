@@ -53,7 +53,7 @@ def print_table(outcomes: Outcomes) -> None:
 
 
 def print_counts(outcomes: Outcomes) -> int:
-    """Returns the number of survivors. The last line is the one that tools/test adds up."""
+    """Returns the number of survivors."""
     def count(*wanted: str) -> int:
         return sum(outcome in wanted for outcome in outcomes.values())
 
