@@ -204,7 +204,7 @@ class Switch(InFolder):
         numbers = {change: number for number, change in enumerate(changes, 1)}
         write_source(self.folder / 'table.c', table_source(numbers))
         self.compile(switched_source(PROGRAM, numbers), 'table.c', HERE / 'switch.c',
-                     '-include', HERE / 'switch.h', f'-I{HERE.parents[1]}')
+                     '-include', HERE / 'switch.h', f'-I{HERE.parents[2]}')
         log = self.folder / 'reached'
         log.touch()
         self.assertEqual(self.output(MUTATE_REACHED=log), unchanged)

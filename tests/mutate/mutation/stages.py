@@ -112,7 +112,8 @@ class Stages:
         slow = []
         for test in sorted(self.tests, key=lambda test: (
                 -len(words.intersection(test.name.split('_'))),
-                len(self.switched.build.link_words[test.program]), test.name)):
+                sum(word.endswith('.a') for word in self.switched.build.link_words[test.program]),
+                test.name)):
             baseline = self.unit_baseline(test)
             if self.switched.numbers[change] not in baseline.reached:
                 continue
