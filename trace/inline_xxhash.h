@@ -9,6 +9,9 @@
 #pragma push_macro("free")
 #undef malloc
 #undef free
+#ifdef __clang_analyzer__
+#define XXH_DEBUGLEVEL 1 /* its asserts tell the analyzer that null input has no length */
+#endif
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 #pragma pop_macro("free")

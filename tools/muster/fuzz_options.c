@@ -134,7 +134,7 @@ static int check_request(const struct muster_options *o, struct muster_fuzz_requ
     if (r->jobs == 0) {
         r->jobs = muster_jobs_default();
     }
-    if (r->corpus && r->out && strcmp(r->corpus, r->out) == 0)
+    if (r->corpus && strcmp(r->corpus, r->out) == 0)
         return muster_options_usage(o, "'--corpus' and '-o' must be different folders");
     if (strlen(r->out) > MUSTER_FUZZ_FOLDER_MAX)
         return muster_options_usage(o, "the path after '-o' can have %d bytes",
