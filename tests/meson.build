@@ -19,6 +19,8 @@ test('style', find_program('style/check-style'), args: [meson.project_source_roo
   suite: 'style')
 test('layouts', find_program('style/check-layouts'), args: [meson.project_source_root()],
   suite: 'style')
+test('framework-links', find_program('style/check-framework-links'), suite: 'style',
+  args: [sim_lib, trace_lib, config_lib, core_lib])
 test('style-selftest', find_program('style/selftest'), suite: 'style')
 
 subdir('conformance')

@@ -248,6 +248,7 @@ unit_programs = {
       'store_failover',
       'store_scripts',
       'story',
+      'system_hooks',
       'trace',
       'trace_stream',
       'turns',
