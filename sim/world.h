@@ -30,6 +30,11 @@ enum muster_outcome_code { /* The result of a run. The values are exit codes of 
 enum muster_mistake_kind {
     MUSTER_MISTAKE_COMMAND, /* Redis refuses it, and always will; text: the error */
     MUSTER_MISTAKE_ACTION,  /* an action that no target names, which succeeds; text: its name */
+    /* Of a property that a script declares; text: its name. */
+    MUSTER_MISTAKE_BARE_FALSE,  /* it returned false without a message */
+    MUSTER_MISTAKE_RESULT_TYPE, /* it returned a table, a number or a function */
+    MUSTER_MISTAKE_READS_ME,    /* it read `me` */
+    MUSTER_MISTAKE_UNEXERCISED, /* it only returned nil; a mistake if that is so in every run */
 };
 
 struct muster_mistake {

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lua's own libraries, without what touches the world, an address, a libm or libc's generator. */
+/* Lua's own libraries, without what touches the world, an address or libc's generator. */
 #include "sim/lua/lua_base.h"
 
 #include <lauxlib.h>
 #include <lualib.h>
+#include <string.h>
+
+#define PATTERN_DEPTH_MAX 5000
 
 void muster_lua_set_function(lua_State *l, const char *name, lua_CFunction f)
 {
@@ -63,6 +66,52 @@ static int safe_loadstring(lua_State *l)
     return 2;
 }
 
+/* ---- guards for arguments that crash Lua 5.1; the original function is the upvalue ---- */
+
+static int call_original(lua_State *l)
+{
+    return lua_tocfunction(l, lua_upvalueindex(1))(l);
+}
+
+/* The number of results overflows an int. */
+static int guard_unpack(lua_State *l)
+{
+    luaL_checktype(l, 1, LUA_TTABLE);
+    const int64_t first = luaL_optint(l, 2, 1), last = luaL_optint(l, 3, (int)lua_objlen(l, 1));
+    if (last - first >= LUAI_MAXCSTACK)
+        return luaL_error(l, "too many results to unpack");
+    return call_original(l);
+}
+
+/* The matcher recurses for each quantifier, without a bound. */
+static int guard_pattern(lua_State *l)
+{
+    if (lua_type(l, 2) == LUA_TSTRING && lua_objlen(l, 2) > PATTERN_DEPTH_MAX) {
+        size_t depth = 0;
+        for (const char *at = lua_tostring(l, 2); (at = strpbrk(at, "?*+-")); at++)
+            depth++;
+        if (depth > PATTERN_DEPTH_MAX)
+            return luaL_error(l, "pattern too complex");
+    }
+    return call_original(l);
+}
+
+static int guard_find(lua_State *l)
+{
+    return lua_toboolean(l, 4) ? call_original(l) : guard_pattern(l);
+}
+
+/* Wrap a function of the table on top of the stack, if it exists. */
+static void add_guard(lua_State *l, const char *name, lua_CFunction guard)
+{
+    lua_getfield(l, -1, name);
+    if (!lua_isnil(l, -1))
+        lua_pushcclosure(l, guard, 1);
+    lua_setfield(l, -2, name);
+}
+
+/* ---- opening ---- */
+
 static void open_library(lua_State *l, lua_CFunction open, const char *name)
 {
     lua_pushcfunction(l, open);
@@ -82,9 +131,8 @@ void muster_lua_open_libraries(lua_State *l)
     static const char *const globals[] = {"dofile",   "loadfile", "load",    "print",
                                           "newproxy", "getfenv",  "setfenv", "module",
                                           "require",  "package",  "gcinfo",  NULL};
-    static const char *const math[] = {"sin",   "cos",  "tan",    "asin",       "acos", "atan",
-                                       "atan2", "sinh", "cosh",   "tanh",       "exp",  "log",
-                                       "log10", "pow",  "random", "randomseed", NULL};
+    static const char *const math[] = {"random", "randomseed", NULL};
+    static const char *const matchers[] = {"match", "gmatch", "gfind", "gsub", NULL};
     static const char *const strings[] = {"dump", NULL};
     open_library(l, luaopen_base, "");
     open_library(l, luaopen_table, LUA_TABLIBNAME);
@@ -96,5 +144,10 @@ void muster_lua_open_libraries(lua_State *l)
     lua_pushvalue(l, LUA_GLOBALSINDEX);
     muster_lua_set_function(l, "tostring", safe_tostring);
     muster_lua_set_function(l, "loadstring", safe_loadstring);
-    lua_pop(l, 1);
+    add_guard(l, "unpack", guard_unpack);
+    lua_getfield(l, -1, LUA_STRLIBNAME);
+    add_guard(l, "find", guard_find);
+    for (const char *const *name = matchers; *name; name++)
+        add_guard(l, *name, guard_pattern);
+    lua_pop(l, 2);
 }

@@ -69,22 +69,6 @@ static void reply_failure(struct muster_lua_run *run)
     muster_reply_error(run->call, text);
 }
 
-static int collect_all(lua_State *l)
-{
-    (void)lua_gc(l, LUA_GCCOLLECT, 0);
-    return 0;
-}
-
-/* Lua 5.1 does not collect when memory runs out, only by its own pace; so collect in time. */
-void muster_lua_make_room(struct muster_lua *lua)
-{
-    if ((size_t)lua_gc(lua->state, LUA_GCCOUNT, 0) * 1024 < lua->size / 2)
-        return;
-    lua_rawgeti(lua->state, LUA_REGISTRYINDEX, lua->collector);
-    (void)lua_pcall(lua->state, 0, 0, 0);
-    lua_settop(lua->state, 0);
-}
-
 /* KEYS and ARGV, the function, its result as the reply. Called protected: the script may fail, and
  * all of it may run out of memory. */
 static int run_script(lua_State *l)
@@ -118,7 +102,6 @@ void muster_lua_run(struct muster_lua *lua, const struct muster_redis_script *s,
     run.line = 0;
     lua->run = &run;
     lua->steps = 0;
-    muster_lua_make_room(lua);
     size_t mark = c->reply->used;
     uint32_t database = c->r->database; /* a script's SELECT is its own */
     lua_rawgeti(l, LUA_REGISTRYINDEX, lua->handler);
@@ -145,12 +128,10 @@ static int make(lua_State *l)
     lua->runner = luaL_ref(l, LUA_REGISTRYINDEX);
     lua_pushcfunction(l, handle_error);
     lua->handler = luaL_ref(l, LUA_REGISTRYINDEX);
-    lua_pushcfunction(l, collect_all);
-    lua->collector = luaL_ref(l, LUA_REGISTRYINDEX);
     return 0;
 }
 
-static bool give_room(struct muster_lua *lua, struct muster_arena *a, size_t reply, uint64_t steps)
+bool muster_lua_widen(struct muster_lua *lua, struct muster_arena *a, size_t reply, uint64_t steps)
 {
     lua->reply = muster_arena_reserve(a, reply);
     lua->reply_size = reply;
@@ -158,30 +139,13 @@ static bool give_room(struct muster_lua *lua, struct muster_arena *a, size_t rep
     return lua->reply;
 }
 
-/* Opening the library anew fills the table there is, with libc's random, too. */
-static int add_math(lua_State *l)
-{
-    lua_pushcfunction(l, luaopen_math);
-    lua_pushliteral(l, LUA_MATHLIBNAME);
-    lua_call(l, 1, 1);
-    muster_lua_add_random(l);
-    return 0;
-}
-
-bool muster_lua_widen(struct muster_lua *lua, struct muster_arena *a, size_t reply, uint64_t steps)
-{
-    return give_room(lua, a, reply, steps) && lua_cpcall(lua->state, add_math, NULL) == 0;
-}
-
 struct muster_lua *muster_lua_create(struct muster_arena *a, size_t size)
 {
     struct muster_lua *lua = muster_arena_take(a, sizeof(*lua));
     void *span = muster_arena_take(a, size);
-    if (!lua || !span || !give_room(lua, a, REPLY_ROOM, STEPS_MOST))
+    if (!lua || !span || !muster_lua_widen(lua, a, REPLY_ROOM, STEPS_MOST))
         return NULL;
-    lua->heap = muster_heap_format(span, size);
-    lua->size = size;
-    lua->state = lua_newstate(muster_lua_allocate, lua);
+    lua->state = muster_lua_new_state(&lua->memory, span, size, NULL);
     if (!lua->state || lua_cpcall(lua->state, make, NULL))
         return NULL;
     lua_settop(lua->state, 0);

@@ -77,7 +77,6 @@ static int compile(lua_State *l)
     struct job *job = lua_touserdata(l, 1);
     if (job->source.size <= PLAIN_MOST && compile_plain(l, job))
         return 0;
-    muster_lua_make_room(muster_lua_of(l));
     if (luaL_loadbuffer(l, (const char *)job->source.at, job->source.size, CHUNK_NAME)) {
         (void)snprintf(job->error, 256, "%s", lua_tostring(l, -1));
         return 0;
@@ -98,7 +97,6 @@ struct muster_lua_code muster_lua_compile(struct muster_lua *lua, struct muster_
         return job.code;
     }
     lua_sethook(lua->state, NULL, 0, 0);
-    muster_lua_make_room(lua);
     if (lua_cpcall(lua->state, compile, &job)) {
         if (job.code.function) { /* luaL_unref could run out of memory, too */
             lua_pushboolean(lua->state, 0);

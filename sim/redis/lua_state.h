@@ -38,7 +38,7 @@ struct muster_lua_kept {
 };
 
 struct muster_lua {
-    struct muster_heap *heap; /* first, for muster_lua_allocate */
+    struct muster_lua_memory memory; /* first, for muster_lua_of */
     lua_State *state;
     struct muster_lua_run
         *run; /* null between scripts, so that a snapshot holds no stack address */
@@ -49,8 +49,6 @@ struct muster_lua {
     int libraries;       /* registry: redis, string and math without their read-only views */
     int runner;          /* registry: the protected function that runs a script */
     int handler;         /* registry: the error handler */
-    int collector;       /* registry: a protected full collection */
-    size_t size;         /* of the heap */
     uint8_t *reply;      /* room for what redis.call hands to a script */
     size_t reply_size;
     struct muster_lua_kept keys, argv;
@@ -66,8 +64,6 @@ static inline struct muster_lua *muster_lua_of(lua_State *l)
 
 /* Fill a new state with the libraries that scripts may use. Raises Lua errors. */
 void muster_lua_sandbox(lua_State *l);
-/* Collect garbage if memory is getting short. Between scripts only. */
-void muster_lua_make_room(struct muster_lua *lua);
 
 /* lua_bytecode.c: both examine the Lua function on top of the stack. */
 /* False if it certainly assigns no global variable. */

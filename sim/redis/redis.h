@@ -55,12 +55,12 @@ struct muster_redis_out {
 };
 
 /* Lua: made once per world (84 us), its memory is `size` bytes of the arena (256 KiB is plenty).
- * Sandboxed like Redis's: no io, os (but os.clock), require, loadfile, global writes; math without
- * a libm, and with Redis's random; `redis`, cjson, cmsgpack, bit and struct. A script that runs for
+ * Sandboxed like Redis's: no io, os (but os.clock), require, loadfile, global writes; math
+ * with Redis's random; `redis`, cjson, cmsgpack, bit and struct. A script that runs for
  * more than 1,000,000 VM instructions ends with the error of a timeout. */
 struct muster_lua *muster_lua_create(struct muster_arena *a, size_t size);
-/* Let scripts do more: see replies of so many bytes, run for so many instructions, use the libm,
- * whose results may differ from machine to machine. False when the arena is full. */
+/* Let scripts do more: see replies of so many bytes, run for so many instructions.
+ * False when the arena is full. */
 bool muster_lua_widen(struct muster_lua *lua, struct muster_arena *a, size_t reply, uint64_t steps);
 
 struct muster_redis *muster_redis_create(struct muster_arena *a,

@@ -153,11 +153,32 @@ static void load_expected_failure(struct loader *l, const struct muster_doc *roo
         use(l, all, l->s->expect_failure);
 }
 
+static void warn_of_shadowing(struct loader *l, const struct muster_doc *root)
+{
+    static const char *const verdicts[] = {"no_crash",       "no_livelock", "determinism",
+                                           "limits",         "events_max",  "expect",
+                                           "expect_failure", "timeline",    NULL};
+    const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
+    for (const struct muster_property *const *p = own_properties(l); p && *p; p++) {
+        const struct muster_property *other = find_in(l->registry->properties, (*p)->name);
+        bool shadows = other && other != *p;
+        for (const char *const *name = verdicts; *name; name++)
+            shadows |= strcmp(*name, (*p)->name) == 0;
+        if (shadows)
+            muster_complain(
+                l->d, MUSTER_SEVERITY_WARNING, (process ? process : root)->mark,
+                "the script's property '%s' hides the built-in check of that name: rename it",
+                (*p)->name);
+    }
+}
+
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
     struct muster_property_use *all =
         muster_memory_take(&l->memory, (count_properties(l) + 1) * sizeof *all);
     l->s->properties = all;
+    if (muster_host_of(l->s)->script_suffix)
+        warn_of_shadowing(l, root);
     use_defaults(l, all);
     load_list(l, root, "always", MUSTER_SAFETY, all);
     load_list(l, root, "eventually", MUSTER_LIVENESS, all);

@@ -47,25 +47,33 @@ static bool is_mistake(struct muster_bytes command, const char *error)
 
 /* ---- counting ---- */
 
-/* tag: of the request or action with which the script waits. */
-static void count_mistake(struct muster_world *w, uint32_t p, enum muster_mistake_kind kind,
-                          const char *text, uint64_t tag)
+struct muster_mistake *mistake_add(struct muster_world *w, enum muster_mistake_kind kind,
+                                   const char *text, uint32_t line)
 {
     struct muster_mistakes *all = &w->verdict.mistakes;
     struct muster_mistake *m = all->at;
     while (m < all->at + all->count && (m->kind != kind || strcmp(m->text, text) != 0))
         m++;
     if (m == all->at + MUSTER_MISTAKES_MAX)
-        return;
+        return NULL;
     if (m == all->at + all->count) {
         all->count++;
         m->kind = kind;
         snprintf(m->text, sizeof m->text, "%s", text);
-        if (w->host->waiting_line)
-            m->line = (uint32_t)w->host->waiting_line(w->process[p].self, tag);
+        m->line = line;
     }
     m->count++;
-    muster_member_set_add(&m->made_by, w->process[p].member);
+    return m;
+}
+
+/* tag: of the request or action with which the script waits. */
+static void count_mistake(struct muster_world *w, uint32_t p, enum muster_mistake_kind kind,
+                          const char *text, uint64_t tag)
+{
+    const int line = w->host->waiting_line ? w->host->waiting_line(w->process[p].self, tag) : 0;
+    struct muster_mistake *m = mistake_add(w, kind, text, (uint32_t)line);
+    if (m)
+        muster_member_set_add(&m->made_by, w->process[p].member);
 }
 
 /* Copy up to the room, and make all of it printable. */

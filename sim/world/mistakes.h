@@ -6,6 +6,10 @@
 
 #include "sim/world/world_inside.h"
 
+/* Count a mistake at a line of the script (0: unknown). Returns its entry in the verdict; null if
+ * the verdict is full of others. */
+struct muster_mistake *mistake_add(struct muster_world *w, enum muster_mistake_kind kind,
+                                   const char *text, uint32_t line);
 /* Redis has answered a command with an error. e: the command; reply: the error. */
 void mistake_in_command(struct muster_world *w, const struct event *e, struct muster_bytes reply);
 /* An action has a target only because there is one for all that have none. */

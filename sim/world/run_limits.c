@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Ends runs that reach a limit of the simulator, and finds out what has reached it. */
 #include "sim/world/run_limits.h"
+#include "sim/world/limit_reached.h"
 
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 
 #define NAMED_MAX 4 /* processes or lines that a verdict names */
@@ -186,6 +188,16 @@ void limits_check(struct muster_world *w)
                  (unsigned long long)w->scenario->events_max, reason);
         world_fail(w, MUSTER_RUN_UNMET, "events_max", whole, (struct muster_mark){0});
     }
+}
+
+void muster_limit_reached(struct muster_world *w, const char *format, ...)
+{
+    char text[sizeof w->verdict.text];
+    va_list ap;
+    va_start(ap, format);
+    (void)vsnprintf(text, sizeof text, format, ap);
+    va_end(ap);
+    world_fail(w, MUSTER_RUN_UNMET, MUSTER_LIMITS, text, (struct muster_mark){0});
 }
 
 void world_full(struct muster_world *w, enum world_limit limit, uint32_t process, uint64_t number)

@@ -80,7 +80,18 @@ struct made {
     struct muster_mistake mistake; /* of all runs together */
     uint64_t runs;
 };
-#define MADE_MAX 8
+#define MADE_MAX  (MUSTER_JUDGED_MAX + 8) /* unexercised properties cannot crowd out the rest */
+#define SHOWN_MAX 8
+
+static const char *const property_mistakes[] = {
+    [MUSTER_MISTAKE_BARE_FALSE] =
+        "returned false, which is NOT a violation: write `return ok, \"what is wrong\"`, or return true if it holds",
+    [MUSTER_MISTAKE_RESULT_TYPE] =
+        "returned a table, number or function, which counts as true: write `return ok, \"what is wrong\"` with a boolean",
+    [MUSTER_MISTAKE_READS_ME] = "reads `me`, which is always the first node there: use `e.member`",
+    [MUSTER_MISTAKE_UNEXERCISED] =
+        "was never exercised: check its event names, and return true where it holds",
+};
 
 /* Add up the mistakes of all runs, in the order of the seeds. Returns how many there are. */
 static uint32_t sum_mistakes(const struct muster_report_scenario *s, struct made made[MADE_MAX])
@@ -139,7 +150,9 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
     snprintf(runs, sizeof runs, "in %" PRIu64 " %s", made->runs, made->runs == 1 ? "run" : "runs");
     for (uint32_t i = 0; i < s->target_count; i++)
         actions[i] = s->target[i].runs;
-    if (m->kind == MUSTER_MISTAKE_COMMAND)
+    if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
+        snprintf(text, size, "property '%s' %s", m->text, property_mistakes[m->kind]);
+    else if (m->kind == MUSTER_MISTAKE_COMMAND)
         snprintf(text, size, "Redis refused %" PRIu64 " %s of %s %s: %s", m->count,
                  m->count == 1 ? "command" : "commands", members, runs, m->text);
     else
@@ -172,12 +185,16 @@ static uint32_t copy_line(const char *text, uint32_t line, char *to, size_t size
     return (uint32_t)blanks + 1;
 }
 
-static void add_mistakes(struct muster_suite_entry *e, const struct muster_report_scenario *s)
+static void add_mistakes(struct muster_suite_entry *e, const struct muster_report_scenario *s,
+                         uint64_t runs)
 {
     struct made made[MADE_MAX];
     const uint32_t count = sum_mistakes(s, made);
     const struct muster_source *script = count > 0 ? find_script(e->scenario) : NULL;
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0, added = 0; i < count && added < SHOWN_MAX; i++) {
+        if (made[i].mistake.kind == MUSTER_MISTAKE_UNEXERCISED && made[i].runs < runs)
+            continue;
+        added++;
         char text[400], line[200];
         const uint32_t number = made[i].mistake.line;
         const struct muster_source *file = script ? script : e->scenario->sources.first;
@@ -216,7 +233,7 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
     if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0 && !s->real_traces)
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
     if (e->scenario)
-        add_mistakes(e, s);
+        add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)
         add_outside_state(e);
     s->warnings = e->warnings.at;

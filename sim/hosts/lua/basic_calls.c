@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a script calls for time, tasks, leadership and events. */
+#include "sim/hosts/lua/event_arguments.h"
 #include "sim/hosts/lua/member.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define TEXT_MAX 1000         /* of what print() and events say */
@@ -11,16 +13,28 @@ struct muster_effect *script_effect(lua_State *l, uint16_t kind)
 {
     struct script_member *m = script_member_of(l);
     if (m->out->count == MUSTER_EFFECTS_MAX - 1) /* the last one is kept for a failure */
-        (void)script_fail(l, "more than %d calls without waiting", MUSTER_EFFECTS_MAX - 1);
+        (void)script_fail(script_at_limit(l, SCRIPT_YIELD), "more than %d calls without waiting",
+                          MUSTER_EFFECTS_MAX - 1);
     return muster_effects_add(m->out, kind);
+}
+
+const uint8_t *script_room_add(lua_State *l, const void *data, size_t size)
+{
+    struct muster_effects *out = script_member_of(l)->out;
+    if (size > MUSTER_EFFECTS_ROOM - sizeof(((struct script_machine *)0)->error) - out->used)
+        (void)script_fail(script_at_limit(l, SCRIPT_YIELD), "more than %d KiB without waiting",
+                          MUSTER_EFFECTS_ROOM / 1024);
+    out->used += (uint32_t)size;
+    return memcpy(out->room + out->used - size, data, size);
 }
 
 void script_effect_data(lua_State *l, struct muster_effect *e, const void *data, size_t size)
 {
     struct muster_effects *out = script_member_of(l)->out;
-    if (size > MUSTER_EFFECTS_ROOM - sizeof(((struct script_machine *)0)->error) - out->used)
-        (void)script_fail(l, "more than %d KiB without waiting", MUSTER_EFFECTS_ROOM / 1024);
-    muster_effects_data(out, e, data, size);
+    assert(e == &out->at[out->count - 1]);
+    out->count--; /* an error must not leave the effect without its data */
+    e->data = (struct muster_bytes){script_room_add(l, data, size), size};
+    out->count++;
 }
 
 /* ---- time ---- */
@@ -102,16 +116,20 @@ static void add_note(lua_State *l, uint16_t note, int first)
         lua_call(l, 1, 1);
         const char *word = luaL_checklstring(l, -1, &size);
         if (size + 1 > sizeof text - used)
-            (void)script_fail(l, "more than %d bytes of text", TEXT_MAX - 1);
+            (void)script_fail(script_at_limit(l, SCRIPT_FIXED), "more than %d bytes of text",
+                              TEXT_MAX - 1);
         if (used > 0)
             text[used++] = ' ';
         memcpy(text + used, word, size);
         used += size;
         lua_pop(l, 1);
     }
+    const struct muster_bytes data = {script_room_add(l, text, used), used};
+    if (note >= MUSTER_SCRIPT_EVENT && script_member_of(l)->config->script->property[0])
+        script_arguments_write(l);
     struct muster_effect *e = script_effect(l, MUSTER_OUT_NOTE);
     e->note = note;
-    script_effect_data(l, e, text, used);
+    e->data = data;
 }
 
 static int call_print(lua_State *l)
@@ -174,11 +192,24 @@ static int call_counter(lua_State *l)
     return script_fail(l, "counter \"%.40s\" must be declared before the script first waits", name);
 }
 
-/* Properties are judged elsewhere: script_properties.c. */
+/* Properties are checked in script_properties.c, but only those that the loader has seen. */
 static int call_always(lua_State *l)
 {
-    (void)l;
-    return 0;
+    const struct muster_lua_script *s = script_member_of(l)->config->script;
+    const char *name = luaL_checkstring(l, 1);
+    luaL_checktype(l, 2, LUA_TFUNCTION);
+    for (size_t i = 0; s->property[i]; i++) {
+        if (strcmp(s->property[i]->name, name) != 0)
+            continue;
+        if (s->property_line[i] != script_function_line(l, 2))
+            return script_fail(l, "property \"%s\" is already declared in line %d", name,
+                               s->property_line[i]);
+        return 0;
+    }
+    return script_fail(
+        l,
+        "property \"%.40s\" must be declared on every node, outside of tasks, before the script first waits",
+        name);
 }
 
 void script_add_basic_calls(lua_State *l)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See machine.h. */
 #include "sim/hosts/lua/machine.h"
-#include "sim/memory/heap.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -43,13 +42,36 @@ int script_fail(lua_State *l, const char *format, ...)
     return lua_error(l);
 }
 
+int script_function_line(lua_State *l, int index)
+{
+    lua_Debug info;
+    lua_pushvalue(l, index);
+    return lua_getinfo(l, ">S", &info) && info.linedefined > 0 ? info.linedefined : 0;
+}
+
 /* ---- bounds ---- */
+
+lua_State *script_at_limit(lua_State *l, const char *remedy)
+{
+    script_machine_of(l)->remedy = remedy;
+    return l;
+}
 
 static int check_steps(lua_State *l)
 {
-    if (script_machine_of(l)->steps < SCRIPT_STEPS_MAX)
+    const struct script_machine *m = script_machine_of(l);
+    if (m->steps < m->config->steps)
         return 0;
-    return script_fail(l, "a million steps without waiting: an endless loop?");
+    if (m->config->steps == MUSTER_SCRIPT_STEPS)
+        return script_fail(l, "a million steps without waiting: an endless loop?");
+    return script_fail(l, "%" PRIu64 " steps without waiting: an endless loop?", m->config->steps);
+}
+
+/* Gets the results of a protected call, and raises again what must not be caught. */
+static int check_bounds(lua_State *l)
+{
+    const struct script_machine *m = script_machine_of(l);
+    return m->remedy || m->memory.exhausted ? lua_error(l) : check_steps(l);
 }
 
 /* Called after every slice of instructions. */
@@ -58,19 +80,6 @@ static void count_steps(lua_State *l, lua_Debug *debug)
     (void)debug;
     script_machine_of(l)->steps += STEPS_SLICE;
     (void)check_steps(l);
-}
-
-static int collect(lua_State *l)
-{
-    (void)lua_gc(l, LUA_GCCOLLECT, 0);
-    return 0;
-}
-
-/* Lua 5.1 does not collect when memory runs out, only by its own pace; so collect in time. */
-static void make_room(const struct script_machine *m)
-{
-    if ((uint64_t)lua_gc(m->lua, LUA_GCCOUNT, 0) * 1024 > m->config->memory / 2)
-        (void)lua_cpcall(m->lua, collect, NULL);
 }
 
 /* ---- what every script can call ---- */
@@ -117,14 +126,14 @@ static int random_number(lua_State *l)
 }
 
 /* Lua's pcall() cannot be waited in, so this one runs its function as a coroutine of its own. Past
- * the bound of steps it catches nothing. */
+ * a bound it catches nothing. */
 static const char prelude[] =
     "local create, resume, status, yield, check = ...\n"
     "function pcall(f, ...)\n"
     "  local inner = create(function(...) return f(...) end)\n"
     "  local function pass(...)\n"
     "    if status(inner) ~= 'dead' then return pass(resume(inner, yield())) end\n"
-    "    check()\n"
+    "    check(...)\n"
     "    return ...\n"
     "  end\n"
     "  return pass(resume(inner, ...))\n"
@@ -146,7 +155,7 @@ static void add_pcall(lua_State *l)
     for (int i = 0; i < 4; i++)
         lua_getfield(l, -1 - i, parts[i]);
     lua_remove(l, -5);
-    lua_pushcfunction(l, check_steps);
+    lua_pushcfunction(l, check_bounds);
     lua_call(l, 5, 0);
 }
 
@@ -217,8 +226,7 @@ bool script_machine_open(struct script_machine *m, const struct script_machine_u
 {
     *m = (struct script_machine){.config = use->config, .place = use->place};
     m->random.state = use->seed;
-    m->heap = muster_heap_format(memory, use->config->memory);
-    m->lua = lua_newstate(muster_lua_allocate, m);
+    m->lua = muster_lua_new_state(&m->memory, memory, use->config->memory, NULL);
     if (m->lua)
         lua_sethook(m->lua, count_steps, LUA_MASKCOUNT, STEPS_SLICE); /* coroutines inherit it */
     else
@@ -230,7 +238,6 @@ bool script_machine_open(struct script_machine *m, const struct script_machine_u
 
 bool script_machine_call(struct script_machine *m, lua_CFunction function, void *argument)
 {
-    make_room(m);
     lua_State *l = m->lua;
     m->steps = 0;
     int status = lua_cpcall(l, function, argument);
@@ -251,7 +258,8 @@ void script_machine_failed(struct script_machine *m, lua_State *thread, int stat
 {
     const char *name = name_of(m);
     int line = thread ? script_machine_line(thread) : 0;
-    if (status == LUA_ERRMEM) {
+    if (status == LUA_ERRMEM || m->memory.exhausted) {
+        m->remedy = "raise `memory_kib` in `cluster.config`";
         snprintf(m->error, sizeof m->error, "%s:%d: out of memory, of which it has %u KiB", name,
                  line, (unsigned)(m->config->memory / 1024));
         return;
@@ -265,4 +273,16 @@ void script_machine_failed(struct script_machine *m, lua_State *thread, int stat
         snprintf(m->error, sizeof m->error, "%s", text);
     else
         snprintf(m->error, sizeof m->error, "%s:%d: %s", name, line, text);
+}
+
+const char *script_machine_explain(const struct script_machine *m,
+                                   char text[SCRIPT_EXPLANATION_SIZE])
+{
+    if (m->remedy)
+        snprintf(text, SCRIPT_EXPLANATION_SIZE, "%s; %s", m->error, m->remedy);
+    else
+        snprintf(text, SCRIPT_EXPLANATION_SIZE, "%s%s", m->error,
+                 m->steps < m->config->steps ? ""
+                                             : " If not, raise `lua_steps` in `cluster.config`");
+    return text;
 }

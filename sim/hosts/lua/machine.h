@@ -11,15 +11,15 @@
 #include <lauxlib.h>
 #include <lualib.h>
 
-#define SCRIPT_STEPS_MAX 1000000 /* instructions of Lua from one wait to the next */
-
 struct script_machine {
-    struct muster_heap *heap; /* first, for muster_lua_allocate */
+    struct muster_lua_memory memory; /* first, for script_machine_of */
     lua_State *lua;           /* null: not open */
     const struct muster_script_config *config;
     const struct muster_place *place;
     struct muster_random random; /* of math.random */
-    uint32_t steps;
+    uint64_t steps;
+    const struct muster_world *checks; /* the world, once a property runs here; else null */
+    const char *remedy; /* set once a resource limit is reached: what the user can do */
     char error[256]; /* of the last failure */
 };
 
@@ -48,11 +48,21 @@ void script_machine_push_prelude(lua_State *l);
 /* Keep what the error of a coroutine says. status: lua_resume's. */
 void script_machine_failed(struct script_machine *m, lua_State *thread, int status);
 
+/* Write the last failure and, if a bound caused it, the remedy. Returns `text`. */
+#define SCRIPT_EXPLANATION_SIZE 384
+const char *script_machine_explain(const struct script_machine *m,
+                                   char text[SCRIPT_EXPLANATION_SIZE]);
+
 /* The machine of a state or of one of its coroutines. */
 struct script_machine *script_machine_of(lua_State *l);
 /* The line of the script at which a coroutine stands, whatever it has called there; 0: none. */
 int script_machine_line(lua_State *l);
 /* Raise an error with that line in front. Never returns; `return script_fail(…)` reads well. */
 int script_fail(lua_State *l, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Return `l`, after marking the error about to be raised as a resource limit, which pcall() cannot
+ * catch: script_fail(script_at_limit(l, "wait in between"), …). `remedy` is a constant. */
+lua_State *script_at_limit(lua_State *l, const char *remedy);
+/* The line at which the function at a stack index is defined; 0: it is a C function. */
+int script_function_line(lua_State *l, int index);
 
 #endif

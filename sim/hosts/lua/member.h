@@ -3,10 +3,12 @@
 #ifndef MUSTER_SIM_SCRIPT_MEMBER_H
 #define MUSTER_SIM_SCRIPT_MEMBER_H
 
+#include "core/flat.h"
 #include "sim/hosts/lua/machine.h"
 
 #define SCRIPT_TASKS_MAX 16 /* below the requests and actions that a process may have under way */
-#define SCRIPT_INBOX_MAX 64 /* messages that nobody has received yet; further ones are lost */
+#define SCRIPT_FIXED     "this limit is fixed" /* remedies for script_at_limit */
+#define SCRIPT_YIELD     "call sleep(0) in between"
 
 enum script_wait {
     SCRIPT_FREE, /* no task */
@@ -36,7 +38,7 @@ struct script_member {
     bool leads;
     uint64_t token;        /* of its newest leadership */
     uint64_t orders, tags; /* the newest of them */
-    uint32_t taken, kept;  /* messages: received from the inbox so far, and still in it */
+    uint32_t taken, kept;  /* messages: received since the inbox was empty, and still in it */
     struct script_task task[SCRIPT_TASKS_MAX];
     struct script_task *running;
     const struct muster_input *in; /* these two only while the door is open */
@@ -62,7 +64,9 @@ muster_time script_tasks_wake(const struct script_member *m);
 /* basic_calls.c */
 /* An effect of the running step. Raises an error when there are too many. */
 struct muster_effect *script_effect(lua_State *l, uint16_t kind);
-/* Copy bytes into the effect. Raises an error when there are too many. */
+/* Append bytes to the room of the effects; returns the copy. Raises an error when it is full. */
+const uint8_t *script_room_add(lua_State *l, const void *data, size_t size);
+/* Copy bytes into the newest effect. Raises an error when there are too many. */
 void script_effect_data(lua_State *l, struct muster_effect *e, const void *data, size_t size);
 /* An argument in milliseconds as a length. */
 muster_dur script_length(lua_State *l, int argument, const char *function);
@@ -79,6 +83,8 @@ int script_push_reply(lua_State *l, const struct muster_input *in);
 int script_push_disk(lua_State *l, const struct muster_input *in);
 int script_push_action(lua_State *l, const struct muster_input *in);
 int script_push_message(lua_State *l, const struct muster_input *in);
+/* Push the next flat value. A nil inside a list becomes false. */
+void script_push_flat(lua_State *l, struct muster_flat_reader *r, bool is_inside);
 /* Keep the message that has come, as nobody waits for it. Called protected. */
 int script_keep_message(lua_State *l);
 

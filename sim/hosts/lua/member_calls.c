@@ -26,7 +26,8 @@ static int call_send(lua_State *l)
     if (to == place->count)
         return script_fail(l, "send() to '%.40s', who is no member", name);
     if (size > MESSAGE_MAX)
-        return script_fail(l, "a message of more than %d KiB", MESSAGE_MAX / 1024);
+        return script_fail(script_at_limit(l, SCRIPT_FIXED), "a message of more than %d KiB",
+                           MESSAGE_MAX / 1024);
     struct muster_effect *e = script_effect(l, MUSTER_OUT_SEND);
     e->send.to = to;
     script_effect_data(l, e, text, size);
@@ -56,11 +57,11 @@ int script_push_message(lua_State *l, const struct muster_input *in)
 int script_keep_message(lua_State *l)
 {
     struct script_member *m = script_member_of(l);
-    if (m->kept == SCRIPT_INBOX_MAX)
-        return 0; /* lost, as where a socket's buffer is full */
+    if (!m->config->script->receives)
+        return 0;
     lua_getfield(l, LUA_REGISTRYINDEX, "inbox");
     (void)push_text(l, m->in);
-    int place = (int)((m->taken + m->kept++) % SCRIPT_INBOX_MAX) * 2;
+    int place = (int)(m->taken + m->kept++) * 2;
     lua_rawseti(l, -3, place + 2);
     lua_rawseti(l, -2, place + 1);
     return 0;
@@ -74,11 +75,15 @@ static int call_receive(lua_State *l)
         wake = muster_time_add(m->in->now, script_length(l, 1, "receive"));
     if (m->kept == 0)
         return script_task_wait(l, SCRIPT_MESSAGE, 0, wake);
-    int place = (int)(m->taken++ % SCRIPT_INBOX_MAX) * 2;
-    m->kept--;
+    int place = (int)m->taken++ * 2;
+    if (--m->kept == 0)
+        m->taken = 0;
     lua_getfield(l, LUA_REGISTRYINDEX, "inbox");
-    lua_rawgeti(l, -1, place + 1);
-    lua_rawgeti(l, -2, place + 2);
+    for (int i = 1; i <= 2; i++) {
+        lua_rawgeti(l, -i, place + i);
+        lua_pushnil(l);
+        lua_rawseti(l, -i - 2, place + i);
+    }
     return 2;
 }
 
@@ -102,7 +107,8 @@ static int call_disk_write(lua_State *l)
     uint8_t bytes[FILE_HEAD + FILE_MAX];
     const char *text = luaL_checklstring(l, 1, &size);
     if (size > FILE_MAX)
-        return script_fail(l, "disk.write() takes at most %d bytes", FILE_MAX);
+        return script_fail(script_at_limit(l, SCRIPT_FIXED), "disk.write() takes at most %d bytes",
+                           FILE_MAX);
     muster_flat_put_u32(bytes, (uint32_t)size);
     memcpy(bytes + FILE_HEAD, text, size);
     return begin_disk(l, MUSTER_DISK_WRITE, bytes, FILE_HEAD + size);

@@ -2,6 +2,8 @@
 # Members that are Lua scripts.
 sim_sources += files(
   'basic_calls.c',
+  'event_arguments.c',
+  'event_table.c',
   'lua_host.c',
   'machine.c',
   'member_calls.c',

@@ -10,6 +10,7 @@
 
 #define MUSTER_SCRIPT_VALUES_MAX 64
 #define MUSTER_SCRIPT_MEMORY     (192 * 1024) /* bytes, unless the config says otherwise */
+#define MUSTER_SCRIPT_STEPS      1000000      /* instructions between two waits, likewise */
 
 /* Notes of every script; the events that it declares follow. */
 enum muster_script_note {
@@ -25,6 +26,8 @@ struct muster_lua_script {
     struct muster_bytes prelude;                   /* what every script begins with, compiled */
     struct muster_process process;                 /* `lua` with the names of the events */
     const struct muster_property *const *property; /* those it declares; ends with null */
+    const int *property_line;                      /* where the function of each is defined */
+    bool receives;                                 /* it mentions receive(), so it needs an inbox */
 };
 
 /* A value of `config` in the script. */
@@ -39,6 +42,7 @@ struct muster_script_config {
     const struct muster_lua_script *script; /* the loader's part; null: the member does nothing */
     muster_dur request_timeout;             /* how long redis() waits for an answer */
     uint64_t memory;                        /* bytes of the Lua state */
+    uint64_t steps;                         /* instructions between two waits */
     uint32_t masters;                       /* of the store: the loader's part, too */
     uint32_t count;
     struct muster_script_value value[MUSTER_SCRIPT_VALUES_MAX];

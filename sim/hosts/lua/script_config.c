@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `cluster.config` of a script: two keys are ours, all of it is the script's. */
+/* `cluster.config` of a script: three keys are ours, all of it is the script's. */
 #include "sim/hosts/lua/script_config.h"
 
 #include "config/yaml/plain_scalar.h"
@@ -7,7 +7,9 @@
 #include <string.h>
 
 #define MEMORY_LEAST (64 * 1024)
-#define MEMORY_MOST  (16 * 1024 * 1024)
+#define MEMORY_MOST  (64 * 1024 * 1024)
+#define STEPS_LEAST  10000
+#define STEPS_MOST   1000000000
 
 /* A length, a whole number or a text; which of them is seen by how it is written. */
 static int take_value(struct muster_script_config *c, const struct muster_doc *node,
@@ -36,9 +38,13 @@ int script_config_load(void *config, const struct muster_doc *mapping, struct mu
     struct muster_script_config *c = config;
     uint64_t kib = MUSTER_SCRIPT_MEMORY / 1024;
     int error = 0;
-    *c = (struct muster_script_config){.request_timeout = MUSTER_SECOND};
+    *c = (struct muster_script_config){.request_timeout = MUSTER_SECOND,
+                                       .steps = MUSTER_SCRIPT_STEPS};
     const struct muster_doc *timeout = muster_doc_get(mapping, "request_timeout");
     const struct muster_doc *memory = muster_doc_get(mapping, "memory_kib");
+    const struct muster_doc *steps = muster_doc_get(mapping, "lua_steps");
+    if (steps)
+        error |= muster_doc_integer(steps, STEPS_LEAST, STEPS_MOST, &c->steps, d);
     if (timeout)
         error |= muster_doc_duration(timeout, MUSTER_MILLISECOND, 3600 * MUSTER_SECOND, false,
                                      &c->request_timeout, d);

@@ -109,6 +109,20 @@ static const char **copy_names(lua_State *l, struct muster_memory *memory, const
     return names;
 }
 
+static const int *find_property_lines(lua_State *l, struct muster_memory *memory)
+{
+    lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_PROPERTIES);
+    const size_t count = lua_objlen(l, -1);
+    int *lines = muster_memory_take(memory, (count + 1) * sizeof *lines);
+    for (size_t i = 0; i < count; i++) {
+        lua_rawgeti(l, -1, (int)i + 1);
+        lua_rawget(l, -2);
+        lines[i] = script_function_line(l, -1);
+        lua_pop(l, 1);
+    }
+    return lines;
+}
+
 static int take_names(lua_State *l)
 {
     struct loading *x = lua_touserdata(l, 1);
@@ -119,6 +133,8 @@ static int take_names(lua_State *l)
     s->process.counter_names = copy_names(l, x->memory, SCRIPT_COUNTERS, NULL, MUSTER_COUNTERS_MAX);
     s->property =
         script_properties(copy_names(l, x->memory, SCRIPT_PROPERTIES, NULL, NAMES_MAX), x->memory);
+    s->property_line = find_property_lines(l, x->memory);
+    s->receives = memmem(s->code.at, s->code.size, "receive", strlen("receive"));
     return 0;
 }
 
@@ -168,8 +184,10 @@ const struct muster_lua_script *muster_script_load(const struct muster_script_te
     bool good = script_top_open(&m, own, place, muster_memory_take(&scratch, config->memory)) &&
                 script_machine_call(&m, compile, &x) && script_top_run(&m) &&
                 script_machine_call(&m, take_names, &x);
-    if (!good)
-        complain(&x, m.error, d);
+    if (!good) {
+        char error[SCRIPT_EXPLANATION_SIZE];
+        complain(&x, script_machine_explain(&m, error), d);
+    }
     muster_memory_free(&scratch);
     return good ? script : NULL;
 }

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Judging what a script declares. Each property has a Lua state of its own, in which the top of the
- * script has run; its function is shown what members say and what happens to them. */
+ * script has run; its function is called for every record. */
 #include "sim/hosts/lua/script_properties.h"
+#include "sim/hosts/lua/event_table.h"
+#include "sim/hosts/lua/member.h"
 #include "sim/hosts/lua/script_top.h"
-#include "sim/world.h"
+#include "sim/world/limit_reached.h"
+#include "sim/world/mistakes.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,95 +15,96 @@
 
 struct judge {
     struct script_machine machine; /* first */
-    bool failed;
+    struct muster_world *w;
+    int function;  /* registry */
+    uint32_t line; /* where the function is defined */
+    bool answered; /* it has returned something other than nil */
     _Alignas(16) uint8_t memory[];
 };
 
 /* One call of a property's function. */
 struct question {
-    const struct muster_world *w;
     const struct muster_record *r; /* null: the run has ended */
-    const char *property;
-    bool judged;     /* it gave an answer … */
-    char wrong[200]; /* … and what it says is wrong */
+    struct muster_memory scratch;
 };
 
-/* ---- what its function is shown ---- */
-
-static void push_member(lua_State *l, const struct question *q)
+static struct judge *judge_of(lua_State *l)
 {
-    if (q->r->process == MUSTER_NOBODY)
-        return;
-    lua_pushstring(l, muster_world_name(q->w, q->r->process));
-    lua_setfield(l, -2, "member");
+    return (struct judge *)(void *)script_machine_of(l);
 }
 
-/* The arguments of an event of the script's own: words, and numbers where they look like them. */
-static void push_words(lua_State *l, struct muster_bytes text)
+static void warn(const struct judge *j, enum muster_mistake_kind kind)
 {
-    const char *at = (const char *)text.at, *end = at + text.size;
-    for (int i = 1; at < end; i++) {
-        const char *blank = memchr(at, ' ', (size_t)(end - at));
-        size_t size = (size_t)((blank ? blank : end) - at);
-        lua_pushlstring(l, at, size);
-        if (lua_isnumber(l, -1)) {
-            lua_pushnumber(l, lua_tonumber(l, -1));
-            lua_remove(l, -2);
-        }
-        lua_rawseti(l, -2, i);
-        at += size + 1;
-    }
+    (void)mistake_add(j->w, kind, muster_world_judging(j->w)->name, j->line);
 }
 
-static void push_arguments(lua_State *l, const struct muster_record *r)
+/* End the run because a node or a property has raised an error. That violates no other property. */
+static void report_failure(struct muster_world *w, const struct script_machine *m)
 {
-    const struct muster_event_type *type = muster_event_type(r->kind);
-    for (int i = 0; i < 4; i++) {
-        char name[32];
-        snprintf(name, sizeof name, "%.*s", (int)strcspn(type->arg[i], ":"), type->arg[i]);
-        if (!name[0])
-            continue;
-        lua_pushnumber(l, (lua_Number)r->arg[i]);
-        lua_setfield(l, -2, name);
-    }
-}
-
-static void push_event(lua_State *l, const struct question *q)
-{
-    const char *const *own = script_machine_of(l)->config->script->process.note_names;
-    const uint64_t milliseconds = muster_world_now(q->w) / MUSTER_MILLISECOND;
-    lua_newtable(l);
-    lua_pushnumber(l, (lua_Number)milliseconds);
-    lua_setfield(l, -2, "at");
-    if (!q->r) {
-        lua_pushliteral(l, "end");
-    } else if (q->r->kind >= NOTE(MUSTER_NOTE_CUSTOM)) {
-        lua_pushstring(l, own[q->r->kind - NOTE(MUSTER_NOTE_CUSTOM)]);
-    } else {
-        lua_pushstring(l, muster_event_type(q->r->kind)->name);
-    }
-    lua_setfield(l, -2, "event");
-    if (!q->r)
-        return;
-    push_member(l, q);
-    if (q->r->kind >= NOTE(MUSTER_NOTE_CUSTOM))
-        push_words(l, q->r->data);
+    char text[SCRIPT_EXPLANATION_SIZE];
+    (void)script_machine_explain(m, text);
+    if (m->remedy)
+        muster_limit_reached(w, "%s", text);
     else
-        push_arguments(l, q->r);
+        world_fail(w, MUSTER_RUN_SAFETY, muster_script_runs.name, text, (struct muster_mark){0});
 }
 
-/* Called protected. The answer: nil, it was not put to the test; true, it holds; a text says what
- * is wrong. */
+/* ---- inside Lua ---- */
+
+/* __index of the globals; the upvalue is the value of `me`. */
+static int read_global(lua_State *l)
+{
+    if (lua_type(l, 2) != LUA_TSTRING || strcmp(lua_tostring(l, 2), "me") != 0)
+        return 0;
+    warn(judge_of(l), MUSTER_MISTAKE_READS_ME);
+    lua_pushvalue(l, lua_upvalueindex(1));
+    return 1;
+}
+
+/* Called protected, after the top of the script. */
+static int begin_checking(lua_State *l)
+{
+    struct judge *j = judge_of(l);
+    j->machine.checks = j->w;
+    lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_PROPERTIES);
+    lua_getfield(l, -1, muster_world_judging(j->w)->name);
+    luaL_checktype(l, -1, LUA_TFUNCTION);
+    j->line = (uint32_t)script_function_line(l, -1);
+    j->function = luaL_ref(l, LUA_REGISTRYINDEX);
+    if (lua_getmetatable(l, LUA_GLOBALSINDEX))
+        return 0; /* the script has its own */
+    lua_newtable(l);
+    lua_getglobal(l, "me");
+    lua_pushcclosure(l, read_global, 1);
+    lua_setfield(l, -2, "__index");
+    lua_setmetatable(l, LUA_GLOBALSINDEX);
+    lua_pushnil(l);
+    lua_setglobal(l, "me");
+    return 0;
+}
+
+/* Called protected: call the function, and act on its two results. */
 static int ask(lua_State *l)
 {
     struct question *q = lua_touserdata(l, 1);
-    lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_PROPERTIES);
-    lua_getfield(l, -1, q->property);
-    push_event(l, q);
-    lua_call(l, 1, 1);
-    q->judged = lua_toboolean(l, -1);
-    if (lua_type(l, -1) == LUA_TSTRING)
-        snprintf(q->wrong, sizeof q->wrong, "%s", lua_tostring(l, -1));
+    struct judge *j = judge_of(l);
+    lua_rawgeti(l, LUA_REGISTRYINDEX, j->function);
+    script_push_event(l, j->w, q->r, &q->scratch);
+    lua_call(l, 1, 2);
+    const int type = lua_type(l, -2);
+    const bool truthy = lua_toboolean(l, -2);
+    j->answered |= type != LUA_TNIL;
+    if (type == LUA_TSTRING || (!truthy && lua_toboolean(l, -1))) {
+        const char *message = lua_tostring(l, truthy ? -2 : -1);
+        muster_judged(j->w);
+        muster_violated(j->w, "%s", message && *message ? message : "(no message)");
+    } else if (truthy) {
+        muster_judged(j->w);
+        if (type != LUA_TBOOLEAN)
+            warn(j, MUSTER_MISTAKE_RESULT_TYPE);
+    } else if (type == LUA_TBOOLEAN) {
+        warn(j, MUSTER_MISTAKE_BARE_FALSE);
+    }
     return 0;
 }
 
@@ -112,56 +116,31 @@ static size_t size(const struct muster_world *w)
     return sizeof(struct judge) + c->memory;
 }
 
-static bool prepare(struct judge *j, const struct muster_world *w)
+static bool prepare(struct judge *j, struct muster_world *w)
 {
-    return j->machine.lua || (script_top_open(&j->machine, muster_world_config(w),
-                                              muster_world_place(w, 0), j->memory) &&
-                              script_top_run(&j->machine));
-}
-
-static void judge(struct judge *j, struct muster_world *w, const struct muster_record *r)
-{
-    struct question q = {.w = w, .r = r, .property = muster_world_judging(w)->name};
-    if (j->failed)
-        return;
-    if (!prepare(j, w) || !script_machine_call(&j->machine, ask, &q)) {
-        j->failed = true;
-        muster_violated(w, "%s", j->machine.error);
-        return;
-    }
-    if (q.judged)
-        muster_judged(w);
-    if (q.wrong[0])
-        muster_violated(w, "%s", q.wrong);
+    j->w = w;
+    return j->machine.lua ||
+           (script_top_open(&j->machine, muster_world_config(w), muster_world_place(w, 0),
+                            j->memory) &&
+            script_top_run(&j->machine) && script_machine_call(&j->machine, begin_checking, NULL));
 }
 
 static void see(void *self, struct muster_world *w, const struct muster_record *r)
 {
-    if (r->kind != NOTE(MUSTER_SCRIPT_PRINTED) && r->kind != NOTE(MUSTER_SCRIPT_FAILED))
-        judge(self, w, r);
+    struct judge *j = self;
+    struct question q = {.r = r};
+    if (!w->failed && !(prepare(j, w) && script_machine_call(&j->machine, ask, &q)))
+        report_failure(w, &j->machine);
+    muster_memory_free(&q.scratch);
 }
 
 static void end(void *self, struct muster_world *w)
 {
-    judge(self, w, NULL);
+    const struct judge *j = self;
+    see(self, w, NULL);
+    if (!j->answered && !w->failed && !w->use[w->judging].named)
+        warn(j, MUSTER_MISTAKE_UNEXERCISED);
 }
-
-/* Of one's own notes every kind is shown. */
-static const uint16_t kinds[] = {
-    MUSTER_EVENT_CRASH,
-    MUSTER_EVENT_RESTART,
-    MUSTER_EVENT_PAUSE,
-    MUSTER_EVENT_RESUME,
-    MUSTER_EVENT_STORE,
-    MUSTER_EVENT_TARGET_STARTED,
-    MUSTER_EVENT_TARGET_ENDED,
-    MUSTER_EVENT_TARGET_REFUSED,
-    NOTE(MUSTER_NOTE_LEADER_ELECTED),
-    NOTE(MUSTER_NOTE_LEADER_LOST),
-    NOTE(MUSTER_NOTE_STOPPED),
-    NOTE(MUSTER_SCRIPT_EVENT),
-    0,
-};
 
 const struct muster_property *const *script_properties(const char *const *names,
                                                        struct muster_memory *memory)
@@ -178,7 +157,6 @@ const struct muster_property *const *script_properties(const char *const *names,
             .explain = "Declared by always() in the script of the members.",
             .class = MUSTER_SAFETY,
             .by_default = true,
-            .kinds = kinds,
             .size = size,
             .see = see,
             .end = end,
@@ -195,7 +173,8 @@ static void see_failure(void *self, struct muster_world *w, const struct muster_
     (void)self;
     if (r->kind == NOTE(MUSTER_SCRIPT_FAILED) &&
         muster_process_is_script(muster_world_scenario(w)->process))
-        muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
+        report_failure(w,
+                       &((const struct script_member *)muster_world_state(w, r->process))->machine);
 }
 
 static const uint16_t failures[] = {NOTE(MUSTER_SCRIPT_FAILED), 0};
@@ -203,9 +182,9 @@ static const uint16_t failures[] = {NOTE(MUSTER_SCRIPT_FAILED), 0};
 const struct muster_property muster_script_runs = {
     .name = "script_runs",
     .rule = "no script ends in an error",
-    .explain = "Judged in every scenario whose members are scripts. One has failed: by an error of "
-               "Lua, a million instructions without waiting, or more memory than `memory_kib` "
-               "gives it. The text names the file and the line.",
+    .explain =
+        "Judged in every scenario whose members are scripts. One has failed: by an error of "
+        "Lua in a node or a property, or a million instructions without waiting. The text names the file and the line.",
     .class = MUSTER_SAFETY,
     .kinds = failures,
     .see = see_failure,

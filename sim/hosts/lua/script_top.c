@@ -5,28 +5,57 @@
 
 #include <string.h>
 
+/* A property only observes. Each function here has its name as upvalue. */
+static void refuse_in_property(lua_State *l)
+{
+    if (script_machine_of(l)->checks)
+        (void)script_fail(l, "%s() cannot be called inside a property, which only observes events",
+                          lua_tostring(l, lua_upvalueindex(1)));
+}
+
+static int push_named(lua_State *l, const char *name, lua_CFunction f)
+{
+    lua_pushstring(l, name);
+    lua_pushcclosure(l, f, 1);
+    return 1;
+}
+
+static void set_named(lua_State *l, const char *name, lua_CFunction f)
+{
+    (void)push_named(l, name, f);
+    lua_setfield(l, -2, name);
+}
+
 /* Whatever waits ends the top. */
 static int stop(lua_State *l)
 {
+    refuse_in_property(l);
     return lua_yield(l, 0);
 }
 
 static int make_stop(lua_State *l)
 {
-    lua_pushcfunction(l, stop);
-    return 1;
+    return push_named(l, "store", stop);
 }
 
 static int ignore(lua_State *l)
 {
-    (void)l;
+    refuse_in_property(l);
     return 0;
 }
 
-static int zero(lua_State *l)
+static int call_now(lua_State *l)
 {
-    lua_pushinteger(l, 0);
+    const struct muster_world *w = script_machine_of(l)->checks;
+    const uint64_t milliseconds = w ? muster_world_now(w) / MUSTER_MILLISECOND : 0;
+    lua_pushnumber(l, (lua_Number)milliseconds);
     return 1;
+}
+
+static int call_wall(lua_State *l)
+{
+    refuse_in_property(l);
+    return call_now(l);
 }
 
 /* Append the name at argument 1 to a list of the registry, and leave the list on the stack. */
@@ -34,6 +63,7 @@ static void declare(lua_State *l, const char *list, const char *what)
 {
     const char *name = luaL_checkstring(l, 1);
     size_t size = 0;
+    refuse_in_property(l);
     for (const char *c = name; *c; c++, size++)
         if (!(*c == '_' || (*c >= 'a' && *c <= 'z') || (size > 0 && *c >= '0' && *c <= '9')))
             size = 64;
@@ -54,8 +84,7 @@ static void declare(lua_State *l, const char *list, const char *what)
 static int declare_event(lua_State *l)
 {
     declare(l, SCRIPT_EVENTS, "an event");
-    lua_pushcfunction(l, ignore);
-    return 1;
+    return push_named(l, lua_tostring(l, 1), ignore);
 }
 
 /* A scenario names counters and muster's own numbers in the same place. */
@@ -66,8 +95,7 @@ static int declare_counter(lua_State *l)
     for (uint32_t i = 0; i < MUSTER_NUMBER_OWN; i++)
         if (muster_number_describe(i, NULL, &type) && strcmp(type.name, lua_tostring(l, 1)) == 0)
             return script_fail(l, "muster itself counts '%s'; take another name", type.name);
-    lua_pushcfunction(l, ignore);
-    return 1;
+    return push_named(l, lua_tostring(l, 1), ignore);
 }
 
 static int declare_property(lua_State *l)
@@ -83,9 +111,9 @@ static int declare_property(lua_State *l)
 static void add_disk(lua_State *l)
 {
     lua_newtable(l);
-    muster_lua_set_function(l, "read", stop);
-    muster_lua_set_function(l, "write", stop);
-    muster_lua_set_function(l, "sync", stop);
+    set_named(l, "read", stop);
+    set_named(l, "write", stop);
+    set_named(l, "sync", stop);
     lua_setfield(l, -2, "disk");
 }
 
@@ -94,15 +122,15 @@ static void add_calls(lua_State *l)
     static const char *const waiting[] = {"sleep", "redis", "receive", "act", NULL};
     static const char *const silent[] = {"task", "leading", "print", "send", NULL};
     for (const char *const *name = waiting; *name; name++)
-        muster_lua_set_function(l, *name, stop);
+        set_named(l, *name, stop);
     for (const char *const *name = silent; *name; name++)
-        muster_lua_set_function(l, *name, ignore);
-    muster_lua_set_function(l, "now", zero);
-    muster_lua_set_function(l, "wall", zero);
-    muster_lua_set_function(l, "store", make_stop);
-    muster_lua_set_function(l, "event", declare_event);
-    muster_lua_set_function(l, "counter", declare_counter);
-    muster_lua_set_function(l, "always", declare_property);
+        set_named(l, *name, ignore);
+    set_named(l, "now", call_now);
+    set_named(l, "wall", call_wall);
+    set_named(l, "store", make_stop);
+    set_named(l, "event", declare_event);
+    set_named(l, "counter", declare_counter);
+    set_named(l, "always", declare_property);
     add_disk(l);
     lua_newtable(l);
     lua_setfield(l, LUA_REGISTRYINDEX, SCRIPT_EVENTS);

@@ -74,7 +74,8 @@ static void check_key(const char *script, const struct muster_doc *node,
 {
     char room[KEYS_MAX][MUSTER_NAME_MAX + 1], more[MUSTER_SUGGEST_TEXT_MAX] = "";
     const char *keys[KEYS_MAX + 1];
-    bool own = strcmp(node->key, "request_timeout") == 0 || strcmp(node->key, "memory_kib") == 0;
+    bool own = strcmp(node->key, "request_timeout") == 0 || strcmp(node->key, "memory_kib") == 0 ||
+               strcmp(node->key, "lua_steps") == 0;
     if (own || find_word(script, node->key) || reads_all(script))
         return;
     find_keys(script, room, keys);

@@ -36,7 +36,8 @@ static int request(lua_State *l, uint64_t master, muster_dur timeout)
         muster_flat_bytes(&w, MUSTER_FLAT_BULK, text, size);
     }
     if (lua_gettop(l) == 0 || w.full)
-        return script_fail(l, "redis() takes a command of at most %d KiB", COMMAND_MAX / 1024);
+        return script_fail(w.full ? script_at_limit(l, SCRIPT_FIXED) : l,
+                           "redis() takes a command of at most %d KiB", COMMAND_MAX / 1024);
     struct muster_effect *e = script_effect(l, MUSTER_OUT_REQUEST);
     e->tag = ++m->tags;
     e->request.endpoint = MUSTER_ENDPOINT_STORE;
@@ -76,7 +77,7 @@ static int call_store(lua_State *l)
 /* ---- answers ---- */
 
 /* One value; nil in a list is false, as in Redis's own scripts, so that the list has no holes. */
-static void push_value(lua_State *l, struct muster_flat_reader *r, bool is_inside)
+void script_push_flat(lua_State *l, struct muster_flat_reader *r, bool is_inside)
 {
     struct muster_flat_value v;
     luaL_checkstack(l, 4, "an answer that is nested too deep");
@@ -92,7 +93,7 @@ static void push_value(lua_State *l, struct muster_flat_reader *r, bool is_insid
     } else {
         lua_createtable(l, (int)v.count, 0);
         for (uint32_t i = 0; i < v.count; i++) {
-            push_value(l, r, true);
+            script_push_flat(l, r, true);
             lua_rawseti(l, -2, (int)i + 1);
         }
     }
@@ -113,7 +114,7 @@ int script_push_reply(lua_State *l, const struct muster_input *in)
         return 2;
     }
     r = muster_flat_reader_of(in->data);
-    push_value(l, &r, false);
+    script_push_flat(l, &r, false);
     return 1;
 }
 

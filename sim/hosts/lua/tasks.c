@@ -19,6 +19,19 @@ int script_task_wait(lua_State *l, enum script_wait what, uint64_t tag, muster_t
     return lua_yield(l, 0);
 }
 
+static int reserve_slots(lua_State *l)
+{
+    luaL_checkstack(l, *(const int *)lua_touserdata(l, 1), "arguments");
+    return 0;
+}
+
+/* A new coroutine has no error handler, so it must allocate inside a protected call. */
+static void grow_stack(lua_State *l, lua_State *thread, int slots)
+{
+    if (lua_cpcall(thread, reserve_slots, &slots) || !lua_checkstack(thread, slots))
+        (void)script_fail(l, "too many arguments for task()");
+}
+
 void script_task_start(lua_State *l)
 {
     struct script_member *m = script_member_of(l);
@@ -26,11 +39,13 @@ void script_task_start(lua_State *l)
     while (t < m->task + SCRIPT_TASKS_MAX && t->waits != SCRIPT_FREE)
         t++;
     if (t == m->task + SCRIPT_TASKS_MAX) {
-        (void)script_fail(l, "more than %d tasks", SCRIPT_TASKS_MAX);
+        (void)script_fail(script_at_limit(l, SCRIPT_FIXED), "more than %d tasks", SCRIPT_TASKS_MAX);
         return;
     }
     lua_State *thread = lua_newthread(l);
     lua_insert(l, 1);
+    if (lua_gettop(l) > LUA_MINSTACK)
+        grow_stack(l, thread, lua_gettop(l));
     lua_xmove(l, thread, lua_gettop(l) - 1);
     *t = (struct script_task){.thread = thread,
                               .place = luaL_ref(l, LUA_REGISTRYINDEX),

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The table `e` that a script's property gets for each record. */
+#ifndef MUSTER_SIM_SCRIPT_EVENT_TABLE_H
+#define MUSTER_SIM_SCRIPT_EVENT_TABLE_H
+
+#include "sim/hosts/lua/machine.h"
+
+/* Push the table for the record that the world is emitting; r is null at the end of the run. Raises
+ * errors, so the caller frees *scratch afterwards. */
+void script_push_event(lua_State *l, const struct muster_world *w, const struct muster_record *r,
+                       struct muster_memory *scratch);
+
+#endif
