@@ -52,6 +52,8 @@ struct muster_host {
     void (*locate)(const void *node, char *text, size_t size);
     /* The source line that waits for the request or action with this tag; 0: none. */
     int (*waiting_line)(const void *node, uint64_t tag);
+    /* Whether the action with this tag is to be fenced even if its epoch is 0. */
+    bool (*has_token)(const void *node, uint64_t tag);
 
     /* ---- Nodes outside the arena (sim/world/outside.h). A host sets all of these or none. `self`
      * is its state for one run. Only `run` and `close` may change the world. ---- */

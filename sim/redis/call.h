@@ -83,6 +83,7 @@ struct muster_listing {
 
 struct muster_redis {
     struct muster_redis_limits limits;
+    const char *limit_reached; /* see muster_redis_limit_reached */
     enum muster_redis_mode mode;
     uint64_t now_ms;           /* of the command under way: time stands still inside it */
     uint32_t database;         /* of the command under way: an owner of keys */
@@ -131,6 +132,11 @@ struct muster_call {
     struct muster_flat_writer *stream; /* null when applied, or nobody reads it */
     struct muster_flat_writer *pushes; /* null when applied */
 };
+
+/* server.c: copy `used` bytes of a table to `size` new ones. Null if the server cannot grow. */
+void *muster_redis_enlarge(struct muster_redis *r, const void *table, size_t used, size_t size);
+/* transactions.c: make room for the command behind the queued ones, if the server can grow. */
+void muster_queue_reserve(const struct muster_call *c);
 
 /* Flags of a command, in the order in which Redis tells them; the last four are ours: it runs in a
  * connection that has subscribed, it is executed and not queued in a MULTI, it names keys, it has

@@ -131,6 +131,7 @@ static void execute(struct muster_call *c)
     if (c->reply->full) {
         c->reply->used = mark;
         c->reply->full = false;
+        r->limit_reached = "has a reply of more than 64 KiB";
         muster_reply_error(c, "ERR reply exceeds the output buffer");
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keyspace: one block of slots, entries and records, joined by numbers and offsets only. */
+/* The keyspace: slots, entries and records, joined by numbers and offsets only. */
 #include "core/base/little_endian.h"
 #include "sim/redis/keyspace_inside.h"
 #include "sim/redis/keyspace_tree.h"
@@ -7,26 +7,15 @@
 #include <assert.h>
 #include <string.h>
 
-#define ENTRIES_MAX   (UINT32_C(1) << 28)
-#define SLOTS_FIRST   (UINT32_C(1) << 17) /* more are taken into use when they are needed */
 #define UNIT          MUSTER_KEYSPACE_UNIT
-#define DATA_MAX      ((uint64_t)UINT32_MAX * UNIT / 5 * 4)
 #define RECORD_MAX    (UINT32_C(1) << 30)
 #define RECORD_HEAD   MUSTER_KEYSPACE_HEAD
 #define GARBAGE_LEAST 4096
 #define GROWS_FROM    1024 /* a value of this size that grows gets more than it asks for */
 
-static uint32_t slots_for(uint64_t entries)
-{
-    uint32_t n = 16;
-    while (n < 2 * entries)
-        n *= 2;
-    return n;
-}
-
 static uint32_t *slots_of(const struct muster_keyspace *k)
 {
-    return (uint32_t *)(uintptr_t)k->block;
+    return (uint32_t *)((uintptr_t)k->block + k->slots_at);
 }
 
 static uint8_t *record(const struct muster_keyspace *k, uint32_t at)
@@ -72,39 +61,6 @@ void muster_keyspace_set_soonest(struct muster_keyspace *k, uint64_t soonest)
     k->soonest = soonest;
 }
 
-static struct muster_keyspace layout(const struct muster_redis_limits *limits)
-{
-    struct muster_keyspace k = {.entries = limits->keys, .data = limits->data};
-    k.slots_most = slots_for(limits->keys);
-    k.slots = k.slots_most < SLOTS_FIRST ? k.slots_most : SLOTS_FIRST;
-    k.index_mask = 1;
-    while (k.index_mask < limits->keys)
-        k.index_mask = 2 * k.index_mask + 1;
-    k.room = limits->data + limits->data / 4;
-    k.entries_at = (uint64_t)k.slots_most * sizeof(uint32_t);
-    k.data_at = k.entries_at + ((uint64_t)k.entries + 1) * sizeof(struct muster_keyspace_entry);
-    k.soonest = UINT64_MAX;
-    return k;
-}
-
-size_t muster_keyspace_size(const struct muster_redis_limits *limits)
-{
-    struct muster_keyspace k = layout(limits);
-    return sizeof(k) + k.data_at + (k.room + RECORD_HEAD + 15) / 16 * 16;
-}
-
-struct muster_keyspace *muster_keyspace_create(struct muster_arena *a,
-                                               const struct muster_redis_limits *limits)
-{
-    assert(limits->keys > 0);
-    assert(limits->keys <= ENTRIES_MAX);
-    assert(limits->data <= DATA_MAX);
-    struct muster_keyspace *k = muster_arena_take(a, muster_keyspace_size(limits));
-    if (k)
-        *k = layout(limits);
-    return k;
-}
-
 static void clear_slots(struct muster_keyspace *k)
 {
     memset(slots_of(k), 0, (size_t)k->slots * sizeof(uint32_t));
@@ -121,19 +77,6 @@ void muster_keyspace_clear(struct muster_keyspace *k)
     k->live = 0;
     k->version++;
     k->soonest = UINT64_MAX;
-}
-
-void muster_keyspace_copy(struct muster_keyspace *to, const struct muster_keyspace *from)
-{
-    assert(to->entries == from->entries);
-    assert(to->data == from->data);
-    const uint64_t version = to->version + 1;
-    memcpy(to, from, sizeof(*to));
-    to->version = version;
-    memcpy(slots_of(to), slots_of(from), (size_t)from->slots * sizeof(uint32_t));
-    memcpy(entry(to, 0), entry(from, 0),
-           ((size_t)from->last + 1) * sizeof(struct muster_keyspace_entry));
-    memcpy(record(to, 0), record(from, 0), from->fresh);
 }
 
 /* Fewer than eight bytes as a number. */
@@ -209,7 +152,7 @@ static void table_insert(struct muster_keyspace *k, uint32_t n)
 /* Twice as many slots, before the table becomes slow. */
 static void table_grow(struct muster_keyspace *k)
 {
-    if (k->taken < k->slots / 2 || k->slots == k->slots_most)
+    if (k->taken < k->slots / 2 || !muster_keyspace_reserve_slots(k, 2 * k->slots))
         return;
     k->slots *= 2;
     clear_slots(k);
@@ -298,10 +241,11 @@ static uint32_t record_take(struct muster_keyspace *k, uint32_t n, uint32_t capa
 }
 
 /* Whether there is room for a record of so many bytes in place of one of `old` bytes' capacity. */
-static bool fits(const struct muster_keyspace *k, uint32_t old, size_t bytes)
+static bool fits(struct muster_keyspace *k, uint32_t old, size_t bytes)
 {
     uint64_t given = old ? RECORD_HEAD + (uint64_t)old : 0;
-    return bytes <= RECORD_MAX && k->live - given + RECORD_HEAD + capacity_for(bytes) <= k->data;
+    uint64_t needed = k->live - given + RECORD_HEAD + capacity_for(bytes);
+    return bytes <= RECORD_MAX && (needed <= k->data || muster_keyspace_reserve_data(k, needed));
 }
 
 /* Store key and value of an entry. The old record goes first, so the room is sure to be enough. */
@@ -396,7 +340,7 @@ static uint32_t entry_take(struct muster_keyspace *k, uint32_t owner, enum muste
     uint32_t n = k->free;
     if (n)
         k->free = entry(k, n)->next;
-    else if (k->last < k->entries)
+    else if (muster_keyspace_reserve_entry(k, k->last + 1))
         n = ++k->last;
     if (n) {
         k->taken++;

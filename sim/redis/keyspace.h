@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keyspace of one server: a relocatable block of keys and of what they hold.
+/* The keyspace of one server: its keys and what they hold.
  *
  * Everything is an entry: a key, a field of a hash, a member of a set, an element of a list. What a
  * key holds has an owner, the key's entry; a key's owner is its database. Keys, fields and members
@@ -68,16 +68,18 @@ static inline uint32_t muster_entry_is_key(const struct muster_keyspace_entry *e
     return e->type != MUSTER_ENTRY_FREE && muster_is_database(e->owner);
 }
 
+#define MUSTER_KEYSPACE_SEGMENTS 24
+
 /* The fields are for the files of the keyspace. Others use the functions below, of which those that
  * every command calls are inline. */
 struct muster_keyspace {
-    uint32_t entries;    /* capacity */
+    uint32_t entries;    /* capacity of the block */
     uint32_t slots;      /* in use, a power of two, at least twice the entries taken */
     uint32_t slots_most; /* for which there is room */
     uint32_t index_mask; /* of a slot: the entry's number; the rest is a tag of the hash */
     uint64_t data;       /* bytes that live records may take */
     uint64_t room;       /* bytes there are: a quarter more, so that compaction stays cheap */
-    uint64_t entries_at, data_at; /* offsets in the block */
+    uint64_t slots_at, entries_at, data_at; /* offsets from the block */
     uint64_t fresh;               /* data from here on is unused */
     uint64_t live;                /* bytes of live records */
     uint64_t soonest;
@@ -86,6 +88,10 @@ struct muster_keyspace {
     uint32_t free;  /* first free entry at or below last */
     uint32_t taken; /* entries in use */
     uint32_t keys[MUSTER_DATABASE_SCRATCH + 1];
+    bool exhausted;             /* it could not grow, or is a copy of one that could not */
+    struct muster_arena *arena; /* into which it grows; null: it has a fixed size */
+    /* Entries never move. Beyond the block, segment i has those from 2^i to 2^(i+1) - 1. */
+    uint64_t segment_at[MUSTER_KEYSPACE_SEGMENTS]; /* offsets from the block; 0: not allocated */
     uint64_t block[]; /* slots, entries, data */
 };
 
@@ -96,8 +102,13 @@ struct muster_keyspace {
 static inline struct muster_keyspace_entry *muster_entry(const struct muster_keyspace *k,
                                                          uint32_t n)
 {
-    uint8_t *entries = (uint8_t *)(uintptr_t)k->block + k->entries_at;
-    return (struct muster_keyspace_entry *)(void *)entries + n;
+    uint64_t at = k->entries_at;
+    if (__builtin_expect(n > k->entries, 0)) {
+        const int segment = 31 - __builtin_clz(n);
+        at = k->segment_at[segment];
+        n -= UINT32_C(1) << segment;
+    }
+    return (struct muster_keyspace_entry *)((uintptr_t)k->block + at) + n;
 }
 
 /* Entry by number; 1 <= n <= muster_keyspace_last(). May be a free one. */

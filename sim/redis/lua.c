@@ -25,6 +25,8 @@ static void count_steps(lua_State *l, lua_Debug *debug)
     lua->steps += STEPS_SLICE;
     if (lua->steps < lua->steps_most)
         return;
+    if (lua->run)
+        lua->run->call->r->limit_reached = "runs a script for more than 20 million instructions";
     lua_sethook(l, count_steps, LUA_MASKCOUNT, 1);
     lua_sethook(lua->state, count_steps, LUA_MASKCOUNT, 1);
     (void)hook_error(l);
@@ -34,7 +36,7 @@ static void count_steps(lua_State *l, lua_Debug *debug)
 static int handle_error(lua_State *l)
 {
     struct muster_lua_run *run = muster_lua_of(l)->run;
-    lua_Debug at;
+    lua_Debug at = {.source = "?"};
     assert(run);
     if (lua_getstack(l, 1, &at) && lua_getinfo(l, "Sl", &at) && strcmp(at.what, "C") == 0 &&
         lua_getstack(l, 2, &at))

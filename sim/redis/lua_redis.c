@@ -44,8 +44,11 @@ static const char *read_arguments(lua_State *l, struct muster_bytes *argv, uint3
 {
     if (argc == 0)
         return "ERR Please specify at least one argument for this redis lib call";
-    if (argc > most)
+    if (argc > most) {
+        muster_lua_of(l)->run->call->r->limit_reached =
+            "got more than 4096 arguments from a script";
         return "ERR too many arguments";
+    }
     for (uint32_t i = 0; i < argc; i++) {
         int at = (int)i + 1;
         int type = lua_type(l, at);
@@ -101,6 +104,8 @@ static bool call(lua_State *l)
             run->has_written |= (c.command->flags & MUSTER_COMMAND_WRITE) != 0;
             muster_call_run(&c);
         }
+        if (reply.full)
+            c.r->limit_reached = "has a reply of more than 64 KiB for a script";
         error = reply.full ? "ERR reply exceeds the room of a script" : NULL;
     }
     if (error) {

@@ -129,8 +129,10 @@ static void reply_table(lua_State *l, struct muster_call *c, uint32_t depth)
         return;
     }
     if (muster_error_if(c, depth == NESTING_SIMULATED && !c->protocol,
-                        "ERR reached lua stack limit"))
+                        "ERR reached lua stack limit")) {
+        c->r->limit_reached = "has a reply that is nested more than 6 levels deep";
         return;
+    }
     if (reply_marked(l, c, depth))
         return;
     size_t mark = muster_reply_begin(c, MUSTER_FLAT_ARRAY);

@@ -18,6 +18,7 @@ sim_sources += files(
   'key_parts.c',
   'keyspace.c',
   'keyspace_copy.c',
+  'keyspace_memory.c',
   'keyspace_tree.c',
   'list_ranges.c',
   'lists.c',

@@ -2,7 +2,7 @@
 /* The fake Redis: command semantics on the level of replies, in bounded memory, time handed in.
  *
  * One struct muster_redis is one server: a keyspace, its script cache, its subscribers. The
- * keyspace is one relocatable block (offsets, no pointers), so that a dump, a full resync and the
+ * keyspace links its entries by numbers and offsets, so that a dump, a full resync and the
  * image an AOF would give back are plain copies. Time stands still inside a command, scripts
  * included, as in Redis. Semantics and error texts follow Redis 7.0. What is not implemented
  * answers "ERR unknown command ..." as Redis does for a command it does not know.
@@ -29,6 +29,9 @@ struct muster_redis_limits {
     uint32_t watches;       /* keys watched by all clients: 64 */
     uint32_t subscriptions; /* of all clients: two for each client, and 8 */
     uint64_t queued;        /* bytes of commands in open MULTIs, and of those that wait: 16384 */
+    /* Keys, data, scripts, watches, subscriptions and the queue start at these sizes and grow in
+     * the arena. So does the Lua heap, and scripts may run 20 million instructions. */
+    bool grows;
 };
 
 /* Values besides those of core/flat.h, for clients that have said HELLO or are served: of MAP, SET
@@ -66,6 +69,10 @@ bool muster_lua_widen(struct muster_lua *lua, struct muster_arena *a, size_t rep
 struct muster_redis *muster_redis_create(struct muster_arena *a,
                                          const struct muster_redis_limits *limits,
                                          struct muster_lua *lua);
+
+/* A limit that a simulated server (`grows`) has reached, as words that follow "Redis";
+ * null: none. From then on its replies and its data may differ from a real server's. */
+const char *muster_redis_limit_reached(const struct muster_redis *r);
 
 /* Commands write nothing to muster_redis_out.stream from now on: for a server without readers of
  * its stream. */

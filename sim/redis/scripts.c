@@ -40,6 +40,21 @@ static struct muster_redis_script *oldest(struct muster_redis *r)
     return s;
 }
 
+/* Double a cache that is full. */
+static bool grow_cache(struct muster_redis *r)
+{
+    const struct muster_redis_script *old = r->scripts;
+    const uint32_t count = r->limits.scripts;
+    struct muster_redis_script *larger = muster_redis_enlarge(r, old, 0, 2 * sizeof *old * count);
+    if (!larger)
+        return false;
+    r->scripts = larger;
+    r->limits.scripts *= 2;
+    for (uint32_t i = 0; i < count; i++)
+        *slot_of(r, old[i].sha) = old[i];
+    return true;
+}
+
 /* By a name as a client gives it, in any case. */
 static struct muster_redis_script *named(struct muster_redis *r, struct muster_bytes name)
 {
@@ -71,8 +86,8 @@ void muster_scripts_forget(struct muster_redis *r)
     }
 }
 
-/* Compile into the cache, or find it there; null after replying the error. When all slots are
- * taken, the oldest goes: its users will see NOSCRIPT, as after any SCRIPT FLUSH. */
+/* Compile into the cache, or find it there; null after replying the error. When it is full and
+ * cannot grow, the oldest goes: its users will see NOSCRIPT, as after any SCRIPT FLUSH. */
 static struct muster_redis_script *load(struct muster_call *c, struct muster_bytes source)
 {
     struct muster_redis *r = c->r;
@@ -96,6 +111,8 @@ static struct muster_redis_script *load(struct muster_call *c, struct muster_byt
         return NULL;
     }
     s = slot_of(r, sha);
+    if (!s && grow_cache(r))
+        s = slot_of(r, sha);
     if (!s) {
         s = oldest(r);
         muster_lua_drop(r->lua, s->code);

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A server: making one, its modes, restarting it, forgetting a client. */
 #include "sim/redis/call.h"
+#include "sim/redis/lua_state.h"
 #include "sim/redis/session.h"
 
 #include <assert.h>
 #include <string.h>
+
+#define GROWN_STEPS 20000000
 
 /* What limits leave open is what a simulated store has. */
 static struct muster_redis_limits with_defaults(struct muster_redis_limits l)
@@ -31,6 +34,10 @@ struct muster_redis *muster_redis_create(struct muster_arena *a,
         return NULL;
     r->limits = with_defaults(*limits);
     r->lua = lua;
+    if (lua && limits->grows) {
+        lua->memory.arena = a;
+        lua->steps_most = GROWN_STEPS;
+    }
     r->next_timeout = UINT64_MAX;
     r->clients = muster_arena_take(a, r->limits.clients * sizeof(r->clients[0]));
     r->watches = muster_arena_take(a, r->limits.watches * sizeof(r->watches[0]));
@@ -46,6 +53,24 @@ struct muster_redis *muster_redis_create(struct muster_arena *a,
         complete = complete && r->argv[i];
     }
     return complete ? r : NULL;
+}
+
+void *muster_redis_enlarge(struct muster_redis *r, const void *table, size_t used, size_t size)
+{
+    if (!r->limits.grows)
+        return NULL;
+    void *larger = muster_arena_take(r->keys->arena, size);
+    r->keys->exhausted |= !larger;
+    return larger ? memcpy(larger, table, used) : NULL;
+}
+
+const char *muster_redis_limit_reached(const struct muster_redis *r)
+{
+    if (r->keys->exhausted || r->session->exhausted)
+        return "has filled the memory of the simulation";
+    if (r->lua && r->lua->memory.exhausted)
+        return "runs a script that needs more than 32 MiB of memory, or more than is left";
+    return r->limit_reached;
 }
 
 void muster_redis_omit_stream(struct muster_redis *r)

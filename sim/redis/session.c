@@ -14,7 +14,8 @@ struct muster_keyspace *muster_session_create(struct muster_arena *a,
                                               2 * limits->subscriptions,
                                       .data = 16 * MUSTER_SESSION_END +
                                               (uint64_t)limits->clients * NAME_BYTES +
-                                              (uint64_t)limits->subscriptions * CHANNEL_BYTES};
+                                              (uint64_t)limits->subscriptions * CHANNEL_BYTES,
+                                      .grows = limits->grows};
     struct muster_keyspace *session = muster_keyspace_create(a, &own);
     if (session)
         muster_session_clear(session);

@@ -186,6 +186,7 @@ static bool complete_id(const struct muster_call *c, struct add *a, struct muste
 /* The fields as they are replied, in the room behind the commands of open MULTIs. */
 static struct muster_bytes pack(const struct muster_call *c, uint32_t i)
 {
+    muster_queue_reserve(c);
     struct muster_flat_writer w = muster_flat_writer_in(c->r->queue + c->r->queue_used,
                                                         c->r->limits.queued - c->r->queue_used);
     muster_flat_array(&w, c->argc - i);

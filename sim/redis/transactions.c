@@ -33,10 +33,26 @@ void muster_multi_forget(struct muster_redis *r, uint32_t client)
     state->queued = 0;
 }
 
+void muster_queue_reserve(const struct muster_call *c)
+{
+    struct muster_redis *r = c->r;
+    uint64_t needed = r->queue_used + RECORD_HEAD + MUSTER_FLAT_HEAD;
+    for (uint32_t i = 0; i < c->argc; i++)
+        needed += MUSTER_FLAT_HEAD + c->argv[i].size;
+    uint8_t *larger = needed > r->limits.queued
+                          ? muster_redis_enlarge(r, r->queue, r->queue_used, 2 * needed)
+                          : NULL;
+    if (larger) {
+        r->queue = larger;
+        r->limits.queued = 2 * needed;
+    }
+}
+
 void muster_multi_queue(struct muster_call *c)
 {
     struct muster_redis *r = c->r;
     struct muster_redis_client *state = &r->clients[c->client];
+    muster_queue_reserve(c);
     uint64_t left = r->limits.queued - r->queue_used;
     struct muster_flat_writer w =
         muster_flat_writer_in(r->queue + r->queue_used + RECORD_HEAD,

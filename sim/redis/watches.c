@@ -15,6 +15,17 @@ static bool watched(const struct muster_redis *r, uint32_t client, uint64_t key)
     return false;
 }
 
+static bool grow_watches(struct muster_redis *r)
+{
+    const size_t size = r->limits.watches * sizeof *r->watches;
+    struct muster_redis_watch *larger = muster_redis_enlarge(r, r->watches, size, 2 * size);
+    if (larger) {
+        r->watches = larger;
+        r->limits.watches *= 2;
+    }
+    return larger;
+}
+
 void muster_run_watch(struct muster_call *c)
 {
     struct muster_redis *r = c->r;
@@ -24,7 +35,7 @@ void muster_run_watch(struct muster_call *c)
         uint64_t key = watch_hash(r, c->argv[i]);
         if (watched(r, c->client, key))
             continue;
-        if (muster_error_if(c, r->watch_count == r->limits.watches, MUSTER_OOM))
+        if (muster_error_if(c, r->watch_count == r->limits.watches && !grow_watches(r), MUSTER_OOM))
             return;
         uint32_t n = muster_keyspace_find(r->keys, r->database, c->argv[i]);
         uint64_t expires = n ? muster_keyspace_entry(r->keys, n)->expires : 0;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The simulated Redis servers: commands, replication, persistence. */
 #include "sim/world/entry_effects.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
 #include "sim/world/store_client.h"
@@ -13,6 +14,7 @@
 #define SWEEP_EVERY_MS 1000
 #define SWEEP_MOST     20
 #define IMAGE          STORES_MAX /* in place of an instance: the keys in the AOF */
+#define STREAM_ROOM    (8 << 20)  /* for the changes of one command */
 #define THIRD          (SCRATCH / 3)
 
 static bool has_work(const struct muster_scenario *s)
@@ -25,11 +27,12 @@ static bool has_work(const struct muster_scenario *s)
 
 static struct muster_redis_limits limits_of(const struct muster_world *w)
 {
-    /* Small, because a snapshot copies everything: a few keys for each member, with records of
-     * about 200 bytes. */
+    /* Small at first, because a snapshot copies everything: a few keys for each member, with
+     * records of about 200 bytes. */
     struct muster_redis_limits l = {.keys = 64 + 8 * w->process_capacity,
                                     .data = 16384 + 4096 * w->process_capacity,
-                                    .scripts = 8};
+                                    .scripts = 8,
+                                    .grows = true};
     if (has_work(w->scenario)) { /* and the table of work items */
         l.keys += WORK_KEYS;
         l.data += WORK_DATA;
@@ -76,7 +79,8 @@ bool store_create(struct muster_world *w)
     int64_t wall = INT64_C(1767225600000000000) + s->store.clock_offset;
     st->clock = (struct muster_clock){0, (uint64_t)wall, s->store.drift_ppm};
     st->lua = muster_lua_create(w->arena, LUA_MEMORY + (has_work(s) ? LUA_WORK : 0));
-    if (!st->lua)
+    st->stream = muster_arena_reserve(w->arena, STREAM_ROOM);
+    if (!st->lua || !st->stream)
         return false;
     for (uint32_t i = 0; i < st->count; i++) {
         st->at[i].redis = muster_redis_create(w->arena, &l, st->lua);
@@ -246,10 +250,22 @@ static void deliver_reply(struct muster_world *w, const struct event *e, struct 
     r->connection = c->number;
 }
 
+static void check_limits(struct muster_world *w, const struct muster_redis *redis,
+                         struct muster_redis_out *out)
+{
+    const char *limit = out->stream.full   ? "changes more than 8 MiB in one command"
+                        : out->pushes.full ? "publishes more than 682 KiB in one command"
+                                           : muster_redis_limit_reached(redis);
+    if (!limit)
+        return;
+    muster_limit_reached(w, "the simulated Redis %s; this limit is fixed", limit);
+    out->stream.used = out->pushes.used = 0;
+}
+
 static void execute(struct muster_world *w, const struct event *e, struct muster_redis_out *out)
 {
     out->reply = muster_flat_writer_in(w->scratch, THIRD);
-    out->stream = muster_flat_writer_in(w->scratch + THIRD, THIRD);
+    out->stream = muster_flat_writer_in(w->store.stream, STREAM_ROOM);
     out->pushes = muster_flat_writer_in(w->scratch + THIRD + THIRD, THIRD);
     uint64_t now_ms = store_wall_ms(w);
     struct muster_redis *redis = w->store.at[e->other].redis;
@@ -261,7 +277,7 @@ static void execute(struct muster_world *w, const struct event *e, struct muster
     /* RESP2 demands a separate connection for a subscription */
     uint32_t client = e->arg[2] ? w->process_capacity + e->process : e->process;
     muster_redis_execute(redis, now_ms, client, (struct muster_bytes){e->data, e->size}, out);
-    assert(!out->reply.full && !out->stream.full && !out->pushes.full);
+    check_limits(w, redis, out);
 }
 
 /* Record expired keys for scripts: an expired lock explains why another member can take it. Runs of

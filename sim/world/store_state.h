@@ -18,6 +18,7 @@ struct store_instance {
 };
 
 struct store {
+    uint8_t *stream; /* scratch space, not part of a snapshot */
     struct muster_lua *lua;
     struct store_instance at[STORES_MAX];
     uint32_t count, master;

@@ -12,6 +12,7 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/world/entry_effects.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
 #include "sim/world/world_inside.h"
@@ -21,7 +22,6 @@
 
 #define SEEN       (sizeof((struct target *)0)->seen / sizeof((struct target *)0)->seen[0])
 #define ITEMS_MAX  (UINT32_C(1) << 17)
-#define PROBES     16
 #define LOOK_EVERY (50 * MUSTER_MILLISECOND) /* whether a target is still busy */
 #define OVERDUE    (5 * MUSTER_SECOND) /* after its timeout muster-fence ends a command by itself */
 
@@ -48,7 +48,7 @@ static bool items_create(struct muster_world *w)
 /* Find the entry of a work item: its own, a free one or, in a full table, that of another item. */
 static struct item *find_item(struct muster_world *w, uint64_t intent)
 {
-    for (uint32_t i = 0; i < PROBES; i++) {
+    for (uint32_t i = 0; i <= w->item_mask; i++) {
         struct item *item = &w->item[(intent + i) & w->item_mask];
         if (item->intent == intent || item->intent == 0)
             return item;
@@ -179,6 +179,7 @@ static void send_to_target(struct muster_world *w, uint32_t p, uint32_t i, uint6
     e->arg[0] = run->epoch;
     e->arg[1] = run->attempt;
     e->arg[2] = i;
+    e->arg[3] = w->host->has_token && w->host->has_token(x->self, run->intent);
     e->action.not_after = muster_clock_when(&x->lease, run->not_after);
     e->action.timeout = run->timeout;
     muster_dur d = network_latency(w, endpoint_of_process(w, p), endpoint_of_target(w, run->target),
@@ -282,7 +283,13 @@ static struct memory find_effect(struct muster_world *w, const struct target *t,
 static void remember_effect(struct muster_world *w, struct target *t, const struct event *e)
 {
     if (w->item && muster_work_is_intent(e->tag)) {
-        *find_item(w, e->tag) = (struct item){e->tag, e->arg[1]};
+        struct item *item = find_item(w, e->tag);
+        if (item->intent != 0 && item->intent != e->tag)
+            muster_limit_reached(w,
+                                 "the targets remember %u work items; submit them "
+                                 "with `count` in place of `whenever`, up to %u",
+                                 (unsigned)w->item_mask + 1, (unsigned)ITEMS_MAX);
+        *item = (struct item){e->tag, e->arg[1]};
         return;
     }
     t->seen[t->seen_next].intent = e->tag;
@@ -401,7 +408,8 @@ void action_arrive(struct muster_world *w, uint32_t slot)
                               .cause = e->cause,
                               .arg = {e->tag, e->arg[0], e->arg[1], e->other}};
     struct memory known = find_effect(w, t, e);
-    if (t->config.fences && ((e->arg[0] != 0 && e->arg[0] < t->highest) || known.stale)) {
+    const bool has_token = e->arg[0] != 0 || e->arg[3];
+    if (t->config.fences && ((has_token && e->arg[0] < t->highest) || known.stale)) {
         r.kind = MUSTER_EVENT_TARGET_REFUSED;
         r.arg[2] = t->highest;
         send_result(w, e, MUSTER_RESULT_FENCED, t->highest, world_emit(w, &r));

@@ -29,6 +29,10 @@ class Scripts(Case):
         self.assertIn("script_runs violated", done.stdout)
         self.assertIn("    s.lua:" + said + "\n", done.stdout)
 
+    def is_limited(self, text, said):
+        self.script("sleep(1000)\n" + text)
+        self.assertIn("s.lua:" + said, self.run_("run", "s.yaml", "--seed", "1", code=2).stdout)
+
     def test_a_failure_names_file_and_line(self):
         self.fails("local t = {}\nlocal x = t.a.b", "3: attempt to index field 'a' (a nil value)")
         self.fails("error('no way')", "2: no way")
@@ -37,19 +41,21 @@ class Scripts(Case):
                    "2: argument 2 of redis() is a nil; it takes texts and numbers")
         self.fails("sleep('long')", "2: sleep() takes a length in milliseconds")
         self.fails("send('n9', 'x')", "2: send() to 'n9', who is no member")
-        self.fails("for i = 1, 600 do print(i) end", "2: more than 511 calls without waiting")
-        self.fails("for i = 1, 20 do task(function() sleep(1) end) end", "2: more than 16 tasks")
+        self.is_limited("for i = 1, 600 do print(i) end", "2: more than 511 calls without waiting")
+        self.is_limited("for i = 1, 20 do task(function() sleep(1) end) end",
+                        "2: more than 16 tasks")
         self.fails("local late = event 'late'",
                    '2: event "late" must be declared before the script first waits')
 
     def test_no_loop_and_no_appetite_is_endless(self):
-        loop = "a million steps without waiting: an endless loop?"
+        loop = ("a million steps without waiting: an endless loop? "
+                "If not, raise `lua_steps` in `cluster.config`")
         self.fails("local n = 0\nwhile true do\n  n = n + 1\nend", "4: " + loop)
         self.fails("while true do\n  pcall(function() while true do end end)\nend", "3: " + loop)
-        memory = "out of memory, of which it has 192 KiB"
-        self.fails("local t = {}\nwhile true do t[#t + 1] = 'x' .. #t end", "3: " + memory)
-        self.fails("local s = ('x'):rep(1e9)", "2: " + memory)
-        self.fails("local function f(n) return 1 + f(n) end\nf(1)", "2: " + memory)
+        memory = "out of memory, of which it has 192 KiB; raise `memory_kib`"
+        self.is_limited("local t = {}\nwhile true do t[#t + 1] = 'x' .. #t end", "3: " + memory)
+        self.is_limited("local s = ('x'):rep(1e9)", "2: " + memory)
+        self.is_limited("local function f(n) return 1 + f(n) end\nf(1)", "2: " + memory)
 
     def test_keys_without_an_order_are_refused(self):
         self.fails("for k in pairs({[{}] = 1}) do end",

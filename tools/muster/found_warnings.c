@@ -85,9 +85,10 @@ struct made {
 
 static const char *const property_mistakes[] = {
     [MUSTER_MISTAKE_BARE_FALSE] =
-        "returned false, which is NOT a violation: write `return ok, \"what is wrong\"`, or return true if it holds",
-    [MUSTER_MISTAKE_RESULT_TYPE] =
-        "returned a table, number or function, which counts as true: write `return ok, \"what is wrong\"` with a boolean",
+        "returned false, which is NOT a violation: "
+        "write `return ok, \"what is wrong\"`, or return true if it holds",
+    [MUSTER_MISTAKE_RESULT_TYPE] = "returned a table, number or function, which counts as true: "
+                                   "write `return ok, \"what is wrong\"` with a boolean",
     [MUSTER_MISTAKE_READS_ME] = "reads `me`, which is always the first node there: use `e.member`",
     [MUSTER_MISTAKE_UNEXERCISED] =
         "was never exercised: check its event names, and return true where it holds",

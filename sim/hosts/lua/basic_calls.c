@@ -206,10 +206,10 @@ static int call_always(lua_State *l)
                                s->property_line[i]);
         return 0;
     }
-    return script_fail(
-        l,
-        "property \"%.40s\" must be declared on every node, outside of tasks, before the script first waits",
-        name);
+    return script_fail(l,
+                       "property \"%.40s\" must be declared on every node, outside of tasks, "
+                       "before the script first waits",
+                       name);
 }
 
 void script_add_basic_calls(lua_State *l)

@@ -40,4 +40,5 @@ const struct muster_host muster_host_lua = {
     .records_expiry = true,
     .locate = muster_script_place,
     .waiting_line = muster_script_line,
+    .has_token = muster_script_has_token,
 };

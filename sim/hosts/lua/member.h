@@ -24,6 +24,7 @@ struct script_task {
     lua_State *thread; /* its coroutine, kept in the registry under `place` */
     int place;
     enum script_wait waits;
+    bool has_token;   /* ACTION: act() was given one */
     uint64_t order;   /* of its waiting: who has waited longest goes first */
     uint64_t tag;     /* REPLY, DISK, ACTION: of the effect that must end */
     muster_time wake; /* TIME, MESSAGE: it waits no longer; else MUSTER_NEVER */

@@ -159,6 +159,7 @@ static int call_act(lua_State *l)
         return script_fail(l, "the name of an action is shorter");
     struct muster_effect *e = script_effect(l, MUSTER_OUT_ACTION);
     e->tag = ++m->tags;
+    m->running->has_token = lua_gettop(l) >= 2;
     e->action.epoch = token;
     e->action.attempt = 1;
     e->action.not_after = NOT_AFTER;

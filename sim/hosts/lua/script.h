@@ -69,6 +69,8 @@ void muster_script_place(const void *self, char *text, size_t size);
 
 /* The line at which a member waits for the end of a request or an action with this tag; 0: none. */
 int muster_script_line(const void *self, uint64_t tag);
+/* Whether the act() with this tag was given a token argument, even 0 or nil. */
+bool muster_script_has_token(const void *self, uint64_t tag);
 
 /* script_warnings.c */
 void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d);

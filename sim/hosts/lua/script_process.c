@@ -156,6 +156,15 @@ int muster_script_line(const void *self, uint64_t tag)
     return 0;
 }
 
+bool muster_script_has_token(const void *self, uint64_t tag)
+{
+    const struct script_member *m = self;
+    for (const struct script_task *t = m->task; t < m->task + SCRIPT_TASKS_MAX; t++)
+        if (t->waits == SCRIPT_ACTION && t->tag == tag)
+            return t->has_token;
+    return false;
+}
+
 static const char *const message_names[] = {"message", NULL};
 static const char *const note_names[] = {"script_failed", "print", NULL};
 

@@ -182,9 +182,9 @@ static const uint16_t failures[] = {NOTE(MUSTER_SCRIPT_FAILED), 0};
 const struct muster_property muster_script_runs = {
     .name = "script_runs",
     .rule = "no script ends in an error",
-    .explain =
-        "Judged in every scenario whose members are scripts. One has failed: by an error of "
-        "Lua in a node or a property, or a million instructions without waiting. The text names the file and the line.",
+    .explain = "Judged in every scenario whose members are scripts. One has failed: by an error of "
+               "Lua in a node or a property, or a million instructions without waiting. "
+               "The text names the file and the line.",
     .class = MUSTER_SAFETY,
     .kinds = failures,
     .see = see_failure,
