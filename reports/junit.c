@@ -49,9 +49,10 @@ static void print_seconds(FILE *out, const char *name, muster_dur d)
             d % MUSTER_SECOND / MUSTER_MILLISECOND);
 }
 
+/* An error, unlike a failure, leaves open whether the code under test is correct. */
 static bool is_error(const struct muster_report_run *r)
 {
-    return r->code != MUSTER_REPORT_VIOLATED && r->code != MUSTER_REPORT_UNMET;
+    return r->failure->kind != MUSTER_FAILURE_VIOLATED && r->failure->kind != MUSTER_FAILURE_UNMET;
 }
 
 static void print_failure(FILE *out, const struct muster_report_run *r)
@@ -75,6 +76,8 @@ static void print_failure(FILE *out, const struct muster_report_run *r)
     fputc('\n', out);
     print_text(out, f->difference, false);
     print_text(out, f->story, false);
+    if (muster_failure_kind_name(f->kind))
+        fprintf(out, "outcome: %s\n", muster_failure_kind_name(f->kind));
     fputs("reproduce: ", out);
     print_text(out, f->command, false);
     if (f->trace[0]) {
@@ -151,6 +154,21 @@ static void print_tally(FILE *out, const struct tally *t)
     print_seconds(out, "time", t->time);
 }
 
+static void print_warnings(FILE *out, const struct muster_report_scenario *s)
+{
+    if (s->warning_count == 0)
+        return;
+    fputs("    <system-err>", out);
+    for (uint32_t i = 0; i < s->warning_count; i++) {
+        const struct muster_report_warning *w = &s->warnings[i];
+        print_text(out, w->file, false);
+        fprintf(out, ":%" PRIu32 ":%" PRIu32 ": warning: ", w->line, w->column);
+        print_text(out, w->text, false);
+        fputc('\n', out);
+    }
+    fputs("</system-err>\n", out);
+}
+
 static void print_suite(FILE *out, const struct muster_report_scenario *s, bool files)
 {
     struct tally t = count_runs(s);
@@ -164,6 +182,7 @@ static void print_suite(FILE *out, const struct muster_report_scenario *s, bool 
     fprintf(out, " skipped=\"%" PRIu64 "\">\n", t.skipped);
     for (uint64_t i = 0; i < t.tests; i++)
         print_run(out, s, &s->runs[i], files);
+    print_warnings(out, s);
     fputs("  </testsuite>\n", out);
 }
 

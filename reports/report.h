@@ -27,6 +27,8 @@ struct muster_report_failure {
     const char *trace;    /* path of the trace; empty: none was written */
     const char *named_in; /* the file that names the property, and its line; empty: none does */
     uint32_t named_line;
+    enum muster_failure_kind kind;
+    bool of_all_seeds; /* the runs have failed together; this one alone may pass */
 };
 
 /* An error in a file that did not load. */
@@ -42,6 +44,7 @@ struct muster_report_run {
     enum muster_report_code code;
     bool done; /* false if --fail-fast or an interrupt skipped it */
     bool expected_failure;
+    bool exercised;                        /* any property */
     struct muster_report_failure *failure; /* null if it passed */
     struct muster_mistakes *mistakes;      /* null: none */
 };

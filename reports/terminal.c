@@ -166,15 +166,13 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
 {
     const struct muster_report_failure *f = r->failure;
     char instant[48];
-    const bool limit = strcmp(f->property, MUSTER_LIMITS) == 0;
     fprintf(out, "  %sseed %" PRIu64 ": %s%s", style(color, BOLD), r->seed, f->property,
             style(color, PLAIN));
     if (f->file[0])
         fprintf(out, " %s:%" PRIu32 ":%" PRIu32, f->file, f->line, f->column);
-    fputs(r->code == MUSTER_REPORT_VIOLATED ? " violated"
-          : limit                           ? " reached"
-          : r->code == MUSTER_REPORT_UNMET  ? " not met"
-                                            : "",
+    fputs(f->kind == MUSTER_FAILURE_VIOLATED ? " violated"
+          : f->kind == MUSTER_FAILURE_UNMET  ? " not met"
+                                             : muster_failure_kind_note(f->kind),
           out);
     if (f->timed) {
         muster_report_instant(f->at, instant, sizeof instant);

@@ -68,6 +68,8 @@ const struct muster_doc *muster_doc_merge(const struct muster_doc *base,
             value = muster_doc_merge(old, child, NULL, m, d);
         else if (same && child->kind == MUSTER_NODE_SEQUENCE && is_among(child->key, appended))
             value = join_lists(old, child, m);
+        else if (old && muster_doc_is_null(child) && is_among(child->key, appended))
+            value = old; /* nothing is appended */
         append(both, &last, m, value);
     }
     for (const struct muster_doc *child = base->first; child; child = child->next) {

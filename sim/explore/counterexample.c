@@ -3,6 +3,7 @@
 #include "sim/explore/counterexample.h"
 
 #include "sim/scenario/document_parts.h"
+#include "sim/world/steering.h"
 #include "sim/world/world_inside.h"
 
 #include <stdio.h>
@@ -45,8 +46,10 @@ struct muster_world *muster_order_run(const struct muster_walk_setup *setup,
     s->luck = luck;
     muster_arena_reset(arena, 0);
     struct muster_world *w = muster_world_create(arena, s, setup->seed);
-    if (w)
-        muster_world_run(w, setup->bound.until);
+    if (!w)
+        return NULL;
+    muster_world_run(w, setup->bound.until);
+    steering_finish(w, setup->bound.until);
     return w;
 }
 

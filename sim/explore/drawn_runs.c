@@ -123,6 +123,8 @@ enum muster_walk_end muster_drawn_runs_run(struct muster_drawn_runs *x, struct m
         counts->runs++;
         if (x->setup.at_end)
             x->setup.at_end(x->setup.cookie, x->w);
+        if (!steering_finish(x->w, x->setup.bound.until))
+            return MUSTER_WALK_FAILED;
     }
     return MUSTER_WALK_DONE;
 }

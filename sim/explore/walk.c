@@ -275,7 +275,7 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
     counts->runs++;
     if (k->setup.at_end)
         k->setup.at_end(k->setup.cookie, k->w);
-    return MUSTER_WALK_DONE;
+    return steering_finish(k->w, k->setup.bound.until) ? MUSTER_WALK_DONE : MUSTER_WALK_FAILED;
 }
 
 /* Drop the frames that have no move left. False if the trail is done. */
@@ -312,12 +312,14 @@ enum muster_walk_end muster_walk_run(struct muster_walk *k, struct muster_trail 
         t->begun = true;
         return_to(k, t, 0);
         end = go_down(k, t);
+        muster_exercised_add(k->setup.counts->exercised, k->w);
     }
     while (end == MUSTER_WALK_DONE && go_up(k, t)) {
         if (k->setup.goes_on && !k->setup.goes_on(k->setup.cookie))
             return MUSTER_WALK_PAUSED;
         make_next_move(k, t);
         end = go_down(k, t);
+        muster_exercised_add(k->setup.counts->exercised, k->w);
     }
     return end;
 }

@@ -10,7 +10,7 @@
 
 #include "sim/explore/seen_states.h"
 #include "sim/luck.h"
-#include "sim/world.h"
+#include "sim/world/exercised.h"
 
 #define MUSTER_BOUND_FAULTS_MAX  16
 #define MUSTER_BOUND_LENGTHS_MAX 8
@@ -77,6 +77,7 @@ struct muster_walk_counts {
      * the finished ones with one left. A search with one fault more turns the first into the
      * second. */
     uint64_t open_weight, closed_weight;
+    uint64_t exercised[MUSTER_EXERCISED_WORDS]; /* by any run */
 };
 
 enum muster_walk_end {

@@ -15,6 +15,7 @@
 struct muster_turns {
     uint32_t weight; /* 1..MUSTER_TURNS_WEIGHT_MAX: its share of the time */
     uint64_t runs, events;
+    bool exercised; /* a run has failed, or has exercised a property; does not affect the turns */
 };
 
 /* Count a run of the frame. */

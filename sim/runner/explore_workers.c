@@ -257,6 +257,8 @@ static void add_counts(struct muster_walk_counts *sum, const struct muster_walk_
     sum->depth = c->depth > sum->depth ? c->depth : sum->depth;
     sum->open_weight += c->open_weight;
     sum->closed_weight += c->closed_weight;
+    for (uint32_t i = 0; i < MUSTER_EXERCISED_WORDS; i++)
+        sum->exercised[i] |= c->exercised[i];
 }
 
 /* Whether the run of an order ends a process also without a search around it. */

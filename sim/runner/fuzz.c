@@ -131,7 +131,10 @@ static void add_failure(struct muster_fuzz *x, uint32_t i)
     if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX)
         return;
     struct muster_fuzz_finding *f = &x->findings[x->finding_count];
-    *f = (struct muster_fuzz_finding){.count = 1, .code = result->code, .input = i};
+    *f = (struct muster_fuzz_finding){.count = 1,
+                                      .code = result->code,
+                                      .kind = result->kind,
+                                      .input = i};
     f->tried = is_wanted(x, result->property, x->finding_count);
     x->finding_count++;
     x->ways++;
@@ -201,8 +204,11 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         x->others++;
         return;
     }
-    if (!x->text[i])
-        muster_turns_charge(&x->turns[x->frame_of[i]], x->results[i].events);
+    if (!x->text[i]) {
+        struct muster_turns *frame = &x->turns[x->frame_of[i]];
+        muster_turns_charge(frame, x->results[i].events);
+        frame->exercised |= x->results[i].code != MUSTER_REPORT_PASSED || told->exercised;
+    }
     for (uint32_t k = 0; k < told->judged_count; k++)
         muster_fuzz_add_judged(x, told->judged[k]);
     for (uint32_t k = 0; k < told->fresh_count; k++)

@@ -49,6 +49,7 @@ struct muster_fuzz_told {
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
     char signature[MUSTER_SIGNATURE_SIZE];       /* of a failure; empty: the worker has died */
+    bool exercised;                              /* see muster_exercised_any */
     uint32_t judged_count; /* properties that the scenario names and the run has checked */
     uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
 };
@@ -67,6 +68,7 @@ struct muster_fuzz_finding {
     uint32_t input; /* index in the round that found it */
     uint64_t count;
     int32_t code;
+    enum muster_failure_kind kind;
     char property[64];
     char path[288];    /* empty: the finding is only counted */
     bool unrepeatable; /* the file does not fail like this when it is run alone */

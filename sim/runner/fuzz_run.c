@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the inputs of one round of `muster fuzz` in workers. */
 #include "sim/runner/fuzz.h"
+#include "sim/world/exercised.h"
 
 #include <string.h>
 
@@ -38,8 +39,9 @@ static bool open_worker(void *cookie)
 static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *s,
                           const struct muster_verdict *v)
 {
+    told->exercised = muster_exercised_any(v->judged, s);
     for (uint32_t i = 0; i < s->property_count; i++)
-        if (s->properties[i].named && (v->judged[i / 64] >> i % 64 & 1))
+        if (s->properties[i].named && muster_exercised_has(v->judged, i))
             told->judged[told->judged_count++] =
                 muster_fuzz_property_key(s->properties[i].property);
 }

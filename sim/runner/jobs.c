@@ -191,6 +191,7 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     result->hung = WIFSIGNALED(status) && WTERMSIG(status) == MUSTER_WATCHDOG_SIGNAL;
     result->code = killed ? MUSTER_REPORT_INTERNAL : MUSTER_REPORT_VIOLATED;
     snprintf(result->property, sizeof result->property, killed ? "worker" : "no_crash");
+    result->kind = muster_failure_kind_of(result->code, result->property, false);
     if (killed)
         snprintf(result->text, sizeof result->text,
                  "the worker was killed from outside twice: %s; the run has no verdict", death);

@@ -11,6 +11,7 @@ runner_sources = files(
   'fuzz_shrink.c',
   'guards.c',
   'jobs.c',
+  'outcome.c',
   'outside_state.c',
   'run_scenario.c',
   'shrink_pool.c',

@@ -2,6 +2,7 @@
 /* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/watchdog.h"
+#include "sim/world/exercised.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -49,19 +50,11 @@ bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s,
     return true;
 }
 
-int muster_report_graver(int a, int b)
-{
-    static const int order[] = {70, 74, 65, 64, 3, 1, 2};
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
-        if (a == order[i] || b == order[i])
-            return order[i];
-    return 0;
-}
-
 void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,
                             const char *text)
 {
     result->code = muster_report_graver(result->code, code);
+    result->kind = muster_failure_kind_of(code, property, false);
     snprintf(result->property, sizeof result->property, "%s", property);
     snprintf(result->text, sizeof result->text, "%s", text);
 }
@@ -75,12 +68,15 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
     result->expected_failure = v->expected_failure;
     result->numbers = v->numbers;
     result->mistakes = v->mistakes;
+    for (uint32_t i = 0; i < MUSTER_EXERCISED_WORDS; i++)
+        result->exercised |= v->judged[i] != 0;
     if (v->code == MUSTER_RUN_PASSED)
         return;
     result->timed = true;
     result->failed_at = v->failed_at;
     result->failed_record = v->failed_record;
     muster_run_result_fail(result, (int)v->code, v->property ? v->property : "internal", v->text);
+    result->kind = muster_failure_kind_of(v->code, result->property, v->never_judged);
     if (v->mark.source) {
         snprintf(result->file, sizeof result->file, "%s", v->mark.source->path);
         result->line = v->mark.line;

@@ -15,7 +15,9 @@ struct muster_run_result {
     uint64_t seed;
     uint64_t hash, events;
     muster_dur simulated, wall;
+    enum muster_failure_kind kind;
     bool expected_failure, timed;
+    bool exercised; /* any property */
     bool hung; /* the run hangs, and other seeds probably would, too */
     uint32_t line, column;
     muster_time failed_at;

@@ -82,7 +82,7 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
     FIELD("assumptions", MAPPING, "what holds; `false` gives one up", .fields = assumption_fields),
     FIELD("expect_failure", TEXT, "the run is good when this property fails"),
-    FIELD("expect_failure", WORD, "… `sometimes`: in some runs, not in all", .words = failures,
+    FIELD("expect_failure", WORD, "… `sometimes`: in at least one run", .words = failures,
           .form = MUSTER_FIELD_BY_NAME, .example = "{one_leader: sometimes}"),
     FIELD("events_max", NUMBER, "a run with more is stopped", INTO(muster_scenario, events_max),
           .usual = 50000000, .least = 1, .most = UINT64_C(1000000000000)),

@@ -123,6 +123,26 @@ static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
     return false;
 }
 
+static bool is_variable_read(const struct muster_scenario *s, const char *name)
+{
+    const size_t size = strlen(name);
+    for (const struct muster_source *file = s->sources.first; file; file = file->next)
+        for (const char *at = file->text; (at = strstr(at, "${")); at += 2)
+            if (strncmp(at + 2, name, size) == 0 && (at[2 + size] == '}' || at[2 + size] == ':'))
+                return true;
+    return false;
+}
+
+/* A fragment may define variables for other scenarios, so only the file's own count. */
+static void lint_variables(const struct muster_scenario *s, const char *key,
+                           struct muster_diagnostics *d)
+{
+    const struct muster_doc *all = muster_doc_get(s->root, key);
+    for (const struct muster_doc *v = all ? all->first : NULL; v; v = v->next)
+        if (v->key_mark.source == s->sources.first && !is_variable_read(s, v->key))
+            WARN(d, v->key_mark, "this variable is unused: no file reads ${%s}", v->key);
+}
+
 void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     struct muster_mark whole = {s->sources.first, 0, 0};
@@ -146,6 +166,8 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
     }
     for (uint32_t i = 0; i < s->expect_count; i++)
         lint_expectation(s, &s->expect[i], d);
+    lint_variables(s, "env", d);
+    lint_variables(s, "parameters", d);
     lint_assumptions(s, d);
     if (muster_host_of(s)->lint)
         muster_host_of(s)->lint(s, d);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Loads and runs one try, and records its outcome. */
+#include "core/base/crc32c.h"
 #include "sim/shrink/search.h"
 
 #include "sim/system.h"
@@ -129,6 +130,18 @@ static void write_way(const struct muster_scenario *s, struct muster_mark mark, 
     snprintf(way + used, 80 - used, " %s", n == 0 ? "none" : n < x->min ? "few" : "many");
 }
 
+/* Identify a script error by its line, and by its message without names and numbers. */
+static void write_error(const struct muster_scenario *s, const char *text, char way[static 80])
+{
+    char plain[512];
+    const char *line = strchr(text, ':');
+    while (line && (line[1] < '0' || line[1] > '9'))
+        line = strchr(line + 1, ':');
+    muster_signature_plain(text, s->names, plain, sizeof plain);
+    snprintf(way, 80, "%lu %08x", line ? strtoul(line + 1, NULL, 10) : 0,
+             (unsigned)muster_crc32c(0, plain, strlen(plain)));
+}
+
 /* ---- a try ---- */
 
 static void copy_verdict(const struct observer *x, struct muster_world *w)
@@ -153,6 +166,8 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         o->expectation = find_expectation(s, v.mark);
         write_way(s, v.mark, o->text, o->way);
     }
+    if (strcmp(o->property, "script_runs") == 0)
+        write_error(s, o->text, o->way);
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&x->signature, s, o->property, o->text, o->signature);
 }

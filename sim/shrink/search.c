@@ -37,6 +37,8 @@ static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
         return false;
     if (goal->expectation && (o->down > goal->down || o->cut > goal->cut || !same_way(goal, o)))
         return false;
+    if (goal->script_error && strcmp(o->way, goal->way) != 0)
+        return false;
     return !goal->crash[0] || strcmp(o->signature, goal->crash) == 0;
 }
 
@@ -291,6 +293,7 @@ static bool set_goal(struct search *s)
     goal->limits = o->limits;
     goal->warnings = o->warnings;
     goal->expectation = strcmp(o->property, "expect") == 0;
+    goal->script_error = strcmp(o->property, "script_runs") == 0;
     goal->down = o->down;
     goal->cut = o->cut;
     goal->at_end = o->at_end;
@@ -355,8 +358,8 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         /* With several expectations, the search goes on only if the failed one still fails alone.
          */
         bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
-        s->goal.needs_fault =
-            (s->goal.expectation || s->goal.at_end) && more && !fails_without_faults(s, &s->best);
+        s->goal.needs_fault = (s->goal.expectation || s->goal.script_error || s->goal.at_end) &&
+                              more && !fails_without_faults(s, &s->best);
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
             more = round_of_steps(s);
         s->stats.complete = !s->over;

@@ -18,10 +18,10 @@ struct goal {
     uint32_t limits;
     uint32_t warnings;   /* at most so many; those of the best scenario */
     uint64_t events_max; /* limit for a try */
-    bool expectation;
+    bool expectation, script_error;
     uint32_t down, cut; /* for an expectation: at most so many */
-    char way[80];       /* for an expectation: what must be seen instead */
-    bool needs_fault;   /* for an expectation, and with `at_end`: it holds without a timeline */
+    char way[80];       /* what an expectation must see instead, or which script error */
+    bool needs_fault;   /* for those two, and with `at_end`: it holds without a timeline */
     bool at_end;        /* liveness of another process than muster's, judged at the end … */
     muster_dur quiet;   /* … after at least so long without a fault … */
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */

@@ -135,7 +135,7 @@ void muster_signature_write(const struct muster_signature *s,
 {
     char plain[MUSTER_SIGNATURE_SIZE / 2] = "";
     const char *name[MUSTER_SIGNATURE_KINDS];
-    bool told = strcmp(property, "expect") == 0;
+    bool told = strcmp(property, "expect") == 0 || strcmp(property, "script_runs") == 0;
     if (told)
         muster_signature_plain(text, scenario->names, plain, sizeof plain);
     size_t used = (size_t)snprintf(line, MUSTER_SIGNATURE_SIZE, "%.60s%s%s:", property,

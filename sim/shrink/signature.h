@@ -6,7 +6,7 @@
  *   expect expected {by: #s, leader: any}: there is no leader: crash leader_lost
  *   no_crash take_intent: Assertion `a->next > #' failed.
  *
- * A signature starts with the property. For an expectation, the text of the verdict follows, with #
+ * A signature starts with the property. For an expectation or a script error, the text of the verdict follows, with #
  * instead of numbers and NODE instead of members; for an assert, its function and text. Except for
  * crashes, it ends with the kinds of the last three different records that matter, in alphabetical
  * order: faults, and notes other than routine ones. It contains no times, seeds, names or order, so

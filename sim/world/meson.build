@@ -5,6 +5,7 @@ sim_sources += files(
   'audience.c',
   'change_luck.c',
   'entry_effects.c',
+  'exercised.c',
   'expectations.c',
   'expected_leaders.c',
   'expected_times.c',

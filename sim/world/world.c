@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
 #include "sim/world/emit.h"
+#include "sim/world/exercised.h"
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
 #include "sim/world/run_limits.h"
@@ -140,7 +141,12 @@ void world_fail(struct muster_world *w, enum muster_outcome_code code, const cha
     v->mark = mark;
     v->failed_at = w->now;
     v->failed_record = w->numbers;
-    snprintf(v->text, sizeof v->text, "%s", text);
+    if (snprintf(v->text, sizeof v->text, "%s", text) < (int)sizeof v->text - 1)
+        return;
+    size_t kept = sizeof v->text - sizeof "…"; /* mark the cut, between two characters */
+    while (kept > 0 && (v->text[kept] & 0xc0) == 0x80)
+        kept--;
+    memcpy(v->text + kept, "…", sizeof "…");
 }
 
 /* ---- creation ---- */
@@ -167,6 +173,9 @@ static bool properties_create(struct muster_world *w)
         const struct muster_property *p = s->properties[i].property;
         w->use[i] = (struct use){.property = p, .named = s->properties[i].named};
         w->use[i].in_force = (p->assumes & ~s->assumptions) == 0;
+        /* Every run exercises `script_runs`, but that is a check only where it is asked for. */
+        w->use[i].judged =
+            p == w->host->error_property && (w->use[i].named || p == s->expect_failure);
         w->use[i].self = muster_arena_take(w->arena, muster_property_size(p, w) + 1);
         if (!w->use[i].self)
             return false;
@@ -461,14 +470,34 @@ bool muster_world_run(struct muster_world *w, muster_time until)
     return !w->failed && w->now < w->end;
 }
 
+static void end_property(struct muster_world *w, uint32_t i)
+{
+    const struct use *u = &w->use[i];
+    w->judging = i;
+    if (u->in_force && u->property->end)
+        u->property->end(u->self, w);
+}
+
+bool steering_finish(struct muster_world *w, muster_time until)
+{
+    for (uint32_t i = 0; until >= w->end && i < w->use_count && !w->failed; i++) {
+        w->now = w->end;
+        if (w->use[i].property->class == MUSTER_SAFETY)
+            end_property(w, i);
+    }
+    return !w->failed;
+}
+
+/* All final checks come first, so that an unexercised property hides no violation. */
 static void finish_properties(struct muster_world *w)
 {
+    for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
+        end_property(w, i);
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
-        struct use *u = &w->use[i];
-        w->judging = i;
-        if (u->in_force && u->property->end)
-            u->property->end(u->self, w);
-        if (!w->failed && u->named && u->judged == 0 && !w->scenario->lenient) {
+        const struct use *u = &w->use[i];
+        const bool must_fail =
+            u->property == w->scenario->expect_failure && !w->scenario->fails_sometimes;
+        if ((u->named || must_fail) && u->judged == 0 && !w->scenario->lenient) {
             w->verdict.never_judged = true;
             char text[160];
             snprintf(text, sizeof text,
@@ -480,7 +509,7 @@ static void finish_properties(struct muster_world *w)
     }
 }
 
-/* With expect_failure the run passes only if the named property fails first. */
+/* With expect_failure the run passes only if the named property is violated first. */
 static void judge_expected_failure(struct muster_world *w)
 {
     const struct muster_property *expected = w->scenario->expect_failure;
@@ -492,7 +521,9 @@ static void judge_expected_failure(struct muster_world *w)
         snprintf(text, sizeof text, "%s was expected to fail, but was not violated",
                  expected->name);
         world_fail(w, MUSTER_RUN_UNMET, "expect_failure", text, (struct muster_mark){0});
-    } else if (w->failed && v->property && strcmp(v->property, expected->name) == 0) {
+    } else if (w->failed && !v->never_judged && v->property &&
+               strcmp(v->property, expected->name) == 0 &&
+               (v->code == MUSTER_RUN_SAFETY) == (expected->class == MUSTER_SAFETY)) {
         v->expected_failure = true;
         v->code = MUSTER_RUN_PASSED;
     }
@@ -508,10 +539,9 @@ void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
         finish_properties(w);
         timeline_finish(w);
         judge_expected_failure(w);
-        for (uint32_t i = 0; i < w->use_count; i++) {
+        for (uint32_t i = 0; i < w->use_count; i++)
             w->verdict.not_judged += w->use[i].in_force ? 0 : 1;
-            w->verdict.judged[i / 64] |= (uint64_t)(w->use[i].judged > 0) << i % 64;
-        }
+        muster_exercised_add(w->verdict.judged, w);
         w->verdict.hash = w->hash;
         w->verdict.events = w->events;
         w->verdict.records = w->numbers;

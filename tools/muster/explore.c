@@ -6,6 +6,7 @@
 #include "sim/explore/symmetry.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/system.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
@@ -60,6 +61,26 @@ static const char *write_text(struct explorer *x, const struct muster_doc *root,
                                  &size);
 }
 
+/* The search looks for the violation that `expect_failure` names: list it under `always`. */
+static const struct muster_doc *with_expected(const struct muster_doc *root,
+                                              const struct muster_property *expected,
+                                              struct muster_memory *m)
+{
+    if (!expected || expected->class != MUSTER_SAFETY)
+        return root;
+    const struct muster_doc *old = muster_doc_get(root, "always");
+    struct muster_doc *always = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (const struct muster_doc *one = old ? old->first : NULL; one; one = one->next) {
+        if (strcmp(one->text, expected->name) == 0)
+            return root;
+        muster_doc_append(always, NULL, one, m);
+    }
+    muster_doc_append_text(always, NULL, expected->name, m);
+    struct muster_doc *copy = muster_doc_without(root, (const char *const[]){"always", NULL}, m);
+    muster_doc_append(copy, "always", always, m);
+    return copy;
+}
+
 /* Load the file, and then the scenario that is made of it: a counterexample has that text. */
 static int open_scenario(struct explorer *x, const struct muster_options *o)
 {
@@ -81,6 +102,7 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     const struct muster_doc *root =
         code ? NULL : muster_scenario_resolve(path, &s->sources, &x->memory, x->d);
     if (root) {
+        root = with_expected(root, s->expect_failure, &x->memory);
         x->text = write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
         x->scenario = load_text(x, path, x->text);
     }
@@ -184,12 +206,17 @@ static void print_merging(const struct explorer *x)
                obstacle ? obstacle : "");
 }
 
+static bool is_in_force(const struct muster_scenario *s, uint32_t property)
+{
+    return (s->properties[property].property->assumes & ~s->assumptions) == 0;
+}
+
 /* Few properties judge a process of the user's by default, and not the one that most users want. */
 static void print_judged(const struct muster_scenario *s)
 {
     bool any = false;
     for (uint32_t i = 0; i < s->property_count; i++) {
-        if (s->properties[i].named) {
+        if (s->properties[i].named && is_in_force(s, i)) {
             printf("%s%s", any ? ", " : "  judged beside the usual properties: ",
                    s->properties[i].property->name);
             any = true;
@@ -280,6 +307,20 @@ static void print_table_note(const struct explorer *x)
                "more\n");
 }
 
+/* List the named properties that could not have failed. False if that leaves nothing. */
+static bool check_exercised(const struct muster_scenario *s, const uint64_t *exercised)
+{
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (s->properties[i].named && !muster_exercised_has(exercised, i))
+            printf("%s was never put to the test%s\n", s->properties[i].property->name,
+                   is_in_force(s, i) ? "" : ": the scenario drops an assumption that it needs");
+    if (muster_exercised_any(exercised, s))
+        return true;
+    printf("\nFAILED  %s%s: no run within this bound checked a property under `always`\n", s->name,
+           muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
+    return false;
+}
+
 static int report_exhausted(const struct explorer *x)
 {
     const struct muster_exploration_totals *t = &x->search.totals;
@@ -289,6 +330,8 @@ static int report_exhausted(const struct explorer *x)
         muster_options_say("nothing happens between '--from' and '--until'; give a longer span");
         return MUSTER_EXIT_USAGE;
     }
+    if (!check_exercised(x->scenario, t->counts.exercised))
+        return MUSTER_REPORT_UNMET;
     muster_report_duration(t->wall_before, wall, sizeof wall);
     printf("\nexhausted: no safety property is violated within this bound (%" PRIu64
            " states in %s)\n",
@@ -357,7 +400,7 @@ static int report_finding(struct explorer *x)
     run.seed = x->options.seed;
     snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
     const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
-    printf("\nFAILED  %s: %s\n", run.property, run.text);
+    printf("\nFAILED  %s%s: %s\n", run.property, muster_failure_kind_note(run.kind), run.text);
     fflush(stdout);
     if (!write_file(x->options.output, text)) {
         printf("\n%s", text);
@@ -411,10 +454,12 @@ static enum muster_explore_end run_round(struct explorer *x, muster_time deadlin
 
 static void begin_next_round(struct muster_exploration_totals *t)
 {
+    const struct muster_walk_counts last = t->counts;
     *t = (struct muster_exploration_totals){.faults = t->faults + 1,
                                             .expected_weight = t->counts.open_weight,
                                             .states_before = t->states_before + t->counts.states,
                                             .wall_before = t->wall_before + t->wall};
+    memcpy(t->counts.exercised, last.exercised, sizeof last.exercised);
 }
 
 /* A round for each number of faults, so that a counterexample has as few as possible. */

@@ -27,7 +27,12 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
     if (!out)
         return NULL;
     muster_failure_print_run(out, request->program, request->path);
-    fprintf(out, " --seed %" PRIu64, seed);
+    if (request->seeds_before > 0)
+        fprintf(out, " --seeds %" PRIu64 "..%" PRIu64, seed - request->seeds_before, seed);
+    else
+        fprintf(out, " --seed %" PRIu64, seed);
+    if (request->strict)
+        fputs(" --strict", out);
     if (request->max_events)
         fprintf(out, " --max-events %" PRIu64, request->max_events);
     if (request->process) {
@@ -74,6 +79,7 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
     f->file = strdup(result->file);
     f->line = result->line;
     f->column = result->column;
+    f->kind = result->kind;
     f->timed = result->timed;
     f->at = result->failed_at;
     f->record = result->failed_record;

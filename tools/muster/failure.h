@@ -15,6 +15,8 @@ struct muster_failure_request {
     const char *change;  /* value of --with; may be null */
     uint64_t max_events; /* value of --max-events; 0: not given */
     bool real;           /* --real was given */
+    bool strict;         /* the failure needs --strict … */
+    uint64_t seeds_before; /* … or so many seeds before its own */
 };
 
 /* The command that repeats a run, as a shell takes it, from the heap; null when memory is short.

@@ -226,6 +226,25 @@ static void add_outside_state(struct muster_suite_entry *e)
         muster_warnings_put(&e->warnings, whole, found.heap, line);
 }
 
+/* ---- a scenario that checks nothing ---- */
+
+static void add_nothing_checked(struct muster_suite_entry *e,
+                                const struct muster_report_scenario *s)
+{
+    const struct muster_scenario *scenario = e->scenario;
+    if (scenario->expect_count > 0 || scenario->expect_failure || scenario->lenient)
+        return;
+    for (uint64_t k = 0; k <= s->seed_last - s->seed_first; k++)
+        if (!s->runs[k].done || s->runs[k].failure || s->runs[k].exercised)
+            return;
+    muster_warnings_put(
+        &e->warnings, scenario->root->mark,
+        "nothing was checked: there is no `expect`, and no property was exercised",
+        muster_process_is_script(scenario->process)
+            ? "add `always: [one_leader]`, or `always: [script_runs]` if the script uses assert()"
+            : "add `expect`, or name a property under `always`");
+}
+
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
                             struct muster_report_scenario *s)
 {
@@ -237,6 +256,8 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
         add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)
         add_outside_state(e);
+    if (total.runs > 0 && e->warnings.count == 0) /* another warning is likely the reason */
+        add_nothing_checked(e, s);
     s->warnings = e->warnings.at;
     s->warning_count = e->warnings.count;
 }

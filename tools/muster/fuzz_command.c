@@ -73,7 +73,9 @@ static void print_counted(const struct muster_fuzz *x, uint32_t first)
 
 static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
-    printf("%-24s  %6" PRIu64 " times  ", f->property, f->count);
+    char label[sizeof f->property + 32];
+    snprintf(label, sizeof label, "%s%s", f->property, muster_failure_kind_note(f->kind));
+    printf("%-24s  %6" PRIu64 " times  ", label, f->count);
     if (f->unrepeatable) {
         printf("not repeatable: %s\n    it fails like this only after other runs in the same "
                "process: the code under test\n    keeps state outside of its block, such as a "
@@ -114,6 +116,24 @@ static void print_unjudged(struct muster_fuzz_command *c)
     }
 }
 
+/* A campaign does not pass if the runs of one of its scenarios could not have failed. */
+static void check_exercised(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    if (x->invalid >= x->runs)
+        x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
+    for (uint32_t i = 0; c->suite.count > 0 && i < x->frame_count; i++) {
+        if (x->turns[i].runs == 0) {
+            printf("%s got no run; raise '--runs' or '--time'\n", x->frames[i].name);
+        } else if (!x->turns[i].exercised) {
+            printf(
+                "FAILED  %s%s: no run checked a property under `always` or `eventually`; 'muster run' may show why\n",
+                x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
+            x->code = muster_report_graver(x->code, MUSTER_REPORT_UNMET);
+        }
+    }
+}
+
 static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end end)
 {
     struct muster_fuzz *x = &c->campaign;
@@ -126,6 +146,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     print_findings(x);
     if (x->runs > 0 && !(x->request.stops_at_first && x->failed > 0))
         print_unjudged(c);
+    if (x->runs > 0 && x->failed == 0 && end == MUSTER_JOBS_DONE)
+        check_exercised(c);
     if (c->quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
         return;
     printf("%s%" PRIu64 " runs, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64

@@ -21,9 +21,14 @@ static void add_frame(struct muster_fuzz_command *c, const char *path,
     const char *problem = "it expects a failure";
     struct muster_plan_frame *f = &c->campaign.frames[c->campaign.frame_count];
     struct muster_plan *base = &c->bases[c->campaign.frame_count];
-    if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem))
+    if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem)) {
         c->campaign.turns[c->campaign.frame_count++].weight = weight;
-    else if (!c->quiet)
+        return;
+    }
+    const bool error = !s->expect_failure && (c->suite.count > 0 || c->stock);
+    if (error)
+        c->campaign.code = MUSTER_EXIT_INVALID; /* the others are still fuzzed */
+    if (error || !c->quiet)
         muster_options_say("'%s' is left out: %s", path, problem);
 }
 

@@ -139,6 +139,9 @@ static int check_request(const struct muster_options *o, struct muster_fuzz_requ
     if (strlen(r->out) > MUSTER_FUZZ_FOLDER_MAX)
         return muster_options_usage(o, "the path after '-o' can have %d bytes",
                                     MUSTER_FUZZ_FOLDER_MAX);
+    if (r->shard > r->last - r->first)
+        return muster_options_usage(
+            o, "this shard has no input; widen '--seeds', or use fewer shards");
     if (runs && r->runs == 0) { /* run only the inputs of --corpus and --merge */
         r->first = 1;
         r->last = 0;

@@ -317,10 +317,10 @@ static bool update(struct muster_failed_list *l, const struct muster_report_scen
         const struct muster_report_run *r = &s->runs[i];
         if (r->done || r->failure)
             forget_seed(f, r->seed);
-        if (r->failure)
+        if (r->failure && !r->failure->of_all_seeds)
             keep_seed(f, r->seed);
     }
-    if (s->runs && f->count == 0)
+    if (s->runs && f->count == 0 && !failed) /* without seeds, all of them are run again */
         remove_at(l, (size_t)(f - l->at));
     return true;
 }

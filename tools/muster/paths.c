@@ -62,6 +62,8 @@ static char *join(const char *folder, const char *name)
 /* What a folder has. */
 struct found {
     struct muster_paths scenarios, others;
+    struct muster_paths links;   /* to folders */
+    struct muster_paths visited; /* the real paths of folders */
     bool configs;
 };
 
@@ -70,12 +72,13 @@ static int add_files(struct found *found, const char *folder, int depth);
 static int add_entry(struct found *found, char *path, int depth)
 {
     struct stat st;
-    /* Follow links to files only: a linked folder may contain this one. */
     if (lstat(path, &st) == 0 && S_ISDIR(st.st_mode)) {
         int error = add_files(found, path, depth + 1);
         free(path);
         return error;
     }
+    if (stat(path, &st) == 0 && S_ISDIR(st.st_mode))
+        return append(&found->links, path);
     if (!muster_may_be_scenario(path)) {
         free(path);
         return 0;
@@ -93,9 +96,11 @@ static int add_files(struct found *found, const char *folder, int depth)
                            depth < DEPTH_MAX ? strerror(errno) : "folders are nested too deeply");
         return MUSTER_EXIT_IO;
     }
-    int error = 0;
+    const size_t visited = found->visited.count;
+    int error = append(&found->visited, realpath(folder, NULL));
+    const bool is_new = found->visited.count > visited;
     const struct dirent *entry;
-    while ((entry = readdir(dir))) {
+    while (is_new && (entry = readdir(dir))) {
         if (entry->d_name[0] == '.')
             continue;
         char *path = join(folder, entry->d_name);
@@ -114,6 +119,33 @@ static void sort(struct muster_paths *p)
 {
     if (p->count > 0)
         qsort(p->at, p->count, sizeof *p->at, compare);
+}
+
+/* Whether a link leads to a folder that contains `top`, a real path. */
+static bool leads_above(const char *link, const char *top)
+{
+    char *target = realpath(link, NULL);
+    const size_t size = target ? strlen(target) : 0;
+    const bool above = target && strncmp(target, top, size) == 0 && (size == 1 || top[size] == '/');
+    free(target);
+    return above;
+}
+
+/* Links come last and in order, so that a folder with several names always gets the same one. */
+static int add_linked(struct found *found)
+{
+    struct muster_paths *links = &found->links;
+    int error = 0;
+    for (size_t i = 0; i < links->count; i++) {
+        qsort(links->at + i, links->count - i, sizeof *links->at, compare);
+        if (leads_above(links->at[i], found->visited.at[0]))
+            muster_options_say("'%s' is skipped: it links to a parent folder", links->at[i]);
+        else
+            error = muster_report_graver(error, add_files(found, links->at[i], 0));
+    }
+    muster_paths_free(links);
+    muster_paths_free(&found->visited);
+    return error;
 }
 
 /* Say which files are left alone. */
@@ -135,6 +167,7 @@ static int add_folder(struct muster_paths *p, const char *path, bool some)
 {
     struct found found = {.configs = p->configs};
     int error = add_files(&found, path, 0);
+    error = muster_report_graver(error, add_linked(&found));
     if (some)
         name_others(&found.others);
     if (!error && found.scenarios.count == 0 && some) {

@@ -118,7 +118,7 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
         print_divergence(t, &divergence);
         return MUSTER_REPORT_DIVERGED;
     }
-    if (x->compares && compared == 0) {
+    if (t->count == 0 || (x->compares && compared == 0)) {
         say_nothing_compared(x, t);
         return NOTHING_COMPARED;
     }

@@ -21,6 +21,7 @@
 #define TRACES_MAX     1000 /* up to this many runs, each one writes a trace */
 #define RANGE_MAX      32   /* most seeds handed to a worker at a time */
 #define WATCHED_MAX    3 /* failures of one scenario that are repeated to get their last events */
+#define ALWAYS_MIN     10 /* fewer runs may all fail by chance */
 #define PROGRESS_EVERY (100 * MUSTER_MILLISECOND)
 
 struct run {
@@ -204,26 +205,49 @@ static void delete_empty_traces(const struct run *x, uint32_t i)
     }
 }
 
-/* If a property is expected to fail in some runs and failed in none, report that for the last seed.
- */
-static void check_expected_failure(struct run *x, uint32_t i)
+/* Report a failure of all seeds together as one of the last seed. */
+static void fail_all_seeds(struct run *x, uint32_t i, struct muster_run_result *result, bool strict)
 {
     struct muster_report_scenario *s = &x->scenarios[i];
-    const struct muster_scenario *scenario = x->suite.at[i].scenario;
-    if (!scenario || !scenario->fails_sometimes || !s->expected || x->request.seeded ||
-        x->request.real || is_chosen(x, i))
-        return;
-    for (uint64_t k = 0; k < seeds_of(s); k++)
-        if (!s->runs[k].done || s->runs[k].expected_failure || s->runs[k].failure)
-            return;
-    struct muster_run_result result = {.scenario = i, .seed = s->seed_last};
-    const struct muster_failure_request request = failure_request(x, i);
-    snprintf(result.property, sizeof result.property, "expect_failure");
-    snprintf(result.text, sizeof result.text,
-             "%s was expected to fail in some runs, but no run violated it", s->expected);
     struct muster_report_run *r = &s->runs[seeds_of(s) - 1];
+    struct muster_failure_request request = failure_request(x, i);
+    request.seeds_before = seeds_of(s) - 1;
+    request.strict = strict;
+    result->seed = r->seed;
     r->code = MUSTER_REPORT_UNMET;
-    r->failure = muster_failure_make(&result, &request);
+    r->expected_failure = false;
+    r->failure = muster_failure_make(result, &request);
+    if (r->failure)
+        r->failure->of_all_seeds = true;
+}
+
+/* `sometimes` is a claim about the file's seeds, so it is checked only if all of them have run. */
+static void check_expected_failure(struct run *x, uint32_t i)
+{
+    const struct muster_report_scenario *s = &x->scenarios[i];
+    const struct muster_scenario *scenario = x->suite.at[i].scenario;
+    struct muster_run_result result = {0};
+    uint64_t violations = 0;
+    char text[160];
+    if (!s->expected || !scenario->fails_sometimes || x->request.real ||
+        s->seed_first > scenario->seed_first || s->seed_last < scenario->seed_last)
+        return;
+    for (uint64_t k = 0; k < seeds_of(s); k++) {
+        if (!s->runs[k].done || s->runs[k].failure)
+            return;
+        violations += s->runs[k].expected_failure;
+    }
+    if (violations == 0) {
+        snprintf(text, sizeof text, "%s was expected to fail in some runs, but no run violated it",
+                 s->expected);
+        muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "expect_failure", text);
+        fail_all_seeds(x, i, &result, false);
+    } else if (violations == seeds_of(s) && violations >= ALWAYS_MIN && !s->real_traces) {
+        snprintf(text, sizeof text, "expect_failure: %s", s->expected);
+        muster_warnings_put(
+            &x->suite.at[i].warnings, muster_doc_get(scenario->root, "expect_failure")->mark,
+            "the property fails in every run, not `sometimes`; add seeds, or write:", text);
+    }
 }
 
 /* Print what happened in the first run of a scenario, which has passed. */
@@ -247,11 +271,9 @@ static void check_warnings(struct run *x, uint32_t i)
     muster_warnings_report(&x->suite.at[i], x->deeds.at + x->deeds.first[i], s);
     if (!x->request.strict || s->warning_count == 0 || !r || !r->done || r->failure)
         return;
-    const struct muster_failure_request request = failure_request(x, i);
-    struct muster_run_result result = {.scenario = i, .seed = r->seed};
+    struct muster_run_result result = {0};
     muster_warnings_fail(&x->suite.at[i].warnings, &result);
-    r->code = MUSTER_REPORT_UNMET;
-    r->failure = muster_failure_make(&result, &request);
+    fail_all_seeds(x, i, &result, true);
 }
 
 static void print_scenario(struct run *x, uint32_t i)
@@ -305,6 +327,7 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     r->simulated = result->simulated;
     r->wall = result->wall;
     r->expected_failure = result->expected_failure;
+    r->exercised = result->exercised;
     r->mistakes = muster_mistakes_keep(&result->mistakes);
     if (s->numbers)
         s->numbers[r - s->runs] = result->numbers;
@@ -534,6 +557,7 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
 {
     struct muster_suite_request request = {.registry = registry,
                                            .lint = true,
+                                           .runs_own_seeds = !x->request.seeded && !x->request.real,
                                            .hushed = x->request.quiet && !x->request.strict,
                                            .process = x->request.process};
     request.changes = x->request.change_count > 0 ? x->request.changes : NULL;
@@ -554,6 +578,9 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
             muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
         return muster_report_graver(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
     }
+    if (!x->request.last_failed && !muster_suite_check_filters(&x->suite, &request) &&
+        x->request.strict)
+        x->code = MUSTER_REPORT_UNMET;
     if (!muster_run_make_trace_dir(x->request.trace_dir))
         return MUSTER_EXIT_IO;
     if (!prepare(x)) {

@@ -10,8 +10,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define SEEDS_MAX UINT64_C(10000000) /* of one scenario: each takes memory in the report */
-
 enum {
     OPT_SEED,
     OPT_SEEDS,
@@ -105,7 +103,7 @@ static int read_seeds(const struct muster_options *o, int i, const char *value,
     r->seeded = true;
     if (i == OPT_SEED)
         r->seed_last = r->seed_first;
-    if (r->seed_last - r->seed_first >= SEEDS_MAX)
+    if (r->seed_last - r->seed_first >= MUSTER_SUITE_SEEDS_MAX)
         return muster_options_invalid(o, i, value, "expected at most 10,000,000 seeds");
     return 0;
 }

@@ -122,6 +122,11 @@ static bool is_failure(const void *goal, const struct muster_shrink_outcome *o)
     return muster_shrink_fails(o) && (!x->property || strcmp(x->property, o->property) == 0);
 }
 
+static const char *note_of(const struct muster_shrink_outcome *o)
+{
+    return muster_failure_kind_note(muster_failure_kind_of(o->code, o->property, o->never_judged));
+}
+
 /* Explain why there is nothing to shrink. o: the result of `seed`, which passed or failed in
  * another way. */
 static int explain_no_failure(const struct run_search *x, const struct muster_shrink_outcome *o,
@@ -135,8 +140,8 @@ static int explain_no_failure(const struct run_search *x, const struct muster_sh
     if (o->code != 0 && !muster_shrink_fails(o))
         muster_options_say("'%s' with seed %" PRIu64
                            " fails in a way that says nothing about the code: "
-                           "%s: %s",
-                           x->path, seed, o->property, o->text);
+                           "%s%s: %s",
+                           x->path, seed, o->property, note_of(o), o->text);
     else if (o->code != 0 && x->seeded)
         muster_options_say("'%s' with seed %" PRIu64 " violates %s, not %s", x->path, seed,
                            o->property, what);
@@ -272,7 +277,7 @@ static int print_result(struct run_search *x, muster_dur wall)
             (unsigned)r->stats.nodes_before, (unsigned)r->stats.nodes,
             (unsigned)r->stats.entries_before, (unsigned)r->stats.entries, r->stats.runs,
             (double)wall / (double)MUSTER_SECOND, r->stats.complete ? "" : ", not finished");
-    fprintf(out, "  %s: %s\n", r->outcome.property, r->outcome.text);
+    fprintf(out, "  %s%s: %s\n", r->outcome.property, note_of(&r->outcome), r->outcome.text);
     fprintf(out, "  signature: %s\n", r->outcome.signature);
     if (f && f->story[0])
         fprintf(out, "\n%s\n", f->story);

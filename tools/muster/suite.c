@@ -36,6 +36,29 @@ static bool has_wanted_name(const char *path, const char *name,
     return false;
 }
 
+static bool selects_any(const struct muster_suite *s, const char *tag, const char *name)
+{
+    const struct muster_suite_request one = {.tags = {tag}, .names = {name}};
+    for (const struct muster_suite_entry *e = s->at; e < s->at + s->count; e++)
+        if (has_wanted_name(e->path, e->name, &one) &&
+            (!e->scenario || has_wanted_tag(e->scenario, &one)))
+            return true;
+    muster_options_say("warning: the %s '%s' selects no scenario", tag ? "tag" : "name",
+                       tag ? tag : name);
+    return false;
+}
+
+bool muster_suite_check_filters(const struct muster_suite *s,
+                                const struct muster_suite_request *request)
+{
+    bool all = true;
+    for (const char *const *tag = request->tags; *tag; tag++)
+        all &= selects_any(s, *tag, NULL);
+    for (const char *const *name = request->names; *name; name++)
+        all &= selects_any(s, NULL, *name);
+    return all;
+}
+
 /* The first error with its position, for reports. */
 static char *first_problem(const struct muster_diagnostics *d)
 {
@@ -137,6 +160,15 @@ static struct muster_scenario *load_changed(const struct muster_suite_item *item
             !muster_scenario_change_config(item->change, sources, d))
             return NULL;
     struct muster_scenario *s = muster_scenario_load(path, sources, request->registry, d);
+    if (s && request->runs_own_seeds && item->seed_count == 0 &&
+        s->seed_last - s->seed_first >= MUSTER_SUITE_SEEDS_MAX) {
+        muster_refuse(d, muster_doc_get(s->root, "seeds")->mark,
+                      "at most 10,000,000 seeds can run at once; narrow the range");
+        *sources = s->sources; /* the error points into them */
+        s->sources = (struct muster_sources){0};
+        muster_scenario_free(s);
+        return NULL;
+    }
     if (s && (item->process || item->change || request->changes))
         s->expect_failure = NULL; /* expected of the scenario as it stands only */
     return s;

@@ -41,6 +41,7 @@ struct muster_suite {
 };
 
 #define MUSTER_SUITE_TAGS_MAX 32
+#define MUSTER_SUITE_SEEDS_MAX 10000000 /* of one scenario: each takes memory in the report */
 
 #define MUSTER_SUITE_UNCHANGED "unchanged"
 
@@ -49,6 +50,7 @@ struct muster_suite_request {
     const char *tags[MUSTER_SUITE_TAGS_MAX + 1]; /* load those with any of these; none: all */
     /* Load those with any of these texts in their name or path; none: all. */
     const char *names[MUSTER_SUITE_TAGS_MAX + 1];
+    bool runs_own_seeds; /* more than MUSTER_SUITE_SEEDS_MAX of them are an error */
     bool lint;   /* look for warnings … */
     bool hushed; /* … and do not print them */
     /* Load each scenario once with each of these changes of its config; ends with null; null: once,
@@ -62,6 +64,9 @@ struct muster_suite_request {
 /* Load the files in s->paths, in place of what was loaded before. Errors and warnings are printed
  * on standard error, each once: a file may be included by several scenarios. */
 void muster_suite_load(struct muster_suite *s, const struct muster_suite_request *request);
+/* Warn of each tag and name in the request that selected nothing. False if there is one. */
+bool muster_suite_check_filters(const struct muster_suite *s,
+                                const struct muster_suite_request *request);
 void muster_suite_free(struct muster_suite *s);
 
 #endif
