@@ -5,6 +5,7 @@
  * apart from durations. The longest list of events that both runs have in the same order is common;
  * events that only changed places with neighbours are, too. */
 #include "reports/diff_runs.h"
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "reports/story/story.h"
 
@@ -263,8 +264,8 @@ static void print_event(FILE *out, const struct side *s, uint32_t i)
     const bool is_cut = is_cut_before(s, i);
     const muster_time at = is_cut ? s->story->ended : s->event[i].time;
     muster_report_instant(at / MUSTER_MILLISECOND * MUSTER_MILLISECOND, time, sizeof time);
-    fprintf(out, "  %-10s %10s  %s\n", s->name, time,
-            is_cut ? MUSTER_DIFF_CUT_WORDS : s->event[i].words);
+    muster_inert_printf(out, "  %-10s %10s  %s\n", s->name, time,
+                        is_cut ? MUSTER_DIFF_CUT_WORDS : s->event[i].words);
 }
 
 static void print_common(FILE *out, const struct side *a, const struct side *b, uint32_t end)
@@ -281,7 +282,7 @@ static void print_common(FILE *out, const struct side *a, const struct side *b, 
         muster_report_instant(x->time / MUSTER_MILLISECOND * MUSTER_MILLISECOND, left, sizeof left);
         muster_report_instant(y->time / MUSTER_MILLISECOND * MUSTER_MILLISECOND, right,
                               sizeof right);
-        fprintf(out, "  %10s and %10s  %s\n", left, right, x->words);
+        muster_inert_printf(out, "  %10s and %10s  %s\n", left, right, x->words);
     }
 }
 
@@ -354,7 +355,8 @@ bool muster_diff_runs(FILE *out, const struct muster_trace *ta, const struct mus
         write_essence(tb, b.event[i].words, renamed ? names : NULL, b.event[i].essence);
     if (good && pair_in_order(&a, &b)) {
         pair_neighbours(&a, &b);
-        fprintf(out, "%s: %s\n%s: %s\n", a.name, a.story->title, b.name, b.story->title);
+        muster_inert_printf(out, "%s: %s\n%s: %s\n", a.name, a.story->title, b.name,
+                            b.story->title);
         if (renamed)
             print_names(out, &a, &b, names);
         differs = print_difference(out, &a, &b);

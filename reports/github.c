@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints errors as annotations, which GitHub shows at their lines. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 
 #include <inttypes.h>
@@ -10,13 +11,12 @@
 /* Print a text with the escapes that GitHub's workflow commands need. */
 static void print_escaped(FILE *out, const char *text, bool property)
 {
-    for (; *text; text++) {
-        bool escape = *text == '%' || *text == '\r' || *text == '\n' ||
-                      (property && (*text == ':' || *text == ','));
-        if (escape)
-            fprintf(out, "%%%02X", (unsigned char)*text);
-        else
-            fputc(*text, out);
+    while (*text) {
+        const size_t plain = strcspn(text, property ? "%\r\n:," : "%\r\n");
+        muster_inert_printf(out, "%.*s", (int)plain, text);
+        text += plain;
+        if (*text)
+            fprintf(out, "%%%02X", (unsigned char)*text++);
     }
 }
 

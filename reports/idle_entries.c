@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints the warnings that only runs can give, such as of a fault without effect. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 
 #include <inttypes.h>
@@ -10,7 +11,8 @@ void muster_report_warnings(FILE *out, const struct muster_report_scenario *s, b
         const struct muster_report_warning *w = &s->warnings[i];
         if (!w->entry)
             continue; /* it was printed when the file was loaded */
-        fprintf(out, "  %s:%" PRIu32 ":%" PRIu32 ": %swarning%s: %s\n    %s\n", w->file, w->line,
-                w->column, color ? "\033[33m" : "", color ? "\033[0m" : "", w->text, w->entry);
+        muster_inert_printf(out, "  %s:%" PRIu32 ":%" PRIu32 ": ", w->file, w->line, w->column);
+        fputs(color ? "\033[33mwarning\033[0m" : "warning", out);
+        muster_inert_printf(out, ": %s\n    %s\n", w->text, w->entry);
     }
 }

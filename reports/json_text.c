@@ -7,16 +7,6 @@
 #define PIECE_MAX     4096 /* plain bytes that are copied at once */
 #define CHARACTER_MAX 12   /* bytes that one character may take: a surrogate pair */
 
-static bool is_utf8(const char *text, const char *end)
-{
-    uint32_t character, length = 1;
-    for (; text < end && length > 0; text += length) {
-        length = end - text >= MUSTER_PLAIN_BLOCK ? (uint32_t)muster_plain_in_block(text) : 0;
-        length = length > 0 ? length : muster_utf8_decode(text, &character);
-    }
-    return text == end;
-}
-
 static char *put_unit(char *at, uint32_t unit)
 {
     at = muster_line_put(at, "\\u");
@@ -46,7 +36,6 @@ static char *put_character(char *at, uint32_t c)
 void muster_json_add_text(struct muster_output *o, const char *text)
 {
     const char *const end = text + strlen(text);
-    bool is_known = false, utf8 = false; /* the first byte beyond ASCII makes it matter */
     muster_output_text(o, "\"");
     while (text < end) {
         const size_t size = end - text < PIECE_MAX ? (size_t)(end - text) : PIECE_MAX;
@@ -56,13 +45,10 @@ void muster_json_add_text(struct muster_output *o, const char *text)
         at += plain;
         text += plain;
         if (text < end) {
-            uint32_t c = (unsigned char)*text;
-            if (c >= 0x80 && !is_known) {
-                utf8 = is_utf8(text, end);
-                is_known = true;
-            }
-            text += utf8 ? muster_utf8_decode(text, &c) : 1;
-            at = put_character(at, c);
+            uint32_t c = 0;
+            const uint32_t length = muster_utf8_decode(text, &c);
+            at = put_character(at, length > 0 ? c : (unsigned char)*text);
+            text += length > 0 ? length : 1;
         }
         muster_output_keep(o, at);
     }

@@ -2,6 +2,7 @@
 /* Bytes as printable text: see printable.h. */
 #include "reports/printable.h"
 
+#include "config/yaml/inert_text.h"
 #include "trace/plain_bytes.h"
 
 void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char other)
@@ -10,10 +11,14 @@ void muster_printable_add(struct muster_text *t, struct muster_bytes bytes, char
         const size_t space = t->size - 1 - t->length;
         const size_t size = bytes.size < space ? bytes.size : space;
         char *to = t->at + t->length;
-        for (size_t i = 0; i < size; i++) {
+        for (size_t i = 0; i < size;) {
             i += muster_plain_copy(to + i, (struct muster_bytes){bytes.at + i, size - i});
-            if (i < size)
-                to[i] = bytes.at[i] >= ' ' && bytes.at[i] < 0x7f ? (char)bytes.at[i] : other;
+            if (i == size)
+                break;
+            const size_t length = muster_inert_length((const char *)bytes.at + i, size - i);
+            to[i] = other;
+            memcpy(to + i, bytes.at + i, length);
+            i += length > 0 ? length : 1;
         }
         to[size] = 0;
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes a record as a line for people, with names for numbers and times in seconds. */
 #include "core/flat.h"
+#include "reports/printable.h"
 #include "reports/report.h"
 #include "sim/hosts/lua/script.h"
 #include "trace/words.h"
@@ -52,10 +53,10 @@ static void append_argument(struct sentence *line, const struct muster_record *r
 
 static void append_bytes(struct sentence *line, struct muster_bytes data)
 {
-    for (size_t i = 0; i < data.size && i < 160; i++)
-        append(line, "%c", data.at[i] >= 0x20 && data.at[i] < 0x7f ? data.at[i] : '?');
-    if (data.size > 160)
-        append(line, "…");
+    char room[160 + 1];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_printable_add(&t, data, '?');
+    append(line, "%s%s", room, muster_text_is_cut(&t) ? "…" : "");
 }
 
 /* Append the texts in flat data. */

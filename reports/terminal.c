@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints results for people, at a terminal or in the log of a CI job. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 
 #include <inttypes.h>
@@ -130,12 +131,12 @@ void muster_report_line(FILE *out, const struct muster_report_scenario *s, int n
         tone = AMBER;
     }
     if (s->not_played) {
-        fprintf(out, "%sskipped%s %-*s  %s\n", style(color, AMBER), style(color, PLAIN), name_width,
-                s->name, s->not_played);
+        fprintf(out, "%sskipped%s", style(color, AMBER), style(color, PLAIN));
+        muster_inert_printf(out, " %-*s  %s\n", name_width, s->name, s->not_played);
         return;
     }
-    fprintf(out, "%s%s%s  %-*s", style(color, tone), word, style(color, PLAIN), name_width,
-            s->name);
+    fprintf(out, "%s%s%s", style(color, tone), word, style(color, PLAIN));
+    muster_inert_printf(out, "  %-*s", name_width, s->name);
     if (!s->runs) {
         fprintf(out, "  the file %s\n",
                 s->broken == MUSTER_REPORT_IO ? "cannot be read" : "is invalid");
@@ -157,7 +158,7 @@ static void print_indented(FILE *out, const char *text, const char *indent)
 {
     while (*text) {
         size_t length = strcspn(text, "\n");
-        fprintf(out, "%s%.*s\n", indent, (int)length, text);
+        muster_inert_printf(out, "%s%.*s\n", indent, (int)length, text);
         text += length + (text[length] == '\n');
     }
 }
@@ -169,7 +170,7 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
     fprintf(out, "  %sseed %" PRIu64 ": %s%s", style(color, BOLD), r->seed, f->property,
             style(color, PLAIN));
     if (f->file[0])
-        fprintf(out, " %s:%" PRIu32 ":%" PRIu32, f->file, f->line, f->column);
+        muster_inert_printf(out, " %s:%" PRIu32 ":%" PRIu32, f->file, f->line, f->column);
     fputs(f->kind == MUSTER_FAILURE_VIOLATED ? " violated"
           : f->kind == MUSTER_FAILURE_UNMET  ? " not met"
                                              : muster_failure_kind_note(f->kind),
@@ -187,9 +188,9 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
     if (f->story[0])
         fprintf(out, "\n%s\n", f->story);
     if (f->command[0])
-        fprintf(out, "    reproduce: %s\n", f->command);
+        muster_inert_printf(out, "    reproduce: %s\n", f->command);
     if (f->trace[0])
-        fprintf(out, "    trace: %s\n", f->trace);
+        muster_inert_printf(out, "    trace: %s\n", f->trace);
 }
 
 static void print_how_often(FILE *out, const struct muster_report_scenario *s)

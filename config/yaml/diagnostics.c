@@ -2,6 +2,7 @@
 /* Complaints: kept with their positions, printed with source line and caret in the order of the
  * files. */
 #include "config/diagnostics.h"
+#include "config/yaml/inert_text.h"
 #include "config/yaml/odd_characters.h"
 #include "config/yaml/utf8.h"
 
@@ -128,14 +129,18 @@ static void print_line(struct muster_mark mark, FILE *out)
         begin = caret > LINE_SHOWN / 2 ? caret - LINE_SHOWN / 2 : 0;
         end = line.size - begin > LINE_SHOWN ? begin + LINE_SHOWN : line.size;
     }
-    size_t width = 0;
+    char shown[LINE_SHOWN] = "";
+    size_t width = 0, used = 0;
     for (size_t at = begin; at < end; at += muster_utf8_length(text + at, line.size - at)) {
-        bool tab = text[at] == '\t';
-        bool plain = (uint8_t)text[at] >= 0x20 && (uint8_t)text[at] < 0x7f;
-        fputc(tab ? ' ' : plain ? text[at] : '?', out);
+        const size_t length = muster_odd_character_at(text + at).size > 0
+                                  ? 0
+                                  : muster_inert_length(text + at, end - at);
+        shown[used] = text[at] == '\t' ? ' ' : '?';
+        memcpy(shown + used, text + at, length);
+        used += length > 0 ? length : 1;
         width += at < caret;
     }
-    fprintf(out, "\n%*s^\n", (int)width, "");
+    muster_inert_printf(out, "%.*s\n%*s^\n", (int)used, shown, (int)width, "");
 }
 
 /* An error may be a riddle as long as its line seems to be right. */
@@ -144,21 +149,21 @@ static void print_odd_character(const struct muster_diagnostic *one, FILE *out)
     const struct muster_odd_character odd =
         muster_odd_character_in((const char *)line_of(one->mark).at);
     if (odd.size > 0 && !strstr(one->text, odd.advice))
-        fprintf(out, "%s:%u:%u: note: here is %s\n", one->mark.source->path,
-                (unsigned)one->mark.line, (unsigned)odd.column, odd.advice);
+        muster_inert_printf(out, "%s:%u:%u: note: here is %s\n", one->mark.source->path,
+                            (unsigned)one->mark.line, (unsigned)odd.column, odd.advice);
 }
 
 static void print_one(const struct muster_diagnostic *one, FILE *out)
 {
     static const char *const names[] = {"note", "warning", "error"};
     if (one->mark.source)
-        fprintf(out, "%s:", one->mark.source->path);
+        muster_inert_printf(out, "%s:", one->mark.source->path);
     if (one->mark.source && one->mark.line > 0)
         fprintf(out, "%u:%u:", (unsigned)one->mark.line, (unsigned)one->mark.column);
     if (one->place[0])
         fprintf(out, "%s:", one->place);
     bool placed = one->mark.source || one->place[0];
-    fprintf(out, "%s%s: %s\n", placed ? " " : "", names[one->severity], one->text);
+    muster_inert_printf(out, "%s%s: %s\n", placed ? " " : "", names[one->severity], one->text);
     if (!one->mark.source || one->mark.line == 0)
         return;
     print_line(one->mark, out);

@@ -6,6 +6,7 @@ config_sources += files(
   'document_edit.c',
   'document_write.c',
   'fields.c',
+  'inert_text.c',
   'memory.c',
   'near_file.c',
   'path_beside.c',

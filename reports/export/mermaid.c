@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A sequence diagram in the language of Mermaid. A whole run does not fit into one, so it has the
  * steps that explain the run, and the records that caused them. */
+#include "config/yaml/inert_text.h"
 #include "reports/export/export.h"
 #include "reports/export/flat_words.h"
 #include "reports/shown_path.h"
@@ -165,11 +166,15 @@ static void offer_range(struct diagram *d)
 /* Mermaid takes some characters for its own; they are written by their numbers. */
 static void put_text(FILE *out, const char *text)
 {
-    for (; *text; text++) {
-        if (strchr("#;<>\"", *text))
+    for (const char *const end = text + strlen(text); text < end;) {
+        const size_t length = muster_inert_length(text, (size_t)(end - text));
+        if (strchr("#;<>\"&", *text) || (*text == '%' && text[1] == '%'))
             fprintf(out, "#%d;", *text);
+        else if (length == 0)
+            fputc('?', out);
         else
-            fputc(*text >= 0x20 && *text < 0x7f ? *text : '?', out);
+            fwrite(text, 1, length, out);
+        text += length > 0 ? length : 1;
     }
 }
 

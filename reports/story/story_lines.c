@@ -2,6 +2,7 @@
 /* Draws the lanes of a story with characters. */
 #include "reports/story/story_lines.h"
 
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 
 #include <inttypes.h>
@@ -84,6 +85,8 @@ static void put(struct canvas *c, uint32_t column, const char *text, const char 
             length++;
         memcpy(c->cell[column].text, text, length);
         c->cell[column].text[length] = 0;
+        if (muster_inert_length(text, length) != length || (*text == '#' && text[1] == '#'))
+            memcpy(c->cell[column].text, "?", sizeof "?"); /* an escape would not fit */
         c->cell[column].tone = tone;
         text += length;
     }
@@ -104,7 +107,7 @@ static void print_line(const struct canvas *c, const char *name)
     while (last > 0 && strcmp(c->cell[last - 1].text, " ") == 0)
         last--;
     uint32_t pad = c->gutter > text_columns(name) ? c->gutter - text_columns(name) : 1;
-    fprintf(c->out, INDENT "%s%*s", name, last > 0 ? (int)pad : 0, "");
+    muster_inert_printf(c->out, INDENT "%s%*s", name, last > 0 ? (int)pad : 0, "");
     for (uint32_t i = 0; i < last; i++) {
         if (c->color && c->cell[i].tone != tone) {
             tone = c->cell[i].tone;
@@ -320,8 +323,9 @@ static void print_steps(const struct canvas *c)
         const struct muster_step *x = &s->step[i];
         const muster_dur at = muster_trace_at(s->trace, x->record)->time - s->began;
         const char *begin = c->color && x->hot ? "\033[31m" : "", *end = *begin ? "\033[0m" : "";
-        fprintf(c->out, INDENT "%9.3f s  %s%s%s%s%s\n", (double)at / (double)MUSTER_SECOND, begin,
-                x->words, *x->more ? ": " : "", x->more, end);
+        fprintf(c->out, INDENT "%9.3f s  %s", (double)at / (double)MUSTER_SECOND, begin);
+        muster_inert_printf(c->out, "%s%s%s", x->words, *x->more ? ": " : "", x->more);
+        fprintf(c->out, "%s\n", end);
     }
     if (s->steps_left_out > 0)
         fprintf(c->out, INDENT "%11s  … and %zu more faults and elections\n", "",
@@ -344,7 +348,7 @@ static void print_paragraph(FILE *out, const char *text, uint32_t width)
             fputc(' ', out);
             column++;
         }
-        fwrite(text, 1, word, out);
+        muster_inert_printf(out, "%.*s", (int)word, text);
         column += length;
         text += word + strspn(text + word, " ");
     }

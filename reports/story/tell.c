@@ -85,7 +85,9 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
     s->teller = t;
     s->why = s->title = "";
     if (trace->count > 0) {
-        s->began = time_of_record(t, 0);
+        const bool recorded = strcmp(trace->verdict, "recorded") == 0 ||
+                              (trace->scenario && muster_trace_is_recording(trace));
+        s->began = recorded ? time_of_record(t, 0) : 0; /* a scenario has its own times */
         s->ended = time_of_record(t, trace->count - 1);
     }
     s->ended = muster_time_max(s->ended, trace->failed_at);

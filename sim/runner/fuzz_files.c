@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the files of a campaign: corpus, findings, and the number of the next input. */
+#include "config/yaml/inert_text.h"
 #include "core/base/text.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
@@ -184,6 +185,7 @@ static void write_comment(char *text, size_t size, const struct muster_run_resul
         snprintf(text + used, size - used, "# %.*s\n", (int)length, line);
         line += length + (line[length] != 0);
     }
+    muster_inert_comment(text);
 }
 
 /* Shrink the text of a failing plan. False if it should stay as it is. */

@@ -4,8 +4,8 @@
 #include "sim/shrink/search_inside.h"
 
 #include "config/yaml/document_write.h"
+#include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
-#include "config/yaml/utf8.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -113,21 +113,6 @@ static const char *rule_of(const struct search *s, struct muster_memory *m)
     }
     size_t size = p ? strlen(p->rule) : 0;
     return muster_memory_copy(m, p ? p->rule : "", size - (size > 0 && p->rule[size - 1] == '.'));
-}
-
-/* Replace characters that YAML does not allow even in comments. */
-static void replace_forbidden(char *text)
-{
-    while (*text) {
-        uint32_t character = 0, length = muster_utf8_decode(text, &character);
-        bool good = length > 0 && muster_utf8_is_plain(text, length) && character != 0xfeff &&
-                    character != 0xfffe && character != 0xffff && character != 0x2028 &&
-                    character != 0x2029;
-        if (!good && *text != '\n')
-            for (uint32_t i = 0; i < (length > 0 ? length : 1); i++)
-                text[i] = '?';
-        text += length > 0 ? length : 1;
-    }
 }
 
 static void put_heading(const struct search *s, struct head *h, struct muster_memory *m)
@@ -337,7 +322,7 @@ static void write_result(struct search *s, struct muster_memory *m,
                                                 .comment = comment_on,
                                                 .cookie = &x};
     put_heading(s, &head, m);
-    replace_forbidden(head.text);
+    muster_inert_comment(head.text);
     ret->text = muster_document_write(s->best.root, &style, m, &ret->size);
     ret->seed = s->best.try.seed;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster diff` shows the first record in which two traces differ; of runs with different seeds,
  * the first event. */
+#include "config/yaml/inert_text.h"
 #include "reports/diff_runs.h"
 #include "reports/report.h"
 #include "sim/trace/trace.h"
@@ -30,10 +31,10 @@ static int verify_both(struct operand both[static 2])
 /* line: empty if the trace has no further record. */
 static void print_side(const struct muster_trace *t, const char *line)
 {
-    printf("  %s: %s\n", t->path,
-           line[0]       ? line
-           : t->complete ? "(nothing)"
-                         : MUSTER_DIFF_CUT_WORDS);
+    muster_inert_printf(stdout, "  %s: %s\n", t->path,
+                        line[0]       ? line
+                        : t->complete ? "(nothing)"
+                                      : MUSTER_DIFF_CUT_WORDS);
 }
 
 static int print_divergence(const struct muster_trace *a, const struct muster_trace *b,

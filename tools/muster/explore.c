@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster explore` tries every run of a scenario within a bound. */
 #include "config/yaml/document_write.h"
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
@@ -399,8 +400,10 @@ static int report_finding(struct explorer *x)
     char head[sizeof run.property + sizeof run.text + 64];
     run.seed = x->options.seed;
     snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
+    muster_inert_comment(head);
     const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
-    printf("\nFAILED  %s%s: %s\n", run.property, muster_failure_kind_note(run.kind), run.text);
+    muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
+                        muster_failure_kind_note(run.kind), run.text);
     fflush(stdout);
     if (!write_file(x->options.output, text)) {
         printf("\n%s", text);

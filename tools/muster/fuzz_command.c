@@ -2,6 +2,7 @@
 /* `muster fuzz`: prepares a campaign (sim/runner/fuzz.h), and prints its progress and results. */
 #include "tools/muster/fuzz_command.h"
 
+#include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
 #include "sim/runner/outside_state.h"
 #include "tools/muster/failure.h"
@@ -87,7 +88,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
     for (const char *line = f->difference; *line;) {
         const size_t length = strcspn(line, "\n");
-        printf("    %.*s\n", (int)length, line);
+        muster_inert_printf(stdout, "    %.*s\n", (int)length, line);
         line += length + (line[length] != 0);
     }
 }

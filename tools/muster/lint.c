@@ -3,6 +3,7 @@
 #include "tools/muster/lint.h"
 
 #include "config/node/time_advice.h"
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
@@ -18,7 +19,7 @@ void muster_lint_tell_times(const char *path, const char *name, const struct mus
     char room[512];
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_times_tell(c, &t);
-    printf("%s: %s%s%s\n", path, name ? name : "", name ? ": " : "", room);
+    muster_inert_printf(stdout, "%s: %s%s%s\n", path, name ? name : "", name ? ": " : "", room);
 }
 
 /* Tell the times of the members of a scenario, in each of their configs. */

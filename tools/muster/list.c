@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster list` prints scenarios, and the names that scenarios can use. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "sim/runner/guards.h"
 #include "tools/muster/options.h"
@@ -81,13 +82,14 @@ static void list_scenarios(const struct muster_suite *suite)
     for (uint32_t i = 0; i < suite->count; i++) {
         const struct muster_suite_entry *e = &suite->at[i];
         if (!e->scenario) {
-            printf("%-*s  %s\n", path, e->path, e->unreadable ? "unreadable" : "invalid");
+            muster_inert_printf(stdout, "%-*s  %s\n", path, e->path,
+                                e->unreadable ? "unreadable" : "invalid");
             continue;
         }
-        printf("%-*s  %-*s ", path, e->path, name, e->scenario->name);
+        muster_inert_printf(stdout, "%-*s  %-*s ", path, e->path, name, e->scenario->name);
         for (const char *const *tag = e->scenario->tags; tag && *tag; tag++)
-            printf(" #%s", *tag);
-        printf("  %s\n", e->scenario->defends ? e->scenario->defends : "");
+            muster_inert_printf(stdout, " #%s", *tag);
+        muster_inert_printf(stdout, "  %s\n", e->scenario->defends ? e->scenario->defends : "");
     }
 }
 

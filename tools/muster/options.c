@@ -2,6 +2,7 @@
 /* Reads the command line of a subcommand. */
 #include "tools/muster/options.h"
 
+#include "config/yaml/inert_text.h"
 #include "config/yaml/utf8.h"
 
 #include <assert.h>
@@ -17,7 +18,7 @@ void muster_options_say(const char *format, ...)
     va_list ap;
     va_start(ap, format);
     fputs("muster: ", stderr);
-    vfprintf(stderr, format, ap);
+    muster_inert_vprintf(stderr, format, ap);
     fputc('\n', stderr);
     va_end(ap);
 }
@@ -27,7 +28,7 @@ int muster_options_usage(const struct muster_options *o, const char *format, ...
     va_list ap;
     va_start(ap, format);
     fprintf(stderr, "muster %s: ", o->command->name);
-    vfprintf(stderr, format, ap);
+    muster_inert_vprintf(stderr, format, ap);
     fprintf(stderr, "\ntry 'muster help %s'\n", o->command->name);
     va_end(ap);
     return MUSTER_EXIT_USAGE;

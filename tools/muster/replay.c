@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster replay` executes traces again. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "sim/runner/subprocess.h"
 #include "sim/trace/trace.h"
@@ -54,11 +55,11 @@ static int find_node(const struct muster_trace *t, const char *name, uint16_t *n
 
 static void print_divergence(const struct muster_trace *t, const struct muster_divergence *d)
 {
-    printf("DIVERGED   %s\n  %s\n", t->path, d->text);
+    muster_inert_printf(stdout, "DIVERGED   %s\n  %s\n", t->path, d->text);
     if (!d->expected[0] && !d->actual[0])
         return;
-    printf("  trace:  %s\n", d->expected[0] ? d->expected : "(nothing)");
-    printf("  replay: %s\n", d->actual[0] ? d->actual : "(nothing)");
+    muster_inert_printf(stdout, "  trace:  %s\n", d->expected[0] ? d->expected : "(nothing)");
+    muster_inert_printf(stdout, "  replay: %s\n", d->actual[0] ? d->actual : "(nothing)");
 }
 
 static void say_nothing_compared(const struct replay_trace *x, const struct muster_trace *t)
@@ -80,7 +81,7 @@ static void print_identical(const struct replay_trace *x, const struct muster_tr
                             uint64_t compared)
 {
     const char *word = t->complete ? "identical" : "truncated";
-    printf("%s  %-*s  ", word, x->name_width, t->path);
+    muster_inert_printf(stdout, "%s  %-*s  ", word, x->name_width, t->path);
     if (x->compares)
         printf("%" PRIu64 " of ", compared);
     printf("%zu records", t->count);
@@ -165,7 +166,7 @@ static int replay_in_child(const struct replay_trace *x, const char *path)
     if (is_terminal)
         tcsetattr(STDIN_FILENO, TCSANOW, &terminal); /* the child may have died in --step */
     muster_subprocess_death(status, death, sizeof death);
-    printf("CRASHED    %s\n  the code under test died of %s\n", path, death);
+    muster_inert_printf(stdout, "CRASHED    %s\n  the code under test died of %s\n", path, death);
     return MUSTER_REPORT_DIVERGED;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints the state at one point of a trace: of its processes, from the player, and of everything
  * around them, from the records. */
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "tools/muster/lasting_store_faults.h"
 #include "tools/muster/replay_options.h"
@@ -17,7 +18,7 @@ static void print_record(const struct muster_replay_view *x, uint64_t number, co
     const struct muster_record *r = muster_trace_at(x->trace, (size_t)number - 1);
     const char *name = r->process == MUSTER_NOBODY ? NULL : x->trace->names[r->process];
     muster_report_record(line, sizeof line, r, name, muster_player_scenario(x->player));
-    printf("%s#%-6" PRIu64 " %s\n", before, r->number, line);
+    muster_inert_printf(stdout, "%s#%-6" PRIu64 " %s\n", before, r->number, line);
 }
 
 void muster_instant_record(const struct muster_replay_view *x)
@@ -44,7 +45,7 @@ static void print_state(const struct muster_replay_view *x, uint16_t process)
     muster_report_instant(due, time, sizeof time);
     printf("timer %s\n", time);
     if (table->describe && table->describe(self, text, sizeof text) > 0)
-        printf("    %s\n", text);
+        muster_inert_printf(stdout, "    %s\n", text);
     if (!table->digest)
         return;
     table->digest(self, &digest);

@@ -2,12 +2,13 @@
 /* Prints the keys in Redis at one point of a trace. The trace does not contain them, so the run is
  * repeated from its seed, and used only if it reaches the same record with the same hash. A walk
  * keeps snapshots of that run, so that it is not repeated from its beginning each time. */
+#include "config/yaml/inert_text.h"
+#include "reports/printable.h"
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/watchdog.h"
 #include "sim/trace/checkpoints.h"
 #include "tools/muster/replay_options.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,9 +36,11 @@ struct muster_replay_rerun {
 
 static void print_bytes(struct muster_bytes data, size_t max)
 {
-    for (size_t i = 0; i < data.size && i < max; i++)
-        putchar(isprint(data.at[i]) ? data.at[i] : '?');
-    if (data.size > max)
+    char room[256];
+    struct muster_text t = muster_text_in(room, max < sizeof room ? max + 1 : sizeof room);
+    muster_printable_add(&t, data, '?');
+    muster_inert_printf(stdout, "%s", room);
+    if (muster_text_is_cut(&t))
         printf("…");
 }
 

@@ -2,6 +2,7 @@
 /* `muster shrink` turns a failing run into the smallest scenario that fails in the same way. */
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
+#include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
 #include "sim/musterd/incident/incident.h"
@@ -277,8 +278,9 @@ static int print_result(struct run_search *x, muster_dur wall)
             (unsigned)r->stats.nodes_before, (unsigned)r->stats.nodes,
             (unsigned)r->stats.entries_before, (unsigned)r->stats.entries, r->stats.runs,
             (double)wall / (double)MUSTER_SECOND, r->stats.complete ? "" : ", not finished");
-    fprintf(out, "  %s%s: %s\n", r->outcome.property, note_of(&r->outcome), r->outcome.text);
-    fprintf(out, "  signature: %s\n", r->outcome.signature);
+    muster_inert_printf(out, "  %s%s: %s\n", r->outcome.property, note_of(&r->outcome),
+                        r->outcome.text);
+    muster_inert_printf(out, "  signature: %s\n", r->outcome.signature);
     if (f && f->story[0])
         fprintf(out, "\n%s\n", f->story);
     if (f && !standard)

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Inert user text: see inert_text.h. */
+#include "config/yaml/inert_text.h"
+
+#include "config/yaml/memory.h"
+#include "config/yaml/utf8.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+size_t muster_inert_length(const char *text, size_t size)
+{
+    const size_t length = muster_utf8_length(text, size);
+    uint32_t c = 0;
+    if (!muster_utf8_is_plain(text, length) || muster_utf8_decode(text, &c) == 0)
+        return 0;
+    return c == 0x2028 || c == 0x2029 || c == 0xfeff || c == 0xfffe || c == 0xffff ? 0 : length;
+}
+
+/* "::1" is an address. */
+static bool is_command(const char *at, bool leading)
+{
+    if (at[0] == ':')
+        return leading && at[1] == ':' && (at[2] < '0' || at[2] > '9');
+    return strncmp(at, "##[", 3) == 0 || strncmp(at, "##vso[", 6) == 0;
+}
+
+void muster_inert_vprintf(FILE *out, const char *format, va_list ap)
+{
+    char *text;
+    const int size = vasprintf(&text, format, ap);
+    if (size < 0)
+        muster_memory_short();
+    const char *const end = text + size, *pending = text;
+    bool leading = true; /* runners skip Unicode spaces, so only ASCII ends the indentation */
+    for (const char *at = text; at < end;) {
+        size_t length =
+            *at == '\n' || *at == '\t' ? 1 : muster_inert_length(at, (size_t)(end - at));
+        if (length == 0 || is_command(at, leading)) {
+            fprintf(out, "%.*s\\x%02x", (int)(at - pending), pending, (unsigned char)*at);
+            pending = at + 1;
+            length = 1;
+        }
+        leading = *at == '\n' || (leading && (length > 1 || *at == ' ' || *at == '\t'));
+        at += length;
+    }
+    fputs(pending, out);
+    free(text);
+}
+
+void muster_inert_printf(FILE *out, const char *format, ...)
+{
+    va_list ap;
+    va_start(ap, format);
+    muster_inert_vprintf(out, format, ap);
+    va_end(ap);
+}
+
+void muster_inert_comment(char *text)
+{
+    for (const char *const end = text + strlen(text); text < end;) {
+        const size_t length = muster_inert_length(text, (size_t)(end - text));
+        if (length == 0 && *text != '\n')
+            *text = '?';
+        text += length > 0 ? length : 1;
+    }
+}
