@@ -5,7 +5,7 @@
 
 #include "reports/output_buffer.h"
 
-/* Print any text as a JSON string, in ASCII. If it is not valid UTF-8 it is read as Latin-1. */
+/* Print any text as a JSON string, in ASCII. Bytes that are not UTF-8 are read as Latin-1. */
 void muster_json_text(FILE *out, const char *text);
 void muster_json_add_text(struct muster_output *o, const char *text);
 

@@ -16,7 +16,8 @@ stock_source = custom_target('stock', input: stock_files, output: 'stock.c',
   command: [find_program('embed-stock'), '@OUTPUT@', '@INPUT@'])
 muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files(
-    'muster/completion.c',
+    'muster/all_seeds.c',
+  'muster/completion.c',
     'muster/diff.c',
     'muster/explain.c',
     'muster/explore.c',

@@ -6,11 +6,11 @@
  *   expect expected {by: #s, leader: any}: there is no leader: crash leader_lost
  *   no_crash take_intent: Assertion `a->next > #' failed.
  *
- * A signature starts with the property. For an expectation or a script error, the text of the verdict follows, with #
- * instead of numbers and NODE instead of members; for an assert, its function and text. Except for
- * crashes, it ends with the kinds of the last three different records that matter, in alphabetical
- * order: faults, and notes other than routine ones. It contains no times, seeds, names or order, so
- * that a bug mostly has the same signature with different seeds.
+ * A signature starts with the property. For an expectation or a script error, the text of the
+ * verdict follows, with # instead of numbers and NODE instead of members; for an assert, its
+ * function and text. Except for crashes, it ends with the kinds of the last three different records
+ * that matter, in alphabetical order: faults, and notes other than routine ones. It contains no
+ * times, seeds, names or order, so that a bug mostly has the same signature with different seeds.
  *
  * Two bugs may have the same signature, and one bug may have several, so a signature only suggests
  * what to look at first. Signatures are most useful for shrunk scenarios, which have few records

@@ -136,7 +136,7 @@ class Language(Case):
                      "link: leader-store, latency: 9ms"):
             self.timeline(f"at: 10s, {verb}")
             text = self.run_("run", "x.yaml", code=2, program="muster").stdout
-            self.assertIn("seed 1: timeline x.yaml:5:5 not met at 10.0s", text)
+            self.assertIn("seed 1: timeline x.yaml:5:5 (not exercised) at 10.0s", text)
             self.assertIn("    nobody leads at 10s yet: the first leader is elected after one "
                           f"lease_ttl, which is 15s; {advice}: {{at: 10s, {verb}}}\n", text)
             self.timeline(f"after: 10s, when: leader_elected, {verb}")

@@ -56,7 +56,7 @@ class Run(Case):
         entry = "timeline:\n  - {when: word, crash: n1%s}\n"
         self.scenario("silent", "calm", entry % "")
         text = self.run_("run", "silent.yaml", code=2).stdout
-        self.assertIn("seed 1: timeline silent.yaml:9:5 not met at 20.0s (record ", text)
+        self.assertIn("seed 1: timeline silent.yaml:9:5 (not exercised) at 20.0s (record ", text)
         self.assertIn("    this entry never fired; say `optional: true` if that may be: "
                       "{when: word, crash: n1}\n", text)
         self.scenario("may", "calm", entry % ", optional: true")

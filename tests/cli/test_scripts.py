@@ -26,7 +26,7 @@ class Scripts(Case):
     def fails(self, text, said):
         self.script("sleep(1000)\n" + text)
         done = self.run_("run", "s.yaml", "--seed", "1", code=1)
-        self.assertIn("script_runs violated", done.stdout)
+        self.assertIn("script_runs (script error)", done.stdout)
         self.assertIn("    s.lua:" + said + "\n", done.stdout)
 
     def is_limited(self, text, said):

@@ -127,9 +127,9 @@ static void check_exercised(struct muster_fuzz_command *c)
         if (x->turns[i].runs == 0) {
             printf("%s got no run; raise '--runs' or '--time'\n", x->frames[i].name);
         } else if (!x->turns[i].exercised) {
-            printf(
-                "FAILED  %s%s: no run checked a property under `always` or `eventually`; 'muster run' may show why\n",
-                x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
+            printf("FAILED  %s%s: no run checked a property under `always` or `eventually`; "
+                   "'muster run' may show why\n",
+                   x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
             x->code = muster_report_graver(x->code, MUSTER_REPORT_UNMET);
         }
     }

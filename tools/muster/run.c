@@ -3,6 +3,7 @@
 #include "reports/comparison.h"
 #include "reports/coverage_report.h"
 #include "sim/runner/jobs.h"
+#include "tools/muster/all_seeds.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/found_warnings.h"
 #include "tools/muster/last_failed.h"
@@ -21,7 +22,6 @@
 #define TRACES_MAX     1000 /* up to this many runs, each one writes a trace */
 #define RANGE_MAX      32   /* most seeds handed to a worker at a time */
 #define WATCHED_MAX    3 /* failures of one scenario that are repeated to get their last events */
-#define ALWAYS_MIN     10 /* fewer runs may all fail by chance */
 #define PROGRESS_EVERY (100 * MUSTER_MILLISECOND)
 
 struct run {
@@ -205,51 +205,6 @@ static void delete_empty_traces(const struct run *x, uint32_t i)
     }
 }
 
-/* Report a failure of all seeds together as one of the last seed. */
-static void fail_all_seeds(struct run *x, uint32_t i, struct muster_run_result *result, bool strict)
-{
-    struct muster_report_scenario *s = &x->scenarios[i];
-    struct muster_report_run *r = &s->runs[seeds_of(s) - 1];
-    struct muster_failure_request request = failure_request(x, i);
-    request.seeds_before = seeds_of(s) - 1;
-    request.strict = strict;
-    result->seed = r->seed;
-    r->code = MUSTER_REPORT_UNMET;
-    r->expected_failure = false;
-    r->failure = muster_failure_make(result, &request);
-    if (r->failure)
-        r->failure->of_all_seeds = true;
-}
-
-/* `sometimes` is a claim about the file's seeds, so it is checked only if all of them have run. */
-static void check_expected_failure(struct run *x, uint32_t i)
-{
-    const struct muster_report_scenario *s = &x->scenarios[i];
-    const struct muster_scenario *scenario = x->suite.at[i].scenario;
-    struct muster_run_result result = {0};
-    uint64_t violations = 0;
-    char text[160];
-    if (!s->expected || !scenario->fails_sometimes || x->request.real ||
-        s->seed_first > scenario->seed_first || s->seed_last < scenario->seed_last)
-        return;
-    for (uint64_t k = 0; k < seeds_of(s); k++) {
-        if (!s->runs[k].done || s->runs[k].failure)
-            return;
-        violations += s->runs[k].expected_failure;
-    }
-    if (violations == 0) {
-        snprintf(text, sizeof text, "%s was expected to fail in some runs, but no run violated it",
-                 s->expected);
-        muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "expect_failure", text);
-        fail_all_seeds(x, i, &result, false);
-    } else if (violations == seeds_of(s) && violations >= ALWAYS_MIN && !s->real_traces) {
-        snprintf(text, sizeof text, "expect_failure: %s", s->expected);
-        muster_warnings_put(
-            &x->suite.at[i].warnings, muster_doc_get(scenario->root, "expect_failure")->mark,
-            "the property fails in every run, not `sometimes`; add seeds, or write:", text);
-    }
-}
-
 /* Print what happened in the first run of a scenario, which has passed. */
 static void print_story(const struct run *x, uint32_t i)
 {
@@ -263,17 +218,15 @@ static void print_story(const struct run *x, uint32_t i)
     free(story);
 }
 
-/* Collect the warnings. With --strict, the last run of a scenario with some has failed. */
-static void check_warnings(struct run *x, uint32_t i)
+/* With --strict, a scenario with warnings has failed. */
+static void check_all_seeds(struct run *x, uint32_t i)
 {
-    struct muster_report_scenario *s = &x->scenarios[i];
-    struct muster_report_run *r = s->runs ? &s->runs[seeds_of(s) - 1] : NULL;
-    muster_warnings_report(&x->suite.at[i], x->deeds.at + x->deeds.first[i], s);
-    if (!x->request.strict || s->warning_count == 0 || !r || !r->done || r->failure)
-        return;
-    struct muster_run_result result = {0};
-    muster_warnings_fail(&x->suite.at[i].warnings, &result);
-    fail_all_seeds(x, i, &result, true);
+    struct muster_suite_entry *e = &x->suite.at[i];
+    const struct muster_failure_request request = failure_request(x, i);
+    muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
+    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->scenarios[i]);
+    if (x->request.strict)
+        muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }
 
 static void print_scenario(struct run *x, uint32_t i)
@@ -283,8 +236,7 @@ static void print_scenario(struct run *x, uint32_t i)
     if (x->unread)
         return;
     repeat_failures(x, i);
-    check_expected_failure(x, i);
-    check_warnings(x, i);
+    check_all_seeds(x, i);
     delete_empty_traces(x, i);
     muster_report_sum(s, &total);
     clear_progress(x);

@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Every command tells the kinds of failures apart, and none passes by leaving something out."""
+
+import json
+import os
+import re
+import shlex
+from xml.etree import ElementTree
+
+from common import Case
+
+ONE_LEADS = 'leading(me == "n1")'
+NAMED = "always: [one_leader]"
+FALSE = "expect: [{at: 9s, leader: none}]"
+
+
+class ScriptCase(Case):
+    def model(self, script, *lines, name="x.yaml"):
+        cluster = {"process": "lua", "script": script + "\nsleep(1e6)"}
+        self.write(name, "\n".join(["version: 1", "duration: 10s", *lines,
+                                    "cluster: " + json.dumps(cluster, ensure_ascii=False), ""]))
+
+    def said(self, command, code=0):
+        done = self.run_(*shlex.split(command), code=code, program="muster")
+        return done.stdout + done.stderr
+
+
+class Outcomes(ScriptCase):
+    def test_each_kind_in_each_command(self):
+        for outcome, code, script in [("violated", 1, "leading(true)"),
+                                      ("not_exercised", 2, ""),
+                                      ("script_error", 1, "sleep(5) error('no')"),
+                                      ("resource_limit", 2, "while true do sleep(1) end")]:
+            with self.subTest(outcome):
+                self.model(script, NAMED, "events_max: 1000")
+                texts = [self.said("run x.yaml --json r.json --junit r.xml", code),
+                         self.said("fuzz x.yaml --runs 3 --shrink-time 0", code),
+                         self.said("explore x.yaml --faults 0 --late 0 --jobs 1", code),
+                         self.said("shrink x.yaml -o s.yaml", 0 if script else 64)]
+                notes = set() if outcome == "violated" else {outcome.replace("_", " ")}
+                for text in texts:
+                    found = re.findall(r"\((not exercised|script error|resource limit)\)", text)
+                    self.assertEqual(set(found), notes, text)
+                self.assertEqual(json.loads(self.read("r.json"))[0]["runs"][0]["outcome"], outcome)
+                result = ElementTree.parse(self.path("r.xml")).find(".//testcase/*")
+                self.assertEqual(result.tag, "error" if notes else "failure")
+                self.assertIn("outcome: " + outcome, result.text)
+
+    def test_only_a_violation_is_an_expected_failure(self):
+        for script, code in ("leading(true)", 0), (ONE_LEADS, 2), ("", 2), ("sleep(5) f()", 1):
+            for expected in "one_leader", "{one_leader: sometimes}":
+                for more in "", NAMED, "lenient: true":
+                    self.model(script, more, "expect_failure: " + expected)
+                    self.said("run x.yaml", code)
+        self.model("sleep(5) f()", "expect_failure: script_runs")
+        self.said("run x.yaml --strict")
+
+    def test_an_unexercised_property_hides_no_violation_at_the_end(self):
+        self.model('always("a", function() end) '
+                   'always("b", function(e) return e.event ~= "end" or "bad" end)', "always: [a]")
+        self.said("run x.yaml", 1)
+
+    def test_sometimes_is_about_the_seeds_of_the_file(self):
+        self.model(ONE_LEADS, "seeds: 2..4", "expect_failure: {one_leader: sometimes}")
+        self.assertIn("run x.yaml --seeds 1..9\n", self.said("run x.yaml --seeds 1..9", 2))
+        self.said("run --last-failed", 2)
+        self.said("run x.yaml --seed 3")
+        self.model("leading(true)", "seeds: 1..10", "expect_failure: {one_leader: sometimes}")
+        self.assertIn("x.yaml:4:17: warning: the property fails in every", self.said("run x.yaml"))
+
+    def test_a_run_that_checks_nothing_gets_a_warning_everywhere(self):
+        self.model("leading(true)", "seeds: 1..2")
+        self.said("run x.yaml --junit r.xml")
+        self.assertIn("x.yaml:1:1: warning: nothing was checked",
+                      ElementTree.parse(self.path("r.xml")).findtext("testsuite/system-err"))
+        self.said(re.search(r"reproduce: \S+ (.*)", self.said("run x.yaml --strict", 2))[1], 2)
+        self.model("assert(me)", "always: [script_runs]")
+        self.said("run x.yaml --strict")
+        self.said("fuzz x.yaml --runs 2")
+
+    def test_one_good_file_does_not_carry_a_campaign(self):
+        self.model(ONE_LEADS, NAMED, "fuzz: {faults: [pause]}", name="good.yaml")
+        for script, line, code, text in [("", NAMED, 2, "x (not exercised)"),
+                                         ("--" * 5000, NAMED, 65, "8 KiB"),
+                                         ("", "expect_failure: one_leader", 0, "is left out")]:
+            self.model(script, line)
+            self.assertIn(text, self.said("fuzz good.yaml x.yaml --runs 8", code))
+        self.said("fuzz good.yaml --seeds 1..2 --shard 2/3")
+        self.said("fuzz good.yaml --seeds 1..2 --shard 3/3", 64)
+
+    def test_explore_makes_the_final_check(self):
+        self.model('local crashed always("p", function(e) crashed = crashed or e.event == "crash" '
+                   'if e.event == "end" then return not crashed or "bad" end end) sleep(5)')
+        self.said("explore x.yaml --jobs 1 --faults 0")
+        self.said("explore x.yaml --jobs 1 --until 1s", 2)
+        for how in "", "--draw 50":
+            self.said("explore x.yaml --jobs 1 --kinds crash -o c.yaml " + how, 1)
+            self.assertIn("p violated at 10.0s", self.said("run c.yaml", 1))
+
+    def test_explore_checks_what_it_claims(self):
+        self.model("leading(true)", "expect_failure: one_leader")
+        self.said("explore x.yaml --jobs 1 -o c.yaml", 1)
+        self.said("run c.yaml", 1)
+        self.model("sleep(5)", "assumptions: {drift: false}", "always: [one_valid_lease]")
+        text = self.said("explore x.yaml --jobs 1 --faults 0", 2)
+        self.assertIn("drops an assumption", text)
+        self.assertNotIn("judged beside", text)
+
+    def test_shrinking_keeps_a_script_error(self):
+        self.write("m.lua", "sleep(1)\nassert(config.wait)\nassert(config.missing)\n")
+        self.write("x.yaml", "version: 1\nduration: 9s\n"
+                             "cluster: {process: m.lua, config: {wait: 5, other: 1}}\n")
+        self.said("shrink x.yaml -o s.yaml")
+        self.assertIn(":3: assertion failed", self.said("run s.yaml", 1))
+        self.assertNotIn("other:", self.read("s.yaml"))
+
+
+class NothingLeftOut(ScriptCase):
+    def test_linked_folders_run_once(self):
+        self.model(ONE_LEADS, NAMED, name="suite/real/good.yaml")
+        self.model(ONE_LEADS, FALSE, name="outside/bad.yaml")
+        for link, to in {"a": "real", "b": "../outside", "c": "b", "loop": ".", "up": ".."}.items():
+            os.symlink(to, self.path("suite/" + link))
+        self.assertIn("'suite/up' is skipped", self.said("run suite --json r.json", 2))
+        self.assertEqual([s["path"] for s in json.loads(self.read("r.json"))],
+                         ["suite/b/bad.yaml", "suite/real/good.yaml"])
+
+    def test_included_expectations_stay(self):
+        self.model(ONE_LEADS, FALSE, name="suite/base.inc.yaml")
+        self.write("suite/tsconfig.json", '{"include": ["src"]}')
+        for empty in "", "null", "[]":
+            self.write("suite/x.yml", f"include: base.inc.yaml\nexpect: {empty}\n")
+            self.said("run suite", 2)
+
+    def test_unused_filters_and_variables(self):
+        self.model(ONE_LEADS, NAMED, "tags: ['${TAG:a}']", "parameters: {TAG: b}")
+        self.said("run x.yaml --strict --filter b -k x")
+        for filters in "--filter b --filter typo", "-k x -k typo":
+            self.assertIn("'typo' selects no", self.said("run x.yaml " + filters))
+            self.said("run x.yaml --strict " + filters, 2)
+        self.model(ONE_LEADS, NAMED, "tags: ['${TAG:a}']", "parameters: {TA: b}")
+        self.assertIn("x.yaml:5:14: warning: this variable is unused", self.said("run x.yaml"))
+
+    def test_too_many_seeds_and_no_records(self):
+        self.model(ONE_LEADS, "seeds: 0..10000000")
+        self.assertIn("x.yaml:3:8: error: at most", self.said("run x.yaml", 65))
+        self.said("run x.yaml --seed 1 --trace-dir .")
+        self.write("cut.jsonl", self.read("x-1.jsonl").splitlines(keepends=True)[0])
+        self.assertIn("nothing to compare", self.said("replay cut.jsonl", 2))
+
+    def test_charts_have_the_times_of_the_scenario(self):
+        self.write("x.yaml", "version: 1\nduration: 9s\ncluster: {start: 2s}\n"
+                             "timeline: [{at: 5s, crash: n1}]\n")
+        self.assertRegex(self.said("run x.yaml -v"), r" 5\.000 s .*n1")
