@@ -130,16 +130,18 @@ static void write_way(const struct muster_scenario *s, struct muster_mark mark, 
     snprintf(way + used, 80 - used, " %s", n == 0 ? "none" : n < x->min ? "few" : "many");
 }
 
-/* Identify a script error by its line, and by its message without names and numbers. */
+/* Identify a script error by its message without names and numbers, and by its line. That counts
+ * from the start of the script, which moves as the file shrinks. */
 static void write_error(const struct muster_scenario *s, const char *text, char way[static 80])
 {
     char plain[512];
-    const char *line = strchr(text, ':');
-    while (line && (line[1] < '0' || line[1] > '9'))
-        line = strchr(line + 1, ':');
+    const struct muster_doc *script = muster_doc_get(muster_doc_get(s->root, "cluster"), "script");
+    const char *place = strstr(text, MUSTER_SHRINK_PATH ":");
+    const long line = place && script ? strtol(place + sizeof MUSTER_SHRINK_PATH, NULL, 10) -
+                                            (long)script->mark.line
+                                      : 0;
     muster_signature_plain(text, s->names, plain, sizeof plain);
-    snprintf(way, 80, "%lu %08x", line ? strtoul(line + 1, NULL, 10) : 0,
-             (unsigned)muster_crc32c(0, plain, strlen(plain)));
+    snprintf(way, 80, "%ld %08x", line, (unsigned)muster_crc32c(0, plain, strlen(plain)));
 }
 
 /* ---- a try ---- */

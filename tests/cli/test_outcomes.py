@@ -94,7 +94,7 @@ class Outcomes(ScriptCase):
         self.said("explore x.yaml --jobs 1 --faults 0")
         self.said("explore x.yaml --jobs 1 --until 1s", 2)
         for how in "", "--draw 50":
-            self.said("explore x.yaml --jobs 1 --kinds crash -o c.yaml " + how, 1)
+            self.said("explore x.yaml --jobs 1 --faults 1 --kinds crash -o c.yaml " + how, 1)
             self.assertIn("p violated at 10.0s", self.said("run c.yaml", 1))
 
     def test_explore_checks_what_it_claims(self):
@@ -108,10 +108,12 @@ class Outcomes(ScriptCase):
 
     def test_shrinking_keeps_a_script_error(self):
         self.write("m.lua", "sleep(1)\nassert(config.wait)\nassert(config.missing)\n")
-        self.write("x.yaml", "version: 1\nduration: 9s\n"
+        self.write("x.yaml", "version: 1\nduration: 9s\nnetwork: {latency: 3ms}\n"
                              "cluster: {process: m.lua, config: {wait: 5, other: 1}}\n")
         self.said("shrink x.yaml -o s.yaml")
-        self.assertIn(":3: assertion failed", self.said("run s.yaml", 1))
+        line = int(re.search(r":(\d+): assertion failed", self.said("run s.yaml", 1))[1])
+        self.assertIn("config.missing", self.read("s.yaml").splitlines()[line - 1])
+        self.assertNotIn("latency", self.read("s.yaml"))
         self.assertNotIn("other:", self.read("s.yaml"))
 
 
@@ -146,7 +148,7 @@ class NothingLeftOut(ScriptCase):
         self.assertIn("x.yaml:3:8: error: at most", self.said("run x.yaml", 65))
         self.said("run x.yaml --seed 1 --trace-dir .")
         self.write("cut.jsonl", self.read("x-1.jsonl").splitlines(keepends=True)[0])
-        self.assertIn("nothing to compare", self.said("replay cut.jsonl", 2))
+        self.assertIn("nothing to compare", self.said("replay cut.jsonl", 64))
 
     def test_charts_have_the_times_of_the_scenario(self):
         self.write("x.yaml", "version: 1\nduration: 9s\ncluster: {start: 2s}\n"

@@ -33,9 +33,9 @@ class UserText(ScriptCase):
         self.assertIn(WORD, ElementTree.parse(self.path("r.xml")).findtext(".//failure"))
         packed = re.search(r'id="run-0">([^<]*)', self.read("r.html"))[1]
         self.assertIn("print " + WORD, str(json.loads(gzip.decompress(base64.b64decode(packed)))))
-        self.check(self.said("replay x-1.jsonl --at 1s --store"))
-        self.check(self.said("export x-1.jsonl --format mermaid"))
-        self.assertIn(WORD, str(json.loads(self.said("export x-1.jsonl --format perfetto -o -"))))
+        self.check(self.said("replay x-1.jsonl --at 1s"))
+        self.check(self.said("export x-1.jsonl --mermaid"))
+        self.assertIn(WORD, str(json.loads(self.said("export x-1.jsonl --perfetto -o -"))))
 
     def test_written_scenarios_still_load(self):
         self.model(SCRIPT, "always: [p]")
@@ -51,4 +51,4 @@ class UserText(ScriptCase):
         self.check(self.said("list odd"))
         self.check(self.said("run odd --strict --github", 2))
         self.write("x.yaml", f"::error::{WORD}: 1\n")
-        self.check(self.said("run x.yaml", 65).splitlines()[1])
+        self.check(self.said("run x.yaml", 65).split("unknown key")[1].split("\n", 1)[1])
