@@ -148,7 +148,7 @@ static void put_run(struct place *p, const struct muster_report_scenario *s, uin
     put_hash(p, "hash", r->hash);
     put_integer(p, "events", r->events);
     put_integer(p, "simulated_ns", r->simulated);
-    if (r->expected_failure) {
+    if (r->expected_failure && !r->failure) {
         begin_piece(p, "expected_failure");
         fputs("true", p->out);
     }

@@ -7,4 +7,4 @@ seeds: 1..50
 cluster: {process: token.lua}
 timeline:
   - {at: 20s, clock: store, step: +1h}
-expect_failure: {one_leader: sometimes}
+expect_failure: one_leader

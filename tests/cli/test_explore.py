@@ -125,7 +125,7 @@ class Findings(Exploring):
     def test_it_says_whether_two_leaders_are_looked_for(self):
         self.write("blind.yaml", RACE.replace("always: [one_leader]\n", ""))
         self.assertIn("two leaders are NOT looked for",
-                      self.explore("blind.yaml", "--late", "0").stdout)
+                      self.explore("blind.yaml", "--late", "0", code=2).stdout)
         self.assertIn("usual properties: one_leader\n", self.explore("race.yaml", code=1).stdout)
         self.assertNotIn("NOT looked for", self.explore(*BOUND).stdout)
 

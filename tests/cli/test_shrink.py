@@ -226,7 +226,7 @@ class NotShrunk(Case):
 
     def test_what_says_nothing_of_the_code(self):
         self.scenario("nobody", "calm", "timeline: [{at: 1s, restart: leader}]\n")
-        self.wrong(64, "fails in a way that says nothing about the code: timeline: nobody leads",
+        self.wrong(64, "says nothing about the code: timeline (not exercised): nobody leads",
                    "nobody.yaml", "--seed", "1")
         self.wrong(64, "'nobody.yaml' with seed 1 fails in a way that says nothing about the code",
                    "nobody.yaml")

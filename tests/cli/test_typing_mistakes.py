@@ -25,7 +25,7 @@ cluster: {{process: lock.lua, nodes: [app1, app2, app3], config: {{ttl: 20s}}}}
 class Mistakes(Case):
     def lock(self, more="", set_="SET", scenario=""):
         self.write("lock.lua", LOCK.format(set=set_, more=more))
-        self.write("lock.yaml", SCENARIO.format(more=scenario))
+        self.write("lock.yaml", SCENARIO.format(more=scenario) + "\nalways: [script_runs]\n")
 
     def run_lock(self, *words, code=0):
         """The warnings, and what was printed."""

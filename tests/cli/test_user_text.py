@@ -33,7 +33,7 @@ class UserText(ScriptCase):
         self.assertIn(WORD, ElementTree.parse(self.path("r.xml")).findtext(".//failure"))
         packed = re.search(r'id="run-0">([^<]*)', self.read("r.html"))[1]
         self.assertIn("print " + WORD, str(json.loads(gzip.decompress(base64.b64decode(packed)))))
-        self.check(self.said("replay x-1.jsonl --at 1s"))
+        self.check(self.said("replay x-1.jsonl --at 14"))
         self.check(self.said("export x-1.jsonl --mermaid"))
         self.assertIn(WORD, str(json.loads(self.said("export x-1.jsonl --perfetto -o -"))))
 

@@ -243,7 +243,7 @@ TEST(complaints_are_printed_in_order_and_plain)
     muster_complain(&f.d, MUSTER_SEVERITY_ERROR, (struct muster_mark){source, 1, 7},
                     "bell '\a\x1b[1m'");
     muster_complain(&f.d, MUSTER_SEVERITY_NOTE, (struct muster_mark){source, 9, 1}, "far");
-    assert_string_equal(printed(), "t.yml:1:7: error: bell '??[1m'\nk?se: x\n      ^\n"
+    assert_string_equal(printed(), "t.yml:1:7: error: bell '??[1m'\nkäse: x\n      ^\n"
                                    "t.yml:2:1: warning: later\nb\n^\n"
                                    "t.yml:9:1: note: far\n\n^\n");
 }

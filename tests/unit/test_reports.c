@@ -60,7 +60,7 @@ TEST(texts_in_json_are_ascii)
 TEST(what_is_no_utf8_is_taken_for_latin1)
 {
     assert_json_text("\xff\xe9", "\\u00FF\\u00E9");
-    assert_json_text("\xc3\xa9\xff", "\\u00C3\\u00A9\\u00FF");
+    assert_json_text("\xc3\xa9\xff", "\\u00E9\\u00FF");
     assert_json_text("\xc3", "\\u00C3");
     assert_json_text("\xc0\x80", "\\u00C0\\u0080");
     assert_json_text("\xe0\x80\x80", "\\u00E0\\u0080\\u0080");

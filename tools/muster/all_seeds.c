@@ -13,7 +13,6 @@ static void fail_all(struct muster_report_scenario *s, struct muster_run_result 
         return;
     result->seed = r->seed;
     r->code = MUSTER_REPORT_UNMET;
-    r->expected_failure = false;
     r->failure = muster_failure_make(result, &request);
     if (r->failure)
         r->failure->of_all_seeds = true;

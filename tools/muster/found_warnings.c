@@ -246,7 +246,7 @@ static void add_nothing_checked(struct muster_suite_entry *e,
 }
 
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
-                            struct muster_report_scenario *s)
+                            struct muster_report_scenario *s, bool measures)
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
@@ -256,7 +256,7 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
         add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)
         add_outside_state(e);
-    if (total.runs > 0 && e->warnings.count == 0) /* another warning is likely the reason */
+    if (!measures && total.runs > 0 && e->warnings.count == 0) /* else one may be the reason */
         add_nothing_checked(e, s);
     s->warnings = e->warnings.at;
     s->warning_count = e->warnings.count;

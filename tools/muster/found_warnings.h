@@ -26,8 +26,8 @@ struct muster_mistakes *muster_mistakes_keep(const struct muster_mistakes *made)
 
 /* Hand the warnings of a scenario to its report, with the mistakes of its members. If all its runs
  * have passed, entries without effect are among them, unless they are optional or have a warning
- * already. */
+ * already. measures: the runs are for their statistics, so they need not check anything. */
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
-                            struct muster_report_scenario *s);
+                            struct muster_report_scenario *s, bool measures);
 
 #endif

@@ -224,7 +224,8 @@ static void check_all_seeds(struct run *x, uint32_t i)
     struct muster_suite_entry *e = &x->suite.at[i];
     const struct muster_failure_request request = failure_request(x, i);
     muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
-    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->scenarios[i]);
+    const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
+    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->scenarios[i], measures);
     if (x->request.strict)
         muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }
