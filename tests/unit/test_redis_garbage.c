@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The fake Redis under whatever bytes come: one reply each, and it lives on. */
+#include "sim/redis/redis_digest.h"
 #include "tests/lib/redis_fixture.h"
 
 static uint32_t noise(uint32_t *seed)
@@ -90,5 +91,50 @@ TEST_IN(set_up, any_bytes_get_exactly_one_reply)
         struct muster_flat_reader r = muster_flat_reader_of(muster_flat_written(&f.out.reply));
         assert_int_equal(muster_flat_skip(&r), 0);
         assert_int_equal(r.left.size, 0);
+    }
+}
+
+static struct muster_redis *create_server(uint32_t keys, uint64_t data, bool grows)
+{
+    const struct muster_redis_limits limits = {keys, data, 1, 1, .grows = grows};
+    return muster_redis_create(&f.arena, &limits, NULL);
+}
+
+TEST_IN(set_up, a_growing_server_answers_like_a_large_one)
+{
+    static const char *const commands[][3] = {
+        {"APPEND|a", "|", "........................................"},
+        {"HSET|h", "|", "|v"},
+        {"ZADD|z", "|1|", ""},
+        {"SADD|s", "|", ""},
+        {"RPUSH|l", "|", "|x|y"},
+        {"XADD|x", "|*|f|", ""},
+        {"COPY|z", "|z", "|REPLACE"},
+        {"COPY|x", "|x", "|REPLACE"},
+        {"SUNIONSTORE|s", "|s1|s", ""},
+        {"RENAME|a", "|a", ""},
+        {"RPOPLPUSH|l", "|l", ""},
+        {"DEL|h", "|z", ""},
+    };
+    for (uint32_t round = 1; round <= 40; round++) {
+        uint32_t seed = round;
+        muster_arena_reset(&f.arena, 0xa5);
+        struct muster_redis *large = create_server(2048, 131072, false);
+        struct muster_redis *small[2] = {create_server(round, round, true),
+                                         create_server(round, round, true)};
+        for (uint32_t i = 0, now = 0; i < 600; i++) {
+            char line[128], expected[128];
+            const char *const *c = commands[noise(&seed) % (sizeof commands / sizeof *commands)];
+            const unsigned key = noise(&seed) % 8, other = noise(&seed) % 16;
+            snprintf(line, sizeof line, "%s%u%s%u%s", c[0], key, c[1], other, c[2]);
+            f.redis = large;
+            snprintf(expected, sizeof expected, "%.127s", ask(line));
+            f.redis = small[now];
+            EXPECT(line, expected);
+            if (noise(&seed) % 50 == 0)
+                muster_redis_resync(small[now ^= 1], muster_redis_keyspace(f.redis));
+        }
+        assert_int_equal(muster_keyspace_digest(muster_redis_keyspace(f.redis), f.now),
+                         muster_keyspace_digest(muster_redis_keyspace(large), f.now));
     }
 }
