@@ -127,6 +127,18 @@ static const char *partition_words(struct teller *t, const struct fault *f)
 
 /* ---- the store ---- */
 
+bool is_store_fault(const struct fault *x, const char *what)
+{
+    return x && strcmp(x->verb, "store") == 0 && x->value && x->value->text &&
+           strcmp(x->value->text, what) == 0;
+}
+
+bool hits_replica(const struct fault *x)
+{
+    return (is_store_fault(x, "crash") || is_store_fault(x, "restart")) &&
+           muster_doc_get(x->entry, "replica");
+}
+
 static const char *store_words(struct teller *t, const struct fault *f)
 {
     static const struct {
@@ -147,6 +159,11 @@ static const char *store_words(struct teller *t, const struct fault *f)
         {"stale_address", "the address of the store leads to the old primary"},
     };
     const char *fault = f->value->text ? f->value->text : "";
+    const bool crashes = strcmp(fault, "crash") == 0;
+    if (hits_replica(f))
+        return tell(t, "replica %s %s", text_at(f, "replica"), crashes ? "crashes" : "restarts");
+    if (strcmp(fault, "lose_reply") == 0 && muster_doc_get(f->entry, "for"))
+        return "the replies of the store are lost";
     for (size_t i = 0; i < sizeof table / sizeof *table; i++)
         if (strcmp(fault, table[i].fault) == 0)
             return table[i].words;

@@ -25,6 +25,8 @@ struct scan {
     struct teller *t;
     struct member member[MUSTER_PROCESSES_MAX];
     size_t store_down, store_trouble, store_empty, store_knows;
+    uint64_t store_fault_at, store_up_at; /* records: the last fault, the last to end crashes */
+    uint32_t store_crashes;               /* that are active */
     bool comes_back_empty; /* the store is down, and has kept nothing */
     bool *blocked;         /* [from * endpoint_count + to]: a partition is between them */
     uint32_t endpoint_count;
@@ -290,8 +292,15 @@ static void on_store(struct scan *f, const struct muster_record *r)
     const bool crash = strcmp(what, STORE_CRASH) == 0;
     const bool comes_back = strcmp(what, "restart") == 0 || strcmp(what, "restore") == 0 ||
                             strcmp(what, "failover") == 0;
-    if (comes_back)
+    if (hits_replica(x))
+        return;
+    if (comes_back) {
         close_span(f, &f->store_down, r->time);
+        f->store_crashes = 0;
+        f->store_up_at = r->cause;
+    }
+    f->store_crashes += crash && f->store_fault_at != r->cause; /* one record for each master */
+    f->store_fault_at = r->cause;
     if (crash && f->store_down == NONE)
         f->store_down = open_span(f, MUSTER_SPAN_STORE_DOWN, MUSTER_LANE_STORE, r, "down");
     if (strcmp(what, "answer") == 0 || strcmp(what, "slow") == 0) {
@@ -319,12 +328,12 @@ static void on_ended(struct scan *f, const struct muster_record *r)
     if (!x)
         return;
     x->to = r->time;
-    const char *what = strcmp(x->verb, "store") == 0 && x->value->text ? x->value->text : "";
-    if (strcmp(what, STORE_CRASH) == 0 && f->store_down != NONE) {
+    if (is_store_fault(x, STORE_CRASH) && !hits_replica(x) && r->cause > f->store_up_at &&
+        --f->store_crashes == 0) {
         close_span(f, &f->store_down, r->time);
         if (f->comes_back_empty)
             f->store_empty = open_span(f, MUSTER_SPAN_STORE_EMPTY, MUSTER_LANE_STORE, r, "empty");
-    } else if (*what) {
+    } else if (is_store_fault(x, "answer") || is_store_fault(x, "slow")) {
         close_span(f, &f->store_trouble, r->time);
     }
 }

@@ -101,6 +101,9 @@ void follow_records(struct teller *t);
 /* fault_words.c: read the text of a timeline entry; say in words what it did. */
 void read_entry(struct teller *t, struct fault *f, struct muster_bytes text);
 const char *fault_words(struct teller *t, const struct fault *f);
+/* Whether it is `store: WHAT`, and whether it crashes or restarts a replica. x may be null. */
+bool is_store_fault(const struct fault *x, const char *what);
+bool hits_replica(const struct fault *x);
 /* What an enum muster_disk_fault does to one disk: "is full". */
 const char *disk_fault_words(uint64_t fault);
 /* A mapping in YAML, such as "{at: 5s, crash: n1}" or a scenario; null if it is none. */

@@ -50,7 +50,7 @@ static void rename_event(const struct muster_world *w, const struct event *e, ui
     const bool is_input = e->type == EV_INPUT;
     if (!x) {
         if (e->type == EV_REPLICATE)
-            arg[1] = e->generation == w->store.generation;
+            arg[1] = e->generation == w->store.generation[e->other];
     } else if (e->type == EV_COMMAND) {
         arg[0] = name_request(x, e->arg[0], e->arg[1]);
         arg[1] = 0;
@@ -171,8 +171,8 @@ static void digest_connection(struct muster_digest *d, const struct muster_world
 {
     const muster_time now = w->now;
     const bool open = c->step != CONNECTION_CLOSED;
-    DIGEST_WORDS(d, c->step, c->hung, c->lose_reply, c->in_vain, ahead(now, c->arrives),
-                 ahead(now, c->connect_at), c->reconnect.tries, c->reconnect.retry.last,
+    DIGEST_WORDS(d, c->step, c->hung, c->in_vain, ahead(now, c->arrives), ahead(now, c->connect_at),
+                 c->reconnect.tries, c->reconnect.retry.last,
                  r ? 0 : c->reconnect.retry.random.state);
     if (!open)
         return;
@@ -276,8 +276,8 @@ static void digest_store(struct muster_digest *d, const struct muster_world *w)
 {
     const struct store *st = &w->store;
     const uint64_t now_ms = store_wall_ms(w);
-    DIGEST_WORDS(d, st->master, st->address, st->stale, st->slow, (uint32_t)st->clock.drift_ppm,
-                 ahead(w->now, st->image_until), st->has_dump);
+    DIGEST_WORDS(d, st->master, st->address, (uint32_t)st->clock.drift_ppm,
+                 ahead(w->now, st->image_until));
     if (w->connections > 0) /* keys expire at whole milliseconds */
         DIGEST_WORDS(d, muster_clock_read(&st->clock, w->now) % MUSTER_MILLISECOND,
                      st->clock.drift_ppm != 0 ? w->now - st->clock.base_true : 0);
@@ -288,8 +288,12 @@ static void digest_store(struct muster_digest *d, const struct muster_world *w)
                      muster_redis_digest(st->at[i].redis, now_ms));
     if (st->image)
         DIGEST_WORDS(d, muster_redis_digest(st->image, now_ms));
-    if (st->has_dump)
-        DIGEST_WORDS(d, muster_keyspace_digest(st->dump, now_ms));
+    for (uint32_t m = 0; m < w->scenario->store.masters; m++) {
+        const struct store_group *g = &st->group[m];
+        DIGEST_WORDS(d, g->layers, g->restoring,
+                     st->dump[m] ? muster_keyspace_digest(st->dump[m], now_ms) : 0);
+        digest_memory(d, g->layer, g->layers * sizeof *g->layer);
+    }
 }
 
 static void digest_targets(struct muster_digest *d, const struct muster_world *w)

@@ -53,7 +53,7 @@ struct muster_redis_watch {
     uint64_t expires;
 };
 
-struct muster_source { /* of a union, of SORT: an entry and what it weighs */
+struct muster_set_source { /* of a union, of SORT: an entry and what it weighs */
     uint32_t n, by;
     double weight;
 };
@@ -105,7 +105,7 @@ struct muster_redis {
     uint64_t next_timeout;         /* of those who wait; may be too early */
     uint32_t swept;                /* the last entry that muster_redis_sweep_some has looked at */
     uint64_t random;               /* the state of its generator */
-    struct muster_source *sources; /* room for as many as there are arguments */
+    struct muster_set_source *sources;              /* room for as many as there are arguments */
     struct muster_bytes *argv[MUSTER_REDIS_LEVELS]; /* room for the arguments of each level */
     uint8_t *queue;                                 /* records of client, size, argument vector */
     uint64_t queue_used;

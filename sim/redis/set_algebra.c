@@ -17,7 +17,7 @@ static bool read_sources(struct muster_call *c, uint32_t first, uint32_t count, 
         uint32_t type = n ? muster_keyspace_entry(c->r->keys, n)->type : MUSTER_ENTRY_SET;
         if (type != MUSTER_ENTRY_SET && !(sorted && type == MUSTER_ENTRY_SORTED))
             return muster_reply_error(c, MUSTER_WRONGTYPE);
-        c->r->sources[i] = (struct muster_source){.n = n, .weight = 1};
+        c->r->sources[i] = (struct muster_set_source){.n = n, .weight = 1};
     }
     return true;
 }
@@ -25,10 +25,10 @@ static bool read_sources(struct muster_call *c, uint32_t first, uint32_t count, 
 /* The smallest first: so does Redis, and sums of decimals depend on the order. */
 static void order_sources(struct muster_call *c, uint32_t count)
 {
-    struct muster_source *s = c->r->sources;
+    struct muster_set_source *s = c->r->sources;
     const struct muster_keyspace *k = c->r->keys;
     for (uint32_t i = 1; i < count; i++) {
-        struct muster_source moved = s[i];
+        struct muster_set_source moved = s[i];
         uint32_t at = i;
         for (; at > 0 && muster_member_count(k, s[at - 1].n) > muster_member_count(k, moved.n);
              at--)
@@ -49,7 +49,8 @@ struct combination {
 };
 
 /* Infinity times nothing is no number: Redis takes that for 0 in the first source only. */
-static double score_of(const struct muster_keyspace *k, uint32_t m, const struct muster_source *s)
+static double score_of(const struct muster_keyspace *k, uint32_t m,
+                       const struct muster_set_source *s)
 {
     bool sorted = muster_keyspace_entry(k, s->n)->type == MUSTER_ENTRY_SORTED;
     return s->weight * (sorted ? muster_sorted_score(k, m) : 1);
@@ -69,7 +70,7 @@ static bool belongs(const struct muster_call *c, const struct combination *o, ui
                     double *score)
 {
     const struct muster_keyspace *k = c->r->keys;
-    const struct muster_source *s = c->r->sources;
+    const struct muster_set_source *s = c->r->sources;
     for (uint32_t i = 1; i < o->count; i++) {
         uint32_t other = s[i].n ? muster_keyspace_find(k, s[i].n, muster_keyspace_key(k, m)) : 0;
         if ((other != 0) != (o->operation == INTERSECTION))
@@ -99,7 +100,7 @@ static bool put(struct muster_call *c, const struct combination *o, uint32_t m, 
 static bool combine(struct muster_call *c, struct combination *o)
 {
     const struct muster_keyspace *k = c->r->keys;
-    const struct muster_source *s = c->r->sources;
+    const struct muster_set_source *s = c->r->sources;
     uint32_t sources = o->operation == UNION ? o->count : 1;
     o->result = muster_result_open(c, o->sorted ? MUSTER_ENTRY_SORTED : MUSTER_ENTRY_SET);
     bool good = o->result;

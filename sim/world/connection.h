@@ -19,8 +19,6 @@ struct connection {
     uint8_t step;    /* enum connection_step */
     bool hung;       /* the last step took too long; the next may take twice that */
     bool silent;     /* nothing gets through any more, and neither end is told */
-    bool lose_reply;
-    uint32_t lose_by;    /* number of the entry that wants it */
     uint32_t master;     /* index of the master that it is for … */
     uint32_t instance;   /* … and the instance that it leads to */
     uint32_t late;       /* requests that have timed out and may still be answered */

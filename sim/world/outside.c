@@ -2,9 +2,10 @@
 /* A world whose members run outside of it: see outside.h. */
 #include "sim/world/outside.h"
 
+#include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/store_effects.h"
 
 #define DURABLE_SHOWN 512 /* bytes from the end of a file, as in a simulated run */
 #define WALL_AT_START INT64_C(1767225600000000000) /* of every world, in ns since 1970 */
@@ -130,6 +131,24 @@ bool muster_outside_has_failed(const struct muster_world *w)
     return w->failed;
 }
 
+/* ---- which faults are effective ---- */
+
+void muster_outside_acted(struct muster_world *w, const struct muster_entry *e)
+{
+    entry_acted(w, entry_number(w, e));
+}
+
+void muster_outside_changed_store(struct muster_world *w, uint32_t master,
+                                  const struct muster_entry *e)
+{
+    store_changed(w, master, entry_number(w, e));
+}
+
+void muster_outside_refused(struct muster_world *w, uint32_t process, uint32_t instance)
+{
+    (void)store_meet_fault(w, MUSTER_STORE_ANSWER, instance, process);
+}
+
 /* ---- how things are to be outside ---- */
 
 uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t instance)
@@ -137,15 +156,15 @@ uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t in
     return endpoint_of_store(w, instance);
 }
 
-bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t to)
+bool muster_outside_is_cut(struct muster_world *w, uint32_t from, uint32_t to)
 {
-    return w->blocked[way(w, from, to)] > 0;
+    return network_blocked(w, from, to);
 }
 
 muster_dur muster_outside_latency(struct muster_world *w, uint32_t from, uint32_t to, size_t size,
                                   struct muster_random *r)
 {
-    return network_draw(w, from, to, size, r);
+    return network_latency(w, from, to, size, r);
 }
 
 struct muster_outside_store muster_outside_store(const struct muster_world *w, uint32_t instance)
@@ -156,9 +175,6 @@ struct muster_outside_store muster_outside_store(const struct muster_world *w, u
         .up = st->at[instance].up,
         .follows = muster_world_follows(w, instance),
         .master = st->master,
-        .mode = muster_redis_get_mode(st->at[instance].redis),
-        .has_stale_address = st->stale > 0,
-        .slow = st->slow,
         .clock = (int64_t)muster_clock_read(&st->clock, w->now) - WALL_AT_START,
     };
 }
@@ -173,15 +189,24 @@ uint32_t muster_outside_route(const struct muster_world *w, uint32_t process, ui
 
 void muster_outside_connected(struct muster_world *w, uint32_t process)
 {
-    if (!w->process[process].stays)
-        w->process[process].instance = w->store.address;
+    if (w->process[process].stays)
+        return;
+    w->process[process].instance = w->store.address;
+    if (w->store.address != w->store.master)
+        (void)store_meet_fault(w, MUSTER_STORE_STALE_ADDRESS, w->store.address, process);
+}
+
+muster_dur muster_outside_command(struct muster_world *w, uint32_t process, uint32_t instance)
+{
+    store_observe(w, store_master_of(w, instance));
+    return store_delay(w, instance, process);
 }
 
 bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master)
 {
-    const bool loses = w->process[process].to[master].lose_reply;
-    w->process[process].to[master].lose_reply = false;
-    return loses;
+    const uint32_t by = store_lose_reply(&w->store.group[master], process);
+    entry_acted(w, by);
+    return by != 0;
 }
 
 void muster_outside_health(const struct muster_world *w, uint32_t process, char *text, size_t size)

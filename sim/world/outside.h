@@ -45,11 +45,22 @@ void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
                          const char *property, const char *text);
 bool muster_outside_has_failed(const struct muster_world *w);
 
+/* ---- which faults are effective; these add no records, so a sink may call them ---- */
+
+/* A member has observed an entry of the timeline. */
+void muster_outside_acted(struct muster_world *w, const struct muster_entry *e);
+/* An entry has changed a master, which the next command to it observes. */
+void muster_outside_changed_store(struct muster_world *w, uint32_t master,
+                                  const struct muster_entry *e);
+/* An instance has sent a member an error. */
+void muster_outside_refused(struct muster_world *w, uint32_t process, uint32_t instance);
+
 /* ---- how things are to be outside ---- */
 
-/* One direction of a link. Members are endpoints by their index. */
+/* One direction of a link. Members are endpoints by their index. Ask only about bytes that are
+ * being sent: that makes the link's faults effective. */
 uint32_t muster_outside_store_endpoint(const struct muster_world *w, uint32_t instance);
-bool muster_outside_is_cut(const struct muster_world *w, uint32_t from, uint32_t to);
+bool muster_outside_is_cut(struct muster_world *w, uint32_t from, uint32_t to);
 muster_dur muster_outside_latency(struct muster_world *w, uint32_t from, uint32_t to, size_t size,
                                   struct muster_random *r);
 
@@ -58,9 +69,6 @@ struct muster_outside_store {
     bool up;
     bool follows;                /* it is a replica of `master` */
     uint32_t master;             /* the instance that is the master now */
-    enum muster_redis_mode mode; /* what it answers */
-    bool has_stale_address;      /* new connections do not follow a change of the master */
-    muster_dur slow;             /* every command waits so long */
     int64_t clock;               /* ns: its clock, counted from the true wall time at time 0 */
 };
 struct muster_outside_store muster_outside_store(const struct muster_world *w, uint32_t instance);
@@ -68,7 +76,9 @@ struct muster_outside_store muster_outside_store(const struct muster_world *w, u
 uint32_t muster_outside_route(const struct muster_world *w, uint32_t process, uint32_t master);
 /* The member has opened such a connection. */
 void muster_outside_connected(struct muster_world *w, uint32_t process);
-/* Whether the next reply to a member is to be lost. True once for each such fault. */
+/* A member sends a command. Returns how long a slow Redis delays it. */
+muster_dur muster_outside_command(struct muster_world *w, uint32_t process, uint32_t instance);
+/* Whether the reply that is now due to a member is lost. */
 bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master);
 
 /* The text of a member's health source (core/health/health.h). */

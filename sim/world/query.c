@@ -126,10 +126,14 @@ bool muster_world_reaches(const struct muster_world *w, uint32_t process, uint32
 /* True if Redis works normally. A fault without `for` may last to the end. */
 static bool store_is_well(const struct muster_world *w)
 {
-    bool well = w->store.slow == 0 && w->store.address == w->store.master;
-    for (uint32_t i = 0; i < w->scenario->store.masters; i++) {
-        const struct store_instance *master = &w->store.at[w->store.master + i];
-        well = well && master->up && muster_redis_get_mode(master->redis) == MUSTER_REDIS_MASTER;
+    bool well = w->store.address == w->store.master;
+    for (uint32_t m = 0; m < w->scenario->store.masters; m++) {
+        const struct store_group *g = &w->store.group[m];
+        for (uint32_t p = 0; well && g->layers > 0 && p < w->process_count; p++) {
+            const struct store_layer *slow = store_layer_find(g, MUSTER_STORE_SLOW, g->primary, p);
+            well = store_is_up(g, g->primary) && (!slow || slow->latency == 0) &&
+                   store_mode(g, g->primary, p) == MUSTER_REDIS_MASTER;
+        }
     }
     return well;
 }

@@ -3,10 +3,9 @@
 #include "sim/world/store_client.h"
 
 #include "core/coordinator/subscription.h"
-#include "sim/world/entry_effects.h"
 #include "sim/world/named_random.h"
 #include "sim/world/network.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/store_effects.h"
 
 /* The packets that make a connection. The odd ones go to the process. */
 enum packet {
@@ -67,7 +66,7 @@ static void open_connection(struct muster_world *w, uint32_t p, struct connectio
             x->instance = c->instance;
     }
     if (w->store.address != w->store.master)
-        entry_acted(w, w->store.stale_by);
+        (void)store_meet_fault(w, MUSTER_STORE_STALE_ADDRESS, c->instance, p);
     c->number = ++w->connections;
     c->step = CONNECTION_OPENING;
     c->silent = false;
@@ -294,11 +293,13 @@ void store_client_start(struct muster_world *w, uint32_t p, uint64_t seed)
     struct process *x = &w->process[p];
     x->instance = w->store.address;
     x->stays = false;
+    for (uint32_t m = 0; m < w->scenario->store.masters; m++)
+        (void)store_lose_reply(&w->store.group[m], p); /* it was for the previous incarnation */
     x->connection_due = MUSTER_NEVER;
     for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
         struct connection *c = &x->to[i];
         c->master = i == SUBSCRIPTION ? 0 : i;
-        c->hung = c->lose_reply = false;
+        c->hung = false;
         c->in_vain = 0;
         c->connect_at = 0;
         c->due = MUSTER_NEVER;
@@ -332,16 +333,20 @@ static void leave_replica(struct muster_world *w, uint32_t p, const struct conne
 }
 
 /* A packet has reached the server. */
-static enum packet answer_of(struct muster_world *w, uint32_t instance, enum packet packet)
+static enum packet answer_of(struct muster_world *w, uint32_t p, uint32_t instance,
+                             enum packet packet)
 {
-    const struct store_instance *at = &w->store.at[instance];
-    if (!at->up) {
-        entry_acted(w, at->down_by);
+    if (store_meet_fault(w, MUSTER_STORE_CRASH, instance, p))
         return REFUSED;
-    }
     if (packet == CONNECT)
         return ACCEPTED;
-    return muster_redis_is_replica(at->redis) ? IS_REPLICA : WELCOME;
+    const enum muster_redis_mode mode =
+        store_mode(store_group_of(w, instance), store_index_of(w, instance), p);
+    if (mode != MUSTER_REDIS_REPLICA && mode != MUSTER_REDIS_MASTERDOWN)
+        return WELCOME;
+    (void)store_meet_fault(w, MUSTER_STORE_ANSWER, instance, p);
+    store_observe(w, store_master_of(w, instance));
+    return IS_REPLICA;
 }
 
 /* An answer has reached the process. */
@@ -367,11 +372,12 @@ static void take_answer(struct muster_world *w, uint32_t p, struct connection *c
 static bool redis_puts_off(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
-    if (e->arg[0] != GREETING || e->late || w->store.slow == 0)
+    const bool is_new = e->arg[0] == GREETING && !e->late;
+    const muster_dur delay = is_new ? store_delay(w, e->other, e->process) : 0;
+    if (delay == 0)
         return false;
-    entry_acted(w, w->store.slowed_by);
     e->late = true;
-    world_push(w, w->now + w->store.slow, MUSTER_CLASS_DELIVERY, slot);
+    world_push(w, w->now + delay, MUSTER_CLASS_DELIVERY, slot);
     return true;
 }
 
@@ -394,7 +400,7 @@ void store_connect(struct muster_world *w, uint32_t slot)
     if (back)
         take_answer(w, p, c, packet);
     else
-        send_packet(w, p, c, answer_of(w, instance, packet));
+        send_packet(w, p, c, answer_of(w, p, instance, packet));
 }
 
 /* ---- answers ---- */

@@ -5,7 +5,7 @@
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
 #include "sim/world/store_client.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/store_effects.h"
 
 #define LUA_MEMORY     (80 * 1024)  /* 22 KiB for the state, the rest for scripts and garbage */
 #define LUA_WORK       (240 * 1024) /* additional, for scripts that rewrite the table of work */
@@ -56,11 +56,10 @@ static bool copies_create(struct muster_world *w, const struct muster_redis_limi
     struct store *st = &w->store;
     const struct muster_scenario *s = w->scenario;
     bool restarts = uses_fault(s, MUSTER_STORE_RESTART, MUSTER_STORE_CRASH);
-    if (restarts && !(st->spare = muster_keyspace_create(w->arena, l)))
-        return false;
-    if (uses_fault(s, MUSTER_STORE_DUMP, MUSTER_STORE_RESTORE) &&
-        !(st->dump = muster_keyspace_create(w->arena, l)))
-        return false;
+    for (uint32_t m = 0; m < s->store.masters; m++)
+        if (uses_fault(s, MUSTER_STORE_DUMP, MUSTER_STORE_RESTORE) &&
+            !(st->dump[m] = muster_keyspace_create(w->arena, l)))
+            return false;
     if (restarts && s->store.persistence == MUSTER_PERSIST_EVERYSEC) {
         st->image = muster_redis_create(w->arena, l, st->lua);
         if (!st->image)
@@ -68,6 +67,22 @@ static bool copies_create(struct muster_world *w, const struct muster_redis_limi
         muster_redis_set_mode(st->image, MUSTER_REDIS_REPLICA);
     }
     return true;
+}
+
+static bool groups_create(struct muster_world *w)
+{
+    const struct muster_scenario *s = w->scenario;
+    for (uint32_t m = 0; m < s->store.masters; m++) {
+        struct store_group *g = &w->store.group[m];
+        g->instances = 1 + s->store.replicas;
+        g->capacity = store_layers_needed(s);
+        g->layer = muster_arena_take(w->arena, (g->capacity + 1) * sizeof *g->layer);
+        if (!g->layer)
+            return false;
+        store_refresh(w, m);
+    }
+    w->store.unobserved_by_entry = muster_arena_take(w->arena, s->entry_count + 1);
+    return w->store.unobserved_by_entry;
 }
 
 bool store_create(struct muster_world *w)
@@ -86,12 +101,8 @@ bool store_create(struct muster_world *w)
         st->at[i].redis = muster_redis_create(w->arena, &l, st->lua);
         if (!st->at[i].redis)
             return false;
-        st->at[i].up = true;
-        if (i >= s->store.masters)
-            muster_redis_set_mode(st->at[i].redis, MUSTER_REDIS_REPLICA);
-        st->at[i].detached = s->store.masters > 1; /* independent masters have no replicas */
     }
-    if (!copies_create(w, &l))
+    if (!copies_create(w, &l) || !groups_create(w))
         return false;
     /* The stream is read by replicas, by the AOF, and by record_expired. */
     if (st->count == 1 && !st->image && !w->host->records_expiry)
@@ -120,7 +131,7 @@ static void replicate_to(struct muster_world *w, uint32_t from, uint32_t to,
     struct event *e = world_at(w, slot);
     e->other = (uint16_t)to;
     e->arg[0] = from;
-    e->generation = st->generation;
+    e->generation = st->generation[to];
     e->cause = cause;
     world_data(w, e, entry);
     muster_time t, *until = to == IMAGE ? &st->image_until : &st->at[to].applied_until;
@@ -173,14 +184,14 @@ void store_replicate(struct muster_world *w, uint32_t slot)
     struct store *st = &w->store;
     uint32_t from = (uint32_t)e->arg[0], to = e->other;
     if (to == IMAGE) {
-        if (e->generation == st->generation)
+        if (e->generation == st->generation[to])
             apply_stream(st->image, store_wall_ms(w), (struct muster_bytes){e->data, e->size});
     } else {
         uint32_t a = endpoint_of_store(w, from), b = endpoint_of_store(w, to);
         if (network_holds(w, a, b, slot))
             return;
         /* ignore the stream if the roles have changed since */
-        if (e->generation == st->generation && st->at[to].up && from == st->master &&
+        if (e->generation == st->generation[to] && st->at[to].up && from == st->master &&
             !st->at[to].detached)
             apply_stream(st->at[to].redis, store_wall_ms(w),
                          (struct muster_bytes){e->data, e->size});
@@ -227,9 +238,10 @@ static void deliver_reply(struct muster_world *w, const struct event *e, struct 
         return; /* the connection is gone, but the command was executed */
     uint32_t from = endpoint_of_store(w, instance);
     muster_time t = w->now + network_latency(w, from, p, reply.size, &x->from_store);
-    if (c->lose_reply) {
-        c->lose_reply = false;
-        entry_acted(w, c->lose_by);
+    struct store_group *g = store_group_of(w, instance);
+    const uint32_t lost_by = g->layers > 0 ? store_lose_reply(g, p) : 0;
+    if (lost_by) {
+        entry_acted(w, lost_by);
         world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, from, 0, 0, 0, NULL);
         store_disconnect(w, p, store_master_of(w, instance), t, cause);
         return;
@@ -280,6 +292,21 @@ static void execute(struct muster_world *w, const struct event *e, struct muster
     check_limits(w, redis, out);
 }
 
+/* Execute a command in the mode that the active faults give the server for this client. */
+static void execute_with_faults(struct muster_world *w, const struct event *e,
+                                struct muster_redis_out *out)
+{
+    struct store_group *g = store_group_of(w, e->other);
+    struct muster_redis *redis = w->store.at[e->other].redis;
+    const uint32_t index = store_index_of(w, e->other);
+    const enum muster_redis_mode mode = store_mode(g, index, e->process);
+    muster_redis_set_mode(redis, mode);
+    execute(w, e, out);
+    if (muster_redis_get_mode(redis) != mode)
+        store_script_killed(g, index, e->process);
+    muster_redis_set_mode(redis, store_mode(g, index, STORE_ANY_CLIENT));
+}
+
 /* Record expired keys for scripts: an expired lock explains why another member can take it. Runs of
  * muster's own process have no such records, so that their hashes do not change. */
 static void record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream)
@@ -306,9 +333,7 @@ static void record_expired(struct muster_world *w, uint32_t instance, struct mus
 static muster_time queue_command(struct muster_world *w, const struct event *e,
                                  struct connection *c)
 {
-    muster_time at = w->now + w->store.slow;
-    if (w->store.slow > 0)
-        entry_acted(w, w->store.slowed_by);
+    muster_time at = w->now + store_delay(w, e->other, e->process);
     if (e->connection == c->number)
         c->queued_until = at = muster_time_max(at, c->queued_until);
     return at;
@@ -335,11 +360,16 @@ void store_command(struct muster_world *w, uint32_t slot)
         return;
     }
     struct muster_redis_out out;
-    execute(w, e, &out);
+    if (st->unobserved)
+        store_observe(w, store_master_of(w, e->other));
+    if (store_group_of(w, e->other)->layers > 0)
+        execute_with_faults(w, e, &out);
+    else
+        execute(w, e, &out);
     const struct muster_bytes reply = {out.reply.at, out.reply.used};
     const bool is_error = reply.size > 0 && reply.at[0] == MUSTER_FLAT_ERROR;
     if (is_error) {
-        entry_acted(w, st->at[e->other].answers_by);
+        (void)store_meet_fault(w, MUSTER_STORE_ANSWER, e->other, e->process);
         mistake_in_command(w, e, reply);
     }
     if (out.stream.used > 0)

@@ -83,7 +83,8 @@ class Effects(Case):
         self.write("x.yaml", CLUSTER.format(cluster="", more="", entries=entry))
         done = self.run_("run", "x.yaml", program="muster")
         self.assertIn("x.yaml:6:5: warning: no effect in any of 3 runs: no key had this in its "
-                      "name\n    {at: 20s, store: evict, key: nowhere}\n", done.stdout)
+                      "name, or no node used Redis afterwards\n"
+                      "    {at: 20s, store: evict, key: nowhere}\n", done.stdout)
         done = self.run_("run", "x.yaml", "--strict", "--quiet", program="muster", code=2)
         self.assertIn("strict x.yaml:6:5", done.stdout)
         self.write("x.yaml", self.read("x.yaml").replace("nowhere}", "nowhere, optional: true}"))

@@ -107,14 +107,14 @@ class Travel(Case):
         replica, masters = "store: {replicas: 1}\n", "store: {masters: 3}\n"
         for store, fault, other, undo in (
                 (replica, "crash", "flushall", "restart"),
-                (replica, "crash", "failover, for: 1s", "crash, for: 1s"),
+                (replica, "crash", "crash, for: 1s", "restore"),
                 (masters, "crash, master: 2", "crash, master: 1, for: 1s", "restart, master: 2"),
                 (replica, "answer, error: OOM", "slow, latency: 1s, for: 1s", "restart"),
-                (replica, "answer, error: OOM", "reset", "answer, error: BUSY, for: 1s"),
+                (replica, "answer, error: OOM", "answer, error: BUSY, for: 1s", "crash, for: 1s"),
                 (replica, "answer, error: OOM", "flushall", "demote"),
-                (replica, "slow, latency: 1s", "restart", "slow, latency: 2s, for: 1s"),
+                (replica, "slow, latency: 1s", "restart", "slow, latency: 0s"),
                 (replica, "failover", "crash, for: 1s", "rejoin"),
-                (replica, "failover", "reset", "failover, for: 1s")):
+                (replica, "failover", "failover, for: 1s", "rejoin")):
             timeline = (f"timeline: [{{at: 3s, store: {fault}}}, {{at: 4s, store: {other}}},"
                         f" {{at: 7s, store: {undo}}}]\n")
             self.assertEqual(self.lasting(store + timeline, "2s", "6s", "9s"),

@@ -27,7 +27,7 @@ timeline:
   - {at: 30s, for: 7s, pause: n3}
   - {at: 30s, pause: n1}
   - {at: 33s, for: 1s, disk: error}
-  - {at: 39s, store: crash}
+  - {at: 39s, for: 2.1s, store: crash}
   - {at: 40s, for: 2s, pause: followers}  # hits n1, n3
   - {at: 41s, for: 100ms, store: crash}
   - {at: 41.66s, for: 150ms, pause: n2}

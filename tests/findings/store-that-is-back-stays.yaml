@@ -1,5 +1,5 @@
-# Of two crashes at once the shorter one ends first, and the store is back. The simulated store was
-# put back a second time when the longer one ended, and lost the successor's name. Found by muster fuzz.
+# Two crashes overlap, and the store starts once, when the longer one ends. The simulated store was
+# started at both ends, and lost the successor's name. Found by muster fuzz.
 version: 1
 name: store-that-is-back-stays
 defends: a store that is back is not restarted by the end of another crash

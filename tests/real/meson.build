@@ -2,7 +2,8 @@
 # Scenarios over real processes. tools/test-services has those that need clients of Redis.
 real_tests = find_program('run-real-tests')
 test('real-services', real_tests, suite: ['live', 'realtime'], timeout: 240,
-  args: [muster_exe, 'test_service_faults', 'test_service_files', 'test_clearing_up'])
+  args: [muster_exe, 'test_service_faults', 'test_service_files', 'test_clearing_up',
+    'test_redis_conformance'])
 if live_dep.found()
   test('real-daemons', real_tests, suite: ['live', 'realtime'], timeout: 240,
     args: [muster_exe, 'test_daemons'], depends: [musterd_exe, fence_exe])

@@ -2,6 +2,7 @@
 /* Collects the warnings of scenarios, and finds entries without effect: see found_warnings.h. */
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
+#include "sim/hosts.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/outside_state.h"
@@ -57,6 +58,10 @@ static void find_idle(struct muster_warnings *w, const struct muster_scenario *s
         const uint8_t deed = deeds_of_item(s, deeds, i);
         const bool fired = deed & MUSTER_ENTRY_FIRED;
         const char *why = muster_entry_idle(s, i, fired);
+        if (fired && (e->verb == MUSTER_DO_PARTITION || e->verb == MUSTER_DO_LINK) &&
+            !(muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
+            why = "it affected no Redis traffic, and muster cannot affect other traffic of real "
+                  "processes";
         if (deed & MUSTER_ENTRY_ACTED || (!fired && !e->when) || e->optional || !why ||
             muster_warnings_know(w, e->mark, NULL))
             continue;
@@ -250,7 +255,7 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
-    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0 && !s->real_traces)
+    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0)
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
     if (e->scenario)
         add_mistakes(e, s, total.runs);

@@ -3,7 +3,7 @@
  * around them, from the records. */
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
-#include "tools/muster/lasting_store_faults.h"
+#include "sim/redis/fault_model.h"
 #include "tools/muster/replay_options.h"
 
 #include <inttypes.h>
@@ -136,9 +136,6 @@ static bool find_undoing(const struct muster_record *r, struct muster_kinds *ret
         muster_kinds_add(ret, MUSTER_EVENT_RESUME);
         muster_kinds_add(ret, MUSTER_EVENT_CRASH);
         return true;
-    case MUSTER_EVENT_STORE:
-        muster_kinds_add(ret, MUSTER_EVENT_ENDED);
-        return muster_store_fault_lasts(r);
     case MUSTER_EVENT_SLOW:
         return r->slow.delay > 0;
     case MUSTER_EVENT_DISK_FAULT:
@@ -181,8 +178,6 @@ static bool undoes(const struct muster_replay_view *x, const struct muster_recor
                    const struct muster_record *harm)
 {
     struct muster_endpoint_ref later[2], earlier[2];
-    if (harm->kind == MUSTER_EVENT_STORE)
-        return muster_store_fault_is_ended_by(muster_player_scenario(x->player), harm, r);
     if (r->kind == MUSTER_EVENT_HEAL)
         return r->heal.from == harm->partition.from && r->heal.to == harm->partition.to;
     if (r->kind == MUSTER_EVENT_LINK)
@@ -195,11 +190,53 @@ static bool undoes(const struct muster_replay_view *x, const struct muster_recor
     return r->process == harm->process && !copies_disk;
 }
 
+/* Whether a Redis fault is active at the position. Feeds the trace to the model of those faults. */
+static bool store_fault_lasts(const struct muster_replay_view *x, const struct muster_record *harm)
+{
+    const struct muster_scenario *s = muster_player_scenario(x->player);
+    const uint64_t master = s->store.masters > 1 ? harm->store.instance : 0;
+    struct store_group g = {.instances = 1 + s->store.replicas};
+    g.capacity = (s->entry_count + 1) * g.instances;
+    g.layer = muster_memory_need(g.capacity * sizeof *g.layer);
+    const struct store_target t = {.group = &g};
+    struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_FIRED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_ENDED);
+    uint32_t id = 0;
+    for (size_t i = 0;
+         (i = muster_trace_find(x->trace, &kinds, i)) < muster_player_position(x->player); i++) {
+        const struct muster_record *r = muster_trace_at(x->trace, i);
+        const struct muster_entry *e =
+            r->fired.entry < s->entry_count ? &s->timeline[r->fired.entry] : NULL;
+        if (!e || e->verb != MUSTER_DO_STORE ||
+            (e->store.master != MUSTER_ANY && e->store.master != master))
+            continue;
+        const struct store_fault f = store_fault_of(s, e);
+        id = r->number == harm->cause ? f.layer.id : id;
+        if (r->kind == MUSTER_EVENT_ENDED)
+            store_fault_end(&t, f.layer.id);
+        else
+            (void)store_fault_begin(&t, &f);
+    }
+    bool lasts = false;
+    for (const struct store_layer *l = g.layer; l < g.layer + g.layers; l++) {
+        if (l->id == id)
+            lasts = l->fault != MUSTER_STORE_SLOW || l->latency > 0;
+        else if (l->fault == harm->store.what && l->fault != MUSTER_STORE_FAILOVER &&
+                 l->lasts == 0 &&
+                 (l->instance == MUSTER_ANY || master + l->instance == harm->store.instance))
+            lasts &= store_entry_names_clients(&s->timeline[l->id - 1]); /* else it is replaced */
+    }
+    free(g.layer);
+    return lasts;
+}
+
 /* Whether a record begins a harm that has not been undone before the position. */
 static bool lasts_on(const struct muster_replay_view *x, const struct muster_record *harm)
 {
     const size_t position = muster_player_position(x->player);
     struct muster_kinds undoing;
+    if (harm->kind == MUSTER_EVENT_STORE)
+        return harm->store.what != MUSTER_STORE_LOSE_REPLY && store_fault_lasts(x, harm);
     if (!find_undoing(harm, &undoing))
         return false;
     for (size_t i = (size_t)harm->number; (i = muster_trace_find(x->trace, &undoing, i)) < position;

@@ -91,11 +91,12 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 {
     struct run *x = cookie;
     const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
+    x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
     if (x->scenarios[result->scenario].real_traces) {
-        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, result);
+        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.deeds,
+                              result);
         return;
     }
-    x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
     char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
     bool traced = is_traced(x, result->scenario, seed);
     muster_runner_run(&x->runner, s, seed, traced ? path : NULL, result);

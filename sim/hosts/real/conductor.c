@@ -25,7 +25,7 @@ struct conductor {
     struct muster_trace_writer *trace;
     uint64_t hash;                    /* of the records as they are written */
     const struct muster_entry *entry; /* the one that has fired last */
-    bool reroutes;                    /* the master has changed */
+    const struct muster_entry *reroutes; /* it has changed the master; null: none has */
     bool child_has_changed;           /* SIGCHLD has come */
     uv_timer_t timer;
     uv_signal_t children;
@@ -84,7 +84,8 @@ static void reset_member(const struct conductor *c, struct real_run *run,
     } else if (run->scenario->store.masters > 1) {
         which.instance = (uint32_t)r->reset.endpoint - muster_outside_store_endpoint(run->world, 0);
     }
-    relays_reset(run, &which);
+    if (relays_reset(run, &which))
+        muster_outside_acted(run->world, c->entry);
 }
 
 static void strike_member(void *self, const struct muster_record *r)
@@ -104,13 +105,24 @@ static bool changes_master(const struct muster_entry *e)
            (e->store.fault == MUSTER_STORE_FAILOVER || e->store.fault == MUSTER_STORE_REJOIN);
 }
 
+/* Whether muster cannot see if a real member notices an entry. It then counts as effective. */
+static bool is_unobservable(const struct muster_entry *e)
+{
+    return e->verb == MUSTER_DO_HEALTH || e->verb == MUSTER_DO_TARGET;
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct conductor *c = cookie;
     struct muster_record written = *r;
     if (r->kind == MUSTER_EVENT_FIRED || r->kind == MUSTER_EVENT_ENDED) {
         c->entry = &c->scenario.timeline[r->fired.entry];
-        c->reroutes = c->reroutes || changes_master(c->entry);
+        if (changes_master(c->entry))
+            c->reroutes = c->entry;
+        if (is_unobservable(c->entry))
+            muster_outside_acted(c->run.world, c->entry);
+        if (r->kind == MUSTER_EVENT_ENDED && c->entry->verb == MUSTER_DO_STORE)
+            end_store_fault(&c->run, c->entry);
     } else if (r->kind == MUSTER_EVENT_STORE) {
         strike_store(&c->run, c->entry, &written);
     }
@@ -158,9 +170,9 @@ static bool take_turn(struct conductor *c)
     if (!muster_outside_run(run->world, muster_time_max(now, muster_world_now(run->world))))
         return false;
     run->store_kind->follow(run->store);
-    if (c->reroutes)
-        relays_reroute(run);
-    c->reroutes = false;
+    if (c->reroutes && relays_reroute(run))
+        muster_outside_acted(run->world, c->reroutes);
+    c->reroutes = NULL;
     c->due = muster_time_min(now + SLEEP_MAX * run->speed, run->member_kind->tend(run->members));
     c->due = muster_time_min(c->due, relays_forward(run));
     c->due = muster_time_min(c->due, muster_outside_next(run->world));
@@ -279,6 +291,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
     if (!muster_outside_has_failed(run->world))
         (void)muster_world_run(run->world, MUSTER_NEVER);
     muster_world_finish(run->world, &result->verdict);
+    muster_world_entries(&c->arena, request->deeds);
     result->verdict.hash = c->hash;
     result->late = c->late;
     if (run->member_kind == &service_members && result->verdict.code != MUSTER_RUN_INTERNAL)

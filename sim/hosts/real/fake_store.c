@@ -9,7 +9,6 @@
 struct fake {
     struct real_run *run;
     struct server *server[MUSTER_MASTERS_MAX];
-    bool is_down[MUSTER_MASTERS_MAX];
 };
 
 static uint32_t master_of(const struct fake *f, uint32_t instance)
@@ -46,29 +45,10 @@ static struct muster_bytes ask(void *self, uint32_t instance, const char *const 
     return muster_flat_written(&s->store.out.reply);
 }
 
-static void order(struct fake *f, uint32_t master, enum muster_store_fault fault)
+static struct store_target target_of(void *self, uint32_t master)
 {
-    const bool forgets = f->run->scenario->store.persistence == MUSTER_PERSIST_NONE;
-    const struct muster_fault_order o = {.fault = fault, .word = forgets ? "EMPTY" : NULL};
-    const char *error = server_strike(f->server[master], &o);
-    if (error)
-        run_give_up(f->run, "the fake Redis: %s", error);
-}
-
-static void strike(void *self, uint32_t instance, enum muster_store_fault fault)
-{
-    struct fake *f = self;
-    const uint32_t master = master_of(f, instance);
-    const bool replaces = fault == MUSTER_STORE_RESTART || fault == MUSTER_STORE_FAILOVER ||
-                          fault == MUSTER_STORE_DEMOTE;
-    if (fault == MUSTER_STORE_CRASH) {
-        muster_served_cut_copies(&f->server[master]->store);
-        f->is_down[master] = true;
-    }
-    if (replaces)
-        f->is_down[master] = false;
-    if (replaces || fault == MUSTER_STORE_DUMP || fault == MUSTER_STORE_RESTORE)
-        order(f, master, fault);
+    const struct fake *f = self;
+    return server_target(f->server[master]);
 }
 
 static void follow(void *self)
@@ -78,15 +58,9 @@ static void follow(void *self)
     const uint32_t masters = run->scenario->store.masters;
     for (uint32_t i = 0; i < masters; i++) {
         struct server *s = f->server[i];
-        const uint32_t instance = masters > 1 ? i : muster_outside_store(run->world, 0).master;
-        const struct muster_outside_store wanted = muster_outside_store(run->world, instance);
+        const struct muster_outside_store wanted = muster_outside_store(run->world, i);
         s->store.given_ms =
             run->began_wall_ms + (uint64_t)(wanted.clock / (int64_t)MUSTER_MILLISECOND);
-        if (f->is_down[i] && wanted.up)
-            strike(f, instance, MUSTER_STORE_RESTART);
-        muster_redis_set_mode(s->store.redis, wanted.mode);
-        s->faults.is_stale = wanted.has_stale_address;
-        s->faults.leads_behind = s->faults.leads_behind && wanted.has_stale_address;
         server_settle(s); /* clients may have waited until this time */
     }
 }
@@ -95,6 +69,6 @@ const struct store_kind fake_store = {
     .open = open_fake,
     .port = port_of,
     .ask = ask,
-    .strike = strike,
+    .target = target_of,
     .follow = follow,
 };

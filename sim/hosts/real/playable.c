@@ -70,6 +70,9 @@ static const char *why_not_store(const struct muster_scenario *s, const struct m
     if (e->store.fault == MUSTER_STORE_ANSWER &&
         !redis_server_can_answer(muster_redis_mode_that_answers(e->store.word)))
         return "a redis-server cannot be made to answer that";
+    if (e->store.fault == MUSTER_STORE_ANSWER && store_entry_names_clients(e) &&
+        !service_config_of(s))
+        return "a redis-server gives all clients the same error";
     return NULL;
 }
 

@@ -5,6 +5,7 @@
 #define MUSTER_REAL_REAL_RUN_H
 
 #include "sim/hosts/real/child.h"
+#include "sim/redis/fault_model.h"
 #include "sim/world/outside.h"
 
 #define STORES_MAX (1 + MUSTER_REPLICAS_MAX)
@@ -54,10 +55,9 @@ struct store_kind {
     /* Execute a command, whose words end with null. The flat reply is valid until the next call;
      * empty if the instance does not answer. */
     struct muster_bytes (*ask)(void *self, uint32_t instance, const char *const *words);
-    /* Do to the master `instance` what neither a command nor `follow` does. */
-    void (*strike)(void *self, uint32_t instance, enum muster_store_fault fault);
-    /* Bring the instances into the state that they have in the world: up or down, their roles, the
-     * errors that they answer, their clocks. */
+    /* A master and its replicas, to inject faults into. */
+    struct store_target (*target)(void *self, uint32_t master);
+    /* Keep the instances running, on the world's clock. Called at every turn. */
     void (*follow)(void *self);
 };
 
@@ -85,6 +85,7 @@ struct real_run {
     void *members;
     const struct store_kind *store_kind;
     void *store;
+    bool is_used[MUSTER_MASTERS_MAX]; /* a member has connected to it */
     struct relay *relays; /* a list */
 };
 

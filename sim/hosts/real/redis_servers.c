@@ -16,6 +16,8 @@
 #define START_WAIT     (30 * MUSTER_SECOND) /* real time */
 #define START_POLL_MS  5
 #define REPLY_ROOM     4096
+#define WORDS_MAX      4
+#define FLAT_GROWTH    4 /* a flat reply is at most so many times as long as in RESP */
 
 struct instance {
     struct child child;
@@ -26,31 +28,35 @@ struct instance {
     uint32_t master; /* the instance that it follows; MUSTER_ANY: none */
 };
 
+/* A master and its replicas, which are the instances from `first` on. */
+struct group {
+    struct servers *servers;
+    uint32_t first;
+    struct store_group faults;
+    const char *aside; /* where a `dump` is kept */
+};
+
 struct servers {
     struct real_run *run;
     char program[PATH_MAX];
     uint32_t count;
     struct instance at[STORES_MAX];
-    const char *aside; /* where a `dump` is kept */
-    struct muster_buffer bytes;
-    uint8_t reply[REPLY_ROOM];
+    struct group group[MUSTER_MASTERS_MAX];
+    struct muster_buffer bytes, reply;
 };
 
 /* ---- commands ---- */
 
-static bool send_command(struct servers *x, int fd, const char *const *words)
+static bool send_command(struct servers *x, int fd, const struct muster_bytes *argv, uint32_t count)
 {
     char head[32];
-    uint32_t count = 0;
-    while (words[count])
-        count++;
     x->bytes.used = 0;
     muster_buffer_append(&x->bytes, head, (size_t)snprintf(head, sizeof head, "*%u\r\n", count));
     for (uint32_t i = 0; i < count; i++) {
-        const size_t size = strlen(words[i]);
+        const size_t size = argv[i].size;
         muster_buffer_append(&x->bytes, head,
                              (size_t)snprintf(head, sizeof head, "$%zu\r\n", size));
-        muster_buffer_append(&x->bytes, words[i], size);
+        muster_buffer_append(&x->bytes, argv[i].at, size);
         muster_buffer_append(&x->bytes, "\r\n", 2);
     }
     return send(fd, x->bytes.at, x->bytes.used, MSG_NOSIGNAL) == (ssize_t)x->bytes.used;
@@ -71,9 +77,11 @@ static bool receive_reply(struct servers *x, int fd, struct muster_bytes *ret_re
         if (size <= 0)
             return false;
         x->bytes.used += (size_t)size;
-        struct muster_flat_writer flat = muster_flat_writer_in(x->reply, sizeof x->reply);
-        const int error = muster_resp_read_reply((struct muster_bytes){x->bytes.at, x->bytes.used},
-                                                 &flat, &taken);
+        muster_buffer_reserve(&x->reply, FLAT_GROWTH * x->bytes.used);
+        struct muster_flat_writer flat = muster_flat_writer_in(x->reply.at, x->reply.size);
+        const int error =
+            muster_resp_read_reply_keeping((struct muster_bytes){x->bytes.at, x->bytes.used},
+                                           SIZE_MAX, &flat, &taken);
         *ret_reply = muster_flat_written(&flat);
         if (error != MUSTER_E_NOTFOUND)
             return error == 0;
@@ -87,17 +95,29 @@ static void hang_up(struct instance *i)
     i->admin = -1;
 }
 
-static struct muster_bytes ask(void *self, uint32_t instance, const char *const *words)
+static struct muster_bytes execute(struct servers *x, uint32_t instance,
+                                   const struct muster_bytes *argv, uint32_t argc)
 {
-    struct servers *x = self;
     struct instance *i = &x->at[instance];
     struct muster_bytes reply;
     if (i->admin < 0 && i->child.pid)
         i->admin = port_connect(i->port);
-    if (i->admin >= 0 && send_command(x, i->admin, words) && receive_reply(x, i->admin, &reply))
+    if (i->admin >= 0 && send_command(x, i->admin, argv, argc) &&
+        receive_reply(x, i->admin, &reply))
         return reply;
     hang_up(i);
     return (struct muster_bytes){0};
+}
+
+static struct muster_bytes ask(void *self, uint32_t instance, const char *const *words)
+{
+    struct muster_bytes argv[WORDS_MAX];
+    uint32_t argc = 0;
+    for (; words[argc]; argc++) {
+        assert(argc < WORDS_MAX);
+        argv[argc] = (struct muster_bytes){(const uint8_t *)words[argc], strlen(words[argc])};
+    }
+    return execute(self, instance, argv, argc);
 }
 
 static bool is_accepted(struct muster_bytes reply)
@@ -145,7 +165,7 @@ static void start_server(struct servers *x, uint32_t instance, bool from_dump)
             WORDS("redis-server", "--bind", "127.0.0.1", "--port", run_text(x->run, "%u", i->port),
                   "--save", "", "--appendonly", persists && !from_dump ? "yes" : "no",
                   "--appendfsync", persistence == MUSTER_PERSIST_ALWAYS ? "always" : "everysec",
-                  "--repl-diskless-sync", "no", "--loglevel", "warning"),
+                  "--repl-diskless-sync", "no", "--repl-timeout", "86400", "--loglevel", "warning"),
         .folder = i->folder};
     if (!from_dump)
         (void)unlink(i->dump); /* replication has left it there */
@@ -164,34 +184,6 @@ static void kill_server(struct instance *i)
 {
     hang_up(i);
     (void)child_kill(&i->child);
-}
-
-static void restore_dump(struct servers *x, uint32_t instance)
-{
-    struct instance *i = &x->at[instance];
-    kill_server(i);
-    remove_folder(i->folder);
-    run_make_folder(x->run, i->folder);
-    if (link(x->aside, i->dump) != 0 && errno != ENOENT) /* without a dump it begins empty */
-        run_give_up(x->run, "cannot restore '%s': %s", x->aside, strerror(errno));
-    start_server(x, instance, true);
-}
-
-static void strike(void *self, uint32_t instance, enum muster_store_fault fault)
-{
-    struct servers *x = self;
-    struct instance *i = &x->at[instance];
-    if (fault == MUSTER_STORE_CRASH || fault == MUSTER_STORE_RESTART)
-        kill_server(i);
-    if (fault == MUSTER_STORE_RESTART)
-        start_server(x, instance, false);
-    if (fault == MUSTER_STORE_RESTORE)
-        restore_dump(x, instance);
-    if (fault == MUSTER_STORE_DUMP && i->child.pid) {
-        order(x, instance, WORDS("SAVE"));
-        if (rename(i->dump, x->aside) != 0)
-            run_give_up(x->run, "cannot keep '%s': %s", i->dump, strerror(errno));
-    }
 }
 
 /* ---- roles and errors ---- */
@@ -231,19 +223,95 @@ static void follow(void *self)
     char how[CHILD_END_ROOM];
     for (uint32_t n = 0; n < x->count && !muster_outside_has_failed(x->run->world); n++) {
         struct instance *i = &x->at[n];
-        const struct muster_outside_store wanted = muster_outside_store(x->run->world, n);
-        const uint32_t master = wanted.follows ? wanted.master : MUSTER_ANY;
+        const struct group *g = &x->group[x->run->scenario->store.masters > 1 ? n : 0];
+        const uint32_t index = n - g->first;
+        const bool up = store_is_up(&g->faults, index);
+        const enum muster_redis_mode mode = store_mode(&g->faults, index, STORE_ANY_CLIENT);
+        const uint32_t master = store_follows(&g->faults, index) ? g->faults.primary : MUSTER_ANY;
         (void)child_read(&i->child, NULL, NULL);
         if (i->child.pid && !i->child.output) {
             run_give_up(x->run, "redis-server %s: %s", child_end(child_kill(&i->child), how),
                         i->child.last);
             return;
         }
-        if (wanted.up && !i->child.pid)
+        if (up && !i->child.pid)
             start_server(x, n, false);
-        if (wanted.up && (wanted.mode != i->mode || master != i->master))
-            change_role(x, n, wanted.mode, master);
+        if (up && (mode != i->mode || master != i->master))
+            change_role(x, n, mode, master);
     }
+}
+
+/* ---- the backend for faults; the relays move and reset connections ---- */
+
+static void refresh(void *self)
+{
+    const struct group *g = self;
+    follow(g->servers);
+}
+
+static struct muster_bytes command(void *self, const struct muster_bytes *argv, uint32_t argc)
+{
+    const struct group *g = self;
+    return execute(g->servers, g->first + g->faults.primary, argv, argc);
+}
+
+static bool has_scripts(void *self)
+{
+    static const char none[] = "number_of_cached_scripts:0";
+    const struct group *g = self;
+    const struct muster_bytes info =
+        ask(g->servers, g->first + g->faults.primary, WORDS("INFO", "memory"));
+    return info.size > 0 && !memmem(info.at, info.size, none, sizeof none - 1);
+}
+
+static void stop(void *self, uint32_t instance)
+{
+    const struct group *g = self;
+    kill_server(&g->servers->at[g->first + instance]);
+}
+
+static void start(void *self, uint32_t instance, bool from_dump)
+{
+    const struct group *g = self;
+    struct servers *x = g->servers;
+    const struct instance *i = &x->at[g->first + instance];
+    if (from_dump) {
+        remove_folder(i->folder);
+        run_make_folder(x->run, i->folder);
+        if (link(g->aside, i->dump) != 0 && errno != ENOENT) /* without a dump it begins empty */
+            run_give_up(x->run, "cannot restore '%s': %s", g->aside, strerror(errno));
+    }
+    start_server(x, g->first + instance, from_dump);
+}
+
+static void dump(void *self)
+{
+    const struct group *g = self;
+    struct servers *x = g->servers;
+    const uint32_t instance = g->first + g->faults.primary;
+    const struct instance *i = &x->at[instance];
+    if (!i->child.pid)
+        return;
+    /* SAVE is refused while a snapshot for a replica is being written. */
+    const muster_time deadline = boot_time() + START_WAIT;
+    while (!is_accepted(ask(x, instance, WORDS("SAVE"))) && boot_time() < deadline)
+        (void)poll(NULL, 0, START_POLL_MS);
+    if (rename(i->dump, g->aside) != 0)
+        run_give_up(x->run, "cannot keep '%s': %s", i->dump, strerror(errno));
+}
+
+static struct store_target target_of(void *self, uint32_t master)
+{
+    static const struct store_backend real = {
+        .refresh = refresh,
+        .command = command,
+        .has_scripts = has_scripts,
+        .stop = stop,
+        .start = start,
+        .dump = dump,
+    };
+    struct servers *x = self;
+    return (struct store_target){&x->group[master].faults, &real, &x->group[master]};
 }
 
 /* ---- the table ---- */
@@ -254,7 +322,18 @@ static void *open_servers(struct real_run *run)
     struct servers *x = muster_memory_take(&run->memory, sizeof *x);
     x->run = run;
     x->count = run->scenario->store.masters + run->scenario->store.replicas;
-    x->aside = run_text(run, "%s/aside.rdb", run->folder);
+    for (uint32_t m = 0; m < run->scenario->store.masters; m++) {
+        const uint32_t layers = store_layers_needed(run->scenario) + 1;
+        x->group[m] =
+            (struct group){.servers = x,
+                           .first = m,
+                           .faults = {.instances = 1 + run->scenario->store.replicas,
+                                      .capacity = layers,
+                                      .layer =
+                                          muster_memory_take(&run->memory,
+                                                             layers * sizeof(struct store_layer))},
+                           .aside = run_text(run, "%s/aside-%u.rdb", run->folder, m)};
+    }
     if (!find_in_path("redis-server", x->program) && !find_in_path("redis-check-rdb", x->program))
         run_give_up(run, "there is no redis-server in PATH; Debian's package redis-tools will do");
     for (uint32_t n = 0; n < x->count; n++) {
@@ -279,6 +358,6 @@ const struct store_kind redis_servers = {
     .open = open_servers,
     .port = port_of,
     .ask = ask,
-    .strike = strike,
+    .target = target_of,
     .follow = follow,
 };

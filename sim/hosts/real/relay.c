@@ -40,7 +40,7 @@ struct relayed {
     uint32_t instance;
     struct end end[SIDES];
     bool is_over, is_silent;
-    bool replicates; /* a replica has all keys, and gets the stream of changes */
+    bool replicates; /* a replica has asked for the keys: the snapshot lags, as the stream does */
     struct overheard overheard;
 };
 
@@ -106,27 +106,36 @@ static void free_connection(struct relayed *c)
     free(c);
 }
 
-void relays_reset(struct real_run *run, const struct relay_reset *which)
+bool relays_reset(struct real_run *run, const struct relay_reset *which)
 {
+    bool any = false;
     for (struct relay *r = run->relays; r; r = r->next) {
         for (struct relayed *c = r->connections; c && r->member == which->member; c = c->next) {
             if ((which->instance != MUSTER_ANY && c->instance != which->instance) ||
                 (which->subscriptions_only && !c->overheard.subscribes))
                 continue;
+            any |= !c->is_over;
             if (which->silent)
                 c->is_silent = true;
             else
                 reset_connection(c);
         }
     }
+    return any;
 }
 
-void relays_reroute(struct real_run *run)
+bool relays_reroute(struct real_run *run)
 {
-    for (struct relay *r = run->relays; r; r = r->next)
-        for (struct relayed *c = r->connections; c; c = c->next)
-            if (c->instance != destination(r))
-                reset_connection(c);
+    bool any = false;
+    for (struct relay *r = run->relays; r; r = r->next) {
+        for (struct relayed *c = r->connections; c; c = c->next) {
+            if (c->instance == destination(r))
+                continue;
+            any |= is_for_member(r) && !c->is_over;
+            reset_connection(c);
+        }
+    }
+    return any;
 }
 
 /* ---- receiving ---- */
@@ -146,7 +155,7 @@ static muster_dur delay_of(struct end *from, size_t size)
     if (!is_for_member(r))
         return c->replicates && !to_server ? r->run->scenario->store.lag : 0;
     return muster_outside_latency(w, from->endpoint, other_end(from)->endpoint, size, &r->random) +
-           (to_server ? muster_outside_store(w, c->instance).slow : 0);
+           (to_server ? muster_outside_command(w, r->member, c->instance) : 0);
 }
 
 static void queue_packet(struct end *from, struct muster_bytes bytes)
@@ -177,16 +186,21 @@ static bool loses_reply(struct relayed *c)
 
 static void on_client_bytes(struct relayed *c, struct muster_bytes bytes)
 {
-    static const char acknowledges[] = "\r\nACK\r\n"; /* REPLCONF ACK */
+    static const char asks_for_keys[] = "PSYNC";
     struct real_run *run = c->relay->run;
     if (!is_for_member(c->relay)) {
         c->replicates |=
-            memmem(bytes.at, bytes.size, acknowledges, sizeof acknowledges - 1) != NULL;
+            memmem(bytes.at, bytes.size, asks_for_keys, sizeof asks_for_keys - 1) != NULL;
         return;
     }
     /* The member has printed its lines before it sent this, and the trace keeps that order. */
     run->member_kind->observe(run->members);
     overhear_commands(&c->overheard, bytes);
+}
+
+static bool has_error(struct muster_bytes replies)
+{
+    return replies.at[0] == '-' || memmem(replies.at, replies.size, "\r\n-", 3);
 }
 
 static void on_ready(void *cookie)
@@ -211,6 +225,8 @@ static void on_ready(void *cookie)
     queue_packet(e, bytes);
     if (size > 0 && e == &c->end[CLIENT])
         on_client_bytes(c, bytes);
+    else if (size > 0 && is_for_member(c->relay) && has_error(bytes))
+        muster_outside_refused(c->relay->run->world, c->relay->member, c->instance);
 }
 
 static void on_connection(void *cookie)
@@ -233,8 +249,10 @@ static void on_connection(void *cookie)
         is_for_member(r) ? r->member : muster_outside_store_endpoint(w, r->index);
     c->end[SERVER].endpoint = muster_outside_store_endpoint(w, c->instance);
     overheard_open(&c->overheard, r->run, r->member, r->index);
-    if (is_for_member(r))
-        muster_outside_connected(w, r->member);
+    if (!is_for_member(r))
+        return;
+    r->run->is_used[r->index] = true;
+    muster_outside_connected(w, r->member);
 }
 
 /* ---- sending ---- */

@@ -21,8 +21,9 @@ struct relay_reset {
     bool subscriptions_only; /* only those that have subscribed */
     bool silent;             /* they stay open, but nothing gets through any more */
 };
-void relays_reset(struct real_run *run, const struct relay_reset *which);
-/* Reset the members' connections that lead elsewhere than a new one would. */
-void relays_reroute(struct real_run *run);
+/* False if there was no such connection. */
+bool relays_reset(struct real_run *run, const struct relay_reset *which);
+/* Reset the members' connections that lead elsewhere than a new one would. False if none did. */
+bool relays_reroute(struct real_run *run);
 
 #endif

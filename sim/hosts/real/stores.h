@@ -14,5 +14,6 @@ bool redis_server_can_answer(enum muster_redis_mode mode);
 /* Carry out an entry with `store:`. r: the world's record of it, which then tells how many keys the
  * real instance has left. */
 void strike_store(struct real_run *run, const struct muster_entry *e, struct muster_record *r);
+void end_store_fault(struct real_run *run, const struct muster_entry *e);
 
 #endif

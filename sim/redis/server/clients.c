@@ -4,7 +4,6 @@
 
 #include "core/flat.h"
 
-#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,30 +16,6 @@
 #define TICK_SLOW 1   /* while a slow store lets commands wait */
 
 /* --- executing --- */
-
-/* Messages for subscribers: the number of a client, then the message. */
-void server_deliver(struct server *s)
-{
-    struct muster_flat_reader r = muster_flat_reader_of(muster_flat_written(&s->store.out.pushes));
-    s->store.out.pushes.used = 0;
-    while (r.left.size > 0) {
-        struct muster_flat_value v;
-        int error = muster_flat_next(&r, &v);
-        assert(!error && v.type == MUSTER_FLAT_INTEGER);
-        struct muster_bytes message = r.left;
-        r.left = muster_resp_behind(message);
-        message.size -= r.left.size;
-        struct client *c = s->client[v.integer];
-        uint8_t protocol = muster_redis_protocol(s->store.redis, (uint32_t)v.integer);
-        if (!c)
-            continue;
-        muster_resp_write(client_output(c), message, protocol);
-        if (c->waits && !muster_redis_waits(s->store.redis, c->number)) {
-            c->waits = false; /* CLIENT UNBLOCK */
-            s->released = true;
-        }
-    }
-}
 
 /* Those who have said QUIT, or whom somebody has killed. */
 static void end_clients(struct server *s)
@@ -110,7 +85,7 @@ static void execute(struct client *c)
         execute_behind(c);
     else
         muster_served_execute(&s->store, c->number, c->reader.argv, c->reader.count);
-    if (s->faults.loses_reply && server_loses_reply(s, c->reader.argv[0]))
+    if (s->faults.group.layers > 0 && server_after_command(s, c->reader.argv[0]))
         client_reset(c);
     else
         pass_on(s, c);
@@ -153,7 +128,8 @@ static void run_input(struct client *c)
 
 void server_pace(struct server *s)
 {
-    bool is_busy = s->scenario || server_has_faults(s) || muster_redis_has_waiting(s->store.redis);
+    bool is_busy =
+        s->scenario || s->faults.group.layers > 0 || muster_redis_has_waiting(s->store.redis);
     uint64_t tick = s->faults.slow_ms ? TICK_SLOW : is_busy ? TICK_BUSY : TICK_IDLE;
     if (tick == uv_timer_get_repeat(&s->timer))
         return;
@@ -245,7 +221,7 @@ static uint32_t take_number(struct server *s, struct client *c)
     s->first_free = n;
     if (n < MUSTER_CLIENTS_MAX) {
         s->client[n] = c;
-        c->is_behind = s->faults.leads_behind;
+        c->is_behind = s->faults.group.address != s->faults.group.primary;
         name_addresses(c, addresses);
         muster_redis_connect(s->store.redis, n, muster_served_now(&s->store), addresses);
     }

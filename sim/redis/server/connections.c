@@ -2,6 +2,7 @@
 /* Connections: sending, and ending them. */
 #include "sim/redis/server/server.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 struct muster_buffer *client_output(struct client *c)
@@ -12,6 +13,30 @@ struct muster_buffer *client_output(struct client *c)
         c->server->changed = c;
     }
     return &c->output;
+}
+
+/* Messages for subscribers: the number of a client, then the message. */
+void server_deliver(struct server *s)
+{
+    struct muster_flat_reader r = muster_flat_reader_of(muster_flat_written(&s->store.out.pushes));
+    s->store.out.pushes.used = 0;
+    while (r.left.size > 0) {
+        struct muster_flat_value v;
+        int error = muster_flat_next(&r, &v);
+        assert(!error && v.type == MUSTER_FLAT_INTEGER);
+        struct muster_bytes message = r.left;
+        r.left = muster_resp_behind(message);
+        message.size -= r.left.size;
+        struct client *c = s->client[v.integer];
+        uint8_t protocol = muster_redis_protocol(s->store.redis, (uint32_t)v.integer);
+        if (!c)
+            continue;
+        muster_resp_write(client_output(c), message, protocol);
+        if (c->waits && !muster_redis_waits(s->store.redis, c->number)) {
+            c->waits = false; /* CLIENT UNBLOCK */
+            s->released = true;
+        }
+    }
 }
 
 /* --- the end --- */
@@ -42,6 +67,10 @@ static bool leave(struct client *c)
     if (c->closing)
         return false;
     c->closing = true;
+    if (s->faults.downed_by == c) {
+        s->faults.downed_by = NULL;
+        s->faults.until[server_order_id(s, MUSTER_STORE_CRASH)] = uv_now(s->loop);
+    }
     leave_changed(c);
     muster_redis_forget(s->store.redis, c->number);
     s->client[c->number] = NULL;

@@ -27,6 +27,7 @@ static const char *why_not(const struct muster_entry *e)
 int server_open_copies(struct server *s, const struct muster_scenario *x)
 {
     int error = 0;
+    server_open_faults(s, x);
     if (x->store.replicas > 0 && x->store.lag >= MS)
         error = muster_served_copy(&s->store, MUSTER_COPY_OF_REPLICA, MUSTER_FOLLOWS_LATER,
                                    x->store.lag / MS);
@@ -57,6 +58,10 @@ int server_load(struct server *s, const char *path, const struct muster_registry
         playable += !reason;
         if (reason)
             fprintf(stderr, "muster redis: not played, since %s: %s\n", reason, e->text);
+        else if (e->verb == MUSTER_DO_STORE &&
+                 (store_entry_names_clients(e) || e->store.stay.count > 0))
+            fprintf(stderr, "muster redis: clients have no names, so all are affected: %s\n",
+                    e->text);
     }
     if (s->scenario->store.drift_ppm)
         fprintf(stderr, "muster redis: its clock does not drift\n");
@@ -69,12 +74,6 @@ int server_load(struct server *s, const char *path, const struct muster_registry
 
 static void play(struct server *s, const struct muster_entry *e, muster_time at)
 {
-    const bool keeps = s->scenario->store.persistence != MUSTER_PERSIST_NONE;
-    struct muster_fault_order o = {.fault = e->store.fault,
-                                   .word = e->store.word,
-                                   .value = e->store.value,
-                                   .latency_ms = e->store.latency / MS,
-                                   .lasts_ms = e->lasts / MS};
     printf("%llu.%llu s: %s\n", (unsigned long long)(at / MUSTER_SECOND),
            (unsigned long long)(at / (100 * MS) % 10), e->text);
     (void)fflush(stdout);
@@ -82,13 +81,9 @@ static void play(struct server *s, const struct muster_entry *e, muster_time at)
         muster_served_jump(&s->store, e->clock.step / (int64_t)MS);
         return;
     }
-    if (o.fault == MUSTER_STORE_CRASH || o.fault == MUSTER_STORE_RESTART)
-        o.word = keeps ? NULL : "EMPTY";
-    if (o.fault == MUSTER_STORE_LOSE_REPLY)
-        o.word = NULL; /* of whichever client */
-    const char *error = server_strike(s, &o);
-    if (error)
-        fprintf(stderr, "muster redis: %s\n", error);
+    const struct store_fault f = store_fault_of(s->scenario, e);
+    server_end_faults(s, s->began + at / MS); /* the timer may be late */
+    server_strike(s, &f, s->began + at / MS);
 }
 
 void server_play(struct server *s)

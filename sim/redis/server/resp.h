@@ -54,5 +54,8 @@ struct muster_bytes muster_resp_behind(struct muster_bytes flat);
 #define MUSTER_RESP_TEXT_KEPT 256
 int muster_resp_read_reply(struct muster_bytes input, struct muster_flat_writer *to,
                            size_t *ret_size);
+/* The same with strings cut to `kept` bytes. */
+int muster_resp_read_reply_keeping(struct muster_bytes input, size_t kept,
+                                   struct muster_flat_writer *to, size_t *ret_size);
 
 #endif

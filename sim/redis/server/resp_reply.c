@@ -16,10 +16,9 @@ static bool take_line(struct muster_bytes *input, struct muster_bytes *ret_line)
 }
 
 static void put_text(struct muster_flat_writer *to, enum muster_flat_type type,
-                     struct muster_bytes text)
+                     struct muster_bytes text, size_t kept)
 {
-    muster_flat_bytes(to, type, text.at,
-                      text.size < MUSTER_RESP_TEXT_KEPT ? text.size : MUSTER_RESP_TEXT_KEPT);
+    muster_flat_bytes(to, type, text.at, text.size < kept ? text.size : kept);
 }
 
 static int put_integer(struct muster_flat_writer *to, struct muster_bytes text)
@@ -35,7 +34,7 @@ static int put_integer(struct muster_flat_writer *to, struct muster_bytes text)
 
 /* A text or a collection, whose line says how long it is. *missing: values still to be read. */
 static int read_counted(uint8_t type, struct muster_bytes head, struct muster_bytes *input,
-                        struct muster_flat_writer *to, uint64_t *missing)
+                        struct muster_flat_writer *to, uint64_t *missing, size_t kept)
 {
     uint64_t length;
     if (muster_text_equal(head, "-1")) {
@@ -53,12 +52,13 @@ static int read_counted(uint8_t type, struct muster_bytes head, struct muster_by
     if (input->size < length + 2)
         return MUSTER_E_NOTFOUND;
     put_text(to, type == '!' ? MUSTER_FLAT_ERROR : MUSTER_FLAT_BULK,
-             (struct muster_bytes){input->at, length});
+             (struct muster_bytes){input->at, length}, kept);
     *input = (struct muster_bytes){input->at + length + 2, input->size - length - 2};
     return 0;
 }
 
-static int read_value(struct muster_bytes *input, struct muster_flat_writer *to, uint64_t *missing)
+static int read_value(struct muster_bytes *input, struct muster_flat_writer *to, uint64_t *missing,
+                      size_t kept)
 {
     struct muster_bytes line;
     if (!take_line(input, &line))
@@ -68,15 +68,15 @@ static int read_value(struct muster_bytes *input, struct muster_flat_writer *to,
     const struct muster_bytes rest = {line.at + 1, line.size - 1};
     switch (line.at[0]) {
     case '+':
-        put_text(to, MUSTER_FLAT_STATUS, rest);
+        put_text(to, MUSTER_FLAT_STATUS, rest, kept);
         return 0;
     case '-':
-        put_text(to, MUSTER_FLAT_ERROR, rest);
+        put_text(to, MUSTER_FLAT_ERROR, rest, kept);
         return 0;
     case ',':
     case '(':
     case '#':
-        put_text(to, MUSTER_FLAT_BULK, rest);
+        put_text(to, MUSTER_FLAT_BULK, rest, kept);
         return 0;
     case '_':
         muster_flat_nil(to);
@@ -90,21 +90,27 @@ static int read_value(struct muster_bytes *input, struct muster_flat_writer *to,
     case '~':
     case '>':
     case '%':
-        return read_counted(line.at[0], rest, input, to, missing);
+        return read_counted(line.at[0], rest, input, to, missing, kept);
     default:
         return MUSTER_E_CORRUPT;
     }
 }
 
-int muster_resp_read_reply(struct muster_bytes input, struct muster_flat_writer *to,
-                           size_t *ret_size)
+int muster_resp_read_reply_keeping(struct muster_bytes input, size_t kept,
+                                   struct muster_flat_writer *to, size_t *ret_size)
 {
     struct muster_bytes left = input;
     for (uint64_t missing = 1; missing > 0; missing--) {
-        const int error = read_value(&left, to, &missing);
+        const int error = read_value(&left, to, &missing, kept);
         if (error)
             return error;
     }
     *ret_size = input.size - left.size;
     return 0;
+}
+
+int muster_resp_read_reply(struct muster_bytes input, struct muster_flat_writer *to,
+                           size_t *ret_size)
+{
+    return muster_resp_read_reply_keeping(input, MUSTER_RESP_TEXT_KEPT, to, ret_size);
 }

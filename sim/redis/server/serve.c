@@ -21,9 +21,9 @@ static void on_timer(uv_timer_t *timer)
 {
     struct server *s = timer->data;
     muster_served_sweep(&s->store);
-    server_end_faults(s);
     if (s->scenario)
         server_play(s);
+    server_end_faults(s, uv_now(s->loop));
     server_release_held(s);
     server_settle(s);
 }
@@ -87,6 +87,7 @@ static struct server *new_server(uv_loop_t *loop)
     }
     s->loop = loop;
     s->accept = server_accept;
+    server_open_faults(s, NULL);
     return s;
 }
 
@@ -114,6 +115,7 @@ int muster_serve(const struct muster_serve_options *options)
     if (s->scenario)
         muster_scenario_free(s->scenario);
     free(s->played);
+    muster_memory_free(&s->faults.memory);
     muster_served_close(&s->store);
     free(s);
     return result;

@@ -1,212 +1,189 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What goes wrong with a served store: the store faults of scenarios, as clients meet them. */
+/* The served store's backend for Redis faults (sim/redis/fault_model.h). One server stands for
+ * whichever instance is the primary, and one copy of the keys for all replicas. */
 #include "sim/redis/server/server.h"
 
 #include "sim/redis/identity.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-enum ending { ENDS, IS_RESET, IS_DEMOTED };
-
-/* All connections but that of who has ordered it. */
-static void end_connections(struct server *s, const struct client *but, enum ending how)
+/* Apply a function to all connections but the one that has injected the fault. */
+static void each_client(struct server *s, void (*apply)(struct client *c))
 {
-    for (uint32_t i = 0; i < MUSTER_CLIENTS_MAX; i++) {
-        struct client *c = s->client[i];
-        if (!c || c == but)
-            continue;
-        if (how == ENDS)
-            client_close(c);
-        else if (how == IS_RESET)
-            client_reset(c);
-        else
-            client_demote(c);
-    }
+    for (uint32_t i = 0; i < MUSTER_CLIENTS_MAX; i++)
+        if (s->client[i] && s->client[i] != s->faults.by)
+            apply(s->client[i]);
 }
 
-/* The server that answers from now on has the keys of a copy. */
-static void replace(struct server *s, enum muster_served_copy with, struct client *by)
+static void refresh(void *self)
 {
-    end_connections(s, by, ENDS);
-    if (by)
-        by->is_behind = false;
-    muster_served_replace(&s->store, with);
+    struct server *s = self;
+    struct muster_faults *f = &s->faults;
+    const struct store_group *g = &f->group;
+    const struct store_layer *slow =
+        store_layer_find(g, MUSTER_STORE_SLOW, g->primary, STORE_ANY_CLIENT);
+    const bool down = !store_is_up(g, g->primary);
+    muster_redis_set_mode(s->store.redis, store_mode(g, g->primary, STORE_ANY_CLIENT));
+    f->slow_ms = slow ? slow->latency / MUSTER_MILLISECOND : 0;
+    if (down && !f->down)
+        server_listen_no_more(s);
+    if (!down && f->down)
+        server_listen_again(s);
+    f->down = down;
 }
 
-/* Not after a failover: the replica has been running all the time. */
-static void reset_uptime(struct server *s)
+static struct muster_bytes command(void *self, const struct muster_bytes *argv, uint32_t argc)
 {
+    struct server *s = self;
+    size_t size = argc * sizeof *argv;
+    for (uint32_t i = 0; i < argc; i++)
+        size += argv[i].size;
+    struct muster_bytes *copy = muster_memory_need(size); /* argv may point into the last reply */
+    uint8_t *at = (uint8_t *)(copy + argc);
+    for (uint32_t i = 0; i < argc; at += argv[i++].size)
+        copy[i] = (struct muster_bytes){memcpy(at, argv[i].at, argv[i].size), argv[i].size};
+    muster_served_execute(&s->store, MUSTER_SERVED_OPERATOR, copy, argc);
+    free(copy);
+    server_deliver(s);
+    return muster_flat_written(&s->store.out.reply);
+}
+
+static bool has_scripts(void *self)
+{
+    const struct server *s = self;
+    return muster_redis_has_scripts(s->store.redis);
+}
+
+static void close_connections(struct server *s)
+{
+    each_client(s, client_close);
+    if (s->faults.by)
+        s->faults.by->is_behind = false;
+}
+
+static void stop(void *self, uint32_t instance)
+{
+    struct server *s = self;
+    if (instance != s->faults.group.primary)
+        return;
+    refresh(s); /* first, so that no client can reconnect */
+    close_connections(s);
+    muster_served_cut_copies(&s->store);
+}
+
+static void start(void *self, uint32_t instance, bool from_dump)
+{
+    struct server *s = self;
+    const bool is_empty = from_dump ? !s->store.copy[MUSTER_COPY_ASIDE].exists : s->faults.forgets;
+    const enum muster_served_copy copy = from_dump ? MUSTER_COPY_ASIDE : MUSTER_COPY_ON_DISK;
+    if (instance != s->faults.group.primary)
+        return;
+    muster_served_replace(&s->store, is_empty ? MUSTER_COPY_NONE : copy);
     muster_redis_reset_uptime(s->store.redis, muster_served_now(&s->store));
 }
 
-static void come_back(struct server *s)
+static void dump(void *self)
 {
-    if (!s->faults.down)
-        return;
-    s->faults.down = false;
-    s->faults.downed_by = NULL;
-    s->faults.until[MUSTER_STORE_CRASH] = 0;
-    reset_uptime(s);
-    server_listen_again(s);
+    struct server *s = self;
+    if (muster_served_copy(&s->store, MUSTER_COPY_ASIDE, MUSTER_STAYS, 0))
+        muster_memory_short();
 }
 
-static void crash(struct server *s, const struct muster_fault_order *o)
+static void promote(void *self, uint32_t old, bool is_demoted)
 {
-    if (!s->faults.down)
-        server_listen_no_more(s);
-    s->faults.down = true;
-    s->faults.downed_by = o->lasts_ms ? NULL : o->by;
-    replace(s, o->word ? MUSTER_COPY_NONE : MUSTER_COPY_ON_DISK, o->by);
-}
-
-static void fail_over(struct server *s, struct client *by)
-{
+    struct server *s = self;
     struct muster_follower *replica = &s->store.copy[MUSTER_COPY_OF_REPLICA];
-    replace(s, MUSTER_COPY_OF_REPLICA, by);
+    (void)old;
+    if (is_demoted)
+        each_client(s, client_demote);
+    else
+        close_connections(s);
+    muster_served_replace(&s->store, MUSTER_COPY_OF_REPLICA);
     if (replica->pace == MUSTER_STAYS)
         replica->exists = false; /* the next replica follows */
 }
 
-/* The old primary follows the new one and keeps its connections. */
-static void demote(struct server *s, const struct client *by)
+static void close_if_behind(struct client *c)
 {
-    muster_served_replace(&s->store, MUSTER_COPY_OF_REPLICA);
-    end_connections(s, by, IS_DEMOTED);
-    s->faults.leads_behind = s->faults.is_stale;
+    if (c->is_behind)
+        client_close(c);
 }
 
-const char server_evict_script[] = "for _, key in ipairs(redis.call('KEYS', '*')) do "
-                                   "if key:find(ARGV[1], 1, true) then redis.call('DEL', key) end "
-                                   "end";
-
-static void evict(struct server *s, const char *key)
+static void rejoin(void *self)
 {
-    muster_served_operate(&s->store,
-                          (const char *const[]){"EVAL", server_evict_script, "0", key, NULL});
+    each_client(self, close_if_behind);
 }
 
-static void set(struct server *s, const struct muster_fault_order *o)
+static void reset(void *self, const struct store_layer *fault)
 {
-    char left[24];
-    (void)snprintf(left, sizeof left, "%llu", (unsigned long long)o->lasts_ms);
-    muster_served_operate(&s->store, (const char *const[]){"SET", o->word, o->value,
-                                                           o->lasts_ms ? "PX" : NULL, left, NULL});
+    (void)fault;
+    each_client(self, client_reset);
 }
 
-static void lose_reply(struct server *s, const char *command)
+struct store_target server_target(struct server *s)
 {
-    s->faults.loses_reply = true;
-    (void)snprintf(s->faults.loses_command, sizeof s->faults.loses_command, "%s",
-                   command ? command : "");
+    static const struct store_backend served = {
+        .refresh = refresh,
+        .command = command,
+        .has_scripts = has_scripts,
+        .stop = stop,
+        .start = start,
+        .dump = dump,
+        .promote = promote,
+        .rejoin = rejoin,
+        .reset = reset,
+    };
+    return (struct store_target){&s->faults.group, &served, s};
 }
 
-bool server_loses_reply(struct server *s, struct muster_bytes command)
+void server_open_faults(struct server *s, const struct muster_scenario *x)
 {
-    const char *wanted = s->faults.loses_command;
-    bool found = !*wanted || (command.size == strlen(wanted) &&
-                              strncasecmp((const char *)command.at, wanted, command.size) == 0);
-    s->faults.loses_reply = !found;
-    return found;
+    struct muster_faults *f = &s->faults;
+    struct store_group *g = &f->group;
+    f->entries = x ? x->entry_count : 0;
+    f->forgets = x && x->store.persistence == MUSTER_PERSIST_NONE;
+    f->until = muster_memory_take(&f->memory,
+                                  server_order_id(s, MUSTER_STORE_FAULT_COUNT) * sizeof *f->until);
+    g->instances = 1 + (x && x->store.replicas > 0 ? x->store.replicas : MUSTER_REPLICAS_MAX);
+    g->capacity = (f->entries + MUSTER_STORE_FAULT_COUNT) * g->instances;
+    g->layer = muster_memory_take(&f->memory, g->capacity * sizeof *g->layer);
 }
 
-static const char *strike(struct server *s, const struct muster_fault_order *o)
+void server_strike(struct server *s, const struct store_fault *f, uint64_t at)
 {
-    static const char *const no_room = "there is no memory for a second copy of the keys";
-    switch (o->fault) {
-    case MUSTER_STORE_FLUSHALL:
-        muster_served_operate(&s->store, (const char *const[]){"FLUSHALL", NULL});
-        break;
-    case MUSTER_STORE_CRASH:
-        crash(s, o);
-        break;
-    case MUSTER_STORE_RESTART:
-        replace(s, o->word ? MUSTER_COPY_NONE : MUSTER_COPY_ON_DISK, o->by);
-        reset_uptime(s);
-        come_back(s);
-        break;
-    case MUSTER_STORE_FAILOVER:
-        fail_over(s, o->by);
-        break;
-    case MUSTER_STORE_REJOIN: /* who talks to the old primary connects anew */
-        end_connections(s, o->by, ENDS);
-        break;
-    case MUSTER_STORE_DUMP:
-        if (muster_served_copy(&s->store, MUSTER_COPY_ASIDE, MUSTER_STAYS, 0))
-            return no_room;
-        break;
-    case MUSTER_STORE_RESTORE:
-        replace(s, s->store.copy[MUSTER_COPY_ASIDE].exists ? MUSTER_COPY_ASIDE : MUSTER_COPY_NONE,
-                o->by);
-        reset_uptime(s);
-        break;
-    case MUSTER_STORE_ANSWER:
-        muster_redis_set_mode(s->store.redis, muster_redis_mode_that_answers(o->word));
-        break;
-    case MUSTER_STORE_SLOW:
-        s->faults.slow_ms = o->latency_ms;
-        break;
-    case MUSTER_STORE_RESET:
-        end_connections(s, o->by, IS_RESET);
-        break;
-    case MUSTER_STORE_EVICT:
-        evict(s, o->word);
-        break;
-    case MUSTER_STORE_LOSE_REPLY:
-        lose_reply(s, o->word);
-        break;
-    case MUSTER_STORE_FORGET_SCRIPTS:
-        muster_served_operate(&s->store, (const char *const[]){"SCRIPT", "FLUSH", NULL});
-        break;
-    case MUSTER_STORE_SET:
-        set(s, o);
-        break;
-    case MUSTER_STORE_DEMOTE:
-        demote(s, o->by);
-        break;
-    case MUSTER_STORE_STALE_ADDRESS:
-        s->faults.is_stale = true;
-        break;
-    case MUSTER_STORE_FAULT_COUNT:
-        break;
+    const struct store_target t = server_target(s);
+    const muster_dur lasts = f->layer.lasts;
+    s->faults.until[f->layer.id] = lasts ? at + lasts / MUSTER_MILLISECOND : 0;
+    (void)store_fault_begin(&t, f);
+}
+
+void server_end_fault(struct server *s, uint32_t id)
+{
+    const struct store_target t = server_target(s);
+    s->faults.until[id] = 0;
+    store_fault_end(&t, id);
+}
+
+void server_end_faults(struct server *s, uint64_t at)
+{
+    for (uint32_t id = 1; id < server_order_id(s, MUSTER_STORE_FAULT_COUNT); id++)
+        if (s->faults.until[id] && at >= s->faults.until[id])
+            server_end_fault(s, id);
+}
+
+bool server_after_command(struct server *s, struct muster_bytes name)
+{
+    struct store_group *g = &s->faults.group;
+    char *wanted = s->faults.loses_command;
+    if (muster_redis_get_mode(s->store.redis) != store_mode(g, g->primary, STORE_ANY_CLIENT)) {
+        store_script_killed(g, g->primary, STORE_ANY_CLIENT);
+        refresh(s);
     }
-    return NULL;
-}
-
-const char *server_strike(struct server *s, const struct muster_fault_order *o)
-{
-    s->faults.until[o->fault] = o->lasts_ms ? uv_now(s->loop) + o->lasts_ms : 0;
-    return strike(s, o);
-}
-
-static void end(struct server *s, enum muster_store_fault fault)
-{
-    s->faults.until[fault] = 0;
-    if (fault == MUSTER_STORE_CRASH)
-        come_back(s);
-    else if (fault == MUSTER_STORE_ANSWER)
-        muster_redis_set_mode(s->store.redis, MUSTER_REDIS_MASTER);
-    else if (fault == MUSTER_STORE_SLOW)
-        s->faults.slow_ms = 0;
-    else if (fault == MUSTER_STORE_STALE_ADDRESS)
-        s->faults.is_stale = s->faults.leads_behind = false;
-}
-
-bool server_has_faults(const struct server *s)
-{
-    bool has = s->faults.down;
-    for (int i = 0; i < MUSTER_STORE_FAULT_COUNT; i++)
-        has = has || s->faults.until[i];
-    return has;
-}
-
-void server_end_faults(struct server *s)
-{
-    bool abandoned = s->faults.down && s->faults.downed_by && s->faults.downed_by->closing;
-    if (abandoned)
-        come_back(s);
-    for (int i = 0; i < MUSTER_STORE_FAULT_COUNT; i++)
-        if (s->faults.until[i] && uv_now(s->loop) >= s->faults.until[i])
-            end(s, (enum muster_store_fault)i);
+    if (*wanted &&
+        (name.size != strlen(wanted) || strncasecmp((const char *)name.at, wanted, name.size) != 0))
+        return false;
+    *wanted = 0;
+    return store_lose_reply(g, STORE_ANY_CLIENT) != 0;
 }

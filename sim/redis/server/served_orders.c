@@ -40,37 +40,66 @@ static const char *advance(struct client *c, const char *const *words)
     return NULL;
 }
 
-/* A fault that a word may describe, and that may last for a time. */
-static const char *strike(struct client *c, enum muster_store_fault fault, const char *word,
-                          const char *time)
+/* Inject a fault, which lasts for a time if that is not null. */
+static const char *inject(struct client *c, struct store_layer layer, const char *time)
 {
-    struct muster_fault_order o = {.fault = fault, .word = word, .by = c};
-    return is_time(time, &o.lasts_ms) ? server_strike(c->server, &o) : no_time;
+    struct server *s = c->server;
+    uint64_t ms;
+    if (!is_time(time, &ms))
+        return no_time;
+    layer.id = server_order_id(s, layer.fault);
+    layer.instance = MUSTER_ANY;
+    layer.lasts = ms * MUSTER_MILLISECOND;
+    const struct store_fault f = {.layer = layer, .survives_failover = true};
+    const bool promotes =
+        layer.fault == MUSTER_STORE_FAILOVER || layer.fault == MUSTER_STORE_DEMOTE;
+    const struct store_target t = server_target(s);
+    s->faults.by = c;
+    if (promotes && store_fault_successor(t.group, &f) == MUSTER_ANY) { /* replicas never run out */
+        store_faults_end(&t, MUSTER_STORE_FAILOVER);
+        store_faults_end(&t, MUSTER_STORE_CRASH);
+    }
+    if (layer.fault == MUSTER_STORE_ANSWER || layer.fault == MUSTER_STORE_SLOW)
+        store_faults_end(&t, layer.fault); /* also a scenario's */
+    if (layer.fault == MUSTER_STORE_CRASH)
+        s->faults.downed_by = ms ? NULL : c;
+    server_strike(s, &f, uv_now(s->loop));
+    if (layer.fault == MUSTER_STORE_FAILOVER)
+        server_end_fault(s, layer.id); /* nobody stays with the old primary */
+    s->faults.by = NULL;
+    return NULL;
+}
+
+static const char *strike(struct client *c, enum muster_store_fault fault, const char *time)
+{
+    return inject(c, (struct store_layer){.fault = fault}, time);
 }
 
 static const char *answer(struct client *c, const char *const *words)
 {
-    bool known = strcmp(words[0], "OK") == 0 || muster_redis_mode_that_answers(words[0]);
-    return known ? strike(c, MUSTER_STORE_ANSWER, words[0], words[1])
+    const struct store_layer layer = {.fault = MUSTER_STORE_ANSWER,
+                                      .mode = muster_redis_mode_that_answers(words[0])};
+    bool known = strcmp(words[0], "OK") == 0 || layer.mode;
+    return known ? inject(c, layer, words[1])
                  : "it answers READONLY, LOADING, MASTERDOWN, MISCONF, OOM, BUSY, UNKILLABLE, "
                    "NOREPLICAS, NOAUTH, NOPERM, MOVED, ASK or OK";
 }
 
 static const char *crash(struct client *c, const char *const *words)
 {
-    return strike(c, MUSTER_STORE_CRASH, NULL, words[0]);
+    return strike(c, MUSTER_STORE_CRASH, words[0]);
 }
 
 static const char *demote(struct client *c, const char *const *words)
 {
-    const char *error = words[0] ? strike(c, MUSTER_STORE_STALE_ADDRESS, NULL, words[0]) : NULL;
-    return error ? error : strike(c, MUSTER_STORE_DEMOTE, NULL, NULL);
+    const char *error = words[0] ? strike(c, MUSTER_STORE_STALE_ADDRESS, words[0]) : NULL;
+    return error ? error : strike(c, MUSTER_STORE_DEMOTE, NULL);
 }
 
 static const char *failover(struct client *c, const char *const *words)
 {
     (void)words;
-    return strike(c, MUSTER_STORE_FAILOVER, NULL, NULL);
+    return strike(c, MUSTER_STORE_FAILOVER, NULL);
 }
 
 static const char *lag(struct client *c, const char *const *words)
@@ -82,28 +111,37 @@ static const char *lag(struct client *c, const char *const *words)
 
 static const char *lose_reply(struct client *c, const char *const *words)
 {
-    return strike(c, MUSTER_STORE_LOSE_REPLY, words[0], NULL);
+    struct muster_faults *f = &c->server->faults;
+    (void)snprintf(f->loses_command, sizeof f->loses_command, "%s", words[0] ? words[0] : "");
+    return strike(c, MUSTER_STORE_LOSE_REPLY, NULL);
 }
 
 static const char *reset(struct client *c, const char *const *words)
 {
     (void)words;
-    return strike(c, MUSTER_STORE_RESET, NULL, NULL);
+    return strike(c, MUSTER_STORE_RESET, NULL);
 }
 
 static const char *restart(struct client *c, const char *const *words)
 {
     if (words[0] && strcasecmp(words[0], "EMPTY") != 0)
         return "it restarts with its keys, or EMPTY";
-    return strike(c, MUSTER_STORE_RESTART, words[0], NULL);
+    struct muster_faults *f = &c->server->faults;
+    const bool forgets = f->forgets;
+    f->forgets = words[0] != NULL;
+    const char *error = strike(c, MUSTER_STORE_RESTART, NULL);
+    f->forgets = forgets;
+    return error;
 }
 
 static const char *slow(struct client *c, const char *const *words)
 {
-    struct muster_fault_order o = {.fault = MUSTER_STORE_SLOW, .by = c};
-    if (!is_time(words[0], &o.latency_ms) || !is_time(words[1], &o.lasts_ms))
+    uint64_t ms;
+    if (!is_time(words[0], &ms))
         return no_time;
-    return server_strike(c->server, &o);
+    const struct store_layer layer = {.fault = MUSTER_STORE_SLOW,
+                                      .latency = ms * MUSTER_MILLISECOND};
+    return inject(c, layer, words[1]);
 }
 
 static const struct order orders[] = {

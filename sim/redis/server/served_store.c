@@ -21,7 +21,6 @@
 #define ENTRIES_MAX   (UINT32_C(1) << 26)
 #define DATA_MAX      (32 * GIB)
 #define DATA_LEAST    (GIB / 16)
-#define OPERATOR      MUSTER_CLIENTS_MAX /* a client without a connection */
 #define SWEEP_ENTRIES 10000              /* looked at in one go, some 20 us */
 
 static bool create(struct muster_served_store *s, const struct muster_redis_limits *limits)
@@ -157,7 +156,7 @@ void muster_served_operate(struct muster_served_store *s, const char *const *wor
     for (; words[argc]; argc++)
         argv[argc] = (struct muster_bytes){(const uint8_t *)words[argc], strlen(words[argc])};
     muster_redis_set_mode(s->redis, MUSTER_REDIS_MASTER);
-    muster_served_execute(s, OPERATOR, argv, argc);
+    muster_served_execute(s, MUSTER_SERVED_OPERATOR, argv, argc);
     muster_redis_set_mode(s->redis, mode);
 }
 

@@ -6,6 +6,7 @@
 #include "sim/redis/server/follower.h"
 
 #define MUSTER_CLIENTS_MAX 10000 /* as Redis's maxclients */
+#define MUSTER_SERVED_OPERATOR MUSTER_CLIENTS_MAX /* a client without a connection */
 
 /* What else there is of the keys, for faults. */
 enum muster_served_copy {

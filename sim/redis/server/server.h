@@ -4,6 +4,7 @@
 #ifndef MUSTER_SERVE_SERVER_H
 #define MUSTER_SERVE_SERVER_H
 
+#include "sim/redis/fault_model.h"
 #include "sim/redis/server/resp.h"
 #include "sim/redis/server/served_store.h"
 #include "sim/scenario.h"
@@ -36,13 +37,15 @@ struct client {
 
 /* The faults under way. */
 struct muster_faults {
-    uint64_t until[MUSTER_STORE_FAULT_COUNT]; /* ms of the loop; 0: no end is set */
-    bool down;                                /* it listens no more */
-    struct client *downed_by;                 /* comes back when this connection ends */
-    bool is_stale;     /* new connections lead where they led when that began … */
-    bool leads_behind; /* … which is now an old primary */
-    uint64_t slow_ms;
-    bool loses_reply;
+    struct store_group group;
+    struct muster_memory memory;
+    uint32_t entries;         /* of the scenario; their ids come before those of orders */
+    uint64_t *until;          /* by id: ms of the loop; 0: no end is set */
+    bool forgets;             /* a restart loses all keys */
+    struct client *by;        /* is injecting a fault, and keeps its connection; may be null */
+    struct client *downed_by; /* MUSTER.CRASH ends with this connection */
+    bool down;                /* derived: it does not listen */
+    uint64_t slow_ms;         /* derived */
     char loses_command[32]; /* in lower case; empty: whatever comes next */
 };
 
@@ -73,6 +76,8 @@ struct server {
  * done: by the next server_flush. */
 struct muster_buffer *client_output(struct client *c);
 void server_flush(struct server *s);
+/* Hand the messages that the last command has published to their subscribers. */
+void server_deliver(struct server *s);
 /* End a connection; what it has not been sent yet is lost. The client sees an end, or a reset. */
 void client_close(struct client *c);
 void client_reset(struct client *c);
@@ -92,27 +97,22 @@ void server_listen_again(struct server *s);
 
 /* --- served_faults.c --- */
 
-/* Removes every key with its first argument in the name. */
-extern const char server_evict_script[];
-
-struct muster_fault_order {
-    enum muster_store_fault fault;
-    const char *word;    /* answer: an error's first word; evict, set: a key; lose_reply: a command,
-                            or null for any; crash, restart: null, or else all keys go */
-    const char *value;   /* set */
-    uint64_t latency_ms; /* slow */
-    uint64_t lasts_ms;   /* 0: until something else ends it */
-    struct client *by;   /* who has ordered it keeps its connection; may be null */
-};
-
-/* Returns null, or why it cannot be. */
-const char *server_strike(struct server *s, const struct muster_fault_order *o);
-/* Whether some are under way that end by themselves. */
-bool server_has_faults(const struct server *s);
-/* End what was to last so long; to be called every now and then. */
-void server_end_faults(struct server *s);
-/* Whether the reply to a command that has just been executed is lost with the connection. */
-bool server_loses_reply(struct server *s, struct muster_bytes command);
+/* Prepare for the faults of orders and of a scenario, which may be null. */
+void server_open_faults(struct server *s, const struct muster_scenario *x);
+/* For callers that begin and end faults by their own clock. */
+struct store_target server_target(struct server *s);
+/* Inject a fault whose duration counts from `at`, in ms of the loop. */
+void server_strike(struct server *s, const struct store_fault *f, uint64_t at);
+void server_end_fault(struct server *s, uint32_t id);
+/* End what was to last until that time; to be called every now and then. */
+void server_end_faults(struct server *s, uint64_t at);
+/* Update the active faults after a client's command. Returns whether its reply is lost. */
+bool server_after_command(struct server *s, struct muster_bytes name);
+/* Orders of one kind share an id, so that each replaces the previous one. */
+static inline uint32_t server_order_id(const struct server *s, enum muster_store_fault fault)
+{
+    return s->faults.entries + 1 + fault;
+}
 
 /* --- served_orders.c --- */
 
@@ -127,8 +127,6 @@ static inline bool server_is_order(struct muster_bytes command)
 
 /* --- clients.c --- */
 
-/* Hand the messages that the last command has published to their subscribers. */
-void server_deliver(struct server *s);
 /* A connection has come in at a listening handle. */
 void server_accept(uv_stream_t *listener, int status);
 /* Serve clients that wait for data that is there now, or whose time is over; then send what all
