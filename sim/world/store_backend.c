@@ -65,13 +65,28 @@ static void drop_streams(struct store *st)
         st->generation[i]++;
 }
 
+/* If a partition separates a replica from the primary, let it resynchronize when that ends. */
+static bool defer_resync(const struct injection *x, uint32_t i)
+{
+    struct muster_world *w = x->w;
+    if (!w->blocked[way(w, endpoint_of_store(w, x->group->primary), endpoint_of_store(w, i))])
+        return false;
+    const uint32_t slot = world_event(w, EV_REPLICATE, MUSTER_NOBODY);
+    struct event *e = world_at(w, slot);
+    e->other = (uint16_t)i;
+    e->arg[0] = x->group->primary;
+    e->generation = w->store.generation[i];
+    world_push(w, w->now, MUSTER_CLASS_DELIVERY, slot);
+    return true;
+}
+
 /* Every replica that is up starts over from the primary's keys, and so does the AOF. */
 static void resync(const struct injection *x)
 {
     const struct muster_keyspace *keys = muster_redis_keyspace(primary_of(x));
     drop_streams(&x->w->store);
     for (uint32_t i = 0; i < x->group->instances; i++) {
-        if (!store_follows(x->group, i) || !x->at[i].up)
+        if (!store_follows(x->group, i) || !x->at[i].up || defer_resync(x, i))
             continue;
         if (has_clients(x->w, i))
             muster_redis_resync(x->at[i].redis, keys);
@@ -178,9 +193,10 @@ static void start(void *self, uint32_t i, bool from_dump)
     const struct muster_keyspace *keys = from_dump ? st->dump[x->master] : persisted(x, i);
     if (from_dump)
         entry_acted(x->w, st->dump_by[x->master]);
-    if (store_follows(x->group, i) && store_is_up(x->group, x->group->primary))
-        keys = muster_redis_keyspace(primary_of(x));
     st->generation[x->master + i]++;
+    if (store_follows(x->group, i) && store_is_up(x->group, x->group->primary) &&
+        !defer_resync(x, i))
+        keys = muster_redis_keyspace(primary_of(x));
     muster_redis_restart(x->at[i].redis, keys);
     if (i == x->group->primary)
         resync(x);

@@ -191,10 +191,15 @@ void store_replicate(struct muster_world *w, uint32_t slot)
         if (network_holds(w, a, b, slot))
             return;
         /* ignore the stream if the roles have changed since */
-        if (e->generation == st->generation[to] && st->at[to].up && from == st->master &&
-            !st->at[to].detached)
+        const bool is_current = e->generation == st->generation[to] && st->at[to].up &&
+                                from == st->master && !st->at[to].detached;
+        if (is_current && e->size > 0) {
             apply_stream(st->at[to].redis, store_wall_ms(w),
                          (struct muster_bytes){e->data, e->size});
+        } else if (is_current) { /* a full resynchronization, which a partition has delayed */
+            muster_redis_resync(st->at[to].redis, muster_redis_keyspace(st->at[from].redis));
+            st->generation[to]++;
+        }
     }
     world_release(w, slot);
 }

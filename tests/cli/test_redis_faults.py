@@ -158,6 +158,15 @@ class RedisFaults(Case):
                   "{at: 1500ms, for: 5s, store: crash}, {at: 3s, store: failover, stay: n1}",
                   "store: {replicas: 1, persistence: everysec}")
 
+    def test_a_partition_delays_resynchronization(self):
+        for restart in ("restart", "restart, replica: 1"):
+            for lasts, keys in (("50s", 0), ("3s", 1)):
+                self.play("sleep(2000) redis('SET', 'a', 1) sleep(40000) "
+                          f"assert(redis('DBSIZE') == {keys})",
+                          f"{{at: 1s, for: {lasts}, partition: [[store.0], [store.1]]}}, "
+                          f"{{at: 3s, store: {restart}}}, {{at: 30s, store: failover}}",
+                          "store: {replicas: 1, persistence: always}")
+
     def test_a_change_that_no_node_observes_is_reported(self):
         self.assertIn("no node used Redis afterwards",
                       self.play("redis('SET', 'k', 1)", "{at: 1s, store: flushall}"))
