@@ -184,6 +184,7 @@ enum muster_verb_kind {
 
 /* The size of a health text (core/health/health.h). */
 #define MUSTER_HEALTH_TEXT_MAX 512
+struct muster_health_state;
 
 /* How the programs of `while_leading` and `on_change` behave on a machine. */
 struct muster_program_way {
@@ -259,8 +260,8 @@ struct muster_entry {
         } partition;
         struct {
             struct muster_link_rule link;
-            /* Both ends if the run has to find one, such as the leader; null: those of `link`. Then
-             * only what the entry says of the link changes: a bit for each MUSTER_LINK_*. */
+            /* Both ends if the run has to find one, such as the leader; null: those of `link`.
+             * Only what the entry says of the link changes: a bit for each MUSTER_LINK_*. */
             const struct muster_selection *ends;
             uint32_t says;
         };
@@ -276,11 +277,13 @@ struct muster_entry {
             int32_t drift_ppm;
         } clock;
         struct {
-            const char *text;
-            const char **later; /* when it is repeated: from the second time on */
+            const char *text;   /* the result, if no other fault is active */
+            const char **later; /* unused */
+            const struct muster_health_state *change;
         } health;
         struct {
             uint32_t index;
+            uint32_t changes; /* a bit for each parameter that the entry sets */
             struct muster_target_config config;
         } target;
         struct {
@@ -455,6 +458,8 @@ struct muster_scenario {
     uint32_t luck_count;
     const struct muster_luck_change *changes; /* of luck; likewise */
     uint32_t change_count;
+
+    const struct muster_health_state *health_changes; /* what each point of `health` changes */
 };
 
 /* The keys of a scenario file. */

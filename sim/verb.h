@@ -46,12 +46,11 @@ struct muster_timeline_verb {
     /* Of verbs that only tell processes something: the COMMAND (sim/musterd/order_verbs.c). */
     enum muster_verb tells;
     /* Do it to one process, and undo it when `for` is over; undo may be null. Returns the process
-     * that `as` names: the same, or a twin of it. */
+     * that `undo` gets: the same, or a twin of it. */
     enum muster_hits hits;
     uint32_t (*act)(struct muster_world *w, uint32_t process, const struct muster_entry *e);
     void (*undo)(struct muster_world *w, uint32_t process, const struct muster_entry *e);
-    /* Whether a later entry of this kind takes the place of an earlier one, whose end then undoes
-     * nothing; null: always. */
+    /* Unused: layers resolve overlapping faults (sim/world/layers.h). */
     bool (*replaces)(const struct muster_entry *later, const struct muster_entry *earlier);
     /* The same of what is not about processes; null: act and undo. False: it matched nothing. */
     bool (*begin)(struct muster_world *w, const struct muster_entry *e, struct entry_state *state);

@@ -101,7 +101,10 @@ void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
 /* What an entry of the timeline did in a run. Bits. */
 enum muster_entry_deed {
     MUSTER_ENTRY_FIRED = 1,
-    MUSTER_ENTRY_ACTED = 2, /* it had an effect: it stopped a packet, killed a process … */
+    MUSTER_ENTRY_ACTED = 2,     /* it had an effect: it stopped a packet, killed a process … */
+    MUSTER_ENTRY_CUT_SHORT = 4, /* a later fault replaced it before its end */
+    MUSTER_ENTRY_SKIPPED = 8,   /* it was triggered again during its `for`, and did not fire */
+    MUSTER_ENTRY_REPEATED = 16, /* with `when` and `count`: it fired that many times */
 };
 /* Add what each entry did in the world of an arena to `deeds`, which has a byte for each entry and
  * may be shared with other processes. */
@@ -109,6 +112,8 @@ void muster_world_entries(const struct muster_arena *a, uint8_t *deeds);
 /* Why an entry had no effect, such as "nothing was cut off"; null if entries of its kind always
  * have one. fired: whether it fired at all. */
 const char *muster_entry_idle(const struct muster_scenario *s, uint32_t entry, bool fired);
+/* How an entry with these deeds did less than the scenario says; null if it did not. */
+const char *muster_entry_shortfall(const struct muster_entry *e, uint8_t deeds);
 
 /* A snapshot is a copy of the used part of the arena. It is valid in this process and its forks. */
 size_t muster_world_snapshot_size(const struct muster_world *w);

@@ -29,15 +29,33 @@ int muster_doc_expect(const struct muster_doc *node, enum muster_node_kind kind,
     return muster_refuse(d, node->mark, "expected %s, not '%.60s'", what, node->text);
 }
 
+/* The known key that other tools call by this name; null if there is none. */
+static const char *find_synonym(const char *word, const char *const *known)
+{
+    static const char *const synonyms[][2] = {
+        {"isolate", "partition"}, {"split", "partition"}, {"disconnect", "partition"},
+        {"kill", "crash"},        {"freeze", "pause"},    {"suspend", "pause"},
+        {"shutdown", "stop"},     {"skew", "clock"},      {"duration", "for"},
+        {"steps", "timeline"},    {"faults", "timeline"}, {"events", "timeline"},
+        {"nodes", "cluster"},     {"assert", "expect"},   {"invariants", "always"},
+    };
+    for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++)
+        for (const char *const *key = known; *key && strcmp(word, synonyms[i][0]) == 0; key++)
+            if (strcmp(*key, synonyms[i][1]) == 0)
+                return *key;
+    return NULL;
+}
+
 static void complain_of_key(const struct muster_doc *child, const char *const *known,
                             struct muster_diagnostics *d)
 {
     char more[MUSTER_SUGGEST_TEXT_MAX];
+    const char *synonym = find_synonym(child->key, known);
     if (d->count == MUSTER_DIAGNOSTICS_MAX) /* only counted: no need to look for words */
         muster_refuse(d, child->key_mark, "unknown key");
     else
         muster_refuse(d, child->key_mark, "unknown key '%.60s'%s", child->key,
-                      muster_suggest_text(child->key, known, more));
+                      muster_suggest_text(synonym ? synonym : child->key, known, more));
 }
 
 void muster_doc_keys(const struct muster_doc *mapping, const char *const *known,

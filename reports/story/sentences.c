@@ -338,7 +338,9 @@ static void append_integer(struct teller *t, struct muster_text *text,
             r->arg[i] < MUSTER_LOST_COUNT)
             word = reasons_lost[r->arg[i]];
         if (r->kind == MUSTER_EVENT_DISK_FAULT)
-            word = disk_fault_words(r->disk_fault.what);
+            word = r->disk_fault.on || r->disk_fault.what == MUSTER_DISK_FAULT_GOOD
+                       ? disk_fault_words(r->disk_fault.what)
+                       : "recovers from one of its faults";
         if (!word && muster_word_is_time(own))
             word = tell_length(t, r->arg[i]);
         snprintf(number, sizeof number, "%llu", (unsigned long long)r->arg[i]);

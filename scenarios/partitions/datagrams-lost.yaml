@@ -5,8 +5,8 @@ name: datagrams-lost
 defends: R4, lease, promise and vote need no datagrams
 tags: [partition]
 duration: 90s
-network: {datagram: {loss: 90%, duplicate: 50%, reorder: 50%}}
 timeline:
+  - {at: 0s, link: all-all, loss: 90%, duplicate: 50%, reorder: 50%, optional: true}
   - {at: 30s, crash: leader}
 expect:
   - {by: 22s, leader: any}

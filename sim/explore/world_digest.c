@@ -140,6 +140,15 @@ static void digest_queue(struct muster_digest *d, const struct muster_world *w,
     DIGEST_WORDS(d, sum);
 }
 
+static void digest_layers(struct muster_digest *d, const struct layer *list)
+{
+    for (; list; list = list->above)
+        if (list->ends == MUSTER_NEVER)
+            DIGEST_WORDS(d, list->sets.parameter, list->sets.value);
+        else
+            DIGEST_WORDS(d, list->sets.parameter, list->sets.value, list->by);
+}
+
 /* ---- processes ---- */
 
 void digest_disk(struct muster_digest *d, const struct muster_disk *disk)
@@ -229,11 +238,14 @@ static void digest_process(struct muster_digest *d, const struct muster_world *w
                  ahead(clock, x->last_now), from_now(now, x->wake), ahead(now, x->disk_free),
                  x->instance, x->stays, x->request_mask, x->run_mask, r ? 0 : x->disks.state,
                  name_request(x, x->subscription, x->subscription_generation),
-                 from_now(now, x->circuit_open_since), x->programs.changed_by,
-                 ahead(now, x->programs.wake));
+                 from_now(now, x->circuit_open_since), x->start_due, x->removed,
+                 x->wake == MUSTER_NEVER ? 0 : x->wake_delay, ahead(now, x->programs.wake));
     if (x->lease.drift_ppm != 0 || x->wall.drift_ppm != 0) /* rounding depends on the time */
         DIGEST_WORDS(d, now - x->lease.base_true, now - x->wall.base_true);
-    digest_memory(d, x->health, strlen(x->health));
+    if (x->health_layers)
+        digest_memory(d, x->health, strlen(x->health));
+    digest_layers(d, x->health_layers);
+    digest_layers(d, x->layers);
     digest_list(d, w, r, x->backlog);
     digest_claim(d, w, &x->claim, clock);
     digest_requests(d, x, clock);
@@ -256,13 +268,15 @@ static void digest_network(struct muster_digest *d, const struct muster_world *w
     for (uint32_t i = 0; i < w->endpoints * w->endpoints; i++) {
         const struct held_packets *h = &w->held[i];
         const bool holds = h->packets.first != NO_SLOT || h->opens > w->now;
-        if (!holds && w->blocked[i] == 0 && w->traffic[i].changed_by == 0)
+        if (!holds && w->blocked[i] == 0 && !w->traffic[i].layers &&
+            w->traffic[i].busy_until <= w->now)
             continue;
         const uint32_t from = i / w->endpoints, to = i % w->endpoints;
         const uint32_t p = from < w->process_count ? from : to;
         struct muster_digest one = {0};
         DIGEST_WORDS(&one, muster_renamed(r, from), muster_renamed(r, to), w->blocked[i],
-                     w->traffic[i].changed_by); /* the entry tells how the link behaves */
+                     ahead(w->now, w->traffic[i].busy_until));
+        digest_layers(&one, w->traffic[i].layers);
         if (holds)
             DIGEST_WORDS(&one, ahead(w->now, h->opens), h->since - w->now, h->connects,
                          p < w->process_count ? name_connection(&w->process[p], h->connection) : 0);
@@ -300,8 +314,9 @@ static void digest_targets(struct muster_digest *d, const struct muster_world *w
 {
     for (uint32_t i = 0; i < w->target_count; i++) {
         const struct target *t = &w->target[i];
-        DIGEST_WORDS(d, t->changed_by, t->config.result, t->config.takes, t->highest, t->seen_next,
-                     t->running, t->running > 0 ? t->running_epoch : 0);
+        digest_layers(d, t->layers);
+        DIGEST_WORDS(d, t->config.result, t->config.takes, t->highest, t->seen_next, t->running,
+                     t->running > 0 ? t->running_epoch : 0);
         if (t->accepted > 0)
             digest_memory(d, t->seen, sizeof t->seen);
     }
@@ -317,10 +332,7 @@ static void digest_timeline(struct muster_digest *d, const struct muster_world *
     digest_memory(d, w->binding, s->binding_count * sizeof *w->binding);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct entry_state *e = &w->entry[i];
-        uint64_t later = 0; /* the end of a fault undoes nothing that a later one has replaced */
-        for (uint32_t k = 0; e->active && k < s->entry_count; k++)
-            later = later * 3 + (w->entry[k].record > e->record);
-        DIGEST_WORDS(d, e->triggered, e->active, e->rounds, later);
+        DIGEST_WORDS(d, e->triggered, e->active, e->rounds);
         if (e->found)
             digest_memory(d, e->found, e->count * sizeof *e->found);
         if (s->timeline[i].when != 0)
@@ -339,6 +351,7 @@ void digest_world(struct muster_digest *d, const struct muster_world *w,
         digest_process(d, w, r, &w->process[muster_original(r, p)]);
     digest_network(d, w, r);
     digest_store(d, w);
+    digest_layers(d, w->store_clock_layers);
     digest_targets(d, w);
     digest_timeline(d, w);
 }

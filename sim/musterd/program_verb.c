@@ -25,22 +25,33 @@ static uint32_t read_program(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, node->mark,
                  "'program' needs 'exits_after', 'stops_in' or 'on_change_takes', such as "
                  "exits_after: 2s");
+    if (muster_field_value(node, "code") && !muster_field_value(node, "exits_after"))
+        WARN(l->d, muster_field_value(node, "code")->key_mark,
+             "'code' has no effect without 'exits_after'");
     return read_subjects(l, node, value, e);
 }
 
 static uint32_t change_way(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    w->process[p].programs.way = &e->program;
-    w->process[p].programs.changed_by = entry_number(w, e);
+    const struct muster_program_way *way = &e->program;
+    const uint64_t code = way->exits_after == MUSTER_NEVER ? MUSTER_NEVER : way->code;
+    const struct setting settings[] = {
+        {NODE_PROGRAM_EXITS_AFTER, way->exits_after, MUSTER_NEVER, NULL},
+        {NODE_PROGRAM_CODE, code, MUSTER_NEVER, NULL},
+        {NODE_PROGRAM_STOPS_IN, way->stops_in, MUSTER_NEVER, NULL},
+        {NODE_PROGRAM_CALL_TAKES, way->on_change_takes, MUSTER_NEVER, NULL},
+    };
+    for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+        if (settings[i].value != MUSTER_NEVER)
+            layers_add(w, &w->process[p].layers, e, settings[i]);
     programs_arm(w, p);
     return p;
 }
 
 static void restore_way(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
-    w->process[p].programs.way = NULL;
-    w->process[p].programs.changed_by = 0;
+    layers_remove(w, &w->process[p].layers, e);
+    programs_arm(w, p);
 }
 
 const struct muster_timeline_verb muster_verb_program = {

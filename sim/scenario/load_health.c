@@ -1,60 +1,40 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Scripted health: changes, from which each member's whole state at each point is summed up as
- * text. */
+/* Reads changes of health, from the section `health` and from the timeline. */
 #include "sim/scenario/scenario_inside.h"
 
-#include "core/base/text.h"
+#include "sim/world/health_state.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define COMPONENTS_MAX 8
-
-static const char *const systems[] = {"HEALTHY", "DEGRADED", "FAILED", "UNKNOWN", NULL};
-static const char *const circuits[] = {"CLOSED", "OPEN", "HALF_OPEN", "UNKNOWN", NULL};
-static const char *const retries[] = {"STABLE", "ELEVATED", "CRITICAL", "UNKNOWN", NULL};
-static const char *const fallbacks[] = {"PRIMARY", "HEURISTIC", "SAFE", NULL};
-
-struct component {
-    const char *name;
-    uint32_t status;
-};
-
-struct state {
-    uint32_t system, circuit, retry, fallback;
-    uint64_t failed, degraded, total, failures;
-    bool failed_given, degraded_given, has_open, has_accuracy;
-    muster_dur open;
-    uint32_t accuracy;
-    struct component component[COMPONENTS_MAX];
-    uint32_t components;
-};
+#define TOO_MANY  "more than 8 components; '%.40s' is one too many"
+#define VALUE(id) INTO(muster_health_state, value[HEALTH_##id])
 
 #define COUNT_FIELDS                                                                               \
-    FIELD("failed_components", NUMBER, "so many", INTO(state, failed),                             \
+    FIELD("failed_components", NUMBER, "so many", VALUE(FAILED),                                   \
           .otherwise = "counted from `components`"),                                               \
-        FIELD("degraded_components", NUMBER, "so many", INTO(state, degraded),                     \
+        FIELD("degraded_components", NUMBER, "so many", VALUE(DEGRADED),                           \
               .otherwise = "counted from `components`"),                                           \
-        FIELD("total_components", NUMBER, "so many", INTO(state, total), .otherwise = "3")
+        FIELD("total_components", NUMBER, "so many", VALUE(TOTAL), .otherwise = "3")
 
 static const struct muster_field system_fields[] = {
-    FIELD("status", WORD, "as `system`", INTO(state, system), .words = systems),
+    FIELD("status", WORD, "as `system`", VALUE(SYSTEM), .words = muster_system_words),
     COUNT_FIELDS,
     {0},
 };
 static const struct muster_field circuit_fields[] = {
-    FIELD("state", WORD, "as `circuit_breaker`", INTO(state, circuit), .words = circuits),
-    FIELD("open_duration_seconds", SECONDS, "how long it has been open", INTO(state, open),
+    FIELD("state", WORD, "as `circuit_breaker`", VALUE(CIRCUIT), .words = muster_circuit_words),
+    FIELD("open_duration_seconds", SECONDS, "how long it has been open", VALUE(OPEN),
           .otherwise = "counted by the world"),
     {0},
 };
 static const struct muster_field retry_fields[] = {
-    FIELD("state", WORD, "as `retry`", INTO(state, retry), .words = retries),
+    FIELD("state", WORD, "as `retry`", VALUE(RETRY), .words = muster_retry_words),
     FIELD("failures_1h", NUMBER, "failed retries of the last hour"),
     {0},
 };
 static const struct muster_field component_fields[] = {
-    FIELD("status", WORD, "of the component", .words = systems),
+    FIELD("status", WORD, "of the component", .words = muster_system_words),
     {0},
 };
 
@@ -62,20 +42,24 @@ const struct muster_field muster_health_fields[] = {
     FIELD("at", TIME, "from then on; not in a timeline, where the entry says when",
           .example = "20s"),
     FIELD("healthy", BOOLEAN, "`true`: all is well again"),
-    FIELD("system", WORD, "the system as a whole", .words = systems, .otherwise = "`HEALTHY`"),
+    FIELD("system", WORD, "the system as a whole", .words = muster_system_words,
+          .otherwise = "`HEALTHY`"),
     FIELD("system", MAPPING, "the same with its counts", .fields = system_fields),
-    FIELD("circuit_breaker", WORD, "of the system", .words = circuits, .otherwise = "`CLOSED`"),
+    FIELD("circuit_breaker", WORD, "of the system", .words = muster_circuit_words,
+          .otherwise = "`CLOSED`"),
     FIELD("circuit_breaker", MAPPING, "the same with its age", .fields = circuit_fields),
-    FIELD("retry", WORD, "how retries go", .words = retries, .otherwise = "from `failures_1h`"),
+    FIELD("retry", WORD, "how retries go", .words = muster_retry_words,
+          .otherwise = "from `failures_1h`"),
     FIELD("retry", NUMBER, "the same as `failures_1h`"),
     FIELD("retry", MAPPING, "both", .fields = retry_fields),
     FIELD("failures_1h", NUMBER, "failed retries of the last hour"),
     COUNT_FIELDS,
-    FIELD("fallback", WORD, "the mode that the system is in", INTO(state, fallback),
-          .words = fallbacks, .otherwise = "`PRIMARY`"),
-    FIELD("accuracy", SHARE, "of the anomaly detector", INTO(state, accuracy),
+    FIELD("fallback", WORD, "the mode that the system is in", VALUE(FALLBACK),
+          .words = muster_fallback_words, .otherwise = "`PRIMARY`"),
+    FIELD("accuracy", SHARE, "of the anomaly detector", VALUE(ACCURACY),
           .otherwise = "not reported"),
-    FIELD("components", WORD, "the status of each", .form = MUSTER_FIELD_BY_NAME, .words = systems),
+    FIELD("components", WORD, "the status of each", .form = MUSTER_FIELD_BY_NAME,
+          .words = muster_system_words),
     FIELD("components", MAPPING, "the same", .form = MUSTER_FIELD_BY_NAME,
           .fields = component_fields),
     {0},
@@ -83,46 +67,40 @@ const struct muster_field muster_health_fields[] = {
 
 /* What was said of a member, at a time. Points and timeline meet here. */
 struct health_change {
-    muster_time at, last; /* it comes between these; mostly they are the same */
+    muster_time at;
     bool passing;         /* ends again by `for`: later states do not build on it */
     uint32_t member;
-    const struct muster_doc *state;
+    struct muster_mark mark;
+    const struct muster_health_state *sets;
+    bool is_point;
     const char **ret_text;
 };
 
-static const struct state healthy = {.total = 3};
-
-/* The values that a table has members for, and which counts were given. */
-static void load_values(struct loader *l, const struct muster_field *fields,
-                        const struct muster_doc *mapping, struct state *s)
-{
-    muster_fields_load(fields, mapping, s, l->d);
-    s->failed_given = s->failed_given || muster_field_value(mapping, "failed_components");
-    s->degraded_given = s->degraded_given || muster_field_value(mapping, "degraded_components");
-}
-
 /* A word, or a mapping of a table; true when it is the latter. */
 static bool is_mapping(struct loader *l, const struct muster_doc *node,
-                       const struct muster_field *fields, const char *const *words, uint32_t *word)
+                       const struct muster_field *fields, const char *const *words, uint64_t *word)
 {
+    uint32_t index = 0;
     if (node->kind == MUSTER_NODE_MAPPING)
         muster_fields_check(&(struct muster_field_tables){{fields}}, node, l->d);
-    else
-        muster_doc_word(node, words, word, l->d);
+    else if (muster_doc_word(node, words, &index, l->d) == 0)
+        *word = index;
     return node->kind == MUSTER_NODE_MAPPING;
 }
 
-static void load_system(struct loader *l, const struct muster_doc *node, struct state *s)
+static void load_system(struct loader *l, const struct muster_doc *node,
+                        struct muster_health_state *s)
 {
-    if (is_mapping(l, node, system_fields, systems, &s->system))
-        load_values(l, system_fields, node, s);
+    if (is_mapping(l, node, system_fields, muster_system_words, &s->value[HEALTH_SYSTEM]))
+        muster_fields_load(system_fields, node, s, l->d);
 }
 
-static void load_circuit(struct loader *l, const struct muster_doc *node, struct state *s)
+static void load_circuit(struct loader *l, const struct muster_doc *node,
+                         struct muster_health_state *s)
 {
-    s->has_open = muster_field_value(node, "open_duration_seconds") != NULL;
-    if (is_mapping(l, node, circuit_fields, circuits, &s->circuit))
-        load_values(l, circuit_fields, node, s);
+    s->value[HEALTH_OPEN] = HEALTH_ABSENT;
+    if (is_mapping(l, node, circuit_fields, muster_circuit_words, &s->value[HEALTH_CIRCUIT]))
+        muster_fields_load(circuit_fields, node, s, l->d);
 }
 
 /* As a health source counts: below 5 STABLE, below 20 ELEVATED, else CRITICAL. */
@@ -131,23 +109,25 @@ static uint32_t retry_of(uint64_t failures)
     return failures < 5 ? 0 : failures < 20 ? 1 : 2;
 }
 
-static void load_failures(struct loader *l, const struct muster_doc *node, struct state *s)
+static void load_failures(struct loader *l, const struct muster_doc *node,
+                          struct muster_health_state *s)
 {
-    if (muster_doc_integer(node, 0, MUSTER_INTEGER_MAX, &s->failures, l->d) == 0)
-        s->retry = retry_of(s->failures);
+    if (muster_doc_integer(node, 0, MUSTER_INTEGER_MAX, &s->value[HEALTH_FAILURES], l->d) == 0)
+        s->value[HEALTH_RETRY] = retry_of(s->value[HEALTH_FAILURES]);
 }
 
-static void load_retry(struct loader *l, const struct muster_doc *node, struct state *s)
+static void load_retry(struct loader *l, const struct muster_doc *node,
+                       struct muster_health_state *s)
 {
     if (node->kind == MUSTER_NODE_SCALAR && strspn(node->text, "+0123456789") > 0) {
         load_failures(l, node, s);
         return;
     }
-    if (!is_mapping(l, node, retry_fields, retries, &s->retry))
+    if (!is_mapping(l, node, retry_fields, muster_retry_words, &s->value[HEALTH_RETRY]))
         return;
     if (muster_field_value(node, "failures_1h"))
         load_failures(l, muster_field_value(node, "failures_1h"), s);
-    load_values(l, retry_fields, node, s);
+    muster_fields_load(retry_fields, node, s, l->d);
 }
 
 static bool is_component(const char *name)
@@ -156,16 +136,12 @@ static bool is_component(const char *name)
     return good > 0 && good <= MUSTER_NAME_MAX && !name[good];
 }
 
-static void load_component(struct loader *l, const struct muster_doc *one, struct state *s)
+static void load_component(struct loader *l, const struct muster_doc *one,
+                           struct muster_health_state *s)
 {
-    uint32_t i = 0, status = 0;
-    while (i < s->components && strcmp(s->component[i].name, one->key) != 0)
-        i++;
-    if (!is_component(one->key) || i == COMPONENTS_MAX) {
-        COMPLAIN(l, one->key_mark,
-                 i == COMPONENTS_MAX ? "more than 8 components; '%.40s' is one too many"
-                                     : "'%.40s' is no name of a component",
-                 one->key);
+    uint32_t status = 0;
+    if (!is_component(one->key)) {
+        COMPLAIN(l, one->key_mark, "'%.40s' is no name of a component", one->key);
         return;
     }
     const struct muster_doc *word = one;
@@ -173,25 +149,24 @@ static void load_component(struct loader *l, const struct muster_doc *one, struc
         muster_fields_check(&(struct muster_field_tables){{component_fields}}, one, l->d);
         word = muster_field_value(one, "status");
     }
-    if (!word || muster_doc_word(word, systems, &status, l->d) != 0)
+    if (!word || muster_doc_word(word, muster_system_words, &status, l->d) != 0)
         return;
-    s->component[i] = (struct component){one->key, status};
-    if (i == s->components)
-        s->components++;
+    if (!health_state_put(s, one->key, status))
+        COMPLAIN(l, one->key_mark, TOO_MANY, one->key);
 }
 
-static void load_state(struct loader *l, const struct muster_doc *mapping, struct state *s)
+static void load_state(struct loader *l, const struct muster_doc *mapping,
+                       struct muster_health_state *s)
 {
     bool good = false;
     const struct muster_doc *node = muster_field_value(mapping, "healthy");
     if (node && muster_doc_boolean(node, &good, l->d) == 0) {
         if (good)
-            *s = healthy;
+            *s = muster_healthy_state;
         else
             COMPLAIN(l, node->mark, "'healthy' can only be true; say what fails instead");
     }
-    load_values(l, muster_health_fields, mapping, s);
-    s->has_accuracy = s->has_accuracy || muster_field_value(mapping, "accuracy");
+    muster_fields_load(muster_health_fields, mapping, s, l->d);
     if ((node = muster_field_value(mapping, "system")))
         load_system(l, node, s);
     if ((node = muster_field_value(mapping, "circuit_breaker")))
@@ -206,61 +181,20 @@ static void load_state(struct loader *l, const struct muster_doc *mapping, struc
             load_component(l, one, s);
 }
 
-static uint64_t count_components(const struct state *s, uint32_t status)
-{
-    uint64_t n = 0;
-    for (uint32_t i = 0; i < s->components; i++)
-        n += s->component[i].status == status;
-    return n;
-}
-
-static void add_number(struct muster_text *t, const char *token, uint64_t value)
-{
-    muster_text_add(t, token);
-    muster_text_add_u64(t, value);
-}
-
-static const char *state_text(struct loader *l, const struct state *s, struct muster_mark mark)
-{
-    char room[MUSTER_HEALTH_TEXT_MAX];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_text_add(&t, "system=");
-    muster_text_add(&t, systems[s->system]);
-    add_number(&t, " failed=", s->failed_given ? s->failed : count_components(s, 2));
-    add_number(&t, " degraded=", s->degraded_given ? s->degraded : count_components(s, 1));
-    add_number(&t, " total=", s->total > s->components ? s->total : s->components);
-    muster_text_add(&t, " circuit=");
-    muster_text_add(&t, circuits[s->circuit]);
-    if (s->has_open)
-        add_number(&t, " open_s=", s->open / MUSTER_SECOND);
-    muster_text_add(&t, " retry=");
-    muster_text_add(&t, retries[s->retry]);
-    add_number(&t, " failures_1h=", s->failures);
-    muster_text_add(&t, " fallback=");
-    muster_text_add(&t, fallbacks[s->fallback]);
-    if (s->has_accuracy)
-        add_number(&t, " accuracy_ppm=", s->accuracy);
-    for (uint32_t i = 0; i < s->components; i++) {
-        muster_text_add(&t, " component.");
-        muster_text_add(&t, s->component[i].name);
-        muster_text_add(&t, "=");
-        muster_text_add(&t, systems[s->component[i].status]);
-    }
-    if (muster_text_is_cut(&t))
-        COMPLAIN(l, mark, "too much health to say: more than %d bytes", MUSTER_HEALTH_TEXT_MAX - 1);
-    struct muster_bytes text = muster_text_written(&t);
-    return muster_memory_copy(&l->memory, (const char *)text.at, text.size);
-}
-
-void add_health_change(struct loader *l, muster_time at, muster_dur spread, bool passing,
-                       uint32_t member, const struct muster_doc *state, const char **ret_text)
+const struct muster_health_state *add_health_change(struct loader *l, muster_time at, bool passing,
+                                                    uint32_t member, const struct muster_doc *state,
+                                                    const char **ret_text)
 {
     static const struct muster_field_tables keys = {{muster_health_fields}};
     *ret_text = "";
     if (muster_doc_expect(state, MUSTER_NODE_MAPPING, "a mapping such as {circuit_breaker: OPEN}",
                           l->d) != 0)
-        return;
+        return NULL;
     muster_fields_check(&keys, state, l->d);
+    struct muster_health_state *sets = muster_memory_take(&l->memory, sizeof *sets);
+    for (uint32_t i = 0; i < HEALTH_COMPONENT; i++)
+        sets->value[i] = HEALTH_UNCHANGED;
+    load_state(l, state, sets);
     if (l->change_count == l->change_capacity) {
         uint32_t more = l->change_capacity > 0 ? 2 * l->change_capacity : 64;
         struct health_change *moved = muster_memory_take(&l->memory, more * sizeof *moved);
@@ -270,7 +204,8 @@ void add_health_change(struct loader *l, muster_time at, muster_dur spread, bool
         l->change_capacity = more;
     }
     l->changes[l->change_count++] =
-        (struct health_change){at, at + spread, passing, member, state, ret_text};
+        (struct health_change){at, passing, member, state->mark, sets, false, ret_text};
+    return sets;
 }
 
 /* Order by time, ties as in the file: insertion from the back, as files are mostly in order. */
@@ -301,7 +236,8 @@ static void load_points(struct loader *l, const struct muster_doc *list, uint32_
         if (muster_doc_duration(at, 0, TIME_MAX, false, &point->at, l->d) != 0)
             continue;
         point->member = member;
-        add_health_change(l, point->at, 0, false, member, one, &point->text);
+        add_health_change(l, point->at, false, member, one, &point->text);
+        l->changes[l->change_count - 1].is_point = true;
         l->s->health_count++;
     }
 }
@@ -343,31 +279,45 @@ void load_health(struct loader *l, const struct muster_doc *root)
     l->s->health = l->points = points;
 }
 
-/* A change builds on the changes before it, so their order must be known. */
-static void check_order(struct loader *l, uint32_t change)
+/* Apply a change, and check that the result can be reported. */
+static void apply_change(struct loader *l, const struct health_change *change,
+                         struct muster_health_state *s)
 {
-    const struct health_change *one = &l->changes[change];
-    for (uint32_t i = change + 1; i < l->change_count && l->changes[i].at <= one->last; i++)
-        if (l->changes[i].member == one->member && one->last > one->at)
-            COMPLAIN(l, l->changes[i].state->mark,
-                     "which comes first, this or the change of %s in line %u? Their times overlap",
-                     l->s->names[one->member], (unsigned)one->state->mark.line);
+    const struct muster_health_state *sets = change->sets;
+    char text[MUSTER_HEALTH_TEXT_MAX];
+    if (sets->resets)
+        s->components = 0;
+    for (uint32_t i = 0; i < HEALTH_COMPONENT; i++)
+        if (sets->value[i] != HEALTH_UNCHANGED)
+            s->value[i] = sets->value[i];
+    for (uint32_t i = 0; i < sets->components; i++)
+        if (!health_state_put(s, sets->component[i].name, sets->component[i].status))
+            COMPLAIN(l, change->mark, TOO_MANY, sets->component[i].name);
+    if (!health_state_write(s, text))
+        COMPLAIN(l, change->mark, "too much health to say: more than %d bytes",
+                 MUSTER_HEALTH_TEXT_MAX - 1);
+    *change->ret_text = muster_memory_copy(&l->memory, text, strlen(text));
 }
 
 void sum_health(struct loader *l)
 {
-    struct state *members = muster_memory_take(&l->memory, (l->s->members + 1) * sizeof *members);
+    struct muster_health_state *members =
+        muster_memory_take(&l->memory, (l->s->members + 1) * sizeof *members);
+    struct muster_health_state *points =
+        muster_memory_take(&l->memory, (l->s->health_count + 1) * sizeof *points);
+    l->s->health_changes = points;
     for (uint32_t i = 0; i < l->s->members; i++)
-        members[i] = healthy;
+        members[i] = muster_healthy_state;
     order_changes(l);
     for (uint32_t i = 0; i < l->change_count; i++) {
         const struct health_change *change = &l->changes[i];
-        struct state now = members[change->member];
-        check_order(l, i);
-        load_state(l, change->state, &now);
-        *change->ret_text = state_text(l, &now, change->state->mark);
-        if (!change->passing)
+        const bool known = change->member != MUSTER_ANY;
+        struct muster_health_state now = known ? members[change->member] : muster_healthy_state;
+        apply_change(l, change, &now);
+        if (known && !change->passing)
             members[change->member] = now;
+        if (change->is_point)
+            *points++ = *change->sets;
     }
     order_points(l->points, l->s->health_count); /* now that nothing points to them any more */
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The timeline: when an entry fires, how long it lasts, what it binds, and which verb reads the
  * rest (sim/verb.h). */
+#include "sim/scenario/fault_keys.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/verb.h"
 
@@ -18,7 +19,7 @@ const struct muster_field muster_entry_fields[] = {
           .example = "30s..33s"),
     FIELD("when", TEXT, "it happens the first time that this event does",
           .example = "leader_elected"),
-    FIELD("whenever", TEXT, "it happens each time that this event does"),
+    FIELD("whenever", TEXT, "it happens each time that this event does, except during its `for`"),
     FIELD("of", WHO, "with an event: only where it is about this process"),
     FIELD("after", TIME, "with an event: not before this time"),
     FIELD("until", TIME,
@@ -334,7 +335,10 @@ static uint32_t load_entry(struct loader *l, const struct muster_doc *node, stru
     const struct muster_doc *as = muster_field_value(node, "as");
     if (as && as->kind == MUSTER_NODE_SCALAR)
         e->binding = find_binding(l, as->text);
-    return load_verb(l, node, e);
+    const uint32_t count = load_verb(l, node, e);
+    if (l->d->errors == 0)
+        muster_fault_keys_check(l->s, e, node, l->d);
+    return count;
 }
 
 /* How many entries a mapping of the timeline becomes: health has one a member. */

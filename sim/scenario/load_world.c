@@ -25,8 +25,9 @@ static const struct muster_field tail_fields[] = {
         FIELD("loss", SHARE, "of datagrams", INTO(muster_link_config, loss_ppm)),                  \
         FIELD("duplicate", SHARE, "of datagrams", INTO(muster_link_config, duplicate_ppm)),        \
         FIELD("reorder", SHARE, "of datagrams", INTO(muster_link_config, reorder_ppm)),            \
-        FIELD("bandwidth", NUMBER, "bytes a second", INTO(muster_link_config, bandwidth),          \
-              .most = UINT64_C(1000000000000), .otherwise = "no limit")
+        FIELD("bandwidth", NUMBER, "bytes a second in each direction; packets queue",              \
+              INTO(muster_link_config, bandwidth), .most = UINT64_C(1000000000000),                \
+              .otherwise = "no limit")
 
 const struct muster_field muster_link_fields[] = {LINK_FIELDS, {0}};
 
@@ -226,6 +227,19 @@ static void load_links(struct loader *l, const struct muster_doc *links)
     }
 }
 
+/* False only if the nodes certainly send none. */
+static bool may_send_datagrams(const struct loader *l)
+{
+    const struct muster_host *host = muster_host_of(l->s);
+    if (!host->script_suffix)
+        return host->capabilities & MUSTER_HOST_VIRTUAL_TIME &&
+               l->s->process != muster_default_system->process;
+    for (const struct muster_source *one = l->sources->first; one; one = one->next)
+        if (strstr(one->text, "send"))
+            return true;
+    return false;
+}
+
 void load_network(struct loader *l, const struct muster_doc *root)
 {
     struct muster_scenario *s = l->s;
@@ -241,6 +255,11 @@ void load_network(struct loader *l, const struct muster_doc *root)
         muster_field_part(muster_network_fields, network, "datagram", l->d);
     if (datagram)
         load_link(l, datagram, &s->datagram);
+    if ((s->datagram.loss_ppm || s->datagram.duplicate_ppm || s->datagram.reorder_ppm) &&
+        !s->lenient && l->d->errors == 0 && !may_send_datagrams(l))
+        muster_complain(l->d, MUSTER_SEVERITY_WARNING, network->key_mark,
+                        "loss, duplicate and reorder have no effect: these nodes send no "
+                        "datagrams; use 'partition' or 'reset' to disturb Redis connections");
     const struct muster_doc *links =
         muster_field_part(muster_network_fields, network, "links", l->d);
     if (links)

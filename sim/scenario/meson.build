@@ -7,6 +7,7 @@ sim_sources += files(
   'config_choices.c',
   'document_parts.c',
   'exchange_cluster.c',
+  'fault_keys.c',
   'load.c',
   'load_config.c',
   'load_electorate.c',

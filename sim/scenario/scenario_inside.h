@@ -130,8 +130,10 @@ void load_target(struct loader *l, const struct muster_doc *mapping,
 /* load_health.c: changes are collected while points and timeline are read, then summed up per
  * member. */
 void load_health(struct loader *l, const struct muster_doc *root);
-void add_health_change(struct loader *l, muster_time at, muster_dur spread, bool passing,
-                       uint32_t member, const struct muster_doc *state, const char **ret_text);
+/* Returns the change. member: MUSTER_ANY if the run selects it. sum_health sets *ret_text. */
+const struct muster_health_state *add_health_change(struct loader *l, muster_time at, bool passing,
+                                                    uint32_t member, const struct muster_doc *state,
+                                                    const char **ret_text);
 void sum_health(struct loader *l);
 
 /* "1ms..5ms", with or without blanks around the dots, as two nodes; of a single value both are the

@@ -27,6 +27,9 @@ static uint32_t read_clock(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, muster_field_value(node, "which")->key_mark,
                  "the store has one clock; leave 'which' out");
     e->clock.which = store ? MUSTER_CLOCK_STORE : e->clock.which;
+    if (store && e->binding != MUSTER_ANY)
+        WARN(l->d, muster_field_value(node, "as")->key_mark,
+             "'as' has no effect: the store is not a node");
     e->clock.has_step = step != NULL;
     e->clock.has_drift = drift != NULL;
     if (!step && !drift)
@@ -35,6 +38,9 @@ static uint32_t read_clock(struct loader *l, const struct muster_doc *node,
     if (step && e->clock.which == MUSTER_CLOCK_LEASE && e->clock.step < 0)
         COMPLAIN(l, step->mark,
                  "a lease clock never goes back; step it forward, or use which: wall");
+    if (step && !drift && e->clock.which == MUSTER_CLOCK_LEASE && e->lasts > 0)
+        WARN(l->d, muster_field_value(node, "for")->key_mark,
+             "'for' has no effect: a lease clock never steps back; use which: wall");
     return store ? 1 : read_subjects(l, node, value, e);
 }
 
@@ -60,15 +66,36 @@ static uint32_t clock_breaks(const struct muster_scenario *s, const struct muste
     return breaks ? MUSTER_ASSUME_DRIFT : 0;
 }
 
-static void change(struct muster_world *w, struct muster_clock *c, uint16_t process,
-                   const struct muster_entry *e)
+/* Apply or undo an entry. p: MUSTER_NOBODY for the store. */
+static void change(struct muster_world *w, uint32_t p, const struct muster_entry *e, bool begins)
 {
-    int64_t step = e->clock.has_step ? e->clock.step : 0;
-    if (step != 0 || (e->clock.has_drift && e->clock.drift_ppm != c->drift_ppm))
+    struct process *x = p == MUSTER_NOBODY ? NULL : &w->process[p];
+    const bool lease = e->clock.which == MUSTER_CLOCK_LEASE;
+    struct muster_clock *c = !x ? &w->store.clock : lease ? &x->lease : &x->wall;
+    struct layer **layers = x ? &x->layers : &w->store_clock_layers;
+    const int64_t usual =
+        x ? w->scenario->clock[x->member].drift_ppm : w->scenario->store.drift_ppm;
+    const struct setting s = {lease ? NODE_LEASE_DRIFT : NODE_WALL_DRIFT,
+                              (uint64_t)(int64_t)e->clock.drift_ppm, (uint64_t)usual, NULL};
+    if (!begins)
+        layers_remove(w, layers, e);
+    else if (e->clock.has_drift)
+        layers_add(w, layers, e, s);
+    layers_observe(w, *layers, LAYER_BIT(s.parameter), 0);
+    const int64_t drift = (int64_t)layers_value(*layers, s.parameter, s.usual);
+    const int64_t step = begins ? e->clock.step : lease ? 0 : -e->clock.step;
+    if (!begins && step == 0 && drift == c->drift_ppm)
+        return;
+    if (step != 0)
         entry_acted(w, entry_number(w, e));
-    muster_clock_change(c, w->now, step, e->clock.has_drift ? e->clock.drift_ppm : c->drift_ppm);
-    world_say(w, MUSTER_EVENT_CLOCK, process, e->clock.which, (uint64_t)step,
-              (uint64_t)(int64_t)c->drift_ppm, 0, NULL);
+    muster_clock_change(c, w->now, step, (int32_t)drift);
+    if (begins || step != 0)
+        world_say(w, MUSTER_EVENT_CLOCK, (uint16_t)p, e->clock.which, (uint64_t)step,
+                  (uint64_t)drift, 0, NULL);
+    if (x) {
+        process_arm(w, p);
+        programs_arm(w, p);
+    }
 }
 
 static bool begin_clock(struct muster_world *w, const struct muster_entry *e,
@@ -76,54 +103,34 @@ static bool begin_clock(struct muster_world *w, const struct muster_entry *e,
 {
     if (e->clock.which != MUSTER_CLOCK_STORE)
         return act_on_processes(w, e, state);
-    change(w, &w->store.clock, MUSTER_NOBODY, e);
+    change(w, MUSTER_NOBODY, e, true);
     return true;
 }
 
 static uint32_t change_clock(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    struct process *x = &w->process[p];
-    change(w, e->clock.which == MUSTER_CLOCK_LEASE ? &x->lease : &x->wall, (uint16_t)p, e);
-    process_arm(w, p);
-    programs_arm(w, p);
+    change(w, p, e, true);
     return p;
-}
-
-static void end_drift(struct muster_world *w, uint32_t p, const struct muster_entry *e)
-{
-    struct process *x = &w->process[p];
-    if (!e->clock.has_drift)
-        return;
-    muster_clock_change(e->clock.which == MUSTER_CLOCK_LEASE ? &x->lease : &x->wall, w->now, 0,
-                        w->scenario->clock[x->member].drift_ppm);
-    process_arm(w, p);
-    programs_arm(w, p);
 }
 
 static void end_clock(struct muster_world *w, const struct muster_entry *e,
                       struct entry_state *state)
 {
-    (void)state;
-    if (e->clock.which == MUSTER_CLOCK_STORE && e->clock.has_drift &&
-        !entry_is_replaced(w, e, MUSTER_NOBODY))
-        muster_clock_change(&w->store.clock, w->now, 0, w->scenario->store.drift_ppm);
-}
-
-static bool sets_same_clock(const struct muster_entry *later, const struct muster_entry *earlier)
-{
-    return later->clock.has_drift && later->clock.which == earlier->clock.which;
+    if (e->clock.which == MUSTER_CLOCK_STORE)
+        change(w, MUSTER_NOBODY, e, false);
+    for (uint32_t i = 0; i < state->count; i++)
+        change(w, state->found[i], e, false);
 }
 
 const struct muster_timeline_verb muster_verb_clock = {
-    .field = FIELD("clock", WHO, "its clock, or that of the `store`, is off; `for` ends a drift"),
+    .field = FIELD("clock", WHO,
+                   "its clock, or that of the `store`, is off; `for` undoes all but a lease step"),
     .fields = clock_fields,
     .read = read_clock,
     .fault_of = clock_fault,
     .breaks = clock_breaks,
     .begin = begin_clock,
     .act = change_clock,
-    .undo = end_drift,
     .end = end_clock,
-    .replaces = sets_same_clock,
     .idle = "the clock ran like that already",
 };

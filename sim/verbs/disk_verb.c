@@ -44,35 +44,68 @@ static uint32_t disk_breaks(const struct muster_scenario *s, const struct muster
     return loses ? MUSTER_ASSUME_DURABLE : 0;
 }
 
+#define LASTING_FAULTS                                                                             \
+    (LAYER_BIT(NODE_DISK_FULL) | LAYER_BIT(NODE_DISK_ERROR) | LAYER_BIT(NODE_DISK_READ_ONLY) |     \
+     LAYER_BIT(NODE_DISK_DELAY))
+
 static bool has_data(const struct muster_disk *d)
 {
-    bool any = false;
-    for (uint32_t i = 0; i < MUSTER_DISK_FILES; i++)
-        any = any || d->file[i].cached_size > 0 || d->file[i].durable_size > 0;
-    return any;
+    return muster_disk_can_lose(d, MUSTER_DISK_GONE);
 }
 
-/* by: number of the entry that does it; 0: a fault is over. */
-static void set_disk(struct muster_world *w, uint32_t p, enum muster_disk_fault fault,
-                     muster_dur latency, uint32_t by)
+static bool is_faulty(const struct muster_disk *d)
 {
-    struct muster_disk *d = &w->process[p].disk;
-    bool loses = fault == MUSTER_DISK_FAULT_ROT || fault == MUSTER_DISK_FAULT_LOST;
-    bool failed = d->full || d->read_only || d->error || d->slow > 0;
-    if (loses ? has_data(d) : fault == MUSTER_DISK_FAULT_GOOD && failed)
-        entry_acted(w, by);
-    w->process[p].disk_by = by;
-    struct muster_random r = muster_random_named(w->seed, w->process[p].name, w->numbers);
-    d->full = fault == MUSTER_DISK_FAULT_FULL;
-    d->read_only = fault == MUSTER_DISK_FAULT_READ_ONLY;
-    d->error = fault == MUSTER_DISK_FAULT_ERROR;
-    d->slow = fault == MUSTER_DISK_FAULT_SLOW ? latency : 0;
+    return d->full || d->read_only || d->error || d->slow > 0;
+}
+
+static struct setting setting_of(const struct muster_entry *e)
+{
+    switch (e->disk.fault) {
+    case MUSTER_DISK_FAULT_FULL:
+        return (struct setting){NODE_DISK_FULL, true, false, NULL};
+    case MUSTER_DISK_FAULT_ERROR:
+        return (struct setting){NODE_DISK_ERROR, true, false, NULL};
+    case MUSTER_DISK_FAULT_READ_ONLY:
+        return (struct setting){NODE_DISK_READ_ONLY, true, false, NULL};
+    case MUSTER_DISK_FAULT_SLOW:
+        return (struct setting){NODE_DISK_DELAY, e->disk.latency, 0, NULL};
+    default:
+        return (struct setting){NODE_DISK_DAMAGED, true, false, e->text};
+    }
+}
+
+static void update_disk(struct process *x)
+{
+    x->disk.full = layers_value(x->layers, NODE_DISK_FULL, false);
+    x->disk.read_only = layers_value(x->layers, NODE_DISK_READ_ONLY, false);
+    x->disk.error = layers_value(x->layers, NODE_DISK_ERROR, false);
+    x->disk.slow = layers_value(x->layers, NODE_DISK_DELAY, 0);
+}
+
+static void record_fault(struct muster_world *w, uint32_t p, enum muster_disk_fault fault, bool on)
+{
+    world_say(w, MUSTER_EVENT_DISK_FAULT, (uint16_t)p, fault, on, 0, 0, disk_faults[fault]);
+}
+
+static void set_disk(struct muster_world *w, uint32_t p, const struct muster_entry *e)
+{
+    struct process *x = &w->process[p];
+    const enum muster_disk_fault fault = e->disk.fault;
+    const struct setting s = setting_of(e);
+    struct muster_random r = muster_random_named(w->seed, x->name, w->numbers);
+    if (fault == MUSTER_DISK_FAULT_GOOD) {
+        if (is_faulty(&x->disk))
+            entry_acted(w, entry_number(w, e));
+        layers_clear(w, &x->layers, LASTING_FAULTS);
+    } else if (s.parameter != NODE_DISK_DAMAGED || has_data(&x->disk)) {
+        layers_add(w, &x->layers, e, s);
+    }
     if (fault == MUSTER_DISK_FAULT_ROT)
-        muster_disk_rot(d, &r);
+        muster_disk_rot(&x->disk, &r);
     if (fault == MUSTER_DISK_FAULT_LOST)
-        muster_disk_crash(d, MUSTER_DISK_GONE, &r);
-    world_say(w, MUSTER_EVENT_DISK_FAULT, (uint16_t)p, fault, fault != MUSTER_DISK_FAULT_GOOD, 0, 0,
-              disk_faults[fault]);
+        muster_disk_crash(&x->disk, MUSTER_DISK_GONE, &r);
+    update_disk(x);
+    record_fault(w, p, fault, fault != MUSTER_DISK_FAULT_GOOD);
 }
 
 /* Copy a disk aside, or put the copy back. */
@@ -87,7 +120,7 @@ static void copy_disk(struct muster_world *w, uint32_t p, const struct muster_en
     } else {
         entry_acted(w, x->backup_by);
         if (has_data(&x->disk) || x->backup_by > 0)
-            entry_acted(w, entry_number(w, e));
+            layers_add(w, &x->layers, e, setting_of(e));
     }
     if (x->backup && fault == MUSTER_DISK_FAULT_DUMP)
         muster_disk_copy(x->backup, &x->disk, w->arena);
@@ -106,7 +139,7 @@ static uint32_t strike(struct muster_world *w, uint32_t p, const struct muster_e
     if (is_copy(e))
         copy_disk(w, p, e);
     else
-        set_disk(w, p, e->disk.fault, e->disk.latency, entry_number(w, e));
+        set_disk(w, p, e);
     return p;
 }
 
@@ -114,19 +147,16 @@ static void repair(struct muster_world *w, uint32_t p, const struct muster_entry
 {
     if (e->disk.fault == MUSTER_DISK_FAULT_SLOW) /* operations that have begun stay slow */
         w->calm_since = muster_time_max(w->calm_since, w->process[p].disk_free);
-    if (!is_copy(e))
-        set_disk(w, p, MUSTER_DISK_FAULT_GOOD, 0, 0);
-}
-
-static bool lasts(const struct muster_entry *e)
-{
-    return e->disk.fault == MUSTER_DISK_FAULT_FULL || e->disk.fault == MUSTER_DISK_FAULT_ERROR ||
-           e->disk.fault == MUSTER_DISK_FAULT_SLOW || e->disk.fault == MUSTER_DISK_FAULT_READ_ONLY;
-}
-
-static bool replaces_fault(const struct muster_entry *later, const struct muster_entry *earlier)
-{
-    return lasts(later) && lasts(earlier);
+    struct process *x = &w->process[p];
+    const uint32_t parameter = setting_of(e).parameter;
+    if (parameter == NODE_DISK_DAMAGED)
+        return;
+    const bool applied = layers_remove(w, &x->layers, e);
+    update_disk(x);
+    if (!is_faulty(&x->disk))
+        record_fault(w, p, MUSTER_DISK_FAULT_GOOD, false);
+    else if (applied && layers_value(x->layers, parameter, 0) == 0)
+        record_fault(w, p, e->disk.fault, false);
 }
 
 static bool is_dumped(const struct muster_scenario *s)
@@ -150,13 +180,15 @@ static const char *why_idle(const struct muster_scenario *s, const struct muster
 {
     static const char *const reasons[] = {
         [MUSTER_DISK_FAULT_GOOD] = "the disk worked already",
-        [MUSTER_DISK_FAULT_FULL] = "nothing was written to the disk meanwhile",
+        [MUSTER_DISK_FAULT_FULL] =
+            "nothing was written to the disk meanwhile that needed new space",
         [MUSTER_DISK_FAULT_ERROR] = "nothing was synced to the disk meanwhile",
         [MUSTER_DISK_FAULT_SLOW] = "the disk was not used meanwhile",
-        [MUSTER_DISK_FAULT_ROT] = "the disk was empty",
-        [MUSTER_DISK_FAULT_LOST] = "the disk was empty",
+        [MUSTER_DISK_FAULT_ROT] = "the disk was empty, or was not read afterwards",
+        [MUSTER_DISK_FAULT_LOST] = "the disk was empty, or was not read afterwards",
         [MUSTER_DISK_FAULT_DUMP] = "no 'restore' came after it",
-        [MUSTER_DISK_FAULT_RESTORE] = "the disk was empty, and there was no copy",
+        [MUSTER_DISK_FAULT_RESTORE] =
+            "the disk was empty and had no copy, or was not read afterwards",
         [MUSTER_DISK_FAULT_READ_ONLY] = "nothing was written to the disk meanwhile",
     };
     (void)s;
@@ -174,6 +206,5 @@ const struct muster_timeline_verb muster_verb_disk = {
     .breaks = disk_breaks,
     .act = strike,
     .undo = repair,
-    .replaces = replaces_fault,
     .idle_of = why_idle,
 };

@@ -2,23 +2,7 @@
 /* health: what the health sources say from now on. */
 #include "sim/verbs/verb_helpers.h"
 
-#define REPEATS_MAX 1000
-
-/* What a repeated entry says from the second time on: what others say meanwhile counts, too. */
-static void add_repetitions(struct loader *l, uint32_t member, const struct muster_doc *state,
-                            struct muster_entry *e)
-{
-    if (e->count > REPEATS_MAX)
-        COMPLAIN(l, state->mark, "more than %d changes of health by one entry", REPEATS_MAX);
-    if (e->count <= 1 || e->count > REPEATS_MAX)
-        return;
-    e->health.later = muster_memory_take(&l->memory, (e->count - 1) * sizeof *e->health.later);
-    for (uint32_t i = 1; i < e->count; i++)
-        add_health_change(l, e->at + i * e->every, e->spread, e->lasts > 0, member, state,
-                          &e->health.later[i - 1]);
-}
-
-/* An entry for each member. */
+/* An entry for each node or selector. */
 static uint32_t read_health(struct loader *l, const struct muster_doc *node,
                             const struct muster_doc *value, struct muster_entry *e)
 {
@@ -31,13 +15,22 @@ static uint32_t read_health(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, value->mark, "'health' names no node");
     const struct muster_entry first = *e;
     for (const struct muster_doc *one = value->first; one; one = one->next) {
-        uint32_t member = 0;
-        if (!load_member(l, one, one->key, &member))
+        const struct muster_doc name = {.kind = MUSTER_NODE_SCALAR,
+                                        .text = one->key,
+                                        .mark = one->key_mark};
+        struct muster_selector who;
+        if (!load_selector(l, &name, &who))
             continue;
+        if (muster_field_value(one, "at"))
+            WARN(l->d, muster_field_value(one, "at")->key_mark,
+                 "'at' has no effect here; the entry says when health changes");
         e[used] = first;
-        e[used].who = selection_of(l, (struct muster_selector){MUSTER_SELECT_MEMBER, member});
-        add_health_change(l, e->at, e->spread, e->lasts > 0, member, one, &e[used].health.text);
-        add_repetitions(l, member, one, &e[used]);
+        e[used].who = selection_of(l, who);
+        e[used].binding = used == 0 ? first.binding : MUSTER_ANY;
+        e[used].health.change =
+            add_health_change(l, e->at, e->lasts > 0,
+                              who.kind == MUSTER_SELECT_MEMBER ? who.index : MUSTER_ANY, one,
+                              &e[used].health.text);
         used++;
     }
     return used > 0 ? used : 1;
@@ -45,29 +38,18 @@ static uint32_t read_health(struct loader *l, const struct muster_doc *node,
 
 static uint32_t change_health(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    const struct entry_state *state = &w->entry[e - w->scenario->timeline];
-    const bool repeated = state->rounds > 1 && e->health.later;
-    const char *text = repeated ? e->health.later[state->rounds - 2] : e->health.text;
-    const uint32_t member = w->process[p].member;
-    const bool same = strcmp(w->process[p].health, text) == 0;
-    const muster_time open_since = w->process[p].circuit_open_since;
-    health_set(w, member, text);
-    if (open_since != MUSTER_NEVER && w->process[p].circuit_open_since == MUSTER_NEVER)
-        entry_acted(w, entry_number(w, e)); /* it is counted anew how long it is open */
-    for (uint32_t i = 0; i < w->process_count && !same; i++)
-        if (w->process[i].member == member)
-            w->process[i].health_by = entry_number(w, e);
+    health_change(w, w->process[p].member, e->health.change, e);
     return p;
 }
 
 static void recover(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
-    health_set(w, w->process[p].member, HEALTHY_TEXT);
+    health_restore(w, w->process[p].member, e);
 }
 
 const struct muster_timeline_verb muster_verb_health = {
-    .field = FIELD("health", MAPPING, "what changes, as under `health`; `for` ends it",
+    .field = FIELD("health", MAPPING,
+                   "what changes, by node or selector, as under `health`; `for` ends it",
                    .form = MUSTER_FIELD_BY_NAME, .fields = muster_health_fields,
                    .example = "{n1: {retry: 60}}"),
     .read = read_health,

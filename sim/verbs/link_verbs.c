@@ -46,7 +46,6 @@ static bool read_roles(struct loader *l, const struct muster_doc *node,
     e->link.a = kind[0];
     e->link.b = kind[1];
     e->ends = ends;
-    e->says = parts_of(node);
     load_link(l, node, &e->link.link);
     return true;
 }
@@ -54,6 +53,7 @@ static bool read_roles(struct loader *l, const struct muster_doc *node,
 static uint32_t read_link(struct loader *l, const struct muster_doc *node,
                           const struct muster_doc *value, struct muster_entry *e)
 {
+    e->says = parts_of(node);
     if (muster_doc_expect(value, MUSTER_NODE_SCALAR, "two ends such as n1-store", l->d) != 0 ||
         read_roles(l, node, value, e) ||
         !load_link_ends(l, value->text, value->mark, true, &e->link))
@@ -74,13 +74,18 @@ static void warn_of_link(const struct muster_scenario *s, uint32_t entry,
 static uint32_t find_pairs(struct muster_world *w, const struct muster_entry *e, uint16_t *pairs)
 {
     uint16_t a[SIDE_MAX], b[SIDE_MAX];
-    uint32_t na = select_endpoints(w, &e->ends[0], a);
-    uint32_t nb = select_endpoints(w, &e->ends[1], b), count = 0;
+    struct muster_selected fixed[] = {{.is_endpoint = true, .endpoint = e->link.a},
+                                      {.is_endpoint = true, .endpoint = e->link.b}};
+    const struct muster_selection fixed_ends[] = {{&fixed[0], 1}, {&fixed[1], 1}};
+    const struct muster_selection *ends = e->ends ? e->ends : fixed_ends;
+    uint32_t na = select_endpoints(w, &ends[0], a);
+    uint32_t nb = select_endpoints(w, &ends[1], b), count = 0;
     const uint32_t sources = endpoint_of_health(w, 0);
     for (uint32_t i = 0; i < na; i++) {
         for (uint32_t j = 0; j < nb; j++) {
             uint32_t low = a[i] < b[j] ? a[i] : b[j], high = a[i] < b[j] ? b[j] : a[i];
-            if (low == high || (high >= sources && w->process[low].member != high - sources))
+            if (low == high || (high >= sources && (low >= w->process_count ||
+                                                    w->process[low].member != high - sources)))
                 continue;
             pairs[count++] = a[i];
             pairs[count++] = b[j];
@@ -89,40 +94,70 @@ static uint32_t find_pairs(struct muster_world *w, const struct muster_entry *e,
     return count;
 }
 
-static bool change_roles(struct muster_world *w, const struct muster_entry *e,
-                         struct entry_state *state)
+static uint64_t value_of(const struct muster_link_config *c, uint32_t parameter)
 {
-    uint16_t *pairs = (uint16_t *)(void *)w->scratch;
-    entry_remember(w, state, pairs, find_pairs(w, e, pairs));
-    for (uint32_t i = 0; i < state->count; i += 2) {
-        const uint32_t from = state->found[i], to = state->found[i + 1];
-        struct muster_link_config link = network_usual(w, from, to);
-        network_change(&link, &e->link.link, e->says);
-        network_set(w, from, to, &link, entry_number(w, e));
-        world_say(w, MUSTER_EVENT_LINK, MUSTER_NOBODY, from, to, link.latency.min, link.latency.max,
-                  NULL);
-    }
-    return state->count > 0;
+    const uint64_t values[LINK_PARAMETERS] = {c->loss_ppm,         c->duplicate_ppm,
+                                              c->reorder_ppm,      c->latency.min,
+                                              c->latency.max,      c->latency.tail_ppm,
+                                              c->latency.tail_max, c->bandwidth};
+    return values[parameter];
+}
+
+static void update_link(struct muster_world *w, uint32_t from, uint32_t to)
+{
+    const struct muster_link_config usual = network_usual(w, from, to);
+    uint64_t v[LINK_PARAMETERS];
+    for (uint32_t i = 0; i < LINK_PARAMETERS; i++)
+        v[i] = layers_value(*network_layers(w, from, to), i, value_of(&usual, i));
+    if (v[LINK_BANDWIDTH] != w->link[way(w, from, to)].bandwidth) /* a new queue */
+        w->traffic[way(w, from, to)].busy_until = w->traffic[way(w, to, from)].busy_until = 0;
+    w->link[way(w, from, to)] = w->link[way(w, to, from)] = (struct muster_link_config){
+        .latency = {v[LINK_LATENCY_MIN], v[LINK_LATENCY_MAX], (uint32_t)v[LINK_TAIL_SHARE],
+                    v[LINK_TAIL_MAX]},
+        .loss_ppm = (uint32_t)v[LINK_LOSS],
+        .duplicate_ppm = (uint32_t)v[LINK_DUPLICATE],
+        .reorder_ppm = (uint32_t)v[LINK_REORDER],
+        .bandwidth = v[LINK_BANDWIDTH],
+    };
 }
 
 static bool change_link(struct muster_world *w, const struct muster_entry *e,
                         struct entry_state *state)
 {
-    if (e->ends)
-        return change_roles(w, e, state);
-    network_link(w, &e->link, entry_number(w, e));
-    world_say(w, MUSTER_EVENT_LINK, MUSTER_NOBODY, e->link.a.index, e->link.b.index,
-              e->link.link.latency.min, e->link.link.latency.max, NULL);
-    return true;
+    static const uint32_t part[LINK_PARAMETERS] = {MUSTER_LINK_LOSS,    MUSTER_LINK_DUPLICATE,
+                                                   MUSTER_LINK_REORDER, MUSTER_LINK_LATENCY,
+                                                   MUSTER_LINK_LATENCY, MUSTER_LINK_TAIL,
+                                                   MUSTER_LINK_TAIL,    MUSTER_LINK_BANDWIDTH};
+    uint16_t *pairs = (uint16_t *)(void *)w->scratch;
+    const struct muster_latency *latency = &e->link.link.latency;
+    entry_remember(w, state, pairs, find_pairs(w, e, pairs));
+    for (uint32_t i = 0; i < state->count; i += 2) {
+        const uint32_t from = state->found[i], to = state->found[i + 1];
+        const struct muster_link_config usual = network_usual(w, from, to);
+        for (uint32_t k = 0; k < LINK_PARAMETERS; k++)
+            if (e->says & part[k])
+                layers_add(w, network_layers(w, from, to), e,
+                           (struct setting){k, value_of(&e->link.link, k), value_of(&usual, k),
+                                            NULL});
+        update_link(w, from, to);
+        latency = &w->link[way(w, from, to)].latency;
+        if (e->ends)
+            world_say(w, MUSTER_EVENT_LINK, MUSTER_NOBODY, from, to, latency->min, latency->max,
+                      NULL);
+    }
+    if (!e->ends)
+        world_say(w, MUSTER_EVENT_LINK, MUSTER_NOBODY, e->link.a.index, e->link.b.index,
+                  latency->min, latency->max, NULL);
+    return !e->ends || state->count > 0;
 }
 
 static void restore_link(struct muster_world *w, const struct muster_entry *e,
                          struct entry_state *state)
 {
-    for (uint32_t i = 0; e->ends && i < state->count; i += 2)
-        network_restore(w, state->found[i], state->found[i + 1], entry_number(w, e));
-    if (!e->ends)
-        network_link_restore(w, &e->link, entry_number(w, e));
+    for (uint32_t i = 0; i < state->count; i += 2) {
+        layers_remove(w, network_layers(w, state->found[i], state->found[i + 1]), e);
+        update_link(w, state->found[i], state->found[i + 1]);
+    }
 }
 
 /* ---- whether a change of a link does anything ---- */
@@ -150,21 +185,6 @@ static enum link_change change_of(const struct muster_scenario *s, const struct 
     return less ? TIME : more ? CHANCE : NOTHING;
 }
 
-/* Packets that travelled over the link; where only chance has changed, those that it struck. */
-static uint64_t touched_on_link(const struct muster_world *w, const struct muster_entry *e,
-                                const struct entry_state *state)
-{
-    const enum link_change change = change_of(w->scenario, e);
-    uint64_t sum = 0;
-    if (change == NOTHING)
-        return 0;
-    if (!e->ends)
-        return network_packets(w, &e->link, change == CHANCE);
-    for (uint32_t i = 0; i < state->count; i += 2)
-        sum += network_packets_between(w, state->found[i], state->found[i + 1], change == CHANCE);
-    return sum;
-}
-
 static const char *why_link_is_idle(const struct muster_scenario *s, const struct muster_entry *e)
 {
     const enum link_change change = change_of(s, e);
@@ -174,7 +194,7 @@ static const char *why_link_is_idle(const struct muster_scenario *s, const struc
         return "loss, duplicate and reorder do nothing to a stream; only links between nodes "
                "carry datagrams";
     return change == CHANCE ? "no datagram was lost, duplicated or reordered meanwhile"
-                            : "nothing was sent over this link meanwhile";
+                            : "nothing was sent over this link meanwhile, or another fault applied";
 }
 
 const struct muster_timeline_verb muster_verb_link = {
@@ -188,7 +208,6 @@ const struct muster_timeline_verb muster_verb_link = {
     .fault = MUSTER_FAULT_LINK,
     .begin = change_link,
     .end = restore_link,
-    .touched = touched_on_link,
     .idle_of = why_link_is_idle,
 };
 

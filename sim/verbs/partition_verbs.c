@@ -81,9 +81,7 @@ static void warn_of_partition(const struct muster_scenario *s, uint32_t entry,
 static void set_sides(struct muster_world *w, const struct muster_entry *e)
 {
     uint16_t found[SIDE_MAX];
-    memset(w->side, UINT8_MAX, w->process_capacity);
-    w->sides = e->partition.sides;
-    w->store_group = UINT32_MAX;
+    uint32_t store_group = UINT32_MAX;
     uint8_t *side =
         w->scratch; /* all sides are resolved before any is set: a selector may ask for them */
     memset(side, UINT8_MAX, w->process_capacity);
@@ -93,10 +91,12 @@ static void set_sides(struct muster_world *w, const struct muster_entry *e)
             if (found[k] < w->process_count)
                 side[found[k]] = (uint8_t)i;
             else if (found[k] == endpoint_of_store(w, w->store.master))
-                w->store_group = i;
+                store_group = i;
         }
     }
     memcpy(w->side, side, w->process_capacity);
+    w->sides = e->partition.sides;
+    w->store_group = store_group;
 }
 
 static uint32_t cross(const uint16_t *a, uint32_t na, const uint16_t *b, uint32_t nb,

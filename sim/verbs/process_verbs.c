@@ -4,12 +4,64 @@
 
 #include <string.h>
 
-/* Whoever is still up at the end of a `for`, or up again, is left alone. */
+/* ---- faults that keep a process down or paused ---- */
+
+static enum node_parameter held_parameter(const struct muster_entry *e)
+{
+    return e->verb == MUSTER_DO_PAUSE ? NODE_PAUSED : NODE_DOWN;
+}
+
+/* Whether the entry changes the process or its disk right now. */
+static bool strikes(const struct muster_world *w, const struct process *x,
+                    const struct muster_entry *e)
+{
+    if (x->running)
+        return e->verb != MUSTER_DO_PAUSE || !x->paused;
+    return e->verb == MUSTER_DO_CRASH && x->incarnation > 0 &&
+           (w->outside ? e->crash.disk == MUSTER_DISK_GONE
+                       : muster_disk_can_lose(&x->disk, (enum muster_disk_crash)e->crash.disk));
+}
+
+/* Whether it keeps a process that is down or paused in that state for longer. */
+static bool prolongs(const struct muster_world *w, const struct process *x,
+                     const struct muster_entry *e)
+{
+    const bool held = e->verb == MUSTER_DO_PAUSE ? x->paused : !x->running && !x->removed;
+    return held && entry_end(w, e) > layers_end(x->layers, held_parameter(e));
+}
+
+static bool hold(struct muster_world *w, const struct muster_entry *e, struct entry_state *state)
+{
+    uint32_t found[SELECTION_MAX], struck = MUSTER_ANY, prolonged = MUSTER_ANY;
+    uint16_t held[SELECTION_MAX];
+    const uint32_t count = select_processes(w, &e->who, found);
+    for (uint32_t i = count; i-- > 0;) {
+        held[i] = (uint16_t)found[i];
+        struck = strikes(w, &w->process[held[i]], e) ? held[i] : struck;
+        prolonged = prolongs(w, &w->process[held[i]], e) ? held[i] : prolonged;
+    }
+    if (struck == MUSTER_ANY && prolonged == MUSTER_ANY)
+        return false;
+    entry_remember(w, state, held, count);
+    entry_bind(w, e, struck != MUSTER_ANY ? struck : prolonged);
+    /* A user's process may ignore a stop, which therefore counts only once it exits. */
+    state->acted |=
+        e->verb != MUSTER_DO_STOP || prolonged != MUSTER_ANY || w->system == muster_default_system;
+    for (uint32_t i = 0; i < count; i++) {
+        struct process *x = &w->process[held[i]];
+        layers_add(w, &x->layers, e, (struct setting){held_parameter(e), true, false, NULL});
+        if (strikes(w, x, e))
+            muster_verbs[e->verb]->act(w, held[i], e);
+    }
+    return true;
+}
+
 static void start_again(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
-    if (!w->process[p].running)
-        process_start(w, p);
+    struct process *x = &w->process[p];
+    const bool starts_later = x->incarnation == 0 && !x->start_due;
+    if (layers_remove(w, &x->layers, e) && !starts_later)
+        process_request_start(w, p);
 }
 
 /* ---- crash ---- */
@@ -49,6 +101,7 @@ const struct muster_timeline_verb muster_verb_crash = {
     .fault_of = crash_fault,
     .breaks = crash_breaks,
     .hits = MUSTER_HITS_RUNNING,
+    .begin = hold,
     .act = crash,
     .undo = start_again,
 };
@@ -107,6 +160,7 @@ static uint32_t restart(struct muster_world *w, uint32_t p, const struct muster_
     if (e->restart.config > 0)
         w->process[p].config = e->restart.config - 1;
     w->process[p].bootstraps = e->restart.bootstrap;
+    layers_clear(w, &w->process[p].layers, LAYER_BIT(NODE_DOWN));
     process_start(w, p);
     return p;
 }
@@ -132,8 +186,9 @@ static uint32_t stand_still(struct muster_world *w, uint32_t p, const struct mus
 
 static void go_on(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
-    if (w->process[p].running && w->process[p].paused)
+    struct process *x = &w->process[p];
+    if (layers_remove(w, &x->layers, e) && x->paused &&
+        !layers_value(x->layers, NODE_PAUSED, false))
         process_resume(w, p);
 }
 
@@ -141,13 +196,16 @@ const struct muster_timeline_verb muster_verb_pause = {
     .field = FIELD("pause", WHO, "stands still while its clocks go on; `for` ends it"),
     .fault = MUSTER_FAULT_PAUSE,
     .hits = MUSTER_HITS_AWAKE,
+    .begin = hold,
     .act = stand_still,
     .undo = go_on,
 };
 
 static uint32_t resume(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    go_on(w, p, e);
+    (void)e;
+    layers_clear(w, &w->process[p].layers, LAYER_BIT(NODE_PAUSED));
+    process_resume(w, p);
     return p;
 }
 
@@ -173,24 +231,34 @@ static const struct muster_field slow_fields[] = {
     {0},
 };
 
-/* e: null ends it. */
-static void delay(struct muster_world *w, uint32_t p, muster_dur by, const struct muster_entry *e)
+static void update_delay(struct muster_world *w, uint32_t p)
 {
-    w->process[p].slow = by;
-    w->process[p].slowed_by = e ? entry_number(w, e) : 0;
-    world_say(w, MUSTER_EVENT_SLOW, (uint16_t)p, by, 0, 0, 0, NULL);
+    struct process *x = &w->process[p];
+    x->slow = layers_value(x->layers, NODE_DELAY, 0);
+    world_say(w, MUSTER_EVENT_SLOW, (uint16_t)p, x->slow, 0, 0, 0, NULL);
+    if (x->wake != MUSTER_NEVER && x->wake - x->wake_delay >= w->now) {
+        x->wake = MUSTER_NEVER; /* a timer gets the delay that applies when it is due */
+        process_arm(w, p);
+    }
 }
 
 static uint32_t slow_down(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    delay(w, p, e->slow.by, e);
+    struct process *x = &w->process[p];
+    if (e->slow.by < x->slow)
+        entry_acted(w, entry_number(w, e));
+    layers_add(w, &x->layers, e, (struct setting){NODE_DELAY, e->slow.by, 0, NULL});
+    update_delay(w, p);
     return p;
 }
 
 static void speed_up(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
-    delay(w, p, 0, NULL);
+    struct process *x = &w->process[p];
+    const bool applies = layers_owner(x->layers, NODE_DELAY) == entry_number(w, e);
+    layers_remove(w, &x->layers, e);
+    if (applies)
+        update_delay(w, p);
 }
 
 const struct muster_timeline_verb muster_verb_slow = {
@@ -206,7 +274,9 @@ const struct muster_timeline_verb muster_verb_slow = {
 
 static uint32_t shut_down(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    (void)e;
+    if (w->process[p].stop_by != entry_number(w, e))
+        entry_acted(w, w->process[p].stop_by); /* only the last request is tracked */
+    w->process[p].stop_by = entry_number(w, e);
     tell_process(w, p, MUSTER_VERB_SHUTDOWN, NULL, NULL);
     return p;
 }
@@ -215,8 +285,10 @@ const struct muster_timeline_verb muster_verb_stop = {
     .field = FIELD("stop", WHO, "is asked to shut down; with `for` it starts again"),
     .fault = MUSTER_FAULT_STOP,
     .hits = MUSTER_HITS_RUNNING,
+    .begin = hold,
     .act = shut_down,
-    .undo = start_again, /* where it is draining still, it is left to stop */
+    .undo = start_again,
+    .idle = "the process did not shut down",
 };
 
 /* ---- twin ---- */
@@ -230,19 +302,34 @@ static uint32_t twin_breaks(const struct muster_scenario *s, const struct muster
 static uint32_t start_twin(struct muster_world *w, uint32_t original, const struct muster_entry *e)
 {
     uint32_t p = process_twin(w, original);
-    (void)e;
+    if (original == w->entry[entry_number(w, e) - 1].found[0])
+        entry_bind(w, e, p);
     if (p != MUSTER_ANY)
         process_start(w, p);
+    else if (w->process_count < w->process_capacity)
+        world_full(w, MUSTER_FULL_MEMORY, MUSTER_NOBODY, w->arena->size >> 20);
+    else if (!w->scenario->lenient)
+        world_full(w, MUSTER_FULL_TWINS, original, TWINS_MAX);
     return p;
 }
 
+static void remove_twin(struct muster_world *w, uint32_t p, const struct muster_entry *e)
+{
+    (void)e;
+    if (p >= w->process_count)
+        return; /* it could not be started */
+    w->process[p].removed = true;
+    if (w->process[p].running)
+        process_crash(w, p, MUSTER_DISK_KEPT);
+}
+
 const struct muster_timeline_verb muster_verb_twin = {
-    .field = FIELD("twin", WHO, "a second process with the same id starts"),
+    .field = FIELD("twin", WHO, "a second process with the same id starts; `for` kills it"),
     .fault = MUSTER_FAULT_TWIN,
     .breaks = twin_breaks,
     .hits = MUSTER_HITS_RUNNING,
     .act = start_twin,
-    .idle = "there are as many twins as there can be",
+    .undo = remove_twin,
 };
 
 /* ---- name ---- */

@@ -36,6 +36,10 @@ void muster_world_entries(const struct muster_arena *a, uint8_t *deeds)
         const struct entry_state *state = &w->entry[i];
         bool acted = state->acted || (state->counting && packets_of(w, i) != state->before);
         uint8_t deed = (state->fired ? MUSTER_ENTRY_FIRED : 0) | (acted ? MUSTER_ENTRY_ACTED : 0);
+        const struct muster_entry *e = &w->scenario->timeline[i];
+        deed |= state->cut_short ? MUSTER_ENTRY_CUT_SHORT : 0;
+        deed |= state->skipped ? MUSTER_ENTRY_SKIPPED : 0;
+        deed |= e->when && e->count > 1 && state->rounds >= e->count ? MUSTER_ENTRY_REPEATED : 0;
         if (deed & ~deeds[i]) /* other workers add theirs to the same byte */
             __atomic_fetch_or(&deeds[i], deed, __ATOMIC_RELAXED);
     }
@@ -48,4 +52,18 @@ const char *muster_entry_idle(const struct muster_scenario *s, uint32_t entry, b
     if (!fired)
         return e->when ? "its event never happened" : "every run ended before it";
     return verb->idle_of ? verb->idle_of(s, e) : verb->idle;
+}
+
+const char *muster_entry_shortfall(const struct muster_entry *e, uint8_t deeds)
+{
+    if (deeds & MUSTER_ENTRY_CUT_SHORT)
+        return e->verb == MUSTER_DO_PAUSE
+                   ? "cut short: the node started before 'for' ended, and a new process is not "
+                     "paused"
+                   : "cut short: a later change sets the same parameter and replaces this one";
+    if (deeds & MUSTER_ENTRY_SKIPPED)
+        return "events were skipped: an entry does not fire again until its 'for' has ended";
+    if (e->when && e->count > 1 && deeds & MUSTER_ENTRY_FIRED && !(deeds & MUSTER_ENTRY_REPEATED))
+        return "every run ended before this entry had fired 'count' times";
+    return NULL;
 }

@@ -14,10 +14,18 @@ static inline uint32_t entry_number(const struct muster_world *w, const struct m
     return 1 + (uint32_t)(e - w->scenario->timeline);
 }
 
-/* Whether a later entry has done the same kind of thing to a process, and still lasts: the end of
- * `e` then changes nothing for it. process: MUSTER_NOBODY if the verb is not about processes. */
-bool entry_is_replaced(const struct muster_world *w, const struct muster_entry *e,
-                       uint16_t process);
+/* When an entry that fires now ends; MUSTER_NEVER: it has no `for`. */
+static inline muster_time entry_end(const struct muster_world *w, const struct muster_entry *e)
+{
+    return e->lasts > 0 ? w->now + e->lasts : MUSTER_NEVER;
+}
+
+/* Give a process the entry's `as` name. Do this first, so that the fault's records match it. */
+static inline void entry_bind(struct muster_world *w, const struct muster_entry *e, uint32_t p)
+{
+    if (e->binding != MUSTER_ANY)
+        w->binding[e->binding] = p;
+}
 
 /* The entry with this number has had an effect. 0: nobody has. */
 static inline void entry_acted(struct muster_world *w, uint32_t number)

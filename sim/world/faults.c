@@ -30,7 +30,7 @@ static bool can_be_hit(const struct process *x, enum muster_hits hits)
     case MUSTER_HITS_PAUSED:
         return x->running && x->paused;
     case MUSTER_HITS_DOWN:
-        return !x->running;
+        return !x->running && !x->removed;
     }
     return false;
 }
@@ -46,47 +46,57 @@ bool act_on_processes(struct muster_world *w, const struct muster_entry *e,
         if (can_be_hit(&w->process[found[i]], verb->hits))
             kept[count++] = (uint16_t)found[i];
     entry_remember(w, state, kept, count);
+    if (count > 0)
+        entry_bind(w, e, kept[0]);
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t bound = verb->act(w, kept[i], e);
-        state->acted |= verb->hits != MUSTER_HITS_ANY && bound != MUSTER_ANY;
-        if (i == 0 && e->binding != MUSTER_ANY)
-            w->binding[e->binding] = bound;
+        state->found[i] = (uint16_t)verb->act(w, kept[i], e);
+        state->acted |= verb->hits != MUSTER_HITS_ANY;
     }
     return count > 0;
+}
+
+static const struct muster_selector *find_unmatched(struct muster_world *w,
+                                                    const struct muster_selection *s,
+                                                    enum muster_hits hits)
+{
+    for (uint32_t i = 0; i < s->count; i++) {
+        const struct muster_selector *one = &s->at[i].selector;
+        bool matches =
+            s->at[i].is_endpoint || (one->kind == MUSTER_SELECT_FOLLOWERS && w->process_count == 1);
+        for (uint32_t p = 0; p < w->process_count && !matches; p++)
+            matches = select_matches(w, one, p) && can_be_hit(&w->process[p], hits);
+        if (!matches)
+            return one;
+    }
+    return NULL;
+}
+
+const struct muster_selector *entry_unmatched(struct muster_world *w, const struct muster_entry *e)
+{
+    const struct muster_timeline_verb *verb = muster_verbs[e->verb];
+    const struct muster_selector *one =
+        find_unmatched(w, &e->who, verb->begin ? MUSTER_HITS_ANY : verb->hits);
+    for (uint32_t i = 0; !one && e->verb == MUSTER_DO_PARTITION && i < e->partition.sides; i++)
+        one = find_unmatched(w, &e->partition.side[i], MUSTER_HITS_ANY);
+    for (uint32_t i = 0; !one && e->verb == MUSTER_DO_LINK && e->ends && i < 2; i++)
+        one = find_unmatched(w, &e->ends[i], MUSTER_HITS_ANY);
+    if (!one && e->verb == MUSTER_DO_STORE)
+        one = find_unmatched(w, &e->store.stay, MUSTER_HITS_ANY);
+    if (!one && e->verb == MUSTER_DO_SWITCHOVER)
+        one = find_unmatched(w, &e->switchover.to, MUSTER_HITS_ANY);
+    return one;
 }
 
 bool fault_begin(struct muster_world *w, uint32_t entry)
 {
     const struct muster_entry *e = &w->scenario->timeline[entry];
     const struct muster_timeline_verb *verb = muster_verbs[e->verb];
+    if (!e->optional && entry_unmatched(w, e))
+        return false;
     entry_count_to(w, entry); /* `whenever`: it may have begun before */
     bool found = (verb->begin ? verb->begin : act_on_processes)(w, e, &w->entry[entry]);
     entry_count_from(w, entry);
     return found;
-}
-
-static bool hits_process(const struct entry_state *state, uint16_t process)
-{
-    uint32_t i = 0;
-    while (i < state->count && state->found[i] != process)
-        i++;
-    return i < state->count;
-}
-
-bool entry_is_replaced(const struct muster_world *w, const struct muster_entry *e, uint16_t process)
-{
-    const struct muster_timeline_verb *verb = muster_verbs[e->verb];
-    const struct muster_entry *timeline = w->scenario->timeline;
-    const uint64_t began = w->entry[entry_number(w, e) - 1].record;
-    for (uint32_t i = 0; i < w->scenario->entry_count; i++) {
-        const struct muster_timeline_verb *other = muster_verbs[timeline[i].verb];
-        const bool lasts = timeline[i].lasts == 0 || w->entry[i].active;
-        if (other->undo == verb->undo && other->end == verb->end && w->entry[i].record > began &&
-            lasts && (!verb->replaces || verb->replaces(&timeline[i], e)) &&
-            (process == MUSTER_NOBODY || hits_process(&w->entry[i], process)))
-            return true;
-    }
-    return false;
 }
 
 void fault_end(struct muster_world *w, uint32_t entry)
@@ -98,6 +108,5 @@ void fault_end(struct muster_world *w, uint32_t entry)
     if (verb->end)
         verb->end(w, e, state);
     for (uint32_t i = 0; verb->undo && i < state->count; i++)
-        if (!entry_is_replaced(w, e, state->found[i]))
-            verb->undo(w, state->found[i], e);
+        verb->undo(w, state->found[i], e);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The health sources: each member has one, whose text changes at the times in the scenario. */
 #include "sim/world/entry_effects.h"
+#include "sim/world/health_state.h"
 #include "sim/world/network.h"
 #include "sim/world/world_inside.h"
 
@@ -16,21 +17,92 @@ void health_create(struct muster_world *w)
     }
 }
 
-void health_set(struct muster_world *w, uint32_t member, const char *text)
+/* Derive a state from layers. False if it has too many components. */
+static bool derive_state(const struct layer *list, struct muster_health_state *s)
 {
-    bool open = strstr(text, "circuit=OPEN") != NULL;
-    for (uint32_t p = 0; p < w->process_count; p++) {
-        struct process *x = &w->process[p];
-        if (x->member != member)
-            continue;
-        x->health = text;
-        x->health_by = 0;
-        if (!open)
-            x->circuit_open_since = MUSTER_NEVER;
-        else if (x->circuit_open_since == MUSTER_NEVER)
-            x->circuit_open_since = w->now;
+    bool fits = true;
+    *s = muster_healthy_state;
+    for (const struct layer *l = list; l; l = l->above) {
+        if (l->sets.name)
+            fits &= health_state_put(s, l->sets.name, l->sets.value);
+        else
+            s->value[l->sets.parameter] = l->sets.value;
     }
-    world_say(w, MUSTER_EVENT_HEALTH_SET, (uint16_t)member, 0, 0, 0, 0, text);
+    return fits;
+}
+
+/* Update what a source reports. False if that has not changed. */
+static bool update_health(struct muster_world *w, uint32_t member)
+{
+    struct process *x = &w->process[member];
+    struct muster_health_state s;
+    char text[MUSTER_HEALTH_TEXT_MAX];
+    const bool fits = derive_state(x->health_layers, &s);
+    if (!health_state_write(&s, text) || !fits)
+        world_full(w, MUSTER_FULL_HEALTH, member, HEALTH_COMPONENTS_MAX);
+    const bool changes = strcmp(text, x->health ? x->health : HEALTHY_TEXT) != 0;
+    if (!x->health)
+        x->health = (char *)world_buffer(w, sizeof text);
+    memcpy(x->health, text, strlen(text) + 1);
+    if (!strstr(text, "circuit=OPEN")) {
+        if (x->circuit_open_since != MUSTER_NEVER) /* later polls see a shorter open duration */
+            layers_observe(w, x->health_layers, LAYER_BIT(HEALTH_CIRCUIT), 0);
+        x->circuit_open_since = MUSTER_NEVER;
+    } else if (x->circuit_open_since == MUSTER_NEVER) {
+        x->circuit_open_since = w->now;
+    }
+    return changes;
+}
+
+static void record_health(struct muster_world *w, uint32_t member)
+{
+    world_say(w, MUSTER_EVENT_HEALTH_SET, (uint16_t)member, 0, 0, 0, 0, w->process[member].health);
+}
+
+void health_change(struct muster_world *w, uint32_t member,
+                   const struct muster_health_state *change, const struct muster_entry *e)
+{
+    struct layer **layers = &w->process[member].health_layers;
+    struct muster_health_state before;
+    derive_state(*layers, &before);
+    for (uint32_t i = 0; change->resets && i < before.components; i++)
+        layers_add(w, layers, e,
+                   (struct setting){HEALTH_COMPONENT, HEALTH_ABSENT, HEALTH_ABSENT,
+                                    before.component[i].name});
+    for (uint32_t i = 0; i < HEALTH_COMPONENT; i++)
+        if (change->value[i] != HEALTH_UNCHANGED)
+            layers_add(w, layers, e,
+                       (struct setting){i, change->value[i], muster_healthy_state.value[i], NULL});
+    for (uint32_t i = 0; i < change->components; i++)
+        layers_add(w, layers, e,
+                   (struct setting){HEALTH_COMPONENT, change->component[i].status, HEALTH_ABSENT,
+                                    change->component[i].name});
+    update_health(w, member);
+    record_health(w, member);
+}
+
+void health_restore(struct muster_world *w, uint32_t member, const struct muster_entry *e)
+{
+    struct layer **layers = &w->process[member].health_layers;
+    if (e)
+        layers_remove(w, layers, e);
+    else
+        layers_clear(w, layers, LAYERS_ALL);
+    if (update_health(w, member) || !*layers)
+        record_health(w, member);
+}
+
+void health_report(struct muster_world *w, uint32_t member, char *text, size_t room)
+{
+    const struct process *x = &w->process[member];
+    const char *health = x->health ? x->health : HEALTHY_TEXT;
+    const size_t size = strlen(health);
+    assert(size < room);
+    layers_observe(w, x->health_layers, LAYERS_ALL, 0);
+    memcpy(text, health, size + 1);
+    if (x->circuit_open_since != MUSTER_NEVER && !strstr(health, "open_s="))
+        snprintf(text + size, room - size, " open_s=%llu",
+                 (unsigned long long)((w->now - x->circuit_open_since) / MUSTER_SECOND));
 }
 
 void health_request(struct muster_world *w, uint32_t p, uint32_t request, uint64_t cause)
@@ -40,14 +112,8 @@ void health_request(struct muster_world *w, uint32_t p, uint32_t request, uint64
     uint32_t from = endpoint_of_process(w, p), source = endpoint_of_health(w, x->member);
     if (network_blocked(w, from, source) || network_blocked(w, source, from))
         return; /* no reply: the request times out */
-    entry_acted(w, x->health_by);
     char text[MUSTER_HEALTH_TEXT_MAX + 64], flat[sizeof text + MUSTER_FLAT_HEAD];
-    const size_t size = strlen(x->health);
-    assert(size < sizeof text);
-    memcpy(text, x->health, size + 1);
-    if (x->circuit_open_since != MUSTER_NEVER && !strstr(x->health, "open_s="))
-        snprintf(text + size, sizeof text - size, " open_s=%llu",
-                 (unsigned long long)((w->now - x->circuit_open_since) / MUSTER_SECOND));
+    health_report(w, x->member, text, sizeof text);
     struct muster_flat_writer writer = muster_flat_writer_in(flat, sizeof flat);
     muster_flat_text(&writer, MUSTER_FLAT_BULK, text);
     muster_dur d = network_latency(w, source, from, 0, &x->executor);

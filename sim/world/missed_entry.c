@@ -5,25 +5,6 @@
 
 #include <stdio.h>
 
-static bool names_leader(const struct muster_selection *who)
-{
-    for (uint32_t i = 0; i < who->count; i++)
-        if (!who->at[i].is_endpoint && who->at[i].selector.kind == MUSTER_SELECT_LEADER)
-            return true;
-    return false;
-}
-
-/* Whether an entry needs a leader: to hit it, to cut it off, to tell it something. */
-static bool needs_leader(const struct muster_entry *e)
-{
-    bool needs = names_leader(&e->who);
-    for (uint32_t i = 0; e->verb == MUSTER_DO_PARTITION && i < e->partition.sides; i++)
-        needs = needs || names_leader(&e->partition.side[i]);
-    if (e->verb == MUSTER_DO_LINK && e->ends)
-        needs = needs || names_leader(&e->ends[0]) || names_leader(&e->ends[1]);
-    return needs;
-}
-
 static void write_time(muster_time t, char text[32])
 {
     struct muster_text out = muster_text_in(text, 32);
@@ -83,12 +64,15 @@ void entry_explain_miss(struct muster_world *w, uint32_t entry, char *text, size
     const struct muster_entry *e = &w->scenario->timeline[entry];
     const struct muster_timeline_verb *verb = muster_verbs[e->verb];
     uint32_t found[SELECTION_MAX];
-    const uint32_t count = verb->begin ? 0 : select_processes(w, &e->who, found);
+    const struct muster_selector *unmatched = entry_unmatched(w, e);
+    struct muster_selected one = {.selector = unmatched ? *unmatched : (struct muster_selector){0}};
+    const struct muster_selection who = unmatched ? (struct muster_selection){&one, 1} : e->who;
+    const uint32_t count = select_processes(w, &who, found);
     const char *why = count > 0 ? obstacle(&w->process[found[0]], verb->hits) : NULL;
     char now[32];
     int n = 0;
     write_time(w->now, now);
-    if (needs_leader(e) && select_leader(w, false) == MUSTER_ANY)
+    if (unmatched && unmatched->kind == MUSTER_SELECT_LEADER && count == 0)
         n = explain_no_leader(w, e, text, size);
     else if (why)
         n = snprintf(text, size, "%s %s at %s; say `optional: true` if that may be",

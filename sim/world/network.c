@@ -34,42 +34,13 @@ static uint32_t find_endpoints(const struct muster_world *w, struct muster_endpo
     return n;
 }
 
-void network_link(struct muster_world *w, const struct muster_link_rule *rule, uint32_t by)
+static void apply_rule(struct muster_world *w, const struct muster_link_rule *rule)
 {
     uint32_t a[STORES_MAX], b[STORES_MAX];
     uint32_t na = find_endpoints(w, rule->a, a), nb = find_endpoints(w, rule->b, b);
     for (uint32_t i = 0; i < na; i++)
         for (uint32_t j = 0; j < nb; j++)
-            network_set(w, a[i], b[j], &rule->link, by);
-}
-
-void network_link_restore(struct muster_world *w, const struct muster_link_rule *rule, uint32_t by)
-{
-    uint32_t a[STORES_MAX], b[STORES_MAX];
-    uint32_t na = find_endpoints(w, rule->a, a), nb = find_endpoints(w, rule->b, b);
-    for (uint32_t i = 0; i < na; i++)
-        for (uint32_t j = 0; j < nb; j++)
-            network_restore(w, a[i], b[j], by);
-}
-
-uint64_t network_packets_between(const struct muster_world *w, uint32_t from, uint32_t to,
-                                 bool struck)
-{
-    const struct traffic *there = &w->traffic[way(w, from, to)],
-                         *back = &w->traffic[way(w, to, from)];
-    return struck ? there->struck + back->struck : there->passed + back->passed;
-}
-
-uint64_t network_packets(const struct muster_world *w, const struct muster_link_rule *rule,
-                         bool struck)
-{
-    uint32_t a[STORES_MAX], b[STORES_MAX];
-    uint32_t na = find_endpoints(w, rule->a, a), nb = find_endpoints(w, rule->b, b);
-    uint64_t sum = 0;
-    for (uint32_t i = 0; i < na; i++)
-        for (uint32_t j = 0; j < nb; j++)
-            sum += network_packets_between(w, a[i], b[j], struck);
-    return sum;
+            w->link[way(w, a[i], b[j])] = w->link[way(w, b[j], a[i])] = rule->link;
 }
 
 static bool is_among(const struct muster_world *w, struct muster_endpoint_ref r, uint32_t endpoint)
@@ -103,36 +74,12 @@ struct muster_link_config network_usual(const struct muster_world *w, uint32_t f
     return default_link(w, from, to);
 }
 
-void network_change(struct muster_link_config *to, const struct muster_link_config *from,
-                    uint32_t says)
+muster_dur network_enqueue(struct muster_world *w, uint32_t from, uint32_t to, size_t size)
 {
-    if (says & MUSTER_LINK_LATENCY) {
-        to->latency.min = from->latency.min;
-        to->latency.max = from->latency.max;
-    }
-    if (says & MUSTER_LINK_TAIL) {
-        to->latency.tail_ppm = from->latency.tail_ppm;
-        to->latency.tail_max = from->latency.tail_max;
-    }
-    to->loss_ppm = says & MUSTER_LINK_LOSS ? from->loss_ppm : to->loss_ppm;
-    to->duplicate_ppm = says & MUSTER_LINK_DUPLICATE ? from->duplicate_ppm : to->duplicate_ppm;
-    to->reorder_ppm = says & MUSTER_LINK_REORDER ? from->reorder_ppm : to->reorder_ppm;
-    to->bandwidth = says & MUSTER_LINK_BANDWIDTH ? from->bandwidth : to->bandwidth;
-}
-
-void network_set(struct muster_world *w, uint32_t from, uint32_t to,
-                 const struct muster_link_config *link, uint32_t by)
-{
-    w->link[way(w, from, to)] = *link;
-    w->link[way(w, to, from)] = *link;
-    w->traffic[way(w, from, to)].changed_by = w->traffic[way(w, to, from)].changed_by = by;
-}
-
-void network_restore(struct muster_world *w, uint32_t from, uint32_t to, uint32_t by)
-{
-    const struct muster_link_config link = network_usual(w, from, to);
-    if (w->traffic[way(w, from, to)].changed_by == by)
-        network_set(w, from, to, &link, 0);
+    const uint32_t i = way(w, from, to);
+    const muster_time starts = muster_time_max(w->now, w->traffic[i].busy_until);
+    w->traffic[i].busy_until = starts + size * MUSTER_SECOND / w->link[i].bandwidth;
+    return starts - w->now;
 }
 
 const char *const *muster_world_endpoints(const struct muster_scenario *s, struct muster_memory *m,
@@ -182,7 +129,7 @@ bool network_create(struct muster_world *w)
             w->held[way(w, from, to)].packets = (struct event_list){NO_SLOT, NO_SLOT};
         }
     for (uint32_t i = 0; i < w->scenario->link_count; i++)
-        network_link(w, &w->scenario->links[i], 0);
+        apply_rule(w, &w->scenario->links[i]);
     return true;
 }
 
@@ -283,7 +230,7 @@ static void schedule_datagram(struct muster_world *w, uint32_t p, uint32_t to,
     muster_dur d = network_latency(w, p, to, e->data.size, &x->links);
     if (!w->steering.on && muster_random_chance(&x->links, l->reorder_ppm)) {
         d += muster_random_below(&x->links, 10 * (l->latency.max + 1));
-        w->traffic[way(w, p, to)].struck++;
+        layers_observe(w, *network_layers(w, p, to), LAYER_BIT(LINK_REORDER), 0);
     }
     world_push(w, w->now + d, MUSTER_CLASS_DELIVERY, slot);
 }
@@ -295,8 +242,10 @@ void network_send(struct muster_world *w, uint32_t p, const struct muster_effect
     assert(to < w->scenario->members);
     struct process *x = &w->process[p];
     const struct muster_link_config *l = &w->link[way(w, p, to)];
+    if (*network_layers(w, p, to))
+        layers_observe(w, *network_layers(w, p, to), 0, LINK_CHANCES);
     if (world_chance(w, &x->links, l->loss_ppm)) {
-        w->traffic[way(w, p, to)].struck++;
+        layers_observe(w, *network_layers(w, p, to), LAYER_BIT(LINK_LOSS), 0);
         struct muster_record r = {.kind = MUSTER_EVENT_LOST,
                                   .process = (uint16_t)p,
                                   .message = message,
@@ -307,7 +256,7 @@ void network_send(struct muster_world *w, uint32_t p, const struct muster_effect
     }
     schedule_datagram(w, p, to, e, message, cause);
     if (world_chance(w, &x->links, l->duplicate_ppm)) {
-        w->traffic[way(w, p, to)].struck++;
+        layers_observe(w, *network_layers(w, p, to), LAYER_BIT(LINK_DUPLICATE), 0);
         struct muster_record r = {.kind = MUSTER_EVENT_DUPLICATED,
                                   .process = (uint16_t)p,
                                   .message = message,
@@ -318,10 +267,19 @@ void network_send(struct muster_world *w, uint32_t p, const struct muster_effect
     }
 }
 
+/* The process that receives a member's datagrams: the member, or a twin while it is down. */
+static uint32_t receiver_of(const struct muster_world *w, uint32_t member)
+{
+    for (uint32_t p = w->scenario->members; p < w->process_count; p++)
+        if (!w->process[member].running && w->process[p].member == member && w->process[p].running)
+            return p;
+    return member;
+}
+
 void network_datagram(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
-    uint32_t to = e->process;
+    const uint32_t to = receiver_of(w, e->process);
     if (network_blocked(w, e->other, to) || !w->process[to].running) {
         struct muster_record r = {.kind = MUSTER_EVENT_LOST,
                                   .process = e->other,
@@ -334,6 +292,7 @@ void network_datagram(struct muster_world *w, uint32_t slot)
     }
     e->type = EV_INPUT;
     e->kind = MUSTER_IN_MESSAGE;
+    e->process = (uint16_t)to;
     e->incarnation = w->process[to].incarnation;
     process_event(w, slot);
 }

@@ -14,24 +14,30 @@ void network_unblock(struct muster_world *w, uint32_t from, uint32_t to, bool al
 void network_send(struct muster_world *w, uint32_t p, const struct muster_effect *e,
                   uint64_t message, uint64_t cause);
 void network_datagram(struct muster_world *w, uint32_t slot);
-/* Change the links that a rule names. by: number of the entry that does it; 0: the scenario. */
-void network_link(struct muster_world *w, const struct muster_link_rule *rule, uint32_t by);
-/* Let links behave as usual again, but those that a later entry has changed. */
-void network_link_restore(struct muster_world *w, const struct muster_link_rule *rule, uint32_t by);
-void network_restore(struct muster_world *w, uint32_t from, uint32_t to, uint32_t by);
 /* How the link between two endpoints behaves when no entry changes it. */
 struct muster_link_config network_usual(const struct muster_world *w, uint32_t from, uint32_t to);
-/* Copy the parts of a link's config that `says` has a bit for (MUSTER_LINK_*). */
-void network_change(struct muster_link_config *to, const struct muster_link_config *from,
-                    uint32_t says);
-/* Set the link between two endpoints, both ways. */
-void network_set(struct muster_world *w, uint32_t from, uint32_t to,
-                 const struct muster_link_config *link, uint32_t by);
-/* How many packets were sent over a link so far; struck: how many chance has struck. */
-uint64_t network_packets(const struct muster_world *w, const struct muster_link_rule *rule,
-                         bool struck);
-uint64_t network_packets_between(const struct muster_world *w, uint32_t from, uint32_t to,
-                                 bool struck);
+
+enum link_parameter {
+    LINK_LOSS,
+    LINK_DUPLICATE,
+    LINK_REORDER,
+    LINK_LATENCY_MIN,
+    LINK_LATENCY_MAX,
+    LINK_TAIL_SHARE,
+    LINK_TAIL_MAX,
+    LINK_BANDWIDTH,
+    LINK_PARAMETERS,
+};
+#define LINK_CHANCES (LAYER_BIT(LINK_LOSS) | LAYER_BIT(LINK_DUPLICATE) | LAYER_BIT(LINK_REORDER))
+
+/* The faults of the link between two endpoints, in either order. */
+static inline struct layer **network_layers(struct muster_world *w, uint32_t a, uint32_t b)
+{
+    return &w->traffic[a < b ? way(w, a, b) : way(w, b, a)].layers;
+}
+
+/* Queue a packet on a link with a bandwidth. Returns how long it waits for earlier packets. */
+muster_dur network_enqueue(struct muster_world *w, uint32_t from, uint32_t to, size_t size);
 
 /* Draw how long a packet of `size` bytes takes. */
 static inline muster_dur network_draw(struct muster_world *w, uint32_t from, uint32_t to,
@@ -48,8 +54,11 @@ static inline muster_dur network_draw(struct muster_world *w, uint32_t from, uin
 static inline muster_dur network_latency(struct muster_world *w, uint32_t from, uint32_t to,
                                          size_t size, struct muster_random *r)
 {
-    w->traffic[way(w, from, to)].passed++;
-    return network_draw(w, from, to, size, r);
+    const struct layer *layers = *network_layers(w, from, to);
+    if (layers)
+        layers_observe(w, layers, ~LINK_CHANCES, 0);
+    const muster_dur d = network_draw(w, from, to, size, r);
+    return w->link[way(w, from, to)].bandwidth > 0 ? d + network_enqueue(w, from, to, size) : d;
 }
 
 /* True if a packet of a stream has to wait for the end of a partition or behind earlier packets. It

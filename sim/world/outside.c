@@ -117,7 +117,7 @@ void muster_outside_restart(struct muster_world *w, uint32_t process)
 void muster_outside_heal(struct muster_world *w, uint32_t member)
 {
     if (!w->failed)
-        health_set(w, member, HEALTHY_TEXT);
+        health_restore(w, member, NULL);
 }
 
 void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
@@ -209,19 +209,14 @@ bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32
     return by != 0;
 }
 
-void muster_outside_health(const struct muster_world *w, uint32_t process, char *text, size_t size)
+void muster_outside_health(struct muster_world *w, uint32_t process, char *text, size_t size)
 {
-    const struct process *x = &w->process[process];
-    if (x->circuit_open_since == MUSTER_NEVER || strstr(x->health, "open_s="))
-        snprintf(text, size, "%s", x->health);
-    else
-        snprintf(text, size, "%s open_s=%" PRIu64, x->health,
-                 (w->now - x->circuit_open_since) / MUSTER_SECOND);
+    health_report(w, process, text, size);
 }
 
-const struct muster_target_config *muster_outside_target(const struct muster_world *w,
-                                                         uint32_t index)
+const struct muster_target_config *muster_outside_target(struct muster_world *w, uint32_t index)
 {
     assert(index < w->target_count);
+    layers_observe(w, w->target[index].layers, LAYERS_ALL, 0);
     return &w->target[index].config;
 }

@@ -82,9 +82,8 @@ muster_dur muster_outside_command(struct muster_world *w, uint32_t process, uint
 bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master);
 
 /* The text of a member's health source (core/health/health.h). */
-void muster_outside_health(const struct muster_world *w, uint32_t process, char *text, size_t size);
+void muster_outside_health(struct muster_world *w, uint32_t process, char *text, size_t size);
 /* A target as it behaves now. index: in the scenario; behind those comes the built-in one. */
-const struct muster_target_config *muster_outside_target(const struct muster_world *w,
-                                                         uint32_t index);
+const struct muster_target_config *muster_outside_target(struct muster_world *w, uint32_t index);
 
 #endif

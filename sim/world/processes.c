@@ -111,6 +111,17 @@ static enum muster_status trim_history(struct muster_disk *d, const struct muste
     return MUSTER_STATUS_OK;
 }
 
+/* The disk faults that an operation with this status reveals. */
+static uint32_t disk_faults_met(const struct muster_world *w, const struct muster_effect *e,
+                                uint16_t status)
+{
+    const bool uses_reserve = w->scenario->process->disk_room && e->data.size > 0;
+    return LAYER_BIT(NODE_DISK_DELAY) |
+           (e->disk.operation == MUSTER_DISK_READ ? LAYER_BIT(NODE_DISK_DAMAGED) : 0) |
+           (status == MUSTER_STATUS_IOERROR ? LAYER_BIT(NODE_DISK_READ_ONLY) : 0) |
+           (status == MUSTER_STATUS_NOSPACE || uses_reserve ? LAYER_BIT(NODE_DISK_FULL) : 0);
+}
+
 static void disk_begin(struct muster_world *w, uint32_t p, const struct muster_effect *e,
                        uint64_t message, uint64_t cause)
 {
@@ -133,8 +144,8 @@ static void disk_begin(struct muster_world *w, uint32_t p, const struct muster_e
                                                  e->data);
     if (ev->status == MUSTER_STATUS_NOSPACE && !x->disk.full)
         world_full(w, MUSTER_FULL_FILE, p, e->disk.file);
-    if (x->disk.slow > 0 || x->disk.full || ev->status != MUSTER_STATUS_OK)
-        entry_acted(w, x->disk_by);
+    if (x->layers)
+        layers_observe(w, x->layers, disk_faults_met(w, e, ev->status), 0);
     muster_dur d = 20 * MUSTER_MICROSECOND;
     if (e->disk.operation == MUSTER_DISK_SYNC)
         d = world_draw(w, &w->scenario->disk, &x->disks);
@@ -153,7 +164,7 @@ static void disk_end(struct muster_world *w, struct event *e)
     } else if (e->arg[0] == MUSTER_DISK_SYNC) {
         e->status = (uint16_t)muster_disk_sync(&x->disk, file, &x->disks);
         if (x->disk.error)
-            entry_acted(w, x->disk_by);
+            layers_observe(w, x->layers, LAYER_BIT(NODE_DISK_ERROR), 0);
         struct muster_bytes held = muster_disk_durable(&x->disk, file);
         struct muster_record r = {.kind = MUSTER_EVENT_DURABLE,
                                   .process = e->process,
@@ -188,12 +199,12 @@ static void set_timer(struct muster_world *w, struct process *x, uint32_t p, mus
     if (t == MUSTER_NEVER)
         return;
     t = muster_time_max(t, w->now) + x->slow;
-    if (x->slow > 0)
-        entry_acted(w, x->slowed_by);
     if (t >= x->wake)
         return; /* the pending timer comes first and sets the next one */
     x->wake = t;
-    x->wakes_late = x->slow > 0;
+    x->wake_delay = x->slow;
+    if (x->slow > 0)
+        x->wake_by = layers_owner(x->layers, NODE_DELAY);
     x->wake_sequence = w->queue.sequence;
     world_push(w, t, x->timers_first ? MUSTER_CLASS_EARLY : MUSTER_CLASS_TIMER,
                MUSTER_QUEUE_TIMER | p);
@@ -323,6 +334,8 @@ bool process_wake(struct muster_world *w, uint32_t p, uint64_t sequence)
     }
     if (w->scenario->process->deadline(x->self) <= clock) {
         struct muster_input in = {.kind = MUSTER_IN_TIMER};
+        if (x->wake_delay > 0)
+            entry_acted(w, x->wake_by);
         deliver(w, x, p, &in, 0, 0);
         return true;
     }
@@ -361,7 +374,7 @@ bool process_puts_off(struct muster_world *w, uint32_t slot)
     struct process *x = &w->process[e->process];
     if (!e->late && (x->slow > 0 || x->slow_until > w->now)) {
         e->late = true; /* delay it only once; later inputs must not overtake it */
-        entry_acted(w, x->slowed_by);
+        layers_observe(w, x->layers, LAYER_BIT(NODE_DELAY), 0);
         x->slow_until = muster_time_max(w->now + x->slow, x->slow_until);
         world_push(w, x->slow_until, MUSTER_CLASS_DELIVERY, slot);
         return true;
@@ -478,7 +491,8 @@ void process_start(struct muster_world *w, uint32_t p)
     for (uint32_t i = 0; s->process->disk_room && i < MUSTER_DISK_FILES; i++)
         muster_disk_reserve(&x->disk, i, (uint32_t)s->process->disk_room(s->configs[x->config], i));
     x->running = true;
-    x->begun = x->stopped = x->paused = false;
+    x->begun = x->stopped = x->paused = x->start_due = false;
+    layers_cut_short(w, &x->layers, LAYER_BIT(NODE_PAUSED));
     x->claim = (struct claim){.mode = MUSTER_MODE_PRIMARY};
     x->last_now = 0;
     x->incarnation++;
@@ -525,13 +539,19 @@ void process_retire(struct muster_world *w, uint32_t p)
     x->disk_free = w->now;
     drop_backlog(w, x);
     action_orphan(w, p);
+    entry_acted(w, x->stop_by);
+    if (x->start_due) { /* its shutdown has outlasted the `for` of a stop */
+        w->calm_since = muster_time_max(w->calm_since, w->now);
+        process_schedule_start(w, p, w->now);
+    }
 }
 
 void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash how)
 {
     struct process *x = &w->process[p];
-    assert(x->running);
-    process_retire(w, p);
+    x->start_due = false;
+    if (x->running)
+        process_retire(w, p);
     x->power_cuts += how != MUSTER_DISK_CACHED;
     muster_disk_crash(&x->disk, how, &x->disks);
     if (w->outside)

@@ -11,13 +11,6 @@
 #define CODE_TERM       143
 #define CODE_KILL       137
 
-static const struct muster_program_way usual = MUSTER_PROGRAM_WAY_USUAL;
-
-static const struct muster_program_way *way_of(const struct process *x)
-{
-    return x->programs.way ? x->programs.way : &usual;
-}
-
 /* A time of up to `most`, from a generator of its own for each record. */
 static muster_dur draw_time(struct muster_world *w, const struct process *x, muster_dur most)
 {
@@ -62,11 +55,11 @@ static void send_term(struct muster_world *w, uint32_t p)
 {
     struct process *x = &w->process[p];
     struct guard *g = &x->programs.running;
-    muster_dur takes = way_of(x)->stops_in;
+    muster_dur takes = layers_value(x->layers, NODE_PROGRAM_STOPS_IN, MUSTER_NEVER);
     if (takes == MUSTER_NEVER)
         takes = draw_time(w, x, g->stop_timeout + g->stop_timeout / 4);
     else
-        entry_acted(w, x->programs.changed_by);
+        entry_acted(w, layers_owner(x->layers, NODE_PROGRAM_STOPS_IN));
     g->is_stopping = true;
     g->stops_at = muster_time_add(w->now, takes);
     g->cause = emit(w, p, MUSTER_EVENT_PROGRAM_TERM, 0, 0);
@@ -75,8 +68,10 @@ static void send_term(struct muster_world *w, uint32_t p)
 static muster_time exit_time(const struct process *x)
 {
     const struct guard *g = &x->programs.running;
-    return g->stops_at != MUSTER_NEVER ? g->stops_at
-                                       : muster_time_add(g->starts_at, way_of(x)->exits_after);
+    return g->stops_at != MUSTER_NEVER
+               ? g->stops_at
+               : muster_time_add(g->starts_at,
+                                 layers_value(x->layers, NODE_PROGRAM_EXITS_AFTER, MUSTER_NEVER));
 }
 
 static void watch_running(struct muster_world *w, uint32_t p, muster_time clock)
@@ -84,8 +79,9 @@ static void watch_running(struct muster_world *w, uint32_t p, muster_time clock)
     struct process *x = &w->process[p];
     const struct guard *g = &x->programs.running;
     if (g->stops_at == MUSTER_NEVER && w->now >= exit_time(x)) {
-        entry_acted(w, x->programs.changed_by);
-        end_program(w, p, MUSTER_END_EXITED, way_of(x)->code);
+        entry_acted(w, layers_owner(x->layers, NODE_PROGRAM_EXITS_AFTER));
+        end_program(w, p, MUSTER_END_EXITED,
+                    (uint32_t)layers_value(x->layers, NODE_PROGRAM_CODE, 1));
         return;
     }
     if (g->stops_at == MUSTER_NEVER && clock >= g->term_at)
@@ -171,11 +167,11 @@ static void call_on_change(struct muster_world *w, uint32_t p, const struct must
                            uint64_t message, uint64_t cause)
 {
     const struct process *x = &w->process[p];
-    muster_dur takes = way_of(x)->on_change_takes;
+    muster_dur takes = layers_value(x->layers, NODE_PROGRAM_CALL_TAKES, MUSTER_NEVER);
     if (takes == MUSTER_NEVER)
         takes = draw_time(w, x, CALL_TAKES_MAX);
     else
-        entry_acted(w, x->programs.changed_by);
+        entry_acted(w, layers_owner(x->layers, NODE_PROGRAM_CALL_TAKES));
     const muster_time ends = muster_time_add(w->now, takes);
     const muster_time killed =
         muster_time_max(w->now, muster_clock_when(&x->lease, e->program.kill_at));

@@ -29,8 +29,6 @@ struct guard {
 struct programs {
     struct guard running;
     struct guard waiting;                 /* its program has not started yet */
-    const struct muster_program_way *way; /* how they behave; null: as usual */
-    uint32_t changed_by;                  /* number of the entry that said so; 0: none */
     muster_time wake;                     /* of the guards' event in the queue; 0: none */
 };
 

@@ -224,6 +224,15 @@ void world_full(struct muster_world *w, enum world_limit limit, uint32_t process
                  "%s handles %" PRIu64 " bytes in one piece; the simulator takes up to 65536", name,
                  number);
         break;
+    case MUSTER_FULL_TWINS:
+        snprintf(text, sizeof text, "%s gets no twin: a run can start at most %" PRIu64 " twins",
+                 name, number);
+        break;
+    case MUSTER_FULL_HEALTH:
+        snprintf(text, sizeof text,
+                 "the health of %s has more than %" PRIu64 " components or %d bytes", name, number,
+                 MUSTER_HEALTH_TEXT_MAX - 1);
+        break;
     case MUSTER_FULL_FILE:
         snprintf(text, sizeof text,
                  "%s writes more than %" PRIu32 " KiB to file %" PRIu64

@@ -355,8 +355,9 @@ void steering_end_fault(struct muster_world *w, const struct event *e)
     if (e->arg[0] == MUSTER_STEP_CUT)
         set_cut(w, p, false);
     else if (e->arg[0] == MUSTER_STEP_CRASH && !w->process[p].running)
-        process_start(w, p);
-    else if (e->arg[0] == MUSTER_STEP_PAUSE && w->process[p].paused)
+        process_request_start(w, p);
+    else if (e->arg[0] == MUSTER_STEP_PAUSE && w->process[p].paused &&
+             !layers_value(w->process[p].layers, NODE_PAUSED, false))
         process_resume(w, p);
     w->because = 0;
     timeline_fault_is_over(w);

@@ -392,7 +392,7 @@ void action_arrive(struct muster_world *w, uint32_t slot)
         world_release(w, slot);
         return;
     }
-    entry_acted(w, w->target[e->other].changed_by);
+    layers_observe(w, w->target[e->other].layers, LAYERS_ALL, 0);
     if (is_busy_for(&w->target[e->other], e)) {
         wait_for_lock(w, slot);
         return;
@@ -431,7 +431,7 @@ void action_end(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
     struct target *t = &w->target[e->other];
-    entry_acted(w, t->changed_by);
+    layers_observe(w, t->layers, LAYERS_ALL, 0);
     release_lock(w, e);
     if (!e->late) { /* late: the action was killed */
         enum muster_result result = e->action.overdue ? MUSTER_RESULT_TIMED_OUT
@@ -445,7 +445,7 @@ void action_end(struct muster_world *w, uint32_t slot)
                                   .arg = {e->tag, result, e->arg[1], e->other}};
         uint64_t number = world_emit(w, &r);
         if (result == MUSTER_RESULT_SUCCESS && t->config.heals != MUSTER_ANY)
-            health_set(w, t->config.heals, HEALTHY_TEXT);
+            health_restore(w, t->config.heals, NULL);
         send_result(w, e, result, t->highest, number);
     }
     world_release(w, slot);

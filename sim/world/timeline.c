@@ -65,6 +65,7 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
 {
     const struct muster_entry *e = &w->scenario->timeline[entry];
     struct entry_state *state = &w->entry[entry];
+    state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */
     state->fired = true;
@@ -102,7 +103,7 @@ static muster_time calm_from(const struct muster_world *w)
         const struct process *x = &w->process[p];
         muster_time inside = muster_time_max(x->slow_until, x->disk_free);
         from = muster_time_max(from, inside);
-        if (x->wakes_late && x->wake != MUSTER_NEVER)
+        if (x->wake_delay > 0 && x->wake != MUSTER_NEVER)
             from = muster_time_max(from, x->wake);
         from = muster_time_max(from, store_client_sent(x));
         for (uint32_t i = 0; i < CONNECTIONS_MAX; i++)

@@ -182,6 +182,14 @@ static bool tear(struct muster_disk_file *f, struct muster_random *r)
     return share == f->dirty_high - f->dirty_low;
 }
 
+bool muster_disk_can_lose(const struct muster_disk *d, enum muster_disk_crash how)
+{
+    for (uint32_t i = 0; i < MUSTER_DISK_FILES && how != MUSTER_DISK_CACHED; i++)
+        if (is_dirty(&d->file[i]) || (how == MUSTER_DISK_GONE && d->file[i].durable_size > 0))
+            return true;
+    return false;
+}
+
 void muster_disk_crash(struct muster_disk *d, enum muster_disk_crash how, struct muster_random *r)
 {
     for (uint32_t i = 0; i < MUSTER_DISK_FILES && how != MUSTER_DISK_CACHED; i++) {

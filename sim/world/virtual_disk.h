@@ -67,6 +67,8 @@ struct muster_bytes muster_disk_read(const struct muster_disk *d, uint32_t file,
 struct muster_bytes muster_disk_cached(const struct muster_disk *d, uint32_t file);
 struct muster_bytes muster_disk_durable(const struct muster_disk *d, uint32_t file);
 
+/* Whether such a crash can lose any data. */
+bool muster_disk_can_lose(const struct muster_disk *d, enum muster_disk_crash how);
 void muster_disk_crash(struct muster_disk *d, enum muster_disk_crash how, struct muster_random *r);
 /* Flip a random bit in every file, in the cached and the durable data. A byte that is not 0 is
  * preferred, because nobody reads holes. */

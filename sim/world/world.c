@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
 #include "sim/world/emit.h"
+#include "sim/world/entry_reach.h"
 #include "sim/world/exercised.h"
+#include "sim/world/health_state.h"
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
 #include "sim/world/run_limits.h"
@@ -46,8 +48,7 @@ uint32_t list_take(struct muster_world *w, struct event_list *l)
 
 /* ---- records, checks ---- */
 
-/* Start a process later, unless the timeline has started it by then. */
-static void schedule_start(struct muster_world *w, uint32_t p, muster_time at)
+void process_schedule_start(struct muster_world *w, uint32_t p, muster_time at)
 {
     uint32_t slot = world_event(w, EV_START, MUSTER_NOBODY);
     world_at(w, slot)->tag = p;
@@ -80,7 +81,8 @@ static void update_claim(struct muster_world *w, const struct muster_record *r)
     case MUSTER_NOTE_STOPPED:
         w->process[r->process].stopped = true;
         if (r->stopped.restart_after > 0)
-            schedule_start(w, r->process, muster_time_add(w->now, r->stopped.restart_after));
+            process_schedule_start(w, r->process,
+                                   muster_time_add(w->now, r->stopped.restart_after));
         break;
     default:
         break;
@@ -189,8 +191,11 @@ static bool properties_create(struct muster_world *w)
 uint32_t world_twins(const struct muster_scenario *s)
 {
     uint32_t n = 0;
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        n += s->timeline[i].verb == MUSTER_DO_TWIN ? s->timeline[i].count : 0;
+    for (uint32_t i = 0; i < s->entry_count && n < TWINS_MAX; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        if (e->verb == MUSTER_DO_TWIN)
+            n += muster_entry_reaches_one(e) && !e->whenever ? e->count : TWINS_MAX;
+    }
     return n < TWINS_MAX ? n : TWINS_MAX;
 }
 
@@ -221,10 +226,9 @@ static bool create_process(struct muster_world *w, uint32_t p, uint32_t member)
     x->wake = MUSTER_NEVER;
     x->backlog = (struct event_list){NO_SLOT, NO_SLOT};
     x->circuit_open_since = MUSTER_NEVER;
-    x->health = HEALTHY_TEXT;
     x->disk.file_max = s->file_kib * 1024;
     snprintf(x->name, sizeof x->name, "%s%.*s", s->names[member],
-             p < s->members ? 0 : (int)(p - s->members + 1), "''''");
+             p < s->members ? 0 : (int)(p - s->members + 1), "''''''''");
     clocks_create(w, x);
     muster_observed_init(&x->observed);
     process_seed(w, x);
@@ -260,14 +264,19 @@ static bool members_create(struct muster_world *w)
     return true;
 }
 
-/* The first start of a member, which may then found the cluster. */
-static void start_member(struct muster_world *w, uint32_t p)
+void process_request_start(struct muster_world *w, uint32_t p)
 {
-    if (w->process[p].incarnation > 0)
-        return; /* the timeline has started it already */
-    w->process[p].bootstraps = true;
+    struct process *x = &w->process[p];
+    x->start_due = true;
+    if (x->running || x->removed || layers_value(x->layers, NODE_DOWN, false))
+        return;
+    if (x->incarnation > 0) {
+        process_start(w, p); /* no fault: liveness must hold in spite of it */
+        return;
+    }
+    x->bootstraps = true; /* at its first start a member may found the cluster */
     process_start(w, p);
-    w->process[p].bootstraps = false;
+    x->bootstraps = false;
     w->calm_since = w->now;
 }
 
@@ -278,10 +287,10 @@ static void start_members(struct muster_world *w)
         struct muster_random r = muster_random_named(w->seed, w->process[p].name, 6);
         muster_time at = muster_random_between(&r, start->min, start->max);
         if (at == 0) {
-            start_member(w, p);
+            process_request_start(w, p);
             continue;
         }
-        schedule_start(w, p, at);
+        process_schedule_start(w, p, at);
     }
 }
 
@@ -382,13 +391,11 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         luck_change(w, (uint32_t)e->tag);
         break;
     case EV_HEALTH:
-        health_set(w, (uint32_t)e->arg[0], w->scenario->health[e->tag].text);
+        health_change(w, (uint32_t)e->arg[0], &w->scenario->health_changes[e->tag], NULL);
         break;
     case EV_START:
-        if (e->incarnation == 0)
-            start_member(w, (uint32_t)e->tag);
-        else if (e->incarnation == w->process[e->tag].incarnation)
-            process_start(w, (uint32_t)e->tag); /* no fault: liveness must hold in spite of it */
+        if (e->incarnation == w->process[e->tag].incarnation)
+            process_request_start(w, (uint32_t)e->tag);
         break;
     case EV_GUARD:
         programs_wake(w, e->process);

@@ -11,6 +11,7 @@
 #include "sim/world/connection.h"
 #include "sim/world/counting.h"
 #include "sim/world/judges.h"
+#include "sim/world/layers.h"
 #include "sim/world/named_random.h"
 #include "sim/world/observed.h"
 #include "sim/world/programs.h"
@@ -24,7 +25,7 @@
 #define WATCHED_KINDS      256 /* all custom notes share the last index */
 #define REQUESTS_MAX       32  /* outstanding requests of one process */
 #define RUNS_MAX           24  /* running actions, work items and seals of one process */
-#define TWINS_MAX          4
+#define TWINS_MAX          (MUSTER_PROCESSES_MAX - MUSTER_MEMBERS_MAX)
 #define NO_SLOT            UINT32_MAX
 #define GUARD              64
 #define INSTANT_EVENTS_MAX 100000
@@ -138,7 +139,6 @@ struct process {
     size_t size;          /* bytes of its memory */
     uint32_t incarnation; /* number of starts so far */
     bool running, paused, timers_first;
-    bool wakes_late;                 /* its timer was set while it was slow */
     bool begun;                      /* it has received START */
     bool stopped;                    /* it has noted STOPPED after an orderly shutdown */
     uint32_t config;                 /* index of its config */
@@ -149,6 +149,7 @@ struct process {
     muster_time slow_until;     /* delayed inputs are delivered until then */
     muster_time last_now;       /* `now` of the last input */
     muster_time wake;           /* true time of its timer in the queue; MUSTER_NEVER: none */
+    muster_dur wake_delay;      /* the part of it that `slow` has added */
     uint64_t wake_sequence;     /* sequence number of that timer */
     muster_time connection_due; /* the earliest `due` of its connections */
     struct muster_random links, to_store, from_store, disks, executor;
@@ -158,11 +159,14 @@ struct process {
     bool bootstraps;           /* may found the cluster at its next start */
     struct muster_place place; /* its place in that electorate */
     uint32_t power_cuts;       /* of its machine: the name of the boot */
-    char name[MUSTER_NAME_MAX + 5];
+    char name[MUSTER_NAME_MAX + TWINS_MAX + 1];
+    struct layer *layers; /* enum node_parameter */
+    bool start_due;       /* it starts as soon as it is down and no fault keeps it down */
+    bool removed;         /* a twin whose `for` is over */
     struct muster_disk disk;
     struct muster_disk *backup;             /* a copy of the disk; null: none was made */
     uint32_t backup_by;                     /* number of the entry that made it */
-    uint32_t slowed_by, disk_by, health_by; /* numbers of the entries that did it; 0: none */
+    uint32_t wake_by, stop_by; /* entries that delayed its timer and asked it to stop; 0: none */
     muster_time disk_free;     /* true time when the disk has finished all operations */
     struct event_list backlog; /* inputs that arrived during a pause */
     struct claim claim;
@@ -175,14 +179,15 @@ struct process {
     struct run run[RUNS_MAX];
     struct programs programs;
     uint32_t recent[MUSTER_SOURCES]; /* events near a limit (run_limits.h) */
-    /* health source */
-    const char *health;
+    /* health source; a twin uses that of its member */
+    struct layer *health_layers;    /* enum health_parameter */
+    char *health;                   /* MUSTER_HEALTH_TEXT_MAX bytes; null: HEALTHY_TEXT */
     muster_time circuit_open_since; /* MUSTER_NEVER: it is not open */
 };
 
 struct target {
     struct muster_target_config config;
-    uint32_t changed_by; /* number of the entry that changed it; 0: none */
+    struct layer *layers;
     uint64_t highest;    /* highest epoch */
     struct {
         uint64_t intent, attempt;
@@ -216,14 +221,14 @@ struct entry_state {
     uint16_t *found; /* the affected processes, or pairs of endpoints; a buffer of the pool */
     uint32_t count;
     uint32_t rounds; /* repetitions so far */
+    bool cut_short, skipped; /* enum muster_entry_deed */
 };
 
-/* What has happened so far on a way through the network: tells which entries had an effect. */
+/* The state of one direction of a link. */
 struct traffic {
-    uint32_t passed;     /* packets that were sent */
-    uint32_t stopped;    /* packets that a partition held back or dropped */
-    uint32_t struck;     /* datagrams that were lost, duplicated or reordered by chance */
-    uint32_t changed_by; /* number of the entry that changed the link last; 0: none */
+    uint32_t stopped;       /* packets that a partition held back or dropped */
+    muster_time busy_until; /* with a bandwidth: when all packets so far have been transmitted */
+    struct layer *layers;   /* of both directions: see network_layers */
 };
 
 /* Packets that a partition holds back. TCP sends them again after pauses that double, so they
@@ -275,6 +280,7 @@ struct muster_world {
     muster_time held_until;          /* the latest `opens` in `held` */
     struct store store;
     struct target *target;
+    struct layer *store_clock_layers;
     uint32_t target_count; /* the scenario's targets and the default one */
     struct item *item;     /* hash table by intent, for all targets; null: no work */
     uint32_t item_mask;
@@ -320,6 +326,8 @@ enum world_limit {
     MUSTER_FULL_QUEUE,
     MUSTER_FULL_MEMORY,
     MUSTER_FULL_DATA,
+    MUSTER_FULL_TWINS,
+    MUSTER_FULL_HEALTH,
     MUSTER_FULL_FILE,
     MUSTER_FULL_REQUESTS,
     MUSTER_FULL_ACTIONS,
@@ -347,6 +355,11 @@ bool process_is_bounded(const struct process *x); /* true if the guard bytes are
 void process_electorate(struct muster_world *w, uint32_t p,
                         enum muster_scenario_electorate electorate);
 void process_start(struct muster_world *w, uint32_t p);
+/* Start a process now, or as soon as it is down and no fault keeps it down. */
+void process_request_start(struct muster_world *w, uint32_t p);
+/* Request a start later, unless the process has been started by then. */
+void process_schedule_start(struct muster_world *w, uint32_t p, muster_time at);
+/* If the process is down already, only its machine and disk are affected. */
 void process_crash(struct muster_world *w, uint32_t p, enum muster_disk_crash how);
 void process_retire(struct muster_world *w, uint32_t p); /* end a process that has noted STOPPED */
 void process_pause(struct muster_world *w, uint32_t p);
@@ -397,7 +410,13 @@ void action_timeouts(struct muster_world *w, uint32_t p);
 
 /* health_source.c */
 void health_create(struct muster_world *w);
-void health_set(struct muster_world *w, uint32_t member, const char *text);
+/* Apply a change to a member's health. e: its entry; null for a point of `health`. */
+void health_change(struct muster_world *w, uint32_t member,
+                   const struct muster_health_state *change, const struct muster_entry *e);
+/* Undo the change of an entry; null: all changes. */
+void health_restore(struct muster_world *w, uint32_t member, const struct muster_entry *e);
+/* Write what a member reads from its source now. room: at least MUSTER_HEALTH_TEXT_MAX. */
+void health_report(struct muster_world *w, uint32_t member, char *text, size_t room);
 void health_request(struct muster_world *w, uint32_t p, uint32_t request, uint64_t cause);
 #define HEALTHY_TEXT                                                                               \
     "system=HEALTHY failed=0 degraded=0 total=3 circuit=CLOSED retry=STABLE failures_1h=0 "        \
@@ -410,6 +429,8 @@ void fault_end(struct muster_world *w, uint32_t entry);
 /* For verbs: apply the entry to each process that it names. False if there is none. */
 bool act_on_processes(struct muster_world *w, const struct muster_entry *e,
                       struct entry_state *state);
+/* A selector of the entry that matches no process which it can act on; null if there is none. */
+const struct muster_selector *entry_unmatched(struct muster_world *w, const struct muster_entry *e);
 /* Keep the processes or endpoints that an entry affects, to undo it later. */
 void entry_remember(struct muster_world *w, struct entry_state *state, const uint16_t *found,
                     uint32_t count);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The end of a fault undoes that fault, and no later one that still lasts."""
 
-from common import Case
+from common import Case, call
 
 SCENARIO = """version: 1
 duration: 60s
@@ -80,3 +80,75 @@ class Ends(Case):
 
     def test_a_clock_goes_as_before_when_its_drift_ends(self):
         self.check(ENDS)
+
+
+TICKS = "while sleep(500) do ok() end"
+# name: script, timeline, and expectations that must hold under --strict
+RESULTS = {
+    "slow shutdown": ("function shutdown() sleep(2000) end " + TICKS,
+                      "{at: 1s, for: 1s, stop: n1}",
+                      "{during: [2s, 4s], event: restart, count: 1}"),
+    "twins": (TICKS, "{at: 1s, for: 2s, twin: all}",
+              "{event: restart, count: 2}, {event: crash, count: 2}"),
+    "twin receives": ("if me == 'n1' then sleep(3000) send('n2', 'x') end receive() ok()",
+                      "{at: 1s, twin: n2}, {at: 2s, crash: n2}", "{event: ok, count: 1}"),
+    "disk of a dead node": ("if not disk.read() then ok() end disk.write('x') disk.sync()",
+                            "{at: 1s, for: 5s, crash: n1}, "
+                            "{at: 2s, for: 1s, crash: all, disk: lost}",
+                            "{after: 5s, event: ok, of: n1, count: 1}"),
+    "alias": (TICKS, "{at: 1s, crash: any, as: old}", "{event: crash, of: old, count: 1}"),
+    "sides": ("while sleep(100) do redis('PING') end",
+              "{at: 1s, for: 1s, partition: [[n1], [n2, store]]}, "
+              "{at: 3s, partition: [[minority], [majority, store]]}, {at: 8s, crash: minority}",
+              "{event: crash, of: n1, count: 1}"),
+    "bandwidth": ("for i = 1, 5 do send('n2', me == 'n1' and ('x'):rep(100) or '') end "
+                  "while true do if receive() ~= '' then ok() end end",
+                  "{at: 0s, link: n1-n2, bandwidth: 100}",
+                  "{during: [0s, 2500ms], event: ok, count: 2}"),
+}
+# timeline: what --strict fails with
+SHORTFALLS = {
+    "{at: 1s, slow: n1, by: 1ms}, {at: 3s, for: 1s, slow: n1, by: 2ms}": "cut short",
+    "{at: 1s, for: 5s, slow: n1, by: 1ms}, {at: 3s, slow: n1, by: 2ms}": "cut short",
+    "{at: 1s, for: 5s, pause: n1}, {at: 2s, for: 1s, crash: n1}": "cut short",
+    "{whenever: ok, for: 2s, pause: n1}": "events were skipped",
+    "{when: ok, every: 4s, count: 9, for: 1s, pause: n1}": "fired 'count' times",
+    "{at: 1s, crash: [leader, n2]}": "nobody leads",
+    "{at: 1s, crash: n1}, {at: 2s, restart: [n1, n2]}": "n2 is running",
+    "{at: 1s, every: 1s, count: 9, twin: n1}": "at most 8 twins",
+    "{at: 1s, for: 1s, clock: n1, step: +1s}": "never steps back",
+    "{at: 1s, disk: rot}": "not read afterwards",
+    "{at: 1s, kill: n1}": "did you mean 'crash'",
+}
+
+
+class Results(Case):
+    def play(self, script, timeline, more="", start="0s"):
+        self.write("x.lua", "local ok = event 'ok' " + script)
+        self.write("x.yaml", "version: 1\nseeds: 1\nduration: 10s\n"
+                   "assumptions: {unique_ids: false, durable_voters: false, drift: false}\n"
+                   f"cluster: {{process: x.lua, nodes: 2, start: {start}}}\n"
+                   f"timeline: [{timeline}]\n{more}\n")
+        done = call("run", "--strict", "x.yaml", cwd=self.dir, program="muster")
+        return done.returncode, done.stdout + done.stderr
+
+    def test_a_fault_does_what_it_says(self):
+        for name, (script, timeline, expect) in RESULTS.items():
+            with self.subTest(name):
+                self.assertEqual(0, *self.play(script, timeline, f"expect: [{expect}]"))
+
+    def test_a_crash_delays_a_late_start_and_never_advances_it(self):
+        self.assertEqual(0, *self.play(
+            TICKS, "{at: 1s, for: 6s, crash: n1}, {at: 1s, for: 1s, crash: n2}",
+            "expect: [{during: [6s, 8s], event: restart, of: n1, count: 1}, "
+            "{during: [3s, 5s], event: restart, of: n2, count: 1}]", start="4s"))
+
+    def test_a_fault_that_does_less_is_reported(self):
+        for timeline, text in SHORTFALLS.items():
+            with self.subTest(timeline):
+                code, output = self.play("disk.write('x') disk.sync() " + TICKS, timeline)
+                self.assertNotEqual(code, 0)
+                self.assertIn(text, output)
+
+    def test_loss_without_datagrams_is_reported(self):
+        self.assertIn("send no datagrams", self.play(TICKS, "", "network: {loss: 1%}")[1])

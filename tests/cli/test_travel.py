@@ -93,8 +93,8 @@ class Travel(Case):
         link = "link: n1-store, latency: 80ms"
         for fault, other, undo in (
                 ("slow: n1, by: 5ms", "slow: n2, by: 1ms", "slow: n1, by: 1ms"),
-                ("disk: full, of: n1", "disk: full, of: n2", "disk: error, of: n1"),
-                ("disk: read_only, of: n1", "disk: dump, of: n1", "disk: slow, latency: 1s"),
+                ("disk: full, of: n1", "disk: error, of: n1", "disk: good, of: n1"),
+                ("disk: slow, latency: 2s", "disk: dump, of: n1", "disk: slow, latency: 1s"),
                 (link, "link: n1-n2, latency: 9ms", "link: store-n1, latency: 9ms"),
                 (link, "link: n2-store, latency: 9ms", "link: all-store, latency: 9ms"),
                 ("link: all-store, latency: 80ms", link, "link: store-all, latency: 9ms")):

@@ -14,6 +14,6 @@ timeline:
   - {at: 8s, for: 100ms, crash: n3, disk: lost}
   - {at: 14s, disk: slow, latency: 2s, on: n3}
   - {at: 15s, voter_init: n3, floor: 1500}
-  - {at: 18s, disk: lost, on: n3}
+  - {at: 18s, disk: lost, on: n3, optional: true}  # n3 does not notice
   - {at: 21s, step_down: leader}
   - {at: 23s, pause_recovery: true}

@@ -11,4 +11,4 @@ cluster:
   config: {lease_ttl: 6s, renew_every: 1200ms, renew_deadline: 4s, poll_every: 300ms, heartbeat_every: 1s}
 timeline:
   - {at: 10s, for: 4s, store: crash}
-  - {after: 10s, until: 30s, whenever: out.disk, for: 100ms, stop: n2}
+  - {after: 10s, until: 30s, whenever: out.disk, for: 100ms, stop: n2, optional: true}

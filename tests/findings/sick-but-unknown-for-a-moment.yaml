@@ -8,6 +8,6 @@ duration: 40s
 cluster: {nodes: 3, config: {lease_ttl: 7500ms, poll_interval: 3000ms, cooldowns: {safe_mode: 5s}}}
 timeline:
   - {at: 10s, crash: any}  # hits n2
-  - {at: 12.1s, for: 16s, slow: leader, by: 1.6s}  # hits n1
+  - {at: 14.5s, for: 13.6s, slow: leader, by: 1.6s}  # hits n1
   - {at: 20s, health: {n1: {failed_components: 2}}}
   - {at: 32s, for: 1s, partition: [[all], [health]]}

@@ -17,7 +17,7 @@ cluster:
       max_actions_per_hour: 4
       max_safe_mode_entries_per_day: 1
       verify_recovery_success: false
-network: {latency: 109152us..873217us, datagram: {loss: 4%, duplicate: 7%, reorder: 15%}}
+network: {latency: 109152us..873217us}
 clocks:
   n1: {drift: -339ppm, offset: 6s}
   n2: {drift: 489ppm, offset: 100s}

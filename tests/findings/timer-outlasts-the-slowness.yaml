@@ -1,4 +1,4 @@
-# The timer of n1 is set while n1 is slow, and fires 7 s after that fault has ended. `lock_not_left` counted those
+# The timer of n1 is due while n1 is slow, and fires 7 s after that fault has ended. `lock_not_left` counted those
 # seconds as free of faults. Found by muster fuzz.
 version: 1
 name: timer-outlasts-the-slowness
@@ -10,6 +10,6 @@ network: {latency: 250us}
 timeline:
   - {at: 28.489s, step_down: leader}
   - {at: 28.589s, for: 1ms, store: crash}
-  - {at: 29s, for: 1s, slow: all, by: 7s}
+  - {at: 29s, for: 1001ms, slow: all, by: 7s}
 eventually: [lock_not_left]
 lenient: true

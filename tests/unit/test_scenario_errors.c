@@ -88,11 +88,6 @@ TEST(wrong_kinds_and_times_are_told)
     expect_error("cluster: {start: 3s..1s}\n",
                  "s.yml:3:18: error: '3s..1s' ends before it begins\ncluster: {start: 3s..1s}\n"
                  "                 ^\n");
-    expect_error("timeline:\n  - {at: 5s..9s, health: {n1: {retry: 60}}}\n"
-                 "  - {at: 7s, health: {n1: {retry: 5}}}\n",
-                 "s.yml:5:27: error: which comes first, this or the change of n1 in line 4? Their "
-                 "times overlap\n  - {at: 7s, health: {n1: {retry: 5}}}\n"
-                 "                          ^\n");
     expect_error(
         "timeline: [{crash: n1}]\n",
         "s.yml:3:12: error: an entry needs 'at: T', or 'when: EVENT' with or without 'after: T'\n"

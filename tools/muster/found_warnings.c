@@ -62,6 +62,9 @@ static void find_idle(struct muster_warnings *w, const struct muster_scenario *s
             !(muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
             why = "it affected no Redis traffic, and muster cannot affect other traffic of real "
                   "processes";
+        const char *shortfall = muster_entry_shortfall(e, deed);
+        if (shortfall && !e->optional && !muster_warnings_know(w, e->mark, NULL))
+            muster_warnings_put(w, e->mark, shortfall, e->text);
         if (deed & MUSTER_ENTRY_ACTED || (!fired && !e->when) || e->optional || !why ||
             muster_warnings_know(w, e->mark, NULL))
             continue;

@@ -148,17 +148,24 @@ static bool find_undoing(const struct muster_record *r, struct muster_kinds *ret
     }
 }
 
+/* The entry whose firing caused a record; null if there is none. */
+static const struct muster_entry *entry_of(const struct muster_replay_view *x,
+                                           const struct muster_record *r)
+{
+    const struct muster_scenario *s = muster_player_scenario(x->player);
+    const struct muster_record *fired = muster_trace_at(x->trace, (size_t)r->cause - 1);
+    if (!fired || fired->kind != MUSTER_EVENT_FIRED || fired->fired.entry >= s->entry_count)
+        return NULL;
+    return &s->timeline[fired->fired.entry];
+}
+
 /* The ends of the link that a record `link` changes. The record has only their numbers; the entry
  * that caused it tells of which kind they are. False if there is no such entry. */
 static bool find_ends(const struct muster_replay_view *x, const struct muster_record *r,
                       struct muster_endpoint_ref ret[static 2])
 {
-    const struct muster_scenario *s = muster_player_scenario(x->player);
-    const struct muster_record *fired = muster_trace_at(x->trace, (size_t)r->cause - 1);
-    if (!fired || fired->kind != MUSTER_EVENT_FIRED || fired->fired.entry >= s->entry_count)
-        return false;
-    const struct muster_entry *e = &s->timeline[fired->fired.entry];
-    if (e->verb != MUSTER_DO_LINK)
+    const struct muster_entry *e = entry_of(x, r);
+    if (!e || e->verb != MUSTER_DO_LINK)
         return false;
     ret[0] = (struct muster_endpoint_ref){e->link.a.kind, (uint32_t)r->link.from};
     ret[1] = (struct muster_endpoint_ref){e->link.b.kind, (uint32_t)r->link.to};
@@ -182,12 +189,16 @@ static bool undoes(const struct muster_replay_view *x, const struct muster_recor
         return r->heal.from == harm->partition.from && r->heal.to == harm->partition.to;
     if (r->kind == MUSTER_EVENT_LINK)
         return r->cause != harm->cause && find_ends(x, r, later) && find_ends(x, harm, earlier) &&
+               (entry_of(x, harm)->says & ~entry_of(x, r)->says) == 0 &&
                ((covers(later[0], earlier[0]) && covers(later[1], earlier[1])) ||
                 (covers(later[0], earlier[1]) && covers(later[1], earlier[0])));
-    const bool copies_disk =
-        r->kind == MUSTER_EVENT_DISK_FAULT && (r->disk_fault.what == MUSTER_DISK_FAULT_DUMP ||
-                                               r->disk_fault.what == MUSTER_DISK_FAULT_RESTORE);
-    return r->process == harm->process && !copies_disk;
+    if (r->kind == MUSTER_EVENT_SLOW && r->slow.delay == harm->slow.delay)
+        return false;
+    if (r->kind == MUSTER_EVENT_DISK_FAULT && r->disk_fault.what != MUSTER_DISK_FAULT_GOOD &&
+        (r->disk_fault.what != harm->disk_fault.what ||
+         (r->disk_fault.on && r->disk_fault.what != MUSTER_DISK_FAULT_SLOW)))
+        return false;
+    return r->process == harm->process;
 }
 
 /* Whether a Redis fault is active at the position. Feeds the trace to the model of those faults. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints tables of keys as a Markdown page: one table for each mapping, in the order in which they
  * refer to one another. */
+#include "sim/scenario/fault_keys.h"
 #include "sim/verb.h"
 #include "tools/muster/schema.h"
 
@@ -112,6 +113,13 @@ static void print_verbs(struct page *p)
     fputs("\n### What `disk` can do\n\n| value | effect |\n| --- | --- |\n", p->out);
     MUSTER_DISK_FAULTS(X)
 #undef X
+    fputs("\n### Keys by fault\n\nAny other combination produces a warning.\n\n"
+          "| verb | values | keys | unsupported in Lua | unsupported with `process: command` |\n"
+          "| --- | --- | --- | --- | --- |\n",
+          p->out);
+    for (const struct muster_fault_keys *row = muster_fault_keys; row->verb; row++)
+        fprintf(p->out, "| `%s` | %s | %s | %s | %s |\n", row->verb, row->values, row->keys,
+                row->not_lua, row->not_command);
     for (size_t i = 0; muster_verbs[i]; i++) {
         const struct muster_field verb[] = {muster_verbs[i]->field, {0}};
         print_mappings(p, "", verb, NULL);

@@ -87,7 +87,10 @@ HANDLER(on_action, struct process, p)
 HANDLER(on_disk_fault, struct process, p)
 {
     note_trouble(p, r->time);
-    if (r->disk_fault.what != MUSTER_DISK_FAULT_READ_ONLY || !r->disk_fault.on)
+    if (r->disk_fault.what != MUSTER_DISK_FAULT_READ_ONLY &&
+        r->disk_fault.what != MUSTER_DISK_FAULT_GOOD)
+        return;
+    if (!r->disk_fault.on)
         p->read_only = 0;
     else if (p->read_only == 0)
         p->read_only = r->time;
