@@ -3,6 +3,7 @@
  * length tells the others among how many steps to place theirs. */
 #include "sim/explore/drawn_runs.h"
 
+#include "sim/world/merge_mistakes.h"
 #include "sim/world/steering.h"
 
 #define LATE_MOST  16 /* in a run, where the bound allows more */
@@ -125,6 +126,7 @@ enum muster_walk_end muster_drawn_runs_run(struct muster_drawn_runs *x, struct m
             x->setup.at_end(x->setup.cookie, x->w);
         if (!steering_finish(x->w, x->setup.bound.until))
             return MUSTER_WALK_FAILED;
+        muster_mistakes_merge(&counts->mistakes, &x->w->verdict.mistakes);
     }
     return MUSTER_WALK_DONE;
 }

@@ -10,6 +10,7 @@
 #include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
+#include "sim/world/merge_mistakes.h"
 
 #define GAP       12
 #define STRIDE    24 /* repeated steps between two snapshots */
@@ -278,6 +279,14 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
     return steering_finish(k->w, k->setup.bound.until) ? MUSTER_WALK_DONE : MUSTER_WALK_FAILED;
 }
 
+static enum muster_walk_end finish_run(struct muster_walk *k, struct muster_trail *t)
+{
+    const enum muster_walk_end end = go_down(k, t);
+    muster_exercised_add(k->setup.counts->exercised, k->w);
+    muster_mistakes_merge(&k->setup.counts->mistakes, &k->w->verdict.mistakes);
+    return end;
+}
+
 /* Drop the frames that have no move left. False if the trail is done. */
 static bool go_up(struct muster_walk *k, struct muster_trail *t)
 {
@@ -311,15 +320,13 @@ enum muster_walk_end muster_walk_run(struct muster_walk *k, struct muster_trail 
     if (!t->begun) {
         t->begun = true;
         return_to(k, t, 0);
-        end = go_down(k, t);
-        muster_exercised_add(k->setup.counts->exercised, k->w);
+        end = finish_run(k, t);
     }
     while (end == MUSTER_WALK_DONE && go_up(k, t)) {
         if (k->setup.goes_on && !k->setup.goes_on(k->setup.cookie))
             return MUSTER_WALK_PAUSED;
         make_next_move(k, t);
-        end = go_down(k, t);
-        muster_exercised_add(k->setup.counts->exercised, k->w);
+        end = finish_run(k, t);
     }
     return end;
 }

@@ -78,6 +78,7 @@ struct muster_walk_counts {
      * second. */
     uint64_t open_weight, closed_weight;
     uint64_t exercised[MUSTER_EXERCISED_WORDS]; /* by any run */
+    struct muster_mistakes mistakes;
 };
 
 enum muster_walk_end {

@@ -6,6 +6,7 @@
 #include "sim/explore/drawn_runs.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
+#include "sim/world/merge_mistakes.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -259,6 +260,7 @@ static void add_counts(struct muster_walk_counts *sum, const struct muster_walk_
     sum->closed_weight += c->closed_weight;
     for (uint32_t i = 0; i < MUSTER_EXERCISED_WORDS; i++)
         sum->exercised[i] |= c->exercised[i];
+    muster_mistakes_merge(&sum->mistakes, &c->mistakes);
 }
 
 /* Whether the run of an order ends a process also without a search around it. */

@@ -2,6 +2,7 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
+#include "sim/world/merge_mistakes.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -214,6 +215,7 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     for (uint32_t k = 0; k < told->fresh_count; k++)
         fresh += muster_coverage_add(&x->coverage, told->fresh[k]);
     x->cells += fresh;
+    muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
     else if (fresh > 0)

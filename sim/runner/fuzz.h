@@ -115,6 +115,7 @@ struct muster_fuzz {
     char left_out_first[512];                /* … and a message about the first */
     uint32_t judged[MUSTER_FUZZ_JUDGED_MAX]; /* checked by any run, as above */
     uint32_t judged_count;
+    struct muster_mistakes mistakes;
     uint64_t others; /* files with other clusters that passed */
     muster_dur simulated;
     uint64_t next;     /* number of the next input to create */

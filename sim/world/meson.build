@@ -15,6 +15,7 @@ sim_sources += files(
   'health_state.c',
   'history_lines.c',
   'layers.c',
+  'merge_mistakes.c',
   'missed_entry.c',
   'mistakes.c',
   'network.c',

@@ -88,6 +88,14 @@ class Outcomes(ScriptCase):
         self.said("fuzz good.yaml --seeds 1..2 --shard 2/3")
         self.said("fuzz good.yaml --seeds 1..2 --shard 3/3", 64)
 
+    def test_fuzz_and_explore_warn_of_mistakes(self):
+        self.model('always("p", function(e) return e.event ~= "crash" end) '
+                   'if me == "n1" then redis("SETT") end', "fuzz: {faults: [crash]}")
+        for command in "fuzz x.yaml --runs 5", "explore x.yaml -j1 --faults 1 --late 0 --time 9s":
+            text = self.said(command)
+            self.assertEqual(text.count("warning: property 'p' returned false"), 1)
+            self.assertIn("warning: Redis refused a command", text)
+
     def test_explore_makes_the_final_check(self):
         self.model('local crashed always("p", function(e) crashed = crashed or e.event == "crash" '
                    'if e.event == "end" then return not crashed or "bad" end end) sleep(5)')

@@ -12,6 +12,7 @@
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/standard_input.h"
@@ -463,6 +464,7 @@ static void begin_next_round(struct muster_exploration_totals *t)
                                             .states_before = t->states_before + t->counts.states,
                                             .wall_before = t->wall_before + t->wall};
     memcpy(t->counts.exercised, last.exercised, sizeof last.exercised);
+    t->counts.mistakes = last.mistakes;
 }
 
 /* A round for each number of faults, so that a counterexample has as few as possible. */
@@ -485,6 +487,7 @@ static int run_rounds(struct explorer *x)
         if (end == MUSTER_EXPLORE_DONE)
             begin_next_round(&x->search.totals);
     }
+    muster_mistakes_print(&x->search.totals.counts.mistakes);
     if (end == MUSTER_EXPLORE_BROKEN)
         return MUSTER_EXIT_INTERNAL;
     if (end == MUSTER_EXPLORE_FOUND)

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Collects the warnings of scenarios, and finds entries without effect: see found_warnings.h. */
+#include "tools/muster/found_warnings.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
 #include "sim/hosts.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/outside_state.h"
-#include "tools/muster/found_warnings.h"
+#include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 
 #include <inttypes.h>
@@ -101,6 +102,19 @@ static const char *const property_mistakes[] = {
     [MUSTER_MISTAKE_UNEXERCISED] =
         "was never exercised: check its event names, and return true where it holds",
 };
+
+void muster_mistakes_print(const struct muster_mistakes *all)
+{
+    for (const struct muster_mistake *m = all->at; m < all->at + all->count; m++) {
+        if (m->kind == MUSTER_MISTAKE_COMMAND)
+            muster_options_say("warning: Redis refused a command: %s", m->text);
+        else if (m->kind == MUSTER_MISTAKE_ACTION)
+            muster_options_say("warning: no target runs '%s', so it always succeeds", m->text);
+        else if (m->kind < sizeof property_mistakes / sizeof *property_mistakes &&
+                 property_mistakes[m->kind])
+            muster_options_say("warning: property '%s' %s", m->text, property_mistakes[m->kind]);
+    }
+}
 
 /* Add up the mistakes of all runs, in the order of the seeds. Returns how many there are. */
 static uint32_t sum_mistakes(const struct muster_report_scenario *s, struct made made[MADE_MAX])

@@ -23,6 +23,8 @@ void muster_deeds_close(struct muster_deeds *x);
 
 /* Copy the mistakes of a run to the heap; null if there are none. */
 struct muster_mistakes *muster_mistakes_keep(const struct muster_mistakes *made);
+/* Print the mistakes of a campaign or a search as warnings, on standard error. */
+void muster_mistakes_print(const struct muster_mistakes *all);
 
 /* Hand the warnings of a scenario to its report, with the mistakes of its members. If all its runs
  * have passed, entries without effect are among them, unless they are optional or have a warning

@@ -6,6 +6,7 @@
 #include "reports/coverage_report.h"
 #include "sim/runner/outside_state.h"
 #include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
 #include "tools/muster/repeat_run.h"
 
 #include <errno.h>
@@ -127,8 +128,7 @@ static void check_exercised(struct muster_fuzz_command *c)
         if (x->turns[i].runs == 0) {
             printf("%s got no run; raise '--runs' or '--time'\n", x->frames[i].name);
         } else if (!x->turns[i].exercised) {
-            printf("FAILED  %s%s: no run checked a property under `always` or `eventually`; "
-                   "'muster run' may show why\n",
+            printf("FAILED  %s%s: no run checked a property under `always` or `eventually`\n",
                    x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
             x->code = muster_report_graver(x->code, MUSTER_REPORT_UNMET);
         }
@@ -144,6 +144,7 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     muster_report_duration(x->simulated, simulated, sizeof simulated);
     if (x->progress)
         fputs("\r\033[K", stderr);
+    muster_mistakes_print(&x->mistakes);
     print_findings(x);
     if (x->runs > 0 && !(x->request.stops_at_first && x->failed > 0))
         print_unjudged(c);

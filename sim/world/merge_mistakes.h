@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Collects the likely mistakes of the many runs of a campaign or a search. */
+#ifndef MUSTER_SIM_WORLD_MERGE_MISTAKES_H
+#define MUSTER_SIM_WORLD_MERGE_MISTAKES_H
+
+#include "sim/world.h"
+
+/* Add those that *all lacks, as far as it has room. Counts are not summed. A property that one run
+ * left unexercised is no mistake here. */
+void muster_mistakes_merge(struct muster_mistakes *all, const struct muster_mistakes *more);
+
+#endif
