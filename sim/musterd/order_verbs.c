@@ -29,6 +29,9 @@ static uint32_t read_order(struct loader *l, const struct muster_doc *node,
     const struct muster_timeline_verb *v = muster_verbs[e->verb];
     bool on = false;
     e->order.verb = v->tells;
+    if (v->tells == MUSTER_VERB_CUSTOM && !e->optional && muster_host_of(l->s)->script_suffix &&
+        !sources_mention(l, "receive"))
+        WARN(l->d, e->mark, "'command' has no effect: the script never calls receive()");
     if (v->field.type == MUSTER_FIELD_WHO)
         return read_subjects(l, node, value, e);
     if (v->field.type == MUSTER_FIELD_BOOLEAN)

@@ -234,10 +234,7 @@ static bool may_send_datagrams(const struct loader *l)
     if (!host->script_suffix)
         return host->capabilities & MUSTER_HOST_VIRTUAL_TIME &&
                l->s->process != muster_default_system->process;
-    for (const struct muster_source *one = l->sources->first; one; one = one->next)
-        if (strstr(one->text, "send"))
-            return true;
-    return false;
+    return sources_mention(l, "send");
 }
 
 void load_network(struct loader *l, const struct muster_doc *root)

@@ -131,3 +131,11 @@ const char *render(struct loader *l, const struct muster_doc *node)
     put_node(&o, node);
     return muster_memory_copy(&l->memory, o.at, o.used);
 }
+
+bool sources_mention(const struct loader *l, const char *word)
+{
+    for (const struct muster_source *one = l->sources->first; one; one = one->next)
+        if (strstr(one->text, word))
+            return true;
+    return false;
+}

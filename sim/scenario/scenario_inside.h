@@ -52,6 +52,8 @@ void take_count(struct loader *l, const struct muster_doc *mapping, const char *
 /* "unknown WHAT 'x', did you mean 'y'?", or with the list of what there is. */
 void complain_unknown(struct loader *l, const struct muster_doc *node, const char *what,
                       const char *const *candidates);
+/* Whether any file of the scenario, including its script, contains a word. */
+bool sources_mention(const struct loader *l, const char *word);
 /* A node as one line of YAML in flow style, at most 255 bytes. */
 const char *render(struct loader *l, const struct muster_doc *node);
 

@@ -50,6 +50,8 @@ static bool hold(struct muster_world *w, const struct muster_entry *e, struct en
     for (uint32_t i = 0; i < count; i++) {
         struct process *x = &w->process[held[i]];
         layers_add(w, &x->layers, e, (struct setting){held_parameter(e), true, false, NULL});
+        if (e->verb == MUSTER_DO_PAUSE && !x->running && !x->removed)
+            state->cut_short |= layers_end(x->layers, NODE_DOWN) != MUSTER_NEVER && e->lasts == 0;
         if (strikes(w, x, e))
             muster_verbs[e->verb]->act(w, held[i], e);
     }

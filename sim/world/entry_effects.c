@@ -58,7 +58,7 @@ const char *muster_entry_shortfall(const struct muster_entry *e, uint8_t deeds)
 {
     if (deeds & MUSTER_ENTRY_CUT_SHORT)
         return e->verb == MUSTER_DO_PAUSE
-                   ? "cut short: the node started before 'for' ended, and a new process is not "
+                   ? "cut short: a node starts during this pause, and a new process is not "
                      "paused"
                    : "cut short: a later change sets the same parameter and replaces this one";
     if (deeds & MUSTER_ENTRY_SKIPPED)

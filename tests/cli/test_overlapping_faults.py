@@ -108,6 +108,8 @@ RESULTS = {
 }
 # timeline: what --strict fails with
 SHORTFALLS = {
+    "{at: 1s, for: 2s, crash: n1}, {at: 2s, pause: all}": "cut short",
+    "{at: 1s, command: x}": "never calls receive()",
     "{at: 1s, slow: n1, by: 1ms}, {at: 3s, for: 1s, slow: n1, by: 2ms}": "cut short",
     "{at: 1s, for: 5s, slow: n1, by: 1ms}, {at: 3s, slow: n1, by: 2ms}": "cut short",
     "{at: 1s, for: 5s, pause: n1}, {at: 2s, for: 1s, crash: n1}": "cut short",
