@@ -25,6 +25,7 @@ test('style-selftest', find_program('style/selftest'), suite: 'style')
 
 subdir('conformance')
 subdir('wrap')
+subdir('supervisor')
 subdir('install')
 
 fs = import('fs')

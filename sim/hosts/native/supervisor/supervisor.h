@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs unmodified programs (Linux, x86-64) on a virtual clock and a virtual network.
+ *
+ * A node is a virtual machine: a name, an address, a directory, clocks and processes. One thread
+ * of one node runs at a time; when all wait, time jumps. Times are ns since the start of the run.
+ *
+ * The calling process must have one thread, and can have one run open at a time. While a run is
+ * open it is pinned to one CPU, receives SIGRTMIN (with SA_RESTART) and is a subreaper.
+ *
+ * Errors are sticky: after the first one muster_supervisor_error describes it, and no program runs
+ * any more. All functions stay safe to call. This header is internal. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_SUPERVISOR_H
+#define MUSTER_SIM_HOSTS_NATIVE_SUPERVISOR_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#define MUSTER_SUPERVISOR_NODES_MAX 250
+/* The IPv4 address of node i is this, followed by i + 1. */
+#define MUSTER_SUPERVISOR_SUBNET "10.0.0."
+/* The path under which programs see their node's directory, the same in every run. */
+#define MUSTER_SUPERVISOR_DIRECTORY "/proc/self/fd/1023"
+
+/* `is_cut` and `latency` are called at any time and may call only muster_supervisor_now. The others
+ * are called at the end of muster_supervisor_step, may be null, and may call everything but
+ * muster_supervisor_step and _close. Strings are valid during the call. */
+struct muster_supervisor_callbacks {
+    /* Whether a packet sent now is lost. TCP retransmits it with Linux's backoff. */
+    bool (*is_cut)(void *cookie, int from, int to);
+    int64_t (*latency)(void *cookie, int from, int to, size_t size);
+    /* A line on standard output or error, null-terminated, without its newline. Only a line of more
+     * than 1 MiB comes in parts. `program` is a result of muster_supervisor_start. */
+    void (*printed)(void *cookie, int node, int program, const char *line, size_t size);
+    /* The first process of a program has ended, other than by muster_supervisor_kill. Its
+     * descendants keep running. `status` is that of wait(). */
+    void (*ended)(void *cookie, int node, int program, int status);
+    /* A process has executed this file (an absolute, real path). */
+    void (*executed)(void *cookie, int node, const char *path);
+    /* A limit that the run survives, such as an unsupported system call, with cause and remedy.
+     * Each text comes once a run. `node` may be -1. */
+    void (*warned)(void *cookie, int node, const char *text);
+    /* TCP data has arrived. `connection` numbers the connections of the run from 1, `port` is the
+     * server's. Size 0: this direction has ended. */
+    void (*delivered)(void *cookie, uint64_t connection, int from, int to, uint16_t port,
+                      bool to_server, const void *data, size_t size);
+};
+
+struct muster_supervisor_options {
+    struct muster_supervisor_callbacks callbacks;
+    void *cookie;
+    uint64_t seed;
+    /* Exists and is empty; the caller removes it. Node NAME works in DIRECTORY/NAME. */
+    const char *directory;
+    int64_t epoch;      /* wall clock at time 0, ns since 1970; 0: 2,000,000,000 s */
+    int processors;     /* the number that programs see, up to 63; 0: one */
+    int64_t spin_limit; /* real CPU time that a thread may use without a system call; 0: 10 s */
+    /* May be null. Gets one line of text for each emulated call. Equal runs have equal logs. */
+    FILE *call_log;
+};
+
+struct muster_supervisor_totals {
+    uint64_t hash;  /* of every emulated call and every byte sent or printed, with their times */
+    uint64_t stops; /* of ptrace: a measure of cost that may differ between equal runs */
+};
+
+/* ---- The run ---- */
+
+/* Copies *options. Returns false on an error. Call muster_supervisor_close in either case. */
+bool muster_supervisor_open(const struct muster_supervisor_options *options);
+/* Give one thread a turn or, if all wait, advance time to the next event, at most to `until`. A
+ * turn takes time, so it can end a little after `until`. Returns false after an error. */
+bool muster_supervisor_step(int64_t until);
+int64_t muster_supervisor_now(void);
+/* Cause and remedy of the first error, or null. Valid until the next muster_supervisor_open. */
+const char *muster_supervisor_error(void);
+/* Kill and reap all processes and free everything, connections too. Makes no callbacks. */
+struct muster_supervisor_totals muster_supervisor_close(void);
+
+/* ---- Nodes and programs ---- */
+
+/* Create a node and its directory. Returns its index, counted from 0. The name is copied, and
+ * resolves to the node's address on all nodes. Add all nodes and aliases before the first start. */
+int muster_supervisor_add_node(const char *name);
+/* Another name for a node. Several nodes may share one. */
+void muster_supervisor_add_alias(int node, const char *name);
+
+struct muster_supervisor_program {
+    const char *const *arguments;   /* null-terminated; the first is looked up in its own PATH */
+    const char *const *environment; /* null-terminated NAME=VALUE; nothing is inherited */
+    const char *directory;          /* the working directory; null: the node's */
+};
+
+/* Start a program beside those that the node already runs, and power the node on. Returns its
+ * virtual pid, which is positive, or 0 after an error. If it cannot be executed, it prints why and
+ * exits with 127. If the caller is root, programs see the uid and gid 65534, also as the owner of
+ * root's files, since some servers refuse to run as root. */
+int muster_supervisor_start(int node, const struct muster_supervisor_program *program);
+/* Signal the first process of a program, if it still runs. */
+void muster_supervisor_signal(int node, int program, int number);
+/* Kill all processes of a node, close its built-in listeners and connections (no callbacks; the
+ * handles become invalid) and end its pause. Peers get FIN, or RST where data was unread. With
+ * `power_off` they get nothing, and the node answers no packet until the next start or listen. */
+void muster_supervisor_kill(int node, bool power_off);
+
+/* ---- Faults ---- */
+
+/* A paused node runs no thread. Its kernel still accepts connections and data. */
+void muster_supervisor_pause(int node, bool paused);
+/* Each thread of the node runs `delay` ns late whenever it wakes. 0 ends that. */
+void muster_supervisor_slow(int node, int64_t delay);
+void muster_supervisor_step_clock(int node, int64_t by);     /* the wall clock only */
+void muster_supervisor_step_monotonic(int node, int64_t by); /* forward; not the wall clock */
+/* From now on all clocks of the node gain `ppm` millionths; above -1,000,000. */
+void muster_supervisor_drift(int node, int64_t ppm);
+/* Reset the TCP connections between two nodes, at both ends and at once. `other` -1: between the
+ * node and any other. Returns how many there were. */
+int muster_supervisor_reset(int node, int other);
+/* Likewise, but the connections lose all packets from now on, as when a firewall forgets them. */
+int muster_supervisor_silence(int node, int other);
+
+/* ---- Built-in servers and clients: TCP endpoints in the caller's own process ---- */
+
+struct muster_supervisor_connection;
+
+/* Called like `printed`, also while the node is paused. The struct must outlive the run. */
+struct muster_supervisor_endpoint {
+    /* A connection is established. `cookie` is that of listen or connect; the result is the cookie
+     * of the other two functions. */
+    void *(*opened)(void *cookie, struct muster_supervisor_connection *c, int peer_node);
+    void (*received)(void *cookie, const void *data, size_t size);
+    /* The peer has closed (error 0), or the connection or the attempt has failed (an errno).
+     * Called at most once. The handle stays valid until muster_supervisor_disconnect. */
+    void (*closed)(void *cookie, int error);
+};
+
+/* Power the node on and listen. Returns false if the port is taken. */
+bool muster_supervisor_listen(int node, uint16_t port, const struct muster_supervisor_endpoint *e,
+                              void *cookie);
+/* Refuse new connections; established ones stay. */
+void muster_supervisor_unlisten(int node, uint16_t port);
+/* Never null. If `from` equals `to`, no network fault applies. */
+struct muster_supervisor_connection *muster_supervisor_connect(
+    int from, int to, uint16_t port, const struct muster_supervisor_endpoint *e, void *cookie);
+/* Copies the data, however much. Does nothing unless the connection is established. */
+void muster_supervisor_send(struct muster_supervisor_connection *c, const void *data, size_t size);
+/* Close with FIN after the data sent, or with RST. Frees the handle; no callback follows. */
+void muster_supervisor_disconnect(struct muster_supervisor_connection *c, bool reset);
+
+#endif
