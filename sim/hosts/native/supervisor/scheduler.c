@@ -72,7 +72,7 @@ long sv_block(struct sv_thread *t, enum sv_wait why, int64_t timeout, long on_ti
     if (!t->call.is_retry && timeout > 0)
         set_timeout(t, CLOCK_MONOTONIC, sv_read_clock(t->node, CLOCK_MONOTONIC) + timeout);
     t->wait = why;
-    t->calls = t->free_calls = t->preemptions = 0;
+    t->calls = t->free_calls = t->preemptions = t->spins = 0;
     return BLOCKED;
 }
 
@@ -102,8 +102,8 @@ static bool run_to_call(struct sv_thread *t)
     if (stop == DIED || (stop == AT_CALL && t->free_calls < FREE_CALLS_MAX))
         return t->in_call;
     /* These loops are expensive to detect, so they wait longer than in sv_preempt. */
-    delay(t, MILLISECOND << MIN(t->preemptions, 6));
-    t->preemptions++;
+    delay(t, MILLISECOND << MIN(t->spins, 6));
+    t->spins++;
     t->free_calls = 0;
     return false;
 }

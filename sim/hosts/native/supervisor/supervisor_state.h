@@ -141,7 +141,7 @@ struct sv_thread {
     } call;
     siginfo_t delivering; /* the signal on its way through the kernel; si_signo 0: none */
     uint64_t clear_tid;
-    unsigned calls, free_calls, preemptions; /* since it last blocked */
+    unsigned calls, free_calls, preemptions, spins; /* since it last blocked */
 };
 
 /* One read or write. */

@@ -35,7 +35,8 @@ long sv_succeed(struct sv_thread *t)
     return 0;
 }
 
-/* Programs try these and do without them, as on an older kernel, so there is no warning. */
+/* Programs try these and do without them, as on an older kernel, so there is no warning.
+ * They are free, so that a run is the same if a container's filter refuses them first. */
 static long absent(struct sv_thread *t)
 {
     return t->call.number == SYS_splice ? -EINVAL : -ENOSYS;
@@ -43,10 +44,11 @@ static long absent(struct sv_thread *t)
 
 /* clang-format off */
 static const struct sv_syscall missing_calls[] = {
-    {SYS(clone3), absent}, {SYS(rseq), absent}, {SYS(io_uring_setup), absent},
-    {SYS(pidfd_open), absent}, {SYS(pkey_alloc), absent}, {SYS(copy_file_range), absent},
-    {SYS(splice), absent}, {SYS(openat2), absent}, {SYS(preadv2), absent}, {SYS(pwritev2), absent},
-    {SYS(get_mempolicy), absent}, {SYS(set_mempolicy), absent}, {SYS(mbind), absent},
+    {SYS(clone3), absent, FREE}, {SYS(rseq), absent, FREE}, {SYS(io_uring_setup), absent, FREE},
+    {SYS(pidfd_open), absent, FREE}, {SYS(pkey_alloc), absent, FREE},
+    {SYS(copy_file_range), absent, FREE}, {SYS(splice), absent, FREE}, {SYS(openat2), absent, FREE},
+    {SYS(preadv2), absent, FREE}, {SYS(pwritev2), absent, FREE}, {SYS(get_mempolicy), absent, FREE},
+    {SYS(set_mempolicy), absent, FREE}, {SYS(mbind), absent, FREE},
     /* Listed so that the warning can name them. */
     {SYS(inotify_init)}, {SYS(inotify_init1)}, {SYS(fanotify_init)}, {SYS(mknod)}, {SYS(mknodat)},
     {SYS(semget)}, {SYS(msgget)}, {SYS(mq_open)}, {SYS(io_setup)}, {SYS(tee)}, {SYS(vmsplice)},
@@ -67,7 +69,7 @@ static const struct sv_syscall *const families[] = {
 
 const struct sv_syscall *sv_syscall_of(const struct sv_thread *t)
 {
-    static const struct sv_syscall newer = {.handler = absent};
+    static const struct sv_syscall newer = {.handler = absent, .flags = FREE};
     static struct sv_syscall by_number[LAST_CALL + 1];
     if (!by_number[SYS_read].name)
         for (size_t i = 0; i < COUNT(families); i++)

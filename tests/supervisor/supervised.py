@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Plays plans with supervise.c, whose path is in $SUPERVISE."""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+PYTHON = (sys.executable, '-BSu')
+ENVIRONMENT = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'TMPDIR': '/proc/self/fd/1023'}
+
+
+def python(node, source):
+    """The step that starts a script. An error prints just the name of its class."""
+    source = ('import os, sys, time\nfrom _socket import *\n'
+              'sys.excepthook = lambda kind, *_: print(kind.__name__)\n' + textwrap.dedent(source))
+    return ('start', node, *PYTHON, '-c', f'exec({source!r})')
+
+
+def plan(*steps):
+    """A step is a tuple of fields, or a string of them."""
+    return ''.join('\t'.join(map(str, step.split() if isinstance(step, str) else step)) + '\n'
+                   for step in steps)
+
+
+class Run:
+    def __init__(self, *steps, seed=1, nodes='a b', environment=None, before=None):
+        with tempfile.TemporaryDirectory() as directory:
+            done = subprocess.run(
+                [os.environ['SUPERVISE'], directory, str(seed), directory + '/.log'],
+                input=plan(*(('node', name) for name in nodes.split()), *steps), text=True,
+                capture_output=True, env=ENVIRONMENT | (environment or {}), preexec_fn=before,
+                timeout=200)
+            self.log = pathlib.Path(directory, '.log').read_text().splitlines()
+        assert done.returncode == 0, done.stderr
+        self.events = [line.split(' ', 3) for line in done.stdout.splitlines()]
+
+    def texts(self, *kinds):
+        return [text for _, _, kind, text in self.events if kind in kinds]
+
+    def timeline(self):
+        """The printed lines, with their times rounded to tenths of a second."""
+        return [(round(float(at), 1), text) for at, _, kind, text in self.events
+                if kind == 'printed']
+
+
+class Case(unittest.TestCase):
+    maxDiff = None
+
+    def assert_repeats(self, *steps, **options):
+        first, second = Run(*steps, **options), Run(*steps, **options)
+        if any('ASLR' in text for text in first.texts('warned')):
+            self.skipTest('ASLR cannot be disabled')
+        self.assertEqual(first.texts('warned', 'error'), [])
+        for one, other in zip(first.log, second.log):
+            self.assertEqual(one, other)
+        self.assertEqual(first.events, second.events)
+        return first
+
+    def assert_as_native(self, *command):
+        with tempfile.TemporaryDirectory() as directory:
+            native = subprocess.run(command, cwd=directory, env=ENVIRONMENT | {'TMPDIR': directory},
+                                    text=True, stdout=subprocess.PIPE, check=True, timeout=100)
+        run = self.assert_repeats(('start', 'a', *command), 'wait')
+        self.assertEqual(run.texts('printed', 'ended'), native.stdout.splitlines() + ['0'])
