@@ -91,6 +91,9 @@ tooling_tests = {
   'lint-scripts': ['lint', '../tools/lint-scripts', []],
   'lint-services': ['lint', '../tools/test-services', '--lint'],
 }
+if has_supervisor
+  tooling_tests += {'runtimes': ['slow', '../tools/test-runtimes', []]}
+endif
 foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]], timeout: 1800,
     priority: name == 'without-legacy-wire' ? -1 : 3, # it reuses a build of `compilers`

@@ -208,6 +208,13 @@ def probe_descriptors():
     os.closerange(3, 5000)
     show(os.fsync, 50)
     print(os.system('echo reopened >/dev/stdout'))
+    reader, writer = os.pipe()
+    thread = threading.Thread(target=os.write, args=(writer, LARGE))
+    thread.start()
+    while events(writer):
+        time.sleep(0.001)
+    os.close(writer)  # the blocked write keeps the pipe open
+    print(len(open(reader, 'rb').read()), thread.join())
     for lock in (fcntl.flock, fcntl.lockf):
         with open('lock', 'w') as file:
             lock(file, fcntl.LOCK_EX)

@@ -149,7 +149,7 @@ def forbid(number):
 
 def load_docker_profile():
     """Apply the shipped profile with libseccomp, as a container runtime does."""
-    profile = json.loads((HERE / '../../packaging/container/docker-seccomp.json').read_text())
+    profile = json.loads((HERE / '../../docs/docker-seccomp.json').read_text())
     seccomp = ctypes.CDLL('libseccomp.so.2')
     seccomp.seccomp_init.restype = ctypes.c_void_p
     context = ctypes.c_void_p(seccomp.seccomp_init(0x50000 | profile['defaultErrnoRet']))

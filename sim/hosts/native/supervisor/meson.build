@@ -13,12 +13,12 @@ if has_supervisor
     'net_udp.c',
     'net_unix.c',
     'notices.c',
+    'run_control.c',
     'run_memory.c',
     'scheduler.c',
     'socket_queue.c',
     'special_files.c',
     'spin_loops.c',
-    'supervisor.c',
     'sys_descriptor.c',
     'sys_futex.c',
     'sys_identity.c',
@@ -37,11 +37,12 @@ if has_supervisor
     'syscall_table.c',
     'tracee.c',
     'tracee_start.c',
+    'tsc_trap.c',
   )
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
     depend_files: files('clock_page.h', 'vdso.c', 'vdso.ld'),
     command: [find_program('build-vdso'), '@OUTPUT@', meson.project_source_root(), cc.cmd_array()])
 endif
 supervisor_lib = static_library('muster-supervisor', supervisor_sources,
-  include_directories: root_inc, dependencies: xxhash_dep)
+  include_directories: root_inc, dependencies: [xxhash_dep, dependency('threads')])
 supervisor_dep = declare_dependency(link_with: supervisor_lib, include_directories: root_inc)

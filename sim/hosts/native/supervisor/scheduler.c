@@ -71,6 +71,10 @@ long sv_block(struct sv_thread *t, enum sv_wait why, int64_t timeout, long on_ti
         return on_timeout;
     if (!t->call.is_retry && timeout > 0)
         set_timeout(t, CLOCK_MONOTONIC, sv_read_clock(t->node, CLOCK_MONOTONIC) + timeout);
+    if (!t->call.is_retry && (sv_syscall_of(t)->flags & HOLDS)) {
+        t->call.file = sv_file_of(t, t->arg[0]);
+        t->call.file->references++;
+    }
     t->wait = why;
     t->calls = t->free_calls = t->preemptions = t->spins = 0;
     return BLOCKED;
@@ -113,6 +117,8 @@ static bool complete_call(struct sv_thread *t, long result)
 {
     t->in_call = false;
     t->call.futex = 0;
+    sv_file_release(t->call.file);
+    t->call.file = NULL;
     t->call.is_native = result == NATIVE;
     sv_event_cancel(&t->timeout);
     if (result != NATIVE)
@@ -133,6 +139,7 @@ static bool complete_call(struct sv_thread *t, long result)
 
 static void take_turn(struct sv_thread *t)
 {
+    sv_tsc_trap();
     sv.current = t;
     sv.ends_turn = false;
     sv.shared->clock = t->node->clock;

@@ -136,6 +136,7 @@ struct sv_thread {
         uint64_t awaited; /* signals, during sigtimedwait */
         size_t progress;  /* bytes transferred so far */
         pid_t child;
+        struct sv_file *file;   /* see HOLDS */
         uint64_t futex, ticket; /* the address, 0 once woken; the place in its queue */
         uint32_t futex_bits;
     } call;
@@ -175,6 +176,8 @@ enum {
     /* Takes no time and is not hashed, so that caches on disk influence a run less. */
     FREE = 2,
     AT = 4, /* a directory descriptor precedes each path */
+    /* While it blocks, it keeps the file of its first argument, even if a thread closes that. */
+    HOLDS = 8,
 };
 
 /* A row of the table of system calls. A family's rows end with one that has no name. */
@@ -224,7 +227,7 @@ static inline int64_t sv_read_clock(const struct sv_node *n, int id)
     return sv_clock_at(&n->clock, id, sv_now());
 }
 
-/* ---- run_memory.c: all memory is freed with the run at the latest; aborts if there is none ---- */
+/* ---- run_memory.c: freed with the run at the latest; aborts if memory runs out ---- */
 
 void *sv_alloc(size_t size) __attribute__((returns_nonnull)); /* zeroed */
 /* The memory stays readable until the end of the step. Accepts null. */
@@ -330,6 +333,11 @@ void sv_tracing_close(void);
 pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *program);
 /* Execute the thread's execve. On success the kernel has ended all other threads. */
 long sv_exec(struct sv_thread *t);
+
+/* ---- tsc_trap.c ---- */
+
+void sv_tsc_trap(void); /* before each turn */
+void sv_tsc_untrap(void);
 
 /* ---- spin_loops.c ---- */
 

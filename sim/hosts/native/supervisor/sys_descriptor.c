@@ -30,6 +30,8 @@ void sv_file_release(struct sv_file *f)
 
 struct sv_file *sv_file_of(const struct sv_thread *t, uint64_t fd)
 {
+    if (t->call.file && fd == t->arg[0])
+        return t->call.file;
     return (int)fd >= 0 && (int)fd < t->process->file_slots ? t->process->files[(int)fd] : NULL;
 }
 

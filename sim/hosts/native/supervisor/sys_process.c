@@ -25,6 +25,7 @@ static void thread_free(struct sv_thread *t)
     if (child)
         child->vforked_by = NULL;
     sv_signals_discard(t->process, t);
+    sv_file_release(t->call.file);
     sv_event_cancel(&t->timeout);
     sv_event_cancel(&t->dispatch);
     TAILQ_REMOVE(&t->node->threads, t, in_node);

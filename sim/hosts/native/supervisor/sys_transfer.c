@@ -204,10 +204,16 @@ static long call_sendfile(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_transfer_calls[] = {
-    {SYS(read), call_read_write, RESTARTS},        {SYS(readv), call_read_write, RESTARTS},
-    {SYS(write), call_read_write, RESTARTS},       {SYS(writev), call_read_write, RESTARTS},
-    {SYS(recvfrom), call_with_name, RESTARTS},     {SYS(sendto), call_with_name, RESTARTS},
-    {SYS(recvmsg), call_with_message, RESTARTS},   {SYS(sendmsg), call_with_message, RESTARTS},
-    {SYS(recvmmsg), call_with_messages, RESTARTS}, {SYS(sendmmsg), call_with_messages, RESTARTS},
-    {SYS(sendfile), call_sendfile, RESTARTS},      {0},
+    {SYS(read), call_read_write, RESTARTS | HOLDS},
+    {SYS(readv), call_read_write, RESTARTS | HOLDS},
+    {SYS(write), call_read_write, RESTARTS | HOLDS},
+    {SYS(writev), call_read_write, RESTARTS | HOLDS},
+    {SYS(recvfrom), call_with_name, RESTARTS | HOLDS},
+    {SYS(sendto), call_with_name, RESTARTS | HOLDS},
+    {SYS(recvmsg), call_with_message, RESTARTS | HOLDS},
+    {SYS(sendmsg), call_with_message, RESTARTS | HOLDS},
+    {SYS(recvmmsg), call_with_messages, RESTARTS | HOLDS},
+    {SYS(sendmmsg), call_with_messages, RESTARTS | HOLDS},
+    {SYS(sendfile), call_sendfile, RESTARTS | HOLDS},
+    {0},
 };

@@ -65,6 +65,7 @@ struct muster_supervisor_totals muster_supervisor_close(void)
     for (int i = 0; i < sv.node_count; i++)
         muster_supervisor_kill(i, true);
     no_run.now = sv_now();
+    sv_tsc_untrap();
     sv_inodes_close();
     sv_watchdog_close();
     sv_tracing_close();
