@@ -47,8 +47,7 @@ static long take_descriptor(struct sv_thread *t, int fd)
     if (result < 0)
         return result;
     struct parcel *p = pack(-ETOOMANYREFS, false);
-    recvmsg(sv.courier[0], &p->message, MSG_CMSG_CLOEXEC);
-    return p->control.fd;
+    return recvmsg(sv.courier[0], &p->message, MSG_CMSG_CLOEXEC) < 0 ? -errno : p->control.fd;
 }
 
 void sv_rights_free(struct sv_rights *rights)

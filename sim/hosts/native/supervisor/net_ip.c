@@ -87,7 +87,7 @@ static bool is_taken(const struct sv_socket *s, struct sv_address a, bool may_sh
 long sv_ip_bind_to(struct sv_socket *s, struct sv_address a)
 {
     struct sv_node *n = s->file.node;
-    if (node_at(n, a.host) != n)
+    if (a.host != INADDR_ANY && !is_loopback(a.host) && a.host != FIRST_HOST + n->index)
         return -EADDRNOTAVAIL;
     if (s->local.port)
         return -EINVAL;

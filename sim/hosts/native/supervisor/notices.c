@@ -74,7 +74,7 @@ void sv_deliver_notices(void)
 
 uint64_t sv_hash(uint64_t seed, const void *data, size_t size)
 {
-    return XXH64(data, size, seed);
+    return data ? XXH64(data, size, seed) : seed;
 }
 
 static FILE *begin_log_line(const struct sv_node *n)

@@ -5,7 +5,7 @@
  * of one node runs at a time; when all wait, time jumps. Times are ns since the start of the run.
  *
  * The calling process must have one thread, and can have one run open at a time. While a run is
- * open it is pinned to one CPU, receives SIGRTMIN (with SA_RESTART) and is a subreaper. It must then
+ * open it is pinned to one CPU, receives SIGRTMIN (with SA_RESTART) and is a subreaper. It must
  * not block SIGSEGV, and must start processes with fork, not posix_spawn (see tsc_trap.c).
  *
  * Errors are sticky: after the first one muster_supervisor_error describes it, and no program runs
