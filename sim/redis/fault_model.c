@@ -105,6 +105,7 @@ static void stop(const struct store_target *t, uint32_t instance)
 static void start(const struct store_target *t, uint32_t instance)
 {
     struct store_group *g = t->group;
+    assert(instance <= MUSTER_REPLICAS_MAX);
     if (!store_is_up(g, instance))
         return;
     (void)lift(g, MUSTER_STORE_ANSWER, instance);

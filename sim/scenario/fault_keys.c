@@ -34,7 +34,7 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"store", "demote", "replica", "", ""},
     {"store", "rejoin", "", "", ""},
     {"store", "stale_address", "for", "", ""},
-    {"store", "answer", "for master on error", "", ""},
+    {"store", "answer", "for master on error", "", "on"},
     {"store", "slow", "for master on latency", "", ""},
     {"store", "reset", "master on", "", ""},
     {"store", "lose_reply", "for master on", "", ""},

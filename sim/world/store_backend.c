@@ -308,6 +308,26 @@ static bool selects_clients(const struct muster_entry *e)
             fault == MUSTER_STORE_SLOW || fault == MUSTER_STORE_RESET);
 }
 
+static bool hides(const struct store_layer *above, const struct store_layer *below)
+{
+    bool share_clients = false;
+    for (uint32_t k = 0; k < STORE_CLIENT_WORDS; k++)
+        share_clients |= (above->spared[k] | below->spared[k]) != UINT64_MAX;
+    return share_clients && above->fault == below->fault && above->instance == below->instance &&
+           (above->mode != below->mode || above->latency != below->latency);
+}
+
+/* Mark the faults that stay hidden until their `for` ends: below a permanent one, or below any if
+ * they are the one that is ending (0: none is). */
+static void mark_cut_short(const struct injection *x, uint32_t ending)
+{
+    const struct store_layer *end = x->group->layer + x->group->layers;
+    for (const struct store_layer *l = x->group->layer; l < end; l++)
+        for (const struct store_layer *above = l + 1; l->lasts > 0 && above < end; above++)
+            if ((l->id == ending || above->lasts == 0) && hides(above, l))
+                x->w->entry[l->id - 1].cut_short = true;
+}
+
 bool store_entry_begin(struct muster_world *w, const struct muster_entry *e)
 {
     struct store_fault f = store_fault_of(w->scenario, e);
@@ -324,6 +344,7 @@ bool store_entry_begin(struct muster_world *w, const struct muster_entry *e)
             continue;
         record_fault(&x, &f);
         changed = store_fault_begin(&(struct store_target){x.group, &simulated, &x}, &f);
+        mark_cut_short(&x, 0);
         if (changed && !w->outside) /* else the host knows */
             store_changed(w, m, f.layer.id);
     }
@@ -334,6 +355,7 @@ void store_entry_end(struct muster_world *w, const struct muster_entry *e)
 {
     for (uint32_t m = 0; m < w->scenario->store.masters; m++) {
         struct injection x = {w, e, m, &w->store.group[m], &w->store.at[m]};
+        mark_cut_short(&x, entry_number(w, e));
         store_fault_end(&(struct store_target){x.group, &simulated, &x}, entry_number(w, e));
     }
 }

@@ -167,6 +167,15 @@ class RedisFaults(Case):
                           f"{{at: 3s, store: {restart}}}, {{at: 30s, store: failover}}",
                           "store: {replicas: 1, persistence: always}")
 
+    def test_a_fault_that_stays_hidden_is_reported(self):
+        for later, is_reported in (("for: 20s, error: BUSY", True), ("error: BUSY", True),
+                                   ("for: 2s, error: BUSY", False), ("error: OOM", False),
+                                   ("error: BUSY, on: n2", False)):
+            output = self.play("for i = 1, 30 do redis('SET', 'k', 1) sleep(1000) end",
+                               "{at: 1s, for: 9s, store: answer, error: OOM, on: n1}, "
+                               f"{{at: 5s, store: answer, {later}}}")
+            self.assertEqual("cut short" in output, is_reported, later)
+
     def test_a_change_that_no_node_observes_is_reported(self):
         self.assertIn("no node used Redis afterwards",
                       self.play("redis('SET', 'k', 1)", "{at: 1s, store: flushall}"))
