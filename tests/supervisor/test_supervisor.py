@@ -129,6 +129,15 @@ class Clocks(Case):
                 (['signal a 2'], (2, 'KeyboardInterrupt'))):
             self.assertEqual(Run(sleeper, 'until 2', *faults, 'wait').timeline(), [expected])
 
+    def test_only_a_series_of_tiny_sleeps_is_stretched(self):
+        for body, end in (('usleep(20)', 1.1), ('usleep(20); os.getpid()', 0.1),
+                          ('usleep(120)', 0.2)):
+            run = Run(python('a', f'''
+                import ctypes; usleep = ctypes.CDLL(None).usleep
+                for _ in range(1000): {body}
+                print('done')'''), 'wait')
+            self.assertEqual(run.timeline(), [(end, 'done')])
+
     def test_polling_lets_time_pass(self):
         run = Run(python('a', '''
             while time.monotonic() < 1000.1: pass
@@ -198,7 +207,8 @@ class Limits(Case):
         for number, kind, message in ((101, 'error', 'ptrace.*forbidden.*ptrace_scope'),
                                       (135, 'warned', 'ASLR.*docker-seccomp.json'),
                                       (317, 'error', 'seccomp filter.*Linux 4.17')):
-            run = Run('start a true', 'wait', before=lambda: forbid(number))
+            run = Run('start a true', 'wait', before=lambda: forbid(number),
+                      environment={'ASAN_OPTIONS': 'detect_leaks=0'})  # which needs ptrace
             self.assertRegex(run.texts(kind)[0], message)
 
     def test_docker_profile_changes_nothing(self):

@@ -225,7 +225,7 @@ long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags)
     struct sv_file *f = sv_file_of(t, fd);
     if (f)
         return sv_install(t->process,
-                          KERNEL(t, fcntl, fd, flags & O_CLOEXEC ? F_DUPFD_CLOEXEC : F_DUPFD), f);
+                          KERNEL(t, fcntl, fd, (flags & O_CLOEXEC) ? F_DUPFD_CLOEXEC : F_DUPFD), f);
     if (strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0)
         return sv_install(t->process, FORWARD(t), sv_file_new(t->node, &random_type, sizeof *f, 0));
     for (size_t i = 0; i < COUNT(made_up); i++)

@@ -143,6 +143,7 @@ struct sv_thread {
     siginfo_t delivering; /* the signal on its way through the kernel; si_signo 0: none */
     uint64_t clear_tid;
     unsigned calls, free_calls, preemptions, spins; /* since it last blocked */
+    unsigned sleeps; /* in a row, without another call between them */
 };
 
 /* One read or write. */
@@ -245,7 +246,7 @@ void sv_bytes_drop(struct sv_bytes *b, size_t size);
 /* ---- notices.c: what the caller learns ---- */
 
 /* Record the error and jump to sv.on_error. `t` may be null. */
-_Noreturn void sv_fail(const struct sv_thread *t, const char *text);
+void sv_fail(const struct sv_thread *t, const char *text) __attribute__((noreturn));
 void sv_warn(const struct sv_node *n, const char *text);
 /* Warn that the current call, or this feature of it (may be null), is missing. Returns -error. */
 long sv_unsupported(const struct sv_thread *t, const char *feature, int error);
@@ -383,7 +384,7 @@ enum sv_time_unit { TIMESPEC = 1, TIMEVAL = 1000 };
 int64_t sv_peek_time(const struct sv_thread *t, uint64_t from, enum sv_time_unit unit);
 long sv_poke_time(const struct sv_thread *t, uint64_t to, int64_t time, enum sv_time_unit unit);
 /* Make the current handler return -error. */
-_Noreturn void sv_reject(int error);
+void sv_reject(int error) __attribute__((noreturn));
 void sv_timers_delete(struct sv_process *p, bool keeps_alarm);
 long sv_futex_wake(const struct sv_process *p, uint64_t address, int count, uint32_t bits);
 void sv_shm_inherit(struct sv_process *child, const struct sv_process *parent);

@@ -56,7 +56,7 @@ static long futex_wait(struct sv_thread *t, bool is_absolute, uint32_t bits)
 {
     if (t->call.is_retry)
         return t->call.futex ? sv_block(t, FOR_WAKE, FOREVER, -ETIMEDOUT) : 0;
-    const int clock = t->arg[1] & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    const int clock = (t->arg[1] & FUTEX_CLOCK_REALTIME) ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     const int64_t time = sv_peek_time(t, t->arg[3], TIMESPEC);
     if (!holds(t, t->arg[2]))
         return -EAGAIN;
@@ -69,7 +69,7 @@ static long futex_wait(struct sv_thread *t, bool is_absolute, uint32_t bits)
 
 static long futex_wake(const struct sv_thread *t, int count, uint32_t bits)
 {
-    const long others = t->arg[1] & FUTEX_PRIVATE_FLAG ? 0 : wake_other_processes(t->process);
+    const long others = (t->arg[1] & FUTEX_PRIVATE_FLAG) ? 0 : wake_other_processes(t->process);
     return others + sv_futex_wake(t->process, t->arg[0], count, bits);
 }
 

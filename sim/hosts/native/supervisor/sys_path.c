@@ -106,7 +106,7 @@ const char *sv_resolve(const struct sv_thread *t, int directory_fd, const char *
 const char *sv_resolve_argument(const struct sv_thread *t, int index)
 {
     const struct sv_syscall *row = sv_syscall_of(t);
-    return sv_resolve(t, row->flags & AT ? (int)t->arg[row->paths[index] - 2] : AT_FDCWD,
+    return sv_resolve(t, (row->flags & AT) ? (int)t->arg[row->paths[index] - 2] : AT_FDCWD,
                       paths[index]);
 }
 

@@ -27,7 +27,7 @@ struct epoll {
 
 static unsigned with_synonyms(unsigned events)
 {
-    return events | (events & POLLIN ? POLLRDNORM : 0) | (events & POLLOUT ? POLLWRNORM : 0);
+    return events | ((events & POLLIN) ? POLLRDNORM : 0) | ((events & POLLOUT) ? POLLWRNORM : 0);
 }
 
 /* ---- epoll ---- */

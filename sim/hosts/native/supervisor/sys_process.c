@@ -36,7 +36,7 @@ static struct sv_thread *other_thread(const struct sv_process *p, const struct s
 {
     struct sv_thread *t;
     TAILQ_FOREACH (t, &p->node->threads, in_node)
-        if (t->process == p && t != except)
+        if (t != except && t->process == p)
             break;
     return t;
 }
@@ -178,8 +178,8 @@ static void adopt_child(struct sv_thread *t, uint64_t flags)
     ptrace(PTRACE_GETEVENTMSG, t->real_id, 0, &message);
     const pid_t real_id = (pid_t)message;
     TEMP_FAILURE_RETRY(waitpid(real_id, NULL, __WALL));
-    struct sv_thread *child = flags & CLONE_THREAD ? thread_new(t->process, real_id)
-                                                   : sv_process_new(t->node, t->process, real_id);
+    struct sv_thread *child = (flags & CLONE_THREAD) ? thread_new(t->process, real_id)
+                                                     : sv_process_new(t->node, t->process, real_id);
     t->call.child = child->id;
     if (flags & CLONE_PARENT_SETTID) /* the kernel has stored real ids */
         POKE(t, t->arg[2], child->id);
@@ -280,7 +280,7 @@ static long wait_for_child(struct sv_thread *t, pid_t id, uint64_t options,
         *found = p;
         return p->id;
     }
-    return has_child ? sv_block(t, FOR_CHANGE, options & WNOHANG ? 0 : FOREVER, 0) : -ECHILD;
+    return has_child ? sv_block(t, FOR_CHANGE, (options & WNOHANG) ? 0 : FOREVER, 0) : -ECHILD;
 }
 
 static long call_wait4(struct sv_thread *t)

@@ -102,7 +102,7 @@ static long call_shmat(struct sv_thread *t)
     if (fd < 0)
         return fd;
     const long address = KERNEL(t, mmap, t->arg[1], s->status.shm_segsz,
-                                PROT_READ | (t->arg[2] & SHM_RDONLY ? 0 : PROT_WRITE),
+                                PROT_READ | ((t->arg[2] & SHM_RDONLY) ? 0 : PROT_WRITE),
                                 MAP_SHARED | (t->arg[1] ? MAP_FIXED_NOREPLACE : 0), fd);
     KERNEL(t, close, fd);
     if (address >= 0)

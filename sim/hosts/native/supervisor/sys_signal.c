@@ -277,7 +277,7 @@ static long call_sigtimedwait(struct sv_thread *t)
 
 static unsigned signal_file_events(struct sv_file *f)
 {
-    return sv_signals_pending(sv.current) & ((struct signal_file *)f)->set ? POLLIN : 0;
+    return (sv_signals_pending(sv.current) & ((struct signal_file *)f)->set) ? POLLIN : 0;
 }
 
 static long signal_file_read(struct sv_file *f, struct sv_io *io)

@@ -5,6 +5,7 @@
 #include <sys/time.h>
 
 #define SECONDS_MAX INT64_C(4500000000) /* keeps the sum of two times from overflowing */
+#define TINY_SLEEP  (50 * MICROSECOND)  /* the timer slack of Linux */
 
 int64_t sv_peek_time(const struct sv_thread *t, uint64_t from, enum sv_time_unit unit)
 {
@@ -54,7 +55,9 @@ static long call_sleep(struct sv_thread *t)
         return -EFAULT;
     if (has_clock && (t->arg[1] & TIMER_ABSTIME))
         return sv_block_until(t, (int)t->arg[0], time, 0);
-    const long result = sv_block(t, FOR_WAKE, time, 0);
+    /* A series of tiny sleeps polls memory, as Go's monitor thread does. Each costs a stop. */
+    const bool polls = t->sleeps && time > 0 && time < TINY_SLEEP;
+    const long result = sv_block(t, FOR_WAKE, polls ? MILLISECOND : time, 0);
     if (result == BLOCKED && sv_signals_pending(t))
         sv_poke_time(t, arg[1], sv_event_remaining(&t->timeout), TIMESPEC);
     return result;

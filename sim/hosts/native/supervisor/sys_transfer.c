@@ -54,7 +54,7 @@ static void copy(const struct sv_thread *t, const struct transfer *x, char *data
 
 static long move_chunk(struct sv_thread *t, struct transfer *x)
 {
-    static char chunk[CHUNK_MAX];
+    static char chunk[CHUNK_MAX] = "";
     const size_t size = MIN(x->size - t->call.progress, CHUNK_MAX);
     struct sv_io io = {chunk, size, x->flags, &x->envelope};
     if (!x->sends) {
@@ -108,7 +108,7 @@ static long transfer(struct sv_thread *t, struct transfer *x)
         (x->envelope.full_size > x->size ? MSG_TRUNC : 0) | (x->flags & MSG_CMSG_CLOEXEC);
     sv_rights_give(t, x->envelope.rights, &x->message, x->flags);
     sv_rights_free(x->envelope.rights);
-    return x->flags & MSG_TRUNC ? MAX(result, (long)x->envelope.full_size) : result;
+    return (x->flags & MSG_TRUNC) ? MAX(result, (long)x->envelope.full_size) : result;
 }
 
 static long call_read_write(struct sv_thread *t)
