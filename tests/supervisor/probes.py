@@ -201,6 +201,26 @@ def probe_transfer():
     print(b.recv(len(LARGE), socket.MSG_WAITALL) == LARGE, status(sender), os.read(file, 1))
 
 
+def probe_pipes():
+    os.mkfifo('fifo')
+    show(os.open, 'fifo', os.O_WRONLY | os.O_NONBLOCK)
+    reader = os.open('fifo', os.O_RDONLY | os.O_NONBLOCK)
+    print(events(reader), os.read(reader, 1), os.system('echo a >fifo'), events(reader))
+    print(fcntl.ioctl(reader, termios.FIONREAD, bytes(4)), os.close(reader))
+    for delay in (0, 0.02):
+        writer = child(lambda: time.sleep(delay) or os.system('echo b >fifo'))
+        print(time.sleep(0.01), open('fifo', 'rb').read(), status(writer))
+    both = os.open('fifo', os.O_RDWR)
+    print(os.write(both, b'c'), events(both), os.read(both, 9), os.path.samefile(both, 'fifo'))
+    victim = child(signal.pause)
+    reader, writer = os.pipe()
+    show(os.read, os.open(f'/dev/fd/{reader}', os.O_RDONLY | os.O_NONBLOCK), 1)
+    fcntl.fcntl(reader, fcntl.F_SETOWN, victim)
+    fcntl.fcntl(reader, fcntl.F_SETSIG, signal.SIGKILL)
+    fcntl.fcntl(reader, fcntl.F_SETFL, os.O_ASYNC)
+    print(os.close(writer), status(victim))
+
+
 def probe_descriptors():
     counter = os.eventfd(2, os.EFD_SEMAPHORE | os.EFD_NONBLOCK)
     for fd in (os.dup(counter), os.dup2(counter, 50), counter):
@@ -269,6 +289,8 @@ def probe_processes():
     first, second = child(signal.pause), child(signal.pause)
     os.setpgid(first, first)
     os.setpgid(second, first)
+    print(str(second) in os.listdir('/proc'),
+          open(f'/proc/{second}/stat').read().split()[3:5] == [str(os.getpid()), str(first)])
     print(os.getpgid(second) == first, os.getsid(second) == os.getsid(0))
     for number, option in ((signal.SIGSTOP, os.WUNTRACED), (signal.SIGCONT, os.WCONTINUED)):
         os.kill(first, number)

@@ -47,9 +47,10 @@ class SystemCalls(Case):
                   [e.inode() for e in os.scandir()], os.path.realpath('f'), os.getpid(), id(os),
                   os.times(), open('/proc/meminfo', 'rb').read(), os.readlink('/proc/self/fd/1'))
             print(os.urandom(8), open('/dev/urandom', 'rb').read(8), hash('x'))
-            print(int(os.stat('f').st_mtime), gethostname(), gethostbyname('b'))'''), 'wait'
+            print(int(os.stat('f').st_mtime), gethostname(), gethostbyname('b'),
+                  *os.listdir('/proc'))'''), 'wait'
         lines = self.assert_repeats(*steps).texts('printed')
-        self.assertEqual(lines[2], '2000000005 a 10.0.0.2')
+        self.assertEqual(lines[2], '2000000005 a 10.0.0.2 5000000')
         self.assertNotEqual(lines[1], Run(*steps, seed=2).texts('printed')[1])
 
 
@@ -194,9 +195,10 @@ def interactive():
 
 class Limits(Case):
     def test_unsupported_call_is_named_once(self):
-        run = Run('start a mkfifo one two', 'wait')
+        run = Run(python('a', 'import ctypes; c = ctypes.CDLL(None).inotify_init; c(); c()'),
+                  'wait')
         (warning,) = (text for text in run.texts('warned') if 'ASLR' not in text)
-        self.assertRegex(warning, "system call mknod(at)? is not supported.*'time: real'")
+        self.assertRegex(warning, "system call inotify_init is not supported.*'time: real'")
 
     def test_endless_computation_is_an_error(self):
         run = Run(python('a', 'n = 0\nwhile True: n += 1'), 'wait',

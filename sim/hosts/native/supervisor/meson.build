@@ -24,6 +24,7 @@ if has_supervisor
     'sys_identity.c',
     'sys_machine.c',
     'sys_path.c',
+    'sys_pipe.c',
     'sys_poll.c',
     'sys_process.c',
     'sys_shm.c',

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Unix sockets, and pipes, which are one-way pairs of them. They connect only processes of the
- * same node. A socket's file is real, but no real socket is bound to it. */
+/* Unix sockets. They connect only processes of one node. A socket's file is real, but
+ * no real socket is bound to it. */
 #include "sim/hosts/native/supervisor/socket_state.h"
-
-#define PIPE_BYTES (64 << 10)
 
 static bool is_abstract(const struct sv_name *name)
 {
@@ -94,11 +92,10 @@ static long unix_connect(struct sv_socket *s, const struct sv_name *name)
     return 0;
 }
 
-/* A write of up to PIPE_BUF bytes is atomic, so less room than that counts as none. */
+/* A short write is not split, so less room than a page counts as none. */
 static size_t room_in(const struct sv_socket *s)
 {
-    const size_t capacity = s->family == AF_UNIX ? BUFFER_BYTES : PIPE_BYTES;
-    return s->input_bytes + PIPE_BUF <= capacity ? capacity - s->input_bytes : 0;
+    return s->input_bytes + PAGE_BYTES <= BUFFER_BYTES ? BUFFER_BYTES - s->input_bytes : 0;
 }
 
 static bool unix_is_full(const struct sv_socket *s)
@@ -153,7 +150,7 @@ static void unix_close(struct sv_socket *s)
 {
     struct sv_socket *other;
     unix_end_output(s);
-    if (s->peer && s->family == AF_UNIX && s->type != SOCK_DGRAM) {
+    if (s->peer && s->type != SOCK_DGRAM) {
         s->peer->output_ended = true;
         s->peer->error = s->input_bytes || s->listener ? ECONNRESET : 0;
     }

@@ -146,8 +146,10 @@ static void take_turn(struct sv_thread *t)
     sv.current = t;
     sv.ends_turn = false;
     sv.shared->clock = t->node->clock;
-    while ((t->in_call || run_to_call(t)) && !t->process->is_stopped) {
+    while (t->in_call || run_to_call(t)) {
         sv_events_fire(); /* loopback packets arrive before the next call, as on Linux */
+        if (t->process->has_ended || t->process->is_stopped)
+            break;
         long result = sv_handle_call(t);
         if (result == BLOCKED)
             result = sv_signal_interrupt(t);

@@ -118,8 +118,6 @@ static unsigned socket_events(struct sv_file *f)
     const struct sv_socket *s = (struct sv_socket *)f;
     const unsigned in = STAILQ_EMPTY(&s->input) ? 0 : POLLIN;
     const unsigned out = s->protocol->is_full && s->protocol->is_full(s) ? 0 : POLLOUT;
-    if (s->family == AF_UNSPEC)
-        return s->output_ended ? in | (s->peer ? 0 : POLLHUP) : out | (s->peer ? 0 : POLLERR);
     if (s->state == LISTENING || s->state == CONNECTING)
         return s->waiting ? POLLIN : 0;
     if (s->state == FRESH && s->type != SOCK_DGRAM)
@@ -130,8 +128,6 @@ static unsigned socket_events(struct sv_file *f)
 
 static long read_nothing(struct sv_socket *s, const struct sv_io *io)
 {
-    if (s->family == AF_UNSPEC && !s->output_ended)
-        return -EBADF;
     if (s->error && !s->tcp.has_fin)
         return -sv_socket_take_error(s);
     if (s->type != SOCK_DGRAM && (s->state == FRESH || s->state == LISTENING))
@@ -175,7 +171,7 @@ static long socket_write(struct sv_file *f, struct sv_io *io)
     if (s->error && s->protocol != &sv_unix)
         return -sv_socket_take_error(s);
     if (s->output_ended)
-        return s->family == AF_UNSPEC ? -EBADF : -EPIPE;
+        return -EPIPE;
     return s->protocol->send(s, io);
 }
 

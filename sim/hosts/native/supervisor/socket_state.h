@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sockets and pipes. The kernel never sees an address: its placeholder for a socket of any family
+/* Sockets. The kernel never sees an address: its placeholder for a socket of any family
  * is a Unix socket that is neither bound nor connected. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_SOCKET_STATE_H
 #define MUSTER_SIM_HOSTS_NATIVE_SOCKET_STATE_H
@@ -79,7 +79,7 @@ struct sv_socket {
     struct sv_file file;
     const struct sv_protocol *protocol;
     TAILQ_ENTRY(sv_socket) in_node;
-    int family, type; /* the family of a pipe is AF_UNSPEC */
+    int family, type;
     enum sv_socket_state state;
     int error;
     bool input_ended, output_ended;
@@ -94,7 +94,7 @@ struct sv_socket {
     /* Internet */
     struct sv_address local, remote;
     struct sv_tcp tcp;
-    /* Unix and pipes */
+    /* Unix */
     struct sv_socket *peer;
     bool was_full;
     uint64_t bound_inode; /* UINT64_MAX: an abstract name */

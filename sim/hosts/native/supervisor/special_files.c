@@ -3,6 +3,7 @@
  * and /sys that describe the machine. The rest of /proc and /sys is hidden. */
 #include "sim/hosts/native/supervisor/supervisor_state.h"
 
+#include <ftw.h>
 #include <sys/mman.h>
 
 #define LINE_BYTES_MAX (1 << 20)
@@ -118,12 +119,47 @@ static void write_meminfo(FILE *out, struct sv_thread *t)
             MEMORY_BYTES >> 11, MEMORY_BYTES >> 11);
 }
 
-static void write_process_stat(FILE *out, struct sv_thread *t)
+static void write_stat_of(FILE *out, const struct sv_process *p)
 {
-    fprintf(out, "%d (program) R", t->process->id);
-    for (int field = 4; field <= 52; field++)
+    fprintf(out, "%d (program) %c %d %d %d", p->id,
+            p->has_ended    ? 'Z'
+            : p->is_stopped ? 'T'
+                            : 'R',
+            sv_parent_id(p), p->group, p->session);
+    for (int field = 7; field <= 52; field++)
         fputs(field == 24 ? " 4096" : " 0", out); /* resident pages */
     fputc('\n', out);
+}
+
+static void write_process_stat(FILE *out, struct sv_thread *t)
+{
+    write_stat_of(out, t->process);
+}
+
+static int remove_entry(const char *path, const struct stat *real, int kind, struct FTW *place)
+{
+    (void)kind;
+    if (place->level == 0) /* a program may have it open */
+        return 0;
+    sv_inode_forget(real);
+    return remove(path);
+}
+
+const char *sv_process_directory(const struct sv_thread *t)
+{
+    const char *directory = sv_format("%s/.proc-%d", sv.directory, t->node->index);
+    const struct sv_process *p;
+    mkdir(directory, 0700);
+    nftw(directory, remove_entry, 2, FTW_DEPTH | FTW_PHYS);
+    TAILQ_FOREACH (p, &t->node->processes, in_node) {
+        mkdir(sv_format("%s/%d", directory, p->id), 0700);
+        FILE *out = fopen(sv_format("%s/%d/stat", directory, p->id), "we");
+        if (out)
+            write_stat_of(out, p);
+        if (!out || fclose(out) != 0)
+            sv_fail(t, sv_format("cannot write in '%s': %s", directory, strerror(errno)));
+    }
+    return directory;
 }
 
 static void write_uuid_of(FILE *out, const uint64_t bits[2])
@@ -223,6 +259,10 @@ long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags)
     static const char *const hidden[] = {"/proc/", "/sys/", "/var/lib/libuuid/"};
     const int fd = sv_descriptor_named(path);
     struct sv_file *f = sv_file_of(t, fd);
+    if (strcmp(path, "/proc") == 0 || strcmp(path, "/proc/") == 0)
+        return KERNEL(t, open, sv_share_path(0, sv_process_directory(t)), flags);
+    if (f && f->type == &sv_pipe_type)
+        return sv_pipe_reopen(t, f, flags);
     if (f)
         return sv_install(t->process,
                           KERNEL(t, fcntl, fd, (flags & O_CLOEXEC) ? F_DUPFD_CLOEXEC : F_DUPFD), f);

@@ -72,8 +72,9 @@ void sv_check_progress(const struct sv_thread *t)
     if (!is_stuck())
         return;
     if (watch.idle_ticks > TICKS_MAX)
-        sv_fail(t, "a thread waits for something outside the simulation, such as a named pipe or a "
-                   "terminal; use a socket or a file instead, or 'time: real'");
+        sv_fail(
+            t, "a thread waits for something outside the simulation, such as a terminal or a named "
+               "pipe made before the run; use a file instead, or 'time: real'");
     sv_fail(t,
             sv_format("a thread has used %ld ms of CPU time without a system call, so virtual "
                       "time cannot advance; if this is a spin loop, make it sleep or yield, or use "

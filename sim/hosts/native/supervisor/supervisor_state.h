@@ -82,6 +82,7 @@ struct sv_node {
     TAILQ_HEAD(, sv_thread) threads;
     TAILQ_HEAD(, sv_socket) sockets;
     LIST_HEAD(, sv_segment) segments;
+    LIST_HEAD(, sv_pipe) pipes;
 };
 
 struct sv_process {
@@ -136,7 +137,7 @@ struct sv_thread {
         uint64_t awaited; /* signals, during sigtimedwait */
         size_t progress;  /* bytes transferred so far */
         pid_t child;
-        struct sv_file *file;   /* see HOLDS */
+        struct sv_file *file;   /* a reference that ends with the call; see HOLDS */
         uint64_t futex, ticket; /* the address, 0 once woken; the place in its queue */
         uint32_t futex_bits;
     } call;
@@ -205,7 +206,7 @@ struct sv_state {
     struct sv_bytes hosts;           /* the nodes' lines of /etc/hosts */
     TAILQ_HEAD(, sv_node) run_queue; /* nodes that may have a runnable thread */
     struct sv_thread *current;
-    bool ends_turn, has_lock_waiters, is_killing;
+    bool ends_turn, has_lock_waiters, has_named_pipes, is_killing;
     struct sv_event **heap;
     size_t heap_size, heap_capacity;
     uint64_t serial, connections, inodes;
@@ -291,8 +292,8 @@ void sv_schedule(int64_t until);
 /* ---- syscall_table.c ---- */
 
 extern const struct sv_syscall sv_descriptor_calls[], sv_futex_calls[], sv_identity_calls[],
-    sv_machine_calls[], sv_path_calls[], sv_poll_calls[], sv_process_calls[], sv_shm_calls[],
-    sv_signal_calls[], sv_socket_calls[], sv_socket_option_calls[], sv_stat_calls[],
+    sv_machine_calls[], sv_path_calls[], sv_pipe_calls[], sv_poll_calls[], sv_process_calls[],
+    sv_shm_calls[], sv_signal_calls[], sv_socket_calls[], sv_socket_option_calls[], sv_stat_calls[],
     sv_time_calls[], sv_timer_calls[], sv_transfer_calls[];
 const struct sv_syscall *sv_syscall_of(const struct sv_thread *t); /* never null */
 long sv_handle_call(struct sv_thread *t);
@@ -358,6 +359,7 @@ bool sv_is_spinning(struct sv_thread *t, int *status);
 struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, pid_t real_pid);
 struct sv_process *sv_process_of(const struct sv_node *n, pid_t id);
 struct sv_thread *sv_thread_of(const struct sv_node *n, pid_t id);
+pid_t sv_parent_id(const struct sv_process *p);
 /* Kill what is left of a process. `status` is for wait(). */
 void sv_process_end(struct sv_process *p, int status);
 /* Tell the parent that a process has ended, stopped or continued. */
@@ -408,8 +410,19 @@ void sv_locks_changed(void);
 void sv_file_changed(struct sv_file *f, unsigned events);
 void sv_file_unwatch(struct sv_file *f);
 struct sv_file *sv_output_new(struct sv_node *n, int program);
+/* Update a directory with PID/stat for each process of the node, and return its path. */
+const char *sv_process_directory(const struct sv_thread *t);
 /* Open a path that the supervisor makes up or hides. NATIVE for any other. */
 long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags);
+
+/* ---- sys_pipe.c ---- */
+
+extern const struct sv_file_type sv_pipe_type;
+/* Open the current call's path if it is a named pipe; else return NATIVE. */
+long sv_open_named_pipe(struct sv_thread *t, uint64_t flags);
+long sv_pipe_reopen(struct sv_thread *t, const struct sv_file *f, uint64_t flags);
+/* The current call is FIONREAD, F_SETOWN, F_SETSIG or F_SETFL. */
+long sv_pipe_control(struct sv_thread *t, struct sv_file *f);
 
 /* ---- descriptor_passing.c ---- */
 

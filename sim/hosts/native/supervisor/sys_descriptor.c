@@ -149,6 +149,11 @@ static long call_fcntl(struct sv_thread *t)
     const int command = (int)t->arg[1];
     if (is_reserved(t->arg[0]))
         return 0;
+    if (f && command == F_SETFL)
+        f->is_nonblocking = t->arg[2] & O_NONBLOCK;
+    if (f && f->type == &sv_pipe_type &&
+        (command == F_SETFL || command == F_SETOWN || command == F_SETSIG))
+        return sv_pipe_control(t, f);
     switch (command) {
     case F_SETLK:
     case F_SETLKW:
@@ -165,13 +170,10 @@ static long call_fcntl(struct sv_thread *t)
     case F_DUPFD_CLOEXEC:
         return call_dup(t);
     case F_SETOWN:
+    case F_SETOWN_EX:
     case F_NOTIFY:
     case F_SETLEASE:
-        return sv_unsupported(t, "signal-driven I/O", EINVAL);
-    case F_SETFL:
-        if (f)
-            f->is_nonblocking = t->arg[2] & O_NONBLOCK;
-        return NATIVE;
+        return sv_unsupported(t, "signal-driven I/O other than F_SETOWN on a pipe", EINVAL);
     default:
         return NATIVE;
     }
@@ -190,6 +192,8 @@ static long call_ioctl(struct sv_thread *t)
     }
     if (!f || request == FIONBIO || request == FIOCLEX || request == FIONCLEX)
         return NATIVE;
+    if (f->type == &sv_pipe_type && request == FIONREAD)
+        return sv_pipe_control(t, f);
     return f->type == &sv_socket_type ? sv_socket_ioctl(t, (struct sv_socket *)f) : -ENOTTY;
 }
 

@@ -20,8 +20,8 @@ static long call_get_id(struct sv_thread *t)
         return t->process->id;
     case SYS_gettid:
         return t->id;
-    case SYS_getppid: /* programs take a parent of 1 to mean that theirs has died */
-        return t->process->parent ? t->process->parent->id : t->process->is_program ? 2 : 1;
+    case SYS_getppid:
+        return sv_parent_id(t->process);
     case SYS_getpgrp:
         return t->process->group;
     case SYS_getpgid:

@@ -3,6 +3,7 @@
  * directory, gives each node its own /dev/shm, and keeps sys_stat.c informed. */
 #include "sim/hosts/native/supervisor/supervisor_state.h"
 
+#include <ctype.h>
 #include <libgen.h>
 
 #define SHORT_PATH 256
@@ -44,6 +45,8 @@ static const char *redirect(const struct sv_thread *t, const char *path)
         sv_reject(EACCES); /* a JVM would find the files of other runs; it does without */
     if (below(path, "/proc") && (rest = below(path, sv_format("/proc/%d", t->process->id))))
         return sv_format("/proc/self%s", rest);
+    if ((rest = below(path, "/proc")) && rest[0] && isdigit((unsigned char)rest[1]))
+        return sv_format("%s%s", sv_process_directory(t), rest);
     if (!(rest = below(path, "/dev/shm")))
         return NULL;
     const char *directory = sv_format("%s/.shm-%d", sv.directory, t->node->index);
@@ -119,7 +122,9 @@ static long call_open(struct sv_thread *t)
 {
     const uint64_t flags = t->call.number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
                                                        : t->arg[sv_syscall_of(t)->paths[0]];
-    long result = sv_open_special(t, paths[0], flags);
+    long result = t->call.is_retry ? NATIVE : sv_open_special(t, paths[0], flags);
+    if (result == NATIVE)
+        result = sv_open_named_pipe(t, flags);
     if (result != NATIVE || !(flags & (O_CREAT | O_TRUNC)))
         return result;
     const bool is_new = access(sv_resolve_argument(t, 0), F_OK) != 0;
@@ -150,6 +155,12 @@ static long call_change_entry(struct sv_thread *t)
     if (result == 0 && last == 0 && fd < 0)
         sv_inode_created(t, entry);
     return result;
+}
+
+static long call_mknod(struct sv_thread *t)
+{
+    sv.has_named_pipes = true; /* from now on, open must look at every file first */
+    return call_change_entry(t);
 }
 
 /* The link gets a target that the supervisor can follow, too. */
@@ -206,11 +217,13 @@ static long call_in_kernel(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_path_calls[] = {
-    {SYS(open), call_open, FREE, {1}},
-    {SYS(creat), call_open, FREE, {1}},
-    {SYS(openat), call_open, FREE | AT, {2}},
+    {SYS(open), call_open, RESTARTS | FREE, {1}},
+    {SYS(creat), call_open, RESTARTS | FREE, {1}},
+    {SYS(openat), call_open, RESTARTS | FREE | AT, {2}},
     {SYS(mkdir), call_change_entry, FREE, {1}},
     {SYS(mkdirat), call_change_entry, FREE | AT, {2}},
+    {SYS(mknod), call_mknod, FREE, {1}},
+    {SYS(mknodat), call_mknod, FREE | AT, {2}},
     {SYS(rmdir), call_change_entry, FREE, {1}},
     {SYS(unlink), call_change_entry, FREE, {1}},
     {SYS(unlinkat), call_change_entry, FREE | AT, {2}},

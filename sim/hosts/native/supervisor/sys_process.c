@@ -59,6 +59,12 @@ struct sv_process *sv_process_of(const struct sv_node *n, pid_t id)
     return p;
 }
 
+/* Programs take a parent of 1 to mean that theirs has died. */
+pid_t sv_parent_id(const struct sv_process *p)
+{
+    return p->parent ? p->parent->id : p->is_program ? 2 : 1;
+}
+
 struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, pid_t real_pid)
 {
     struct sv_process *p = sv_alloc(sizeof *p);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Creating, naming and connecting sockets and pipes. */
+/* Creating, naming and connecting sockets. */
 #include "sim/hosts/native/supervisor/socket_state.h"
 
 #include <linux/netlink.h>
@@ -10,7 +10,7 @@
 struct sv_socket *sv_socket_of(const struct sv_thread *t)
 {
     struct sv_socket *s = sv_file_as(t, t->arg[0], &sv_socket_type);
-    if (!s || s->family == AF_UNSPEC)
+    if (!s)
         sv_reject(sv_is_open(t, (int)t->arg[0]) ? ENOTSOCK : EBADF);
     return s;
 }
@@ -93,24 +93,19 @@ static long call_socket(struct sv_thread *t)
 
 static long call_pair(struct sv_thread *t)
 {
-    const bool is_pipe = t->call.number != SYS_socketpair;
-    const int flags = t->call.number == SYS_pipe ? 0 : (int)t->arg[1];
+    const int flags = (int)t->arg[1];
     struct sv_socket *ends[2];
     int fds[2];
-    if (!is_pipe && (int)t->arg[0] != AF_UNIX)
+    if ((int)t->arg[0] != AF_UNIX)
         return -EOPNOTSUPP;
-    if (is_pipe && (flags & O_DIRECT))
-        return sv_unsupported(t, "O_DIRECT", EINVAL);
     const long result = FORWARD(t);
     if (result < 0)
         return result;
-    PEEK(t, t->arg[is_pipe ? 0 : 3], fds);
+    PEEK(t, t->arg[3], fds);
     for (int i = 0; i < 2; i++) {
-        ends[i] = sv_socket_new(t->node, &sv_unix, is_pipe ? AF_UNSPEC : AF_UNIX,
-                                is_pipe ? SOCK_STREAM : flags & ~TYPE_FLAGS);
+        ends[i] = sv_socket_new(t->node, &sv_unix, AF_UNIX, flags & ~TYPE_FLAGS);
         install(t, fds[i], ends[i], flags);
     }
-    ends[0]->output_ended = is_pipe;
     sv_unix_join(ends[0], ends[1]);
     return 0;
 }
@@ -203,8 +198,6 @@ static long call_getpeername(struct sv_thread *t)
 const struct sv_syscall sv_socket_calls[] = {
     {SYS(socket), call_socket},
     {SYS(socketpair), call_pair},
-    {SYS(pipe), call_pair},
-    {SYS(pipe2), call_pair},
     {SYS(bind), call_bind},
     {SYS(listen), call_listen},
     {SYS(connect), call_connect, RESTARTS | HOLDS},

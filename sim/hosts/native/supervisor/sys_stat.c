@@ -122,6 +122,8 @@ static void virtualize(struct stat *s, const struct sv_file *f)
     else if (i && S_ISREG(s->st_mode) && nanoseconds(s->st_ctim) <= real_start)
         time = nanoseconds(s->st_mtim);
     s->st_ino = f ? f->inode : sv_inode_number(s);
+    if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
+        s->st_dev = 0;
     s->st_atim = s->st_mtim = s->st_ctim = (struct timespec){time / SECOND, time % SECOND};
     if (S_ISDIR(s->st_mode)) { /* other processes change directories such as /tmp */
         s->st_size = PAGE_BYTES;

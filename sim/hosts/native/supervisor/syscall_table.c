@@ -50,7 +50,7 @@ static const struct sv_syscall missing_calls[] = {
     {SYS(preadv2), absent, FREE}, {SYS(pwritev2), absent, FREE}, {SYS(get_mempolicy), absent, FREE},
     {SYS(set_mempolicy), absent, FREE}, {SYS(mbind), absent, FREE},
     /* Listed so that the warning can name them. */
-    {SYS(inotify_init)}, {SYS(inotify_init1)}, {SYS(fanotify_init)}, {SYS(mknod)}, {SYS(mknodat)},
+    {SYS(inotify_init)}, {SYS(inotify_init1)}, {SYS(fanotify_init)},
     {SYS(semget)}, {SYS(msgget)}, {SYS(mq_open)}, {SYS(io_setup)}, {SYS(tee)}, {SYS(vmsplice)},
     {SYS(ptrace)}, {SYS(seccomp)}, {SYS(bpf)}, {SYS(perf_event_open)}, {SYS(userfaultfd)},
     {SYS(unshare)}, {SYS(setns)}, {SYS(mount)}, {SYS(chroot)}, {SYS(personality)}, {SYS(capset)},
@@ -61,10 +61,11 @@ static const struct sv_syscall missing_calls[] = {
 /* clang-format on */
 
 static const struct sv_syscall *const families[] = {
-    sv_descriptor_calls, sv_futex_calls,  sv_identity_calls,      sv_machine_calls,
-    sv_path_calls,       sv_poll_calls,   sv_process_calls,       sv_shm_calls,
-    sv_signal_calls,     sv_socket_calls, sv_socket_option_calls, sv_stat_calls,
-    sv_time_calls,       sv_timer_calls,  sv_transfer_calls,      missing_calls,
+    sv_descriptor_calls, sv_futex_calls,  sv_identity_calls, sv_machine_calls,
+    sv_path_calls,       sv_pipe_calls,   sv_poll_calls,     sv_process_calls,
+    sv_shm_calls,        sv_signal_calls, sv_socket_calls,   sv_socket_option_calls,
+    sv_stat_calls,       sv_time_calls,   sv_timer_calls,    sv_transfer_calls,
+    missing_calls,
 };
 
 const struct sv_syscall *sv_syscall_of(const struct sv_thread *t)
@@ -89,7 +90,7 @@ static long call_handler(struct sv_thread *t)
     const struct sv_syscall *row = sv_syscall_of(t);
     if (!row->handler)
         return sv_unsupported(t, NULL, ENOSYS);
-    const bool is_redirected = row->paths[0] && sv_load_paths(t);
+    const bool is_redirected = row->paths[0] && !t->call.is_retry && sv_load_paths(t);
     const long result = row->handler(t);
     return result == NATIVE && (is_redirected || t->call.has_left_kernel) ? FORWARD(t) : result;
 }
