@@ -7,6 +7,8 @@
 
 #include "sim/scenario.h"
 
+#include <stdio.h>
+
 enum muster_host_capability {
     MUSTER_HOST_VIRTUAL_TIME = 1, /* the seed determines the run: needed by fuzz and shrink */
     MUSTER_HOST_SNAPSHOTS = 2,    /* all node state is in the arena: needed by explore */
@@ -31,15 +33,23 @@ struct muster_host {
 
     /* ---- Loading. Errors and warnings go to *d. ---- */
 
-    const char *script_suffix; /* a file with this suffix selects it, too; null: no scripts */
+    const char *script_suffix; /* a file with this suffix selects it; null: no script needed */
     /* Compile the script, after the configs are loaded. Results live in *memory. */
     void (*load)(struct muster_scenario *s, const struct muster_script_text *text,
                  struct muster_memory *memory, struct muster_diagnostics *d);
+    /* Read the keys of `cluster.groups`, after the configs and before the script. Without this
+     * function a host has no groups. */
+    void (*configure)(struct muster_scenario *s, const struct muster_doc *cluster,
+                      struct muster_memory *memory, struct muster_diagnostics *d);
+    /* Reject what the host cannot do, in an otherwise valid scenario. */
+    void (*validate)(const struct muster_scenario *s, struct muster_diagnostics *d);
+    /* A copy of a scenario's document that means the same in any directory. */
+    const struct muster_doc *(*pin_paths)(const struct muster_doc *root, struct muster_memory *m);
     void (*lint)(const struct muster_scenario *s, struct muster_diagnostics *d);
     /* Check a config value that overrides `before`, which may be null. */
     void (*lint_override)(const struct muster_doc *before, const struct muster_doc *value,
                           struct muster_diagnostics *d);
-    /* A null-terminated list that is checked instead of the default properties. */
+    /* A null-terminated list whose `by_default` entries replace the default properties. */
     const struct muster_property *const *(*properties)(const struct muster_scenario *s);
     const struct muster_property *error_property; /* is checked before them; may be null */
     bool (*implies_one_leader)(const struct muster_scenario *s);
@@ -69,11 +79,24 @@ struct muster_host {
     void (*run)(void *self, muster_time until);
     /* End all nodes. Called once, before the verdict is final. */
     void (*close)(void *self);
+
+    /* ---- Nodes outside the arena, in virtual time ---- */
+
+    /* Call muster_outside_attach, or fail the run. Called when the world first runs, which must
+     * then be finished before another one runs. */
+    void (*open)(struct muster_world *w);
+    /* Later runs write a line for each system call to this file; null: they do not. */
+    void (*log_calls)(FILE *file);
+    /* The event that the fuzzer waits for in place of a custom note that it has picked. */
+    uint16_t (*fuzz_trigger)(uint16_t kind);
+    uint32_t store_clients; /* client numbers of Redis that it uses, after the world's own */
 };
 
 /* All hosts but that of C state machines; null-terminated. */
 extern const struct muster_host *const muster_hosts[];
 
+/* Add the one host that is not part of the library. It takes precedence over those above. */
+void muster_host_register(const struct muster_host *host);
 /* The host of a scenario. Never null. */
 const struct muster_host *muster_host_of(const struct muster_scenario *s);
 /* The host that a value of `cluster.process` selects, such as "lua" or "lock.lua"; else that of C

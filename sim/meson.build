@@ -16,7 +16,14 @@ subdir('musterd/check/member')
 subdir('musterd/check/recovery')
 subdir('musterd/check/work')
 subdir('musterd/check/duty')
-sim_sources += files('hosts/real/command_config.c', 'hosts/real/command_process.c')
+sim_sources += files(
+  'hosts/real/command_cluster.c',
+  'hosts/real/command_config.c',
+  'hosts/real/command_directory.c',
+  'hosts/real/command_output.c',
+  'hosts/real/command_process.c',
+  'hosts/real/command_stale_holder.c',
+)
 subdir('coverage')
 subdir('explore')
 subdir('fuzz')

@@ -43,6 +43,7 @@ enum muster_select_kind {
     MUSTER_SELECT_MAJORITY, /* the larger side */
     MUSTER_SELECT_ANY,      /* one running member, chosen at random */
     MUSTER_SELECT_FOLLOWER, /* one running member that does not say it leads, chosen at random */
+    MUSTER_SELECT_GROUP,    /* index */
 };
 struct muster_selector {
     enum muster_select_kind kind;
@@ -396,6 +397,12 @@ struct muster_fuzz_bounds {
 /* The electorate that a member is started with. */
 enum muster_scenario_electorate { MUSTER_ELECTORATE_FIRST, MUSTER_ELECTORATE_NEXT };
 
+/* Consecutive members that run the same program. Groups come after all other members. */
+struct muster_group {
+    const char *name;
+    uint32_t first, count;
+};
+
 struct muster_luck;
 
 struct muster_scenario {
@@ -458,6 +465,8 @@ struct muster_scenario {
     uint32_t luck_count;
     const struct muster_luck_change *changes; /* of luck; likewise */
     uint32_t change_count;
+    const struct muster_group *groups;
+    uint32_t group_count;
 
     const struct muster_health_state *health_changes; /* what each point of `health` changes */
 };

@@ -35,6 +35,9 @@ enum muster_mistake_kind {
     MUSTER_MISTAKE_RESULT_TYPE, /* it returned a table, a number or a function */
     MUSTER_MISTAKE_READS_ME,    /* it read `me` */
     MUSTER_MISTAKE_UNEXERCISED, /* it only returned nil; a mistake if that is so in every run */
+    /* Of unmodified programs. */
+    MUSTER_MISTAKE_UNMATCHED,   /* a key never matched, likewise; text: `leads` or `acts` */
+    MUSTER_MISTAKE_UNSUPPORTED, /* text: the beginning of the supervisor's warning */
 };
 
 struct muster_mistake {

@@ -36,12 +36,15 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/lost_reader.c',
     'muster/muster.c',
     'muster/new.c',
+    'muster/new_program.c',
     'muster/options.c',
     'muster/paths.c',
+    'muster/program_lines.c',
     'muster/repeat_run.c',
     'muster/replay.c',
     'muster/replay_instant.c',
     'muster/replay_options.c',
+    'muster/replay_rerun.c',
     'muster/replay_step.c',
     'muster/replay_store.c',
     'muster/report_traces.c',
@@ -77,7 +80,7 @@ schema_dep = declare_dependency(link_with: muster_lib,
 muster_exe = executable('muster', main_files, install: standalone, build_by_default: standalone,
   include_directories: root_inc,
   link_with: muster_lib, c_args: main_args,
-  dependencies: [sim_dep, reports_dep, serve_dep, real_dep])
+  dependencies: [sim_dep, reports_dep, serve_dep, real_dep, native_dep])
 meson.override_find_program('muster', muster_exe)
 
 # The same for programs with processes of their own: of all its names only muster_* are to be seen.

@@ -425,6 +425,8 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         muster_text_add(&text, f ? f->words : ended ? "a fault" : "something is done to the store");
     } else if (own) {
         append_own_note(t, &text, r);
+    } else if (r->kind == MUSTER_EVENT_RESET && r->reset.endpoint == r->process) {
+        append_sentence(t, &text, r, "{p} loses its connections");
     } else if (s->text) {
         append_sentence(t, &text, r, s->text);
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED && r->data.size > 0)

@@ -8,8 +8,17 @@ static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SI
 
 const struct muster_host *const muster_hosts[] = {&muster_host_lua, &muster_host_command, NULL};
 
+static const struct muster_host *registered;
+
+void muster_host_register(const struct muster_host *host)
+{
+    registered = host;
+}
+
 const struct muster_host *muster_host_of(const struct muster_scenario *s)
 {
+    if (registered && registered->runs(s))
+        return registered;
     for (const struct muster_host *const *h = muster_hosts; *h; h++)
         if ((*h)->runs(s))
             return *h;

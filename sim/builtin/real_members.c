@@ -6,7 +6,7 @@
 
 const struct member_kind *member_kind_of(const struct muster_scenario *s)
 {
-    if (s->process == &muster_process_command)
+    if (muster_host_command.runs(s))
         return &service_members;
     return s->process == &muster_process_node ? &daemon_members : NULL;
 }

@@ -70,6 +70,8 @@ static uint16_t draw_moment(const struct muster_plan *p, struct muster_random *r
         return moments[muster_random_below(r, among)];
     }
     uint32_t i = (uint32_t)muster_random_below(r, notes + OTHERS);
+    if (i < notes && p->trigger)
+        return p->trigger((uint16_t)(NOTE(CUSTOM) + i));
     return i < notes ? (uint16_t)(NOTE(CUSTOM) + i) : moments[MOMENTS - OTHERS + (i - notes)];
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Makes frames, and reads plans from scenarios. */
 #include "sim/fuzz/plan_inside.h"
+#include "sim/hosts.h"
 
 #include <assert.h>
 #include <stddef.h>
@@ -196,6 +197,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     if (!plan_has_own_surroundings(f))
         p->allowed = f->base->allowed;
     p->notes = s->process->note_names;
+    p->trigger = muster_host_of(s)->fuzz_trigger;
     if (p->targets > 0)
         snprintf(p->target, sizeof p->target, "%s", s->target[0].name);
     for (uint32_t i = 0; i < MUSTER_PLAN_ANOMALIES_MAX && profile.anomalies[i]; i++)

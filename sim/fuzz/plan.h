@@ -70,6 +70,7 @@ struct muster_plan {
     uint64_t possible;        /* a bit for each enum muster_fault that makes sense … */
     uint64_t allowed;         /* … and for each that breaks no assumption: these are drawn */
     const char *const *notes; /* notes of a process other than `muster`; ends with null */
+    uint16_t (*trigger)(uint16_t kind); /* `fuzz_trigger` of the host; may be null */
     char target[MUSTER_NAME_MAX + 1]; /* a target for faults; empty: none */
     char anomaly[MUSTER_PLAN_ANOMALIES_MAX][MUSTER_NAME_MAX + 1]; /* types that policies handle */
     uint32_t anomalies;

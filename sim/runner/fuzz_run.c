@@ -55,7 +55,8 @@ static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint6
     watch.coverage.seen = &x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
-    watch.log = number % CHECKED_EVERY == 1 ? &x->runner.log : NULL;
+    const bool is_checked = number % CHECKED_EVERY == 1;
+    watch.log = is_checked || muster_runner_confirms(s) ? &x->runner.log : NULL;
     muster_run_log_begin(&x->runner.log, 1);
     muster_arena_reset(&x->runner.first, POISON);
     bool ran = muster_runner_once(&x->runner.first, s, s->seed_first, on_record, &watch, &v);
@@ -70,7 +71,7 @@ static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint6
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&watch.signature, s, result->property, result->text,
                                told->signature);
-    if (watch.log)
+    if (watch.log && (is_checked || v.code != MUSTER_RUN_PASSED))
         muster_runner_repeat(&x->runner, s, s->seed_first, result);
     if (result->difference[0])
         snprintf(told->signature, sizeof told->signature, "determinism");

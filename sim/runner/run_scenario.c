@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs one seed of a scenario. Some seeds are run twice to check that only the seed matters. */
 #include "sim/runner/run_scenario.h"
+#include "sim/hosts.h"
+#include "sim/runner/differing_call.h"
 #include "sim/runner/watchdog.h"
 #include "sim/world/exercised.h"
 
@@ -73,6 +75,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
     if (v->code == MUSTER_RUN_PASSED)
         return;
     result->timed = true;
+    result->hung = v->property && strcmp(v->property, "supervisor") == 0;
     result->failed_at = v->failed_at;
     result->failed_record = v->failed_record;
     muster_run_result_fail(result, (int)v->code, v->property ? v->property : "internal", v->text);
@@ -133,6 +136,8 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
 {
     struct muster_verdict again;
     char text[256];
+    if (result->hung)
+        return;
     if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
         return;
     snprintf(text, sizeof text,
@@ -142,6 +147,12 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
     result->timed = false;
     result->file[0] = 0;
     find_difference(r, s, seed, result);
+    muster_find_differing_call(&r->second, s, seed, result->difference);
+}
+
+bool muster_runner_confirms(const struct muster_scenario *s)
+{
+    return !(muster_host_of(s)->capabilities & MUSTER_HOST_REPLAY);
 }
 
 /* ---- the run ---- */
@@ -186,7 +197,8 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     struct audience audience;
     memset(&audience, 0, sizeof audience);
     audience.watch.seen = r->coverage;
-    audience.log = r->check_all || seed % CHECKED_EVERY == 1 ? &r->log : NULL;
+    const bool is_checked = r->check_all || seed % CHECKED_EVERY == 1;
+    audience.log = is_checked || muster_runner_confirms(s) ? &r->log : NULL;
     muster_run_log_begin(&r->log, 1);
     memset(result, 0, sizeof *result);
     result->scenario = scenario;
@@ -208,6 +220,6 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     if (trace)
         close_trace(audience.writer, trace, &v, result);
     result->wall = muster_runner_now() - before;
-    if (ran && audience.log)
+    if (ran && audience.log && (is_checked || v.code != MUSTER_RUN_PASSED))
         muster_runner_repeat(r, s, seed, result);
 }

@@ -64,6 +64,9 @@ bool muster_runner_once(struct muster_arena *a, const struct muster_scenario *s,
 void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario *s, uint64_t seed,
                           struct muster_run_result *result);
 
+/* Whether every failure is repeated so, because real programs may depend on more than the seed. */
+bool muster_runner_confirms(const struct muster_scenario *s);
+
 /* The machine's monotonic clock in ns, for measuring speed. */
 muster_time muster_runner_now(void);
 

@@ -19,7 +19,7 @@
 static const struct muster_field cluster_fields[] = {
     FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
           .otherwise = "`muster`"),
-    FIELD("script", TEXT, "with `process: lua`: the script itself"),
+    FIELD("script", TEXT, "with `process: lua`: the script itself; with `command`: Lua properties"),
     FIELD("nodes", NUMBER, "how many", .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "3"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "`n1`, `n2`, …"),
@@ -35,6 +35,8 @@ static const struct muster_field cluster_fields[] = {
     FIELD("configs", ANY,
           "keys that are other than in `config`, for `restart: n1, "
           "config: NAME`; `null`: the default",
+          .form = MUSTER_FIELD_BY_NAME),
+    FIELD("groups", ANY, "with `process: command`: further nodes, which run other programs",
           .form = MUSTER_FIELD_BY_NAME),
     {0},
 };
@@ -240,8 +242,11 @@ static void load_cluster(struct loader *l, const struct muster_doc *root)
         cluster = &none;
     load_process(l, cluster);
     load_members(l, cluster);
+    load_groups(l, cluster);
     load_electorates(l, cluster);
     load_configs(l, cluster);
+    if (muster_host_of(l->s)->configure)
+        muster_host_of(l->s)->configure(l->s, cluster, &l->memory, l->d);
     load_script(l, cluster);
 }
 
@@ -292,6 +297,8 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
         load_all(l, root, path);
     l->s->root = root && d->errors == errors ? inline_script(root, sources, &l->memory, d) : root;
     struct muster_scenario *s = l->s;
+    if (root && d->errors == errors && muster_host_of(s)->validate)
+        muster_host_of(s)->validate(s, d);
     if (root && d->errors == errors) {
         s->sources = *sources;
         *sources = (struct muster_sources){0};

@@ -119,7 +119,8 @@ static void use_defaults(struct loader *l, struct muster_property_use *all)
             use(l, all, *p);
     }
     for (const struct muster_property *const *p = own_properties(l); p && *p; p++)
-        use(l, all, *p);
+        if ((*p)->by_default)
+            use(l, all, *p);
 }
 
 /* Real programs that tell what they believe are judged by `one_leader`. A file that expects a

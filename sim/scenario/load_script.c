@@ -89,7 +89,7 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
     struct muster_script_text text = {0};
     if (!host->load && script)
         COMPLAIN(l, script->key_mark, "'script' needs 'process: lua'");
-    if (host->load && find_text(l, cluster, &text))
+    if (host->load && (script || host->script_suffix) && find_text(l, cluster, &text))
         host->load(l->s, &text, &l->memory, l->d);
 }
 
@@ -101,8 +101,11 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
 {
     const struct muster_doc *cluster = muster_field_value(root, "cluster"),
                             *process = muster_field_value(cluster, "process");
-    if (!process || process->kind != MUSTER_NODE_SCALAR || !is_script_file(process->text))
+    if (!process || process->kind != MUSTER_NODE_SCALAR)
         return root;
+    const struct muster_host *host = muster_host_named(process->text);
+    if (!is_script_file(process->text))
+        return host->pin_paths ? host->pin_paths(root, m) : root;
     const char *path = muster_path_beside(m, process->mark.source->path, process->text);
     const struct muster_source *file = muster_source_open(sources, path, d, process->mark);
     if (!file)

@@ -55,6 +55,12 @@ bool find_selector(struct loader *l, const char *name, struct muster_selector *r
         *ret_one = (struct muster_selector){MUSTER_SELECT_MEMBER, member};
         return true;
     }
+    for (uint32_t i = 0; i < l->s->group_count; i++) {
+        if (strcmp(l->s->groups[i].name, name) == 0) {
+            *ret_one = (struct muster_selector){MUSTER_SELECT_GROUP, i};
+            return true;
+        }
+    }
     for (uint32_t i = 0; i < l->bindings; i++) {
         if (strcmp(l->binding[i], name) == 0) {
             *ret_one = (struct muster_selector){MUSTER_SELECT_NAMED, i};

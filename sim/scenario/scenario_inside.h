@@ -85,6 +85,7 @@ void load_luck(struct loader *l, const struct muster_doc *root);
 void load_electorates(struct loader *l, const struct muster_doc *cluster);
 
 /* load_config.c: after the members and the process. */
+void load_groups(struct loader *l, const struct muster_doc *cluster);
 void load_configs(struct loader *l, const struct muster_doc *cluster);
 
 /* load_script.c: a member's script, after the configs. */

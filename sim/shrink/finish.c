@@ -122,7 +122,8 @@ static void put_heading(const struct search *s, struct head *h, struct muster_me
     const char *output = s->request->output ? s->request->output : "this file";
     const char *program = s->request->program ? s->request->program : "muster";
     muster_time t = o->failed_at;
-    put_line(h, "Fails: %s. Rule: %s.", s->goal.property, rule_of(s, m));
+    const char *rule = rule_of(s, m);
+    put_line(h, "Fails: %s%s%s.", s->goal.property, rule[0] ? ". Rule: " : "", rule);
     put_line(h, "Why: %s (at %" PRIu64 ".%03" PRIu64 " s)", o->text, t / MUSTER_SECOND,
              t / MUSTER_MILLISECOND % 1000);
     put_line(h, "From %s, seed %" PRIu64 ": nodes %u -> %u, entries %u -> %u.", s->request->path,
@@ -224,7 +225,7 @@ static const char *make_defends(const struct search *s, struct muster_memory *m)
     if (s->goal.expectation && own && own->text)
         return own->text;
     int size = snprintf(text, sizeof text, "%s, %s", s->goal.property, rule_of(s, m));
-    if (size > DEFENDS_MAX)
+    if (size > DEFENDS_MAX || !rule_of(s, m)[0])
         snprintf(text, sizeof text, "%s", s->goal.property);
     return muster_memory_copy(m, text, strlen(text));
 }

@@ -3,6 +3,7 @@
 #include "sim/shrink/search_inside.h"
 
 #include "config/yaml/document_write.h"
+#include "sim/hosts.h"
 
 #include <assert.h>
 #include <string.h>
@@ -200,8 +201,17 @@ int shrink_take_first(struct search *s)
     return (int)found;
 }
 
+bool shrink_runs_programs(const struct muster_doc *cluster)
+{
+    const struct muster_doc *process = muster_doc_get(cluster, "process");
+    return process && process->text &&
+           !(muster_host_named(process->text)->capabilities & MUSTER_HOST_SNAPSHOTS);
+}
+
 uint64_t shrink_other_seeds(const struct search *s)
 {
+    if (shrink_runs_programs(muster_doc_get(s->best.root, "cluster")))
+        return 1;
     uint64_t affordable = SEEDS_COST / (s->outcome.events + 1);
     return affordable < 3 ? 3 : affordable < SEEDS ? affordable : SEEDS;
 }
@@ -277,6 +287,26 @@ static bool round_of_steps(struct search *s)
     took |= shrink_fewer_keys_by_other_seeds(s);
     took |= shrink_smaller_seed(s);
     return took;
+}
+
+/* For real programs: the steps that gain the most per run, once each. */
+static void few_steps(struct search *s)
+{
+    shrink_less_time(s);
+    shrink_fewer_entries(s);
+    shrink_at_for_when(s);
+    if (shrink_one_entry(s))
+        shrink_less_time(s);
+    if (!muster_doc_get(muster_doc_get(s->best.root, "cluster"), "groups"))
+        shrink_fewer_nodes(s);
+    shrink_fewer_repetitions(s);
+    shrink_smaller_counts(s);
+    shrink_fewer_keys(s);
+    shrink_fewer_entries_by_other_seeds(s);
+    shrink_simpler_values(s);
+    shrink_fewer_entries(s);
+    shrink_in_order(s);
+    shrink_less_time(s);
 }
 
 /* Take the goal from the first run. False if it does not fail as requested. */
@@ -360,6 +390,10 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
         s->goal.needs_fault = (s->goal.expectation || s->goal.script_error || s->goal.at_end) &&
                               more && !fails_without_faults(s, &s->best);
+        if (more && shrink_runs_programs(muster_doc_get(s->best.root, "cluster"))) {
+            few_steps(s);
+            more = false;
+        }
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
             more = round_of_steps(s);
         s->stats.complete = !s->over;

@@ -68,6 +68,7 @@ int shrink_take_first(struct search *s);
 
 /* The steps. Each one goes through the scenario once, and returns true if it made it smaller.
  * Pointers into the best scenario are invalid afterwards. */
+bool shrink_one_entry(struct search *s);
 bool shrink_fewer_entries(struct search *s); /* timeline_steps.c */
 bool shrink_fewer_entries_by_other_seeds(struct search *s);
 bool shrink_less_time(struct search *s);
@@ -98,6 +99,8 @@ const struct muster_doc *shrink_rename_in(const struct muster_doc *node, const s
 /* The timeline of the best scenario, or null; and the number of its items. */
 const struct muster_doc *shrink_timeline(const struct search *s);
 uint32_t shrink_items(const struct search *s);
+/* Whether a `cluster` runs real programs, so that a try takes about a second. It may be null. */
+bool shrink_runs_programs(const struct muster_doc *cluster);
 /* Whether an item of a timeline waits for an event. */
 bool shrink_waits(const struct muster_doc *item);
 /* Read a duration such as "1.5s". False if it is not one. */

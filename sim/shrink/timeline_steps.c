@@ -5,6 +5,8 @@
 #include <string.h>
 
 #define ITEMS  4096 /* the most items of a timeline */
+#define ALONE_MAX   2    /* items that are tried alone, from the last one back */
+#define DIVISOR_MAX 6
 #define SECOND MUSTER_SECOND
 
 /* ---- fewer entries ---- */
@@ -102,6 +104,37 @@ bool shrink_fewer_entries_by_other_seeds(struct search *s)
             i++;
     }
     return took;
+}
+
+/* Try only this item, with its `at` divided by `divisor`. If it hits a node, let it hit
+ * the leader. The other items may matter only because they decide who leads, and since when. */
+static void offer_alone(struct search *s, const struct muster_doc *item, uint32_t divisor)
+{
+    static const char *const verbs[] = {"crash", "pause", "stop", "slow", "reset", NULL};
+    struct muster_memory m = {0};
+    struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, &m);
+    struct muster_doc_edit victim = {item->first, muster_doc_scalar("leader", false, &m)};
+    while (victim.at && !muster_word_is_one_of(victim.at->key, verbs))
+        victim.at = victim.at->next;
+    struct muster_doc_edit edits[] = {victim, {NULL, NULL}};
+    muster_dur at;
+    if (shrink_read_duration(muster_doc_get(item, "at"), &at))
+        edits[1] = (struct muster_doc_edit){muster_doc_get(item, "at"),
+                                            muster_doc_of_duration(at / divisor, &m)};
+    if (edits[1].at || divisor == 1)
+        muster_doc_append(timeline, NULL, muster_doc_copy(item, edits, 2, &m), &m);
+    if (timeline->first)
+        shrink_offer_edit(s, shrink_timeline(s), timeline);
+    muster_memory_free(&m);
+}
+
+bool shrink_one_entry(struct search *s)
+{
+    const uint32_t items = shrink_items(s);
+    for (uint32_t i = 0; items > 1 && i < items && i < ALONE_MAX; i++)
+        for (uint32_t divisor = 1; divisor <= DIVISOR_MAX; divisor++)
+            offer_alone(s, muster_doc_child(shrink_timeline(s), items - 1 - i), divisor);
+    return shrink_take_first(s) >= 0;
 }
 
 /* ---- less time ---- */

@@ -28,6 +28,13 @@ static bool stays_whole(const struct muster_doc *node)
            (!node->key && node->kind == MUSTER_NODE_MAPPING && muster_doc_get(node, "seed"));
 }
 
+/* The config of a real program says what runs and how it is observed. */
+static bool describes_program(const struct muster_doc *parent, const struct muster_doc *node)
+{
+    static const char *const keys[] = {"config", "configs", "groups", NULL};
+    return muster_word_is_one_of(node->key, keys) && shrink_runs_programs(parent);
+}
+
 /* What the members run is no detail: without it, the scenario is about other code. */
 static bool is_process(const struct muster_doc *node)
 {
@@ -52,7 +59,7 @@ static void collect(struct walk *w, const struct muster_doc *node)
          child = child->next) {
         if (w->count == NODES)
             return;
-        if (is_process(child))
+        if (is_process(child) || describes_program(node, child))
             continue;
         w->node[w->count++] = child;
         collect(w, child);

@@ -216,8 +216,8 @@ const struct muster_timeline_verb muster_verb_link = {
 static const char *const connections[] = {"all", "subscription", NULL};
 
 static const struct muster_field reset_fields[] = {
-    FIELD("endpoint", TEXT, "only connections to the `store` last, and can break",
-          .otherwise = "`store`"),
+    FIELD("endpoint", TEXT, "the other end: the `store` or, for programs in virtual time, a node",
+          .otherwise = "any"),
     FIELD("connection", WORD,
           "the `subscription` has one of its own, and may break alone; one for commands takes it "
           "along",
@@ -235,21 +235,35 @@ static uint32_t read_reset(struct loader *l, const struct muster_doc *node,
     const struct muster_doc *endpoint = muster_field_value(node, "endpoint");
     muster_fields_load(reset_fields, node, e, l->d);
     e->reset.endpoint = (struct muster_endpoint_ref){MUSTER_AT_STORE, MUSTER_ANY};
-    if (endpoint && muster_doc_expect(endpoint, MUSTER_NODE_SCALAR, "'store'", l->d) == 0 &&
-        strcmp(endpoint->text, "store") != 0)
+    const uint32_t node_end = endpoint && endpoint->kind == MUSTER_NODE_SCALAR
+                                  ? find_member(l->s, endpoint->text)
+                                  : MUSTER_ANY;
+    if (muster_host_of(l->s)->open && !e->reset.connection && (!endpoint || node_end != MUSTER_ANY))
+        e->reset.endpoint = (struct muster_endpoint_ref){MUSTER_AT_MEMBER, node_end};
+    else if (endpoint && muster_doc_expect(endpoint, MUSTER_NODE_SCALAR, "'store'", l->d) == 0 &&
+             strcmp(endpoint->text, "store") != 0)
         COMPLAIN(l, endpoint->mark,
-                 "only connections to 'store' last and can be reset, not to '%.40s'",
+                 muster_host_of(l->s)->open
+                     ? "expected 'store' or the name of a node, not '%.40s'"
+                     : "only connections to 'store' last and can be reset, not to '%.40s'",
                  endpoint->text);
     return read_subjects(l, node, value, e);
+}
+
+/* For the record. The process itself stands for all of its peers. */
+static uint32_t other_end(const struct muster_world *w, uint32_t p, const struct muster_entry *e)
+{
+    if (e->reset.endpoint.kind == MUSTER_AT_STORE)
+        return endpoint_of_store(w, w->process[p].instance);
+    return e->reset.endpoint.index == MUSTER_ANY ? p : e->reset.endpoint.index;
 }
 
 static uint32_t reset(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
     const struct process *x = &w->process[p];
-    if (e->reset.endpoint.kind != MUSTER_AT_STORE || !x->running)
+    if (!x->running)
         return p;
-    world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, endpoint_of_store(w, x->instance),
-              e->reset.silent, 0, 0, NULL);
+    world_say(w, MUSTER_EVENT_RESET, (uint16_t)p, other_end(w, p, e), e->reset.silent, 0, 0, NULL);
     for (uint32_t i = e->reset.connection == 0 ? 0 : SUBSCRIPTION; i < CONNECTIONS_MAX; i++) {
         if (x->to[i].step == CONNECTION_CLOSED)
             continue;

@@ -247,7 +247,7 @@ void muster_world_key_parts(const struct muster_world *w, const struct muster_wo
 bool muster_world_look(const struct muster_arena *a, struct muster_world_moment *ret)
 {
     const struct muster_world *w = (const struct muster_world *)(const void *)a->base;
-    if (a->used < sizeof *w || w->arena != a)
+    if (a->used < sizeof *w || w->arena != a || w->outside) /* a host detects its own hangs */
         return false;
     *ret = (struct muster_world_moment){.records = w->numbers, .now = w->now};
     if (w->inside == 0)

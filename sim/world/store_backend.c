@@ -345,7 +345,7 @@ bool store_entry_begin(struct muster_world *w, const struct muster_entry *e)
         record_fault(&x, &f);
         changed = store_fault_begin(&(struct store_target){x.group, &simulated, &x}, &f);
         mark_cut_short(&x, 0);
-        if (changed && !w->outside) /* else the host knows */
+        if (changed && (!w->outside || w->host->store_clients)) /* else the host knows */
             store_changed(w, m, f.layer.id);
     }
     return changed || !demotes;

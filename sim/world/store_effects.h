@@ -17,6 +17,9 @@ const struct store_layer *store_meet_fault(struct muster_world *w, enum muster_s
 void store_changed(struct muster_world *w, uint32_t master, uint32_t number);
 void store_observe(struct muster_world *w, uint32_t master);
 
+/* Record the keys that have expired in a replication stream. */
+void store_record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream);
+
 static inline struct store_group *store_group_of(struct muster_world *w, uint32_t instance)
 {
     return &w->store.group[store_master_of(w, instance)];

@@ -38,6 +38,11 @@ static struct muster_redis_limits limits_of(const struct muster_world *w)
         l.data += WORK_DATA;
     }
     l.clients = 2 * w->process_capacity + 1; /* commands, subscriptions, the operator */
+    if (w->host->store_clients > 0) {        /* real programs, which take no snapshots */
+        l.clients += w->host->store_clients;
+        l.arguments = 1 << 16;
+        l.queued = 1 << 20;
+    }
     return l;
 }
 
@@ -104,7 +109,7 @@ bool store_create(struct muster_world *w)
     }
     if (!copies_create(w, &l) || !groups_create(w))
         return false;
-    /* The stream is read by replicas, by the AOF, and by record_expired. */
+    /* The stream is read by replicas, by the AOF, and by store_record_expired. */
     if (st->count == 1 && !st->image && !w->host->records_expiry)
         muster_redis_omit_stream(st->at[0].redis);
     return true;
@@ -314,7 +319,7 @@ static void execute_with_faults(struct muster_world *w, const struct event *e,
 
 /* Record expired keys for scripts: an expired lock explains why another member can take it. Runs of
  * muster's own process have no such records, so that their hashes do not change. */
-static void record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream)
+void store_record_expired(struct muster_world *w, uint32_t instance, struct muster_bytes stream)
 {
     struct muster_flat_value v, word[2] = {{0}};
     if (!w->host->records_expiry)
@@ -378,7 +383,7 @@ void store_command(struct muster_world *w, uint32_t slot)
         mistake_in_command(w, e, reply);
     }
     if (out.stream.used > 0)
-        record_expired(w, e->other, muster_flat_written(&out.stream));
+        store_record_expired(w, e->other, muster_flat_written(&out.stream));
     struct muster_record r = {.kind = MUSTER_EVENT_EXECUTED,
                               .process = e->process,
                               .message = e->message,

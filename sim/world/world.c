@@ -471,6 +471,8 @@ bool muster_outside_run(struct muster_world *w, muster_time until)
 
 bool muster_world_run(struct muster_world *w, muster_time until)
 {
+    if (w->host->open && !w->outside && !w->failed && !w->stopped)
+        w->host->open(w);
     if (!w->outside)
         return muster_outside_run(w, until);
     w->host->run(w->outside, muster_time_min(until, w->end));

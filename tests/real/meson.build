@@ -4,6 +4,10 @@ real_tests = find_program('run-real-tests')
 test('real-services', real_tests, suite: ['live', 'realtime'], timeout: 240,
   args: [muster_exe, 'test_service_faults', 'test_service_files', 'test_clearing_up',
     'test_redis_conformance'])
+if has_supervisor
+  test('virtual-time', real_tests, suite: 'live', timeout: 240,
+    args: [muster_exe, 'test_virtual_time'])
+endif
 if live_dep.found()
   test('real-daemons', real_tests, suite: ['live', 'realtime'], timeout: 240,
     args: [muster_exe, 'test_daemons'], depends: [musterd_exe, fence_exe])

@@ -15,7 +15,7 @@ SEEDS = os.environ.get("LOCK_SEEDS", "1..1")
 class Examples(RealCase):
     def fails_and_is_mended(self, folder, name):
         path, mended = (EXAMPLES / folder / f"{name}{end}.yaml" for end in ("", "-mended"))
-        output = " ".join(self.muster(1, "run", path).split())
+        output = " ".join(self.muster(1, "run", path, "--seed", 1).split())
         self.assertRegex(output, r"one_leader violated .* The store restarts at \S+ s: it has "
                                  r"forgotten everything\. Then app. began to lead")
         self.muster(0, "run", mended, "--seed", "1")
@@ -26,12 +26,18 @@ class Examples(RealCase):
     def test_python(self):
         self.fails_and_is_mended("python", "redis-py")
 
+    def test_python_in_real_time(self):
+        self.assertIn("one_leader violated", self.muster(
+            1, "run", EXAMPLES / "python/redis-py.yaml", "--with", "time=real"))
+
+    def test_servers(self):
+        self.assertIn("5 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
+
     def test_locks_end_as_in_lua(self):
         files = [f for f in sorted(LOCKS.glob("*.yaml"))
                  if f.name not in NEED_TARGETS and not f.name.endswith(".inc.yaml")]
         lua = self.report(*files, "--with", "unchanged")
-        real = self.report(*files, "--with", EXAMPLES / "locks/service.yaml", "--seeds", SEEDS,
-                           "--jobs", len(files))
+        real = self.report(*files, "--with", EXAMPLES / "locks/service.yaml", "--seeds", SEEDS)
         self.assertEqual(len(real), 11)
         others = []
         for path, scenario in real.items():
@@ -40,7 +46,7 @@ class Examples(RealCase):
             print(f"{os.path.basename(path)}: one_leader fails in {ends.count('one_leader')} of "
                   f"{len(ends)} real runs, in {expected.count('one_leader')} of {len(expected)} "
                   "simulated ones")
-            self.assertTrue(scenario["real"])
+            self.assertFalse(scenario.get("real"))
             if "{one_leader: sometimes}" in pathlib.Path(path).read_text():
                 expected.append("passed")
             others += [run for run, end in zip(scenario["runs"], ends) if end not in expected]

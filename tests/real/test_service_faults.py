@@ -98,6 +98,11 @@ class Links(RealCase):
         self.write("ask BLPOP k 0; exit 9", timeline=[{"when": "out.request", "reset": "n1"}])
         self.assertIn("reset by peer", self.play_to_exit()[0])
 
+    def test_a_restart_closes_an_idle_connection(self):
+        self.write("ask BLPOP k 0; exit 9",
+                   timeline=[{"when": "out.request", "then": "1s", "store": "restart"}])
+        self.assertIn("Server closed the connection", self.play_to_exit()[0])
+
     def test_a_silent_reset_tells_nobody(self):
         self.write('timeout 4 redis-cli -u "$REDIS_URL" BLPOP k 1; echo $?; exit 9',
                    timeline=[{"when": "out.request", "reset": "n1", "silent": True}])

@@ -93,7 +93,7 @@ class Mistakes(RealCase):
     def test_the_simulator_refuses_real_members(self):
         self.write("")
         for command in ("fuzz", "shrink"):
-            self.assertIn("only `muster run` can start", self.muster(64, command, "x.yaml"))
+            self.assertIn("`time: virtual`", self.muster(64, command, "x.yaml"))
 
 
 class Checker(RealCase):

@@ -103,6 +103,9 @@ static const char *const property_mistakes[] = {
         "was never exercised: check its event names, and return true where it holds",
 };
 
+#define UNMATCHED   "`%s` never matched, so it checks nothing; `muster run -v` shows the output"
+#define UNSUPPORTED "%s; `muster run -v` shows the remedy"
+
 void muster_mistakes_print(const struct muster_mistakes *all)
 {
     for (const struct muster_mistake *m = all->at; m < all->at + all->count; m++) {
@@ -110,6 +113,10 @@ void muster_mistakes_print(const struct muster_mistakes *all)
             muster_options_say("warning: Redis refused a command: %s", m->text);
         else if (m->kind == MUSTER_MISTAKE_ACTION)
             muster_options_say("warning: no target runs '%s', so it always succeeds", m->text);
+        else if (m->kind == MUSTER_MISTAKE_UNMATCHED)
+            muster_options_say("warning: " UNMATCHED, m->text);
+        else if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
+            muster_options_say("warning: " UNSUPPORTED, m->text);
         else if (m->kind < sizeof property_mistakes / sizeof *property_mistakes &&
                  property_mistakes[m->kind])
             muster_options_say("warning: property '%s' %s", m->text, property_mistakes[m->kind]);
@@ -173,7 +180,11 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
     snprintf(runs, sizeof runs, "in %" PRIu64 " %s", made->runs, made->runs == 1 ? "run" : "runs");
     for (uint32_t i = 0; i < s->target_count; i++)
         actions[i] = s->target[i].runs;
-    if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
+    if (m->kind == MUSTER_MISTAKE_UNMATCHED)
+        snprintf(text, size, UNMATCHED, m->text);
+    else if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
+        snprintf(text, size, UNSUPPORTED, m->text);
+    else if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
         snprintf(text, size, "property '%s' %s", m->text, property_mistakes[m->kind]);
     else if (m->kind == MUSTER_MISTAKE_COMMAND)
         snprintf(text, size, "Redis refused %" PRIu64 " %s of %s %s: %s", m->count,
@@ -215,7 +226,9 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
     const uint32_t count = sum_mistakes(s, made);
     const struct muster_source *script = count > 0 ? find_script(e->scenario) : NULL;
     for (uint32_t i = 0, added = 0; i < count && added < SHOWN_MAX; i++) {
-        if (made[i].mistake.kind == MUSTER_MISTAKE_UNEXERCISED && made[i].runs < runs)
+        if ((made[i].mistake.kind == MUSTER_MISTAKE_UNEXERCISED ||
+             made[i].mistake.kind == MUSTER_MISTAKE_UNMATCHED) &&
+            made[i].runs < runs)
             continue;
         added++;
         char text[400], line[200];
@@ -228,6 +241,8 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
         snprintf(line, sizeof line, "process: %s", e->scenario->process->name);
         if (script && number > 0)
             mark.column = copy_line(script->text, number, line, sizeof line);
+        if (made[i].mistake.kind >= MUSTER_MISTAKE_UNMATCHED)
+            mark = muster_doc_get(muster_doc_get(e->scenario->root, "cluster"), "process")->mark;
         describe_mistake(e->scenario, &made[i], text, sizeof text);
         muster_warnings_put(&e->warnings, mark, text, line);
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The program `muster`: the library with its built-in tables, and the parts that need libuv. */
+#include "sim/hosts/native/native.h"
 #include "tools/muster/options.h"
 #include "tools/muster/run_real.h"
 
@@ -19,6 +20,7 @@ int main(int argc, char **argv)
     if (argc == 4 && strcmp(argv[1], MUSTER_REAL_TARGET_OPTION) == 0)
         return muster_real_target(argv[2], argv[3]);
     muster_real_runs_use(&muster_real_runner);
+    muster_native_register();
 #endif
     return muster_main_with(argc, argv, NULL, more);
 }

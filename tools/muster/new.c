@@ -2,6 +2,7 @@
 /* `muster new` writes a first scenario, which passes as it stands; or, from recordings, one that
  * reproduces an incident. */
 #include "sim/musterd/incident/incident.h"
+#include "tools/muster/new_program.h"
 #include "tools/muster/options.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/trace_file.h"
@@ -29,6 +30,7 @@ static const struct muster_option options[] = {
 
 struct request {
     const char *path;
+    char *const *command; /* after "--"; null: none */
     const char **from;
     size_t recordings;
     struct muster_incident_limit since, until;
@@ -214,12 +216,26 @@ static bool parse_limit(const char *word, struct muster_incident_limit *ret)
     return false;
 }
 
+/* Whether the operand just read begins a command. A lone scenario name after "--" is the path. */
+static bool begins_command(const struct muster_options *o, const struct request *r,
+                           const char *word)
+{
+    const char *suffix = strrchr(word, '.');
+    const bool is_path =
+        word[0] == '-' || (suffix && (strcmp(suffix, ".yaml") == 0 || strcmp(suffix, ".yml") == 0));
+    return o->operands_only && r->recordings == 0 && (r->path || !is_path);
+}
+
 static int read_arguments(struct muster_options *o, struct request *r)
 {
     const char *value;
     for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
         if (i == MUSTER_OPTION_WRONG)
             return MUSTER_EXIT_USAGE;
+        if (i == MUSTER_OPTION_OPERAND && begins_command(o, r, value)) {
+            r->command = o->argv + o->at - 1;
+            break;
+        }
         if (i == MUSTER_OPTION_OPERAND && r->recordings > 0 && strstr(value, ".jsonl"))
             return muster_options_usage(o,
                                         "'%s' looks like a recording; write '--from' before each",
@@ -245,15 +261,17 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     int code = read_arguments(o, &r);
     if (!r.path)
         r.path = r.recordings > 0 ? "incident.yaml" : "scenario.yaml";
+    char *text = r.command ? muster_new_program(r.path, r.command) : NULL;
     if (code == 0)
-        code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, NULL);
+        code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, text);
+    free(text);
     free((void *)r.from);
     return code;
 }
 
 const struct muster_command muster_command_new = {
     .name = "new",
-    .operands = "[PATH]",
+    .operands = "[PATH] [-- PROGRAM ARGUMENT…]",
     .summary = "write a first scenario (scenario.yaml), or that of an incident (incident.yaml); - "
                "is standard output",
     .options = options,

@@ -5,6 +5,7 @@
 #include "sim/runner/subprocess.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
+#include "tools/muster/program_lines.h"
 #include "tools/muster/trace_file.h"
 
 #include <stdlib.h>
@@ -68,6 +69,7 @@ static char *draw_story(const char *path, const struct muster_story_look *look)
         struct muster_story *story = muster_story_tell(trace);
         muster_story_print(out, story, look);
         muster_story_free(story);
+        muster_program_lines_print(out, trace);
         (void)fclose(out);
     }
     muster_trace_free(trace);

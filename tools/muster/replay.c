@@ -6,6 +6,7 @@
 #include "sim/trace/trace.h"
 #include "tools/muster/options.h"
 #include "tools/muster/replay_options.h"
+#include "tools/muster/replay_rerun.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/trace_file.h"
 
@@ -127,6 +128,24 @@ static int replay_trace(const struct replay_trace *x, const struct muster_trace 
     return 0;
 }
 
+static int rerun_trace(const struct replay_trace *x, const struct muster_trace *t,
+                       struct muster_diagnostics *d)
+{
+    struct muster_divergence divergence = {0};
+    if (x->travels || x->compares) {
+        muster_options_say("%s is a trace of real programs, which is replayed whole and without "
+                           "options; `muster report` shows its records",
+                           t->path);
+        return MUSTER_EXIT_USAGE;
+    }
+    const int code = muster_replay_rerun(t, x->registry, &divergence, d);
+    if (divergence.found)
+        print_divergence(t, &divergence);
+    else if (code == 0)
+        print_identical(x, t, t->count);
+    return divergence.found ? MUSTER_REPORT_DIVERGED : code;
+}
+
 static int replay_file(const struct replay_trace *x, const char *path)
 {
     struct muster_diagnostics *d = calloc(1, sizeof *d);
@@ -134,7 +153,9 @@ static int replay_file(const struct replay_trace *x, const char *path)
         return MUSTER_EXIT_INTERNAL;
     struct muster_trace *t = muster_trace_file_open(path, d);
     int code = muster_trace_file_code(d);
-    if (t && x->travels)
+    if (t && muster_replay_needs_rerun(t))
+        code = rerun_trace(x, t, d);
+    else if (t && x->travels)
         code = muster_replay_run(&x->travel, t, x->registry, d);
     else if (t)
         code = replay_trace(x, t, d);

@@ -4,8 +4,8 @@
 
 #include "sim/hosts/real/command_process.h"
 #include "sim/runner/jobs.h"
+#include "tools/muster/program_lines.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,9 +15,8 @@
 #define SERVICES     4  /* runs for each processor: programs need time to start */
 #define DAEMONS      16 /* the same of musterd */
 #define LATE_NOTABLE (200 * MUSTER_MILLISECOND)
-#define LINES_SHOWN  8
-#define CRASH_LINES  40 /* of a member that has failed: an error and its stack */
-#define LINE_INDENT  "    "
+#define NO_PROGRAMS                                                                                \
+    "this program runs no real processes; `muster` does, if built on Linux with libuv"
 
 static const struct muster_real_runner *runner;
 
@@ -29,8 +28,15 @@ void muster_real_runs_use(const struct muster_real_runner *r)
 bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed)
 {
     const bool lacks = !(muster_host_of(s)->capabilities & needed);
-    if (lacks)
-        muster_options_say("the members of %s are real programs, which only `muster run` can start",
+    if (lacks && needed == MUSTER_HOST_SNAPSHOTS)
+        muster_options_say("%s runs real programs, whose state cannot be copied; use `muster fuzz` "
+                           "with `time: virtual`",
+                           s->path);
+    else if (lacks && muster_service_is_virtual(s))
+        muster_options_say("%s: %s", s->path, NO_PROGRAMS);
+    else if (lacks)
+        muster_options_say("%s runs real programs in real time, which does not repeat; add "
+                           "`time: virtual` to `cluster.config`",
                            s->path);
     return lacks;
 }
@@ -58,8 +64,7 @@ static bool open_folder(struct muster_real_runs *x, char why[WHY_ROOM])
 void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_request *request,
                           const struct muster_suite_entry *e, struct muster_report_scenario *s)
 {
-    char why[WHY_ROOM] = "this program runs no real processes; `muster` does",
-         traces[PATH_MAX + 64];
+    char why[WHY_ROOM] = NO_PROGRAMS, traces[PATH_MAX + 64];
     const bool is_service = !(muster_host_of(e->scenario)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     if (!is_service && !request->real)
         return;
@@ -167,49 +172,6 @@ struct muster_trace *muster_real_trace(const struct muster_report_scenario *s, u
     return t;
 }
 
-static void print_line(FILE *out, const struct muster_trace *t, const struct muster_record *r,
-                       uint32_t width)
-{
-    const int head =
-        fprintf(out, LINE_INDENT "%5" PRIu64 ".%03" PRIu64 " s  %s | ", r->time / MUSTER_SECOND,
-                r->time / MUSTER_MILLISECOND % 1000, t->names[r->process]);
-    for (size_t i = 0; i < r->data.size && (size_t)head + i < width; i++)
-        fputc(iscntrl(r->data.at[i]) ? ' ' : r->data.at[i], out);
-    fputc('\n', out);
-}
-
-/* The member that has failed `service_runs`, or MUSTER_ANY. */
-static uint32_t find_failed_member(const struct muster_trace *t)
-{
-    for (size_t i = 0; i < t->count; i++)
-        if (t->records[i].kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED)
-            return t->records[i].process;
-    return MUSTER_ANY;
-}
-
-static bool is_line_of(const struct muster_record *r, uint32_t member)
-{
-    return r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED &&
-           (member == MUSTER_ANY || r->process == member);
-}
-
-static void print_last_lines(FILE *out, const struct muster_trace *t, uint32_t width)
-{
-    size_t first = t->count;
-    uint32_t lines = 0;
-    if (strcmp(t->process, muster_process_command.name) != 0)
-        return;
-    const uint32_t member = find_failed_member(t);
-    while (first > 0 && lines < (member == MUSTER_ANY ? LINES_SHOWN : CRASH_LINES))
-        lines += is_line_of(&t->records[--first], member);
-    if (lines > 0)
-        fprintf(out, "\n" LINE_INDENT "The last lines of %s:\n",
-                member == MUSTER_ANY ? "the members" : t->names[member]);
-    for (size_t i = first; i < t->count; i++)
-        if (is_line_of(&t->records[i], member))
-            print_line(out, t, &t->records[i], width);
-}
-
 char *muster_real_story(const struct muster_report_scenario *s, uint64_t seed,
                         const struct muster_story_look *look)
 {
@@ -221,7 +183,7 @@ char *muster_real_story(const struct muster_report_scenario *s, uint64_t seed,
         struct muster_story *story = muster_story_tell(t);
         muster_story_print(out, story, look);
         muster_story_free(story);
-        print_last_lines(out, t, look->width);
+        muster_program_lines_print(out, t);
         (void)fclose(out);
     }
     muster_trace_free(t);

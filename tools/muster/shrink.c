@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 #define TIME_DEFAULT (20 * MUSTER_SECOND)
+#define TIME_PROGRAMS (300 * MUSTER_SECOND) /* whose runs are a thousand times slower */
 #define RESERVE      10 /* a tenth of the time is kept for the last runs and the trace */
 
 enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT };
@@ -33,7 +34,7 @@ static const struct muster_option options[] = {
                   "the seed that fails [the first one that does; for a trace its own]"},
     [OPT_PROPERTY] = {"--property", "NAME",
                       "the property that must fail [the first one that does]"},
-    [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s]"},
+    [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
     [OPT_JOBS] = {"--jobs", "N", "worker processes; the result does not depend on it [processors]",
                   "-j"},
     [OPT_OUTPUT] = {"-o", "FILE",
@@ -102,6 +103,9 @@ static int open_scenario(struct run_search *x)
     struct muster_scenario *s = muster_scenario_load(x->path, &x->sources, x->registry, x->d);
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+    if (x->time == 0)
+        x->time =
+            muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS ? TIME_DEFAULT : TIME_PROGRAMS;
     if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME)) {
         muster_scenario_free(s);
         return MUSTER_EXIT_USAGE;
@@ -439,7 +443,6 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     struct run_search *x = muster_memory_take(&own, sizeof *x);
     x->registry = registry;
     x->program = o->argv[0];
-    x->time = TIME_DEFAULT;
     x->jobs = muster_jobs_default();
     x->d = muster_memory_take(&own, sizeof *x->d);
     int code = read_arguments(o, x);

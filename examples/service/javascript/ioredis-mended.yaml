@@ -1,8 +1,9 @@
-# The same with the mended worker.
-include: [../redis-restarts.inc.yaml]
+# The fixed worker, under the same fault and two more.
+include: [../lock-lost.inc.yaml]
 cluster:
   process: command
   config:
+    time: virtual
     run: [node, worker-mended.js]
     leads: {output: became leader, until: lost the lock}
     acts: {output: 'job (\d+) done'}

@@ -5,7 +5,6 @@ Each design does what the Lua script of that name does. TTL, WORK and REQUEST_TI
 such as 3s or 500ms.
 """
 import os
-import pathlib
 import random
 import sys
 import time
@@ -127,22 +126,9 @@ DESIGNS = {
 }
 
 
-def wait_for_the_others() -> None:
-    """Simulated members start at one instant. A first leader without rivals would hide failures.
-
-    The members meet in their folders, because a fault can make Redis forget who has started.
-    """
-    own = pathlib.Path(os.environ["MUSTER_STATE"])
-    members = len(os.environ["MUSTER_PORTS"].split(","))
-    (own / "started").touch()
-    while len(list(own.parent.glob("*/started"))) < members:
-        time.sleep(0.02)
-
-
 def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1] not in DESIGNS:
         sys.exit(f"usage: locks.py {'|'.join(DESIGNS)}")
-    wait_for_the_others()
     while True:
         DESIGNS[sys.argv[1]](f"{os.environ['MUSTER_NODE']}-{now()}")
         time.sleep(random.uniform(0.2, 0.4))

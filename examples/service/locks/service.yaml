@@ -4,6 +4,7 @@
 cluster:
   process: command
   config:
+    time: virtual
     run: [python3, locks.py, "${process}"]
     env: {TTL: "${ttl}", WORK: "${work}", REQUEST_TIMEOUT: "${request_timeout}"}
     leads: {output: became leader, until: lost}

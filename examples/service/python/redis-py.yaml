@@ -3,6 +3,7 @@ include: [../redis-restarts.inc.yaml]
 cluster:
   process: command
   config:
+    time: virtual
     run: [python3, worker.py]
     leads: {output: became leader, until: lost the lock}
     acts: {output: 'job (\d+) done'}

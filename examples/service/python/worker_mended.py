@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""worker.py, mended.
+"""worker.py, fixed in two ways.
 
-A Redis that has lost its keys may have given the lock to a member that still leads. So whoever
-finds it empty blocks the lock for one TTL, in which that member finds out.
+Redis can lose the lock while its holder still leads, so a new holder waits one TTL before it acts.
+A pause can outlast the lock, so the holder checks its own clock before each step.
 """
 import os
 import time
@@ -10,27 +10,35 @@ import time
 import redis
 
 TTL = 6  # seconds
+MARGIN = 3  # longer than any one step: a sleep, or a command with its timeouts
 KEY = "app:leader"
-ACQUIRE = """if redis.call("SET", KEYS[2], 1, "NX") then
-               redis.call("SET", KEYS[1], "nobody", "EX", ARGV[2])
-             end
-             return redis.call("SET", KEYS[1], ARGV[1], "NX", "EX", ARGV[2])"""
 RENEW = """if redis.call("GET", KEYS[1]) ~= ARGV[1] then return 0 end
            return redis.call("EXPIRE", KEYS[1], ARGV[2])"""
 
 
-def lead(store: redis.Redis, me: str) -> None:
-    print("became leader")
+def hold(store: redis.Redis, me: str, renewed: float) -> None:
+    """`renewed` is when the request was sent, because its reply may have been delayed."""
+    def is_valid() -> bool:
+        return time.monotonic() < renewed + TTL - MARGIN
+
+    leads_from = time.monotonic() + TTL
+    leads = False
     try:
-        while True:
-            for _ in range(TTL // 3):
+        while is_valid():
+            if not leads and renewed >= leads_from:
+                leads = True
+                print("became leader")
+                continue
+            if leads:
                 print(f"job {int(time.time())} done")
+            if is_valid():
                 time.sleep(1)
-            if not store.eval(RENEW, 1, KEY, me, str(TTL)):
-                print("lost the lock: it is no longer ours")
+            sent = time.monotonic()
+            if not is_valid() or not store.eval(RENEW, 1, KEY, me, str(TTL)):
                 return
-    except redis.RedisError as error:
-        print(f"lost the lock: {error}")
+            renewed = sent
+    finally:
+        print("lost the lock")
 
 
 def main() -> None:
@@ -38,8 +46,9 @@ def main() -> None:
     me = os.environ["MUSTER_NODE"]
     while True:
         try:
-            if store.eval(ACQUIRE, 2, KEY, "app:in-use", me, str(TTL)):
-                lead(store, me)
+            sent = time.monotonic()
+            if store.set(KEY, me, nx=True, ex=TTL):
+                hold(store, me, sent)
         except redis.RedisError as error:
             print(f"redis: {error}")
         time.sleep(0.1)

@@ -89,15 +89,33 @@ static bool spells_number(lua_State *l)
            number <= most && strcspn(lua_tostring(l, -1), " \t\r\n") == lua_objlen(l, -1);
 }
 
+/* Pop a value into the table below it. */
+static void set_argument(lua_State *l, int i)
+{
+    if (spells_number(l)) {
+        lua_pushnumber(l, lua_tonumber(l, -1));
+        lua_remove(l, -2);
+    }
+    lua_rawseti(l, -2, i);
+}
+
 void script_arguments_read(lua_State *l, struct muster_bytes text)
 {
     const uint8_t *at = text.at + text.size;
     for (int i = 1; *at != END; i++) {
         at = read_value(l, at);
-        if (spells_number(l)) {
-            lua_pushnumber(l, lua_tonumber(l, -1));
-            lua_remove(l, -2);
-        }
-        lua_rawseti(l, -2, i);
+        set_argument(l, i);
+    }
+}
+
+void script_arguments_split(lua_State *l, struct muster_bytes text)
+{
+    int i = 1;
+    for (size_t start = 0, end = 0; text.size > 0 && end <= text.size; end++) {
+        if (end < text.size && text.at[end] != '\t')
+            continue;
+        lua_pushlstring(l, (const char *)text.at + start, end - start);
+        set_argument(l, i++);
+        start = end + 1;
     }
 }

@@ -13,5 +13,7 @@ void script_arguments_write(lua_State *l);
 /* Store the values as elements 1, 2, … of the table on top of the stack. `text` is the data of the
  * record that the world is emitting, not a copy. Raises errors. */
 void script_arguments_read(lua_State *l, struct muster_bytes text);
+/* The same for an event of a real program, whose text is its captures with tabs between them. */
+void script_arguments_split(lua_State *l, struct muster_bytes text);
 
 #endif

@@ -79,7 +79,9 @@ void script_push_event(lua_State *l, const struct muster_world *w, const struct 
     }
     if (r->kind < FIRST_CUSTOM)
         add_arguments(l, s, r, scratch);
-    if (r->kind >= FIRST_DECLARED)
+    if (r->kind >= FIRST_DECLARED && !muster_process_is_script(s->process))
+        script_arguments_split(l, r->data);
+    else if (r->kind >= FIRST_DECLARED)
         script_arguments_read(l, r->data);
     else if (r->data.size > 0)
         add_data(l, r);

@@ -42,7 +42,8 @@ void run_checker(struct real_run *run, const char *trace)
         words[count] = config->check.word[count];
     words[count] = realpath(trace, path) ? path : trace;
     const struct child_options options = {.words = words,
-                                          .folder = run_folder_of(run, config->check.file)};
+                                          .folder = muster_service_directory(config, &config->check,
+                                                                             &run->memory)};
     const int error = child_start(&child, &run->loop, &options);
     if (error) {
         run_fail(run, property, "cannot start '%s': %s", words[0], strerror(-error));
@@ -55,4 +56,19 @@ void run_checker(struct real_run *run, const char *trace)
     else if (status != 0)
         run_fail(run, property, "%s%s'%s' %s%s", child.last, child.last[0] ? " (" : "", words[0],
                  child_end(status, how), child.last[0] ? ")" : "");
+}
+
+void run_checker_alone(struct muster_world *w, const char *trace)
+{
+    struct muster_memory memory = {0};
+    struct real_run *run = muster_memory_take(&memory, sizeof *run);
+    run->world = w;
+    run->scenario = muster_world_scenario(w);
+    if (uv_loop_init(&run->loop) != 0)
+        muster_memory_short();
+    run_checker(run, trace);
+    (void)uv_run(&run->loop, UV_RUN_NOWAIT); /* frees the closed pipe */
+    (void)uv_loop_close(&run->loop);
+    muster_memory_free(&run->memory);
+    muster_memory_free(&memory);
 }

@@ -9,6 +9,8 @@
 #define JOB_SLOTS (UINT32_C(1) << 19)
 #define JOBS_MAX  (JOB_SLOTS / 2)
 
+#define SCRIPT_MEMORY (2 << 20) /* of each Lua property */
+
 /* ---- the process ---- */
 
 static size_t member_size(const void *config, const struct muster_place *place)
@@ -37,11 +39,13 @@ static muster_time member_deadline(const void *self)
     return MUSTER_NEVER;
 }
 
-static const char *const note_names[] = {"service_failed", "printed", "job_done", NULL};
+static const char *const note_names[] = {"service_failed", "printed",    "job_done",
+                                         "node_ready",     "executable", "unsupported",
+                                         "system_calls",   NULL};
 
 const struct muster_process muster_process_command = {
     .name = "command",
-    .summary = "a program in any language, as a real process in real time",
+    .summary = "a program in any language, unmodified, in virtual or real time",
     .config_size = sizeof(struct muster_service_config),
     .config_load = muster_service_config_load,
     .size = member_size,
@@ -74,6 +78,7 @@ static const struct muster_property service_runs = {
     .explain = "A member could not be started, "
                "exited by itself, ignored SIGTERM, or flooded its output.",
     .class = MUSTER_SAFETY,
+    .by_default = true,
     .kinds = failures,
     .see = on_failure,
     .end = judge_at_end,
@@ -127,6 +132,7 @@ static const struct muster_property no_job_twice = {
     .explain = "The name of a job is what the "
                "first group of the pattern in `acts` matches.",
     .class = MUSTER_SAFETY,
+    .by_default = true,
     .kinds = done,
     .size = jobs_size,
     .see = on_job,
@@ -148,34 +154,63 @@ const struct muster_property muster_service_check = {
     .rule = "the program in `check` exits with 0",
     .explain = "That program gets the path of the trace as its last argument when the run is over.",
     .class = MUSTER_SAFETY,
+    .by_default = true,
     .end = judge_checked,
 };
 
 const struct muster_property *const muster_service_properties[] = {&service_runs, &no_job_twice,
-                                                                   &muster_service_check, NULL};
+                                                                   &muster_service_check,
+                                                                   &muster_service_no_stale_holder,
+                                                                   NULL};
 
 /* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
 
 static bool runs(const struct muster_scenario *s)
 {
-    return s->process == &muster_process_command;
+    return s->process && s->process->config_load == muster_service_config_load;
+}
+
+bool muster_service_is_virtual(const struct muster_scenario *s)
+{
+    const struct muster_service_config *c = s->config;
+    return runs(s) && c && c->timing == MUSTER_SERVICE_VIRTUAL_TIME;
+}
+
+static void load_properties(struct muster_scenario *s, const struct muster_script_text *text,
+                            struct muster_memory *memory, struct muster_diagnostics *d)
+{
+    struct muster_service_config *c = s->config;
+    const struct muster_mark mark = {text->file, text->line, 1};
+    c->lua = (struct muster_script_config){.memory = SCRIPT_MEMORY,
+                                           .steps = MUSTER_SCRIPT_STEPS,
+                                           .masters = s->store.masters};
+    c->lua.script = muster_script_load(text, &c->lua, &s->place[0], memory, d);
+    if (c->lua.script && !c->lua.script->property[0])
+        muster_refuse(d, mark, "beside a program, 'script' must declare a property with always()");
+    else if (c->lua.script)
+        muster_service_add_properties(c, c->lua.script->property, memory);
 }
 
 static const struct muster_property *const *properties(const struct muster_scenario *s)
 {
-    (void)s;
-    return muster_service_properties;
+    return ((const struct muster_service_config *)s->config)->properties;
 }
 
 static bool implies_one_leader(const struct muster_scenario *s)
 {
-    const struct muster_service_config *c = s->config;
-    return c->leads.output || c->leads.url;
+    const struct muster_service_config *c;
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++)
+        if ((i == 0 || i >= s->config_count) && (c->leads.output || c->leads.url))
+            return c->leads.term == 0;
+    return false;
 }
 
 const struct muster_host muster_host_command = {
     .runs = runs,
     .process = &muster_process_command,
+    .load = load_properties,
+    .configure = muster_service_configure,
+    .pin_paths = muster_service_pin_paths,
     .properties = properties,
     .implies_one_leader = implies_one_leader,
 };

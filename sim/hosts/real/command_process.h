@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Members that are real programs: `cluster: {process: command}`. Here are their config, their
- * events and their properties; sim/hosts/real/ runs them. */
+ * events and their properties; sim/hosts/real/ and sim/hosts/native/ run them. */
 #ifndef MUSTER_SIM_COMMAND_COMMAND_PROCESS_H
 #define MUSTER_SIM_COMMAND_COMMAND_PROCESS_H
 
 #include "core/base/field.h"
-#include "sim/hosts.h"
+#include "sim/hosts/lua/script.h"
 
 #include <regex.h>
 
@@ -16,6 +16,11 @@ enum muster_service_note {
     MUSTER_SERVICE_FAILED = MUSTER_NOTE_CUSTOM, /* text: what the member did wrong */
     MUSTER_SERVICE_PRINTED,                     /* text: a line of its output */
     MUSTER_SERVICE_JOB_DONE,                    /* text: the job's name; may be empty */
+    MUSTER_SERVICE_READY,
+    MUSTER_SERVICE_EXECUTABLE, /* text: the name and hash of a file that it runs */
+    MUSTER_SERVICE_WARNING,    /* text: something that the supervisor does not support */
+    MUSTER_SERVICE_CALLS,      /* text: the hash of all system calls of the run */
+    MUSTER_SERVICE_EVENT,      /* the first of `events`; text: its captures, separated by tabs */
 };
 
 /* A command line. The texts live as long as the scenario. */
@@ -26,7 +31,14 @@ struct muster_service_command {
 
 /* What `process: command` makes of `cluster.config`. A text that was not given is null. */
 struct muster_service_config {
-    struct muster_service_command run, check;
+    struct muster_script_config
+        lua; /* of `cluster.script`; first, where its properties expect it */
+    struct muster_service_command run, setup, check;
+    const struct muster_doc *directory, *events, *after;
+    struct {
+        const char *output;
+        uint32_t port; /* 0: none */
+    } ready;
     struct {
         const char *name, *value;
     } env[MUSTER_SERVICE_VARIABLES_MAX];
@@ -36,22 +48,38 @@ struct muster_service_config {
         const char *url;            /* a path at the member's PORT */
         uint32_t status;
         const char *key;
+        uint32_t term; /* a capture group of `output`; 0: none */
+        muster_dur grace;
     } leads;
     const char *acts; /* a pattern */
     uint32_t redis;   /* enum muster_service_redis */
     uint32_t speed;
     muster_dur stop_timeout;
     muster_dur restart_after; /* 0: a member that exits by itself fails the run */
+    uint32_t timing;          /* enum muster_service_timing */
+    /* Only in a scenario's first config: */
+    struct muster_service_config *groups;
+    const struct muster_property *const *properties; /* ends with null */
 };
 
+enum muster_service_timing { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
 enum muster_service_redis { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
 
 extern const struct muster_process muster_process_command;
 extern const struct muster_host muster_host_command;
-/* Judged in every run of that process; ends with null. */
+/* The built-in properties of that process; ends with null. */
 extern const struct muster_property *const muster_service_properties[];
 /* The one among them that stands for the program in `check`. */
 extern const struct muster_property muster_service_check;
+extern const struct muster_property muster_service_no_stale_holder;
+
+/* Whether a scenario has that process, with `time: virtual`. */
+bool muster_service_is_virtual(const struct muster_scenario *s);
+
+static inline bool muster_service_can_lead(const struct muster_service_config *c)
+{
+    return c->leads.output || c->leads.url || c->leads.key;
+}
 
 /* As config_load in struct muster_process. */
 int muster_service_config_load(void *config, const struct muster_doc *mapping,
@@ -60,5 +88,38 @@ int muster_service_config_load(void *config, const struct muster_doc *mapping,
 /* Compile a pattern of the config: a POSIX extended regular expression, in which \d is a digit.
  * Returns 0, and the caller calls regfree; or an error of regcomp. */
 int muster_service_pattern(regex_t *compiled, const char *pattern);
+/* Load a value of `cluster.groups`. */
+void muster_service_group_load(struct muster_service_config *c, const struct muster_doc *mapping,
+                               struct muster_diagnostics *d);
+
+/* ---- command_cluster.c ---- */
+
+/* As `configure` in struct muster_host. */
+void muster_service_configure(struct muster_scenario *s, const struct muster_doc *cluster,
+                              struct muster_memory *memory, struct muster_diagnostics *d);
+/* Append a null-terminated list to c->properties. */
+void muster_service_add_properties(struct muster_service_config *c,
+                                   const struct muster_property *const *more,
+                                   struct muster_memory *memory);
+/* The index of a node's group, or MUSTER_ANY. */
+uint32_t muster_service_group_of(const struct muster_scenario *s, uint32_t node);
+/* The config that a node has now. */
+const struct muster_service_config *muster_service_config_of(const struct muster_world *w,
+                                                             uint32_t node);
+/* The scenario's configs, then those of its groups, then null. */
+const struct muster_service_config *muster_service_config_at(const struct muster_scenario *s,
+                                                             uint32_t i);
+
+/* ---- command_directory.c ---- */
+
+/* The file in which a value stands; empty for the command line. */
+const char *muster_service_file_of(const struct muster_doc *node);
+/* The working directory of one of a config's commands. It may be relative. */
+const char *muster_service_directory(const struct muster_service_config *c,
+                                     const struct muster_service_command *command,
+                                     struct muster_memory *memory);
+/* As `pin_paths` in struct muster_host. */
+const struct muster_doc *muster_service_pin_paths(const struct muster_doc *root,
+                                                  struct muster_memory *m);
 
 #endif

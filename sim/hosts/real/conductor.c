@@ -84,6 +84,8 @@ static void reset_member(const struct conductor *c, struct real_run *run,
     } else if (run->scenario->store.masters > 1) {
         which.instance = (uint32_t)r->reset.endpoint - muster_outside_store_endpoint(run->world, 0);
     }
+    which.by_exit =
+        c->entry->verb == MUSTER_DO_STORE && c->entry->store.fault != MUSTER_STORE_RESET;
     if (relays_reset(run, &which))
         muster_outside_acted(run->world, c->entry);
 }

@@ -11,7 +11,7 @@
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
 {
-    return s->process == &muster_process_command ? s->config : NULL;
+    return muster_host_command.runs(s) ? s->config : NULL;
 }
 
 bool uses_redis_server(const struct muster_scenario *s)
@@ -144,9 +144,10 @@ static const char *why_not_entry(const struct muster_scenario *s, const struct m
 /* ---- the rest of a scenario ---- */
 
 /* The other properties read the config and the notes of `process: muster`. */
-static bool can_judge_service(const struct muster_property *property)
+static bool can_judge_service(const struct muster_scenario *s,
+                              const struct muster_property *property)
 {
-    for (const struct muster_property *const *own = muster_service_properties; *own; own++)
+    for (const struct muster_property *const *own = service_config_of(s)->properties; *own; own++)
         if (*own == property)
             return true;
     return property == &muster_check_one_leader;
@@ -157,7 +158,7 @@ const char *why_not_service(const struct muster_scenario *s)
     if (s->target_count > 0 || s->health_count > 0)
         return "a program of your own knows neither `targets` nor `health`";
     for (uint32_t i = 0; i < s->property_count; i++)
-        if (!can_judge_service(s->properties[i].property))
+        if (!can_judge_service(s, s->properties[i].property))
             return "a program of your own tells of no epochs, leases or actions; did you mean "
                    "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs` and "
                    "`check`";
@@ -173,6 +174,8 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
 {
     if (!member_kind_of(s))
         return "its members exist only in the simulator";
+    if (muster_service_is_virtual(s))
+        return "it has `time: virtual`; override that by `--with time=real`";
     if (s->luck_count > 0 || s->change_count > 0)
         return "only the simulator can order events as `luck` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))

@@ -97,6 +97,15 @@ static void reset_connection(struct relayed *c)
     close_connection(c);
 }
 
+/* The server's process has ended. Linux sends FIN, or RST if bytes of the client are unread. */
+static void abandon_connection(struct relayed *c)
+{
+    if (c->end[CLIENT].first)
+        reset_connection(c);
+    else
+        close_connection(c);
+}
+
 static void free_connection(struct relayed *c)
 {
     for (int side = 0; side < SIDES; side++)
@@ -117,6 +126,8 @@ bool relays_reset(struct real_run *run, const struct relay_reset *which)
             any |= !c->is_over;
             if (which->silent)
                 c->is_silent = true;
+            else if (which->by_exit)
+                abandon_connection(c);
             else
                 reset_connection(c);
         }
@@ -132,7 +143,7 @@ bool relays_reroute(struct real_run *run)
             if (c->instance == destination(r))
                 continue;
             any |= is_for_member(r) && !c->is_over;
-            reset_connection(c);
+            abandon_connection(c);
         }
     }
     return any;
@@ -324,7 +335,7 @@ static muster_time forward_connection(struct relayed *c, muster_time now)
 {
     muster_time next = MUSTER_NEVER;
     if (!muster_outside_store(c->relay->run->world, c->instance).up && !c->is_silent)
-        reset_connection(c);
+        abandon_connection(c);
     for (int side = 0; side < SIDES; side++)
         next = muster_time_min(next, forward_from(&c->end[side], now));
     for (int side = 0; side < SIDES; side++) {

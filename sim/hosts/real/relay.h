@@ -20,10 +20,11 @@ struct relay_reset {
     uint32_t instance;       /* only connections to this one; MUSTER_ANY: to any */
     bool subscriptions_only; /* only those that have subscribed */
     bool silent;             /* they stay open, but nothing gets through any more */
+    bool by_exit;            /* the server's process has ended */
 };
 /* False if there was no such connection. */
 bool relays_reset(struct real_run *run, const struct relay_reset *which);
-/* Reset the members' connections that lead elsewhere than a new one would. False if none did. */
+/* Close the members' connections that lead elsewhere than a new one would. False if none did. */
 bool relays_reroute(struct real_run *run);
 
 #endif

@@ -11,9 +11,8 @@
 
 #define OWN_VARIABLES 11
 #define WAKING_MAX    (250 * MUSTER_MILLISECOND) /* real time */
-/* What goes into the trace. Patterns see all lines, and whole. */
+/* What goes into the trace. Patterns see all lines. */
 #define LINES_KEPT   20000 /* of each member */
-#define LINE_KEPT    256   /* bytes */
 #define TRAFFIC_KEPT 100000
 /* More output is a flood, which would keep muster from all else. */
 #define LINES_A_SECOND 10000
@@ -28,7 +27,7 @@ static const char *name_of(const struct service_member *m)
 static __attribute__((format(printf, 2, 3))) void fail(struct service_member *m, const char *format,
                                                        ...)
 {
-    char text[LINE_KEPT];
+    char text[256];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
@@ -51,14 +50,6 @@ static void *open_service(struct real_run *run)
     return s;
 }
 
-static void replace_pattern(regex_t *compiled, const char *before, const char *pattern)
-{
-    if (before)
-        regfree(compiled);
-    if (pattern && muster_service_pattern(compiled, pattern) != 0)
-        muster_memory_short(); /* the loader has compiled it, too */
-}
-
 static void end_life(struct service_member *m)
 {
     watch_close(&m->life.probe.socket);
@@ -70,10 +61,7 @@ static void end_life(struct service_member *m)
 
 static void begin_life(struct service_member *m, const struct muster_service_config *config)
 {
-    const struct muster_service_config *old = m->life.config;
-    replace_pattern(&m->leads, old ? old->leads.output : NULL, config->leads.output);
-    replace_pattern(&m->until, old ? old->leads.until : NULL, config->leads.until);
-    replace_pattern(&m->acts, old ? old->acts : NULL, config->acts);
+    service_matcher_open(&m->matcher, config, m->service->run->scenario->process);
     end_life(m);
     m->life.config = config;
 }
@@ -123,7 +111,8 @@ static void start(void *self, uint32_t p, uint64_t flags)
     variables[count] = NULL;
     const struct child_options options = {.words = config->run.word,
                                           .variables = variables,
-                                          .folder = run_folder_of(run, config->run.file)};
+                                          .folder = muster_service_directory(config, &config->run,
+                                                                             &run->memory)};
     (void)run_record(run, &started);
     const int error = child_start(&run->member[p].child, &run->loop, &options);
     if (error)
@@ -133,9 +122,23 @@ static void start(void *self, uint32_t p, uint64_t flags)
 
 /* ---- output ---- */
 
-static bool matches(const regex_t *compiled, const char *pattern, const char *line)
+static void on_match(void *cookie, const struct muster_record *found)
 {
-    return pattern && regexec(compiled, line, 0, NULL, 0) == 0;
+    struct service_member *m = cookie;
+    const uint16_t note = found->kind - MUSTER_EVENT_NOTE;
+    m->service->has_matched.leads |= note == MUSTER_NOTE_LEADER_ELECTED;
+    m->service->has_matched.until |= note == MUSTER_NOTE_LEADER_LOST;
+    m->service->has_matched.acts |= note == MUSTER_SERVICE_JOB_DONE;
+    if (note == MUSTER_NOTE_LEADER_ELECTED && found->leader_elected.epoch != m->life.term) {
+        m->life.term = found->leader_elected.epoch;
+        m->life.leads = false; /* a new term is a new election */
+    }
+    if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
+        service_believes(m, note == MUSTER_NOTE_LEADER_ELECTED);
+    else
+        service_note(m, note, found->data);
+    if (note == MUSTER_SERVICE_JOB_DONE && !m->life.config->leads.url)
+        service_is_awake(m);
 }
 
 /* Charge the member for a line. False if it floods. */
@@ -151,9 +154,7 @@ static bool is_within_rate(struct service_member *m, size_t size)
 static void on_line(void *cookie, const char *line)
 {
     struct service_member *m = cookie;
-    const struct muster_service_config *config = m->life.config;
-    struct muster_bytes text = muster_text_bytes(line);
-    regmatch_t found[2];
+    const struct muster_bytes text = muster_text_bytes(line);
     if (muster_outside_has_failed(m->service->run->world))
         return;
     if (!is_within_rate(m, text.size)) {
@@ -161,25 +162,9 @@ static void on_line(void *cookie, const char *line)
              name_of(m), LINES_A_SECOND, line);
         return;
     }
-    text.size = text.size < LINE_KEPT ? text.size : LINE_KEPT;
     if (m->lines++ < LINES_KEPT)
         service_note(m, MUSTER_SERVICE_PRINTED, text);
-    const bool until = matches(&m->until, config->leads.until, line),
-               leads = matches(&m->leads, config->leads.output, line);
-    m->service->has_matched.until |= until;
-    m->service->has_matched.leads |= leads;
-    if (until || leads)
-        service_believes(m, !until);
-    if (!config->acts || regexec(&m->acts, line, 2, found, 0) != 0)
-        return;
-    m->service->has_matched.acts = true;
-    struct muster_bytes job = {0};
-    if (found[1].rm_so >= 0)
-        job = (struct muster_bytes){text.at + found[1].rm_so,
-                                    (size_t)(found[1].rm_eo - found[1].rm_so)};
-    service_note(m, MUSTER_SERVICE_JOB_DONE, job);
-    if (!config->leads.url)
-        service_is_awake(m);
+    service_matcher_read(&m->matcher, line, on_match, m);
 }
 
 static void add_unmatched(char *text, size_t size, const char *key, const char *pattern)

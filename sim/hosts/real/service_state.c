@@ -7,8 +7,6 @@ void service_note(struct service_member *m, uint16_t note, struct muster_bytes t
     struct muster_record r = {.kind = (uint16_t)(MUSTER_EVENT_NOTE + note),
                               .process = (uint16_t)m->index,
                               .data = text};
-    if (note == MUSTER_NOTE_LEADER_LOST)
-        r.leader_lost.reason = MUSTER_LOST_GAVE_UP;
     (void)run_record(m->service->run, &r);
 }
 
@@ -17,8 +15,9 @@ void service_believes(struct service_member *m, bool leads)
     if (leads == m->life.leads)
         return;
     m->life.leads = leads;
-    service_note(m, leads ? MUSTER_NOTE_LEADER_ELECTED : MUSTER_NOTE_LEADER_LOST,
-                 (struct muster_bytes){0});
+    struct muster_record r = service_leader_record(leads, m->life.term);
+    r.process = (uint16_t)m->index;
+    (void)run_record(m->service->run, &r);
 }
 
 /* `one_leader` lets a member take one step after a pause. To the world a step begins with an input

@@ -4,7 +4,7 @@
 #ifndef MUSTER_REAL_SERVICE_STATE_H
 #define MUSTER_REAL_SERVICE_STATE_H
 
-#include "sim/hosts/real/command_process.h"
+#include "sim/hosts/real/command_output.h"
 #include "sim/hosts/real/real_run.h"
 #include "sim/redis/server/resp.h"
 
@@ -23,6 +23,7 @@ struct probe {
 /* One life of a member. */
 struct life {
     const struct muster_service_config *config;
+    uint64_t term;
     bool leads;                      /* as the world has been told */
     bool is_waking;                  /* it was paused, and has not shown yet what it believes now */
     muster_time awake_by;            /* by then it has had its chance */
@@ -37,7 +38,7 @@ struct service_member {
     uint32_t index;
     uint16_t port;
     struct life life;
-    regex_t leads, until, acts;       /* compiled where life.config has them */
+    struct service_matcher matcher;
     int64_t clock_steps;              /* ns: all that the timeline has added to its clock */
     uint32_t lines;                   /* of its output in the trace */
     struct muster_buffer key_command; /* flat: its last command that named `key` */

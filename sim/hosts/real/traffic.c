@@ -6,8 +6,7 @@
 #include <strings.h>
 
 #define PENDING_MAX ((size_t)1 << 20) /* bytes of one command or reply */
-#define FLAT_ROOM   8192
-#define WORDS_KEPT  24 /* of a command; they fit into FLAT_ROOM */
+#define WORDS_KEPT  24                /* of a command; they fit into TRAFFIC_ROOM */
 
 struct asked {
     uint64_t message, record;
@@ -27,8 +26,7 @@ void overheard_close(struct overheard *o)
     free(o->asked.at);
 }
 
-/* SUBSCRIBE, PSUBSCRIBE or SSUBSCRIBE */
-static bool is_subscription(struct muster_bytes name)
+bool traffic_is_subscription(struct muster_bytes name)
 {
     static const char word[] = "subscribe";
     const size_t size = sizeof word - 1;
@@ -36,25 +34,31 @@ static bool is_subscription(struct muster_bytes name)
            strncasecmp((const char *)name.at + name.size - size, word, size) == 0;
 }
 
-static void show_command(struct overheard *o, const struct muster_bytes *word, uint32_t count)
+struct muster_bytes traffic_command(const struct muster_bytes *word, uint32_t count,
+                                    uint8_t room[TRAFFIC_ROOM])
 {
-    struct real_run *run = o->run;
-    uint8_t room[FLAT_ROOM];
-    struct muster_flat_writer flat = muster_flat_writer_in(room, sizeof room);
-    o->subscribes = o->subscribes || is_subscription(word[0]);
-    if (!run->member_kind->on_request)
-        return;
+    struct muster_flat_writer flat = muster_flat_writer_in(room, TRAFFIC_ROOM);
     count = count < WORDS_KEPT ? count : WORDS_KEPT;
     muster_flat_array(&flat, count);
     for (uint32_t i = 0; i < count; i++)
         muster_flat_bytes(&flat, MUSTER_FLAT_BULK, word[i].at,
                           word[i].size < MUSTER_RESP_TEXT_KEPT ? word[i].size
                                                                : MUSTER_RESP_TEXT_KEPT);
+    return muster_flat_written(&flat);
+}
+
+static void show_command(struct overheard *o, const struct muster_bytes *word, uint32_t count)
+{
+    struct real_run *run = o->run;
+    uint8_t room[TRAFFIC_ROOM];
+    o->subscribes = o->subscribes || traffic_is_subscription(word[0]);
+    if (!run->member_kind->on_request)
+        return;
     struct muster_record r = {.kind = MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST,
                               .process = (uint16_t)o->member,
                               .message = ++run->messages,
                               .out_request = {MUSTER_ENDPOINT_STORE, 0, o->master},
-                              .data = muster_flat_written(&flat)};
+                              .data = traffic_command(word, count, room)};
     const uint64_t number = run->member_kind->on_request(run->members, &r);
     const struct asked asked = {r.message, number};
     muster_buffer_append(&o->asked, &asked, sizeof asked);
@@ -102,7 +106,7 @@ void overhear_replies(struct overheard *o, struct muster_bytes bytes)
         return;
     muster_buffer_append(&o->replies, bytes.at, bytes.size);
     while (!error) {
-        uint8_t room[FLAT_ROOM];
+        uint8_t room[TRAFFIC_ROOM];
         struct muster_flat_writer flat = muster_flat_writer_in(room, sizeof room);
         const struct muster_bytes left = {o->replies.at + done, o->replies.used - done};
         error = muster_resp_read_reply(left, &flat, &size);

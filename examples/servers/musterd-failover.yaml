@@ -1,0 +1,32 @@
+# The production musterd (from PATH) and its guard, on a real Redis. A node counts as the leader
+# while its `while_leading` program runs.
+version: 1
+include: redis.inc.yaml
+duration: 90s
+cluster:
+  nodes: 3
+  config:
+    setup:
+      - sh
+      - -c
+      - |
+        cat >"$MUSTER_STATE/musterd.yaml" <<END
+        node: $MUSTER_NODE
+        members: [n1, n2, n3]
+        bootstrap: all
+        state: $MUSTER_STATE/state
+        store: {host: redis}
+        lease_ttl: 6s
+        heartbeat_every: 1s
+        while_leading: [sleep, infinity]
+        END
+    run: [sh, -c, 'exec musterd --config "$MUSTER_STATE/musterd.yaml"']
+    leads: {output: program_started, until: program_ended}
+timeline:
+  - {at: 20s, crash: leader, for: 10s}
+  - {at: 45s, partition: [[leader], [redis]], for: 15s}
+  - {at: 65s, crash: redis, disk: cached, for: 1s}
+expect:
+  - {event: leader_elected, at_least: 3}
+  - {at: 90s, leader: any}
+always: [one_leader]

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: Apache-2.0
+# Unmodified programs in virtual time. Shares its guard, checker and RESP code with real time.
+native_dep = dependency('', required: false)
+if not real_dep.found()
+  subdir_done()
+endif
+native_lib = static_library('muster-native', files(
+    'native_faults.c',
+    'native_host.c',
+    'native_key.c',
+    'native_launch.c',
+    'native_limits.c',
+    'native_nodes.c',
+    'native_probe.c',
+    'native_records.c',
+    'native_redis.c',
+  ),
+  dependencies: [real_dep, supervisor_dep, xxhash_dep])
+native_dep = declare_dependency(link_with: native_lib, dependencies: [real_dep, supervisor_dep])

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Applies the world's faults to the supervisor's nodes and packets. */
+#include "sim/hosts/native/native_run.h"
+
+#include "sim/world/network.h"
+
+/* ---- packets ---- */
+
+static uint32_t endpoint_of(struct native_run *run, int node, int peer)
+{
+    const int members = (int)run->scenario->members;
+    return node < members ? (uint32_t)node
+                          : native_redis_endpoint(run, (uint32_t)peer, (uint32_t)(node - members));
+}
+
+bool native_is_cut(void *self, int from, int to)
+{
+    struct native_run *run = self;
+    struct muster_world *w = run->world;
+    const uint32_t a = endpoint_of(run, from, to), b = endpoint_of(run, to, from);
+    const uint32_t loss = w->link[way(w, a, b)].loss_ppm;
+    if (muster_outside_is_cut(w, a, b))
+        return true;
+    if (loss == 0 || a >= w->process_count || b >= w->process_count ||
+        !muster_random_chance(&run->random[from], loss))
+        return false;
+    layers_observe(w, *network_layers(w, a, b), LAYER_BIT(LINK_LOSS), 0);
+    return true;
+}
+
+int64_t native_latency(void *self, int from, int to, size_t size)
+{
+    struct native_run *run = self;
+    return (int64_t)muster_outside_latency(run->world, endpoint_of(run, from, to),
+                                           endpoint_of(run, to, from), size, &run->random[from]);
+}
+
+/* ---- entries ---- */
+
+/* Returns whether the node had such a connection. */
+static bool reset(struct native_run *run, uint32_t node)
+{
+    const struct muster_entry *e = run->entry;
+    if (e->verb == MUSTER_DO_STORE)
+        return e->store.fault == MUSTER_STORE_RESET && native_redis_reset(run, node);
+    if (e->reset.connection || e->reset.endpoint.kind == MUSTER_AT_STORE)
+        return native_redis_reset(run, node);
+    const int other = e->reset.endpoint.index == MUSTER_ANY ? -1 : (int)e->reset.endpoint.index;
+    return (e->reset.silent ? muster_supervisor_silence : muster_supervisor_reset)((int)node,
+                                                                                   other) > 0;
+}
+
+/* The end of a drift has no record, so compare the clocks. */
+static void follow_drift(struct native_run *run)
+{
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        const int32_t drift = run->world->process[p].lease.drift_ppm;
+        if (drift != run->node[p].drift_ppm)
+            muster_supervisor_drift((int)p, drift);
+        run->node[p].drift_ppm = drift;
+    }
+}
+
+void native_faults_open(struct native_run *run)
+{
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        muster_supervisor_step_clock((int)p, run->scenario->clock[p].wall_offset);
+        muster_supervisor_step_monotonic((int)p, (int64_t)run->scenario->clock[p].offset);
+    }
+    follow_drift(run);
+}
+
+void native_faults_settle(struct native_run *run)
+{
+    if (run->entry && run->entry->verb == MUSTER_DO_STORE)
+        native_redis_follow(run);
+    if (run->entry && run->entry->verb == MUSTER_DO_CLOCK)
+        follow_drift(run);
+    run->entry = NULL;
+}
+
+void native_on_record(void *self, const struct muster_record *r)
+{
+    struct native_run *run = self;
+    bool acted = false;
+    if (r->kind == MUSTER_EVENT_FIRED || r->kind == MUSTER_EVENT_ENDED) {
+        native_faults_settle(run);
+        run->entry = &run->scenario->timeline[r->fired.entry];
+    }
+    if (r->process == MUSTER_NOBODY)
+        return;
+    struct native_node *n = &run->node[r->process];
+    if (r->kind == MUSTER_EVENT_CRASH) {
+        native_crash(n, r->arg[0] != MUSTER_DISK_CACHED, r->arg[0] == MUSTER_DISK_GONE);
+    } else if (r->kind == MUSTER_EVENT_SLOW) {
+        muster_supervisor_slow(r->process, (int64_t)r->arg[0]);
+        acted = r->arg[0] > 0 && n->now.phase != NATIVE_DOWN;
+    } else if (r->kind == MUSTER_EVENT_CLOCK && r->arg[0] == MUSTER_CLOCK_WALL) {
+        muster_supervisor_step_clock(r->process, (int64_t)r->clock_changed.step);
+    } else if (r->kind == MUSTER_EVENT_CLOCK) {
+        muster_supervisor_step_monotonic(r->process, (int64_t)r->clock_changed.step);
+    } else if (r->kind == MUSTER_EVENT_RESET && run->entry) {
+        acted = reset(run, r->process);
+    }
+    if (acted && run->entry)
+        muster_outside_acted(run->world, run->entry);
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The host table: opens a run, interleaves the supervisor with the world, and closes the run. */
+#include "sim/hosts/native/native.h"
+
+#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/real/checker.h"
+#include "sim/hosts/real/guard.h"
+#include "sim/trace/trace.h"
+#include "sim/world/mistakes.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define EPOCH INT64_C(1767225600000000000) /* of every world: 2026-01-01 */
+
+/* A run, with the trace that its `check` program gets. */
+struct checked_run {
+    struct native_run run; /* first, so that one pointer serves for both */
+    char trace_path[PATH_MAX + 16];
+    struct muster_trace_writer *trace;
+    muster_record_sink sink;
+    void *sink_cookie;
+};
+
+static struct muster_host host;
+static FILE *call_log;
+
+static void give_up(struct muster_world *w, const char *what, int error)
+{
+    char text[256];
+    (void)snprintf(text, sizeof text, "cannot %s in $TMPDIR or /tmp: %s", what, strerror(error));
+    muster_outside_fail(w, MUSTER_RUN_INTERNAL, "machine", text);
+}
+
+static void check_supervisor(struct muster_world *w)
+{
+    if (muster_supervisor_error())
+        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "supervisor", muster_supervisor_error());
+}
+
+/* ---- opening ---- */
+
+static void on_executed(void *self, int node, const char *path)
+{
+    struct native_run *run = self;
+    native_record_file(&run->node[node], path);
+}
+
+static void on_warning(void *self, int node, const char *text)
+{
+    struct native_run *run = self;
+    native_note(&run->node[node < 0 ? 0 : node], MUSTER_SERVICE_WARNING, text);
+    const char *cause = muster_memory_copy(&run->memory, text, strcspn(text, ";"));
+    (void)mistake_add(run->world, MUSTER_MISTAKE_UNSUPPORTED, cause, 0);
+}
+
+static void copy_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    const struct checked_run *x = cookie;
+    muster_trace_record(x->trace, w, r);
+    if (x->sink)
+        x->sink(x->sink_cookie, w, r);
+}
+
+static void open_trace(struct checked_run *x)
+{
+    struct muster_world *w = x->run.world;
+    (void)snprintf(x->trace_path, sizeof x->trace_path, "%s/.trace.jsonl", x->run.folder.path);
+    x->trace = muster_trace_create(x->trace_path, w->scenario, w->seed);
+    if (!x->trace) {
+        give_up(w, "create a trace", errno);
+        return;
+    }
+    x->sink = w->sink;
+    x->sink_cookie = w->sink_cookie;
+    muster_world_sink(w, copy_record, x);
+}
+
+static void add_nodes(struct native_run *run)
+{
+    const struct muster_scenario *s = run->scenario;
+    run->node = muster_memory_take(&run->memory, s->members * sizeof *run->node);
+    run->random =
+        muster_memory_take(&run->memory, (s->members + s->store.masters) * sizeof *run->random);
+    for (uint32_t p = 0; p < s->members; p++) {
+        const uint32_t group = muster_service_group_of(s, p);
+        run->node[p] = (struct native_node){.run = run,
+                                            .index = p,
+                                            .name = s->names[p],
+                                            .config = muster_service_config_of(run->world, p)};
+        run->random[p] = muster_random_named(run->seed, s->names[p], 1);
+        (void)muster_supervisor_add_node(s->names[p]);
+        if (group != MUSTER_ANY && strcmp(s->groups[group].name, s->names[p]) != 0)
+            muster_supervisor_add_alias((int)p, s->groups[group].name);
+    }
+}
+
+static void open_run(struct muster_world *w)
+{
+    const struct muster_service_config *config = w->scenario->config;
+    struct muster_real_folder folder;
+    const int error = guard_open_folder(&folder);
+    if (error) {
+        give_up(w, "create a directory", -error);
+        return;
+    }
+    struct checked_run *x = muster_memory_need(sizeof *x);
+    *x = (struct checked_run){
+        .run = {.world = w, .scenario = w->scenario, .seed = w->seed, .folder = folder}};
+    const struct muster_supervisor_options options = {.callbacks = {.is_cut = native_is_cut,
+                                                                    .latency = native_latency,
+                                                                    .printed = native_printed,
+                                                                    .ended = native_ended,
+                                                                    .executed = on_executed,
+                                                                    .warned = on_warning},
+                                                      .cookie = x,
+                                                      .seed = w->seed,
+                                                      .directory = x->run.folder.path,
+                                                      .epoch = EPOCH,
+                                                      .call_log = call_log};
+    muster_outside_attach(w, &host, x);
+    (void)muster_supervisor_open(&options);
+    add_nodes(&x->run);
+    native_redis_open(&x->run);
+    native_faults_open(&x->run);
+    check_supervisor(w);
+    if (config->check.word[0])
+        open_trace(x);
+}
+
+/* ---- running ---- */
+
+static void tick(struct native_run *run)
+{
+    run->due = MUSTER_NEVER;
+    native_redis_tick(run);
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        native_node_tick(&run->node[p]);
+}
+
+static void run_until(void *self, muster_time until)
+{
+    struct native_run *run = self;
+    struct muster_world *w = run->world;
+    while (muster_outside_run(w, muster_time_min(native_now(), until)) && native_now() < until) {
+        native_faults_settle(run);
+        const muster_time next = muster_time_min(until, muster_outside_next(w));
+        if (run->due <= native_now())
+            tick(run);
+        else if (!muster_supervisor_step((int64_t)muster_time_min(next, run->due)))
+            check_supervisor(w);
+    }
+}
+
+/* ---- closing ---- */
+
+static void warn_of_unmatched(const struct native_run *run)
+{
+    bool has_leads = false, has_acts = false;
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        has_leads |= muster_service_can_lead(run->node[p].config);
+        has_acts |= run->node[p].config->acts != NULL;
+    }
+    if (has_leads && !run->saw_leader)
+        (void)mistake_add(run->world, MUSTER_MISTAKE_UNMATCHED, "leads", 0);
+    if (has_acts && !run->saw_job)
+        (void)mistake_add(run->world, MUSTER_MISTAKE_UNMATCHED, "acts", 0);
+}
+
+static void close_trace(struct checked_run *x)
+{
+    struct muster_world *w = x->run.world;
+    const int error = muster_trace_writer_flush(x->trace);
+    muster_world_sink(w, x->sink, x->sink_cookie);
+    if (error)
+        give_up(w, "write a trace", -error);
+    if (!w->failed)
+        run_checker_alone(w, x->trace_path);
+    (void)muster_trace_writer_close(x->trace, NULL);
+}
+
+static void close_run(void *self)
+{
+    struct checked_run *x = self;
+    struct native_run *run = &x->run;
+    struct muster_world *w = run->world;
+    char hash[17];
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        if (w->now == w->end)
+            native_node_finish(&run->node[p]);
+        service_matcher_close(&run->node[p].matcher);
+    }
+    if (!w->failed || w->verdict.code == MUSTER_RUN_UNMET)
+        warn_of_unmatched(run);
+    /* This makes the run hash cover all system calls, even after a failure. */
+    (void)snprintf(hash, sizeof hash, "%016" PRIx64, muster_supervisor_close().hash);
+    (void)world_say(w, MUSTER_EVENT_NOTE + MUSTER_SERVICE_CALLS, 0, 0, 0, 0, 0, hash);
+    if (x->trace)
+        close_trace(x);
+    native_redis_close(run);
+    guard_close_folder(&run->folder);
+    free(run->files.at);
+    muster_memory_free(&run->memory);
+    free(x);
+    w->outside = NULL;
+}
+
+/* ---- the table ---- */
+
+static bool runs(const struct muster_scenario *s)
+{
+    return muster_service_is_virtual(s);
+}
+
+/* native_on_record does it, because the record tells whether the machine has lost power. */
+static void kill_node(void *self, uint32_t node, bool loses_disk)
+{
+    (void)self, (void)node, (void)loses_disk;
+}
+
+static void log_calls(FILE *file)
+{
+    call_log = file;
+}
+
+void muster_native_register(void)
+{
+    static const struct muster_system system = {.process = &muster_process_command,
+                                                .fuzz_profile = native_fuzz_profile};
+    host = muster_host_command;
+    host.runs = runs;
+    host.capabilities = MUSTER_HOST_VIRTUAL_TIME;
+    host.validate = native_validate;
+    host.lint = native_lint;
+    host.records_expiry = true;
+    host.store_clients = NATIVE_CLIENTS + 1;
+    host.fuzz_trigger = native_fuzz_trigger;
+    host.open = open_run;
+    host.log_calls = log_calls;
+    host.start = native_start;
+    host.deliver = native_stop;
+    host.pause = native_pause;
+    host.kill = kill_node;
+    host.record = native_on_record;
+    host.run = run_until;
+    host.close = close_run;
+    muster_host_register(&host);
+    (void)muster_system_register(&system);
+}

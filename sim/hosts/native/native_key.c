@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `leads: {key: …}`: the leader is the node that the key names, or that has written its value. */
+#include "sim/hosts/native/native_run.h"
+
+#include "sim/redis/keyspace.h"
+#include "sim/world/world_inside.h"
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+/* Empty if the key is missing or no string, or if Redis is down. */
+static struct muster_bytes read_key(const struct muster_world *w, const char *key)
+{
+    const struct store_instance *primary = &w->store.at[w->store.master];
+    const struct muster_keyspace *k = muster_redis_keyspace(primary->redis);
+    const uint32_t found = muster_keyspace_find(k, muster_database(0), muster_text_bytes(key));
+    const struct muster_keyspace_entry *e = found ? muster_keyspace_entry(k, found) : NULL;
+    if (!primary->up || !e || e->type != MUSTER_ENTRY_STRING ||
+        (e->expires && e->expires < store_wall_ms(w)))
+        return (struct muster_bytes){0};
+    return muster_keyspace_value(k, found);
+}
+
+void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *value)
+{
+    const struct muster_service_config *config = run->scenario->config;
+    struct native_node *owner = NULL;
+    if (!config->leads.key)
+        return;
+    const struct muster_bytes text = read_key(run->world, config->leads.key);
+    const uint64_t hash = text.size > 0 ? XXH64(text.at, text.size, 0) : 0;
+    for (uint32_t p = 0; hash && p < run->scenario->members; p++) {
+        struct native_node *n = &run->node[p];
+        if (writer && hash != *value && (n == writer || n->now.key_value == hash))
+            n->now.key_value = n == writer ? hash : 0;
+        if (muster_text_equal(text, n->name) || (!owner && n->now.key_value == hash))
+            owner = n;
+    }
+    *value = hash;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        if (&run->node[p] != owner && run->node[p].config->leads.key)
+            native_set_leader(&run->node[p], false, 0);
+    if (owner && owner->now.phase == NATIVE_RUNNING && owner->config->leads.key)
+        native_set_leader(owner, true, 0);
+}

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a scenario and the fuzzer may ask of programs in virtual time. */
+#include "sim/hosts/native/native_run.h"
+
+#include "config/yaml/fields.h"
+#include "sim/hosts/real/playable.h"
+#include "sim/system.h"
+
+#define FAULT MUSTER_FAULT_BIT
+
+#define X(id, name, what) | FAULT(STORE_##id)
+static const uint64_t supported =
+    FAULT(NONE) | FAULT(CRASH) | FAULT(CRASH_LOST) | FAULT(RESTART) | FAULT(STOP) | FAULT(PAUSE) |
+    FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(HEAL) | FAULT(LINK) |
+    FAULT(RESET) | FAULT(RESET_SILENT) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
+    FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) MUSTER_STORE_FAULTS(X);
+#undef X
+
+void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile)
+{
+    (void)s;
+    profile->faults &= supported;
+}
+
+/* A fault that waits for a bookkeeping note would hardly ever fire. */
+uint16_t native_fuzz_trigger(uint16_t kind)
+{
+    switch (kind - MUSTER_EVENT_NOTE) {
+    case MUSTER_SERVICE_FAILED:
+    case MUSTER_SERVICE_CALLS:
+        return MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED;
+    case MUSTER_SERVICE_EXECUTABLE:
+    case MUSTER_SERVICE_WARNING:
+        return MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_LOST;
+    default:
+        return kind;
+    }
+}
+
+static void check_fault(uint32_t fault, struct muster_mark mark, struct muster_diagnostics *d)
+{
+    if (!(supported >> fault & 1))
+        muster_refuse(d, mark, "the fault '%s' cannot be injected into an unmodified program",
+                      muster_fault_names[fault]);
+}
+
+void native_validate(const struct muster_scenario *s, struct muster_diagnostics *d)
+{
+    const struct muster_mark cluster = muster_doc_get(s->root, "cluster")->mark;
+    const struct muster_doc *faults = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
+    if (why_not_service(s))
+        muster_refuse(d, cluster, "%s", why_not_service(s));
+    if (s->members + s->store.masters > MUSTER_SUPERVISOR_NODES_MAX)
+        muster_refuse(d, cluster, "virtual time allows %d nodes, Redis masters included",
+                      MUSTER_SUPERVISOR_NODES_MAX);
+    if (s->luck_count > 0 || s->change_count > 0)
+        muster_refuse(d, muster_doc_get(s->root, "luck")->mark,
+                      "'luck' cannot schedule an unmodified program; try other seeds");
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        check_fault(muster_fault_of(e), e->mark, d);
+        for (uint32_t g = 0; e->binding != MUSTER_ANY && g < s->group_count; g++)
+            if (strcmp(s->bindings[e->binding], s->groups[g].name) == 0)
+                muster_refuse(d, e->mark, "'%s' already names a group", s->groups[g].name);
+        if (e->verb == MUSTER_DO_CLOCK && e->clock.which == MUSTER_CLOCK_WALL && e->clock.has_drift)
+            muster_refuse(d, e->mark, "all clocks of a program drift together; leave 'which' out");
+    }
+    for (const struct muster_doc *one = faults ? faults->first : NULL; one; one = one->next)
+        for (uint32_t i = 0; one->text && i < MUSTER_FAULT_COUNT; i++)
+            if (strcmp(one->text, muster_fault_names[i]) == 0)
+                check_fault(i, one->mark, d);
+}
+
+void native_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
+{
+    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
+    const struct muster_doc *unused[] = {muster_field_value(config, "speed"),
+                                         muster_field_value(s->root, "disk")};
+    for (size_t i = 0; i < 2; i++)
+        if (unused[i])
+            muster_complain(d, MUSTER_SEVERITY_WARNING, unused[i]->key_mark,
+                            "'%s' has no effect on programs in virtual time", unused[i]->key);
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The life cycle of a node: waiting for other groups, set-up, output and exit. */
+#include "sim/hosts/native/native_run.h"
+
+#include "sim/hosts/real/child.h"
+#include "sim/hosts/real/guard.h"
+#include "sim/world/world_inside.h"
+
+#include <dirent.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#define NOT_EXECUTED   W_EXITCODE(127, 0) /* no restart will help */
+#define WAKING_MAX     (250 * MUSTER_MILLISECOND)
+#define LINES_A_SECOND 20000
+#define RECORDED_MAX   32768 /* bytes; a longer line takes several records */
+
+static struct native_node *node_of(void *self, uint32_t node)
+{
+    return &((struct native_run *)self)->node[node];
+}
+
+/* Inputs of a slow node are late by so much, which its deadlines must allow for. */
+static muster_time deadline(const struct native_node *n, muster_dur after)
+{
+    native_wake_at(n->run, 0);
+    return native_now() + after + n->run->world->process[n->index].slow;
+}
+
+/* ---- starting ---- */
+
+static bool waits_for(const struct native_node *n, uint32_t group)
+{
+    const struct muster_scenario *s = n->run->scenario;
+    if (!n->config->after)
+        return muster_service_group_of(s, n->index) == MUSTER_ANY;
+    for (const struct muster_doc *name = n->config->after->first; name; name = name->next)
+        if (strcmp(name->text, s->groups[group].name) == 0)
+            return true;
+    return false;
+}
+
+/* A node that must become ready before this one starts; null: none. */
+static struct native_node *find_blocker(const struct native_node *n)
+{
+    const struct muster_scenario *s = n->run->scenario;
+    for (uint32_t g = 0; g < s->group_count; g++)
+        for (uint32_t i = 0; i < s->groups[g].count; i++)
+            if (!n->run->node[s->groups[g].first + i].was_ready && waits_for(n, g))
+                return &n->run->node[s->groups[g].first + i];
+    return NULL;
+}
+
+static void launch(struct native_node *n)
+{
+    const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
+    n->now.phase = sets_up ? NATIVE_SETTING_UP : NATIVE_RUNNING;
+    n->now.last_line[0] = 0;
+    n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
+    native_wake_at(n->run, 0);
+    if (!sets_up && !n->config->ready.output && !n->config->ready.port)
+        native_set_ready(n);
+}
+
+void native_start(void *self, uint32_t node, const struct muster_input *in)
+{
+    struct native_node *n = node_of(self, node);
+    const struct muster_scenario *s = n->run->scenario;
+    n->config = muster_service_config_of(n->run->world, node);
+    n->now = (struct native_incarnation){.phase = NATIVE_WAITING};
+    service_matcher_open(&n->matcher, n->config, s->process);
+    (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_START,
+                                                  .in_start.flags = in->start.flags});
+    native_wake_at(n->run, 0);
+}
+
+/* ---- output ---- */
+
+static void on_match(void *cookie, const struct muster_record *r)
+{
+    struct native_node *n = cookie;
+    const int note = r->kind - MUSTER_EVENT_NOTE;
+    if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
+        native_set_leader(n, note == MUSTER_NOTE_LEADER_ELECTED, r->leader_elected.epoch);
+    else if (note == MUSTER_SERVICE_READY)
+        native_set_ready(n);
+    else
+        (void)native_record(n, *r);
+    n->run->saw_job |= note == MUSTER_SERVICE_JOB_DONE;
+    if (note == MUSTER_SERVICE_JOB_DONE && !n->config->leads.url)
+        native_set_awake(n);
+}
+
+void native_printed(void *self, int node, int program, const char *line, size_t size)
+{
+    struct native_node *n = node_of(self, (uint32_t)node);
+    (void)program;
+    if (n->now.phase == NATIVE_DOWN)
+        return;
+    if (native_now() >= n->now.second_ends) {
+        n->now.second_ends = native_now() + MUSTER_SECOND;
+        n->now.lines = 0;
+    }
+    if (++n->now.lines > LINES_A_SECOND)
+        native_fail(n, "%s floods its output: more than %d lines a second", n->name,
+                    LINES_A_SECOND);
+    for (size_t at = 0; at == 0 || at < size; at += RECORDED_MAX) {
+        const struct muster_bytes part = {(const uint8_t *)line + at,
+                                          size - at < RECORDED_MAX ? size - at : RECORDED_MAX};
+        const uint16_t kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
+        (void)native_record(n, (struct muster_record){.kind = kind, .data = part});
+    }
+    if (size > 0)
+        (void)snprintf(n->now.last_line, sizeof n->now.last_line, "%s",
+                       size < sizeof n->now.last_line ? line : "");
+    if (n->now.phase == NATIVE_RUNNING)
+        service_matcher_read(&n->matcher, line, on_match, n);
+}
+
+/* ---- ending ---- */
+
+static void empty_directory(const struct native_node *n)
+{
+    char path[2 * PATH_MAX];
+    const size_t size = (size_t)snprintf(path, sizeof path, "%s/%s/", n->run->folder.path, n->name);
+    DIR *directory = opendir(path);
+    if (!directory)
+        return;
+    for (const struct dirent *e; (e = readdir(directory));) {
+        (void)snprintf(path + size, sizeof path - size, "%s", e->d_name);
+        if (strcmp(e->d_name, ".") != 0 && strcmp(e->d_name, "..") != 0)
+            remove_folder(path);
+    }
+    (void)closedir(directory);
+}
+
+void native_crash(struct native_node *n, bool power_off, bool loses_disk)
+{
+    muster_supervisor_kill((int)n->index, power_off);
+    if (loses_disk || n->now.phase == NATIVE_SETTING_UP) {
+        empty_directory(n);
+        n->is_set_up = false;
+    }
+    n->now = (struct native_incarnation){0};
+}
+
+static void finish_stop(struct native_node *n)
+{
+    native_set_leader(n, false, 0);
+    native_crash(n, false, false);
+    native_note(n, MUSTER_NOTE_STOPPED, "");
+}
+
+void native_stop(void *self, uint32_t node, const struct muster_input *in)
+{
+    struct native_node *n = node_of(self, node);
+    assert(in->kind == MUSTER_IN_COMMAND && in->command.verb == MUSTER_VERB_SHUTDOWN);
+    if (n->now.kill_at)
+        return; /* a second SIGTERM would hurry it */
+    n->now.kill_at = deadline(n, n->config->stop_timeout);
+    if (!n->now.is_waking)
+        (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_COMMAND,
+                                                      .in_command.verb = in->command.verb});
+    if (n->now.phase == NATIVE_RUNNING)
+        muster_supervisor_signal((int)node, n->now.program, SIGTERM);
+}
+
+void native_ended(void *self, int node, int program, int status)
+{
+    struct native_node *n = node_of(self, (uint32_t)node);
+    const bool sets_up = n->now.phase == NATIVE_SETTING_UP;
+    char how[CHILD_END_ROOM];
+    if (program != n->now.program)
+        return;
+    if (n->now.kill_at) {
+        finish_stop(n);
+    } else if (sets_up && status == 0) {
+        n->is_set_up = true;
+        launch(n);
+    } else if (!sets_up && n->config->restart_after > 0 && status != NOT_EXECUTED) {
+        muster_outside_advance(n->run->world, native_now());
+        muster_outside_died(n->run->world, n->index);
+        n->now.restart_at = deadline(n, n->config->restart_after);
+    } else {
+        native_fail(n, "%s%s %s%s%s%s", sets_up ? "the setup of " : "", n->name,
+                    child_end(status, how), sets_up ? "" : " by itself",
+                    n->now.last_line[0] ? "; its last line: " : "", n->now.last_line);
+    }
+}
+
+/* ---- pauses and timers ---- */
+
+void native_pause(void *self, uint32_t node, bool paused)
+{
+    struct native_node *n = node_of(self, node);
+    native_probe_cancel(n);
+    muster_supervisor_pause((int)node, paused);
+    n->now.is_paused = paused;
+    n->now.is_waking = true;
+    n->now.awake_at = paused ? 0 : deadline(n, WAKING_MAX);
+    if (n->now.kill_at)
+        n->now.kill_at = deadline(n, n->config->stop_timeout);
+}
+
+/* Clears a timer that has expired. */
+static bool expires(struct native_node *n, muster_time *timer)
+{
+    if (*timer > native_now())
+        native_wake_at(n->run, *timer);
+    if (*timer == 0 || *timer > native_now())
+        return false;
+    *timer = 0;
+    return true;
+}
+
+void native_node_tick(struct native_node *n)
+{
+    if (expires(n, &n->now.restart_at))
+        muster_outside_restart(n->run->world, n->index);
+    if (n->now.phase == NATIVE_DOWN || n->now.is_paused)
+        return;
+    if (n->now.kill_at && n->now.phase != NATIVE_RUNNING)
+        finish_stop(n);
+    if (expires(n, &n->now.kill_at))
+        native_fail(n, "%s ignores SIGTERM: it still runs after its stop_timeout", n->name);
+    if (expires(n, &n->now.awake_at) && !n->config->leads.url)
+        native_set_awake(n);
+    if (n->now.phase == NATIVE_WAITING && !find_blocker(n))
+        launch(n);
+    if (n->now.phase == NATIVE_RUNNING)
+        native_probe_tick(n);
+}
+
+void native_node_finish(struct native_node *n)
+{
+    char text[160];
+    if (n->was_ready || n->now.phase == NATIVE_DOWN)
+        return;
+    const struct native_node *blocker = find_blocker(n);
+    if (!blocker) {
+        native_fail(n, "%s never became ready: %s", n->name,
+                    n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
+                                                   : "its setup did not finish");
+    } else if (blocker->now.phase == NATIVE_DOWN) {
+        (void)snprintf(text, sizeof text,
+                       "%s never started, because %s went down before it was ready", n->name,
+                       blocker->name);
+        muster_outside_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text);
+    }
+}

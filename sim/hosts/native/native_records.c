@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tells the world what programs do. */
+#include "sim/hosts/native/native_run.h"
+
+#include "config/yaml/path_beside.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#define CACHED_FILES 256
+
+muster_time native_now(void)
+{
+    return (muster_time)muster_supervisor_now();
+}
+
+void native_wake_at(struct native_run *run, muster_time at)
+{
+    run->due = muster_time_min(run->due, at);
+}
+
+uint64_t native_record(struct native_node *n, struct muster_record r)
+{
+    r.process = (uint16_t)n->index;
+    muster_outside_advance(n->run->world, native_now());
+    return muster_outside_record(n->run->world, &r);
+}
+
+void native_note(struct native_node *n, uint16_t note, const char *text)
+{
+    (void)native_record(n, (struct muster_record){.kind = (uint16_t)(MUSTER_EVENT_NOTE + note),
+                                                  .data = muster_text_bytes(text)});
+}
+
+void native_fail(struct native_node *n, const char *format, ...)
+{
+    char text[PATH_MAX];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    native_note(n, MUSTER_SERVICE_FAILED, text);
+}
+
+void native_set_leader(struct native_node *n, bool leads, uint64_t term)
+{
+    if (leads == n->now.leads && (!leads || term == n->now.term))
+        return;
+    n->now.leads = leads;
+    n->now.term = leads ? term : n->now.term;
+    n->run->saw_leader = true;
+    (void)native_record(n, service_leader_record(leads, n->now.term));
+}
+
+void native_set_ready(struct native_node *n)
+{
+    if (n->now.is_ready)
+        return;
+    n->now.is_ready = n->was_ready = true;
+    native_wake_at(n->run, 0);
+    if (n->config->ready.output || n->config->ready.port)
+        native_note(n, MUSTER_SERVICE_READY, "");
+}
+
+/* `one_leader` allows one step after a pause. A step lasts from one input to the next. */
+void native_set_awake(struct native_node *n)
+{
+    if (!n->now.is_waking || n->now.is_paused)
+        return;
+    n->now.is_waking = false;
+    for (int i = 0; i < 2; i++)
+        (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_TIMER});
+}
+
+/* 0 if the file cannot be read. */
+static uint64_t hash_file(const char *path)
+{
+    uint8_t block[1 << 16];
+    XXH64_state_t state;
+    FILE *file = fopen(path, "rbe");
+    if (!file)
+        return 0;
+    XXH64_reset(&state, 0);
+    for (size_t size = sizeof block; size == sizeof block;) {
+        size = fread(block, 1, sizeof block, file);
+        XXH64_update(&state, block, size);
+    }
+    (void)fclose(file);
+    return XXH64_digest(&state);
+}
+
+void native_record_file(struct native_node *n, const char *path)
+{
+    static struct {
+        uint64_t version, hash;
+    } cache[CACHED_FILES]; /* across runs: an interpreter can have 100 MB */
+    struct muster_buffer *seen = &n->run->files;
+    struct stat st;
+    char text[NAME_MAX + 32];
+    if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
+        return;
+    const uint64_t id = XXH64(path, strlen(path), 0);
+    if (seen->used > 0 && memmem(seen->at, seen->used, &id, sizeof id))
+        return;
+    muster_buffer_append(seen, &id, sizeof id);
+    const uint64_t version = XXH64(&st.st_ctim, sizeof st.st_ctim, id), slot = id % CACHED_FILES;
+    if (cache[slot].version != version) {
+        cache[slot].version = version;
+        cache[slot].hash = hash_file(path);
+    }
+    (void)snprintf(text, sizeof text, "%s %016" PRIx64, muster_path_name(path), cache[slot].hash);
+    native_note(n, MUSTER_SERVICE_EXECUTABLE, text);
+}

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One run of programs in virtual time, as the files of this directory share it. The supervisor's
+ * nodes are the scenario's nodes, followed by one for each master of the fake Redis. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_RUN_H
+#define MUSTER_SIM_HOSTS_NATIVE_NATIVE_RUN_H
+
+#include "sim/hosts/native/supervisor/supervisor.h"
+#include "sim/hosts/real/command_output.h"
+#include "sim/hosts/real/real.h"
+#include "sim/redis/server/resp.h"
+#include "sim/world/outside.h"
+
+#define NATIVE_FIRST_PORT 8001 /* PORT of the first node */
+#define NATIVE_REDIS_PORT 6379
+#define NATIVE_CLIENTS    2048 /* connections to the fake Redis */
+
+enum native_phase { NATIVE_DOWN, NATIVE_WAITING, NATIVE_SETTING_UP, NATIVE_RUNNING };
+
+/* A connection that asks for `ready.port` or `leads.url`. */
+struct native_probe {
+    struct muster_supervisor_connection *connection; /* null: none is open */
+    char answer[sizeof "HTTP/1.1 200 "];
+    size_t used;
+    muster_time asked, next;
+    muster_time first_yes; /* when the current series of positive answers began; 0: there is none */
+    muster_time yes_asked; /* when the last of them was requested */
+};
+
+/* The part of a node's state that is zeroed when its processes end. A time of 0 is not set. */
+struct native_incarnation {
+    enum native_phase phase;
+    int program;
+    bool leads, is_ready, is_paused;
+    bool is_waking; /* it was paused, and has not had a chance to notice */
+    uint64_t term;
+    uint64_t key_value; /* hash of the value that it has given `leads.key` */
+    muster_time awake_at, kill_at, restart_at;
+    muster_time second_ends; /* of the second in which it has printed `lines` */
+    uint32_t lines;
+    char last_line[160]; /* empty if it was longer */
+    struct native_probe probe;
+};
+
+struct native_node {
+    struct native_run *run;
+    uint32_t index;
+    const char *name;
+    const struct muster_service_config *config;
+    struct service_matcher matcher;
+    bool is_set_up, was_ready;
+    int32_t drift_ppm;
+    struct native_incarnation now;
+};
+
+struct native_run {
+    struct muster_world *world;
+    const struct muster_scenario *scenario;
+    uint64_t seed;
+    struct muster_memory memory;
+    struct muster_real_folder folder;
+    struct native_node *node;
+    struct muster_random *random; /* for the packets that each supervisor node sends */
+    struct native_redis *redis;
+    struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
+    const struct muster_entry *entry; /* it has just begun or ended; null: none has */
+    muster_time due;                  /* of the earliest timer */
+    bool saw_leader, saw_job;
+};
+
+/* ---- native_records.c ---- */
+
+muster_time native_now(void);
+/* Have the timers checked no later than this. */
+void native_wake_at(struct native_run *run, muster_time at);
+/* Add a record of a node. Returns its number; 0: the run has failed. */
+uint64_t native_record(struct native_node *n, struct muster_record r);
+void native_note(struct native_node *n, uint16_t note, const char *text);
+/* Violate `service_runs`. */
+void native_fail(struct native_node *n, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Each tells the world, if it is news. */
+void native_set_leader(struct native_node *n, bool leads, uint64_t term);
+void native_set_ready(struct native_node *n);
+void native_set_awake(struct native_node *n);
+/* Record the name and hash of a regular file, once in a run. Ignores anything else. */
+void native_record_file(struct native_node *n, const char *path);
+
+/* ---- native_launch.c ---- */
+
+/* Start a command on a node, with the node's environment. Returns the supervisor's program. */
+int native_launch(struct native_node *n, const struct muster_service_command *command);
+
+/* ---- native_probe.c ---- */
+
+void native_probe_tick(struct native_node *n);
+void native_probe_cancel(struct native_node *n);
+
+/* ---- native_nodes.c: callbacks of the host table and the supervisor; `self` is the run ---- */
+
+void native_start(void *self, uint32_t node, const struct muster_input *in);
+void native_stop(void *self, uint32_t node, const struct muster_input *in);
+void native_pause(void *self, uint32_t node, bool paused);
+void native_crash(struct native_node *n, bool power_off, bool loses_disk);
+void native_printed(void *self, int node, int program, const char *line, size_t size);
+void native_ended(void *self, int node, int program, int status);
+void native_node_tick(struct native_node *n);
+/* The run is over: fail it if the node's program has never started. */
+void native_node_finish(struct native_node *n);
+
+/* ---- native_redis.c ---- */
+
+void native_redis_open(struct native_run *run);
+void native_redis_close(struct native_run *run); /* after the supervisor */
+void native_redis_tick(struct native_run *run);
+/* Apply to the connections what run->entry has done to the servers. Adds no records. */
+void native_redis_follow(struct native_run *run);
+/* Reset a node's connections as run->entry says. Returns whether there were any. */
+bool native_redis_reset(struct native_run *run, uint32_t node);
+/* The world's endpoint for a packet between a node and a master. */
+uint32_t native_redis_endpoint(struct native_run *run, uint32_t node, uint32_t master);
+
+/* ---- native_key.c ---- */
+
+/* Find the owner of `leads.key`. writer: the node whose command has just run, or null. *value is
+ * the hash of the key's value as of the previous call. */
+void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *value);
+
+/* ---- native_faults.c ---- */
+
+void native_faults_open(struct native_run *run);
+void native_on_record(void *self, const struct muster_record *r);
+/* Finish applying run->entry, and clear it. */
+void native_faults_settle(struct native_run *run);
+bool native_is_cut(void *self, int from, int to);
+int64_t native_latency(void *self, int from, int to, size_t size);
+
+/* ---- native_limits.c: what a scenario may ask of programs ---- */
+
+struct muster_fuzz_profile;
+void native_validate(const struct muster_scenario *s, struct muster_diagnostics *d);
+void native_lint(const struct muster_scenario *s, struct muster_diagnostics *d);
+uint16_t native_fuzz_trigger(uint16_t kind);
+void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile);
+
+#endif

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The names and nodes of `cluster.groups`. The host reads their other keys. */
+#include "sim/scenario/scenario_inside.h"
+
+#include "config/node/member_names.h"
+
+static void add_node(struct loader *l, const char *name, struct muster_mark mark)
+{
+    const struct muster_doc item = {.kind = MUSTER_NODE_SCALAR, .text = name, .mark = mark};
+    const struct muster_doc list = {.kind = MUSTER_NODE_SEQUENCE, .children = 1, .first = &item};
+    const char *valid[MUSTER_MEMBERS_MAX];
+    uint32_t count;
+    if (muster_member_names_load(&list, valid, &count, l->d) != 0)
+        return;
+    if (find_member(l->s, name) != MUSTER_ANY)
+        COMPLAIN(l, mark, "there is already a node named '%s'", name);
+    else if (l->s->members == MUSTER_MEMBERS_MAX)
+        COMPLAIN(l, mark, "more than %d nodes", MUSTER_MEMBERS_MAX);
+    else
+        l->s->names[l->s->members++] = muster_memory_copy(&l->memory, name, strlen(name));
+}
+
+static void add_nodes(struct loader *l, const struct muster_doc *group)
+{
+    const struct muster_doc *nodes = muster_field_value(group, "nodes");
+    const uint32_t errors = l->d->errors;
+    uint32_t count = 0;
+    char name[96];
+    if (!nodes) {
+        add_node(l, group->key, group->key_mark);
+    } else if (nodes->kind == MUSTER_NODE_SEQUENCE && nodes->first) {
+        for (const struct muster_doc *one = nodes->first; one; one = one->next)
+            if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "a name", l->d) == 0)
+                add_node(l, one->text, one->mark);
+    } else {
+        take_count(l, group, "nodes", 1, MUSTER_MEMBERS_MAX, &count);
+    }
+    for (uint32_t i = 0; i < count && l->d->errors == errors; i++) {
+        snprintf(name, sizeof name, "%.64s%u", group->key, (unsigned)i + 1);
+        add_node(l, name, group->key_mark);
+    }
+}
+
+void load_groups(struct loader *l, const struct muster_doc *cluster)
+{
+    struct muster_scenario *s = l->s;
+    const struct muster_doc *all = muster_field_value(cluster, "groups");
+    if (!all || !s->process ||
+        muster_doc_expect(all, MUSTER_NODE_MAPPING, "groups such as {db: {run: [etcd]}}", l->d))
+        return;
+    if (!muster_host_of(s)->configure) {
+        COMPLAIN(l, all->key_mark, "'groups' needs 'process: command'");
+        return;
+    }
+    struct muster_group *groups =
+        muster_memory_take(&l->memory, (all->children + 1) * sizeof *groups);
+    s->groups = groups;
+    if (!muster_field_value(cluster, "nodes") &&
+        !muster_field_value(muster_field_value(cluster, "config"), "run"))
+        while (s->members > 0)
+            s->names[--s->members] = NULL;
+    for (const struct muster_doc *one = all->first; one; one = one->next) {
+        const uint32_t first = s->members;
+        if (muster_doc_is_null(one) ||
+            muster_doc_expect(one, MUSTER_NODE_MAPPING, "a group such as {run: [etcd]}", l->d))
+            continue;
+        add_nodes(l, one);
+        groups[s->group_count++] = (struct muster_group){one->key, first, s->members - first};
+    }
+    for (const struct muster_group *g = groups; g->name; g++) {
+        const uint32_t namesake = find_member(s, g->name);
+        if (muster_member_names_reserved(g->name) ||
+            (namesake != MUSTER_ANY && (namesake != g->first || g->count > 1)))
+            COMPLAIN(l, muster_doc_get(all, g->name)->key_mark,
+                     "'%.60s' already selects something else; rename the group", g->name);
+    }
+    if (s->members == 0) /* an error follows, or has been reported */
+        s->names[s->members++] = "n1";
+    s->voters = s->voters < s->members ? s->voters : s->members;
+}

@@ -1,0 +1,239 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Unmodified programs in virtual time. The programs are shell scripts, which start quickly."""
+
+import os
+import re
+import signal
+
+from real_case import SECOND, RealCase, wait_for
+
+# `ask` leaves the first line of the reply in $reply, over one connection.
+PRELUDE = r'''
+connect() { exec 3<>"/dev/tcp/${1-$REDIS_HOST}/$REDIS_PORT"; }
+receive() { read -r reply <&3 && reply=${reply%$'\r'}; }
+ask() { echo "$*" >&3; receive; }
+idle() { exec sleep 9999; }
+'''
+LOCK = '''connect; until ask SET lock "$MUSTER_NODE" NX EX 5; [ "$reply" = +OK ]; do sleep 2; done
+echo elected; while sleep 2; do ask EXPIRE lock 5; done'''
+LEADS = {"leads": {"output": "elected", "until": "deposed"}}
+PAUSE = {"at": "3s", "pause": "leader", "for": "9s"}
+# Greets each client, and keeps the connection open.
+SERVER = ["perl", "-e", r'''sleep 2; socket S, 2, 1, 0; bind S, pack "Snx12", 2, 6379; listen S, 9;
+$SIG{PIPE} = "IGNORE"; while (accept my $c, S) { syswrite $c, "hello\n"; push @all, $c }''']
+
+
+class VirtualCase(RealCase):
+    def write(self, member, config=None, nodes=1, cluster=None, **keys):
+        config = {"time": "virtual", "run": ["bash", "member.sh"], **(config or {})}
+        cluster = {"process": "command", "nodes": nodes, "config": config, **(cluster or {})}
+        super().write(PRELUDE + member, cluster=cluster, **{"duration": "20s", **keys})
+
+    def lines(self, member, *timeline, **keys):
+        """(second, text) of each line. Every fault must be effective."""
+        self.write(member + "\nidle", timeline=timeline, **keys)
+        self.play(0, "--strict")
+        return [(r["t"] // SECOND, r.get("data", "").split(": ")[-1])
+                for r in self.records("printed")]
+
+
+class Commands(VirtualCase):
+    def test_a_failure_repeats_and_replays(self):
+        self.write(LOCK, LEADS, 2, timeline=[PAUSE])
+        self.assertIn("one_leader violated at 12.", self.play(1, "--html", "x.html"))
+        self.assertGreater((self.folder / "x.html").stat().st_size, 10000)
+        self.muster(1, "run", "x.yaml", "--trace-dir", "again", "--seeds", "1..2", "--jobs", 2)
+        self.muster(0, "diff", "traces/x-1.jsonl", "again/x-1.jsonl")
+        self.muster(3, "diff", "traces/x-1.jsonl", "again/x-2.jsonl")
+        self.assertIn("identical", self.muster(0, "replay", "traces/x-1.jsonl"))
+        self.write(LOCK + " # edited", LEADS, 2)
+        self.assertRegex(self.muster(3, "replay", "traces/x-1.jsonl"), r"(?s)changed.*member.sh")
+
+    def test_a_finding_is_shrunk_and_runs_from_another_directory(self):
+        self.write(LOCK, LEADS, 2, duration="30s",
+                   fuzz={"faults": ["pause"], "count": "2..3", "length": "8s..9s"})
+        self.muster(1, "fuzz", "x.yaml", "--first", "--runs", 30, "-o", "found", "--jobs", 1)
+        finding = min((self.folder / "found").glob("*.yaml"), key=lambda p: len(p.name))
+        self.assertEqual(len(re.findall(r"- {.*pause", finding.read_text())), 1)
+        self.assertIn("one_leader violated", self.muster(1, "run", finding))
+
+    def test_a_failure_that_does_not_repeat_is_a_divergence(self):
+        self.write("echo x >>outside; cat outside; exit 1", seeds=2)
+        self.assertRegex(self.play(3), r"first differing system call.*\n.*write")
+
+    def test_nothing_is_left_after_a_kill(self):
+        self.write('touch started; while sleep 1; do :; done', duration="100h")
+        process = self.start("run", "x.yaml")
+        wait_for((self.folder / "started").exists)
+        os.killpg(process.pid, signal.SIGKILL)
+        wait_for(lambda: not any(self.temporary.iterdir()))
+        self.finish(process, -signal.SIGKILL)
+
+    def test_new_writes_a_scenario_that_passes(self):
+        (self.folder / "sub").mkdir()
+        (self.folder / "a.sh").write_text('echo "$1"; exec sleep 999')
+        self.muster(0, "new", "sub/x.yaml", "--", "sh", "a.sh", "--a: '${b}' #")
+        self.muster(0, "run", "sub/x.yaml", "--strict", "--trace-dir", "traces")
+        self.assertEqual(set(self.printed()), {"--a: '${b}' #"})
+
+    def test_with_overrides_the_time(self):
+        self.write("date -u +%F; idle", {"time": None}, duration="1h")
+        self.play(0, "--with", "time=virtual")
+        self.assertIn("2026-01-01", next((self.folder / "traces").iterdir()).read_text())
+
+    def test_what_cannot_work_is_rejected(self):
+        group = {"run": ["true"]}
+        for message, keys in (
+                ("'twin' cannot be injected", {"timeline": [{"at": "1s", "twin": "n1"}]}),
+                ("'disk_rot' cannot be injected", {"fuzz": {"faults": ["disk_rot"]}}),
+                ("is a group", {"config": {"redis": "real"}}),
+                ("needs 'time: virtual'", {"config": {"time": "real", "setup": ["true"]}}),
+                ("built-in event", {"config": {"events": {"crash": "x"}}}),
+                ("capture group", {"config": {"leads": {"output": "x", "term": 1}}}),
+                ("already a node", {"cluster": {"groups": {"n": {**group, "nodes": 1}}}}),
+                ("an earlier group", {"cluster": {"groups": {"a": {**group, "after": ["a"]}}}}),
+                ("needs 'run'", {"cluster": {"groups": {"a": {}}}})):
+            self.write("idle", **keys)
+            self.assertIn(message, self.play(65))
+
+
+class Nodes(VirtualCase):
+    def test_state_survives_unless_the_disk_is_lost(self):
+        self.assertEqual(
+            self.lines('printf x >>"$MUSTER_STATE/f"; echo "$(<"$MUSTER_STATE/f")"',
+                       {"at": "1s", "crash": "n1", "for": "1s"},
+                       {"at": "3s", "stop": "n1", "for": "1s"},
+                       {"at": "5s", "crash": "n1", "disk": "lost", "for": "1s"},
+                       config={"setup": ["sh", "-c", "printf s >>$MUSTER_STATE/f"]}),
+            [(0, "sx"), (2, "sxx"), (4, "sxxx"), (6, "sx")])
+
+    def test_clock_faults_and_slowness(self):
+        script = "sleep 10; echo $((EPOCHSECONDS % 86400))"
+        for fault, line in (({"clock": "n1", "which": "wall", "step": "+1h"}, (10, "3610")),
+                            ({"clock": "n1", "step": "+4s"}, (6, "6")),
+                            ({"clock": "n1", "drift": "500000ppm"}, (7, "10")),
+                            ({"slow": "n1", "by": "3s", "for": "11s"}, (13, "13"))):
+            self.assertEqual(self.lines(script, {"at": "1s", **fault}), [line])
+
+    def test_failures_of_the_program(self):
+        self.write("printf 'x%.0s' {1..900}; echo ' the reason'; exit 4")
+        self.assertRegex(self.play(1), r"(?s)status 4 by itself.*x{900} the reason")
+        self.write("trap '' TERM; idle", timeline=[{"at": "1s", "stop": "n1"}])
+        self.assertIn("ignores SIGTERM", self.play(1))
+        self.write("", {"run": ["no-such-program"], "restart_after": "1s"})
+        self.assertIn("No such file", self.play(1))
+        self.write("idle", {"ready": {"port": 80}})
+        self.assertIn("n1 never became ready", self.play(1))
+
+    def test_restart_after(self):
+        self.assertEqual(self.lines("echo up; exit", config={"restart_after": "15s"}),
+                         [(0, "up"), (15, "up")])
+
+    def test_faults_between_groups(self):
+        groups = {"groups": {"db": {"nodes": 2, "run": SERVER, "ready": {"port": 6379}}}}
+        script = 'sleep 2; connect db2; receive; echo "$reply"; receive; echo end'
+        hello = (4, "hello")
+        for fault, lines in (
+                ({"crash": "db", "disk": "cached"}, [hello, (9, "end")]),
+                ({"crash": "db"}, [hello]),
+                ({"reset": "n1", "endpoint": "db2"},
+                 [hello, (9, "Connection reset by peer"), (9, "end")]),
+                ({"at": "3s", "partition": [["n1"], ["db"]], "for": "3500ms"}, [(7, "hello")]),
+                ({"at": "3s", "link": "n1-db2", "latency": "300ms"}, [(5, "hello")])):
+            self.assertEqual(self.lines(script, {"at": "9s", **fault}, cluster=groups), lines)
+
+
+class Redis(VirtualCase):
+    def test_faults(self):
+        script = 'connect; ask INCR n; sleep 2; connect; ask INCR n && echo "${reply%% *}"'
+        for fault, store, line in (
+                ({"store": "flushall"}, {}, (2, ":1")),
+                ({"store": "evict", "key": "n"}, {}, (2, ":1")),
+                ({"store": "set", "key": "n", "value": "7"}, {}, (2, ":8")),
+                ({"store": "restart"}, {"persistence": "none"}, (2, ":1")),
+                ({"store": "restart"}, {"persistence": "always"}, (2, ":2")),
+                ({"store": "failover"}, {"replicas": 1, "lag": "5s"}, (2, ":1")),
+                ({"store": "failover"}, {"replicas": 1, "lag": "1ms"}, (2, ":2")),
+                ({"store": "crash"}, {}, (2, "Connection refused")),
+                ({"store": "answer", "error": "OOM"}, {}, (2, "-OOM")),
+                ({"store": "slow", "latency": "3s"}, {}, (5, ":2")),
+                ({"store": "lose_reply"}, {}, (2, "Connection reset by peer")),
+                ({"partition": [["n1"], ["store"]], "for": "3500ms"}, {}, (5, ":2"))):
+            self.assertEqual(self.lines(script, {"at": "1s", **fault}, store=store)[0], line, fault)
+
+    def test_how_a_blocked_command_ends(self):
+        script = 'connect; ask BLPOP list 5; echo "${reply%% *}"'
+        self.assertEqual(self.lines(script), [(5, "*-1")])
+        for fault, lines in (({"store": "restart"}, [(1, "")]),
+                             ({"store": "reset"}, [(1, "Connection reset by peer")]),
+                             ({"store": "demote"}, [(1, "-UNBLOCKED")]),
+                             ({"reset": "n1", "silent": True}, [])):
+            self.assertEqual(self.lines(script, {"at": "1s", **fault}, store={"replicas": 1})[:1],
+                             lines, fault)
+
+    def test_subscribers_hear_of_expiry(self):
+        self.assertIn((3, "k"), self.lines(
+            "connect; ask CONFIG SET notify-keyspace-events Ex; ask SET k v EX 3\n"
+            'ask SUBSCRIBE __keyevent@0__:expired; while receive; do echo "$reply"; done'))
+
+    def test_a_restart_changes_the_run_id(self):
+        lines = self.lines(
+            "for i in 1 2 3; do connect; ask INFO; grep -m1 run_id <&3; sleep 2; done",
+            {"at": "3s", "store": "restart"})
+        self.assertEqual([text == lines[0][1] for _, text in lines], [True, True, False])
+
+
+class Events(VirtualCase):
+    def test_events_reach_the_timeline_expectations_and_lua(self):
+        script = ('always("small", function(e) if e.event == "wrote" then '
+                  'return e[2] < %d, e[1] .. " is too large" end end)')
+        for limit, code in ((8, 0), (7, 1)):
+            self.write("echo a b=7; sleep 2; echo c=9; idle", {"events": {"wrote": r"(.*)=(\d)"}},
+                       cluster={"script": script % limit}, always=["small"],
+                       timeline=[{"when": "wrote", "then": "1s", "crash": "n1"}],
+                       expect=[{"event": "wrote", "count": 1}])
+            output = self.play(code)
+        self.assertIn("a b is too large", output)
+
+    def test_one_leader_per_term(self):
+        leads = {"leads": {"output": r"term n?(\d)", "term": 1}}
+        self.write('echo "term $MUSTER_NODE"; idle', leads, 2)
+        self.play(0)
+        self.write("echo term 4; idle", leads, 2)
+        self.assertIn("one_leader_per_epoch violated", self.play(1))
+
+    def test_stale_holder(self):
+        script = ('if [ "$MUSTER_NODE" = n1 ]; then echo elected; sleep %d; '
+                  "else sleep 5; echo elected; fi; echo deposed; idle")
+        for seconds, always, code in ((14, [], 0), (4, ["no_stale_holder"], 0),
+                                      (14, ["no_stale_holder"], 1)):
+            self.write(script % seconds, LEADS, 2, timeline=[PAUSE], always=always)
+            output = self.play(code)
+        self.assertIn("n2 led during its pause", output)
+
+    def test_a_resumed_leader_may_notice_before_it_acts(self):
+        self.write('if [ "$MUSTER_NODE" = n1 ]; then echo elected; sleep 4; echo deposed; '
+                   "else sleep 5; echo elected; fi; idle", LEADS, 2, timeline=[PAUSE])
+        self.play(0, "--strict")
+
+    def test_leader_by_key(self):
+        self.write(LOCK.replace("$MUSTER_NODE", "token$PORT"), {"leads": {"key": "lock"}}, 2,
+                   timeline=[PAUSE])
+        self.play(0)
+        self.assertEqual([r["t"] // SECOND for r in self.records("leader_elected")], [0, 8])
+
+    def test_leader_by_url(self):
+        server = r'''socket S, 2, 1, 0; bind S, pack "Snx12", 2, $ENV{PORT}; listen S, 9;
+        while (accept C, S) { sysread C, $_, 999;
+            printf C "HTTP/1.1 %d x\n\n", time % 60 >= $ENV{PORT} - 8000 ? 200 : 503; close C }'''
+        self.write("", {"run": ["perl", "-e", server], "leads": {"url": "/"}}, 2)
+        self.assertIn("one_leader violated at 2.", self.play(1))
+
+    def test_a_pattern_that_never_matches_is_reported(self):
+        self.write("idle", LEADS)
+        self.assertIn("`leads` never matched", self.play(0))
+
+    def test_checker(self):
+        for word, code in (("hello", 0), ("other", 1)):
+            self.write(f"echo {word}; idle", {"check": ["grep", "-q", '"hel[l]o"']})
+            self.play(code)

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See replay_rerun.h. */
+#include "tools/muster/replay_rerun.h"
+
+#include "sim/hosts/real/command_process.h"
+#include "sim/runner/temporary_file.h"
+#include "tools/muster/repeat_run.h"
+#include "tools/muster/run_real.h"
+#include "tools/muster/trace_file.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+bool muster_replay_needs_rerun(const struct muster_trace *t)
+{
+    return !(muster_host_named(t->process)->capabilities & MUSTER_HOST_REPLAY);
+}
+
+static void compare(const struct muster_trace *t, const struct muster_trace *again,
+                    struct muster_divergence *divergence)
+{
+    muster_trace_diff(t, again, divergence);
+    const struct muster_record *r = muster_trace_at(t, divergence->number - 1);
+    if (!r && !t->complete)
+        divergence->found = false;
+    if (r && r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_EXECUTABLE)
+        (void)snprintf(divergence->text, sizeof divergence->text,
+                       "a program has changed or is missing; replay needs the same files and the "
+                       "same working directory");
+    else if (r)
+        (void)snprintf(divergence->text, sizeof divergence->text,
+                       "a new run of the seed differs at record %llu",
+                       (unsigned long long)r->number);
+}
+
+static int rerun(const struct muster_trace *t, const struct muster_scenario *s,
+                 struct muster_divergence *divergence, struct muster_diagnostics *d)
+{
+    struct muster_temporary_file file;
+    if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME))
+        return MUSTER_EXIT_INVALID;
+    if (!muster_temporary_file_open_large(&file)) {
+        muster_options_say("cannot create a temporary file: %s", strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    free(muster_repeat_run(s, t->seed, file.path, true, NULL));
+    struct muster_trace *again = muster_trace_file_verified(file.path, d);
+    const int code = again ? 0 : MUSTER_EXIT_INTERNAL;
+    if (again)
+        compare(t, again, divergence);
+    muster_trace_free(again);
+    muster_temporary_file_close(&file);
+    return code;
+}
+
+int muster_replay_rerun(const struct muster_trace *t, const struct muster_registry *registry,
+                        struct muster_divergence *divergence, struct muster_diagnostics *d)
+{
+    struct muster_scenario *s =
+        muster_trace_verify(t, d) ? muster_trace_scenario(t, registry, d) : NULL;
+    const int code = s ? rerun(t, s, divergence, d) : muster_trace_file_code(d);
+    muster_scenario_free(s);
+    return code;
+}
