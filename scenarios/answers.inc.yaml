@@ -8,7 +8,7 @@ timeline:
   - {at: 30s, for: 25s, store: answer, error: "${ERROR}"}
 expect:
   - {by: 30s, leader: any}
-  - {by: 36s, event: store_error}
+  - {by: 36s, after: 30s, event: store_error}
   - {by: 41s, event: leader_lost}
   - {during: [46s, 55s], leader: none}
   - {by: 76s, after: 55s, leader: any}

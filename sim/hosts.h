@@ -53,6 +53,8 @@ struct muster_host {
     const struct muster_property *const *(*properties)(const struct muster_scenario *s);
     const struct muster_property *error_property; /* is checked before them; may be null */
     bool (*implies_one_leader)(const struct muster_scenario *s);
+    /* Whether nodes can emit this kind of effect or built-in note; null: all of them. */
+    bool (*emits)(const struct muster_scenario *s, uint16_t kind);
 
     /* ---- Nodes inside the arena. The world runs them through struct muster_process. `node` is
      * the memory of one, and is only read. ---- */

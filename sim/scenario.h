@@ -346,8 +346,9 @@ struct muster_expectation {
     uint32_t min, max;       /* max MUSTER_ANY: no limit */
     uint32_t value;          /* mode, result, target index, enum muster_number */
     muster_dur least, limit; /* time: at least, and at most so long */
-    bool after_start;        /* time: the file says from when on it is measured */
-    const char *word;        /* result: action name; state: "key=value" */
+    bool after_start;        /* the file gives the start of the window */
+    bool has_deadline;       /* the file gives `by` */
+    const char *word;        /* result: action name; state: lines of "key=value" */
     const struct muster_selector *leaders;
     uint32_t leader_count;
 };

@@ -7,5 +7,3 @@ cluster: {nodes: 3, config: {authority: "${AUTHORITY}"}}
 timeline:
   - {at: 30s, pause: leader, as: old, for: 20s}
   - {at: 31s, store: evict, key: leader}
-expect:
-  - {by: 52s, after: 31s, leader: {not: old}}

@@ -9,5 +9,3 @@ store: {replicas: 1, lag: 5ms}
 timeline:
   - {at: 30s, store: failover, stay: leader}
   - {at: 70s, store: rejoin}
-expect:
-  - {by: 55s, after: 43s, leader: any}

@@ -3,4 +3,5 @@ include: record-forgotten.inc.yaml
 name: store-record-forgotten
 defends: a store that forgets the leader record makes a second leader at once (a limit)
 env: {AUTHORITY: store}
+expect: [{by: 30s, event: pause, of: old}]
 expect_failure: one_valid_lease

@@ -9,5 +9,5 @@ timeline:
   - {at: 55s..70s, restart: first}
   - {at: 90s..93s, for: 12s, partition: [[leader], [followers, store]]}
 expect:
-  - {by: 72s, leader: any}
-  - {by: 122s, leader: any}
+  - {by: 72s, after: 43s, leader: any}
+  - {by: 122s, after: 105s, leader: any}

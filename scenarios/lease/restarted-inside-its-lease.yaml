@@ -14,6 +14,6 @@ timeline:
   - {at: 32500ms, pause: old, for: 28s}
 expect:
   - {by: 51s, leader: {not: old}}
-  - {by: 80s, leader: any}
+  - {by: 80s, after: 61s, leader: any}
 always: [one_valid_lease]
 eventually: [leader_returns, members_listed]

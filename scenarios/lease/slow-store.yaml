@@ -10,7 +10,7 @@ timeline:
   - {at: 30s, for: 30s, store: slow, latency: 12s}
 expect:
   - {by: 30s, leader: any}
-  - {by: 41s, leader: none}
+  - {by: 41s, after: 30s, leader: none}
   - {event: leader_lost, at_least: 1}
   - {by: 120s, after: 72s, leader: any}
 eventually: [leader_returns, members_listed]

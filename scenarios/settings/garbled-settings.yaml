@@ -9,4 +9,4 @@ timeline:
   - {at: 30s, store: set, key: "{muster:muster}:settings:n2", value: "M nonsense lease_ttl=1"}
   - {at: 45s, crash: leader}
 expect:
-  - {by: 70s, leader: any}
+  - {by: 70s, after: 45s, leader: any}

@@ -9,5 +9,5 @@ timeline:
   - {at: 30s, crash: leader, for: 30s}
   - {at: 90s, crash: n1, for: 10s}
   - {at: 95s, disk: restore, on: n1}
-expect: [{by: 170s, leader: any}]
+expect: [{by: 170s, after: 100s, leader: any}]
 eventually: [members_listed]

@@ -18,8 +18,8 @@ timeline:
   - {at: 40300ms, voter_init: n5, floor: 50}
   - {at: 40500ms, store: evict, key: leader}
 expect:
-  - {at: 40s, leader: n1}
-  - {during: [40s, 47s], leader: n1}
+  - {at: 39999ms, leader: n1}
+  - {during: [40s, 47s], leader: none}
   - {by: 61s, after: 47s, leader: {not: n1}}
   - {by: 75s, after: 55s, event: voter_initialised, of: n5, count: 1}
 always: [one_valid_lease, promise_only_rises]

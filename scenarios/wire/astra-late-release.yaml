@@ -15,5 +15,7 @@ timeline: # n1 leads
   - {at: 48s, pause: n1, for: 10s}
 expect:
   - {at: 38s, leader: n1}
-  - {during: [41s, 80s], leader: n1}
+  - {during: [41s, 47999ms], leader: n1}
+  - {during: [48s, 57999ms], leader: none}
+  - {during: [58s, 80s], leader: n1}
 always: [one_valid_lease, one_leader_per_epoch]

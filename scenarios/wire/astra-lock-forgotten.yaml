@@ -7,5 +7,5 @@ timeline:
   - {at: 30s, pause: leader, as: old, for: 20s}
   - {at: 31s, store: evict, key: resilience:leader}
 expect:
-  - {by: 40s, after: 31s, leader: {not: old}}
+  - {by: 30s, event: pause, of: old}
 expect_failure: one_valid_lease

@@ -7,33 +7,24 @@ struct start {
     uint32_t attempt, where; /* the process that handed it out, or the target */
 };
 
-struct starts {
-    RING(struct start, 128) newest; /* twice what a simulated target remembers */
-};
-
 struct state {
-    struct starts handed, started;
+    struct muster_check_table handed, started;
 };
 
 /* Whether it is the first of its kind; then it is kept. */
-static bool is_new(struct starts *s, struct start one)
+static bool is_new(struct muster_world *w, struct muster_check_table *seen, struct start one)
 {
-    const uint64_t kept = RING_KEPT(&s->newest);
-#pragma GCC unroll 8
-    for (uint64_t i = 0; i < kept; i++) {
-        const struct start *before = &s->newest.at[i];
-        if (before->intent == one.intent && before->attempt == one.attempt &&
-            before->where == one.where)
-            return false;
-    }
-    *RING_ADD(&s->newest) = one;
+    const uint64_t rest = (uint64_t)one.where << 32 | one.attempt;
+    if (muster_check_get(seen, one.intent, rest))
+        return false;
+    muster_check_put(w, seen, one.intent, rest, 1);
     return true;
 }
 
 HANDLER(on_handed_out, struct state, s)
 {
     struct start one = {r->tag, (uint32_t)r->out_action.attempt, r->process};
-    if (!muster_check_is_action(r) || is_new(&s->handed, one))
+    if (!muster_check_is_action(r) || is_new(w, &s->handed, one))
         return;
     muster_judged(w);
     VIOLATED(w, r, "handed attempt %u of intent " U64 " out twice", one.attempt, one.intent);
@@ -44,7 +35,7 @@ HANDLER(on_started, struct state, s)
     struct start one = {r->target_started.intent, (uint32_t)r->target_started.attempt,
                         (uint32_t)r->target_started.target};
     muster_judged(w);
-    if (!is_new(&s->started, one))
+    if (!is_new(w, &s->started, one))
         muster_violated(w, "target %u started attempt %u of intent " U64 " of %s a second time",
                         one.where, one.attempt, one.intent, name_of(w, r));
 }

@@ -6,7 +6,7 @@
 #ifndef MUSTER_SIM_CHECK_HANDLERS_H
 #define MUSTER_SIM_CHECK_HANDLERS_H
 
-#include "sim/process.h"
+#include "sim/check/table.h"
 #include "sim/world/observed.h"
 
 #include <inttypes.h>
@@ -91,19 +91,19 @@ static inline muster_time clock_of(const struct muster_world *w, const struct mu
  * item, which knows neither phases nor dry run nor a pause. */
 bool muster_check_is_action(const struct muster_record *r);
 
-/* The winners of epochs: of those that share a place the newest is kept. */
-#define MUSTER_ELECTIONS_KEPT 64
+/* The latest winner of each epoch. */
 struct muster_election {
-    uint64_t epoch, attempt;
-    uint64_t process;
+    uint64_t attempt;
+    uint32_t process;
 };
 struct muster_elections {
-    struct muster_election at[MUSTER_ELECTIONS_KEPT];
+    struct muster_check_table table;
 };
-void muster_elections_add(struct muster_elections *e, const struct muster_record *elected);
-/* Null when nobody won it, or *ret_forgotten. */
-const struct muster_election *muster_elections_find(const struct muster_elections *e,
-                                                    uint64_t epoch, bool *ret_forgotten);
+void muster_elections_add(struct muster_world *w, struct muster_elections *e,
+                          const struct muster_record *elected);
+/* False if nobody has won the epoch. */
+bool muster_elections_find(const struct muster_elections *e, uint64_t epoch,
+                           struct muster_election *ret_winner);
 
 extern const struct muster_property muster_check_one_leader;
 

@@ -11,4 +11,5 @@ sim_sources += files(
   'one_leader_per_epoch.c',
   'one_terminal_record.c',
   'one_valid_lease.c',
+  'table.c',
 )

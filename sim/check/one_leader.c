@@ -1,67 +1,100 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: no two members believe at one instant that they lead. */
 #include "sim/check/handlers.h"
+#include "sim/hosts.h"
+
+/* A node that resumes may take one step in which it notices that it has lost the lock. */
+enum phase { AWAKE, PAUSED, RESUMED, FIRST_STEP };
 
 struct member {
-    bool asleep; /* paused, or awake again and in its first step */
-    bool wakes;  /* that step has begun */
+    muster_time resumed;
+    uint8_t phase;
+    bool claimed; /* as of the previous record; kept only while some node is not AWAKE */
 };
 
-static bool believes_to_lead(const struct muster_world *w, uint32_t process)
-{
-    const struct member *m = muster_state_of(w, process);
-    return muster_world_observed(w, process)->claims && !m->asleep;
-}
+struct state {
+    bool has_sleepers;
+};
 
 static void judge_others(struct muster_world *w, uint32_t p, const char *does)
 {
+    const struct member *all = muster_state_of(w, 0);
+    const struct state *s = muster_shared(w);
     muster_judged(w);
     for (uint32_t q = 0; q < muster_world_members(w); q++)
-        if (q != p && believes_to_lead(w, q))
+        if (q != p && all[q].phase == AWAKE &&
+            (s->has_sleepers ? all[q].claimed : muster_world_observed(w, q)->claims))
             muster_violated(w, "%s %s while %s believes that it leads", muster_world_name(w, p),
                             does, muster_world_name(w, q));
 }
 
-/* The first step after a pause is over: by now the member can know how long it has slept. */
-static void end_first_steps(struct muster_world *w)
+/* A simulated node takes its first step at once, if one is due. A real process needs some time. */
+static bool has_woken(const struct muster_world *w, const struct member *m)
 {
+    return m->phase == FIRST_STEP ||
+           (m->phase == RESUMED && muster_world_now(w) > m->resumed &&
+            muster_world_host(w)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
+}
+
+static void judge_woken(void *self, struct muster_world *w)
+{
+    const struct state *s = self;
     struct member *all = muster_state_of(w, 0);
-    for (uint32_t p = 0; p < muster_world_members(w); p++) {
-        if (!all[p].wakes)
+    for (uint32_t p = 0; s->has_sleepers && p < muster_world_members(w); p++) {
+        if (!has_woken(w, &all[p]))
             continue;
-        all[p] = (struct member){.asleep = false};
-        if (believes_to_lead(w, p))
+        all[p].phase = AWAKE;
+        if (all[p].claimed)
             judge_others(w, p, "wakes up and goes on leading");
     }
 }
 
-HANDLER(on_input, struct member, m)
+/* Without sleepers the state is all zero, which lets the model checker merge more states. */
+static void remember_claims(struct muster_world *w, struct state *s)
 {
-    end_first_steps(w);
-    m->wakes = m->asleep;
+    struct member *all = muster_state_of(w, 0);
+    const uint32_t count = muster_world_members(w);
+    s->has_sleepers = false;
+    for (uint32_t p = 0; p < count; p++)
+        s->has_sleepers |= all[p].phase != AWAKE;
+    for (uint32_t p = 0; p < count; p++) {
+        all[p].claimed = s->has_sleepers && muster_world_observed(w, p)->claims;
+        if (all[p].phase != RESUMED)
+            all[p].resumed = 0;
+    }
 }
 
-HANDLER_DOES(on_pause, struct member, m, *m = (struct member){.asleep = true})
-
-HANDLER(on_elected, void, own)
+HANDLER(on_record, struct member, m)
 {
-    if (believes_to_lead(w, r->process))
+    struct state *s = muster_shared(w);
+    if (!s->has_sleepers && r->kind != EVENT(PAUSE))
+        return;
+    if (r->kind < MUSTER_EVENT_NOTE) /* notes are part of a step */
+        judge_woken(s, w);
+    if (r->kind == EVENT(PAUSE)) {
+        m->phase = PAUSED;
+    } else if (r->kind == EVENT(RESUME)) {
+        m->phase = RESUMED;
+        m->resumed = r->time;
+    } else if (r->kind == EVENT(CRASH) || r->kind == EVENT(RESTART)) {
+        m->phase = AWAKE;
+    } else if (r->kind < MUSTER_EVENT_EFFECT && m->phase != AWAKE) {
+        m->phase = FIRST_STEP;
+    }
+    remember_claims(w, s);
+}
+
+HANDLER(on_elected, struct member, m)
+{
+    on_record(m, w, r);
+    if (m->phase == AWAKE)
         judge_others(w, r->process, "leads");
 }
 
-static void end(void *self, struct muster_world *w)
-{
-    (void)self;
-    end_first_steps(w);
-}
-
 static const struct muster_on on[] = {
-    ON_EACH_INPUT(on_input),
-    {EVENT(PAUSE), on_pause},
-    {EVENT(CRASH), muster_forget},
-    {EVENT(RESTART), muster_forget},
-    {NOTE(LEADER_ELECTED), on_elected},
-    {0},
+    ON_EACH_INPUT(on_record),   {EVENT(PAUSE), on_record},          {EVENT(RESUME), on_record},
+    {EVENT(CRASH), on_record},  {EVENT(RESTART), on_record},        {NOTE(LEADER_LOST), on_record},
+    {NOTE(STOPPED), on_record}, {NOTE(LEADER_ELECTED), on_elected}, {0},
 };
 
 const struct muster_property muster_check_one_leader = {
@@ -70,12 +103,14 @@ const struct muster_property muster_check_one_leader = {
     .explain =
         "Whoever takes a lock relies on this. Only what members say of themselves counts, so the "
         "property needs no epochs and no leases, and holds for any lock or election. A member that "
-        "stands still does nothing and does not count; it counts again after its first step on "
-        "waking, in which it can look at its clock. A violation means that two members act as the "
+        "stands still does nothing and does not count; it counts again when it resumes, after one "
+        "step if an input is due, in which it can look at its clock. "
+        "A violation means that two members act as the "
         "leader at once: a lock with a time to live ends silently when its store forgets it, or "
         "when its owner is paused, cut off or slow for longer. Then only targets that compare "
         "fencing tokens are safe.",
+    .shared = sizeof(struct state),
     .per_process = sizeof(struct member),
     .on = on,
-    .end = end,
+    .end = judge_woken,
 };

@@ -3,18 +3,14 @@
 #include "sim/check/handlers.h"
 #include "sim/world.h"
 
-#define RUNNING_MAX 32 /* actions of one leader at one target; further ones are not followed */
-
 struct target {
     uint64_t epoch; /* of the actions that run */
-    uint32_t count;
-    struct {
-        uint64_t intent, attempt;
-    } running[RUNNING_MAX];
+    uint64_t count;
 };
 
 struct state {
     struct target target[MUSTER_TARGETS_MAX];
+    struct muster_check_table running; /* 1 + how many, by intent and by attempt and target */
 };
 
 static bool locks(const struct muster_target_config *t)
@@ -43,29 +39,25 @@ HANDLER(on_started, struct state, s)
         return;
     struct target *t = &s->target[index];
     JUDGE(w, r, t->count == 0 || t->epoch == epoch,
-          "started intent " U64 " with epoch " U64 " at target %s, which still runs intent " U64
-          " of epoch " U64,
-          r->target_started.intent, epoch, scenario->target[index].name, t->running[0].intent,
-          t->epoch);
+          "started intent " U64 " with epoch " U64 " at target %s, which still runs an action "
+          "of epoch " U64,
+          r->target_started.intent, epoch, scenario->target[index].name, t->epoch);
     t->epoch = epoch;
-    if (t->count == RUNNING_MAX)
-        return;
-    t->running[t->count].intent = r->target_started.intent;
-    t->running[t->count++].attempt = r->target_started.attempt;
+    t->count++;
+    const uint64_t key = r->target_started.attempt * MUSTER_TARGETS_MAX + index;
+    const uint64_t before = muster_check_get(&s->running, r->target_started.intent, key);
+    muster_check_put(w, &s->running, r->target_started.intent, key, before ? before + 1 : 2);
 }
 
 HANDLER(on_ended, struct state, s)
 {
-    if (r->target_ended.target >= MUSTER_TARGETS_MAX)
+    const uint64_t index = r->target_ended.target;
+    const uint64_t key = r->target_ended.attempt * MUSTER_TARGETS_MAX + index;
+    const uint64_t before = muster_check_get(&s->running, r->target_ended.intent, key);
+    if (index >= MUSTER_TARGETS_MAX || before < 2)
         return;
-    struct target *t = &s->target[r->target_ended.target];
-    for (uint32_t i = 0; i < t->count; i++) {
-        if (t->running[i].intent == r->target_ended.intent &&
-            t->running[i].attempt == r->target_ended.attempt) {
-            t->running[i] = t->running[--t->count];
-            return;
-        }
-    }
+    s->target[index].count--;
+    muster_check_put(w, &s->running, r->target_ended.intent, key, before - 1);
 }
 
 static const struct muster_on on[] = {

@@ -5,19 +5,19 @@
 HANDLER(on_elected, void, elections)
 {
     uint64_t epoch = r->leader_elected.epoch, attempt = r->leader_elected.attempt;
-    bool forgotten;
+    struct muster_election before;
     muster_judged(w);
     if (epoch == 0) {
         VIOLATED(w, r, "was elected for epoch 0, which is nobody's");
         return;
     }
-    const struct muster_election *before = muster_elections_find(elections, epoch, &forgotten);
-    if (before && (before->attempt != attempt || before->process != r->process))
+    if (muster_elections_find(elections, epoch, &before) &&
+        (before.attempt != attempt || before.process != r->process))
         VIOLATED(w, r,
                  "was elected for epoch " U64 " (attempt " X64
                  "), which %s had won with attempt " X64,
-                 epoch, attempt, muster_world_name(w, (uint32_t)before->process), before->attempt);
-    muster_elections_add(elections, r);
+                 epoch, attempt, muster_world_name(w, before.process), before.attempt);
+    muster_elections_add(w, elections, r);
 }
 
 static const struct muster_on on[] = {{NOTE(LEADER_ELECTED), on_elected}, {0}};

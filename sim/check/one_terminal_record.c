@@ -2,52 +2,34 @@
 /* Property: an intent starts once and ends once. */
 #include "sim/check/handlers.h"
 
-struct intent {
-    uint64_t number;
-    bool started, ended;
-};
+enum stage { UNKNOWN, PREPARED, STARTED, ENDED };
 
 struct state {
-    RING(struct intent, 128) intents;
+    struct muster_check_table stages; /* by intent */
 };
-
-static struct intent *find_intent(struct state *s, uint64_t number)
-{
-    for (uint64_t i = 0; i < RING_KEPT(&s->intents); i++) {
-        struct intent *one = RING_NEWEST(&s->intents, i); /* mostly it is the newest */
-        if (one->number == number)
-            return one;
-    }
-    return NULL;
-}
 
 HANDLER(on_prepared, struct state, s)
 {
     uint64_t number = r->action_started.intent; /* of action_prepared, too */
-    bool starts = r->kind == NOTE(ACTION_STARTED);
-    struct intent *one = find_intent(s, number);
-    if (!one)
-        *RING_ADD(&s->intents) = (struct intent){number, starts, false};
-    else if (!starts || one->started || one->ended)
+    const enum stage stage = r->kind == NOTE(ACTION_STARTED) ? STARTED : PREPARED;
+    if (muster_check_get(&s->stages, number, 0) >= stage)
         VIOLATED(w, r, "started intent " U64 ", a number already used", number);
     else
-        one->started = true;
+        muster_check_put(w, &s->stages, number, 0, stage);
 }
 
 HANDLER(on_ended, struct state, s)
 {
     uint64_t number = r->action_ended.intent;
     const char *result = muster_result_text(r->action_ended.result);
-    struct intent *one = find_intent(s, number);
-    if (!one && RING_FORGETS(&s->intents))
-        return; /* it may have been forgotten here */
+    const uint64_t stage = muster_check_get(&s->stages, number, 0);
     muster_judged(w);
-    if (!one)
+    if (stage == UNKNOWN)
         VIOLATED(w, r, "ended intent " U64 " (%s), which was never started", number, result);
-    else if (one->ended)
+    else if (stage == ENDED)
         VIOLATED(w, r, "ended intent " U64 " a second time, now as %s", number, result);
     else
-        one->ended = true;
+        muster_check_put(w, &s->stages, number, 0, ENDED);
 }
 
 static const struct muster_on on[] = {

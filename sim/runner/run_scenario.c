@@ -5,6 +5,7 @@
 #include "sim/runner/differing_call.h"
 #include "sim/runner/watchdog.h"
 #include "sim/world/exercised.h"
+#include "sim/world/vacuity.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -215,8 +216,10 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         run_once(&r->first, POISON_FIRST, s, seed, heard ? on_record : NULL, &audience, &v, result);
     if (ran)
         muster_run_result_set(result, &v);
-    if (ran && r->deeds)
+    if (ran && r->deeds) {
         muster_world_entries(&r->first, r->deeds);
+        muster_vacuity_add(&r->first, r->deeds + s->entry_count);
+    }
     if (trace)
         close_trace(audience.writer, trace, &v, result);
     result->wall = muster_runner_now() - before;

@@ -42,7 +42,7 @@ const struct muster_field muster_expect_fields[] = {
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
     FIELD("recovery", MAPPING, "how long a fault lasts, at most", .fields = muster_recovery_fields,
           .example = "{longest: 40s}"),
-    FIELD("of", WHO, "of whom", .otherwise = "anybody; with `mode` and `state` all"),
+    FIELD("of", WHO, "of whom", .otherwise = "anybody; with `mode` and `state` all that run"),
     FIELD("action", TEXT, "with `result`: of which action"),
     FIELD("accepted", NUMBER, "with `target`: so many effects", COUNT_MOST),
     FIELD("count", NUMBER, "so many times, no more and no less", COUNT_MOST),
@@ -94,6 +94,8 @@ static void load_timing(struct loader *l, const struct muster_doc *node,
                             *after = muster_field_value(node, "after");
     x->at = l->s->duration;
     x->timing = MUSTER_EXPECT_BY;
+    x->after_start = after || during;
+    x->has_deadline = by != NULL;
     if ((by != NULL) + (at != NULL) + (during != NULL) > 1)
         COMPLAIN(l, node->mark, "'by', 'at' and 'during' exclude each other");
     if (during) {
@@ -234,10 +236,13 @@ static uint32_t read_target(struct loader *l, const struct muster_doc *node,
     if (x->value == MUSTER_ANY)
         complain_unknown(l, value, "target", l->target_names);
     load_bounds(l, node, x);
-    if (muster_field_value(node, "accepted")) {
-        take_count(l, node, "accepted", 0, MUSTER_ANY - 1, &x->min);
-        x->max = x->min;
-    }
+    if (!muster_field_value(node, "accepted"))
+        return 1;
+    uint32_t accepted = 0; /* other bounds apply as well */
+    take_count(l, node, "accepted", 0, MUSTER_ANY - 1, &accepted);
+    const bool has_min = muster_field_value(node, "count") || muster_field_value(node, "at_least");
+    x->min = has_min && x->min > accepted ? x->min : accepted;
+    x->max = x->max < accepted ? x->max : accepted;
     return 1;
 }
 
@@ -251,20 +256,10 @@ static uint32_t read_counter(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
-static const char *pair(struct loader *l, const struct muster_doc *value)
-{
-    size_t key = strlen(value->key), size = strlen(value->text);
-    char *text = muster_memory_take(&l->memory, key + size + 2);
-    memcpy(text, value->key, key);
-    text[key] = '=';
-    memcpy(text + key + 1, value->text, size);
-    return text;
-}
-
 static uint32_t read_state(struct loader *l, const struct muster_doc *node,
                            const struct muster_doc *value, struct muster_expectation *x)
 {
-    uint32_t used = 0;
+    size_t size = 1;
     x->kind = MUSTER_EXPECT_STATE;
     load_of(l, node, x);
     if (muster_doc_expect(value, MUSTER_NODE_MAPPING, "a mapping such as {role: leader}", l->d) !=
@@ -274,14 +269,21 @@ static uint32_t read_state(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, value->mark, "'state' names nothing that should hold");
     if (l->s->process && !l->s->process->describe)
         COMPLAIN(l, value->mark, "process '%s' describes no state", l->s->process->name);
-    const struct muster_expectation first = *x;
     for (const struct muster_doc *one = value->first; one; one = one->next) {
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "a word or a number", l->d) != 0)
-            continue;
-        x[used] = first;
-        x[used++].word = pair(l, one);
+            return 1;
+        size += strlen(one->key) + strlen(one->text) + 2;
     }
-    return used > 0 ? used : 1;
+    char *pairs = muster_memory_take(&l->memory, size);
+    struct muster_text t = muster_text_in(pairs, size);
+    for (const struct muster_doc *one = value->first; one; one = one->next) {
+        muster_text_add(&t, one->key);
+        muster_text_add(&t, "=");
+        muster_text_add(&t, one->text);
+        muster_text_add(&t, one->next ? "\n" : "");
+    }
+    x->word = pairs;
+    return 1;
 }
 
 struct kind {
@@ -360,8 +362,7 @@ void load_expectations(struct loader *l, const struct muster_doc *root)
     uint64_t most = 0;
     const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "expect", l->d);
     for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next) {
-        const struct muster_doc *parts = muster_field_value(one, "state");
-        parts = parts ? parts : muster_field_value(one, "leaderless");
+        const struct muster_doc *parts = muster_field_value(one, "leaderless");
         most += parts && parts->children > 1 ? parts->children : 1;
     }
     if (!list)

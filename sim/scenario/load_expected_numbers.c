@@ -98,7 +98,6 @@ uint32_t load_time_limits(struct loader *l, const struct muster_doc *node,
     };
     uint32_t used = 0, errors = l->d->errors;
     x->kind = MUSTER_EXPECT_TIME;
-    x->after_start = muster_field_value(node, "after") || muster_field_value(node, "during");
     const struct muster_expectation first = *x;
     if (!muster_fields_read(leaderless ? muster_leaderless_fields : muster_recovery_fields, value,
                             "a mapping such as {longest: 21s}", NULL, l->d))

@@ -204,7 +204,7 @@ uint16_t load_event(struct loader *l, const struct muster_doc *node)
         return 0;
     uint16_t kind = muster_event_by_name(node->text);
     const char *const *own = l->s->process ? l->s->process->note_names : NULL;
-    for (uint16_t i = 0; kind == 0 && own && own[i]; i++) {
+    for (uint16_t i = 0; own && own[i]; i++) { /* its own names take precedence */
         if (strcmp(own[i], node->text) == 0)
             kind = (uint16_t)(MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + i);
     }

@@ -8,6 +8,7 @@ sim_sources += files(
   'document_parts.c',
   'exchange_cluster.c',
   'fault_keys.c',
+  'lint_expectations.c',
   'load.c',
   'load_config.c',
   'load_electorate.c',

@@ -190,6 +190,10 @@ bool drifts_too_far(const struct muster_scenario *s, uint32_t member, int32_t pp
 /* The assumption that such a target breaks, or 0. */
 uint32_t target_breaks(const struct muster_target_config *t);
 
+/* lint_expectations.c */
+void lint_expectation(const struct muster_scenario *s, const struct muster_expectation *x,
+                      struct muster_diagnostics *d);
+
 /* load_expected_numbers.c */
 extern const struct muster_field muster_leaderless_fields[], muster_recovery_fields[];
 /* The number (enum muster_number) of the counter with this name; 0 after a complaint. */

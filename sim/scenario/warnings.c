@@ -84,15 +84,6 @@ static bool is_run(const struct muster_scenario *s, const char *action)
     return may_run_action(s, action) || strcmp(action, "default") == 0;
 }
 
-static void lint_expectation(const struct muster_scenario *s, const struct muster_expectation *x,
-                             struct muster_diagnostics *d)
-{
-    if (x->timing == MUSTER_EXPECT_BY && x->at == 0)
-        WARN(d, x->mark, "at time 0 nothing has happened yet");
-    if (x->kind == MUSTER_EXPECT_RESULT && !may_run_action(s, x->word))
-        WARN(d, x->mark, "action '%s' is not in the config: it has no results", x->word);
-}
-
 static bool is_spoken_of(const struct muster_scenario *s, uint32_t binding)
 {
     for (uint32_t i = 0; i < s->expect_count; i++) {

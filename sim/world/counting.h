@@ -7,6 +7,7 @@
 #include "trace/record.h"
 
 struct muster_world;
+struct process;
 
 /* A measured time that has just ended. */
 struct measured_time {
@@ -24,6 +25,11 @@ struct counting {
     muster_time fault_since[MUSTER_MEMBERS_MAX]; /* by member; MUSTER_NEVER: it is healthy */
     struct measured_time ended;
 };
+
+/* The definition of "leads" for expectations and statistics. A node leads while it runs,
+ * is not paused, claims leadership and has no lease that has expired by its own clock. Returns the
+ * true time at which that ends if nothing happens; a time up to now if it does not lead. */
+muster_time process_leads_until(const struct process *x);
 
 void numbers_create(struct muster_world *w);
 /* Take a record into account, before muster_observe does. */

@@ -1,9 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks the expectations of a scenario: by a time, at a time, or during a time. */
-#include "sim/world/expected_leaders.h"
-#include "sim/world/world_inside.h"
+/* Decides when a scenario's expectations are evaluated, and counts events for them.
+ *
+ * A condition is evaluated whenever the state it reads may have changed: at a node's report, after
+ * a step or a fault, and when a lease expires. The last three have no event of their own; the event
+ * loop calls expect_catch_up. */
+#include "sim/world/expectations.h"
 
+#include <stdarg.h>
 #include <stdio.h>
+
+#define NOTE(id) (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
+
+static bool is_condition(const struct muster_expectation *x)
+{
+    return x->kind == MUSTER_EXPECT_LEADER || x->kind == MUSTER_EXPECT_MODE ||
+           x->kind == MUSTER_EXPECT_STATE;
+}
 
 static bool is_counted(const struct muster_expectation *x)
 {
@@ -11,52 +23,44 @@ static bool is_counted(const struct muster_expectation *x)
            x->kind == MUSTER_EXPECT_TARGET || x->kind == MUSTER_EXPECT_COUNTER;
 }
 
-static void watch_kind(struct muster_world *w, uint16_t kind)
+/* Whether a kind of record can change who runs, leads or matches a selector, or a mode. */
+static bool changes_world(uint16_t kind)
 {
-    w->interest[kind_index(kind)] |= INTEREST_EXPECT;
+    switch (kind) {
+    case MUSTER_EVENT_FIRED:
+    case MUSTER_EVENT_ENDED:
+    case MUSTER_EVENT_CRASH:
+    case MUSTER_EVENT_RESTART:
+    case MUSTER_EVENT_PAUSE:
+    case MUSTER_EVENT_RESUME:
+    case MUSTER_EVENT_CLOCK:
+    case MUSTER_EVENT_HEALTH_SET:
+    case NOTE(LEADER_ELECTED):
+    case NOTE(LEASE_EXTENDED):
+    case NOTE(LEADER_LOST):
+    case NOTE(STOPPED):
+    case NOTE(FALLBACK):
+        return true;
+    default:
+        return false;
+    }
 }
 
-static void watch_note(struct muster_world *w, enum muster_note note)
-{
-    watch_kind(w, (uint16_t)(MUSTER_EVENT_NOTE + note));
-}
-
-/* Subscribe to the records that can change the result of an expectation. */
+/* Subscribe to the records that an expectation needs besides those. */
 static void subscribe(struct muster_world *w, const struct muster_expectation *x)
 {
-    switch (x->kind) {
-    case MUSTER_EXPECT_LEADER:
-        watch_note(w, MUSTER_NOTE_LEADER_ELECTED);
-        watch_note(w, MUSTER_NOTE_LEADER_LOST);
-        watch_kind(w, MUSTER_EVENT_CRASH);
-        break;
-    case MUSTER_EXPECT_LEADERS:
-        watch_note(w, MUSTER_NOTE_LEADER_ELECTED);
-        break;
-    case MUSTER_EXPECT_EVENT:
-        watch_kind(w, x->event);
-        break;
-    case MUSTER_EXPECT_MODE:
-        watch_note(w, MUSTER_NOTE_FALLBACK);
-        break;
-    case MUSTER_EXPECT_RESULT:
-        watch_note(w, MUSTER_NOTE_ACTION_ENDED);
-        watch_note(w, MUSTER_NOTE_ACTION_SKIPPED);
-        break;
-    case MUSTER_EXPECT_TARGET:
-        watch_kind(w, MUSTER_EVENT_TARGET_STARTED);
-        break;
-    case MUSTER_EXPECT_COUNTER:
-    case MUSTER_EXPECT_TIME:
-        for (uint16_t k = 0; k < WATCHED_KINDS; k++)
-            if (numbers_need(w, k))
-                watch_kind(w, k);
-        break;
-    case MUSTER_EXPECT_STATE:
-        for (uint16_t k = MUSTER_EVENT_NOTE; k < WATCHED_KINDS; k++)
-            watch_kind(w, k);
-        break;
+    if (x->kind == MUSTER_EXPECT_EVENT)
+        w->interest[kind_index(x->event)] |= INTEREST_EXPECT;
+    if (x->kind == MUSTER_EXPECT_TARGET)
+        w->interest[MUSTER_EVENT_TARGET_STARTED] |= INTEREST_EXPECT;
+    if (x->kind == MUSTER_EXPECT_RESULT || x->kind == MUSTER_EXPECT_TIME) {
+        w->interest[NOTE(ACTION_ENDED)] |= INTEREST_EXPECT;
+        w->interest[NOTE(ACTION_SKIPPED)] |= INTEREST_EXPECT;
     }
+    for (uint16_t k = 0; x->kind == MUSTER_EXPECT_COUNTER && k < WATCHED_KINDS; k++)
+        w->interest[k] |= numbers_need(w, k) ? INTEREST_EXPECT : 0;
+    for (uint16_t k = 0; x->kind == MUSTER_EXPECT_STATE && k < MUSTER_EVENT_EFFECT; k++)
+        w->interest[k] |= x->timing != MUSTER_EXPECT_AT ? INTEREST_EXPECT : 0;
 }
 
 static void schedule_check(struct muster_world *w, muster_time t)
@@ -67,12 +71,18 @@ static void schedule_check(struct muster_world *w, muster_time t)
 bool expect_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
-    w->expect = muster_arena_take(w->arena, (s->expect_count + 1) * sizeof *w->expect);
+    w->expect =
+        muster_arena_take(w->arena, sizeof *w->expect + s->expect_count * sizeof *w->expect->at);
     if (!w->expect)
         return false;
+    w->expect_due = s->expect_count > 0 ? 0 : MUSTER_NEVER;
+    for (uint16_t k = 0; s->expect_count > 0 && k < WATCHED_KINDS; k++)
+        w->interest[k] |= changes_world(k) ? INTEREST_EXPECT : 0;
     for (uint32_t i = 0; i < s->expect_count; i++) {
         const struct muster_expectation *x = &s->expect[i];
-        w->expect[i].open = x->from == 0 && x->timing != MUSTER_EXPECT_AT;
+        /* Other windows open once the events of their first instant are over. */
+        w->expect->at[i].open = x->from == 0 && (x->timing == MUSTER_EXPECT_BY ||
+                                                 (x->timing == MUSTER_EXPECT_DURING && x->none));
         subscribe(w, x);
         schedule_check(w, x->at);
         if (x->from > 0)
@@ -81,111 +91,87 @@ bool expect_create(struct muster_world *w)
     return true;
 }
 
-static bool has_state(struct muster_world *w, const struct muster_expectation *x, uint32_t p)
-{
-    char text[1024];
-    const struct muster_process *table = w->scenario->process;
-    if (!w->process[p].running || !table->describe)
-        return false;
-    table->describe(w->process[p].self, text, sizeof text);
-    size_t size = strlen(x->word);
-    for (const char *at = strstr(text, x->word); at; at = strstr(at + 1, x->word))
-        if ((at == text || at[-1] == ' ') && (at[size] == 0 || at[size] == ' '))
-            return true;
-    return false;
-}
-
-static bool leader_is_met(struct muster_world *w, const struct muster_expectation *x)
-{
-    uint32_t leader = select_leader(w, true);
-    if (x->none)
-        return leader == MUSTER_ANY;
-    if (leader == MUSTER_ANY)
-        return false;
-    if (x->any || !x->has_who)
-        return true;
-    return select_matches(w, &x->who, leader) != x->negate;
-}
-
-static bool members_meet(struct muster_world *w, const struct muster_expectation *x)
-{
-    bool any = false;
-    for (uint32_t p = 0; p < w->process_count; p++) {
-        if (!w->process[p].running || (x->has_who && !select_matches(w, &x->who, p)))
-            continue;
-        any = true;
-        bool is_met = x->kind == MUSTER_EXPECT_MODE ? w->process[p].claim.mode == x->value
-                                                    : has_state(w, x, p);
-        if (!is_met)
-            return false;
-    }
-    return any;
-}
-
-static bool is_met(struct muster_world *w, uint32_t i)
+void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
-    uint32_t n = w->expect[i].count;
-    if (x->kind == MUSTER_EXPECT_LEADER)
-        return leader_is_met(w, x);
-    if (is_counted(x))
-        return n >= x->min && n <= x->max;
-    return members_meet(w, x);
-}
-
-static void report_unmet(struct muster_world *w, uint32_t i)
-{
-    const struct muster_expectation *x = &w->scenario->expect[i];
-    char text[256], found[96] = "";
-    uint32_t leader = select_leader(w, true);
-    if (x->kind == MUSTER_EXPECT_LEADER && leader != MUSTER_ANY)
-        snprintf(found, sizeof found, ": the leader is %s with epoch %llu", w->process[leader].name,
-                 (unsigned long long)w->process[leader].claim.epoch);
-    else if (x->kind == MUSTER_EXPECT_LEADER)
-        snprintf(found, sizeof found, ": there is no leader");
-    else if (x->kind == MUSTER_EXPECT_COUNTER)
-        snprintf(found, sizeof found, ": it is %u", w->expect[i].count);
-    else if (is_counted(x))
-        snprintf(found, sizeof found, ": seen %u times", w->expect[i].count);
-    snprintf(text, sizeof text, "expected %s%s", x->text, found);
-    w->expect[i].failed = w->expect[i].done = true;
+    char text[512], found[160];
+    va_list ap;
+    va_start(ap, format);
+    vsnprintf(found, sizeof found, format, ap);
+    va_end(ap);
+    const size_t room = sizeof w->verdict.text - sizeof "expected ...: " - strlen(found);
+    snprintf(text, sizeof text, "expected %.*s%s: %s", (int)room, x->text,
+             strlen(x->text) > room ? "..." : "", found);
+    w->expect->at[i].done = true;
     world_fail(w, MUSTER_RUN_UNMET, "expect", text, x->mark);
 }
 
-/* Check an expectation now. last: its time ends now. */
-static void check_expectation(struct muster_world *w, uint32_t i, bool last)
+/* A `by` is met before its deadline. `after: 0s` says that any time will do. */
+static void meet(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
-    struct expect_state *state = &w->expect[i];
-    if (state->done || (!state->open && !last))
+    struct expect_state *state = &w->expect->at[i];
+    state->done = true;
+    if (x->from == 0 && x->after_start)
         return;
-    if (x->kind == MUSTER_EXPECT_TIME) {
-        if (last)
-            expect_time_at_end(w, i);
-        return;
-    }
-    if (x->kind == MUSTER_EXPECT_LEADERS) {
-        if (last)
-            expect_leaders_at_end(w, i);
-        return;
-    }
-    /* A minimum count, once reached, stays reached; a maximum can be exceeded at any time. */
-    if (is_counted(x)) {
-        if (state->count > x->max)
-            report_unmet(w, i);
-        else if (last && !is_met(w, i))
-            report_unmet(w, i);
-        else if (last || (x->max == MUSTER_ANY && x->timing == MUSTER_EXPECT_BY && is_met(w, i)))
-            state->done = true;
-        return;
-    }
-    bool now = is_met(w, i);
-    if (x->timing == MUSTER_EXPECT_BY)
-        state->done = now;
-    if (!now && (last || x->timing == MUSTER_EXPECT_DURING))
-        report_unmet(w, i);
-    if (last)
+    /* Without `after`, the first election meets `leader: any`, whatever happened before it. */
+    state->early =
+        (!w->expect->had_fault && (is_condition(x) || x->has_deadline)) || (x->any && x->from == 0);
+    if (w->now == 0 && (x->none || x->kind == MUSTER_EXPECT_MODE))
+        state->vacuity = MUSTER_VACUITY_INITIALLY;
+}
+
+/* last: its window ends now. */
+static void check_count(struct muster_world *w, uint32_t i, bool last)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    struct expect_state *state = &w->expect->at[i];
+    const unsigned long long n = state->count;
+    const bool is_wrong = (x->max != MUSTER_ANY && n > x->max) || (last && n < x->min);
+    if (is_wrong && x->kind == MUSTER_EXPECT_COUNTER)
+        expect_fail(w, i, "it is %llu", n);
+    else if (is_wrong)
+        expect_fail(w, i, "seen %llu times", n);
+    else if (last && n == 0 && x->has_who && !state->selected)
+        expect_fail(w, i, "its selector matches no node");
+    else if (x->max == MUSTER_ANY && n >= x->min && x->timing == MUSTER_EXPECT_BY)
+        meet(w, i);
+    else if (x->max == MUSTER_ANY && n >= x->min)
         state->done = true;
+}
+
+/* Evaluate the current state. settled: it is not a state between two faults of one instant, which
+ * can violate a `during` but does not meet a `by`. */
+static void evaluate(struct muster_world *w, uint32_t i, bool settled)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    struct expect_state *state = &w->expect->at[i];
+    if (state->done || w->now < x->from)
+        return;
+    if (is_counted(x) && x->has_who && !state->selected)
+        state->selected = select_matches_any(w, &x->who);
+    if (!is_condition(x) || !state->open)
+        return;
+    if (x->timing == MUSTER_EXPECT_DURING && !expect_condition_holds(w, i))
+        expect_condition_fail(w, i);
+    else if (x->timing == MUSTER_EXPECT_BY && settled && expect_condition_holds(w, i))
+        meet(w, i);
+}
+
+static void close_window(struct muster_world *w, uint32_t i)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    if (w->expect->at[i].done)
+        return;
+    if (x->kind == MUSTER_EXPECT_TIME)
+        expect_time_at_end(w, i);
+    else if (x->kind == MUSTER_EXPECT_LEADERS)
+        expect_leaders_at_end(w, i);
+    else if (is_counted(x))
+        check_count(w, i, true);
+    else if (!expect_condition_holds(w, i))
+        expect_condition_fail(w, i);
+    w->expect->at[i].done = true;
 }
 
 /* How much a record counts for an expectation that counts. */
@@ -194,8 +180,6 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
 {
     if (x->kind == MUSTER_EXPECT_TARGET)
         return r->kind == MUSTER_EVENT_TARGET_STARTED && r->arg[3] == x->value;
-    if (x->has_who && (r->process == MUSTER_NOBODY || !select_matches(w, &x->who, r->process)))
-        return false;
     if (x->kind == MUSTER_EXPECT_COUNTER)
         return number_added(w, r, x->value);
     if (x->kind == MUSTER_EXPECT_EVENT)
@@ -212,46 +196,105 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
     return name && strcmp(name, x->word) == 0;
 }
 
+static void add_to_count(struct muster_world *w, uint32_t i, const struct muster_record *r)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    struct expect_state *state = &w->expect->at[i];
+    const uint64_t amount = count_record(w, x, r);
+    if (amount == 0 || (x->has_who && !select_matches_record(w, &x->who, r)))
+        return;
+    if (__builtin_add_overflow(state->count, amount, &state->count))
+        state->count = UINT64_MAX; /* above every bound */
+    if (x->timing != MUSTER_EXPECT_AT)
+        check_count(w, i, false);
+}
+
+/* Entries at time 0 set the scene. */
+static bool is_fault(const struct muster_world *w, const struct muster_record *r)
+{
+    if (r->kind != MUSTER_EVENT_FIRED)
+        return w->now > 0 && r->kind == MUSTER_EVENT_HEALTH_SET;
+    const enum muster_verb_kind verb = w->scenario->timeline[r->arg[0]].verb;
+    return w->now > 0 && verb != MUSTER_DO_NAME && verb != MUSTER_DO_WORK;
+}
+
+static void note_fault(struct muster_world *w)
+{
+    w->expect->had_fault = true;
+    for (uint32_t i = 0; i < w->scenario->expect_count; i++)
+        if (w->expect->at[i].early && w->now < w->scenario->expect[i].at)
+            w->expect->at[i].vacuity = MUSTER_VACUITY_BEFORE_FAULTS;
+}
+
 void expect_on_record(struct muster_world *w, const struct muster_record *r)
 {
+    const bool changes = changes_world(r->kind);
+    if (changes)
+        w->expect_due = 0;
+    if (changes && is_fault(w, r))
+        note_fault(w);
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
         const struct muster_expectation *x = &w->scenario->expect[i];
-        struct expect_state *state = &w->expect[i];
-        if (state->done || w->now < x->from || w->now > x->at)
+        if (w->expect->at[i].done || w->now < x->from || w->now > x->at)
             continue;
         if (x->kind == MUSTER_EXPECT_TIME) {
             expect_time_on_record(w, i, r);
-            continue;
-        }
-        if (x->kind == MUSTER_EXPECT_LEADERS)
+        } else if (x->kind == MUSTER_EXPECT_LEADERS) {
             expect_leaders_on_record(w, i, r);
-        if (is_counted(x)) {
-            uint64_t amount = count_record(w, x, r), room = MUSTER_ANY - 1 - state->count;
-            if (amount == 0)
-                continue;
-            state->count += (uint32_t)(amount < room ? amount : room);
+        } else if (is_counted(x)) {
+            add_to_count(w, i, r);
+        } else if (x->kind == MUSTER_EXPECT_STATE && r->kind < MUSTER_EVENT_EFFECT) {
+            w->expect->stepped = true;
+            w->expect_due = 0;
         }
-        if (x->timing != MUSTER_EXPECT_AT)
-            check_expectation(w, i, false);
+        /* `state` already shows the end of the step, while its notes are still being recorded. */
+        if (changes && r->kind >= MUSTER_EVENT_NOTE && x->kind != MUSTER_EXPECT_STATE)
+            evaluate(w, i, true);
     }
+}
+
+static muster_time next_lease_expiry(const struct muster_world *w)
+{
+    muster_time next = MUSTER_NEVER;
+    for (uint32_t p = 0; p < w->process_count; p++) {
+        const muster_time until = process_leads_until(&w->process[p]);
+        if (until > w->now)
+            next = muster_time_min(next, until);
+    }
+    return next;
+}
+
+bool expect_catch_up(struct muster_world *w, muster_time next)
+{
+    while (!w->failed && w->expect_due <= next && w->expect_due != MUSTER_NEVER) {
+        if (w->expect_due > w->now)
+            w->now = w->expect_due - 1;
+        const bool instant_is_over = next > w->now;
+        for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
+            const struct muster_expectation *x = &w->scenario->expect[i];
+            w->expect->at[i].open |= instant_is_over && x->from == 0;
+            evaluate(w, i,
+                     instant_is_over || (w->expect->stepped && x->kind == MUSTER_EXPECT_STATE));
+        }
+        w->expect->stepped = false;
+        w->expect_due = muster_time_add(instant_is_over ? next_lease_expiry(w) : w->now, 1);
+    }
+    return !w->failed;
 }
 
 void expect_on_time(struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
         const struct muster_expectation *x = &w->scenario->expect[i];
-        if (w->now >= x->from && x->timing != MUSTER_EXPECT_AT)
-            w->expect[i].open = true;
+        w->expect->at[i].open |= w->now >= x->from;
+        evaluate(w, i, true);
         if (w->now == x->at)
-            check_expectation(w, i, true);
-        else if (w->now == x->from)
-            check_expectation(w, i, false);
+            close_window(w, i);
     }
 }
 
 void expect_finish(struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++)
-        if (!w->expect[i].done)
-            check_expectation(w, i, true);
+        close_window(w, i);
 }

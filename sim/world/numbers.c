@@ -93,8 +93,7 @@ static void end_time(struct muster_world *w, uint32_t longest, uint32_t member, 
     *value = length > *value ? length : *value;
 }
 
-/* Until when a process leads, in true time, if nothing happens; 0: it does not. */
-static muster_time leads_until(const struct process *x)
+muster_time process_leads_until(const struct process *x)
 {
     if (!x->running || x->paused || x->stopped || !x->claim.leads)
         return 0;
@@ -107,7 +106,7 @@ static void look_for_leader(struct muster_world *w)
     struct counting *c = &w->counting;
     muster_time until = 0;
     for (uint32_t p = 0; p < w->process_count; p++)
-        until = muster_time_max(until, leads_until(&w->process[p]));
+        until = muster_time_max(until, process_leads_until(&w->process[p]));
     if (until <= w->now) {
         c->led_until = muster_time_min(c->led_until, w->now);
         return;

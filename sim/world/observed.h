@@ -58,4 +58,9 @@ muster_time muster_led_until(const struct muster_world *w, uint32_t process);
 /* Whether the process runs, is not paused, and has not yielded to another cluster. */
 bool muster_is_up(const struct muster_world *w, uint32_t process);
 
+/* The host that runs the nodes (sim/hosts.h). */
+const struct muster_host *muster_world_host(const struct muster_world *w);
+/* Zeroed memory that lives as long as the world. Null if there is none; the run then ends. */
+void *muster_world_allocate(struct muster_world *w, size_t size);
+
 #endif

@@ -32,8 +32,9 @@ muster_time muster_outside_next(const struct muster_world *w)
 
 void muster_outside_advance(struct muster_world *w, muster_time t)
 {
-    if (!w->failed)
-        w->now = muster_time_max(w->now, muster_time_min(t, muster_outside_next(w)));
+    t = muster_time_max(w->now, muster_time_min(t, muster_outside_next(w)));
+    if (expect_catch_up(w, t))
+        w->now = t;
 }
 
 /* ---- what has happened outside ---- */

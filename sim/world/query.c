@@ -45,6 +45,19 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->process[process].observed;
 }
 
+const struct muster_host *muster_world_host(const struct muster_world *w)
+{
+    return w->host;
+}
+
+void *muster_world_allocate(struct muster_world *w, size_t size)
+{
+    void *memory = muster_arena_take(w->arena, size);
+    if (!memory)
+        world_full(w, MUSTER_FULL_MEMORY, MUSTER_NOBODY, w->arena->size >> 20);
+    return memory;
+}
+
 void *muster_world_cache(struct muster_world *w, uint32_t process)
 {
     assert(process < w->process_capacity);

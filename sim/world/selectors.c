@@ -9,14 +9,12 @@ static bool is_newer(const struct claim *a, const struct claim *b)
     return a->epoch != b->epoch ? a->epoch > b->epoch : a->since > b->since;
 }
 
-uint32_t select_leader(const struct muster_world *w, bool valid)
+uint32_t select_leader(const struct muster_world *w)
 {
     uint32_t found = MUSTER_ANY;
     for (uint32_t p = 0; p < w->process_count; p++) {
         const struct process *x = &w->process[p];
         if (!x->running || !x->claim.leads)
-            continue;
-        if (valid && x->claim.has_lease && muster_clock_read(&x->lease, w->now) >= x->claim.until)
             continue;
         if (found == MUSTER_ANY || is_newer(&x->claim, &w->process[found].claim))
             found = p;
@@ -32,17 +30,22 @@ static uint32_t side_size(const struct muster_world *w, uint32_t side)
     return n;
 }
 
-/* The smaller or larger side of the last partition. If equal, the side with Redis is the larger
- * one. */
+/* The smallest or largest side of the last partition that has nodes; MUSTER_ANY: none. Of equal
+ * sides, that with Redis is larger. A single such side is compared with the remaining nodes. */
 static uint32_t extreme_side(const struct muster_world *w, bool smallest)
 {
-    uint32_t best = 0;
-    for (uint32_t i = 1; i < w->sides; i++) {
-        uint32_t size = 2 * side_size(w, i) + (i == w->store_group);
-        uint32_t than = 2 * side_size(w, best) + (best == w->store_group);
-        if (smallest ? size < than : size > than)
+    uint32_t best = MUSTER_ANY, best_weight = 0, candidates = 0;
+    for (uint32_t i = 0; i < w->sides; i++) {
+        const uint32_t size = side_size(w, i), weight = 2 * size + (i == w->store_group);
+        if (size == 0)
+            continue;
+        if (candidates++ == 0 || (smallest ? weight < best_weight : weight > best_weight)) {
             best = i;
+            best_weight = weight;
+        }
     }
+    if (candidates == 1 && smallest == (2 * side_size(w, best) > w->scenario->members))
+        return MUSTER_ANY;
     return best;
 }
 
@@ -52,7 +55,7 @@ bool select_matches(struct muster_world *w, const struct muster_selector *s, uin
     case MUSTER_SELECT_MEMBER:
         return p == s->index;
     case MUSTER_SELECT_LEADER:
-        return p == select_leader(w, false);
+        return p == select_leader(w);
     case MUSTER_SELECT_FOLLOWER:
     case MUSTER_SELECT_FOLLOWERS:
         return w->process[p].running && !w->process[p].claim.leads;
@@ -70,6 +73,36 @@ bool select_matches(struct muster_world *w, const struct muster_selector *s, uin
         return w->process[p].running;
     }
     return false;
+}
+
+bool select_matches_any(struct muster_world *w, const struct muster_selector *s)
+{
+    for (uint32_t p = 0; p < w->process_count; p++)
+        if (select_matches(w, s, p))
+            return true;
+    return false;
+}
+
+bool select_matches_record(struct muster_world *w, const struct muster_selector *s,
+                           const struct muster_record *r)
+{
+    if (r->process == MUSTER_NOBODY)
+        return false;
+    const struct process *x = &w->process[r->process];
+    const bool claimed = x->claim.leads || w->claim_ended == r->number;
+    switch (s->kind) {
+    case MUSTER_SELECT_LEADER:
+        return claimed;
+    case MUSTER_SELECT_FOLLOWER:
+    case MUSTER_SELECT_FOLLOWERS:
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED)
+            return x->claim.is_new;
+        return !claimed && (x->running || r->kind == MUSTER_EVENT_CRASH);
+    case MUSTER_SELECT_ANY:
+        return true;
+    default:
+        return select_matches(w, s, r->process);
+    }
 }
 
 static uint32_t add_matches(struct muster_world *w, const struct muster_selector *s,

@@ -177,7 +177,8 @@ bool steering_ready(struct muster_world *w, muster_time until, struct ready_even
     ret->count = 0;
     while (q->count > 0 && steering_is_void(w, q->heap[0]))
         muster_queue_pop(q);
-    if (w->failed || q->count == 0 || q->heap[0].time > until)
+    if (w->failed || q->count == 0 || q->heap[0].time > until ||
+        !expect_catch_up(w, q->heap[0].time))
         return false;
     if (q->heap[0].time > w->now)
         w->instant_events = 0;

@@ -54,7 +54,8 @@ void timeline_on_record(struct muster_world *w, const struct muster_record *r)
         if (e->when != r->kind || w->now < e->at || (e->until > 0 && w->now > e->until) ||
             (w->entry[i].triggered && !e->whenever))
             continue;
-        if (e->has_of && (r->process == MUSTER_NOBODY || !select_matches(w, &e->of, r->process)))
+        if (e->has_of && !select_matches_record(w, &e->of, r) &&
+            (r->process == MUSTER_NOBODY || !select_matches(w, &e->of, r->process)))
             continue;
         w->entry[i].triggered = true;
         schedule_entry(w, i, w->now + e->delay, EV_ENTRY, r->number);

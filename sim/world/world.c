@@ -106,8 +106,13 @@ void world_keep_facts(struct muster_world *w, struct muster_record *r)
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED ||
         r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEASE_EXTENDED)
         r->ends = world_lease_end(w, r->process);
-    if (r->process != MUSTER_NOBODY)
-        muster_observe(&w->process[r->process].observed, w, r);
+    if (r->process != MUSTER_NOBODY) {
+        struct muster_observed *o = &w->process[r->process].observed;
+        const bool claimed = o->claims;
+        muster_observe(o, w, r);
+        if (claimed && !o->claims)
+            w->claim_ended = r->number;
+    }
     if (w->outside && r->kind >= MUSTER_EVENT_WORLD && r->kind < MUSTER_EVENT_NOTE)
         w->host->record(w->outside, r);
 }
@@ -305,6 +310,7 @@ bool world_tables(struct muster_world *w, struct muster_arena *a)
     w->pool.event = muster_arena_reserve(a, EVENTS_CAPACITY * sizeof *w->pool.event);
     w->pool.capacity = EVENTS_CAPACITY;
     w->pool.free = NO_SLOT;
+    w->expect_due = MUSTER_NEVER;
     if (room)
         muster_queue_init(&w->queue, room, QUEUE_CAPACITY);
     return w->effects && w->scratch && w->spare && room && w->pool.event;
@@ -434,6 +440,8 @@ __attribute__((always_inline)) static inline void run_entry(struct muster_world 
 {
     muster_time before = w->now;
     assert(entry.time >= before);
+    if (entry.time >= w->expect_due && !expect_catch_up(w, entry.time))
+        return;
     w->now = entry.time;
     uint32_t slot = muster_queue_slot(entry);
     if (w->near_limits)
@@ -464,7 +472,7 @@ bool muster_outside_run(struct muster_world *w, muster_time until)
         luck_run(w, until);
     else
         world_run_events(w, until);
-    if (!w->failed && w->now < until)
+    if (expect_catch_up(w, until) && w->now < until)
         w->now = until;
     return !w->failed && w->now < w->end;
 }

@@ -203,13 +203,7 @@ struct item {
     uint64_t intent, number;
 };
 
-/* The state of expectations and timeline entries during a run. */
-struct expect_state {
-    bool done, failed;
-    bool open;                /* its time has begun */
-    uint32_t count, unlisted; /* unlisted: 1 + the first leader that LEADERS does not name */
-    muster_dur measured;      /* TIME: the longest so far, or all together */
-};
+/* The state of a timeline entry during a run. */
 struct entry_state {
     bool triggered;     /* its event has occurred */
     uint64_t record;    /* number of the record that said that it fired last */
@@ -288,7 +282,9 @@ struct muster_world {
     uint8_t *side; /* by process: its side in the last partition; 255: none */
     uint32_t sides, store_group;
     struct entry_state *entry;
-    struct expect_state *expect;
+    struct expectations *expect;
+    muster_time expect_due; /* call expect_catch_up before an event at or after this time */
+    uint64_t claim_ended;   /* number of the last record that ended a claim of leadership */
     uint32_t active_faults, blocked_ways, paused;
     uint32_t inside;      /* 1 + the process whose code runs … */
     uint16_t inside_kind; /* … and the kind of its input; 0: none runs */
@@ -450,9 +446,14 @@ void timeline_finish(struct muster_world *w);        /* reports entries that nev
 uint32_t select_processes(struct muster_world *w, const struct muster_selection *s,
                           uint32_t found[SELECTION_MAX]);
 bool select_matches(struct muster_world *w, const struct muster_selector *s, uint32_t p);
-/* The process that says it leads, with the highest epoch; if equal, the last one to say so. valid:
- * ignore leases that have ended on the process's own clock. MUSTER_ANY: none. */
-uint32_t select_leader(const struct muster_world *w, bool valid);
+bool select_matches_any(struct muster_world *w, const struct muster_selector *s);
+/* Whether the record being emitted is of a selected node. A record that changes a node's role
+ * belongs to its former role; an election also belongs to `leader`. */
+bool select_matches_record(struct muster_world *w, const struct muster_selector *s,
+                           const struct muster_record *r);
+/* The process that says it leads, with the highest epoch; if equal, the last one to say so.
+ * MUSTER_ANY: none. */
+uint32_t select_leader(const struct muster_world *w);
 /* Find the endpoints of one side of a partition. Returns their number. */
 #define SIDE_MAX (2 * (2 * MUSTER_PROCESSES_MAX + STORES_MAX + MUSTER_TARGETS_MAX))
 uint32_t select_endpoints(struct muster_world *w, const struct muster_selection *s,
@@ -467,10 +468,9 @@ bool expect_create(struct muster_world *w);
 void expect_on_record(struct muster_world *w, const struct muster_record *r);
 void expect_on_time(struct muster_world *w);
 void expect_finish(struct muster_world *w);
-
-/* expected_times.c: expectations of the kind TIME; i is the index of one. */
-void expect_time_on_record(struct muster_world *w, uint32_t i, const struct muster_record *r);
-void expect_time_at_end(struct muster_world *w, uint32_t i);
+/* Evaluate what has changed since the last event, and the leases that expire before `next`. May
+ * advance the time. Returns false if the run has failed. */
+bool expect_catch_up(struct muster_world *w, muster_time next);
 
 /* The index of a process's connection to an instance of Redis. */
 static inline uint32_t store_master_of(const struct muster_world *w, uint32_t instance)

@@ -17,6 +17,18 @@ const struct muster_observed *muster_world_observed(const struct muster_world *w
     return &w->observed[process];
 }
 
+const struct muster_host *muster_world_host(const struct muster_world *w)
+{
+    return &w->host;
+}
+
+void *muster_world_allocate(struct muster_world *w, size_t size)
+{
+    static struct muster_memory memory;
+    (void)w;
+    return muster_memory_take(&memory, size);
+}
+
 void *muster_world_cache(struct muster_world *w, uint32_t process)
 {
     return &w->parsers[process];

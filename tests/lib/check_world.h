@@ -4,6 +4,7 @@
 #ifndef MUSTER_TESTS_LIB_CHECK_WORLD_H
 #define MUSTER_TESTS_LIB_CHECK_WORLD_H
 
+#include "sim/hosts.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/scenario.h"
@@ -19,6 +20,7 @@
 
 struct muster_world {
     struct muster_process process;
+    struct muster_host host;
     struct muster_config config;
     struct muster_scenario scenario;
     muster_time now, calm;
@@ -53,6 +55,7 @@ static inline void reset_property(void)
 static inline void open_world(const struct muster_property *property)
 {
     memset(&world, 0, sizeof world);
+    world.host.capabilities = MUSTER_HOST_SIMULATED;
     world.process.name = "muster";
     world.scenario.process = &world.process;
     world.scenario.configs[world.scenario.config_count++] = &world.config;

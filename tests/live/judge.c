@@ -12,6 +12,7 @@
 #include "core/lease/voter_state.h"
 #include "core/records/ledger.h"
 #include "sim/builtin/registry.h"
+#include "sim/hosts.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/trace/trace.h"
@@ -91,6 +92,20 @@ void *muster_world_memory(const struct muster_world *w)
 const struct muster_observed *muster_world_observed(const struct muster_world *w, uint32_t process)
 {
     return &w->observed[process];
+}
+
+const struct muster_host *muster_world_host(const struct muster_world *w)
+{
+    static const struct muster_host real = {0};
+    (void)w;
+    return &real;
+}
+
+void *muster_world_allocate(struct muster_world *w, size_t size)
+{
+    static struct muster_memory memory;
+    (void)w;
+    return muster_memory_take(&memory, size);
 }
 
 void *muster_world_cache(struct muster_world *w, uint32_t process)

@@ -219,6 +219,7 @@ unit_programs = {
       'change_luck',
       'comparison',
       'document_write',
+      'expectation_model',
       'explore',
       'explore_names',
       'html_report',

@@ -15,8 +15,8 @@ TEST(one_epoch_is_won_once)
     ELECTED(S(1), 0, 4, 0xa, S(20));
     ELECTED(S(2), 0, 4, 0xa, S(20));
     ELECTED(S(3), 1, 5, 0xb, S(20));
-    ELECTED(S(4), 1, 4 + MUSTER_ELECTIONS_KEPT, 0xc, S(20)); /* the place of 4 is taken */
-    ELECTED(S(5), 2, 4, 0xd, S(20));
+    for (uint64_t epoch = 6; epoch < 1000; epoch++)
+        ELECTED(S(4), 1, epoch, 0xc, S(20));
     holds();
     ELECTED(S(6), 2, 5, 0xe, S(20));
     fires("n3 was elected for epoch 5 (attempt e), which n2 had won with attempt b");
@@ -449,4 +449,20 @@ TEST(one_action_runs_at_a_time)
     holds();
     STARTED(S(6), 0, 12, 0, 0);
     fires("n1 started intent 12 while its intent 11 still runs");
+}
+
+TEST(early_intents_are_remembered_after_many_others)
+{
+    open_world(&muster_check_effect_once);
+    for (uint64_t intent = 1; intent <= 1000; intent++)
+        SEE(S(1), 0, MUSTER_EVENT_TARGET_STARTED, intent, 1, 1, 0);
+    holds();
+    SEE(S(2), 0, MUSTER_EVENT_TARGET_STARTED, 1, 1, 1, 0);
+    fires("target 0 started attempt 1 of intent 1 of n1 a second time");
+    open_world(&muster_check_one_terminal_record);
+    for (uint64_t intent = 1; intent <= 1000; intent++)
+        SEE(S(1), 0, NOTE(ACTION_STARTED), intent);
+    holds();
+    SEE(S(2), 0, NOTE(ACTION_STARTED), 1);
+    fires("n1 started intent 1, a number already used");
 }

@@ -60,3 +60,32 @@ TEST(leader_that_wakes_up_and_steps_down_is_no_violation)
     finish(S(24));
     holds();
 }
+
+static void resume_beside_a_leader(void)
+{
+    open_world(&muster_check_one_leader);
+    lead(S(1), 0);
+    SEE(S(2), 0, MUSTER_EVENT_PAUSE, 0);
+    lead(S(3), 1);
+    SEE(S(4), 0, MUSTER_EVENT_RESUME, 0);
+}
+
+TEST(resumed_leader_counts_without_an_input_however_the_overlap_ends)
+{
+    static const uint16_t next[] = {MUSTER_IN_TIMER, MUSTER_EVENT_CRASH, MUSTER_EVENT_PAUSE};
+    for (size_t i = 0; i < 2 * (sizeof next / sizeof *next); i++) {
+        resume_beside_a_leader();
+        SEE(S(5), (uint16_t)(i % 2), next[i / 2], 0);
+        fires("n1 wakes up and goes on leading while n2 believes that it leads");
+    }
+}
+
+TEST(real_process_may_take_its_first_step_later)
+{
+    resume_beside_a_leader();
+    world.host.capabilities = 0;
+    SEE(S(5), 0, MUSTER_IN_TIMER, 0);
+    SEE(S(6), 0, NOTE(LEADER_LOST), 1);
+    finish(S(7));
+    holds();
+}

@@ -7,6 +7,7 @@
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/outside_state.h"
+#include "sim/world/vacuity.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 
@@ -22,7 +23,8 @@ bool muster_deeds_open(struct muster_deeds *x, const struct muster_suite *suite)
     x->size = 1;
     for (uint32_t i = 0; x->first && i < suite->count; i++) {
         x->first[i] = x->size;
-        x->size += suite->at[i].scenario ? suite->at[i].scenario->entry_count : 0;
+        const struct muster_scenario *s = suite->at[i].scenario;
+        x->size += s ? s->entry_count + s->expect_count : 0;
     }
     x->at = x->first ? muster_subprocess_share(x->size) : NULL;
     return x->at != NULL;
@@ -72,6 +74,16 @@ static void find_idle(struct muster_warnings *w, const struct muster_scenario *s
         snprintf(text, sizeof text, "no effect in %s%" PRIu64 " %s: %s", runs == 1 ? "" : "any of ",
                  runs, runs == 1 ? "run" : "runs", why);
         muster_warnings_put(w, e->mark, text, e->text);
+    }
+}
+
+static void find_vacuous(struct muster_warnings *w, const struct muster_scenario *s,
+                         const uint8_t *bits)
+{
+    for (uint32_t i = 0; i < s->expect_count; i++) {
+        const char *text = muster_vacuity_warning(bits[i]);
+        if (text && !muster_warnings_know(w, s->expect[i].mark, NULL))
+            muster_warnings_put(w, s->expect[i].mark, text, s->expect[i].text);
     }
 }
 
@@ -287,8 +299,10 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
-    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0)
+    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0) {
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
+        find_vacuous(&e->warnings, e->scenario, deeds + e->scenario->entry_count);
+    }
     if (e->scenario)
         add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)

@@ -10,7 +10,7 @@ timeline:
   - {at: 3s, command: "x=1", to: leader}
   - {at: 4s, command: "x=2", to: followers}
 expect:
-  - {by: 4s, event: leader_elected}
+  - {by: 3s, event: leader_elected}
   - {event: raft_refused, count: 2}
   - {after: 4s, by: 6s, state: {applied: 2}, of: all}
 always: [raft_log_matching, raft_state_machine_safety]

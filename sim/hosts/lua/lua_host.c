@@ -27,6 +27,16 @@ static const struct muster_property *const *properties(const struct muster_scena
     return c->script ? c->script->property : NULL;
 }
 
+static bool emits(const struct muster_scenario *s, uint16_t kind)
+{
+    const int effect = kind - MUSTER_EVENT_EFFECT, note = kind - MUSTER_EVENT_NOTE;
+    (void)s;
+    if (note < 0)
+        return effect != MUSTER_OUT_CANCEL && effect != MUSTER_OUT_PROGRAM;
+    return note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST ||
+           note == MUSTER_NOTE_STOPPED || note == MUSTER_NOTE_COUNTED;
+}
+
 const struct muster_host muster_host_lua = {
     .runs = runs,
     .capabilities = MUSTER_HOST_SIMULATED,
@@ -37,6 +47,7 @@ const struct muster_host muster_host_lua = {
     .lint_override = warn_of_lost_unit,
     .properties = properties,
     .error_property = &muster_script_runs,
+    .emits = emits,
     .records_expiry = true,
     .locate = muster_script_place,
     .waiting_line = muster_script_line,

@@ -205,6 +205,15 @@ static bool implies_one_leader(const struct muster_scenario *s)
     return false;
 }
 
+static bool emits(const struct muster_scenario *s, uint16_t kind)
+{
+    const struct muster_service_config *c = s->config;
+    const int note = kind - MUSTER_EVENT_NOTE;
+    if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
+        return c->leads.output || c->leads.url || c->leads.key;
+    return note == MUSTER_NOTE_STOPPED || kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
+}
+
 const struct muster_host muster_host_command = {
     .runs = runs,
     .process = &muster_process_command,
@@ -213,4 +222,5 @@ const struct muster_host muster_host_command = {
     .pin_paths = muster_service_pin_paths,
     .properties = properties,
     .implies_one_leader = implies_one_leader,
+    .emits = emits,
 };

@@ -9,6 +9,7 @@
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
 #include "sim/trace/trace.h"
+#include "sim/world/vacuity.h"
 
 #include <errno.h>
 #include <string.h>
@@ -294,6 +295,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
         (void)muster_world_run(run->world, MUSTER_NEVER);
     muster_world_finish(run->world, &result->verdict);
     muster_world_entries(&c->arena, request->deeds);
+    muster_vacuity_add(&c->arena, request->deeds + request->scenario->entry_count);
     result->verdict.hash = c->hash;
     result->late = c->late;
     if (run->member_kind == &service_members && result->verdict.code != MUSTER_RUN_INTERNAL)

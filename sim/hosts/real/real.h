@@ -22,7 +22,7 @@ struct muster_real_request {
     uint64_t seed;
     const struct muster_real_folder *folder;
     const char *trace; /* where to write it */
-    uint8_t *deeds;    /* shared memory, for muster_world_entries */
+    uint8_t *deeds;    /* shared memory, for muster_world_entries, then muster_vacuity_add */
 };
 
 struct muster_real_result {

@@ -115,7 +115,7 @@ HANDLER(on_elected, struct process, p)
     p->led_from = p->acquired; /* a candidate renews, too */
     p->led_to = UINT64_MAX;
     p->renewed = r->time;
-    muster_elections_add(&s->elections, r);
+    muster_elections_add(w, &s->elections, r);
     /* A member that hears of it only now may have won in a store that is gone. */
     if ((!c || c->wire != MUSTER_WIRE_ASTRA) && p->read.at > s->moved)
         s->newest[p->instance] = r->leader_elected.epoch;
@@ -166,8 +166,8 @@ HANDLER(on_decided, void, own)
 static muster_time record_gone_at(const struct muster_world *w, const struct muster_election *won)
 {
     const struct state *s = muster_shared(w);
-    const struct process *leader = muster_state_of(w, (uint32_t)won->process);
-    const struct muster_config *c = muster_check_config_of(w, (uint32_t)won->process);
+    const struct process *leader = muster_state_of(w, won->process);
+    const struct muster_config *c = muster_check_config_of(w, won->process);
     if (!c)
         return MUSTER_NEVER;
     muster_time last = muster_time_max(leader->executed, s->disturbed);
@@ -193,24 +193,23 @@ HANDLER(on_applied, const struct process, reader)
     const struct muster_config *c = config_of(w, r);
     uint64_t epoch = r->consensus_applied.epoch, sequence = r->consensus_applied.sequence;
     const char *name = name_of(w, r);
-    bool forgotten;
-    const struct muster_election *won = muster_elections_find(&s->elections, epoch, &forgotten);
-    if (forgotten || (c && c->wire == MUSTER_WIRE_ASTRA)) /* there each member decides for itself */
+    struct muster_election won;
+    if (c && c->wire == MUSTER_WIRE_ASTRA) /* there each member decides for itself */
         return;
     muster_judged(w);
-    if (!won) {
+    if (!muster_elections_find(&s->elections, epoch, &won)) {
         muster_violated(w, "%s applied decision " U64 " of epoch " U64 ", which nobody has won",
                         name, sequence, epoch);
         return;
     }
-    const struct process *leader = muster_state_of(w, (uint32_t)won->process);
-    const char *leader_name = muster_world_name(w, (uint32_t)won->process);
+    const struct process *leader = muster_state_of(w, won.process);
+    const char *leader_name = muster_world_name(w, won.process);
     if (epoch < reader->read.newest)
         muster_violated(w,
                         "%s applied decision " U64 " of epoch " U64
                         ", though it read it when epoch " U64 " had been won",
                         name, sequence, epoch, reader->read.newest);
-    else if (reader->read.at > record_gone_at(w, won))
+    else if (reader->read.at > record_gone_at(w, &won))
         muster_violated(w,
                         "%s applied decision " U64 " of epoch " U64
                         ", though its leader, %s, was last heard " SECONDS

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Warns about expectations that cannot fail, or that mean less than they seem to. */
+#include "sim/scenario/scenario_inside.h"
+
+#define WARN(...) muster_complain(d, MUSTER_SEVERITY_WARNING, x->mark, __VA_ARGS__)
+#define NOTE(id)  (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
+
+static bool can_occur(const struct muster_scenario *s, uint16_t kind)
+{
+    const struct muster_host *host = muster_host_of(s);
+    switch (kind) {
+    case MUSTER_EVENT_CUT: /* only in files */
+    case MUSTER_EVENT_STATE:
+    case MUSTER_EVENT_DISK_DONE:
+        return false;
+    case MUSTER_EVENT_KEY_EXPIRED:
+        return host->records_expiry;
+    case MUSTER_EVENT_TARGET_SEALED:
+        return !host->emits || host->emits(s, NOTE(ACTION_STARTED));
+    case MUSTER_EVENT_INPUT + MUSTER_IN_PROGRAM:
+    case MUSTER_EVENT_PROGRAM_UP:
+    case MUSTER_EVENT_PROGRAM_TERM:
+    case MUSTER_EVENT_PROGRAM_DOWN:
+        return !host->emits || host->emits(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM);
+    default:
+        break;
+    }
+    const bool is_effect = kind >= MUSTER_EVENT_EFFECT && kind < MUSTER_EVENT_WORLD;
+    const bool is_note = kind >= MUSTER_EVENT_NOTE && kind < NOTE(CUSTOM);
+    return !host->emits || !(is_effect || is_note) || host->emits(s, kind);
+}
+
+static bool has_no_node(uint16_t kind)
+{
+    return kind == MUSTER_EVENT_FIRED || kind == MUSTER_EVENT_ENDED ||
+           kind == MUSTER_EVENT_PARTITION || kind == MUSTER_EVENT_HEAL ||
+           kind == MUSTER_EVENT_LINK || kind == MUSTER_EVENT_STORE ||
+           kind == MUSTER_EVENT_KEY_EXPIRED;
+}
+
+/* The kind of record that an expectation depends on; 0: no particular one. */
+static uint16_t needed_event(const struct muster_expectation *x)
+{
+    if (x->kind == MUSTER_EXPECT_EVENT)
+        return x->event;
+    if (x->kind == MUSTER_EXPECT_MODE)
+        return NOTE(FALLBACK);
+    if (x->kind == MUSTER_EXPECT_LEADER || x->kind == MUSTER_EXPECT_LEADERS)
+        return NOTE(LEADER_ELECTED);
+    if (x->kind != MUSTER_EXPECT_COUNTER || x->value >= MUSTER_NUMBER_OWN)
+        return 0;
+    if (x->value == MUSTER_NUMBER_HELD_BACK || x->value >= MUSTER_NUMBER_RULES)
+        return NOTE(ACTION_SKIPPED);
+    if (x->value == MUSTER_NUMBER_ELECTIONS)
+        return NOTE(LEADER_ELECTED);
+    return x->value == MUSTER_NUMBER_HANDOVERS ? NOTE(HANDOVER) : 0;
+}
+
+static bool selects(const struct muster_expectation *x, enum muster_select_kind kind)
+{
+    return x->has_who && x->who.kind == kind;
+}
+
+static void lint_count(const struct muster_scenario *s, const struct muster_expectation *x,
+                       struct muster_diagnostics *d)
+{
+    const bool at_least_once = x->min == 1 && x->max == MUSTER_ANY;
+    if (x->min == 0 && x->max == MUSTER_ANY)
+        WARN("`at_least: 0` cannot fail; for 'never' write `count: 0`");
+    else if (x->kind == MUSTER_EXPECT_RESULT && !muster_system_of(s)->action_name)
+        WARN("`result` counts nothing, because this process has no configured actions; use "
+             "`target`, or a counter of your own");
+    else if (x->kind == MUSTER_EXPECT_RESULT && !may_run_action(s, x->word))
+        WARN("action '%s' is not in the config: it has no results", x->word);
+    else if (x->kind == MUSTER_EXPECT_EVENT && x->has_who && has_no_node(x->event))
+        WARN("this event belongs to no node, so `of` never matches");
+    else if (x->timing == MUSTER_EXPECT_AT && at_least_once)
+        WARN("`at` counts everything since 0s; write `by`, and `after` to narrow the window");
+    else if (selects(x, MUSTER_SELECT_ALL) && x->min > 0)
+        WARN("`of: all` counts all nodes together; omit it, or write one expectation per node");
+    else if (selects(x, MUSTER_SELECT_FOLLOWERS) && at_least_once)
+        WARN("one follower is enough for this; write `of: follower`, or one expectation per node");
+}
+
+static void lint_time(const struct muster_expectation *x, struct muster_diagnostics *d)
+{
+    const muster_dur longest = x->at - (x->value == MUSTER_NUMBER_RECOVERY_LONGEST ? 0 : x->from);
+    if (x->least == 0 && x->limit >= longest)
+        WARN("this limit cannot be exceeded, because the run or window is no longer than it");
+}
+
+void lint_expectation(const struct muster_scenario *s, const struct muster_expectation *x,
+                      struct muster_diagnostics *d)
+{
+    const uint16_t event = needed_event(x);
+    const bool any_leader =
+        x->negate ? selects(x, MUSTER_SELECT_FOLLOWER) || selects(x, MUSTER_SELECT_FOLLOWERS)
+                  : selects(x, MUSTER_SELECT_ALL) || selects(x, MUSTER_SELECT_LEADER);
+    if (x->timing == MUSTER_EXPECT_BY && x->at == 0)
+        WARN("at time 0 nothing has happened yet");
+    else if (event != 0 && !can_occur(s, event))
+        WARN("this expectation depends on the event '%s', which this process never emits",
+             muster_event_type(event)->name);
+    else if (x->kind == MUSTER_EXPECT_LEADER && any_leader)
+        WARN("any leader satisfies this; write `leader: any`, or name a node with `as`");
+    else if (x->kind == MUSTER_EXPECT_TIME)
+        lint_time(x, d);
+    else if (x->kind == MUSTER_EXPECT_EVENT || x->kind == MUSTER_EXPECT_RESULT ||
+             x->kind == MUSTER_EXPECT_TARGET || x->kind == MUSTER_EXPECT_COUNTER)
+        lint_count(s, x, d);
+}

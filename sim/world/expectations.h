@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of a run's expectations. Private to the files that check them. */
+#ifndef MUSTER_SIM_WORLD_EXPECTATIONS_H
+#define MUSTER_SIM_WORLD_EXPECTATIONS_H
+
+#include "sim/world/world_inside.h"
+
+/* Why a pass may mean nothing (vacuity.h). Bits. */
+enum muster_vacuity {
+    MUSTER_VACUITY_TESTED = 1, /* by one run, which outweighs the other bits */
+    MUSTER_VACUITY_BEFORE_FAULTS = 2,
+    MUSTER_VACUITY_INITIALLY = 4,
+    MUSTER_VACUITY_UNFINISHED = 8,
+    MUSTER_VACUITY_UNMEASURED = 16,
+    MUSTER_VACUITY_UNCHECKED = 32,
+};
+
+struct expect_state {
+    bool open, done;
+    bool selected;       /* its `of` has matched a node during its window */
+    bool early;          /* it is met in a way that says nothing about later faults */
+    uint8_t vacuity;     /* enum muster_vacuity; 0: no reason to doubt it */
+    uint32_t unlisted;   /* LEADERS: 1 + the first leader that the list does not name */
+    uint64_t count;      /* of events, listed leaders or measured intervals */
+    muster_dur measured; /* TIME: the longest interval so far, or their sum */
+};
+
+struct expectations {
+    bool stepped;            /* a node has taken an input since the last evaluation */
+    bool had_fault;          /* after time 0 */
+    struct expect_state at[];
+};
+
+/* In all of these, i is the index of an expectation. */
+
+/* Fail the run. The formatted text says what was found instead. */
+void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* expected_conditions.c: `leader`, `mode` and `state`. */
+bool expect_condition_holds(struct muster_world *w, uint32_t i);
+void expect_condition_fail(struct muster_world *w, uint32_t i);
+
+/* expected_leaders.c: `leaders`. It fails only when its window ends, so that the statistics of a
+ * run with other leaders are complete. */
+void expect_leaders_on_record(struct muster_world *w, uint32_t i, const struct muster_record *r);
+void expect_leaders_at_end(struct muster_world *w, uint32_t i);
+
+/* expected_times.c: `leaderless` and `recovery`. */
+void expect_time_on_record(struct muster_world *w, uint32_t i, const struct muster_record *r);
+void expect_time_at_end(struct muster_world *w, uint32_t i);
+
+#endif

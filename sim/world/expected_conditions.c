@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Evaluates `leader`, `mode` and `state` on the current state of the world. */
+#include "sim/world/expectations.h"
+
+#define DESCRIPTION_MAX BUFFER_MAX
+
+/* pairs: lines of "key=value". */
+static bool has_state(struct muster_world *w, uint32_t p, const char *pairs)
+{
+    char text[DESCRIPTION_MAX];
+    text[0] = 0;
+    const int length = w->scenario->process->describe(w->process[p].self, text, sizeof text);
+    if (length >= DESCRIPTION_MAX)
+        world_full(w, MUSTER_FULL_DATA, p, (uint64_t)length);
+    while (*pairs) {
+        const size_t size = strcspn(pairs, "\n");
+        const char *at = text;
+        while (strncmp(at, pairs, size) != 0 || (at[size] != 0 && at[size] != ' ')) {
+            at = strchr(at, ' ');
+            if (!at)
+                return false;
+            at++;
+        }
+        pairs += size + (pairs[size] != 0);
+    }
+    return true;
+}
+
+/* Whether a condition is about this node. A twin belongs to `all` only while it runs. */
+static bool is_subject(struct muster_world *w, const struct muster_expectation *x, uint32_t p)
+{
+    if (x->kind == MUSTER_EXPECT_LEADER || (x->has_who && x->who.kind == MUSTER_SELECT_LEADER))
+        return process_leads_until(&w->process[p]) > w->now;
+    if (!x->has_who || (x->who.kind == MUSTER_SELECT_ALL && p >= w->scenario->members))
+        return muster_world_running(w, p);
+    return select_matches(w, &x->who, p);
+}
+
+static bool satisfies(struct muster_world *w, const struct muster_expectation *x, uint32_t p)
+{
+    if (x->kind == MUSTER_EXPECT_LEADER)
+        return x->has_who ? select_matches(w, &x->who, p) != x->negate : !x->none;
+    if (!w->process[p].running)
+        return false;
+    return x->kind == MUSTER_EXPECT_MODE ? w->process[p].claim.mode == x->value
+                                         : has_state(w, p, x->word);
+}
+
+/* The first subject that contradicts the condition, or MUSTER_ANY. */
+static uint32_t find_offender(struct muster_world *w, const struct muster_expectation *x,
+                              bool *ret_has_subject)
+{
+    *ret_has_subject = false;
+    for (uint32_t p = 0; p < w->process_count; p++) {
+        if (!is_subject(w, x, p))
+            continue;
+        *ret_has_subject = true;
+        if (!satisfies(w, x, p))
+            return p;
+    }
+    return MUSTER_ANY;
+}
+
+bool expect_condition_holds(struct muster_world *w, uint32_t i)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    bool has_subject;
+    return find_offender(w, x, &has_subject) == MUSTER_ANY && (has_subject || x->none) &&
+           (!x->negate || select_matches_any(w, &x->who));
+}
+
+void expect_condition_fail(struct muster_world *w, uint32_t i)
+{
+    const struct muster_expectation *x = &w->scenario->expect[i];
+    bool has_subject;
+    const uint32_t p = find_offender(w, x, &has_subject);
+    if (x->kind == MUSTER_EXPECT_LEADER && !has_subject)
+        expect_fail(w, i, "there is no leader");
+    else if (p == MUSTER_ANY || (x->has_who && !select_matches_any(w, &x->who)))
+        expect_fail(w, i, "its selector matches no node");
+    else if (x->kind == MUSTER_EXPECT_LEADER)
+        expect_fail(w, i, "the leader is %s with epoch %llu", w->process[p].name,
+                    (unsigned long long)w->process[p].claim.epoch);
+    else
+        expect_fail(w, i, "%s %s", w->process[p].name,
+                    w->process[p].running ? "does not match" : "is down");
+}

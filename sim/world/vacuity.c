@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See vacuity.h. */
+#include "sim/world/vacuity.h"
+
+#include "sim/world/expectations.h"
+
+static uint8_t bits_of(const struct muster_world *w, uint32_t i)
+{
+    const struct expect_state *state = &w->expect->at[i];
+    if (!state->done)
+        return MUSTER_VACUITY_UNCHECKED;
+    return state->vacuity ? state->vacuity : MUSTER_VACUITY_TESTED;
+}
+
+void muster_vacuity_add(const struct muster_arena *a, uint8_t *bits)
+{
+    const struct muster_world *w = (const struct muster_world *)(const void *)a->base;
+    assert(a->used >= sizeof *w && w->arena == a);
+    const uint32_t count = w->scenario->expect_count;
+    for (uint32_t i = 0; i < count; i++)
+        __atomic_fetch_or(&bits[i], bits_of(w, i), __ATOMIC_RELAXED);
+}
+
+const char *muster_vacuity_warning(uint8_t bits)
+{
+    if (bits & MUSTER_VACUITY_TESTED)
+        return NULL;
+    if (bits & MUSTER_VACUITY_BEFORE_FAULTS)
+        return "this expectation was already met before a fault; set `after` to the time "
+               "of the fault, or to 0s if that is intended";
+    if (bits & MUSTER_VACUITY_INITIALLY)
+        return "this expectation is met by the initial state; add `after`, or use `during`";
+    if (bits & MUSTER_VACUITY_UNFINISHED)
+        return "the measured interval was still running when this expectation ended, so it may "
+               "exceed the limit; extend `duration` or the window";
+    if (bits & MUSTER_VACUITY_UNMEASURED)
+        return "nothing was measured: `recovery` covers only faults in a node's `health`; for "
+               "failovers use `leaderless`";
+    if (bits & MUSTER_VACUITY_UNCHECKED)
+        return "this expectation was left unchecked because the expected failure ended the run; "
+               "end it earlier with `by`, or remove it";
+    return NULL;
+}
