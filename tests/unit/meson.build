@@ -227,6 +227,7 @@ unit_programs = {
       'numbers',
       'parsed_records',
       'plan',
+      'property_list',
       'queue',
       'raft',
       'record',

@@ -2,8 +2,6 @@
 /* Every shipped liveness property, by records made by hand: it fires, and is silent next to
  * that. */
 #include "core/base/text.h"
-#include "sim/builtin/registry.h"
-#include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/orders.h"
 #include "tests/lib/check_world.h"
 #include "tests/lib/voter_state_file.h"
@@ -205,17 +203,4 @@ TEST(an_open_circuit_is_owed_an_answer_only_after_its_bound)
     set_health(S(400), 0, "circuit=CLOSED"); /* over, but it was never answered */
     fires("n1 has called for circuit_restart since 321.000 s: neither was it started nor "
           "is it said why not");
-}
-
-TEST(every_property_says_what_it_is)
-{
-    for (uint32_t i = 0; muster_builtin_properties[i]; i++) {
-        const struct muster_property *p = muster_builtin_properties[i];
-        assert_true(strlen(p->rule) > 20 && strlen(p->explain) > 200);
-        assert_true(p->see || p->on || p->end);
-        bool is_for_scripts = p == &muster_check_one_leader || p == &muster_script_runs;
-        assert_true(p->by_default == (p->class == MUSTER_SAFETY && !is_for_scripts));
-        for (uint32_t q = 0; q < i; q++)
-            assert_string_not_equal(p->name, muster_builtin_properties[q]->name);
-    }
 }
