@@ -462,6 +462,7 @@ TEST(early_intents_are_remembered_after_many_others)
     open_world(&muster_check_one_terminal_record);
     for (uint64_t intent = 1; intent <= 1000; intent++)
         SEE(S(1), 0, NOTE(ACTION_STARTED), intent);
+    SEE(S(1), 0, NOTE(ACTION_ENDED), 1);
     holds();
     SEE(S(2), 0, NOTE(ACTION_STARTED), 1);
     fires("n1 started intent 1, a number already used");

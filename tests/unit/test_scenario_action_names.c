@@ -94,7 +94,10 @@ TEST(another_process_may_call_its_actions_as_it_likes)
                 "targets: {a: {runs: anything}}\n"
                 "timeline: [{at: 1s, trigger: whatever}]\n"
                 "expect: [{result: success, action: what}]\n",
-                "");
+                "s.yml:6:10: warning: `result` counts nothing, because this process has no "
+                "configured actions; use `target`, or a counter of your own\n"
+                "expect: [{result: success, action: what}]\n"
+                "         ^\n");
 }
 
 #define WORKING "muster, config: {work_items: 8}"

@@ -197,7 +197,7 @@ TEST(every_expectation_loads)
               "  - {target: radio, accepted: 1}\n"
               "  - {state: {role: leader, epoch: 3}, of: n1}\n");
     const struct muster_expectation *x = f.s->expect;
-    assert_int_equal(f.s->expect_count, 10);
+    assert_int_equal(f.s->expect_count, 9);
     assert_true(x[0].any && x[0].timing == MUSTER_EXPECT_BY && x[0].at == 60 * MUSTER_SECOND);
     assert_true(x[1].none && x[1].timing == MUSTER_EXPECT_AT);
     assert_true(x[2].timing == MUSTER_EXPECT_DURING && x[2].from == 10 * MUSTER_SECOND);
@@ -207,8 +207,7 @@ TEST(every_expectation_loads)
     assert_int_equal(x[6].value, MUSTER_RESULT_SKIPPED_COOLDOWN);
     assert_true(x[6].min == 3 && x[6].max == MUSTER_ANY);
     assert_true(x[7].min == 1 && x[7].max == 1);
-    assert_string_equal(x[8].word, "role=leader");
-    assert_string_equal(x[9].word, "epoch=3");
+    assert_string_equal(x[8].word, "role=leader\nepoch=3");
 }
 
 TEST(includes_merge_and_variables_cross_files)

@@ -184,7 +184,8 @@ const struct muster_property muster_script_runs = {
     .rule = "no script ends in an error",
     .explain = "Judged in every scenario whose members are scripts. One has failed: by an error of "
                "Lua in a node or a property, or a million instructions without waiting. "
-               "The text names the file and the line.",
+               "The text names the file and the line. Running out of memory is reported as a "
+               "resource limit instead.",
     .class = MUSTER_SAFETY,
     .kinds = failures,
     .see = see_failure,
