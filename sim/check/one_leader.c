@@ -33,7 +33,7 @@ static bool has_woken(const struct muster_world *w, const struct member *m)
 {
     return m->phase == FIRST_STEP ||
            (m->phase == RESUMED && muster_world_now(w) > m->resumed &&
-            muster_world_host(w)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
+            muster_world_host(w)->capabilities & MUSTER_HOST_SNAPSHOTS);
 }
 
 static void judge_woken(void *self, struct muster_world *w)

@@ -207,10 +207,12 @@ static bool implies_one_leader(const struct muster_scenario *s)
 
 static bool emits(const struct muster_scenario *s, uint16_t kind)
 {
-    const struct muster_service_config *c = s->config;
+    bool can_lead = false;
+    for (uint32_t i = 0; muster_service_config_at(s, i); i++)
+        can_lead |= muster_service_can_lead(muster_service_config_at(s, i));
     const int note = kind - MUSTER_EVENT_NOTE;
     if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
-        return c->leads.output || c->leads.url || c->leads.key;
+        return can_lead;
     return note == MUSTER_NOTE_STOPPED || kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST;
 }
 
