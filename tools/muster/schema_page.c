@@ -114,7 +114,7 @@ static void print_verbs(struct page *p)
     MUSTER_DISK_FAULTS(X)
 #undef X
     fputs("\n### Keys by fault\n\nAny other combination produces a warning.\n\n"
-          "| verb | values | keys | unsupported in Lua | unsupported with `process: command` |\n"
+          "| verb | values | keys | unsupported in Lua | unsupported for real-time programs |\n"
           "| --- | --- | --- | --- | --- |\n",
           p->out);
     for (const struct muster_fault_keys *row = muster_fault_keys; row->verb; row++)
