@@ -14,4 +14,4 @@ timeline:
   - {after: 3s, when: leader_elected, pause: followers}
   - {after: 3s, when: leader_elected, resume: minority}  # only the old leader answers the new one
   - {after: 3s, when: leader_elected, heal: true}
-expect_failure: {raft_commit_is_final: sometimes}
+expect_failure: raft_commit_is_final
