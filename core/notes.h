@@ -15,7 +15,7 @@ extern "C" {
  * names and the order are part of the trace format: append, never insert or rename. */
 #define MUSTER_NOTE_TABLE(X, HEX, NONE)                                                            \
     X(STARTED, started, (NONE), "the process took its first input")                                \
-    X(JOINED, joined, (NONE), "no twin was seen; the member publishes as active")                  \
+    X(JOINED, joined, (NONE), "no duplicate node was seen; the member publishes as active")        \
     X(DUPLICATE_ID, duplicate_id, (HEX(high), HEX(low)),                                           \
       "another incarnation with this id is alive; this one refuses")                               \
     X(BOOTSTRAPPED, bootstrapped, (NONE), "first durable voter state written")                     \
@@ -24,14 +24,14 @@ extern "C" {
     X(VOTER_UNFIT, voter_unfit, (NONE), "no valid durable state: neither promises nor echoes")     \
     X(PROMISED, promised, (epoch, HEX(attempt)), "a promise became durable")                       \
     X(PROMISE_FAILED, promise_failed, (epoch, HEX(attempt), status),                               \
-      "the disk did not take a promise")                                                           \
+      "a promise could not be stored")                                                             \
     X(CAMPAIGN, campaign, (epoch, HEX(attempt)),                                                   \
       "asks the store for the leader record; epoch is the floor it knows")                         \
     X(ACQUIRED, acquired, (epoch, HEX(attempt)), "holds the leader record, not yet confirmed")     \
     X(ATTEMPT_RELEASED, attempt_released, (epoch, HEX(attempt)),                                   \
       "an attempt was given up before it led")                                                     \
     X(LEADER_ELECTED, leader_elected, (epoch, HEX(attempt), until),                                \
-      "a majority promised this very pair; leads until `until` on its own clock")                  \
+      "a majority promised this pair; leads until `until` on its own clock")                       \
     X(LEASE_EXTENDED, lease_extended, (epoch, HEX(attempt), until, counter),                       \
       "a majority echoed a renewal")                                                               \
     X(LEADER_LOST, leader_lost, (epoch, HEX(attempt), reason), "stepped down (enum muster_lost)")  \
@@ -39,9 +39,9 @@ extern "C" {
     X(ZOMBIE_RELEASED, zombie_released, (epoch, HEX(attempt)),                                     \
       "released a record of its own that came too late")                                           \
     X(STALLED, stalled, (late),                                                                    \
-      "the process stood still or its clock jumped; cluster effects wait for a new echo")          \
+      "the process stalled or its clock jumped; cluster effects wait for a new echo")              \
     X(STORE_ERROR, store_error, (reaction),                                                        \
-      "the store answered an error (text), and what is done (enum muster_reaction)")               \
+      "Redis returned an error (text), with the reaction (enum muster_reaction)")                  \
     X(STORE_LOST, store_lost, (NONE), "no answer from the store for a renew_deadline")             \
     X(STORE_BACK, store_back, (NONE), "the store answers again")                                   \
     X(CONSENSUS, consensus, (epoch, sequence, outcome, votes),                                     \
@@ -55,25 +55,26 @@ extern "C" {
       "health was sampled and has changed")                                                        \
     X(FALLBACK, fallback, (mode, from, cause), "the fallback mode changed, with its reason")       \
     X(ACTION_STARTED, action_started, (intent, epoch, action, subject),                            \
-      "an action was handed out")                                                                  \
+      "an action was dispatched")                                                                  \
     X(ACTION_ENDED, action_ended, (intent, epoch, result, action),                                 \
       "the terminal record of an intent (enum muster_result)")                                     \
     X(ACTION_SKIPPED, action_skipped, (result, action, until, subject),                            \
-      "why not: the rule, until when on the own clock, and in the text what clears it")            \
+      "an action was blocked: by which rule, and until when on the local clock (text: what "       \
+      "clears it)")                                                                                \
     X(HISTORY_DURABLE, history_durable, (intent, records),                                         \
       "the disk acknowledged this history record")                                                 \
-    X(DRAINING, draining, (NONE), "takes no more work and lets what runs end")                     \
+    X(DRAINING, draining, (NONE), "refuses new work and finishes running work")                    \
     X(STOPPED, stopped, (restart_after),                                                           \
       "shut down: nothing more comes from this process (text: why); in the simulator it starts "   \
-      "again after so many ns, unless that is 0")                                                  \
+      "again after this many ns, unless that is 0")                                                \
     X(TWO_VOTERS, two_voters, (NONE), "two voters tolerate no loss")                               \
     X(ANOMALY, anomaly, (decision, severity, confidence, recurrence),                              \
       "an anomaly was reported, and what was decided (text: its type, and why)")                   \
     X(PHASE, phase, (phase, from),                                                                 \
-      "the mission went on to a phase (text: its name, and those obeyed besides)")                 \
+      "the phase changed (text: its name, and any others still obeyed)")                           \
     X(PHASE_REFUSED, phase_refused, (phase, from),                                                 \
-      "a phase that may not follow, is the present one, or is none (text)")                        \
-    X(DRY_RUN, dry_run, (on), "actions are recorded and not run, or run again")                    \
+      "the phase (text) is not a valid transition, already current, or unknown")                   \
+    X(DRY_RUN, dry_run, (on), "dry run was switched on or off")                                    \
     X(STORM, storm, (storm, healthy, needed),                                                      \
       "the blast radius blocks, or is free again (enum muster_storm)")                             \
     X(HANDOVER, handover, (epoch, HEX(attempt), planned),                                          \
@@ -84,7 +85,7 @@ extern "C" {
     X(PAUSE_ASKED, pause_asked, (on, epoch, count),                                                \
       "an operator pauses the cluster's recovery, or resumes it (text: why); not durable yet")     \
     X(PAUSE_DURABLE, pause_durable, (on, epoch, count),                                            \
-      "a majority of the voters has it on disk: it holds from here, whoever leads")                \
+      "a majority of the voters stored the command: it now holds under any leader")                \
     X(PAUSE_REFUSED, pause_refused, (on, reason),                                                  \
       "not taken, or not known to be durable (enum muster_refusal)")                               \
     X(UNSEALED, unsealed, (epoch, action, result),                                                 \
@@ -92,7 +93,7 @@ extern "C" {
     X(SEALED, sealed, (epoch, sealed, unsealed),                                                   \
       "the targets were told of the new epoch: cluster actions may start")                         \
     X(VOTER_INITIALISED, voter_initialised, (epoch),                                               \
-      "a new durable state on an operator's word: no epoch up to this one is promised")            \
+      "a new durable state on an operator command: no epoch up to this one is promised")           \
     X(VOTER_INIT_REFUSED, voter_init_refused, (reason, floor, known),                              \
       "no new durable state (enum muster_init_refusal)")                                           \
     X(AUTHORITY_STORE, authority_store, (voters),                                                  \
@@ -101,7 +102,7 @@ extern "C" {
     X(ELECTORATE_HELD, electorate_held, (generation, HEX(digest)),                                 \
       "the voter has the next electorate on its disk, and votes in no other from here")            \
     X(ELECTORATE_SETTLED, electorate_settled, (generation, HEX(digest)),                           \
-      "somebody was elected by the next electorate and the one before: that one counts no more")   \
+      "both electorates elected a leader; the previous one is retired")                            \
     X(WORK_ACCEPTED, work_accepted, (intent, idempotent, restated),                                \
       "a work item is in the submitter's journal (text: its id), or was found there")              \
     X(WORK_REFUSED, work_refused, (reason),                                                        \
@@ -110,44 +111,44 @@ extern "C" {
       "the leader asks the store to give an item to a member")                                     \
     X(WORK_GRANTED, work_granted, (intent, number, epoch, member),                                 \
       "the submitter has journaled an assignment: the member may run it")                          \
-    X(WORK_STARTED, work_started, (intent, number, epoch), "a run was handed out")                 \
+    X(WORK_STARTED, work_started, (intent, number, epoch), "a run was dispatched")                 \
     X(WORK_RAN, work_ran, (intent, number, result, highest),                                       \
       "a run has ended (enum muster_result)")                                                      \
     X(WORK_ENDED, work_ended, (intent, number, result, restated),                                  \
       "the terminal record of a work item is durable, or was found in the journal")                \
     X(WORK_ALERT, work_alert, (intent, number),                                                    \
-      "nobody knows what became of an item: somebody has to look")                                 \
+      "an item's outcome is unknown and needs investigation")                                      \
     X(BULK_CIRCUIT, bulk_circuit, (circuit),                                                       \
-      "what nothing rests on (text) goes to the store no more, once in a while, or again")         \
+      "nonessential Redis traffic (text) is stopped, probed or resumed")                           \
     X(WIRE_ASTRA, wire_astra, (voters),                                                            \
-      "the legacy wire: no epochs in the store (R1, R2), promises (R3), echoes (R4), wait "        \
+      "the legacy protocol: no epochs in the store (R1, R2), promises (R3), echoes (R4), wait "    \
       "(R5), durable state (R7), electorate (R8), incarnations (R9), fences (R14), attempts "      \
       "(R15), and its own times for the lease (R6)")                                               \
     X(WIRE_BRIDGE, wire_bridge, (voters),                                                          \
-      "both wires: leads only while it has the lease and the legacy lock")                         \
+      "both protocols: leads only while it has the lease and the legacy lock")                     \
     X(WIRE_SETTLED, wire_settled, (voters),                                                        \
-      "every configured voter speaks the native wire: the legacy one is left, its lock released")  \
+      "every configured voter speaks the native protocol: the legacy one is left, its lock "       \
+      "released")                                                                                  \
     X(ORIGIN_LOCK, origin_lock, (held, until),                                                     \
       "beside the lease: the legacy lock was taken, or is gone")                                   \
     X(ACTION_PREPARED, action_prepared, (intent, epoch, action, subject),                          \
-      "an action of the cluster is to be held by a majority of the voters before it starts")       \
+      "a cluster action waits for a majority of the voters to store it")                           \
     X(LEDGER_DURABLE, ledger_durable, (epoch, count),                                              \
       "a majority of the voters has this version of the ledger on disk")                           \
     X(LEDGER_INHERITED, ledger_inherited, (epoch, count, passed),                                  \
-      "a new leader goes on with this version of the ledger, read so long ago")                    \
-    X(DRY_RUN_REFUSED, dry_run_refused, (on), "neither on nor off (text): it stays as it is")      \
+      "a new leader continues with this version of the ledger, read this long ago")                \
+    X(DRY_RUN_REFUSED, dry_run_refused, (on),                                                      \
+      "the value (text) is neither on nor off; nothing changes")                                   \
     X(ORDERS_KEPT, orders_kept, (dry_run, phase),                                                  \
-      "what was last said of dry run and of a phase (text) is on this member's disk: a restart "   \
-      "keeps it")                                                                                  \
+      "this member stored dry run and phase (text); they survive a restart")                       \
     X(ORDERS_HELD, orders_held, (dry_run, phase, epoch),                                           \
-      "a majority of the voters has on disk what the leader was told of dry run and of a phase "   \
-      "(text): the next one goes on with it")                                                      \
+      "a majority of the voters stored dry run and phase (text); the next leader inherits them")   \
     X(ORDERS_LOST, orders_lost, (dry_run, phase),                                                  \
-      "what was said of dry run and phase cannot be read: a dry run until an operator ends it")    \
+      "stored dry run and phase are unreadable; dry run is on until an operator ends it")          \
     X(STORE_ERROR_OVER, store_error_over, (NONE),                                                  \
-      "the store refuses no more what store_error told (text)")                                    \
+      "the error reported by store_error (text) has cleared")                                      \
     X(SETTING_DIFFERS, setting_differs, (member),                                                  \
-      "a setting of another member does not go with this one's (text: which, and what to do)")     \
+      "another member has an incompatible setting (text: which, and what to do)")                  \
     X(NEWCOMER_WAITS, newcomer_waits, (listed_by, needed),                                         \
       "this member has no vote yet: the disks of the others must remember it first (text: for "    \
       "whom it waits)")                                                                            \
@@ -156,8 +157,8 @@ extern "C" {
     X(FOREIGN_CLUSTER, foreign_cluster, (refuses),                                                 \
       "another cluster has this one's name in the same Redis (text: one of its members)")          \
     X(SETTING_AGREES, setting_agrees, (member),                                                    \
-      "the settings of another member go with this one's again: setting_differs is over")          \
-    X(COUNTED, counted, (counter, amount), "a process of your own counts something (text: what)")  \
+      "another member's settings are compatible again; clears setting_differs")                    \
+    X(COUNTED, counted, (counter, amount), "a custom process counts something (text: what)")       \
     X(LOCAL_COOLDOWNS_LOST, local_cooldowns_lost, (NONE),                                          \
       "the file with the cooldowns of local actions is damaged: they may run again at once")       \
     X(STUCK, stuck, (epoch, hands_over, successor),                                                \

@@ -43,8 +43,8 @@ struct muster_report_file *muster_report_file_create(const char *path,
 static const struct muster_property expectation = {
     .name = "expect",
     .rule = "What the scenario expects happens, and in time.",
-    .explain = "The expectation stands under `expect` in the scenario. That it is not met need not "
-               "be dangerous: the steps tell what kept it from happening."};
+    .explain = "The expectation is listed under `expect` in the scenario. An unmet expectation "
+               "is not necessarily unsafe: the steps show what prevented it."};
 
 static const struct muster_property *find_property(const struct muster_report_file *f,
                                                    const char *name)

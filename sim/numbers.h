@@ -20,24 +20,21 @@ extern "C" {
     X(FIRST_LEADER, "first_leader", true, "until the first leader",                                \
       "time from the start to the first leader; the whole run if nobody ever leads")               \
     X(LEADERLESS, "leaderless", true, "without a leader",                                          \
-      "time in which nobody leads, in all, from the first leader on; the whole run if "            \
-      "nobody ever leads")                                                                         \
+      "total time without a leader after the first election; the whole run if nobody ever leads")  \
     X(LEADERLESS_LONGEST, "leaderless_longest", true, "  the longest time",                        \
-      "the longest of these times without a break")                                                \
+      "longest continuous period without a leader")                                                \
     X(RECOVERY_LONGEST, "recovery_longest", true, "from a fault to its recovery",                  \
-      "the longest fault: from the moment when the health of a member is not good "                \
-      "until it is good again or an action for the member has succeeded, or else until "           \
-      "the end")                                                                                   \
+      "longest time from a member turning unhealthy until it is healthy, an action for it "        \
+      "succeeds, or the run ends")                                                                 \
     X(ELECTIONS, "elections", false, "elections",                                                  \
-      "how often a member became the leader, also the one that led before")                        \
-    X(HANDOVERS, "handovers", false, "hand-overs", "how often an operator ended a leadership")     \
+      "elections won, including re-elections")                                                     \
+    X(HANDOVERS, "handovers", false, "hand-overs", "leaderships ended by an operator")             \
     X(STORE_COMMANDS, "store_commands", false, "commands at the store",                            \
       "commands that Redis executed for the members; a script counts as one")                      \
     X(RECOVERIES, "recoveries", false, "recoveries started",                                       \
-      "actions that began, without their further attempts; of a process of your own "              \
-      "every action that it hands out")                                                            \
+      "actions started, excluding retries; for a custom process, every action dispatched")         \
     X(HELD_BACK, "held_back", false, "recoveries held back",                                       \
-      "how often a rule kept an action from starting")
+      "times that a rule blocked an action")
 
 enum muster_number {
 #define X(id, name, is_time, label, what) MUSTER_NUMBER_##id,

@@ -22,7 +22,7 @@ enum muster_property_class {
  */
 #define MUSTER_ASSUMPTIONS(X)                                                                      \
     X(DRIFT, "drift", "every lease clock within max_clock_drift_ppm of true time")                 \
-    X(DURABLE, "durable_voters", "what a voter's disk acknowledged it keeps")                      \
+    X(DURABLE, "durable_voters", "a voter's disk keeps acknowledged writes")                       \
     X(UNIQUE, "unique_ids", "no two processes share an id")                                        \
     X(FENCING, "fencing_targets", "targets compare epochs and deduplicate")
 

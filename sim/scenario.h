@@ -104,8 +104,8 @@ enum muster_clock_which { MUSTER_CLOCK_LEASE, MUSTER_CLOCK_WALL, MUSTER_CLOCK_ST
       "a replica is promoted; those in `stay` keep the old master, which stays writable")          \
     X(REJOIN, "rejoin",                                                                            \
       "the old master discards what it has, and all its clients go to the new one")                \
-    X(DUMP, "dump", "the keys are copied aside")                                                   \
-    X(RESTORE, "restore", "it starts again with the keys copied aside")                            \
+    X(DUMP, "dump", "takes a snapshot of the keys")                                                \
+    X(RESTORE, "restore", "restarts from the snapshot")                                            \
     X(ANSWER, "answer", "commands are answered with `error`; `for` ends it")                       \
     X(SLOW, "slow", "every command waits `latency` longer; `for` ends it")                         \
     X(RESET, "reset", "every connection is reset")                                                 \
@@ -117,7 +117,7 @@ enum muster_clock_which { MUSTER_CLOCK_LEASE, MUSTER_CLOCK_WALL, MUSTER_CLOCK_ST
     X(DEMOTE, "demote",                                                                            \
       "a replica is promoted; the old master follows it, read-only, and keeps its connections")    \
     X(STALE_ADDRESS, "stale_address",                                                              \
-      "new connections lead where they lead now, whatever `demote` promotes, until `for` ends")
+      "new connections keep reaching the current server despite `demote`, until `for` ends")
 
 enum muster_store_fault {
 #define X(id, name, what) MUSTER_STORE_##id,
@@ -128,13 +128,13 @@ enum muster_store_fault {
 
 #define MUSTER_DISK_FAULTS(X)                                                                      \
     X(GOOD, "good", "works again")                                                                 \
-    X(FULL, "full", "writes that need new space answer that none is left")                         \
-    X(ERROR, "error", "syncs answer an I/O error; what was written is kept or not, drawn")         \
+    X(FULL, "full", "writes that need new space fail")                                             \
+    X(ERROR, "error", "syncs answer an I/O error; what was written is kept or not, at random")     \
     X(SLOW, "slow", "every operation takes `latency`")                                             \
-    X(ROT, "rot", "one byte of each file flips, drawn")                                            \
+    X(ROT, "rot", "one byte of each file flips, at random")                                        \
     X(LOST, "lost", "the disk is replaced by an empty one")                                        \
-    X(DUMP, "dump", "what is synced is copied aside, as a backup")                                 \
-    X(RESTORE, "restore", "the disk is as it was when it was copied aside")                        \
+    X(DUMP, "dump", "backs up the synced data")                                                    \
+    X(RESTORE, "restore", "restores the backup")                                                   \
     X(READ_ONLY, "read_only", "every write fails, as on a disk that the kernel has made read-only")
 
 enum muster_disk_fault {

@@ -35,26 +35,26 @@ extern "C" {
 #define MUSTER_INPUT_TABLE(X, HEX, NONE)                                                           \
     X(START, "in.start", in_start, (HEX(high), HEX(low), HEX(seed), flags), MUSTER_DATA_NONE,      \
       "a new incarnation takes its first input")                                                   \
-    X(TIMER, "in.timer", in_timer, (NONE), MUSTER_DATA_NONE, "the deadline has come")              \
+    X(TIMER, "in.timer", in_timer, (NONE), MUSTER_DATA_NONE, "a timer expired")                    \
     X(REPLY, "in.reply", in_reply, (endpoint), MUSTER_DATA_FLAT, "a request ended")                \
-    X(PUSH, "in.push", in_push, (NONE), MUSTER_DATA_FLAT, "a message of a subscription")           \
+    X(PUSH, "in.push", in_push, (NONE), MUSTER_DATA_FLAT, "a subscription message arrived")        \
     X(MESSAGE, "in.message", in_message, (from, type), MUSTER_DATA_TEXT,                           \
-      "a datagram of another member")                                                              \
+      "a datagram arrived from another member")                                                    \
     X(DISK, "in.disk", in_disk, (operation, file), MUSTER_DATA_BYTES, "a disk operation ended")    \
     X(ACTION, "in.action", in_action, (result, attempt, epoch), MUSTER_DATA_TEXT,                  \
       "an action ended")                                                                           \
-    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator's verb")           \
+    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator command")          \
     X(PROGRAM, "in.program", in_program, (how, code), MUSTER_DATA_NONE,                            \
       "a program of the user ended")
 #define MUSTER_EFFECT_TABLE(X, HEX, NONE)                                                          \
     X(REQUEST, "out.request", out_request, (endpoint, timeout, master), MUSTER_DATA_FLAT,          \
-      "asks an endpoint")                                                                          \
+      "sends a request to an endpoint")                                                            \
     X(SEND, "out.send", out_send, (to, type), MUSTER_DATA_TEXT, "sends a datagram to a member")    \
     X(DISK, "out.disk", out_disk, (operation, file, offset, before), MUSTER_DATA_BYTES,            \
       "begins a disk operation")                                                                   \
     X(ACTION, "out.action", out_action, (epoch, attempt, not_after, timeout), MUSTER_DATA_FLAT,    \
       "hands an action to the executor")                                                           \
-    X(CANCEL, "out.cancel", out_cancel, (NONE), MUSTER_DATA_NONE, "gives a running action up")     \
+    X(CANCEL, "out.cancel", out_cancel, (NONE), MUSTER_DATA_NONE, "cancels a running action")      \
     X(PROGRAM, "out.program", out_program, (operation, epoch, term_at, kill_at), MUSTER_DATA_TEXT, \
       "runs a program of the user, or changes until when it may run")
 
@@ -80,8 +80,7 @@ extern "C" {
     X(DUPLICATED, "duplicated", duplicated, (to), "a datagram was duplicated")                     \
     X(EXECUTED, "executed", executed, (instance, client), "the store executed a command")          \
     X(STORE, "store", store, (what, instance, keys, counted),                                      \
-      "something is done to the store (data: its name); how many keys it has afterwards, if "      \
-      "counted")                                                                                   \
+      "a Redis fault (data: its name), with the remaining key count if known")                     \
     X(DISK_FAULT, "disk_fault", disk_fault, (what, on),                                            \
       "a disk began or ceased to misbehave (data: the fault's name)")                              \
     X(DURABLE, "durable", durable, (file, size, trimmed),                                          \
@@ -109,12 +108,12 @@ extern "C" {
       "the process ended a connection because its server is a replica")                            \
     X(RECONNECT_PAUSE, "reconnect_pause", reconnect_pause, (endpoint, pause, in_vain),             \
       "the process connects to the store again `pause` ns after its last connection began, not "   \
-      "sooner; so many have ended since a write was taken")                                        \
+      "sooner; this many have ended since a write was taken")                                      \
     X(KEY_EXPIRED, "key_expired", key_expired, (instance),                                         \
       "the store removed a key that had expired (data: the key); told where members are scripts")  \
-    X(CUT, "cut", cut, (bytes), "the trace ends here although the run went on: it is too long")    \
+    X(CUT, "cut", cut, (bytes), "the trace was truncated here because it is too long")             \
     X(STATE, "state", state, (epoch, HEX(attempt), until, clock),                                  \
-      "a recording begins in the life of a process, which leads if there is an epoch (data: its "  \
+      "a recording starts mid-incarnation; the process leads if there is an epoch (data: its "     \
       "whole state)")                                                                              \
     X(TARGET_BUSY, "target_busy", target_busy, (intent, epoch, running, target),                   \
       "an effect or a seal begins to wait at a target that runs an action of epoch `running`")     \

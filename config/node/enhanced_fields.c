@@ -23,13 +23,13 @@ const struct muster_field muster_step_fields[] = {
           .otherwise = "always"),
     FIELD("params", ANY, "a mapping that the action gets as JSON, at most 511 bytes",
           .form = MUSTER_FIELD_BY_NAME, .example = "{channel: emergency}"),
-    FIELD("timeout", SECONDS, "of this step", INTO(muster_policy_step, timeout), .least = 1,
+    FIELD("timeout", SECONDS, "step timeout", INTO(muster_policy_step, timeout), .least = 1,
           .otherwise = "the action's own"),
     {0},
 };
 
 const struct muster_field muster_policy_fields[] = {
-    FIELD("severity_threshold", SHARE, "an anomaly below it is not answered",
+    FIELD("severity_threshold", SHARE, "minimum severity for a response",
           INTO(muster_policy, severity_threshold_ppm), .usual = 800000),
     FIELD("description", IDLE, "has no effect"),
     FIELD("escalation_chain", MAPPING, "steps, the least invasive first", .form = MUSTER_FIELD_LIST,
@@ -42,7 +42,7 @@ const struct muster_field muster_policy_fields[] = {
 
 static const struct muster_field level_fields[] = {
 #define X(name)                                                                                    \
-    FIELD(#name, WORD, "what an anomaly of this severity is answered with",                        \
+    FIELD(#name, WORD, "response to an anomaly of this severity",                                  \
           INTO(muster_phase_policy, decision[MUSTER_LEVEL_##name]), .words = decisions,            \
           .otherwise = "`global.default_action`"),
     MUSTER_LEVELS(X)
@@ -55,7 +55,7 @@ const struct muster_field muster_rule_fields[] = {
           .example = "severity >= CRITICAL"),
     FIELD("action", TEXT, "a response, an action, or NO_ESCALATION, which ends the rules",
           .required = true),
-    FIELD("justification", TEXT, "for people, at most 95 bytes"),
+    FIELD("justification", TEXT, "free-form rationale, at most 95 bytes"),
     {0},
 };
 
@@ -65,18 +65,18 @@ const struct muster_field muster_phase_fields[] = {
           .form = MUSTER_FIELD_LIST, .example = "[LOG_EVENT]"),
     FIELD("forbidden_actions", TEXT, "the same; forbidden wins over allowed",
           .form = MUSTER_FIELD_LIST, .example = "[LOG_EVENT]"),
-    FIELD("severity_thresholds", MAPPING, "the answer to each class of severity",
+    FIELD("severity_thresholds", MAPPING, "response per severity class",
           WITHIN(muster_phase_policy), .fields = level_fields,
           .example = "{CRITICAL: ESCALATE_SAFE_MODE}"),
     FIELD("threshold_multiplier", IDLE, "has no effect"),
-    FIELD("escalation_rules", MAPPING, "asked in this order, before the class of severity",
+    FIELD("escalation_rules", MAPPING, "evaluated in order, before the severity class",
           .form = MUSTER_FIELD_LIST, .fields = muster_rule_fields,
           .example = "[{condition: always, action: NO_ESCALATION}]"),
     {0},
 };
 
 static const struct muster_field global_fields[] = {
-    FIELD("default_action", WORD, "the answer to an anomaly of unknown severity",
+    FIELD("default_action", WORD, "response to an anomaly of unknown severity",
           INTO(muster_phase_config, default_decision), .words = decisions),
     FIELD("min_confidence_for_action", SHARE, "an anomaly below it is logged only",
           INTO(muster_phase_config, min_confidence_for_action_ppm)),
@@ -97,22 +97,24 @@ static const struct muster_field global_fields[] = {
 
 #define ADVANCED(member) INTO(muster_enhanced_config, member)
 const struct muster_field muster_advanced_fields[] = {
-    FIELD("max_concurrent_actions", NUMBER, "actions under way at a time",
+    FIELD("max_concurrent_actions", NUMBER, "actions in progress at a time",
           ADVANCED(intents.concurrent_max), .least = 1, .most = MUSTER_RUNS_MAX),
-    FIELD("action_timeout_multiplier", SHARE, "of every timeout", ADVANCED(intents.timeout_ppm),
+    FIELD("action_timeout_multiplier", SHARE,
+          "multiplies every timeout", ADVANCED(intents.timeout_ppm),
           .least = MUSTER_PPM / 10, .most = 100 * MUSTER_PPM),
-    FIELD("verify_recovery_success", BOOLEAN, "look again after a success", .otherwise = "true"),
-    FIELD("verification_delay_seconds", SECONDS, "from the success to the look, and between looks",
+    FIELD("verify_recovery_success", BOOLEAN,
+          "recheck health after a success", .otherwise = "true"),
+    FIELD("verification_delay_seconds", SECONDS, "delay before and between verification checks",
           ADVANCED(intents.verify_delay), .least = MUSTER_MILLISECOND),
-    FIELD("max_verification_attempts", NUMBER, "looks until the action counts as unverified",
+    FIELD("max_verification_attempts", NUMBER, "checks before the action counts as unverified",
           ADVANCED(intents.verify_attempts), .least = 1, .most = 100),
-    FIELD("auto_escalate_on_failure", BOOLEAN, "failed steps lead to the next one by themselves",
+    FIELD("auto_escalate_on_failure", BOOLEAN, "escalate automatically when steps fail",
           ADVANCED(auto_escalate)),
-    FIELD("escalation_failure_threshold", NUMBER, "… after so many in a row",
+    FIELD("escalation_failure_threshold", NUMBER, "consecutive failures before escalating",
           ADVANCED(escalation_failure_threshold), .least = 1, .most = 1000),
-    FIELD("max_actions_per_hour", NUMBER, "of the whole cluster",
+    FIELD("max_actions_per_hour", NUMBER, "cluster-wide limit",
           ADVANCED(intents.limits.max_actions_per_hour), .most = MUSTER_LIMIT_MAX),
-    FIELD("max_safe_mode_entries_per_day", NUMBER, "of the whole cluster",
+    FIELD("max_safe_mode_entries_per_day", NUMBER, "cluster-wide limit",
           ADVANCED(intents.limits.max_safe_mode_entries_per_day), .most = MUSTER_LIMIT_MAX),
     FIELD("anomaly_active_seconds", SECONDS, "how long an anomaly lasts after its last report",
           ADVANCED(active_for), .least = 1),
@@ -126,15 +128,17 @@ const struct muster_field muster_advanced_fields[] = {
 };
 
 const struct muster_field muster_blast_fields[] = {
-    FIELD("share", SHARE, "of the members may be under recovery at once, but always one",
+    FIELD("share", SHARE, "fraction of members that may be under recovery at once; at least one "
+                          "member",
           INTO(muster_blast_config, share_ppm)),
     FIELD("min_healthy", NUMBER, "nothing starts with fewer healthy members",
           INTO(muster_blast_config, healthy_min), .most = MUSTER_MEMBERS_MAX),
-    FIELD("min_healthy_share", SHARE, "the same as a share; the greater of the two counts",
+    FIELD("min_healthy_share", SHARE, "the same as a fraction; the greater of the two counts",
           INTO(muster_blast_config, healthy_min_ppm)),
-    FIELD("clear_after", SECONDS, "enough healthy members for so long end a block; 0: an operator",
+    FIELD("clear_after", SECONDS, "unblock once enough members are healthy for this long; 0: only "
+                                  "an operator unblocks",
           INTO(muster_blast_config, clear_after)),
-    FIELD("zones", TEXT, "which members stand where; each in one zone",
+    FIELD("zones", TEXT, "members of each zone; one zone per member",
           .form = MUSTER_FIELD_LISTS_BY_NAME, .example = "{east: [n1, n2], west: [n3]}"),
     FIELD("max_zones", NUMBER, "zones with members under recovery at once",
           INTO(muster_blast_config, zones_max), .least = 1, .most = MUSTER_MEMBERS_MAX),
@@ -142,9 +146,9 @@ const struct muster_field muster_blast_fields[] = {
 };
 
 const struct muster_field muster_backoff_fields[] = {
-    FIELD("base", SECONDS, "the first wait at most", INTO(muster_retry_config, base), .least = 1),
-    FIELD("cap", SECONDS, "every wait at most", INTO(muster_retry_config, cap), .least = 1),
-    FIELD("jitter", WORD, "how a wait is drawn", INTO(muster_retry_config, jitter),
+    FIELD("base", SECONDS, "maximum first delay", INTO(muster_retry_config, base), .least = 1),
+    FIELD("cap", SECONDS, "maximum delay", INTO(muster_retry_config, cap), .least = 1),
+    FIELD("jitter", WORD, "how a wait is sampled", INTO(muster_retry_config, jitter),
           .words = jitters),
     {0},
 };
@@ -158,7 +162,7 @@ const struct muster_field muster_breaker_fields[] = {
           .most = MUSTER_BREAKER_THRESHOLD_MAX),
     FIELD("recovery_timeout", SECONDS, "how long it stays open",
           INTO(muster_breaker_config, recovery_timeout), .least = 1),
-    FIELD("probe_timeout", SECONDS, "of a probe", INTO(muster_breaker_config, probe_timeout),
+    FIELD("probe_timeout", SECONDS, "probe timeout", INTO(muster_breaker_config, probe_timeout),
           .otherwise = "the action's own"),
     {0},
 };
@@ -171,10 +175,10 @@ const struct muster_field muster_enhanced_fields[] = {
     FIELD("dry_run_mode", BOOLEAN, "everything is decided and recorded, nothing runs",
           INTO(muster_enhanced_config, dry_run)),
     FIELD("recovery_policies", MAPPING,
-          "how each type of anomaly is answered; `unknown_anomaly`: every other",
+          "policy per anomaly type; `unknown_anomaly` is the fallback",
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME, .fields = muster_policy_fields,
           .example = "{power_fault: {escalation_chain: […]}}"),
-    FIELD("phases", MAPPING, "exactly these phases exist then, and decide before policies do",
+    FIELD("phases", MAPPING, "the complete set of phases; they take precedence over policies",
           .form = MUSTER_FIELD_BY_NAME, .names = PHASE_NAME, .fields = muster_phase_fields,
           .example = "{LAUNCH: {allowed_actions: [LOG_EVENT]}}",
           .otherwise = "those of the AstraGuard package, which decide nothing"),
@@ -182,10 +186,10 @@ const struct muster_field muster_enhanced_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME, .names = PHASE_NAME,
           .example = "{LAUNCH: [SAFE_MODE]}"),
     FIELD("initial_phase", TEXT, "until an operator names another", .otherwise = "the first"),
-    FIELD("responses", TEXT, "words for actions, in the lists and rules of phases",
+    FIELD("responses", TEXT, "aliases for actions in phase lists and rules",
           .form = MUSTER_FIELD_BY_NAME, .names = RESPONSE_NAME, .pattern = MUSTER_ACTION_NAME,
           .example = "{ISOLATE_SUBSYSTEM: circuit_restart}"),
-    FIELD("global", MAPPING, "of all phases", INTO(muster_enhanced_config, phases),
+    FIELD("global", MAPPING, "settings for all phases", INTO(muster_enhanced_config, phases),
           .fields = global_fields, .example = "{min_confidence_for_action: 0.7}"),
     FIELD("advanced", MAPPING, "limits, verification, escalation, history",
           WITHIN(muster_enhanced_config), .by_code = true, .fields = muster_advanced_fields,
@@ -199,13 +203,13 @@ const struct muster_field muster_enhanced_fields[] = {
 };
 
 const struct muster_field muster_attempt_fields[] = {
-    FIELD("action_backoff", BOOLEAN, "whether an action waits before it is tried again",
+    FIELD("action_backoff", BOOLEAN, "enables retry backoff",
           .otherwise = "true; basic orchestrator false"),
-    FIELD("action_backoff", MAPPING, "how long an action waits before it is tried again",
+    FIELD("action_backoff", MAPPING, "retry backoff settings",
           INTO(muster_intents_options, retry), .by_code = true, .fields = muster_backoff_fields),
-    FIELD("action_breaker", BOOLEAN, "whether an action that keeps failing is stopped for a while",
+    FIELD("action_breaker", BOOLEAN, "enables a circuit breaker for failing actions",
           .otherwise = "true; basic orchestrator false"),
-    FIELD("action_breaker", MAPPING, "when an action that keeps failing is stopped, and started",
+    FIELD("action_breaker", MAPPING, "circuit breaker settings",
           INTO(muster_intents_options, breaker), .by_code = true, .fields = muster_breaker_fields),
     {0},
 };

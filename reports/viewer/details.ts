@@ -71,17 +71,17 @@ function describeRun(run: Run): HTMLElement[] {
     if (data.records.all > run.count)
         parts.push(section('A long run', element('p', '',
             `This run has ${data.records.all.toLocaleString('en')} events, too many for a browser. `
-            + 'The last ones are all here, of those before only the ones that matter.')));
+            + 'The latest are all included; earlier ones only if relevant.')));
     if (data.property && data.rule)
         parts.push(section(`The rule: ${data.property}`, prose('', data.rule),
                            ...data.explain ? [prose('faint', data.explain)] : []));
     if (data.text)
-        parts.push(section('In muster’s own words', element('pre', '', data.text)));
+        parts.push(section('Failure message', element('pre', '', data.text)));
     const signs = legend(run);
     if (signs.childElementCount)
-        parts.push(section('Signs', signs));
+        parts.push(section('Legend', signs));
     if (data.command)
-        parts.push(section('Run it again', element('pre', '', data.command)));
+        parts.push(section('Reproduce', element('pre', '', data.command)));
     const settings = settingsList(data.settings ?? {});
     if (settings)
         parts.push(section('Settings', settings));

@@ -82,7 +82,7 @@ const cutOff: Draw = (pen, box, span) => {
     if (box.begins)
         pen.fill('cut', box.x, top, 2, BAR + 4);
     /* In the middle, as numbers of steps stand where it begins. */
-    const words = span.words ?? 'cut off';
+    const words = span.words ?? 'partitioned';
     const style = { color: 'cut', small: true, bold: true, halo: true } as const;
     const x = box.x + Math.max(PAD, (box.width - pen.widthOf(words, style)) / 2);
     pen.text(words, x, top - 6, box.width - PAD, style);

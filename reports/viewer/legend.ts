@@ -12,10 +12,10 @@ const SIGNS: [what: string, words: string][] = [
     ['down', 'down'],
     ['paused', 'paused'],
     ['slow', 'slow'],
-    ['cut_off', 'cut off from others'],
+    ['cut_off', 'partitioned from others'],
     ['ill', 'ill'],
-    ['store_down', 'the store is down'],
-    ['store_empty', 'the store has forgotten everything'],
+    ['store_down', 'Redis is down'],
+    ['store_empty', 'Redis lost all data'],
     ['action_never_ran', 'an action that never ran'],
     ['action_blocked', 'an action that a rule forbids'],
 ];

@@ -48,13 +48,13 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_effect_once = {
     .name = "effect_once",
-    .rule = "one attempt of one intent is handed out once, and starts at most once at a target",
+    .rule = "one attempt of one intent is dispatched once, and starts at most once at a target",
     .explain =
-        "To the sender a reply that got lost and a message that came twice look alike. Intent and "
-        "attempt name the action, so that a target can recognise a repetition and do nothing (rule "
-        "R14). A violation means that a radio is restarted twice for one decision: the target does "
-        "not deduplicate, or the number of an intent or attempt was used twice. A scenario whose "
-        "target does not deduplicate says so: `assumptions: {fencing_targets: false}`.",
+        "A sender cannot tell a lost reply from a duplicated message. Intent and attempt identify "
+        "an action so that a target can ignore repeats (rule R14). A violation means that one "
+        "decision takes effect twice: the target does not deduplicate, or an intent or attempt "
+        "number was reused. Declare a target that does not deduplicate with `assumptions: "
+        "{fencing_targets: false}`.",
     .assumes = MUSTER_ASSUME_FENCING,
     .by_default = true,
     .shared = sizeof(struct state),

@@ -49,13 +49,13 @@ static const struct muster_on on[] = {ON_EACH_INPUT(on_input), {0}};
 
 const struct muster_property muster_check_memory_bounded = {
     .name = "memory_bounded",
-    .rule = "a process writes nothing outside of the memory that it asked for",
+    .rule = "a process writes only within the memory that it requested",
     .explain =
-        "A process says with size() how much memory it needs, gets that once, and takes no more "
-        "(core/ cannot: core/banned.h makes the heap a compile error). So each block lies between "
-        "two guards of 64 bytes, which are looked at before each input and at the end. A write "
-        "that leaps over the guard is for the sanitizers to find, one within the block for the "
-        "asserts. A violation means that size() and what init() and handle() use do not agree.",
+        "A process requests its memory once, through size() (in core/, core/banned.h makes heap "
+        "use a compile error). Each arena lies between two 64-byte guards, checked before each "
+        "input and at the end. Writes that skip a guard are left to the sanitizers, and those "
+        "inside the arena to assertions. A violation means that size() disagrees with what init() "
+        "and handle() use.",
     .by_default = true,
     .per_process = sizeof(struct process),
     .on = on,

@@ -22,11 +22,11 @@ const struct muster_property muster_check_no_late_effect = {
     .name = "no_late_effect",
     .rule = "no cluster action starts when its executor's clock has passed its not_after",
     .explain =
-        "Between the decision and the action a process may stand still: a garbage collection, a "
-        "stopped virtual machine, a full queue (Kleppmann 2016). So each action carries the time "
-        "after which it must not start, and the executor reads its lease clock once more and drops "
-        "a late one (rules R13 and R14). A violation means that an executor started something "
-        "without looking at its clock. What is already on its way only the target can refuse.",
+        "A process may stall between deciding and acting: garbage collection, a suspended VM, a "
+        "full queue (Kleppmann 2016). Each action therefore carries a start deadline, and the "
+        "executor rereads its lease clock and drops late actions (rules R13 and R14). A violation "
+        "means that an executor skipped that check. Only the target can reject an action already "
+        "in flight.",
     .by_default = true,
     .on = on,
 };

@@ -49,13 +49,12 @@ const struct muster_property muster_check_no_stale_effect = {
     .name = "no_stale_effect",
     .rule = "a target starts no action with an epoch below one it has started or been sealed with",
     .explain =
-        "A message of a leader that has been replaced can arrive at any time. Fencing is the "
-        "target's part: it keeps the highest epoch that it has seen, atomically with the action, "
-        "and refuses lower ones (Kleppmann 2016; Chubby's sequencers, Burrows 2006; rule R14). "
-        "Judged at each start, and at each seal by the epoch that the target still knows. A "
-        "violation means that a target does not compare epochs or forgets them, or that epochs do "
-        "not rise. A scenario whose target does not fence says so: `assumptions: {fencing_targets: "
-        "false}`.",
+        "A replaced leader's message can arrive at any time. The target fences it by storing the "
+        "highest epoch seen, atomically with the action, and rejecting lower ones (Kleppmann "
+        "2016; Chubby's sequencers, Burrows 2006; rule R14). Checked at each start, and at each "
+        "seal against the epoch that the target remembers. A violation means that a target "
+        "ignores or forgets epochs, or that epochs do not increase. Declare a target that does "
+        "not fence with `assumptions: {fencing_targets: false}`.",
     .assumes = MUSTER_ASSUME_FENCING,
     .by_default = true,
     .shared = sizeof(struct state),

@@ -101,14 +101,14 @@ const struct muster_property muster_check_one_leader = {
     .name = "one_leader",
     .rule = "no two members believe at one instant that they lead",
     .explain =
-        "Whoever takes a lock relies on this. Only what members say of themselves counts, so the "
-        "property needs no epochs and no leases, and holds for any lock or election. A member that "
-        "stands still does nothing and does not count; it counts again when it resumes, after one "
-        "step if an input is due, in which it can look at its clock. "
-        "A violation means that two members act as the "
-        "leader at once: a lock with a time to live ends silently when its store forgets it, or "
-        "when its owner is paused, cut off or slow for longer. Then only targets that compare "
-        "fencing tokens are safe.",
+        "Any code that takes a lock relies on this. Only what members say of themselves "
+               "counts, so the property needs no epochs and no leases, and holds for any lock or "
+               "election. A member that is paused does nothing and does not count; it counts "
+               "again when it resumes, after one step if an input is due, in which it can look at "
+               "its clock. A violation means that two members act as the leader at once: a lock "
+               "with a time to live ends silently when its store forgets it, or when its owner is "
+               "paused, partitioned or slow for longer. Then only targets that compare fencing "
+               "tokens are safe.",
     .shared = sizeof(struct state),
     .per_process = sizeof(struct member),
     .on = on,

@@ -70,11 +70,10 @@ const struct muster_property muster_check_one_leader_at_target = {
     .name = "one_leader_at_target",
     .rule = "a target that can be busy starts no action while it runs one of another epoch",
     .explain =
-        "An action goes on at its target when its leader dies or loses the lease. Comparing "
-        "epochs does not stop what has begun, so muster-fence keeps a lock until the command has "
-        "ended, and the next leader waits for it (rule R14). A violation means that the lock is "
-        "released before the command has ended, or is not waited for. Targets with `busy: never` "
-        "or `fences: false` are not judged.",
+        "An action keeps running at its target after its leader dies or loses the lease. Epochs "
+        "cannot stop it, so muster-fence holds a lock until the command ends, and the next leader "
+        "waits (rule R14). A violation means that the lock is released early or not awaited. "
+        "Targets with `busy: never` or `fences: false` are not checked.",
     .by_default = true,
     .shared = sizeof(struct state),
     .on = on,

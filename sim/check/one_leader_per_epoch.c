@@ -26,12 +26,11 @@ const struct muster_property muster_check_one_leader_per_epoch = {
     .name = "one_leader_per_epoch",
     .rule = "an epoch belongs to one attempt of one process",
     .explain =
-        "By the epoch a target tells an old leader's actions from a new one's (Chubby's "
-        "sequencers, Burrows 2006; fencing tokens, Kleppmann 2016). That works only while no two "
-        "leaders share one: Raft's election safety (Ongaro and Ousterhout 2014, 5.2). It follows "
-        "from rule R3: a voter promises an epoch to one attempt, and two majorities have a voter "
-        "in common. A violation means that a voter promised twice or forgot a promise, or that "
-        "somebody led without a majority.",
+        "Targets use the epoch to tell old leaders from new (Chubby's sequencers, Burrows 2006; "
+        "fencing tokens, Kleppmann 2016), so no two leaders may share one. This is Raft's "
+        "election safety (Ongaro and Ousterhout 2014, 5.2). It follows from rule R3: a voter "
+        "promises an epoch to one attempt, and majorities intersect. A violation means that a "
+        "voter promised twice or forgot a promise, or that a member led without a majority.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .shared = sizeof(struct muster_elections),

@@ -44,11 +44,10 @@ const struct muster_property muster_check_one_terminal_record = {
     .rule =
         "an intent is prepared and started once, and has at most one terminal record after that",
     .explain =
-        "An operator reads in the history what became of an action, and counts results. Two ends "
-        "of one intent contradict each other, an end without a start is an invention, and a number "
-        "used twice defeats the deduplication at the target. A violation means that a late answer "
-        "of one attempt was taken for another's, or that a cancelled action was ended by the "
-        "cancel and again by its answer.",
+        "Operators read and count outcomes in the history. Two ends of one intent contradict each "
+        "other, an end without a start is spurious, and a reused number defeats deduplication at "
+        "the target. A violation means that a late reply was attributed to the wrong attempt, or "
+        "that both a cancellation and a reply ended the same action.",
     .by_default = true,
     .shared = sizeof(struct state),
     .on = on,

@@ -30,13 +30,12 @@ const struct muster_property muster_check_one_valid_lease = {
     .name = "one_valid_lease",
     .rule = "no two processes have a valid lease at one instant",
     .explain =
-        "A lease (Gray and Cheriton 1989) lets its owner act without asking until it ends by the "
-        "owner's clock. At every election and renewal the clocks of all other leaders are read as "
-        "they really stand, also of those that are paused or cut off. The property rests on rules "
-        "R4 to R6: a lease counts from the sending of the renewal, voters wait a full lease_ttl "
-        "after their last echo, and the margin covers the drift. A violation means that two "
-        "leaders act at once, and only fencing at the targets is left. Not judged where clocks "
-        "drift more than allowed, voters lose their disks, or ids are shared.",
+        "A lease (Gray and Cheriton 1989) lets its holder act until it expires on the holder's "
+        "clock. Every election and renewal is checked against the actual clocks of all other "
+        "leaders, even paused or partitioned ones. The property depends on rules R4 to R6: a "
+        "lease starts when the renewal is sent, voters wait a full lease_ttl after their last "
+        "echo, and the margin covers drift. A violation is a split brain, with fencing as the "
+        "only defense. Not checked with excessive drift, lost voter disks or duplicate ids.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .on = on,

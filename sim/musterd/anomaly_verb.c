@@ -16,14 +16,14 @@ struct facts {
 };
 
 static const struct muster_field report_fields[] = {
-    FIELD("type", TEXT, "of the anomaly", .required = true, .example = "power_fault"),
-    FIELD("severity", SHARE, "how bad it is", INTO(facts, severity), .otherwise = "unknown"),
-    FIELD("confidence", SHARE, "how sure the detector is", INTO(facts, confidence),
+    FIELD("type", TEXT, "anomaly type", .required = true, .example = "power_fault"),
+    FIELD("severity", SHARE, "anomaly severity", INTO(facts, severity), .otherwise = "unknown"),
+    FIELD("confidence", SHARE, "detector confidence", INTO(facts, confidence),
           .otherwise = "unknown"),
-    FIELD("recurrence", NUMBER, "how often it was seen lately", INTO(facts, recurrence),
+    FIELD("recurrence", NUMBER, "number of recent occurrences", INTO(facts, recurrence),
           .most = MUSTER_ANY - 1, .otherwise = "unknown"),
-    FIELD("stands", BOOLEAN, "it was reported before, and is not over", INTO(facts, stands)),
-    FIELD("metadata", ANY, "handed to what answers it", .form = MUSTER_FIELD_BY_NAME,
+    FIELD("stands", BOOLEAN, "already reported and still active", INTO(facts, stands)),
+    FIELD("metadata", ANY, "passed to the responding action", .form = MUSTER_FIELD_BY_NAME,
           .example = "{bus: 2}"),
     {0},
 };
@@ -112,8 +112,7 @@ static void warn_of_anomaly(const struct muster_scenario *s, uint32_t entry,
 
 const struct muster_timeline_verb muster_verb_anomaly = {
     .field = FIELD("anomaly", MAPPING,
-                   "something is wrong; of several each is of a type of its "
-                   "own: `.1`, `.2`, … follow it",
+                   "reports an anomaly; repeats get distinct types with suffixes `.1`, `.2`, …",
                    .fields = report_fields, .example = "{type: power_fault, severity: 0.92}"),
     .fields = anomaly_fields,
     .read = read_anomaly,

@@ -83,7 +83,7 @@ static const struct muster_field command_fields[] = {
 };
 
 const struct muster_timeline_verb muster_verb_command = {
-    .field = FIELD("command", TEXT, "a text for processes of your own"),
+    .field = FIELD("command", TEXT, "a string for custom processes"),
     .fields = command_fields,
     .tells = MUSTER_VERB_CUSTOM,
     .read = read_order,
@@ -114,7 +114,7 @@ static void warn_of_phase(const struct muster_scenario *s, uint32_t entry,
 }
 
 const struct muster_timeline_verb muster_verb_phase = {
-    .field = FIELD("phase", TEXT, "the mission goes on to this phase"),
+    .field = FIELD("phase", TEXT, "enters this mission phase"),
     .fields = to_all,
     .tells = MUSTER_VERB_PHASE,
     .read = read_order,
@@ -131,7 +131,7 @@ static void warn_of_dry_run(const struct muster_scenario *s, uint32_t entry,
 }
 
 const struct muster_timeline_verb muster_verb_dry_run = {
-    .field = FIELD("dry_run", BOOLEAN, "actions are recorded, not run, or run again"),
+    .field = FIELD("dry_run", BOOLEAN, "switches dry run on or off"),
     .fields = to_all,
     .tells = MUSTER_VERB_DRY_RUN,
     .read = read_order,
@@ -210,7 +210,7 @@ static uint32_t read_pause_recovery(struct loader *l, const struct muster_doc *n
 }
 
 const struct muster_timeline_verb muster_verb_pause_recovery = {
-    .field = FIELD("pause_recovery", BOOLEAN, "the cluster's recovery stops, or goes on"),
+    .field = FIELD("pause_recovery", BOOLEAN, "pauses or resumes cluster recovery"),
     .fields = with_reason,
     .read = read_pause_recovery,
     .warn = warn_of_wire,

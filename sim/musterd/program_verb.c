@@ -3,15 +3,15 @@
 #include "sim/verbs/verb_helpers.h"
 
 static const struct muster_field program_fields[] = {
-    FIELD("exits_after", TIME, "each run ends by itself when it has lasted so long",
+    FIELD("exits_after", TIME, "each run ends by itself when it has lasted this long",
           INTO(muster_entry, program.exits_after), .otherwise = "never"),
     FIELD("code", NUMBER, "its exit code then", INTO(muster_entry, program.code), .most = 255,
           .otherwise = "1"),
     FIELD("stops_in", TIME, "from TERM to its end, unless KILL comes first",
           INTO(muster_entry, program.stops_in),
-          .otherwise = "drawn for each run, up to 1.25 × `stop_timeout`"),
+          .otherwise = "sampled for each run, up to 1.25 × `stop_timeout`"),
     FIELD("on_change_takes", TIME, "each call of `on_change`",
-          INTO(muster_entry, program.on_change_takes), .otherwise = "drawn, up to 200ms"),
+          INTO(muster_entry, program.on_change_takes), .otherwise = "sampled, up to 200ms"),
     {0},
 };
 
@@ -56,7 +56,7 @@ static void restore_way(struct muster_world *w, uint32_t p, const struct muster_
 
 const struct muster_timeline_verb muster_verb_program = {
     .field = FIELD("program", WHO,
-                   "its `while_leading` or `on_change` behaves otherwise; `for` ends it"),
+                   "changes how `while_leading` or `on_change` behaves; `for` ends it"),
     .fields = program_fields,
     .read = read_program,
     .fault = MUSTER_FAULT_PROGRAM,

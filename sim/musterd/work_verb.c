@@ -10,7 +10,7 @@
 static const struct muster_field item_fields[] = {
     FIELD("id", TEXT, "letters, digits, '_', '-', '.' and ':'", .required = true),
     FIELD("action", TEXT, "what runs", .required = true),
-    FIELD("idempotent", BOOLEAN, "it may run again where nobody knows whether it has run",
+    FIELD("idempotent", BOOLEAN, "may be rerun if its outcome is unknown",
           INTO(muster_entry, work.idempotent)),
     FIELD("params", TEXT, "handed to the action"),
     {0},
@@ -72,9 +72,8 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
 
 const struct muster_timeline_verb muster_verb_work = {
     .field = FIELD("work", MAPPING,
-                   "a work item is submitted, which needs `config: "
-                   "{work_items: N}`; of several `.1`, `.2`, … follow the "
-                   "id, and the node's name where one entry is for several nodes",
+                   "submits a work item (needs `config: {work_items: N}`); repeats add `.1`, "
+                   "`.2`, … to the id, and an entry for several nodes adds the node's name",
                    .fields = item_fields, .example = "{id: a, action: safe_mode}"),
     .fields = work_fields,
     .read = read_work,

@@ -17,19 +17,18 @@ const struct muster_property muster_guards[MUSTER_GUARDS] = {
      .rule = "Virtual time advances: at most 100,000 events happen at one instant.",
      .explain =
          "A deadline that is in the past after every input, or a reply that leads to the same "
-         "request at once, would keep a real machine busy for ever.",
+         "request at once, would keep a real machine busy forever.",
      .class = MUSTER_SAFETY,
      .by_default = true},
     {.name = "limits",
      .rule = "A run stays within what the simulator can hold.",
      .explain =
-         "At once 262,143 events can wait, and 32 requests and 24 actions of a member can be under "
-         "way. A message or reply takes 64 KiB, and so does a file, unless 'disk: {file_kib: N}' "
-         "allows more. A second can have 500,000 events. "
-         "A run that needs more is stopped, and its verdict says what most of its events are. It "
-         "says nothing about the code under test: two entries of the timeline may set each other "
-         "off, or members may answer each message with two. "
-         "All limits are in docs/reference/limits.md.",
+         "At once 262,143 events can wait, and 32 requests and 24 actions of a member can be in "
+         "progress. A message or reply takes 64 KiB, and so does a file, unless 'disk: {file_kib: "
+         "N}' allows more. A second can have 500,000 events. A run that needs more is stopped, "
+         "and its verdict says what most of its events are. It says nothing about the code under "
+         "test: two entries of the timeline may set each other off, or members may answer each "
+         "message with two. All limits are in docs/reference/limits.md.",
      .class = MUSTER_LIVENESS,
      .by_default = true},
     {.name = "determinism",

@@ -44,10 +44,10 @@ const struct muster_field muster_expect_fields[] = {
           .example = "{longest: 40s}"),
     FIELD("of", WHO, "of whom", .otherwise = "anybody; with `mode` and `state` all that run"),
     FIELD("action", TEXT, "with `result`: of which action"),
-    FIELD("accepted", NUMBER, "with `target`: so many effects", COUNT_MOST),
-    FIELD("count", NUMBER, "so many times, no more and no less", COUNT_MOST),
-    FIELD("at_least", NUMBER, "so many times or more", COUNT_MOST, .otherwise = "1"),
-    FIELD("at_most", NUMBER, "so many times or fewer", COUNT_MOST, .otherwise = "no limit"),
+    FIELD("accepted", NUMBER, "with `target`: this many effects", COUNT_MOST),
+    FIELD("count", NUMBER, "exact count", COUNT_MOST),
+    FIELD("at_least", NUMBER, "minimum count", COUNT_MOST, .otherwise = "1"),
+    FIELD("at_most", NUMBER, "maximum count", COUNT_MOST, .otherwise = "no limit"),
     {0},
 };
 

@@ -11,11 +11,12 @@
 #define VALUE(id) INTO(muster_health_state, value[HEALTH_##id])
 
 #define COUNT_FIELDS                                                                               \
-    FIELD("failed_components", NUMBER, "so many", VALUE(FAILED),                                   \
+    FIELD("failed_components", NUMBER, "number of such components", VALUE(FAILED),                 \
           .otherwise = "counted from `components`"),                                               \
-        FIELD("degraded_components", NUMBER, "so many", VALUE(DEGRADED),                           \
+        FIELD("degraded_components", NUMBER, "number of such components", VALUE(DEGRADED),         \
               .otherwise = "counted from `components`"),                                           \
-        FIELD("total_components", NUMBER, "so many", VALUE(TOTAL), .otherwise = "3")
+        FIELD("total_components", NUMBER, "number of failed "                                      \
+                                          "components", VALUE(TOTAL), .otherwise = "3")
 
 static const struct muster_field system_fields[] = {
     FIELD("status", WORD, "as `system`", VALUE(SYSTEM), .words = muster_system_words),
@@ -34,7 +35,7 @@ static const struct muster_field retry_fields[] = {
     {0},
 };
 static const struct muster_field component_fields[] = {
-    FIELD("status", WORD, "of the component", .words = muster_system_words),
+    FIELD("status", WORD, "component status", .words = muster_system_words),
     {0},
 };
 
@@ -45,10 +46,10 @@ const struct muster_field muster_health_fields[] = {
     FIELD("system", WORD, "the system as a whole", .words = muster_system_words,
           .otherwise = "`HEALTHY`"),
     FIELD("system", MAPPING, "the same with its counts", .fields = system_fields),
-    FIELD("circuit_breaker", WORD, "of the system", .words = muster_circuit_words,
+    FIELD("circuit_breaker", WORD, "circuit breaker state", .words = muster_circuit_words,
           .otherwise = "`CLOSED`"),
     FIELD("circuit_breaker", MAPPING, "the same with its age", .fields = circuit_fields),
-    FIELD("retry", WORD, "how retries go", .words = muster_retry_words,
+    FIELD("retry", WORD, "retry state", .words = muster_retry_words,
           .otherwise = "from `failures_1h`"),
     FIELD("retry", NUMBER, "the same as `failures_1h`"),
     FIELD("retry", MAPPING, "both", .fields = retry_fields),
@@ -56,7 +57,7 @@ const struct muster_field muster_health_fields[] = {
     COUNT_FIELDS,
     FIELD("fallback", WORD, "the mode that the system is in", VALUE(FALLBACK),
           .words = muster_fallback_words, .otherwise = "`PRIMARY`"),
-    FIELD("accuracy", SHARE, "of the anomaly detector", VALUE(ACCURACY),
+    FIELD("accuracy", SHARE, "anomaly detector accuracy", VALUE(ACCURACY),
           .otherwise = "not reported"),
     FIELD("components", WORD, "the status of each", .form = MUSTER_FIELD_BY_NAME,
           .words = muster_system_words),

@@ -21,20 +21,20 @@ static const struct muster_field step_fields[] = {
     FIELD("nth", NUMBER, "which one, where the node has several such events",
           INTO(muster_luck_step, nth), .usual = 1, .least = 1),
     FIELD("late", NUMBER,
-          "the packets, syncs and actions that the event begins and that take their greatest "
-          "time, counted from 1",
+          "which packets, syncs and actions started by the event take their maximum time, counted "
+          "from 1",
           .form = MUSTER_FIELD_LIST, .otherwise = "none"),
     FIELD("lost", BOOLEAN, "the message is lost; a connection to Redis breaks with it",
           INTO(muster_luck_step, lost)),
-    FIELD("for", TIME, "the fault lasts so long", INTO(muster_luck_step, lasts), .least = 1,
-          .most = TIME_MAX, .otherwise = "for good"),
+    FIELD("for", TIME, "the fault lasts this long", INTO(muster_luck_step, lasts), .least = 1,
+          .most = TIME_MAX, .otherwise = "permanently"),
     {0},
 };
 
 const struct muster_field muster_luck_fields[] = {
     FIELD("at", TIME,
-          "from here on `seed` decides; without it, latencies take their least value and chance "
-          "loses nothing",
+          "`seed` applies from this time; without it, latencies are minimal and there is no "
+          "random loss",
           INTO(muster_luck, at), .required = true, .most = TIME_MAX, .example = "3s"),
     FIELD("seed", NUMBER, "mixed into the seed of the run; not with `until` or `order`",
           .most = UINT64_MAX, .otherwise = "none"),

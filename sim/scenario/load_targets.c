@@ -12,10 +12,10 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("result", WORD, "how its effects end", INTO(muster_target_config, result),           \
               .words = results),                                                                   \
         FIELD("takes", TIME, "how long an effect runs", .otherwise = "100ms"),                     \
-        FIELD("heals", TEXT, "the node whose health a success mends", .otherwise = "`none`"),      \
-        FIELD("fences", BOOLEAN, "it refuses what comes from an earlier epoch",                    \
+        FIELD("heals", TEXT, "the node whose health a success repairs", .otherwise = "`none`"),    \
+        FIELD("fences", BOOLEAN, "rejects earlier epochs",                                         \
               INTO(muster_target_config, fences), .usual = true),                                  \
-        FIELD("deduplicates", BOOLEAN, "it does the same attempt once",                            \
+        FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
               INTO(muster_target_config, deduplicates), .usual = true),                            \
         FIELD("busy", WORD,                                                                        \
               "while it runs a leader's action, other actions and seals wait, "                    \
@@ -28,7 +28,7 @@ const struct muster_field muster_target_fields[] = {TARGET_FIELDS, {0}};
 /* In a timeline `for` is of the entry. */
 const struct muster_field muster_targets_fields[] = {
     TARGET_FIELDS,
-    FIELD("for", TIME, "with `result: hang`: how long an effect hangs", .otherwise = "for good"),
+    FIELD("for", TIME, "with `result: hang`: how long an effect hangs", .otherwise = "permanently"),
     {0},
 };
 

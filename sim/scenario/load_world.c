@@ -10,21 +10,21 @@
 #define LATENCY_MAX (3600 * MUSTER_SECOND)
 
 static const struct muster_field tail_fields[] = {
-    FIELD("share", SHARE, "so many of them take longer", INTO(muster_latency, tail_ppm),
+    FIELD("share", SHARE, "fraction of packets with extra delay", INTO(muster_latency, tail_ppm),
           .required = true, .example = "1%"),
-    FIELD("max", TIME, "by up to so much", INTO(muster_latency, tail_max), .required = true,
+    FIELD("max", TIME, "maximum extra delay", INTO(muster_latency, tail_max), .required = true,
           .most = LATENCY_MAX, .example = "200ms"),
     {0},
 };
 
 #define LINK_FIELDS                                                                                \
-    FIELD("latency", RANGE, "how long a packet takes, drawn for each", .otherwise = "1ms..5ms",    \
+    FIELD("latency", RANGE, "latency, sampled per packet", .otherwise = "1ms..5ms",                \
           .example = "1ms..5ms"),                                                                  \
         FIELD("tail", MAPPING, "packets that take longer", INTO(muster_link_config, latency),      \
               .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),                        \
-        FIELD("loss", SHARE, "of datagrams", INTO(muster_link_config, loss_ppm)),                  \
-        FIELD("duplicate", SHARE, "of datagrams", INTO(muster_link_config, duplicate_ppm)),        \
-        FIELD("reorder", SHARE, "of datagrams", INTO(muster_link_config, reorder_ppm)),            \
+        FIELD("loss", SHARE, "fraction of datagrams", INTO(muster_link_config, loss_ppm)),         \
+        FIELD("duplicate", SHARE, "rate per datagram", INTO(muster_link_config, duplicate_ppm)),   \
+        FIELD("reorder", SHARE, "fraction of datagrams", INTO(muster_link_config, reorder_ppm)),   \
         FIELD("bandwidth", NUMBER, "bytes a second in each direction; packets queue",              \
               INTO(muster_link_config, bandwidth), .most = UINT64_C(1000000000000),                \
               .otherwise = "no limit")
@@ -33,9 +33,9 @@ const struct muster_field muster_link_fields[] = {LINK_FIELDS, {0}};
 
 const struct muster_field muster_network_fields[] = {
     LINK_FIELDS,
-    FIELD("datagram", MAPPING, "the same, of links between nodes alone",
+    FIELD("datagram", MAPPING, "the same, only for links between nodes",
           .fields = muster_link_fields, .example = "{loss: 0.5%}"),
-    FIELD("links", MAPPING, "the same, of one link, named by its ends",
+    FIELD("links", MAPPING, "the same, for one link named by its endpoints",
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_link_fields,
           .example = "{n1-store: {latency: 80ms}}"),
     {0},
@@ -43,7 +43,8 @@ const struct muster_field muster_network_fields[] = {
 
 const struct muster_field muster_clock_fields[] = {
     FIELD("offset", TIME, "how far the lease clock is ahead", INTO(muster_clock_config, offset)),
-    FIELD("drift", DRIFT, "of both clocks against true time", INTO(muster_clock_config, drift_ppm),
+    FIELD("drift", DRIFT, "drift of both clocks from true "
+                          "time", INTO(muster_clock_config, drift_ppm),
           .example = "300ppm"),
     FIELD("wall_offset", STEP, "how far the wall clock is off",
           INTO(muster_clock_config, wall_offset), .example = "-2s"),
@@ -53,17 +54,17 @@ const struct muster_field muster_clock_fields[] = {
 static const char *const persistence[] = {"none", "everysec", "always", NULL};
 
 const struct muster_field muster_store_fields[] = {
-    FIELD("masters", NUMBER, "independent of each other, as Redlock wants them",
+    FIELD("masters", NUMBER, "number of independent masters, as for Redlock",
           INTO(muster_scenario, store.masters), .usual = 1, .least = 1, .most = MUSTER_MASTERS_MAX),
-    FIELD("replicas", NUMBER, "that follow the master", INTO(muster_scenario, store.replicas),
+    FIELD("replicas", NUMBER, "number of replicas", INTO(muster_scenario, store.replicas),
           .most = MUSTER_REPLICAS_MAX),
-    FIELD("lag", TIME, "of the replicas", INTO(muster_scenario, store.lag),
+    FIELD("lag", TIME, "replication lag", INTO(muster_scenario, store.lag),
           .usual = 10 * MUSTER_MILLISECOND, .most = LATENCY_MAX),
-    FIELD("persistence", WORD, "what a crash leaves", INTO(muster_scenario, store.persistence),
+    FIELD("persistence", WORD, "what survives a crash", INTO(muster_scenario, store.persistence),
           .words = persistence, .usual = MUSTER_PERSIST_ALWAYS),
     FIELD("clock_offset", STEP, "how far its clock is off",
           INTO(muster_scenario, store.clock_offset)),
-    FIELD("drift", DRIFT, "of its clock", INTO(muster_scenario, store.drift_ppm)),
+    FIELD("drift", DRIFT, "clock drift", INTO(muster_scenario, store.drift_ppm)),
     {0},
 };
 

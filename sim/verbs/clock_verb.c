@@ -7,7 +7,7 @@
 static const char *const which[] = {"lease", "wall", NULL};
 
 static const struct muster_field clock_fields[] = {
-    FIELD("which", WORD, "`lease`: the clock that nobody sets; `wall`: the one that people read",
+    FIELD("which", WORD, "`lease`: the monotonic clock; `wall`: the time of day",
           INTO(muster_entry, clock.which), .words = which),
     FIELD("step", STEP, "forwards or back; a lease clock never goes back",
           INTO(muster_entry, clock.step), .example = "+1h"),

@@ -197,7 +197,7 @@ static const char *why_idle(const struct muster_scenario *s, const struct muster
 
 const struct muster_timeline_verb muster_verb_disk = {
     .field = FIELD("disk", WORD,
-                   "a disk fails, and `for` ends it; or it is copied, and the copy put back",
+                   "injects a disk fault, which `for` ends, or backs up or restores a disk",
                    .words = disk_faults),
     .fields = disk_fields,
     .read = read_disk,

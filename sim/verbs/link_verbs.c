@@ -199,8 +199,8 @@ static const char *why_link_is_idle(const struct muster_scenario *s, const struc
 
 const struct muster_timeline_verb muster_verb_link = {
     .field = FIELD("link", TEXT,
-                   "a link, named by its ends, behaves otherwise; `for` ends it. An end may be a "
-                   "role, as in `leader-store`",
+                   "changes a link named by its endpoints, which may be roles as in "
+                   "`leader-store`; `for` ends it",
                    .example = "n1-store"),
     .fields = muster_link_fields,
     .read = read_link,
@@ -219,12 +219,12 @@ static const struct muster_field reset_fields[] = {
     FIELD("endpoint", TEXT, "the other end: the `store` or, for programs in virtual time, a node",
           .otherwise = "any"),
     FIELD("connection", WORD,
-          "the `subscription` has one of its own, and may break alone; one for commands takes it "
-          "along",
+          "the `subscription` connection can break alone; breaking the command connection breaks "
+          "both",
           INTO(muster_entry, reset.connection), .words = connections),
     FIELD("silent", BOOLEAN,
-          "neither end is told, as when a firewall forgets the connection: nothing gets through "
-          "any more, and each end has to find out by itself",
+          "drop all traffic without notifying either end, as when a firewall forgets the "
+          "connection",
           INTO(muster_entry, reset.silent)),
     {0},
 };

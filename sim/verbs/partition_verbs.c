@@ -158,8 +158,7 @@ static enum muster_fault partition_fault(const struct muster_entry *e)
 
 const struct muster_timeline_verb muster_verb_partition = {
     .field = FIELD("partition", WHO,
-                   "the sides do not reach each other; whoever is on none "
-                   "keeps all links; `for` ends it",
+                   "partitions the network; unlisted nodes keep all links; `for` ends it",
                    .form = MUSTER_FIELD_LIST, .least = 2, .most = SIDES_MAX,
                    .example = "[[n1], [n2, n3, store]]"),
     .fields = partition_fields,

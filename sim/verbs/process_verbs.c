@@ -72,8 +72,9 @@ static const char *const disks[] = {"kept", "torn", "lost", "cached", NULL};
 
 static const struct muster_field crash_fields[] = {
     FIELD("disk", WORD,
-          "`kept` and `torn`: a power cut loses what was not synced, or a part of it; `lost`: an "
-          "empty disk; `cached`: only the process dies, and the next power cut takes the rest",
+          "`kept` and `torn`: a power failure loses what was not synced, or a part of it; `lost`: "
+          "an empty disk; `cached`: only the process dies, and the next power failure takes the "
+          "rest",
           INTO(muster_entry, crash.disk), .words = disks),
     {0},
 };
@@ -118,7 +119,7 @@ static const struct muster_field restart_fields[] = {
           .otherwise = "the one it had"),
     FIELD("config", TEXT, "from here on with that one of `cluster.configs`, or the `first`",
           .otherwise = "the one it had"),
-    FIELD("bootstrap", BOOLEAN, "it may found the cluster, as all may at time 0",
+    FIELD("bootstrap", BOOLEAN, "may bootstrap the cluster, as all nodes may at time 0",
           INTO(muster_entry, restart.bootstrap)),
     {0},
 };
@@ -195,7 +196,7 @@ static void go_on(struct muster_world *w, uint32_t p, const struct muster_entry 
 }
 
 const struct muster_timeline_verb muster_verb_pause = {
-    .field = FIELD("pause", WHO, "stands still while its clocks go on; `for` ends it"),
+    .field = FIELD("pause", WHO, "pauses the process while its clocks keep running; `for` ends it"),
     .fault = MUSTER_FAULT_PAUSE,
     .hits = MUSTER_HITS_AWAKE,
     .begin = hold,
@@ -284,7 +285,7 @@ static uint32_t shut_down(struct muster_world *w, uint32_t p, const struct muste
 }
 
 const struct muster_timeline_verb muster_verb_stop = {
-    .field = FIELD("stop", WHO, "is asked to shut down; with `for` it starts again"),
+    .field = FIELD("stop", WHO, "shuts down gracefully; with `for` it restarts"),
     .fault = MUSTER_FAULT_STOP,
     .hits = MUSTER_HITS_RUNNING,
     .begin = hold,
@@ -326,7 +327,7 @@ static void remove_twin(struct muster_world *w, uint32_t p, const struct muster_
 }
 
 const struct muster_timeline_verb muster_verb_twin = {
-    .field = FIELD("twin", WHO, "a second process with the same id starts; `for` kills it"),
+    .field = FIELD("twin", WHO, "starts a duplicate node with the same id; `for` kills it"),
     .fault = MUSTER_FAULT_TWIN,
     .breaks = twin_breaks,
     .hits = MUSTER_HITS_RUNNING,

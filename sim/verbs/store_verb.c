@@ -18,7 +18,7 @@ static const struct muster_field store_fields[] = {
           "with `failover` and `demote`: the one that is promoted; with `crash` and `restart`: "
           "the one that is hit instead of the master",
           .least = 1, .most = MUSTER_REPLICAS_MAX, .otherwise = "the first that follows"),
-    FIELD("master", NUMBER, "of several: the one that it happens to", .least = 1,
+    FIELD("master", NUMBER, "the affected master, if there are several", .least = 1,
           .most = MUSTER_MASTERS_MAX, .otherwise = "all"),
     FIELD("stay", WHO, "with `failover`: who keeps the old master"),
     FIELD("error", WORD, "with `answer`: the error", .words = answers),
@@ -144,7 +144,7 @@ static void end_fault(struct muster_world *w, const struct muster_entry *e,
 }
 
 const struct muster_timeline_verb muster_verb_store = {
-    .field = FIELD("store", WORD, "something happens to Redis", .words = store_faults),
+    .field = FIELD("store", WORD, "injects a Redis fault", .words = store_faults),
     .fields = store_fields,
     .read = read_store,
     .warn = warn_of_store,

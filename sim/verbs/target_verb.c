@@ -90,7 +90,7 @@ static void restore_target(struct muster_world *w, const struct muster_entry *e,
 }
 
 const struct muster_timeline_verb muster_verb_target = {
-    .field = FIELD("target", TEXT, "a target behaves otherwise; `for` ends it"),
+    .field = FIELD("target", TEXT, "changes a target's behavior; `for` ends it"),
     .fields = muster_target_fields,
     .read = read_target,
     .fault_of = target_fault,

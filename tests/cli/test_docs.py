@@ -164,12 +164,16 @@ class Links(unittest.TestCase):
 
 class ReferencePages(unittest.TestCase):
     def test_they_are_what_the_program_prints(self):
-        for kind in ("config", "scenario"):
-            done = subprocess.run([PROGRAMS["muster"], "schema", "--markdown", kind], text=True,
-                                  check=True, capture_output=True)
-            page = os.path.join("docs/reference", f"{kind}-keys.md")
-            self.assertEqual(read(page), done.stdout,
-                             f"not current: muster schema --markdown {kind} > {page}")
+        programs = os.path.dirname(PROGRAMS["muster"])
+        for page in ("config-keys", "scenario-keys", "properties", "cli"):
+            with self.subTest(page):
+                if page == "cli" and not os.path.exists(os.path.join(programs, "musterctl")):
+                    self.skipTest("the daemon's programs are not built")
+                printed = subprocess.check_output(
+                    [os.path.join(ROOT, "tools", "reference-pages"), programs, page],
+                    encoding="utf-8")
+                self.assertEqual(read("docs/reference", f"{page}.md"), printed,
+                                 "not current: run tools/reference-pages")
 
 
 class LockTable(unittest.TestCase):

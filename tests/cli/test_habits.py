@@ -246,7 +246,7 @@ class Completion(Case):
 
     def test_fish(self):
         self.script("fish")
-        for line, wanted in (("muster ru", "run\trun scenarios"), ("muster run -", "-j\tworker"),
+        for line, wanted in (("muster ru", "run\trun scenarios"), ("muster run -", "-j\tuse N worker"),
                              ("muster explain one_valid", "one_valid_lease"),
                              ("muster completion ", "zsh")):
             found = "\n".join(self.shell("fish", "-c", f"source ./c; complete -C '{line}'"))
@@ -257,8 +257,8 @@ class Completion(Case):
         found = self.shell("zsh", "-f", "-c", "compdef() { }; _arguments() { print -rl -- $@ }; "
                            "source ./c; words=(muster run --se); CURRENT=3; _muster")
         self.assertIn("--seed[run this seed only]:N: ", found)
-        self.assertIn("(-j --jobs)--jobs[worker processes; the output does not depend on it "
-                      "\\[processors\\]]:N: ", found)
+        self.assertIn("(-j --jobs)--jobs[use N worker processes; does not affect output "
+                      "\\[CPUs\\]]:N: ", found)
         self.assertIn("*:file:_files", found)
 
     def test_other_shells(self):

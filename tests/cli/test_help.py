@@ -119,7 +119,7 @@ class Tables(Case):
         text = self.run_("list", "--properties").stdout
         self.assertIn("silence", text)
         for name in ("no_crash", "no_livelock", "determinism"):
-            self.assertRegex(text, rf"(?m)^{name} +safety   .*\. \[always judged\]$")
+            self.assertRegex(text, rf"(?m)^{name} +safety   .*\. \[always checked\]$")
         self.assertIn("trouble           makes trouble at its fifth tick",
                       self.run_("list", "--processes").stdout)
         self.assertRegex(self.run_("list", "--events").stdout,
@@ -130,10 +130,10 @@ class Tables(Case):
 
     def test_explain(self):
         text = self.run_("explain", "talk").stdout
-        self.assertIn("talk (liveness, judged if a scenario names it)", text)
+        self.assertIn("talk (liveness, checked if a scenario names it)", text)
         self.assertIn("  drift: every lease clock within", text)
         for name in ("no_crash", "no_livelock", "determinism"):
-            self.assertIn(name + " (safety, judged in every run)",
+            self.assertIn(name + " (safety, checked in every run)",
                           self.run_("explain", name).stdout)
         self.assertIn("unknown property 'silense', did you mean 'silence'?",
                       self.run_("explain", "silense", code=64).stderr)

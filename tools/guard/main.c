@@ -32,7 +32,7 @@
 static const char usage[] =
     "usage: " MUSTER_GUARD_NAME " LOCK PROGRAM [ARGUMENT...]\n\n"
     "musterd and muster-lead start this program for 'while_leading'; it is of no use by itself.\n"
-    "It ends PROGRAM before the lease ends, even if the member is killed or stands still.\n";
+    "It ends PROGRAM before the lease ends, even if the member is killed or stalls.\n";
 
 struct guard {
     struct muster_guard_limits limits;

@@ -16,8 +16,8 @@
 
 static const char usage[] =
     "usage: muster-lead --config FILE [--local] [--] PROGRAM [ARGUMENT...]\n\n"
-    "a member of a muster cluster that runs PROGRAM while it leads, and ends when PROGRAM does\n\n"
-    "  --config FILE  name, Redis and times of this member, as for musterd "
+    "join a muster cluster, run PROGRAM while leading, and exit when PROGRAM does\n\n"
+    "  --config FILE  read the name, Redis and timing, as for musterd "
     "(docs/musterd/singleton-services.md)\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"

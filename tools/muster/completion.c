@@ -247,7 +247,7 @@ static const struct muster_option options[] = {{NULL, NULL, NULL}};
 const struct muster_command muster_command_completion = {
     .name = "completion",
     .operands = "bash|zsh|fish",
-    .summary = "print what a shell needs to complete commands and options",
+    .summary = "print a shell completion script",
     .options = options,
     .run = run,
 };

@@ -96,8 +96,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_diff = {
     .name = "diff",
     .operands = "TRACE TRACE",
-    .summary = "show where two runs part: with one seed the first record that differs, else the "
-               "first event",
+    .summary = "show the first differing record of two runs, or event if their seeds differ",
     .options = options,
     .run = run,
 };

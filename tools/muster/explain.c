@@ -43,7 +43,7 @@ static void print_assumptions(uint32_t assumes)
         printf("\nassumes nothing\n");
         return;
     }
-    printf("\nassumes (a scenario that drops an assumption does not judge the property)\n");
+    printf("\nassumes (a scenario that drops an assumption does not check the property)\n");
     for (size_t i = 0; i < sizeof what / sizeof *what; i++)
         if (assumes >> i & 1)
             printf("  %s\n", what[i]);
@@ -87,20 +87,20 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         return MUSTER_EXIT_USAGE;
     for (const struct muster_property *const *p = registry->properties; *p; p++) {
         if (strcmp((*p)->name, name) == 0) {
-            explain(*p, (*p)->by_default ? "judged in every scenario"
-                                         : "judged if a scenario names it");
+            explain(*p, (*p)->by_default ? "checked in every scenario"
+                                         : "checked if a scenario names it");
             return 0;
         }
     }
     for (size_t i = 0; i < MUSTER_GUARDS; i++) {
         if (strcmp(muster_guards[i].name, name) == 0) {
-            explain(&muster_guards[i], "judged in every run");
+            explain(&muster_guards[i], "checked in every run");
             return 0;
         }
     }
     for (const struct muster_property *const *p = muster_service_properties; *p; p++) {
         if (strcmp((*p)->name, name) == 0) {
-            explain(*p, "judged with `process: command`");
+            explain(*p, "checked with `process: command`");
             return 0;
         }
     }
@@ -110,7 +110,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_explain = {
     .name = "explain",
     .operands = "PROPERTY",
-    .summary = "tell what a property demands and why",
+    .summary = "explain what a property requires and why",
     .options = options,
     .run = run,
 };

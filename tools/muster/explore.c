@@ -527,7 +527,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_explore = {
     .name = "explore",
     .operands = "SCENARIO",
-    .summary = "try every order of events between two instants, with up to so many faults",
+    .summary = "model-check all event orders in a time window, with bounded faults",
     .options = muster_explore_option_list,
     .run = run,
 };

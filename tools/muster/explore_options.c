@@ -32,33 +32,31 @@ enum {
 };
 
 const struct muster_option muster_explore_option_list[] = {
-    [OPT_FROM] = {"--from", "T", "the first instant; up to it the seed decides [0s]"},
-    [OPT_UNTIL] = {"--until", "T", "the last instant [the end of the scenario]"},
-    [OPT_FAULTS] = {"--faults", "N", "up to so many faults in a run [0]"},
+    [OPT_FROM] = {"--from", "T", "start exploring at this time; the seed decides until then [0s]"},
+    [OPT_UNTIL] = {"--until", "T", "stop exploring at this time [the end of the scenario]"},
+    [OPT_FAULTS] = {"--faults", "N", "inject at most N faults per run [0]"},
     [OPT_KINDS] = {"--kinds", "LIST",
-                   "kinds of faults, among crash, cut, loss and pause [crash,cut,loss]"},
+                   "choose faults from crash, cut, loss and pause [crash,cut,loss]"},
     [OPT_FOR] = {"--for", "LIST",
-                 "how long a fault may last, besides for good: such as 10ms,1s, or none [a tenth "
-                 "of the span]"},
+                 "try these fault durations besides permanent, such as 10ms,1s, or none [a tenth "
+                 "of the window]"},
     [OPT_LATE] = {"--late", "N",
-                  "up to so many latencies of a run take their greatest value, the others their "
-                  "least [any number]"},
-    [OPT_SEED] = {"--seed", "N", "the seed [the scenario's first]"},
+                  "set at most N latencies per run to their maximum, the rest to their minimum "
+                  "[any number]"},
+    [OPT_SEED] = {"--seed", "N", "use this seed [the scenario's first]"},
     [OPT_TIME] = {"--time", "T", "stop after this time, with exit code 2"},
-    [OPT_STATES] = {"--states", "N", "stop after about so many states, with exit code 2"},
+    [OPT_STATES] = {"--states", "N", "stop after about N states, with exit code 2"},
     [OPT_PROGRESS] = {"--progress", "FILE",
-                      "go on from this file if it exists, and write to it how far the search has "
-                      "come"},
-    [OPT_MEMORY] = {"--memory", "MIB", "the most for the table of states, 16 bytes each [1024]"},
+                      "save progress to this file, and resume from it if it exists"},
+    [OPT_MEMORY] = {"--memory", "MIB", "limit the state table, at 16 bytes per state [1024]"},
     [OPT_ALL_ORDERS] = {"--all-orders", NULL,
-                        "also try orders of events and cuts that cannot matter"},
+                        "try redundant event orders and partitions too"},
     [OPT_NO_MERGE] = {"--no-merge", NULL, "explore a state again each time that it is reached"},
-    [OPT_KEEP_NAMES] = {"--keep-names", NULL, "do not exchange members for each other"},
+    [OPT_KEEP_NAMES] = {"--keep-names", NULL, "disable symmetry reduction over members"},
     [OPT_DRAW] = {"--draw", "N",
-                  "draw so many runs within the bound instead of trying all, with one worker; exit "
-                  "code 2 if none fails"},
-    [OPT_JOBS] = {"--jobs", "N", "worker processes [processors]", "-j"},
-    [OPT_OUTPUT] = {"-o", "FILE", "file for a counterexample [NAME-counterexample.yaml]"},
+                  "sample N runs within the bound, with one worker; exit code 2 if none fails"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
+    [OPT_OUTPUT] = {"-o", "FILE", "write a counterexample here [NAME-counterexample.yaml]"},
     {NULL, NULL, NULL},
 };
 

@@ -23,17 +23,17 @@ enum {
 };
 
 static const struct muster_option options[] = {
-    [OPT_PERFETTO] = {"--perfetto", NULL, "for ui.perfetto.dev: tracks with all that happened"},
+    [OPT_PERFETTO] = {"--perfetto", NULL, "write tracks of all activity for ui.perfetto.dev"},
     [OPT_MERMAID] = {"--mermaid", NULL,
-                     "a sequence diagram of what led to the end, for Markdown pages"},
-    [OPT_PCAPNG] = {"--pcapng", NULL, "for Wireshark: the commands and replies of Redis"},
+                     "write a sequence diagram of what led to the end, for Markdown"},
+    [OPT_PCAPNG] = {"--pcapng", NULL, "write Redis commands and replies for Wireshark"},
     [OPT_JSONL] = {"--jsonl", NULL,
-                   "for your own programs: the trace with every key in every line"},
+                   "write the trace with every key on every line"},
     [OPT_OUTPUT] = {"-o", "FILE",
-                    "where to write it; - is standard output [-]. Its ending tells the form, too: "
-                    ".json, .mmd, .pcapng or .jsonl"},
-    [OPT_FROM] = {"--from", "TIME", "only from this virtual time on, such as 52.3s"},
-    [OPT_UNTIL] = {"--until", "TIME", "only up to this virtual time [the end]"},
+                    "write here; - is standard output [-]. The extension .json, .mmd, .pcapng or "
+                    ".jsonl also selects the format"},
+    [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
+    [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
     {NULL, NULL, NULL},
 };
 

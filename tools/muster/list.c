@@ -12,10 +12,10 @@ enum { OPT_PROPERTIES, OPT_EVENTS, OPT_PROCESSES, OPT_NUMBERS, TABLES };
 
 static const struct muster_option options[] = {
     [OPT_PROPERTIES] = {"--properties", NULL,
-                        "the properties that scenarios can check, with their rules"},
-    [OPT_EVENTS] = {"--events", NULL, "the events of traces and triggers, with their arguments"},
-    [OPT_PROCESSES] = {"--processes", NULL, "the processes that a cluster can be made of"},
-    [OPT_NUMBERS] = {"--numbers", NULL, "what runs are measured by, and what each number means"},
+                        "list properties and their rules"},
+    [OPT_EVENTS] = {"--events", NULL, "list trace and trigger events and their arguments"},
+    [OPT_PROCESSES] = {"--processes", NULL, "list process types"},
+    [OPT_NUMBERS] = {"--numbers", NULL, "list statistics and their definitions"},
     {NULL, NULL, NULL},
 };
 
@@ -37,7 +37,7 @@ static void list_properties(const struct muster_registry *registry)
     for (const struct muster_property *const *p = registry->properties; *p; p++)
         list_property(*p, width, (*p)->by_default ? "" : " [if a scenario names it]");
     for (size_t i = 0; i < MUSTER_GUARDS; i++)
-        list_property(&muster_guards[i], width, " [always judged]");
+        list_property(&muster_guards[i], width, " [always checked]");
 }
 
 static void list_processes(const struct muster_registry *registry)
@@ -132,7 +132,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_list = {
     .name = "list",
     .operands = "[PATH…]",
-    .summary = "show scenarios (those of 'scenarios' when none are named) or tables",
+    .summary = "list scenarios (by default in 'scenarios') or reference tables",
     .options = options,
     .run = run,
 };

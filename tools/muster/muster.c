@@ -31,7 +31,7 @@ const struct muster_command *muster_command_at(size_t i)
 static void print_help(void)
 {
     printf("usage: muster COMMAND [options] PATH…\n\n"
-           "rehearses failure: runs scenarios in a virtual world, and replays what happened\n\n");
+           "run scenarios in a deterministic simulator, and replay what happened\n\n");
     for (size_t i = 0; muster_command_at(i); i++) {
         printf("  %-*s  ", NAME_WIDTH, muster_command_at(i)->name);
         muster_options_wrap(muster_command_at(i)->summary, NAME_WIDTH + 4);

@@ -22,9 +22,9 @@ static const struct muster_option options[] = {
                   "reproduce the incident in this recording of musterd; one for each member. Its "
                   "older files, FILE.1, FILE.2, …, are read, too"},
     [OPT_SINCE] = {"--since", "TIME",
-                   "with --from: the incident begins then, in UTC (2026-03-01T14:05:00), or so "
-                   "long before the recordings end (10m) [where they begin]"},
-    [OPT_UNTIL] = {"--until", "TIME", "with --from: it ends then [where they end]"},
+                   "start the --from incident at this UTC time (2026-03-01T14:05:00), or this "
+                   "long before the recordings end (10m) [their start]"},
+    [OPT_UNTIL] = {"--until", "TIME", "end the --from incident at this time [the recordings' end]"},
     {NULL, NULL, NULL},
 };
 
@@ -37,26 +37,26 @@ struct request {
 };
 
 static const char *const lines[] = {
-    "# A scenario: a cluster in a virtual world, what happens to it, and what must hold.",
+    "# A scenario: a simulated cluster, the faults to inject, and what must hold.",
     "#",
-    "#   muster lint FILE      what is wrong with it, without running it",
-    "#   muster run FILE       play every seed; --trace-dir D keeps what happened",
+    "#   muster lint FILE      check it without running it",
+    "#   muster run FILE       run every seed; --trace-dir D saves traces",
     "#   muster list --events --properties    what `when`, `event` and `always` may name",
     "#   muster schema scenario               for editors: every key there is",
     "version: 1",
     "defends: a follower takes over when the leader dies, and two never lead at once",
     "tags: [starter]",
-    "seeds: 1..20                # each seed is another run: other latencies, other draws",
+    "seeds: 1..20                # each seed is a run with different random choices",
     "duration: 90s               # of virtual time",
     "",
     "cluster:",
     "  nodes: 3                  # n1, n2, n3; all of them vote",
     "  config:                   # of every node; `muster schema config` has all the keys",
     "    lease_ttl: 15s",
-    "    poll_interval: 5        # seconds between two looks at the health",
+    "    poll_interval: 5        # seconds between health polls",
     "",
     "network:",
-    "  latency: 1ms..5ms         # drawn for every packet",
+    "  latency: 1ms..5ms         # sampled for every packet",
     "",
     "health:                     # what each node's health source says, from when on",
     "  n2:",
@@ -74,7 +74,7 @@ static const char *const lines[] = {
     "  - {by: 56s, after: 31s, leader: {not: old}}",
     "  - {event: action_started, at_least: 1}",
     "",
-    "always: [one_leader_per_epoch, one_valid_lease]   # must have been put to the test",
+    "always: [one_leader_per_epoch, one_valid_lease]   # must hold and be exercised",
     "eventually: [leader_returns]",
 };
 
@@ -272,8 +272,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_new = {
     .name = "new",
     .operands = "[PATH] [-- PROGRAM ARGUMENT…]",
-    .summary = "write a first scenario (scenario.yaml), or that of an incident (incident.yaml); - "
-               "is standard output",
+    .summary = "write a starter scenario (scenario.yaml) or reproduce an incident "
+               "(incident.yaml); - is standard output",
     .options = options,
     .run = run,
 };

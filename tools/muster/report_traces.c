@@ -180,7 +180,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_report = {
     .name = "report",
     .operands = "TRACE…",
-    .summary = "make one HTML file of traces, to see what happened",
+    .summary = "write a single-file HTML report of traces",
     .options = options,
     .run = run,
 };

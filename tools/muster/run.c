@@ -564,7 +564,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_run = {
     .name = "run",
     .operands = "PATH…",
-    .summary = "run scenarios (files, or folders of them) and report",
+    .summary = "run scenarios (files or directories) and report the results",
     .options = muster_run_options,
     .run = run,
 };

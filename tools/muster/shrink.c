@@ -31,15 +31,15 @@ enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT };
 
 static const struct muster_option options[] = {
     [OPT_SEED] = {"--seed", "N",
-                  "the seed that fails [the first one that does; for a trace its own]"},
+                  "shrink this seed [the first that fails, or the trace's]"},
     [OPT_PROPERTY] = {"--property", "NAME",
-                      "the property that must fail [the first one that does]"},
+                      "preserve a failure of this property [the first that fails]"},
     [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
-    [OPT_JOBS] = {"--jobs", "N", "worker processes; the result does not depend on it [processors]",
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect the result [CPUs]",
                   "-j"},
     [OPT_OUTPUT] = {"-o", "FILE",
-                    "file for the scenario; its trace goes beside it; - is standard "
-                    "output [NAME-shrunk.yaml]"},
+                    "write the scenario here and its trace beside it; - is standard output "
+                    "[NAME-shrunk.yaml]"},
     {NULL, NULL, NULL},
 };
 
@@ -464,7 +464,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_shrink = {
     .name = "shrink",
     .operands = "SCENARIO|TRACE",
-    .summary = "make the smallest scenario that fails in the same way as a run",
+    .summary = "shrink a failure to a minimal scenario",
     .options = options,
     .run = run,
 };

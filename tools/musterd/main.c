@@ -14,15 +14,15 @@
 
 static const char usage[] =
     "usage: musterd --config FILE [--check] [--local]\n\n"
-    "a member of a muster cluster: orchestrator and coordinator, on a real machine\n\n"
-    "  --config FILE  name, Redis, health and actions of this member (docs/musterd/deployment.md)\n"
+    "run a member of a muster cluster: leader election and recovery\n\n"
+    "  --config FILE  read the name, Redis, health and actions (docs/musterd/deployment.md)\n"
     "  --check        check the file and everything that it names, then exit\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
     "SIGTERM drains, releases the lease and stops; a second one stops at once. SIGHUP reloads the\n"
     "file. The log is JSON, one line for each event. It goes to standard output, or to the file\n"
     "under 'log', which SIGUSR1 opens again.\n\n"
-    "exit: 0 orderly stop, 1 stopped at once, 64 usage, 65 invalid file, 70 internal error,\n"
+    "exit: 0 graceful stop, 1 stopped at once, 64 usage, 65 invalid file, 70 internal error,\n"
     "      74 state folder, recording, log file or (--check) something else cannot be used\n";
 
 struct arguments {

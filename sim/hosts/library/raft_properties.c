@@ -200,9 +200,9 @@ static void check_new_entry(void *own, struct muster_world *w, const struct must
 static const struct muster_property log_matching = {
     .name = "raft_log_matching",
     .rule = "two logs that have an entry of one index and term are the same up to there",
-    .explain = "An append names the entry that it follows, and is refused where that entry is "
-               "missing. If two logs differ at or before a common entry, one was cut or joined "
-               "wrongly.",
+    .explain = "An append names its preceding entry, and is rejected if that entry is missing. If "
+               "two logs differ at or before a common entry, one was truncated or appended to "
+               "incorrectly.",
     .class = MUSTER_SAFETY,
     .assumes = ASSUMES,
     .by_default = true,
@@ -268,7 +268,8 @@ static const struct muster_property log_kept = {
     .name = "raft_log_kept",
     .rule = "a member that restarts has every committed entry that it had stored",
     .explain = "A leader commits an entry when a majority has stored it. If that means less than "
-               "durable, a power cut of that majority loses the entry. This shows with one crash.",
+               "durable, a power failure of that majority loses the entry. This shows with one "
+               "crash.",
     .class = MUSTER_SAFETY,
     .assumes = ASSUMES,
     .by_default = true,

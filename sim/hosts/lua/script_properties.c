@@ -182,8 +182,8 @@ static const uint16_t failures[] = {NOTE(MUSTER_SCRIPT_FAILED), 0};
 const struct muster_property muster_script_runs = {
     .name = "script_runs",
     .rule = "no script ends in an error",
-    .explain = "Judged in every scenario whose members are scripts. One has failed: by an error of "
-               "Lua in a node or a property, or a million instructions without waiting. "
+    .explain = "Checked whenever members are scripts. A script fails on a Lua error "
+               "in a node or property, or after a million instructions without waiting. "
                "The text names the file and the line. Running out of memory is reported as a "
                "resource limit instead.",
     .class = MUSTER_SAFETY,

@@ -246,14 +246,12 @@ const struct muster_property muster_check_anomalies_answered = {
     .rule = "an action that an anomaly calls for is started, or refused by a rule that lasts, once "
             "nothing holds it up",
     .explain =
-        "An anomaly comes once: a step that another action, a lost lease or a pause holds up has "
-        "to be asked for again, or the fault stands and nobody acts. So what the policy of its "
-        "type begins with, or what the phase answers with, is started, or refused by a rule that "
-        "does not go away by itself, within a lease and two pauses of the chain: by the process "
-        "that was told of it, while that one is up, leads, runs nothing else, and the faults are "
-        "over. A fault that is said to stand is asked about anew when phase or dry run have "
-        "changed. A violation means that a chain was dropped at an obstacle, or that a refusal was "
-        "not recorded.",
+        "An anomaly is reported once, so a step delayed by another action, a lost lease or a "
+        "pause must be retried. The policy's first step, or the phase's response, must start or "
+        "be refused by a permanent rule within a lease and two chain pauses. This applies to the "
+        "process that received the report while it is up, leading and idle, after faults end. A "
+        "persisting anomaly is reevaluated when phase or dry run changes. A violation means that "
+        "a blocked chain was dropped, or a refusal went unrecorded.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT,
     .applies = muster_to_enhanced,

@@ -226,12 +226,12 @@ const struct muster_property muster_check_blocked_steps_return = {
     .rule = "an action for an active anomaly that a cooldown or a storm has stopped is taken up "
             "when that is over, without another report",
     .explain =
-        "A detector may report a fault only once. So a step of a chain, or the answer of a phase, "
-        "that a cooldown or a storm has stopped is started when that is over, or refused with a "
-        "new reason, within a lease and two pauses of the chain. Judged at the leader, while it "
-        "runs nothing else and the faults are over; not after another action has repaired "
-        "something, nor where a limit, a breaker, a new phase or a dry run may stop the action. A "
-        "violation means that the fault stands and nobody acts, though the log has promised it.",
+        "A detector may report a fault only once. When a cooldown or storm ends, the chain step "
+        "or phase response that it blocked must start, or be refused for a new reason, within a "
+        "lease and two chain pauses. Checked at an idle leader after faults end; not after "
+        "another action made a repair, or if a limit, breaker, new phase or dry run may block the "
+        "action. A violation means that the fault persists without the action that the log "
+        "announced.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = is_enhanced,

@@ -355,13 +355,13 @@ const struct muster_property muster_check_chains_followed = {
     .rule = "each step of an escalation chain that is taken up is started, or refused with a "
             "reason, and failures in a row escalate",
     .explain =
-        "A chain goes from the least invasive step to the last. Each step is started, or passed "
-        "over with its reason, within a lease and two pauses of the chain, while its process is "
-        "up, leads, runs nothing else, and the faults are over; also when a fault has to give its "
-        "place up to others. After escalation_failure_threshold failures in a row a step is taken "
-        "whatever its condition says, even if the failure shows only after the chain came to rest. "
-        "Not judged where mission phases answer anomalies. A violation means that an operator "
-        "waits for a step that nobody takes, or looks for a reason that nobody wrote down.",
+        "A chain escalates from its least invasive step. Each step must start, or be skipped with "
+        "a reason, within a lease and two chain pauses, while its process is up, leading and idle "
+        "and faults have ended, even if other anomalies displace this one. After "
+        "escalation_failure_threshold consecutive failures a step runs regardless of its "
+        "condition, even if the failure appears after the chain went idle. Not checked when "
+        "mission phases handle anomalies. A violation means that a step never runs or its reason "
+        "is not recorded.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT,
     .applies = policies_decide,

@@ -174,16 +174,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_dry_run_ends = {
     .name = "dry_run_ends",
-    .rule = "a dry run that a leader was told is over is over for the next leaders, whatever they "
-            "were told before",
+    .rule = "a dry run ended at the leader stays ended for later leaders, whatever they were told "
+            "before",
     .explain =
-        "A member that leads again after a while was perhaps away when its successor was told that "
-        "a dry run is over. An order to a leader carries its epoch, so the later order is known, "
-        "and counts alone (rule R16). Judged once a majority has that order on disk (orders_held) "
-        "and a newer leader goes on with the ledger in which it stands, by what that one refuses "
-        "as dry run; not where a member was told of a dry run while it did not lead, which nobody "
-        "can date, nor where the config asks for one. A violation means that a cluster recovers "
-        "nothing, while its operator believes that it does.",
+        "A returning leader may have missed the command that ended a dry run. Commands to a "
+        "leader carry its epoch, so the later one wins (rule R16). Checked against a newer "
+        "leader's dry-run refusals, once a majority has stored the command (orders_held) and that "
+        "leader has inherited the ledger with it. Not checked if the config sets dry run, or if a "
+        "follower received a dry-run command, which cannot be ordered. A violation means that the "
+        "cluster recovers nothing while its operator believes it does.",
     .by_default = true,
     .applies = muster_to_enhanced,
     .per_process = sizeof(struct process),

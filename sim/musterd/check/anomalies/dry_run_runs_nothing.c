@@ -119,16 +119,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_dry_run_runs_nothing = {
     .name = "dry_run_runs_nothing",
-    .rule = "a process in dry run hands no action out, not even a further attempt, nor after a "
-            "restart; nor does a new leader a cluster action, when the last one was in dry run",
+    .rule = "a process in dry run dispatches no action, even on retry or after a restart; a new "
+            "leader dispatches no cluster action if its predecessor was in dry run",
     .explain =
-        "Whoever tries a policy on a real cluster relies on the dry run, and no loss of state may "
-        "end it (rule R16). Actions that run when it is switched on end as they do; they are not "
-        "tried again. Judged by the order that the process was given; after a restart, if it had "
-        "said that this was on its disk (orders_kept); across leaders, once a majority had it on "
-        "disk (orders_held), until anybody is told that it is over. A process that cannot read its "
-        "orders (orders_lost) is in dry run from then on. A violation means that a way to hand an "
-        "action out does not ask, or that an order was not kept, read back, or handed on.",
+        "Operators rely on dry run to try policies on a real cluster, so no state loss may end it "
+        "(rule R16). Running actions finish but are not retried. Checked against the command that "
+        "the process received; across restarts after orders_kept; and across leaders after "
+        "orders_held, until any member is told to end it. A process that cannot read its orders "
+        "(orders_lost) enters dry run. A violation means that a dispatch path skips the check, or "
+        "that a command was not stored, reloaded or inherited.",
     .by_default = true,
     .applies = muster_to_enhanced,
     .shared = sizeof(struct state),

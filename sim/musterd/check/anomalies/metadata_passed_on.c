@@ -61,10 +61,9 @@ const struct muster_property muster_check_metadata_passed_on = {
     .name = "metadata_passed_on",
     .rule = "an action that answers an anomaly gets the metadata of a report of it",
     .explain =
-        "Which bus, which sensor: the detector knows it, and the command that repairs has to know "
-        "it, too (`metadata`). Judged at every attempt by the reports that the process was given. "
-        "A violation means that metadata got lost on the way, or that the metadata of one anomaly "
-        "went to the action for another.",
+        "The repair command needs the detector's details, such as which bus or sensor failed "
+        "(`metadata`). Checked at every attempt against the reports that the process received. A "
+        "violation means that metadata was lost or passed to another anomaly's action.",
     .by_default = true,
     .applies = muster_to_enhanced,
     .per_process = sizeof(struct process),

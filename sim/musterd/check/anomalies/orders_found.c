@@ -51,12 +51,11 @@ const struct muster_property muster_check_orders_found = {
     .rule = "a member that starts can read its orders (phase and dry run), unless its disk is "
             "damaged",
     .explain =
-        "A member that cannot read its orders is in dry run until an operator ends that: safe, but "
-        "nothing is recovered meanwhile. A crash must not lead to that (rule R16). The orders "
-        "stand in two places of the disk, which are written in turn, so a torn write leaves the "
-        "other one whole. Judged by what happened to the disk when a member says that its orders "
-        "are lost; not where a member with another config wrote them. A violation means that a "
-        "torn write counts as damage, or goes over the only copy.",
+        "A member that cannot read its orders stays in dry run, recovering nothing, until an "
+        "operator ends it. A crash must not cause this (rule R16): two copies are written in "
+        "turn, so one survives a torn write. Checked against the disk's faults when a member "
+        "reports lost orders, unless they were written under another config. A violation means "
+        "that a torn write is treated as corruption or overwrites the only copy.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -74,16 +74,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_orders_stand_twice = {
     .name = "orders_stand_twice",
-    .rule = "the disk of a member has acknowledged the orders (phase and dry run) that it says it "
-            "has kept in both of their places",
+    .rule = "a member reports its orders (phase and dry run) as stored only after the disk has "
+            "acknowledged both copies",
     .explain =
-        "An order that forbids an action must outlive a crash, a torn write and a bad sector (rule "
-        "R16). So it stands in two places of the disk, written and synced one after the other: at "
-        "any moment one of them is whole. Judged when the member says that its orders are kept, by "
-        "what it wrote and the disk acknowledged; not where a crash or a refused write has left "
-        "open which of two orders stands there. A violation means that a sync is missing, or that "
-        "one place counts for both: one more fault then ends a dry run that an operator believes "
-        "in.",
+        "A command that forbids an action must survive a crash, a torn write and a bad sector "
+        "(rule R16). Two copies are written and synced in turn, so one is always intact. Checked "
+        "against acknowledged writes when the member reports its orders stored, unless a crash or "
+        "failed write left the contents uncertain. A violation means that a sync is missing or "
+        "one copy counts as both, so one more fault could silently end a dry run.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE, /* a twin has a copy of the disk */
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -138,15 +138,13 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_phase_answers = {
     .name = "phase_answers",
-    .rule = "an action that begins for an anomaly is what the present phase answers such a fault "
-            "with",
+    .rule = "an action started for an anomaly is the current phase's response to that fault",
     .explain =
-        "The same fault is answered with safe mode at launch and with a note during payload work. "
-        "The phase may change while a chain is under way, or while an answer waits for its turn: "
-        "then the new phase is asked about what has not begun. Judged by the phase that the "
-        "process has noted and by the severity that it was told, in phases without escalation "
-        "rules; phase_restrictions_kept judges whether the process follows its phase. A violation "
-        "means that a chain has outlived the phase that began it.",
+        "The same fault may call for safe mode at launch but only a log entry during payload "
+        "work. If the phase changes during a chain or while a response is queued, the new phase "
+        "decides the remaining steps. Checked against the process's reported phase and the "
+        "severity it received, in phases without escalation rules; phase_restrictions_kept checks "
+        "that the phase is obeyed. A violation means that a chain outlived its phase.",
     .by_default = true,
     .applies = phases_decide,
     .per_process = sizeof(struct process),

@@ -212,18 +212,17 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_phase_restrictions_kept = {
     .name = "phase_restrictions_kept",
-    .rule = "no attempt of an action is handed out in a phase that does not allow it, nor after a "
+    .rule = "no attempt of an action is dispatched in a phase that does not allow it, nor after a "
             "restart, nor a cluster action by the next leader",
     .explain =
-        "During a launch the cure is worse than the fault: an action that a phase forbids does not "
-        "run in it, whatever a policy, an operator or a retry says, and no loss of state may end a "
-        "phase (rule R16). Judged at every attempt by what the process was told and what its "
-        "targets did; after a restart, if it had said that the phase was on its disk "
-        "(orders_kept); across leaders, once a majority had it on disk (orders_held), until "
-        "anybody is told of another phase. While enter_safe_mode is under way only the leader can "
-        "hear of its end: if it dies, the next ones obey SAFE_MODE, too, until a phase is named. A "
-        "violation means that the rule was not asked, or only at the first attempt, or that the "
-        "phase was not followed, kept or handed on.",
+        "In phases such as launch, recovery can be worse than the fault. No policy, operator or "
+        "retry may run a forbidden action, and no state loss may end a phase (rule R16). Checked "
+        "at every attempt against the process's commands and its targets' effects; across "
+        "restarts after orders_kept; and across leaders after orders_held, until any member is "
+        "given another phase. Only the leader learns the result of enter_safe_mode: if it dies "
+        "first, its successors also obey SAFE_MODE until a phase is set. A violation means that "
+        "the check was skipped, perhaps only on retries, or that the phase was not followed, "
+        "stored or inherited.",
     .by_default = true,
     .applies = muster_to_enhanced,
     .shared = sizeof(struct state),

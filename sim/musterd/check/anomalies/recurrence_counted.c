@@ -103,16 +103,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_recurrence_counted = {
     .name = "recurrence_counted",
-    .rule = "an anomaly has come as often as its detector says that it came, and not again when it "
-            "only stands or gets worse",
+    .rule = "an anomaly's recurrence count matches its detector's reports, and does not grow when "
+            "it merely persists or worsens",
     .explain =
-        "A policy answers a fault that comes back otherwise than one that happens once: it gives "
-        "up what has not helped, and enters safe mode. A detector that repeats every few seconds "
-        "that a fault still stands must not lead to that, nor may a fault that does come back look "
-        "new. Judged by the reports that a process was given within recurrence_window_seconds, and "
-        "by the number in its notes; not where a detector gives the number itself, nor with more "
-        "types than a process remembers. A violation means that reports are counted, not faults, "
-        "or that faults of long ago still count.",
+        "For a recurring fault, a policy abandons what has not helped and enters safe mode. "
+        "Repeated reports of one persisting fault must not trigger that, and a recurring fault "
+        "must not look new. Checked by comparing reports within recurrence_window_seconds with "
+        "the count in the process's events; not if the detector supplies the count, or with more "
+        "types than a process tracks. A violation means that reports are counted instead of "
+        "faults, or that expired faults still count.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

@@ -256,15 +256,14 @@ static const struct muster_on on[] = {
 const struct muster_property muster_check_steps_called_for = {
     .name = "steps_called_for",
     .rule = "an action for an anomaly begins only while that is active and a step's condition is "
-            "true, and a step is passed over only if its condition is false",
+            "true, and a step is skipped only if its condition is false",
     .explain =
-        "The conditions of a policy are what keeps an invasive step for the cases that need it. "
-        "Their facts are recomputed here from the reports that the member got and the ends of its "
-        "actions: severity, confidence, duration, the other active anomalies, and what has failed. "
-        "The first step needs the policy's threshold, too; enough failures in a row stand for the "
-        "condition of a later one. Conditions are not judged where a phase has chosen an action "
-        "itself, nor for a member that was told of more types than it keeps. A violation means "
-        "that a condition was not asked, or was asked about old facts.",
+        "Policy conditions reserve invasive steps for the cases that need them. The check "
+        "recomputes their inputs from the member's reports and action results: severity, "
+        "confidence, duration, other active anomalies and failures. The first step must also meet "
+        "the policy's threshold; enough consecutive failures override a later step's condition. "
+        "Conditions are not checked if a phase chose the action, or with more types than the "
+        "member tracks. A violation means that a condition was skipped or evaluated on stale data.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

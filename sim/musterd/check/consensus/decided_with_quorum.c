@@ -283,17 +283,15 @@ const struct muster_property muster_check_decided_with_quorum = {
         "a decision is made with a quorum of the configured voters alive, and applied only with "
         "the epoch of the newest leader",
     .explain =
-        "A quorum of the votes that happen to be present is always met: one member alone agrees "
-        "with itself. So the configured voters count (rule R8), and a vote only while its sequence "
-        "advances. Judged by the commands that the store has executed: enough voters, the decider "
-        "among them, must have sent one within three and a half heartbeats. A decision may be "
-        "applied only with an epoch that a leader was really elected for, and that was the newest "
-        "when the store answered the poll that showed it: what a former leader has sent may arrive "
-        "at any time (rule R14). Nor may that leader's record have run out by then, nor that "
-        "leader be silent since before the reader was started. Of a store that was split or put "
-        "back to an older state, only what was won there since then counts. A violation means that "
-        "old votes counted as fresh, that the share was taken of the wrong number, or that a "
-        "decision came from nobody or from the past.",
+        "A quorum of only the votes present is trivially met, so it is counted over the "
+        "configured voters (rule R8), and a vote counts only while its sequence advances. Redis "
+        "must have executed commands from enough voters, including the decider, within 3.5 "
+        "heartbeats. A former leader's messages can arrive at any time (rule R14), so an applied "
+        "decision needs the epoch of an elected leader that was the newest when Redis answered "
+        "the poll. That leader's record must not have expired, nor may it have been silent since "
+        "before the reader started. After a Redis split or rollback, only elections won there "
+        "since then count. A violation means that stale votes counted, the quorum had the wrong "
+        "denominator, or a decision was spurious or stale.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .shared = sizeof(struct state),

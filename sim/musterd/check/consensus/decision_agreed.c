@@ -194,12 +194,11 @@ const struct muster_property muster_check_decision_agreed = {
     .name = "decision_agreed",
     .rule = "a decision that is applied is the answer of a quorum of the voters, and never UNKNOWN",
     .explain =
-        "Voters that are there need not agree. Without a majority for the very answer nothing is "
-        "applied, and each member goes on with what it sees itself. UNKNOWN is no answer: it "
-        "agrees with nothing, not even with another UNKNOWN. Judged by what the store has really "
-        "heard of the voters, or brought back of its past, within the last heartbeats before the "
-        "decision was made. A violation means that the most frequent answer was taken for that of "
-        "the majority, or silence for consent.",
+        "Live voters may disagree. Without a majority for one answer nothing is applied, and each "
+        "member uses its own view. UNKNOWN agrees with nothing, not even another UNKNOWN. Checked "
+        "against the votes that Redis received or restored in the last heartbeats before the "
+        "decision. A violation means that a plurality was taken for a majority, or silence for "
+        "consent.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,

@@ -79,12 +79,11 @@ const struct muster_property muster_check_decision_reaches_all = {
     .name = "decision_reaches_all",
     .rule = "once faults are over, every member has applied the last decision of its leader",
     .explain =
-        "A decision of a higher epoch is news whatever its sequence: each leader counts its own "
-        "from the beginning. A member that compares sequences alone ignores a new leader until "
-        "that one has decided as often as the one before, and works in another mode than the "
-        "cluster meanwhile. The leader writes its decision again with every heartbeat, so two "
-        "heartbeats and two polls are enough for every member that is up. Judged at the end, where "
-        "the last decision found a majority; not on the legacy wire, which hands no decision on.",
+        "Each leader restarts the sequence, so a decision with a higher epoch is always newer. A "
+        "member that compares only sequences ignores a new leader until it catches up, and runs "
+        "in the wrong mode meanwhile. The leader republishes with every heartbeat, so two "
+        "heartbeats and two polls suffice forevery live member. Checked at the end if the last "
+        "decision had a majority; not on the legacy protocol, which does not distribute decisions.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .per_process = sizeof(struct process),

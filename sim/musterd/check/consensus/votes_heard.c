@@ -62,12 +62,12 @@ const struct muster_property muster_check_votes_heard = {
     .name = "votes_heard",
     .rule = "once faults are over and all voters are up, the leader has a quorum of fresh votes",
     .explain =
-        "A vote is fresh for three heartbeats, counted from the poll before the one that showed "
-        "it (rule R8). A leader that polls more rarely keeps its lease and looks well, but decides "
-        "nothing, recovers no other member, and takes a healthy cluster for a storm. Judged at "
-        "each renewal, after three heartbeats, two polls and a renewal without a fault or a "
-        "quorum; not where the config itself asks for fewer polls than heartbeats. A violation "
-        "means that poll_every grows with a long lease_ttl, or that a fresh vote does not count.",
+        "A vote is fresh for three heartbeats, counted from the poll before the one that read it "
+        "(rule R8). A leader that polls less often keeps its lease but decides nothing, recovers "
+        "no other member, and sees a storm in a healthy cluster. Checked at each renewal, after "
+        "three heartbeats, two polls and a renewal without a fault or a quorum; not if the config "
+        "sets fewer polls than heartbeats. A violation means that poll_every grows with "
+        "lease_ttl, or a fresh vote is not counted.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_one_config,

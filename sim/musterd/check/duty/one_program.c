@@ -34,13 +34,12 @@ const struct muster_property muster_check_one_program = {
     .name = "one_program",
     .rule = "the program of while_leading never runs twice at once",
     .explain =
-        "A program runs from its start until its last process is gone, which may be a stop_timeout "
-        "after TERM, and after the death of its member. Judged by what really runs on the "
-        "machines. The property rests on rule R17: a guard ends the program before the lease ends, "
-        "and the member releases no lease before that. A violation means that two copies work at "
-        "once, and only fencing by MUSTER_EPOCH is left. Where Redis is the authority, a Redis "
-        "that loses the leader record is enough for that. Not judged where clocks drift more than "
-        "allowed, voters lose their disks, or ids are shared.",
+        "A program runs until its last process exits, which may be a stop_timeout after TERM, and "
+        "after its member died. Checked against what actually runs. Under rule R17, a guard stops "
+        "the program before the lease expires, and the member does not release the lease earlier. "
+        "A violation means that two copies run at once, with MUSTER_EPOCH fencing as the only "
+        "defense. If Redis is the authority, losing the leader record is enough to cause this. "
+        "Not checked with excessive drift, lost voter disks or duplicate ids.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_duty,

@@ -63,11 +63,10 @@ const struct muster_property muster_check_program_goes_round = {
     .rule = "a leader whose program keeps failing hands over to the next voter in `members` that "
             "can follow",
     .explain =
-        "A program may fail on all machines but one. The leadership gets there only if it goes "
-        "round: two members that hand it back and forth never try the third (rule R17). Judged "
-        "until a fault strikes the network, the store or a disk; a voter can follow when it is up "
-        "and the leader has had the time to read its promise. A violation means that a voter never "
-        "gets its turn.",
+        "A program may work on only one machine, so leadership must rotate through all voters "
+        "instead of alternating between two (rule R17). Checked until the first network, Redis or "
+        "disk fault. A voter is eligible once it is up and the leader has had time to read its "
+        "promise. A violation means that a voter never gets its turn.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = has_program,

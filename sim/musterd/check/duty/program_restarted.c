@@ -127,15 +127,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_program_restarted = {
     .name = "program_restarted",
-    .rule = "a leader starts its program, starts it again after a pause that doubles with each "
-            "failure, and hands over when it has failed too often",
+    .rule = "a leader starts its program, restarts it with a delay that doubles per failure, and "
+            "hands over after too many failures",
     .explain =
-        "A leader whose program does not run keeps all others from running it (rule R17). One that "
-        "starts it again at once burns the machine, and floods what the program talks to; systemd "
-        "and Kubernetes back off likewise. Only an end that nobody asked for is a failure. Judged "
-        "by the member's clock. The handover is demanded only where all voters are up, and nothing "
-        "but programs was disturbed. A violation means that the work is not done although somebody "
-        "leads, or that the pauses are too short.",
+        "A leader whose program is down keeps all others from running it (rule R17), but "
+        "immediate restarts overload the machine and the program's peers; systemd and Kubernetes "
+        "also back off. Only an unrequested exit is a failure. Checked on the member's clock. A "
+        "handover is required only if all voters are up and faults affected only programs. A "
+        "violation means that the work is not done despite a leader, or that the backoff is too "
+        "short.",
     .by_default = true,
     .applies = muster_to_duty,
     .shared = sizeof(struct cluster),

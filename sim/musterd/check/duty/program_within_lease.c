@@ -103,10 +103,10 @@ const struct muster_property muster_check_program_within_lease = {
             "released",
     .explain =
         "Others may lead when a lease has ended or is released, so the program must be gone by "
-        "then (rule R17), also if its member is dead or stands still. A shutdown and a handover "
-        "keep the leadership until the program has ended. Judged by what really runs, and by the "
+        "then (rule R17), also if its member is dead or stalls. A shutdown and a handover keep "
+        "the leadership until the program has ended. Checked against what really runs, and by the "
         "lease clock of its machine. A violation need not mean that two programs ran at once, but "
-        "that they could have. Not judged where clocks jump or drift more than allowed.",
+        "that they could have. Not checked if clocks jump or drift more than allowed.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_duty,

@@ -48,13 +48,12 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_roles_told = {
     .name = "roles_told",
-    .rule = "on_change runs once at a time, and its last call tells the member's true role",
+    .rule = "on_change calls never overlap, and the last one reports the member's actual role",
     .explain =
-        "People move an address or a label with on_change, and whatever it heard last stays in "
-        "force. So its calls do not overlap, the first one of a life says 'follower', and a "
-        "shutdown waits for the one that tells of the loss (rule R17). Judged at each timer of a "
-        "member at which no call is under way. A violation means that something outside goes on "
-        "believing in a former role.",
+        "Users move addresses or labels with on_change, and the last call stays in effect. Calls "
+        "therefore never overlap, an incarnation's first call says 'follower', and shutdown waits "
+        "for the call that reports lost leadership (rule R17). Checked at each timer with no call "
+        "in progress. A violation means that an external system keeps a stale role.",
     .by_default = true,
     .applies = muster_to_duty,
     .per_process = sizeof(struct told),

@@ -77,13 +77,13 @@ static const uint8_t tags[] = {MUSTER_ASK_POLL, 0};
 
 const struct muster_property muster_check_campaign_above = {
     .name = "campaign_above",
-    .rule = "a candidate asks for an epoch above every one that it has read of",
+    .rule = "a candidate requests an epoch above every epoch it has read",
     .explain =
-        "The store counts epochs, and may forget them. The voters do not, and refuse an epoch that "
-        "is not above their promises. So a candidate looks at what each of them says it knows, and "
-        "asks above that (rule R2; a Raft candidate learns of higher terms likewise). Judged by "
-        "the last poll before the campaign. A violation means that a store which has lost its "
-        "counter costs the cluster one attempt for every epoch that was lost.",
+        "Redis counts epochs and may lose the counter. Voters remember, and reject any epoch not "
+        "above their promises. A candidate therefore requests an epoch above all that they "
+        "publish (rule R2), as a Raft candidate learns of higher terms. Checked against the last "
+        "poll before the campaign. A violation means that losing the counter costs one attempt "
+        "per lost epoch.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),

@@ -92,12 +92,12 @@ const struct muster_property muster_check_campaign_repeated = {
     .rule = "once Redis takes writes again, a campaign that it has refused is followed by another "
             "within two renewals, a heartbeat and a poll",
     .explain =
-        "A command that Redis answers with an error such as READONLY was not executed, so there is "
-        "nothing to wait for (rule R10). The voters have waited for the former lease already. "
+        "A command that Redis answers with an error such as READONLY was not executed, so there "
+        "is nothing to wait for (rule R10). The voters have waited for the former lease already. "
         "leader_returns allows a whole lease_ttl after each fault, and does not see a candidate "
-        "that wastes it. Not judged after a script without an answer, which may have left a leader "
-        "record, or when a member crashes or shuts down meanwhile. A violation means that a "
-        "candidate takes a refusal for an unknown outcome.",
+        "that wastes it. Not checked after a script without an answer, which may have left a "
+        "leader record, or when a member crashes or shuts down meanwhile. A violation means that "
+        "a candidate takes a refusal for an unknown outcome.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .applies = muster_to_native_wire,

@@ -83,14 +83,12 @@ const struct muster_property muster_check_campaigns_spread = {
         "a candidate waits for a part of the jitter before it campaigns, unless it was named or "
         "led last",
     .explain =
-        "All members learn in the same moment that nobody leads. If all campaign at once, each "
-        "promises to itself, and nobody gets a majority: the split votes for which Raft draws its "
-        "election timeouts at random (Ongaro and Ousterhout 2014). So each draws a part of the "
-        "jitter and waits for it (rule R12). Only a successor that the former leader names, and "
-        "the member that led last, go at once. Judged by whether campaigns begin with the very "
-        "poll that shows the way free; one may, when a timer is late, three in a row may not. Not "
-        "judged where a process is slow, has stood still or had its clock set. A violation means "
-        "that elections take longer the more members there are.",
+        "All members notice a missing leader at once. If all campaign, each promises to itself: "
+        "the split vote that Raft avoids with random election timeouts (Ongaro and Ousterhout "
+        "2014). So each waits a random part of the jitter (rule R12), except a named successor "
+        "and the last leader. A late timer may start one campaign at the poll that shows the "
+        "vacancy, but not three in a row. Not checked for a slow or stalled process, or after a "
+        "clock step. A violation means that elections slow down as the cluster grows.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -125,16 +125,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_effect_epoch = {
     .name = "effect_epoch",
-    .rule = "a cluster action is handed out under a valid lease, with its epoch and within its "
+    .rule = "a cluster action is dispatched under a valid lease, with its epoch and within its "
             "time, and after a stall only once a renewal sent afterwards was echoed",
     .explain =
-        "A process that hands out a cluster action must lead at that moment, say with which epoch, "
-        "and allow the action to start no later than its lease ends (rule R14; Kleppmann 2016 on "
-        "fencing). Judged by the lease that the process has claimed and by its true clock, not by "
-        "what the target knows. Only actions of scope `local` go without an epoch. After a pause "
-        "or a clock jump that a process must have noticed, the lease has to rest on a renewal sent "
-        "afterwards (rule R13). A violation means that a process looked at its lease before a "
-        "change and acted after it: a stall, a step-down, a retry under a newer lease.",
+        "A process that dispatches a cluster action must be leading, attach its epoch, and set a "
+        "start deadline within its lease (rule R14; Kleppmann 2016 on fencing). Checked against "
+        "its claimed lease and actual clock, not the target's state. Only `local` actions have no "
+        "epoch. After a detectable pause or clock jump, the lease needs a renewal sent afterwards "
+        "(rule R13). A violation means that a stall, step-down or retry under a newer lease came "
+        "between checking the lease and acting.",
     .by_default = true,
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),

@@ -62,15 +62,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_electorate_kept = {
     .name = "electorate_kept",
-    .rule = "a voter goes on to the next electorate and never back, and votes in none that it has "
-            "left",
+    .rule = "a voter only advances to the next electorate, and never votes in one that it has left",
     .explain =
         "While voters change, a leader needs a majority of each electorate until the next one is "
         "settled (rule R8; joint consensus, Ongaro 2014, section 4.3). That holds only if a voter "
-        "with the next electorate on its disk never votes by the old one again, whatever config it "
-        "is started with, and if a voter that has left stays out. Judged by what is written to "
-        "disks. A violation means that an old config on one machine can bring back a replaced "
-        "electorate, and with it a second leader.",
+        "with the next electorate on its disk never votes by the old one again, whatever config "
+        "it is started with, and if a voter that has left stays out. Checked against what is "
+        "written to disks. A violation means that an old config on one machine can bring back a "
+        "replaced electorate, and with it a second leader.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

@@ -117,11 +117,11 @@ const struct muster_property muster_check_handover_helps = {
     .rule = "a leader that cannot act hands over only if a majority can promise the successor, and "
             "for a target only to a member that reaches all that it reaches",
     .explain =
-        "Without a majority that can write a promise nobody follows, and the cluster has lost the "
-        "leader that it had. A successor that misses another target is stuck in its turn, and the "
-        "two hand over back and forth (rule R12). Judged by the disks that were read-only, and the "
-        "links that were cut, before the leader can have asked the voters. A violation means that "
-        "the leader does not count or compare their answers.",
+        "Unless a majority can store a promise, a handover leaves the cluster leaderless. A "
+        "successor that cannot reach another target is stuck too, and leadership flaps (rule "
+        "R12). Checked against the disks that were read-only and the links that were partitioned "
+        "before the leader could have asked the voters. A violation means that the leader does "
+        "not count or compare their replies.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_one_config,

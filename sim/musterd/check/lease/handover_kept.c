@@ -247,19 +247,16 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_handover_kept = {
     .name = "handover_kept",
-    .rule = "a leader that steps down on an operator's word does not campaign for a lease_ttl, a "
-            "planned switchover waits for what runs and no longer, and nobody campaigns before the "
-            "successor could",
+    .rule = "a leader told to step down does not campaign for a lease_ttl, a planned switchover "
+            "waits only for running work, and nobody campaigns before the successor could",
     .explain =
-        "An operator ends a leadership to work on that machine, or to have another one lead (rule "
-        "R12). That fails if the former leader campaigns again at once, or a third member is "
-        "quicker than the one that was named; and a switchover that interrupts an action is no "
-        "better than a crash. Judged by what was handed out and not yet answered, by the former "
-        "leader's clock, and by the record that names the successor, which holds the others back "
-        "for a confirm_timeout. Not judged where the store was disturbed meanwhile, or a member "
-        "stood still. A leader without a program must not renew twice while its switchover has no "
-        "action to wait for. A violation means that an operator's word was forgotten, or that "
-        "members do not let the successor pass.",
+        "An operator ends a leadership for maintenance or to choose another leader (rule R12). "
+        "The old leader must not campaign at once, no third member may overtake the successor, "
+        "and no action may be interrupted. Checked against outstanding actions, the old leader's "
+        "clock, and the successor record, which delays others for a confirm_timeout; not after a "
+        "Redis fault or a stall. A leader without a program must not renew twice while its "
+        "switchover has no action to wait for. A violation means that the command was lost, or "
+        "members do not yield to the successor.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

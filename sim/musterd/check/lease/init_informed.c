@@ -111,16 +111,15 @@ static const uint8_t tags[] = {MUSTER_ASK_POLL, 0};
 
 const struct muster_property muster_check_init_informed = {
     .name = "init_informed",
-    .rule = "a voter that lost its state forms a new one only when a majority of the other voters "
-            "has told it what epochs they know",
+    .rule = "a voter that lost its state reinitializes only after a majority of the other voters "
+            "report their epochs",
     .explain =
-        "An operator who lets a voter vote again names a floor, and may be wrong. The others know "
-        "what the voter had promised: any majority that it was part of shares a voter with every "
-        "majority of them. So it waits until no lease can rest on what was lost, and then until a "
-        "majority of the others has spoken twice in a life that goes on (rule R7); once is what "
-        "the last command of a dead process does. Judged by the polls of the voter. A violation "
-        "means that a voter may promise an epoch for the second time, on nothing but an operator's "
-        "memory.",
+        "The epoch floor that an operator gives may be wrong. Any majority that included the "
+        "voter intersects every majority of the others, so they know its promises. It waits until "
+        "no lease can depend on the lost state, then until a majority of the others has published "
+        "twice in a live incarnation (rule R7); once could be a dead process's last command. "
+        "Checked against the voter's polls. A violation means that only the operator's memory "
+        "keeps an epoch from being promised twice.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,

@@ -230,15 +230,13 @@ static const uint8_t tags[] = {MUSTER_ASK_SCRIPT, MUSTER_ASTRA_TAG + MUSTER_ASTR
 
 const struct muster_property muster_check_leader_record_kept = {
     .name = "leader_record_kept",
-    .rule = "no command of another changes or deletes a leader's record before its time is over",
+    .rule = "no other process changes or deletes a leader's record before it expires",
     .explain =
-        "Members take, renew and release the leadership with a script that compares first (rule "
-        "R1): between a look and a plain SET or DEL another may have come, and a command may "
-        "arrive long after it was sent. Judged by what stands in the store before and after each "
-        "command, of the leader record and of the legacy lock; what a fault has done to the store "
-        "does not count. A violation means that a script does not compare, or compares too little: "
-        "where the store is the authority there are two leaders then, and with voters a campaign "
-        "that nobody needed.",
+        "Members acquire, renew and release leadership with compare-and-set scripts (rule R1), "
+        "because a read followed by SET or DEL can race, and commands can arrive late. Checked on "
+        "the leader record and legacy lock before and after each command, ignoring changes made "
+        "by faults. A violation means that a script's comparison is missing or incomplete. That "
+        "causes two leaders if Redis is the authority, and a needless campaign with voters.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,

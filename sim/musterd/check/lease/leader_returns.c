@@ -227,16 +227,15 @@ const struct muster_property muster_check_leader_returns = {
     .rule = "once faults are over and a majority of the voters is up, a leader is back within "
             "lease_ttl + 2 x renew_every",
     .explain =
-        "Safety alone is easy: a cluster without a leader never has two. The voters wait a full "
-        "lease_ttl after their last echo, then a campaign takes at most two renewals; Patroni and "
-        "the Kubernetes leader election state their bounds the same way, as a TTL and some "
-        "retries. The time runs from the loss of the leader, or from when faults are over and a "
-        "majority can vote, if that is later. A voter can vote when it has been up for a lease_ttl "
-        "and has a voter's state (rule R7), and its round trips and syncs take at most renew_every "
-        "/ 12. While voters change, a majority of both electorates is needed; and always a "
-        "candidate that is not shutting down. Not judged while members disagree about the "
-        "authority. A violation means that candidates get in each other's way, or that a dead "
-        "record in the store blocks them.",
+        "A cluster without a leader is safe but useless. Voters wait a full lease_ttl after their "
+        "last echo, then a campaign takes at most two renewals; Patroni and Kubernetes also state "
+        "their bounds as a TTL plus retries. The bound starts when the leader is lost or, if "
+        "later, when faults have ended and a majority can vote. A voter can vote once it has been "
+        "up for a lease_ttl, has voter state (rule R7), and its round trips and syncs take at "
+        "most renew_every / 12. A membership change needs a majority of both electorates, and "
+        "some candidate must not be shutting down. Not checked while members disagree about the "
+        "authority. A violation means that candidates obstruct each other, or a stale record in "
+        "Redis blocks them.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .applies = muster_to_members,

@@ -60,13 +60,13 @@ static const struct muster_on on[] = {{NOTE(STUCK), on_stuck}, {NOTE(LEADER_LOST
 
 const struct muster_property muster_check_leadership_stable = {
     .name = "leadership_stable",
-    .rule = "once faults and what they left behind are over, a leader loses the leadership only by "
-            "a shutdown, on an operator's word, or because its program keeps failing",
+    .rule = "once faults and what they left behind are over, a leader loses the leadership only "
+            "by a shutdown, on an operator command, or because its program keeps failing",
     .explain =
-        "At every change of the leader no cluster action runs for a while. In quiet times there is "
-        "no reason for one: renewals are repeated several times within a lease (renew_every "
+        "At every change of the leader no cluster action runs for a while. In quiet times there "
+        "is no reason for one: renewals are repeated several times within a lease (renew_every "
         "against renew_deadline and lease_ttl, rule R6; the same three numbers as in the "
-        "Kubernetes leader election). Judged from a failover bound after the last fault, while a "
+        "Kubernetes leader election). Checked from a failover bound after the last fault, while a "
         "majority of the voters has been up for that long. A violation means that renewals starve "
         "behind other work, or that a voter campaigns against a leader that is alive.",
     .class = MUSTER_LIVENESS,

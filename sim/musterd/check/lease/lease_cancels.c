@@ -108,12 +108,11 @@ const struct muster_property muster_check_lease_cancels = {
         "a leader that loses its lease cancels the cluster actions that run under it, and frees "
         "the others no sooner than these have had stop_time to end",
     .explain =
-        "A target may work for long after it was asked, and the next leader acts on the same fault "
-        "(rule R14). The fence stops what begins too late; what runs already only its sender can "
-        "give up. So a leader that steps down cancels it in the same instant, and leaves its "
-        "tombstone, with which others may lead at once, only when that can have had its effect. An "
-        "end that was planned waits for the actions themselves. A violation means that the actions "
-        "of two leaders run beside each other.",
+        "An action may run for a long time, and the next leader responds to the same fault (rule "
+        "R14). Fencing stops late starts, but only the sender can cancel a running action. A "
+        "leader therefore cancels as it steps down, and writes the tombstone that lets others "
+        "lead only after the cancellation can have taken effect. A planned handover waits for the "
+        "actions instead. A violation means that two leaders' actions overlap.",
     .by_default = true,
     .per_process = sizeof(struct process),
     .on = on,

@@ -66,16 +66,15 @@ static const uint8_t tags[] = {MUSTER_ASK_SCRIPT, 0};
 
 const struct muster_property muster_check_lease_from_sending = {
     .name = "lease_from_sending",
-    .rule = "a lease ends at the latest lease_ttl - margin after the sending of a command that the "
-            "store has not refused",
+    .rule = "a lease expires at most lease_ttl - margin after sending a command that Redis did "
+            "not reject",
     .explain =
-        "Voters and the store count from the moment at which they saw the record, perhaps long "
-        "before the sender hears of it. So the leader counts from the sending, and leaves a margin "
-        "for clocks that drift and for ending what runs (rules R4 and R6; Gray and Cheriton 1989 "
-        "count leases the same way). Judged by the leader's clock when it says until when it "
-        "leads. A violation means that the lease counts from the answer, has no margin, or rests "
-        "on a command that did nothing: a slow answer then makes two leaders. Not judged on the "
-        "legacy wire, which has times of its own.",
+        "Voters and Redis count from when they saw the record, possibly long before the reply "
+        "arrives. The leader therefore counts from send time, with a margin for drift and for "
+        "stopping actions (rules R4 and R6; Gray and Cheriton 1989). Checked on the leader's "
+        "clock when it reports its expiry. A violation means that the lease starts at the reply, "
+        "has no margin, or relies on a command without effect, so a slow reply can cause two "
+        "leaders. Not checked on the legacy protocol, which has its own timing.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),

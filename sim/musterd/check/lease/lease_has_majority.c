@@ -81,14 +81,13 @@ const struct muster_property muster_check_lease_has_majority = {
     .name = "lease_has_majority",
     .rule = "a leader has the durable promise of more than half of the configured voters",
     .explain =
-        "Members meet at the store, but do not trust it: it may lose every key or come back from "
-        "an old dump. A leader is who has its very pair of epoch and attempt on the disks of a "
-        "strict majority of the configured voters (rules R3 and R8; Raft demands the same of a "
-        "vote, Ongaro and Ousterhout 2014, figure 2). Judged by what the disks have acknowledged. "
-        "While one electorate gives way to the next, each needs a majority until somebody was so "
-        "elected (Ongaro 2014, section 4.3). A violation means that somebody counted promises of "
-        "another pair, of strangers, or such as were not synced. Not judged where the store is the "
-        "authority.",
+        "Redis may lose every key or restore an old dump, so members do not trust it. A leader "
+        "needs its exact epoch and attempt on the disks of a strict majority of the configured "
+        "voters (rules R3 and R8; like Raft's votes, Ongaro and Ousterhout 2014, figure 2). "
+        "Checked against acknowledged writes. A membership change needs a majority of both "
+        "electorates until both have elected a leader (Ongaro 2014, section 4.3). A violation "
+        "means that promises were counted that were unsynced, for another pair, or from "
+        "non-voters. Not checked if Redis is the authority.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

@@ -65,9 +65,9 @@ const struct muster_property muster_check_majority_keeps_leader = {
     .explain =
         "A rolling restart must not cost a failover, also when it changes lease_ttl: a voter "
         "echoes as often as the lease that it backs needs, whatever its own times are (rule R5). "
-        "Judged when a leadership ends, if a majority has promised it and been up for a lease_ttl, "
-        "and no fault has struck the network, the store or a disk. A violation means that a voter "
-        "answers too rarely, or that the leader waits for more than a majority.",
+        "Checked when a leadership ends, if a majority has promised it and been up for a "
+        "lease_ttl, and no fault has affected the network, the store or a disk. A violation means "
+        "that a voter answers too rarely, or that the leader waits for more than a majority.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_one_electorate,

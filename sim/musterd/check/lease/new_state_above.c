@@ -40,15 +40,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_new_state_above = {
     .name = "new_state_above",
-    .rule = "a voter that forms a new durable state promises no epoch that it knows to have been",
+    .rule = "a voter that creates new durable state promises no epoch that it knows was used",
     .explain =
-        "A voter with an empty disk is new, or has lost its promises; it cannot tell which. If it "
-        "begins at the bottom while the cluster has an epoch, it may promise that one to somebody "
-        "else (rule R7; Raft and ZooKeeper have lost data to servers that came back with empty "
-        "disks). So a first state is formed only while nobody knows an epoch, and a later one on "
-        "an operator's word, above a floor. Judged when such a state is written, by the epoch that "
-        "it says it knows. A violation means that a bootstrap flag left in a config, or a number "
-        "from memory, costs a promise.",
+        "A voter with an empty disk cannot tell whether it is new or lost its promises. Starting "
+        "from zero, it could promise the current epoch twice (rule R7; Raft and ZooKeeper have "
+        "lost data this way). Initial state is therefore created only while no epoch is known, "
+        "and later only by operator command, above a floor. Checked at the write, against the "
+        "epoch that the voter reports. A violation means that a leftover bootstrap flag or a "
+        "wrong floor breaks a promise.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

@@ -54,8 +54,8 @@ static const uint8_t tags[] = {MUSTER_ASK_SETTINGS_SET, 0};
 
 const struct muster_property muster_check_newcomer_is_new = {
     .name = "newcomer_is_new",
-    .rule = "a voter without a state gets a vote by itself only if another voter remembers its "
-            "disk as the first that it had",
+    .rule = "a voter without state is admitted automatically only if another voter remembers its "
+            "disk as its first",
     .explain =
         "A voter that never had a vote has promised nothing, and may begin alone. One that lost "
         "its disk looks the same to itself, but may have promised anything, and needs an operator "

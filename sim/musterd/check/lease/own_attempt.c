@@ -142,18 +142,17 @@ static const uint8_t tags[] = {MUSTER_ASK_POLL, MUSTER_ASK_SCRIPT, 0};
 
 const struct muster_property muster_check_own_attempt = {
     .name = "own_attempt",
-    .rule = "a process has the leader record, or leads, with the attempt of its own last campaign, "
-            "and with no other",
+    .rule = "a process holds the leader record, or leads, only with the attempt of its own last "
+            "campaign",
     .explain =
-        "A lease counts from the sending of the command that took or renewed the record, and only "
-        "the sender knows when that was. A record of another member, of an earlier life, or of an "
-        "earlier attempt that was held up on its way was sent at another time: leading with it "
-        "would last too long. So each campaign draws a new attempt, and a record is recognised by "
-        "it (rules R9 and R15). A record of its own with another attempt the member releases, or "
-        "nobody could lead until it expires; one with the present attempt is the answer that was "
-        "lost, and it goes on with that. A violation means that a process recognised a record by "
-        "its id, its incarnation or its epoch alone, or did not recognise it. Not judged on the "
-        "legacy wire, which knows ids alone.",
+        "A lease starts when the acquiring or renewing command is sent, which only its sender "
+        "knows. Adopting the record of another member, a previous incarnation or a delayed "
+        "attempt would overextend the lease. Each campaign therefore generates a new attempt id "
+        "that identifies its record (rules R9 and R15). A member releases its own record of "
+        "another attempt, which would block elections until it expires, and keeps one of the "
+        "current attempt, whose reply was lost. A violation means that a process matched a record "
+        "by id, incarnation or epoch alone, or failed to match it. Not checked on the legacy "
+        "protocol, which has only ids.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),

@@ -101,13 +101,12 @@ const struct muster_property muster_check_own_record = {
     .name = "own_record",
     .rule = "a process replaces no leader record but its own, and renews none that is gone",
     .explain =
-        "Members meet at the leader record: whoever finds it knows whom to promise. A record that "
-        "is missing at a renewal was flushed, evicted, or has expired, and somebody else may be "
-        "about to take its place; writing it again would undo that. And a tombstone on another's "
-        "record would end a leadership that is well (rule R1; deleting a lock without a look at "
-        "its owner is the classic fault of Redis locks). Judged by the record that a command wants "
-        "replaced, and after a FLUSHALL by renewals that were sent later and count all the same; "
-        "where the store is split, only by the first.",
+        "The leader record tells voters whom to promise. If it is missing at a renewal, it was "
+        "flushed, evicted or expired, and recreating it could undo another member's takeover. A "
+        "tombstone on another member's record would end a healthy leadership (rule R1; deleting "
+        "without checking the owner is the classic Redis lock bug). Checked against the record "
+        "that a command expects to replace and, unless Redis is split, against renewals that "
+        "succeed although sent after a FLUSHALL.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .shared = sizeof(struct state),

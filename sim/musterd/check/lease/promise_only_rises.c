@@ -102,17 +102,16 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_promise_only_rises = {
     .name = "promise_only_rises",
-    .rule = "the promise on a voter's disk only rises, and names one attempt for an epoch",
+    .rule = "a voter's stored promise only increases, and names one attempt per epoch",
     .explain =
-        "A voter that goes back to a lower epoch, or promises one epoch to two attempts, can be in "
-        "two majorities (rule R3; Paxos's acceptors and Raft's currentTerm and votedFor obey the "
-        "same). Judged at every sync that a voter's disk has acknowledged. A promise binds once "
-        "the voter has told of it or goes on with it after a start: one whose sync failed may "
-        "still become durable by a later sync, and nobody was told of it. So a voter must not "
-        "join with a promise that it has read but that was never synced. A voter that lost its "
-        "disk and was given a floor (voter-init, rule R7) promises above what it had promised, "
-        "too. A violation means that a voter reads its state wrongly at its start, or writes "
-        "before it has read it.",
+        "A voter that returns to a lower epoch, or promises one epoch to two attempts, can join "
+        "two majorities (rule R3; compare Paxos acceptors and Raft's currentTerm and votedFor). "
+        "Checked at every acknowledged sync. A promise binds once the voter publishes it or "
+        "resumes with it after a start; one whose sync failed may become durable later, "
+        "unpublished. A voter must therefore not join with a promise that it read but never "
+        "synced. After disk loss and voter-init (rule R7), it must still promise above its "
+        "earlier promises. A violation means that a voter misreads its state at startup, or "
+        "writes before reading it.",
     .assumes = MUSTER_ASSUME_DURABLE,
     .by_default = true,
     .applies = is_voter,

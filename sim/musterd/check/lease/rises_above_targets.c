@@ -64,14 +64,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_rises_above_targets = {
     .name = "rises_above_targets",
-    .rule = "a leader that a target refuses as too old does not lead on, and its next attempt is "
-            "above that target's epoch",
+    .rule = "a leader that a target rejects as stale steps down, and its next attempt exceeds "
+            "that target's epoch",
     .explain =
-        "Targets remember the highest epoch for good. A cluster that was built anew begins at "
-        "epoch 1, and they refuse all that it does. So the refusal names the epoch, and the leader "
-        "steps down and asks for one above it (rule R14). Judged at the next renewal and the next "
-        "campaign of that process. A violation means a cluster that has a leader and recovers "
-        "nothing, or needs one election for each epoch that it has lost.",
+        "Targets remember the highest epoch permanently. A cluster that was rebuilt begins at "
+        "epoch 1, and they refuse all that it does. So the refusal names the epoch, and the "
+        "leader steps down and asks for one above it (rule R14). Checked at the next renewal and "
+        "the next campaign of that process. A violation means a cluster that has a leader and "
+        "recovers nothing, or needs one election for each epoch that it has lost.",
     .by_default = true,
     .applies = has_epochs,
     .per_process = sizeof(struct process),

@@ -60,13 +60,12 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_sealed_first = {
     .name = "sealed_first",
-    .rule = "a leader hands out no cluster action before it has sealed its targets with its epoch, "
-            "or has said which it could not",
+    .rule = "a leader dispatches no cluster action before it has sealed its targets with its "
+            "epoch, or has said which it could not",
     .explain =
-        "A target refuses a former leader's action only if it knows of a higher epoch, and it "
-        "learns of one from what the new leader sends. So a seal comes first, and does nothing "
-        "(rule R14). A violation means that a leader acts while a target would still take what its "
-        "predecessor has on the way, or does not say that one might.",
+        "A target rejects a former leader only after seeing a higher epoch, so a new leader first "
+        "sends a no-op seal (rule R14). A violation means that a leader acts while a target would "
+        "still accept its predecessor's in-flight actions, or fails to report that risk.",
     .by_default = true,
     .applies = seals,
     .per_process = sizeof(struct process),

@@ -61,12 +61,11 @@ const struct muster_property muster_check_state_kept = {
     .name = "state_kept",
     .rule = "a voter that starts finds the promise that its disk has acknowledged",
     .explain =
-        "A crash may cut a write short. The voter's state stands in two places that are written in "
-        "turn, so that a torn write costs only the state that was being written, of which nobody "
-        "was told (rule R7; the double write of a database page has the same reason). Judged by "
-        "what a voter reads at its start, not where its disk was replaced or rots. A violation "
-        "means that a write goes over the newest state: a power cut during a promise then costs "
-        "the voter its vote, or, if it hits all of them, the cluster its memory.",
+        "A crash may tear a write. Voter state alternates between two slots, like a database's "
+        "double write, so only the unpublished state being written is lost (rule R7). Checked "
+        "against what a voter reads at startup, unless its disk was replaced or corrupted. A "
+        "violation means that the newest state is overwritten: a power failure during a promise "
+        "then loses that vote, or the cluster's state if it hits all voters.",
     .by_default = true,
     .applies = muster_to_clustered,
     .per_process = sizeof(struct voter),

@@ -60,12 +60,11 @@ const struct muster_property muster_check_steps_down_in_time = {
     .name = "steps_down_in_time",
     .rule = "a leader steps down at its renew_deadline at the latest",
     .explain =
-        "A leader that steps down cancels what runs under its lease, and the margin of the lease "
-        "has room for that (stop_time, rule R6). One that finds out only at its next poll believes "
-        "in itself for too long (rule R11; the Kubernetes leader election gives up at its "
-        "renewDeadline likewise). Judged by the leader's clock, where neither it nor its clock was "
-        "held up since the last renewal. A violation means that the process does not wait for the "
-        "deadline of its lease.",
+        "A leader cancels its running actions when it steps down, and the lease margin allows "
+        "time for that (stop_time, rule R6). Noticing only at the next poll is too late (rule "
+        "R11; compare renewDeadline in Kubernetes). Checked on the leader's clock, unless it or "
+        "its clock stalled since the last renewal. A violation means that the process sets no "
+        "timer for its lease deadline.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -207,12 +207,11 @@ const struct muster_property muster_check_stuck_leader_leaves = {
     .name = "stuck_leader_leaves",
     .rule = "a leader that cannot act hands over, if another voter could and all others can vote",
     .explain =
-        "A leader renews its lease whether it can act or not. One whose disk refuses the ledger "
-        "starts nothing of the cluster, and one that does not reach a target starts it in vain; "
-        "the cluster looks healthy while nothing is mended. So such a leader asks the voters who "
-        "could do more, and hands over (rule R12). Judged by what disks and links really do, and "
-        "only while nothing else is done to the cluster. A violation means that a leader does not "
-        "notice that it is stuck, or that the others do not answer.",
+        "A leader renews its lease even if it cannot store the ledger or reach a target, so the "
+        "cluster looks healthy while nothing is repaired. Such a leader must ask which voter "
+        "could do more, and hand over (rule R12). Checked against actual disk and link state, in "
+        "the absence of other faults. A violation means that the leader does not notice that it "
+        "is stuck, or the others do not reply.",
     .by_default = true,
     .applies = applies,
     .shared = sizeof(struct state),

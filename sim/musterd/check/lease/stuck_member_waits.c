@@ -102,10 +102,11 @@ const struct muster_property muster_check_stuck_member_waits = {
     .rule = "a member whose disk refuses the ledger is not elected while another voter could be",
     .explain =
         "Where the store says who leads, a member needs no disk to be elected, but it starts no "
-        "cluster action without one. So it campaigns after the others (rule R12). Judged when its "
-        "disk has refused the ledger for a lease_ttl, and another voter has been ready for longer "
-        "than a failover; not after a handover by name, nor once a fault has delayed messages. A "
-        "violation means that the cluster has a leader that mends nothing until it hands over.",
+        "cluster action without one. So it campaigns after the others (rule R12). Checked when "
+        "its disk has refused the ledger for a lease_ttl, and another voter has been ready for "
+        "longer than a failover; not after a handover by name, nor once a fault has delayed "
+        "messages. A violation means that the cluster has a leader that repairs nothing until it "
+        "hands over.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = trusts_store,

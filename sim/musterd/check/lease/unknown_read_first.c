@@ -84,13 +84,12 @@ const struct muster_property muster_check_unknown_read_first = {
     .rule = "after a script whose outcome is not known a process reads the store before it runs "
             "another",
     .explain =
-        "A command without an answer was executed, was not, or still will be: it may lie in the "
-        "store's buffers after its connection is gone. A process that repeats it blindly builds on "
-        "a record that perhaps no longer stands. So it looks first (rules R10 and R15; the two "
-        "generals of Gray 1978 are why there is no other way). The scripts compare what they "
-        "replace, so a blind repetition costs a round trip and not the record; this property keeps "
-        "other commands from inheriting the habit. A violation means that an attempt goes on with "
-        "what it believed before the connection broke.",
+        "An unanswered command may have run, may not have, or may still be buffered in Redis "
+        "after the connection closed. A blind retry could rely on an outdated record, so the "
+        "process reads first (rules R10 and R15; the two generals problem, Gray 1978). With "
+        "compare-and-set scripts a blind retry only wastes a round trip; this property keeps the "
+        "pattern from spreading to other commands. A violation means that an attempt relies on "
+        "state from before the connection broke.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -35,10 +35,10 @@ const struct muster_property muster_check_vote_kept = {
     .rule = "a voter whose disk has never failed does not lose its vote, whenever it crashes",
     .explain =
         "A voter that has lost its state has no vote until an operator says voter_init (rule R7). "
-        "A power cut must not have that price, not even one that tears the voter's first state: "
-        "it has promised nothing by then. Judged where all members have one config and the voters "
-        "do not change, until the voter's disk has a fault or is replaced. A violation means that "
-        "a write that was cut short is taken for a lost disk.",
+        "A power failure must not have that price, not even one that tears the voter's first "
+        "state: it has promised nothing by then. Checked if all members have one config and the "
+        "voters do not change, until the voter's disk has a fault or is replaced. A violation "
+        "means that a write that was cut short is taken for a lost disk.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = is_one_of_several,

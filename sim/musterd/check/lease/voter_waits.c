@@ -152,17 +152,15 @@ static const uint8_t tags[] = {MUSTER_ASK_POLL, MUSTER_ASK_RECORD, 0};
 
 const struct muster_property muster_check_voter_waits = {
     .name = "voter_waits",
-    .rule = "a voter promises anew only a full lease_ttl after its last promise, echo or start, "
-            "unless what it promised was given back",
+    .rule = "a voter promises again only a full lease_ttl after its last promise, echo or start, "
+            "unless the promised attempt was released",
     .explain =
-        "A leader believes in its lease for as long as a majority has promised and echoed. A voter "
-        "that promises another meanwhile can help a second leader beside the first, who stands "
-        "still and cannot be told. So it waits for as long as the lease may last that it backed, "
-        "by its own clock and with its drift, also after a start, when it does not remember what "
-        "it echoed (rule R5; the wait of Gray and Cheriton's leases 1989). Only the tombstone of "
-        "the very attempt that it promised frees it. A member of version 0.1.0 knows only its own "
-        "lease_ttl, and is judged by that. A violation means that two valid leases are a matter of "
-        "time.",
+        "A leader trusts its lease while a majority has promised and echoed. A voter that "
+        "promises again too early can elect a second leader while the first is stalled. It "
+        "therefore waits out the lease that it backed, on its own clock and allowing for drift, "
+        "even after a restart erased its echoes (rule R5; Gray and Cheriton 1989). Only a "
+        "tombstone for the promised attempt ends the wait early. A 0.1.0 member knows only its "
+        "own lease_ttl and is checked against that. A violation means that two leases can overlap.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,

@@ -36,11 +36,11 @@ const struct muster_property muster_check_waits_for_deadline = {
     .rule = "a leader whose renewals fail stays until its renew_deadline, which is two thirds of "
             "lease_ttl unless the config gives it",
     .explain =
-        "A failover of Redis or a short outage must not cost a failover of the cluster, and a "
-        "longer lease_ttl buys a longer patience (rules R6 and R11). Judged by the leader's clock "
-        "when it steps down for want of echoes, from the sending of the last renewal that was "
-        "confirmed. A violation means that the leader counts failed renewals and not time, or "
-        "that renew_deadline does not follow from lease_ttl.",
+        "A Redis failover or short outage must not cause a cluster failover, and a longer "
+        "lease_ttl should tolerate longer outages (rules R6 and R11). Checked on the leader's "
+        "clock when it steps down for lack of echoes, from the send time of the last confirmed "
+        "renewal. A violation means that the leader counts failures instead of time, or "
+        "renew_deadline is not derived from lease_ttl.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .on = on,

@@ -58,14 +58,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_bridge_has_lock = {
     .name = "bridge_has_lock",
-    .rule = "until all voters speak the native wire, a bridge leads only while the legacy lock is "
-            "its own",
+    .rule = "until all voters speak the native protocol, a bridge leads only while the legacy "
+            "lock is its own",
     .explain =
-        "On the way from the legacy wire to the native one some leaders go by the lock and some by "
-        "the lease, and neither see the others. So a bridge needs both, and steps down when it "
-        "loses one: whoever has taken the lock meanwhile may be leading already. Judged by the "
-        "answers that the bridge has got: two polls in a row have shown another name in the lock, "
-        "or none, and it leads still. A violation means that a bridge relies on its lease alone.",
+        "During migration some leaders use the legacy lock and others the lease, and neither kind "
+        "sees the other. A bridge needs both and steps down on losing either, because the lock's "
+        "new holder may already lead. The check fails if a bridge still leads after two "
+        "consecutive polls showed another holder or none. A violation means that a bridge relies "
+        "on its lease alone.",
     .by_default = true,
     .applies = is_bridge,
     .per_process = sizeof(struct process),

@@ -85,17 +85,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_lock_not_left = {
     .name = "lock_not_left",
-    .rule = "the legacy lock bears the name of no member that could lead and does not: a shutdown "
-            "gives it back, a restart takes it up again",
+    .rule = "the legacy lock never stays with a member that could lead but does not: a shutdown "
+            "releases it, a restart reclaims it",
     .explain =
-        "The legacy lock is a name with a TTL of half a minute. A member that keeps it when it "
-        "shuts down, or is kept out by its own old name after a restart, costs the cluster half a "
-        "minute without a leader each time, for nothing. So a member that shuts down deletes the "
-        "lock, if it is still its own, and one that finds its own name there takes the lock at "
-        "once. Judged by what stands in the store: when a member has stopped whom the store had "
-        "answered throughout, and when the name of one that is up stands there, without a fault, "
-        "for longer than two looks and a campaign take. A violation means that a leader is back "
-        "only when the TTL has ended.",
+        "The legacy lock is a name with a 30 s TTL. Keeping it at shutdown, or being locked out "
+        "by one's own name after a restart, leaves the cluster leaderless for that long. A member "
+        "therefore deletes its own lock at shutdown, and reclaims one with its name at once. "
+        "Checked in Redis when a member stops whose requests were all answered, and when a live "
+        "member's name stays there, without faults, for longer than two polls and a campaign. A "
+        "violation means that failover waits for the TTL.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_UNIQUE,
     .applies = speaks_legacy_wire,

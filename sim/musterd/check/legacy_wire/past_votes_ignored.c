@@ -123,12 +123,12 @@ static const uint8_t tags[] = {POLL, 0};
 
 const struct muster_property muster_check_past_votes_ignored = {
     .name = "past_votes_ignored",
-    .rule = "on the legacy wire, a vote with an earlier timestamp than one that was read before is "
-            "ignored for 30 s",
+    .rule = "on the legacy protocol, a vote with an earlier timestamp than one that was read "
+            "before is ignored for 30 s",
     .explain =
         "Redis may execute a command long after it was sent, or go back to an older state. The "
-        "legacy wire has no sequence numbers, so only its timestamp shows that a vote is of the "
-        "past (rule R8). A vote that is ignored is no sign of life either: a voter of which a "
+        "legacy protocol has no sequence numbers, so only its timestamp shows that a vote is of "
+        "the past (rule R8). A vote that is ignored is no sign of life either: a voter of which a "
         "member has read only older votes for three heartbeats must not be listed as live. That "
         "also happens when the voter's wall clock is set back. A violation means that every "
         "changed vote is taken for a new one, and can then decide.",

@@ -56,13 +56,14 @@ static const struct muster_on on[] = {{EVENT(FIRED), on_fired}, {NOTE(LEADER_LOS
 const struct muster_property muster_check_twin_leaves_lock = {
     .name = "twin_leaves_lock",
     .rule = "a second process with the leader's name takes the legacy lock once on the legacy "
-            "wire, and never from a bridge",
+            "protocol, and never from a bridge",
     .explain =
-        "The legacy lock names a member, not a process. On the legacy wire the newer of two "
-        "processes takes it, and the older one must leave it there: else they take turns for ever, "
-        "and both believe that they lead. A bridge knows its twin by the native wire, and the "
-        "newcomer leaves the lock alone (rule R9). Judged where the twin is the only fault since a "
-        "failover. A violation means that a process takes or clears a lock for its name alone.",
+        "The legacy lock names a member, not a process. On the legacy protocol the newer of two "
+        "processes takes it, and the older one must leave it there: else they take turns forever, "
+        "and both believe that they lead. A bridge knows its duplicate by the native protocol, "
+        "and the newcomer leaves the lock alone (rule R9). Checked if the duplicate is the only "
+        "fault since a failover. A violation means that a process takes or clears a lock for its "
+        "name alone.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = has_lock,

@@ -49,12 +49,12 @@ static const struct muster_on on[] = {
 const struct muster_property muster_check_errors_told_once = {
     .name = "errors_told_once",
     .rule =
-        "a member logs an error of Redis once, and again only after it has said that it is over",
+        "a member logs a Redis error once, and again only after logging its end",
     .explain =
-        "A Redis that takes no writes refuses every heartbeat, perhaps for hours. A line for each "
-        "would bury the one that says when it began (rule R10). Judged by the texts of store_error "
-        "and store_error_over within one life, for the newest four errors. A violation means that "
-        "a member does not remember what it has told.",
+        "A Redis that rejects writes fails every heartbeat, perhaps for hours, and logging each "
+        "would bury the first (rule R10). Checked on store_error and store_error_over within one "
+        "incarnation, for the latest four errors. A violation means that a member forgets what it "
+        "has logged.",
     .by_default = true,
     .applies = muster_to_clustered,
     .per_process = sizeof(struct process),

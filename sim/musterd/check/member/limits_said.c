@@ -66,14 +66,12 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_limits_said = {
     .name = "limits_said",
-    .rule = "a member whose config gives up guarantees says so before it takes part",
+    .rule = "a member whose config weakens guarantees logs that before it participates",
     .explain =
-        "With one or two voters, with `authority: store`, and on the legacy wire much of what "
-        "docs/musterd/guarantees.md "
-        "promises does not hold. A config may choose that, or slip into it by "
-        "its number of voters; whoever reads the log of a member has to learn of it there, before "
-        "the member acts. So each says it in notes of its own: `authority_store`, `two_voters`, "
-        "`wire_astra`, `wire_bridge`. A violation means that a member has joined silently.",
+        "Much of docs/musterd/guarantees.md does not hold with one or two voters, `authority: "
+        "store` or the legacy protocol. This may be unintended, so a member must log it before "
+        "acting, as `authority_store`, `two_voters`, `wire_astra` or `wire_bridge`. A violation "
+        "means that a member joined silently.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

@@ -67,10 +67,10 @@ const struct muster_property muster_check_members_listed = {
     .explain =
         "Work goes only to members that are listed as live; one that is forgotten costs capacity, "
         "and nobody hears of it. A member counts once it has been up, without faults, for three "
-        "heartbeats, a renewal and four polls. Failure detectors may be wrong for a while, but not "
-        "for ever (Chandra and Toueg 1996). A violation means that the leader does not notice that "
-        "a member is back, most likely because its new incarnation begins with a lower sequence "
-        "than the old one had.",
+        "heartbeats, a renewal and four polls. Failure detectors may be wrong for a while, but "
+        "not forever (Chandra and Toueg 1996). A violation means that the leader does not notice "
+        "that a member is back, most likely because its new incarnation begins with a lower "
+        "sequence than the old one had.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_UNIQUE,
     .per_process = sizeof(struct process),

@@ -21,16 +21,15 @@ static const struct muster_on on[] = {{EVENT(RECONNECT_PAUSE), on_pause}, {0}};
 
 const struct muster_property muster_check_reconnects_paced = {
     .name = "reconnects_paced",
-    .rule = "a process that has lost its connection to the store connects again after pauses that "
-            "grow from 100 ms to 1 s, and that begin anew once a write was taken",
+    .rule = "a process reconnects to Redis with a backoff from 100 ms to 1 s, which resets after "
+            "a successful write",
     .explain =
-        "After a failover the address may lead to the old primary for seconds: DNS and proxies "
-        "notice late. Members that connect again at once, over and over, keep a server busy that "
-        "is in trouble already; members that wait long come late to the new primary. So the first "
-        "try is at once, and the time from one try to the next doubles up to a second, half of it "
-        "by chance, so that members do not come in step. Only a write that was taken begins the "
-        "pauses anew: a new connection may lead to the read-only replica again. A violation means "
-        "that members hammer a replica, or are still slow long after the failover is over.",
+        "After a failover, DNS and proxies may point to the old primary for seconds. Tight "
+        "reconnect loops overload it, while long waits delay reaching the new one. The first "
+        "retry is therefore immediate, and the delay then doubles up to a second, half of it "
+        "random to desynchronize members. Only a successful write resets the backoff, because a "
+        "new connection may reach the read-only replica again. A violation means that members "
+        "hammer a replica, or stay slow long after the failover.",
     .by_default = true,
     .on = on,
 };

@@ -42,12 +42,13 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_room_kept = {
     .name = "room_kept",
-    .rule = "a disk that becomes full still takes promises, ledgers, orders and work items",
+    .rule = "a full disk still accepts promises, ledgers, orders and work items",
     .explain =
-        "A full disk is a common fault, and often strikes all members at once. So a member keeps "
-        "room for all its files but the history from its start on, and goes on as before (rule "
-        "R16). Judged by the writes that a full disk answers, unless it was full from the start or "
-        "has been replaced. A violation means that a file has no room, or outgrows it.",
+        "A full disk is a common fault, and often affects all members at once. So a member "
+        "reserves space for all its files but the history from its start on, and goes on as "
+        "before (rule R16). Checked against the writes that a full disk answers, unless it was "
+        "full from the start or has been replaced. A violation means that a file has no space, or "
+        "outgrows it.",
     .assumes = MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

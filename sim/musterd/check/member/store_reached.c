@@ -49,12 +49,11 @@ const struct muster_property muster_check_store_reached = {
     .rule = "when faults are over, a member whose round trip to the store is below its "
             "request_timeout gets answers again",
     .explain =
-        "A new connection takes two round trips before its first request. If the attempt to "
-        "connect ended with the request that began it, a member far from Redis would keep a "
-        "working connection for ever, and never get another one. And a connection can die without "
-        "a word to either end, so one that stays silent must be given up (rule R10). The bound is "
-        "1 s for the pause between connections, ten request_timeout and two poll_every. A "
-        "violation means that a member gives up connections too early, or never.",
+        "A new connection takes two round trips before its first request. If connecting timed out "
+        "with that request, a distant member could keep a connection but never open another. "
+        "Connections can also die silently, so an unresponsive one must be dropped (rule R10). "
+        "The bound is 1 s of backoff, ten request_timeout and two poll_every. A violation means "
+        "that a member drops connections too early, or never.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

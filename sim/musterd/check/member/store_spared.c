@@ -96,21 +96,18 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_store_spared = {
     .name = "store_spared",
-    .rule = "in a renew_every a process sends the store a bounded number of commands, whatever it "
-            "answers",
+    .rule = "a process sends Redis a bounded number of commands per renew_every, whatever the "
+            "replies",
     .explain =
-        "Members that ask again at once do not help a store that is in trouble: retries without a "
-        "pace turn a short fault into a long one (metastable failures, Bronson and others 2021). "
-        "So errors are retried at the lease's own pace (rule R11). The bound follows from the "
-        "config: 12 polls in a renew_every (or renew_every / poll_every + 1, if that is more) and "
-        "2 for each member that may say \"look now\"; four times that, as a poll has the own "
-        "record and the ledger sent again that were refused, and a ledger fetched that is gone; "
-        "and 4 for each heartbeat. With the defaults and three members that is 76 in 3 s; a retry "
-        "without a pace makes hundreds. Each begin and end of a cluster action, and each new "
-        "leader, allows 4 more, for a version of the ledger, and 2 for each member; an operator's "
-        "order 16, and a member that starts again or has stalled 4, in that span and in the next. "
-        "What work items ask is not counted. A violation means that a failed command is sent again "
-        "as soon as its answer is there.",
+        "Unthrottled retries turn a short fault into a long one (metastable failures, Bronson et "
+        "al. 2021), so errors are retried at the lease's pace (rule R11). The bound per "
+        "renew_every is 12 polls (or renew_every / poll_every + 1, if larger) plus 2 per member "
+        "that can request a poll; times four, because a poll may resend a rejected record and "
+        "ledger and fetch a missing ledger; plus 4 per heartbeat. That is 76 in 3 s for three "
+        "members with defaults; unthrottled retries send hundreds. Each cluster action start or "
+        "end and each new leader adds 4 for a ledger version and 2 per member, an operator "
+        "command adds 16, and a restart or stall 4, in that window and the next. Work item "
+        "traffic is excluded. A violation means that a failed command is retried immediately.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

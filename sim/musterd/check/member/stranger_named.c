@@ -95,11 +95,11 @@ const struct muster_property muster_check_stranger_named = {
     .rule = "a member that finds another cluster under its own name in Redis says so, and does not "
             "join if it has not yet",
     .explain =
-        "Two clusters with one name and one Redis share the leader record, so each keeps the other "
-        "from having a leader. Their members have no voter in common, while those of one cluster "
-        "have, also during a change of voters (rule R9). Judged by the settings that a member "
-        "really gets when it asks about a name that it does not know. A violation means that two "
-        "clusters merge in silence, or that a new member is taken for a stranger.",
+        "Two clusters with one name and one Redis share the leader record, so each keeps the "
+        "other from having a leader. Their members have no voter in common, while those of one "
+        "cluster have, also during a change of voters (rule R9). Checked against the settings "
+        "that a member really gets when it asks about a name that it does not know. A violation "
+        "means that two clusters merge in silence, or that a new member is taken for a stranger.",
     .by_default = true,
     .applies = muster_to_native_wire,
     .per_process = sizeof(struct process),

@@ -75,13 +75,13 @@ static const uint8_t tags[] = {MUSTER_ASK_SUBSCRIBE, 0};
 
 const struct muster_property muster_check_subscription_watched = {
     .name = "subscription_watched",
-    .rule = "a member finds out within 10 s that its subscription has died without a word",
+    .rule = "a member detects a silently dropped subscription within 10 s",
     .explain =
-        "A firewall forgets the quietest connections first, and a dead subscription looks like one "
-        "without news. The member still polls, but each switchover then costs polls instead of "
-        "round trips. So a subscription that is silent for 5 s asks for a confirmation, and is "
-        "lost 5 s later (rule R10). Judged after a silent reset, unless the member or a link was "
-        "ever held up. A violation means that only the keepalive of TCP ends such a connection.",
+        "Firewalls drop idle connections first, and a dead subscription looks like a quiet one. "
+        "The member still polls, but switchovers then take polls instead of round trips. A "
+        "subscription is therefore probed after 5 s of silence and dropped 5 s later (rule R10). "
+        "Checked after a silent reset, unless the member or a link was ever delayed. A violation "
+        "means that only TCP keepalive ends such a connection.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_native_wire,

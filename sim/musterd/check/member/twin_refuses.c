@@ -136,15 +136,13 @@ const struct muster_property muster_check_twin_refuses = {
     .rule = "of two processes with one id the newcomer refuses to work, and of two that start "
             "together the one with the higher incarnation",
     .explain =
-        "A copied config, a supervisor that starts before the old process is gone, a disk cloned "
-        "with its machine: then two processes have the same id, and would vote as one. Only their "
-        "incarnations, 128 random bits each, tell them apart, so there is an order that both can "
-        "see: a member that has joined stays, between equals the lower incarnation (rule R9). A "
-        "process that is alone refuses for nobody: what a dead one has sent may still arrive, and "
-        "must have gone on for a vote_ttl to count as a twin's, while the channel was "
-        "silent, on which a twin would answer. A violation means that a newcomer "
-        "drives out a member that works, or that two that start together refuse for each other, "
-        "and none is left.",
+        "A copied config, an early restart or a cloned disk can give two processes the same id "
+        "and vote. Only their 128-bit random incarnations differ, so both apply one rule: a "
+        "joined member stays, and on a tie the lower incarnation (rule R9). A lone process must "
+        "not yield to a dead one's delayed writes: they indicate a duplicate node only after "
+        "continuing for a vote_ttl while the channel on which it would answer is silent. A "
+        "violation means that a newcomer evicts a working member, or two that start together both "
+        "refuse.",
     .by_default = true,
     .shared = sizeof(struct state),
     .per_process = sizeof(struct process),

@@ -62,12 +62,12 @@ const struct muster_property muster_check_twins_part = {
     .name = "twins_part",
     .rule = "of two processes with one id one refuses to work, once they can see each other",
     .explain =
-        "Two processes with one id write over each other's record, and count as one voter that "
-        "says two things. Each watches its own key: a foreign incarnation that advances is a twin, "
-        "and one of the two has to refuse (rule R9; which one, twin_refuses says). Judged at the "
-        "end, when both have been up, and faults over, for four heartbeats and polls; a connection "
-        "that dies in silence counts as a fault until it must have been noticed. A violation "
-        "means that a member does not look whose record stands in its place.",
+        "Two processes with one id overwrite each other's record and act as one inconsistent "
+        "voter. Each watches its own key: another incarnation that advances is a duplicate node, "
+        "and one of the two must refuse (rule R9; twin_refuses defines which). Checked at the "
+        "end, after four heartbeats and polls with both up and no faults; a silently dropped "
+        "connection is a fault until it must have been detected. A violation means that a member "
+        "does not check who wrote its record.",
     .class = MUSTER_LIVENESS,
     .shared = sizeof(struct state),
     .on = on,

@@ -137,16 +137,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_attempts_wait = {
     .name = "attempts_wait",
-    .rule = "an attempt that follows a failed one waits as `action_backoff` says, and none goes "
-            "out while `action_breaker` holds the action's circuit open",
+    .rule = "a retry waits for `action_backoff`, and none is dispatched while `action_breaker` "
+            "holds the action's circuit open",
     .explain =
-        "What has just failed fails again, and asking at once does not help a target that is "
-        "overloaded. Judged on the lease clock, within one life of the process, by what came back "
-        "from the targets: after a failed attempt the next one waits for at least what the jitter "
-        "leaves of its wait (with `full` that may be nothing), and after failure_threshold "
-        "failures in a row without a success no attempt of that action goes out for "
-        "recovery_timeout. A violation means that a wait was skipped, or that the breaker did not "
-        "hear how an attempt ended.",
+        "Immediate retries tend to fail and add load to the target. After a failure, the next "
+        "attempt waits at least the backoff minus jitter (possibly zero with `full`). After "
+        "failure_threshold consecutive failures, the action is not attempted for "
+        "recovery_timeout. Checked against target replies, on the lease clock, within one "
+        "incarnation. A violation means that a wait was skipped, or the breaker missed a result.",
     .by_default = true,
     .applies = waits,
     .per_process = sizeof(struct process),

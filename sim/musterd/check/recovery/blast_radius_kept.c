@@ -65,15 +65,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_blast_radius_kept = {
     .name = "blast_radius_kept",
-    .rule = "one process has at most its share of the targets under recovery, but at least one, in "
-            "at most max_zones zones, and starts no action in a storm",
+    .rule = "one process has at most its fraction of the targets under recovery, but at least "
+            "one, in at most max_zones zones, and starts no action in a storm",
     .explain =
-        "The cure must not be the outage: only a share of the targets may be under recovery at "
-        "once, in a few zones, and none starts while too few members are healthy and nobody has "
-        "acknowledged it (Envoy's max_ejection_percent, medik8s' minHealthy). A target is under "
-        "recovery from the start of an action to its terminal record. Whether there is a storm, "
-        "the process says itself. A violation means that a start or an end is not counted, or that "
-        "a way to start an action does not ask.",
+        "Recovery must not cause an outage. Only a fraction of targets, in a few zones, may be "
+        "under recovery at once, and nothing starts during an unacknowledged storm (Envoy's "
+        "max_ejection_percent, medik8s' minHealthy). A target is under recovery from an action's "
+        "start to its terminal record. The check trusts the process's own storm reports. A "
+        "violation means that a start or end is not counted, or a code path skips the limit.",
     .by_default = true,
     .applies = is_bounded,
     .per_process = sizeof(struct process),

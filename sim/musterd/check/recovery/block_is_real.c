@@ -319,14 +319,13 @@ const struct muster_property muster_check_block_is_real = {
     .rule = "an action waits for a cooldown only if it ran, or may have run, and begins as soon as "
             "nothing stops it any more",
     .explain =
-        "An action that was prepared and given up before it was handed out has changed nothing, "
-        "so the fault must not wait for its cooldown. Where nobody can know whether it was handed "
-        "out, the cooldown counts: the leader died, or another one has read that it was prepared. "
-        "And when a cooldown or another action no longer stands in the way, the fault is looked "
-        "at at once, not at the next poll: the action begins within two request_timeout and a "
-        "second. Judged by what was started, also at the end of the run, and by what a member "
-        "says of what stops an action. A violation means that the end of a prepared action counts "
-        "like that of one that ran, or that nothing wakes the orchestrator when a block is over.",
+        "An action abandoned before dispatch changed nothing and must not start a cooldown. The "
+        "cooldown does apply if dispatch is uncertain: the leader died, or another leader read "
+        "the prepared action. Once no cooldown or other action blocks it, an action must start "
+        "within two request_timeout and a second, without waiting for a poll. Checked against "
+        "started actions, also at the end of the run, and reported blockers. A violation means "
+        "that a prepared action counts as having run, or nothing wakes the orchestrator when a "
+        "block ends.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

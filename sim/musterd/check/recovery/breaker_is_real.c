@@ -57,10 +57,10 @@ const struct muster_property muster_check_breaker_is_real = {
             "failed, and for no more than recovery_timeout after the last of them",
     .explain =
         "A breaker spares a target that keeps failing. One that opens without cause, or stays "
-        "open, keeps a recovery away that would work. Judged by how the attempts of this action "
-        "really ended, within one life of the process. Where a probe has a timeout of its own, "
-        "only the failures are judged. A violation means that failures of another action are "
-        "counted, that a success counts as a failure, or that the timeout begins anew.",
+        "open, keeps a recovery away that would work. Checked against how the attempts of this "
+        "action really ended, within one incarnation of the process. Where a probe has a timeout "
+        "of its own, only the failures are checked. A violation means that failures of another "
+        "action are counted, that a success counts as a failure, or that the timeout begins again.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

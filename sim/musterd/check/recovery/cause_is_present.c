@@ -99,12 +99,12 @@ const struct muster_property muster_check_cause_is_present = {
     .rule = "an action for a fault begins only if the member's last health calls for it, and not "
             "for a member that has long been silent",
     .explain =
-        "A recovery has a price: safe mode for a member that is well, or dead, takes the cooldown "
-        "that a sick one needs. Judged where an action is decided that no operator has ordered. "
-        "A member's own must be called for by the health that it read last. One for another member "
-        "needs that member to have run with failed components within the last five heartbeats, "
-        "unless a fault was in the way of the news. Actions for anomalies are judged by "
-        "steps_called_for. A violation means that a member acts on an old sample or an old record.",
+        "Recovering a healthy or dead member uses up the cooldown that an unhealthy one needs. "
+        "Checked for actions that no operator requested. A member's own action must be justified "
+        "by its latest health sample. An action for another member requires that member to have "
+        "run with failed components within five heartbeats, unless a fault delayed the update. "
+        "steps_called_for covers anomalies. A violation means that a member acts on a stale "
+        "sample or record.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

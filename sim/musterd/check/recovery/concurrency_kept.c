@@ -28,14 +28,13 @@ static const struct muster_on on[] = {{NOTE(ACTION_STARTED), on_started}, {0}};
 
 const struct muster_property muster_check_concurrency_kept = {
     .name = "concurrency_kept",
-    .rule = "a process has no more actions under way than max_concurrent_actions",
+    .rule = "a process has no more actions in progress than max_concurrent_actions",
     .explain =
-        "Two actions at once hide from each other what they cause: nobody can tell afterwards "
-        "which one helped. The limit is `max_concurrent_actions`, by default 1; the second action "
-        "is skipped, with its reason. An action is under way until its last attempt has come back, "
-        "also between two attempts, but not while its success is verified. A violation means that "
-        "an action counts as over before its end is known, or that a trigger by hand goes around "
-        "the rule.",
+        "With concurrent actions, nobody can tell which one helped. Actions beyond "
+        "`max_concurrent_actions` (default 1) are skipped with a reason. An action counts until "
+        "its last attempt returns, including between attempts but not during verification. A "
+        "violation means that an action is considered finished too early, or a manual trigger "
+        "bypasses the limit.",
     .by_default = true,
     .on = on,
 };

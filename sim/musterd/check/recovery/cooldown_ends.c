@@ -202,13 +202,12 @@ const struct muster_property muster_check_cooldown_ends = {
     .rule = "a cooldown that is over does not come back with a restart, and the time while members "
             "are down counts for it",
     .explain =
-        "A cooldown that lasts too long leaves a fault unanswered. It may last longer than the "
-        "config says for three reasons only (rule R16): the action's end was not stored, a leader "
-        "has learned the ledger late, or a power cut has begun the clock anew. None of them counts "
-        "once the cooldown has been over for two polls and four requests without a fault. Judged "
-        "by the end that a member names when it skips an action, until a disk is damaged. A "
-        "violation means that the ledger is not written when a cooldown ends, or that its age on "
-        "the disk is not counted.",
+        "An overlong cooldown leaves a fault unhandled. Only three things may extend it (rule "
+        "R16): the action's end was not stored, a leader received the ledger late, or a power "
+        "failure reset the clock. None applies once it has been over for two polls and four "
+        "requests without a fault. Checked against the expiry reported with a skipped action, "
+        "until a disk is damaged. A violation means that the ledger is not written when a "
+        "cooldown ends, or its age on disk is ignored.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_one_config,

@@ -171,16 +171,15 @@ const struct muster_property muster_check_cooldown_kept = {
     .rule = "after an action has ended, whatever the result, the same process does not start it "
             "again before its cooldown is over; nor does anybody start a cluster action again",
     .explain =
-        "An action that is repeated at every poll does more harm than the fault. The cooldown runs "
-        "from the end, also after a failure, on the lease clock: a wall clock that jumps must not "
-        "shorten it. Judged by the true reading of that clock, within one life of the process, and "
-        "for a local action from one life to the next as soon as the disk has it; the retries of "
-        "one intent are one start. Cluster actions are judged over all leaders and "
-        "restarts as well, in true time, from the last start or end that a leader still knew of, "
-        "or from the election of one who found the action under way (rule R16); not where the "
-        "store is the authority, nor where drift, durable voters or unique ids are not assumed. A "
-        "violation means that failures do not count, that a clock was mistaken for another, or "
-        "that a leader did not go on with the ledger of the last one.",
+        "Repeating an action at every poll does more harm than the fault. A cooldown starts when "
+        "the action ends, even in failure, and uses the lease clock so that wall clock jumps "
+        "cannot shorten it. Checked on that clock within one incarnation, and across restarts for "
+        "local actions once stored; retries of an intent are one start. Cluster actions are also "
+        "checked in true time across leaders and restarts, from the last start or end known to a "
+        "leader, or the election of one that found the action running (rule R16); not if Redis is "
+        "the authority, or without the drift, durable voters or unique ids assumptions. A "
+        "violation means that failures do not count, the wrong clock was used, or a leader did "
+        "not inherit the ledger.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),

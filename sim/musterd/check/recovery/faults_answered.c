@@ -252,16 +252,14 @@ static const uint8_t tags[] = {MUSTER_TAG_SAMPLE, 0};
 
 const struct muster_property muster_check_faults_answered = {
     .name = "faults_answered",
-    .rule = "a health fault that stands for longer than two polls is acted on, or refused with a "
-            "reason",
+    .rule = "a health fault that lasts more than two polls is acted on, or refused with a reason",
     .explain =
-        "The orchestrator is there so that no fault stands while nobody acts on it or mentions it. "
-        "An action that is not taken is recorded, too, with the rule that stopped it and what "
-        "would clear it. Judged by what the health source really says and by the thresholds of the "
-        "config, while there is a leader and the member is up. And a leader that has had time to "
-        "take over must not leave to the leader what is its own, except while a switchover waits "
-        "for an action. A violation means that a bad health was read as a good one, that a skip "
-        "was not recorded, or that a new leader waits for ever for what its predecessor has left.",
+        "No fault may go both unhandled and unreported. A skipped action is recorded with the "
+        "rule that blocked it and what would clear it. Checked against the actual health source "
+        "and configured thresholds, while there is a leader and the member is up. An established "
+        "leader must not defer its own work to the leader, except while a switchover waits for an "
+        "action. A violation means that bad health was read as good, a skip went unrecorded, or a "
+        "new leader waits forever on its predecessor's work.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT,
     .applies = muster_to_members,

@@ -48,11 +48,11 @@ const struct muster_property muster_check_freeze_kept = {
     .name = "freeze_kept",
     .rule = "with `store_lost: freeze` a member starts nothing while the store does not answer it",
     .explain =
-        "The config says whether a member that has lost the store goes on with its local actions, "
-        "or freezes. Whoever chooses `freeze` does not want a member that nobody sees to act at "
-        "all. Judged by the answers that have really reached the member: after a renew_deadline "
-        "without one, by its own clock, no action may start until the next. A violation means that "
-        "the switch is looked at for cluster actions only, which could not start anyway.",
+        "A member that loses Redis either continues local actions or freezes. With `freeze`, an "
+        "isolated member must not act at all: after a renew_deadline without a reply, on its own "
+        "clock, no action may start until the next reply. Checked against the replies actually "
+        "delivered. A violation means that the setting is applied only to cluster actions, which "
+        "could not start anyway.",
     .by_default = true,
     .applies = freezes,
     .per_process = sizeof(struct process),

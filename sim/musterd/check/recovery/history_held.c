@@ -155,17 +155,16 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_history_held = {
     .name = "history_held",
-    .rule = "no cluster action is handed out before a majority of the voters has the ledger that "
-            "tells of it on disk, and no new leader goes on with an older one",
+    .rule = "a cluster action is dispatched only after a majority of voters has stored its "
+            "ledger, and no new leader continues from an older ledger",
     .explain =
-        "What a leader has begun its successor must know, or a failover ends every cooldown and "
-        "every limit at the very moment when recovery is most dangerous (rule R16). So an intent "
-        "of the cluster goes into the ledger first, and starts when a majority of the voters has "
-        "that on disk: the majority that elects the next leader shares a voter with it. Judged by "
-        "the bytes that the disks acknowledged; where the store is the authority, and in a process "
-        "that is its own cluster, by its own disk. A violation means that an action started while "
-        "it was only prepared, that a voter spoke of what was not synced, that voters were counted "
-        "which do not stand behind the leader, or that an older ledger replaced a newer one.",
+        "A successor must know what its predecessor started, or failover would reset all "
+        "cooldowns and limits when recovery is riskiest (rule R16). A cluster intent therefore "
+        "starts only after a majority has stored it in the ledger; the next election's majority "
+        "intersects that one. Checked against acknowledged writes, on the process's own disk if "
+        "Redis is the authority or it runs alone. A violation means that a merely prepared action "
+        "started, a voter reported unsynced data, voters that do not back the leader were "
+        "counted, or an older ledger replaced a newer one.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = hands_on,

@@ -178,18 +178,15 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_history_kept = {
     .name = "history_kept",
-    .rule = "a history record that was acknowledged is on the disk until it may go, and none is "
-            "invented",
+    .rule = "an acknowledged history record stays on disk for its retention, and none is invented",
     .explain =
-        "Cooldowns, limits and an operator's trust rest on the history; a record that is "
-        "acknowledged before it is on disk is lost in the very crash that it was meant for (rule "
-        "R16; Pillai and others 2014 show how common that is). Judged by the bytes that the disk "
-        "acknowledged at the sync. And every valid line must tell of an end that really came, with "
-        "that very result. A record may go when it is older than history_retention_days or has "
-        "max_history_entries newer ones, and is gone with the next sync then (the age is judged by "
-        "the hour). A violation means that HISTORY_DURABLE was noted without a sync that ended "
-        "well, that a line was written for an intent that still runs, or that a TRIM asks for too "
-        "much or too little.",
+        "Cooldowns, limits and audits depend on the history, and a record acknowledged before it "
+        "is durable is lost in a crash (rule R16; a common bug, Pillai et al. 2014). Checked "
+        "against synced bytes. Every valid line must match an actual outcome. A record expires "
+        "after history_retention_days (checked hourly) or max_history_entries newer records, and "
+        "is removed by the next sync. A violation means that HISTORY_DURABLE was emitted without "
+        "a successful sync, a line was written for a running intent, or a TRIM removes too much "
+        "or too little.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

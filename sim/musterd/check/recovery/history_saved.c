@@ -62,9 +62,9 @@ const struct muster_property muster_check_history_saved = {
             "the disk works",
     .explain =
         "A record that a full or failing disk has refused waits in memory, where the next crash "
-        "takes it. Judged at the end of the run, for each member that is up, unless so many newer "
-        "records have come that its memory may have dropped this one. A violation means that a "
-        "write which failed is tried again only with the next action, or never.",
+        "takes it. Checked at the end of the run, for each member that is up, unless so many "
+        "newer records have come that its memory may have dropped this one. A violation means "
+        "that a write which failed is tried again only with the next action, or never.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_members,

@@ -105,12 +105,11 @@ const struct muster_property muster_check_intents_end = {
     .name = "intents_end",
     .rule = "every action that was started gets its terminal record once its timeouts are over",
     .explain =
-        "While an action runs no other one does, so an intent without an end blocks recovery for "
-        "good. Each attempt has a timeout, and an outcome that nobody knows is an end, too: "
-        "`unknown`. A process that has crashed or stands still is not asked. What succeeds during "
-        "a shutdown is recorded at once: nobody will be there to see whether it has helped (rule "
-        "R12). A violation means that a process ignored an answer of the executor, or put a retry "
-        "off and forgot it.",
+        "A running action blocks others, so an intent that never ends blocks recovery "
+        "permanently. Every attempt has a timeout, and `unknown` is also a terminal result. "
+        "Crashed or stalled processes are exempt. A success during shutdown is recorded at once, "
+        "because nobody will remain to verify it (rule R12). A violation means that a process "
+        "ignored an executor's reply, or lost a deferred retry.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT,
     .per_process = sizeof(struct process),

@@ -128,14 +128,13 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_limit_is_real = {
     .name = "limit_is_real",
-    .rule = "an action waits for a limit only while so many actions ran, or may have run, within "
-            "its hour or its day",
+    .rule = "a limit blocks an action only while that many actions ran, or may have run, within "
+            "its hour or day",
     .explain =
-        "A limit that is full too early keeps every recovery away for an hour, or a day. The "
-        "actions are counted anew from their starts. One that was prepared and given up does not "
-        "count, unless a leader has read a ledger since: that one cannot know. A violation means "
-        "that an action is counted twice, that one which never ran is counted, or that one stays "
-        "in its window for too long.",
+        "A limit reached too early blocks recovery for an hour or a day. The check recounts "
+        "action starts. A prepared and abandoned action counts only if a leader has since read a "
+        "ledger and cannot know its fate. A violation means that an action is counted twice, "
+        "counted without having run, or kept in its window too long.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_enhanced,

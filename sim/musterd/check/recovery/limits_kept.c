@@ -73,15 +73,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_limits_kept = {
     .name = "limits_kept",
-    .rule = "a process starts no more actions within an hour, nor entries into safe mode within a "
-            "day, than its limits allow; nor do all leaders together start more of the cluster",
+    .rule = "a process stays within its limits on actions per hour and safe mode entries per day, "
+            "as do all leaders combined for cluster actions",
     .explain =
-        "Recovery that runs again and again is an outage of its own. The windows slide on the "
-        "lease clock; an action that starts at the very end of one is in the next. Judged by the "
-        "true reading of that clock, within one life of the process; the attempts of one intent "
-        "are one start. Cluster actions are judged over all leaders and restarts as well, in true "
-        "time (rule R16). A violation means that a start is not counted, that a way to start an "
-        "action does not ask, or that a leader did not go on with the ledger of the last one.",
+        "Endless recovery is itself an outage. The windows slide on the lease clock; a start "
+        "exactly at a window's end belongs to the next. Checked on that clock within one "
+        "incarnation; retries of an intent are one start. Cluster actions are also checked in "
+        "true time across leaders and restarts (rule R16). A violation means that a start is not "
+        "counted, a code path skips the limit, or a leader did not inherit the ledger.",
     .by_default = true,
     .applies = is_limited,
     .per_process = sizeof(struct process),

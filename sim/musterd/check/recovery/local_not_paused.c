@@ -55,11 +55,10 @@ const struct muster_property muster_check_local_not_paused = {
     .rule = "a member that has joined and has read its disk refuses none of its own local actions "
             "as paused, until it shuts down",
     .explain =
-        "An operator pauses the recovery of the cluster; local actions go on, whoever leads, and "
-        "even if nobody does. They wait only for what the disk remembers of phase and dry run, and "
-        "on a new voter for its first state. Judged by what was refused, by the answers of the "
-        "disk, and by whether the member votes at all. A violation means that a member waits for "
-        "something that it will never get, and says so without end.",
+        "A pause applies to cluster actions; local actions continue with or without a leader. "
+        "They wait only for phase and dry run to load from disk, and for a new voter's initial "
+        "state. Checked against refusals, disk replies and whether the member is a voter. A "
+        "violation means that a member keeps waiting for something that will never arrive.",
     .by_default = true,
     .applies = muster_to_enhanced,
     .per_process = sizeof(struct process),

@@ -125,11 +125,10 @@ const struct muster_property muster_check_members_take_turns = {
     .name = "members_take_turns",
     .rule = "a leader does not recover one member twice while another one waits for the same",
     .explain =
-        "All members share the cooldown and the limits of safe mode. Each wait for them has a true "
-        "reason, and still a member may wait for ever, if the same other one is always first when "
-        "they end. Judged within one leadership, for members that have been sick, and heard, since "
-        "before the first of the two recoveries. A violation means that the leader looks at the "
-        "members in a fixed order.",
+        "All members share the cooldown and limits of safe mode, so one can starve if another "
+        "always goes first. Checked within one leadership, for members that were unhealthy and "
+        "reachable since before the first of the two recoveries. A violation means that the "
+        "leader scans members in a fixed order.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_native_wire,

@@ -69,12 +69,11 @@ const struct muster_property muster_check_pause_held = {
     .rule = "a pause is acknowledged only when a majority of the voters has it on disk; where the "
             "store says who leads, when all have",
     .explain =
-        "An operator who reads that recovery is paused begins to work. The next leader must know "
-        "of the pause, whoever that is: so those who may elect it must have the order on disk "
-        "first (rule R16), as an entry of Raft's log must be before it counts as committed. Judged "
-        "by what the disks have acknowledged when a process says pause_durable; while voters "
-        "change, in both electorates. A violation means that the pause ends with the leader that "
-        "acknowledged it, and somebody acts on what is being worked on.",
+        "An operator starts maintenance once a pause is acknowledged, so any next leader must "
+        "know of it. Its electors must store the command first (rule R16), as with committing a "
+        "Raft entry. Checked against acknowledged writes at pause_durable, in both electorates "
+        "during a membership change. A violation means that the pause can end with its leader, "
+        "and an action can disrupt maintenance.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_clustered,

@@ -72,10 +72,10 @@ const struct muster_property muster_check_pause_is_real = {
     .name = "pause_is_real",
     .rule = "an action waits for the operator's resume only after a pause that no resume has ended",
     .explain =
-        "An operator who has read that the recovery is resumed goes away. Judged by the orders "
-        "that leaders took, and by the resumes that the voters have stored. A violation means "
-        "that a resume was lost on the way to the next leader, or that a pause outlives it in the "
-        "memory of one member: nothing is recovered, and nobody knows.",
+        "An operator stops watching once a resume is acknowledged. Checked against the commands "
+        "that leaders accepted and the resumes that voters stored. A violation means that a "
+        "resume was lost in a failover, or a member kept the pause in memory, so recovery is "
+        "silently disabled.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct cluster),

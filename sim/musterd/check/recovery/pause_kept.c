@@ -100,15 +100,14 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_pause_kept = {
     .name = "pause_kept",
-    .rule = "from the moment a pause has been acknowledged until an operator asks for its end, "
-            "nobody hands out a cluster action; and a leader takes the operator's order",
+    .rule = "no cluster action is dispatched between an acknowledged pause and a request to "
+            "resume, and a leader accepts the operator's command",
     .explain =
-        "An operator who has paused the cluster's recovery works on what it would act on. A new "
-        "leader, a restart or a store without memory must not end that (rule R16): so a pause is "
-        "acknowledged only when a majority of the voters has it on disk, and a majority that knows "
-        "of it elects the next leader. A violation means that a pause was acknowledged too early, "
-        "that it was lost with a disk or a leader, that an older order was taken for the newest, "
-        "or that a leader refused an order because former leaders have had more of them.",
+        "Operators pause recovery to work on its targets. A failover, restart or Redis data loss "
+        "must not end the pause (rule R16), so it is acknowledged only once a majority has stored "
+        "it, and the next election sees it. A violation means that a pause was acknowledged early "
+        "or lost with a disk or leader, an older command was taken for the newest, or a leader "
+        "rejected a command because its predecessors had received more.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

@@ -167,16 +167,15 @@ static const uint8_t tags[] = {MUSTER_TAG_SAMPLE, 0};
 
 const struct muster_property muster_check_storm_is_real = {
     .name = "storm_is_real",
-    .rule = "a storm begins only where too few members are healthy, and once a leader has taken "
-            "its acknowledgement, it stops no leader any more",
+    .rule = "a storm begins only when too few members are healthy, and blocks no leader once a "
+            "leader has accepted its acknowledgement",
     .explain =
-        "A storm stops every recovery until an operator comes, so it must have a cause, and one "
-        "acknowledgement must do, whoever leads afterwards. The healthy members are counted anew, "
-        "by what their health sources really answered. Judged once that number has not changed, "
-        "and no fault has struck, for a vote_ttl and two poll_interval. Not judged where "
-        "poll_every is longer than heartbeat_every, or vote_ttl shorter than two heartbeats. A "
-        "violation means that a healthy member is not counted, or that a new leader keeps a block "
-        "that it saw as a follower.",
+        "A storm blocks recovery until an operator intervenes, so it must be real, and one "
+        "acknowledgement must hold across leaders. The check recounts healthy members from their "
+        "actual health sources, once the count has been stable without faults for a vote_ttl and "
+        "two poll_interval. Not checked if poll_every exceeds heartbeat_every, or vote_ttl is "
+        "under two heartbeats. A violation means that a healthy member is not counted, or a new "
+        "leader keeps a block that it saw as a follower.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = is_bounded,

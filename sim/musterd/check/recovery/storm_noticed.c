@@ -110,9 +110,9 @@ const struct muster_property muster_check_storm_noticed = {
     .explain =
         "When many members fail at once the cause is a common one, and recovering them one by one "
         "does harm. A member is not healthy if it is down, if its system is FAILED or unknown, or "
-        "if a component has failed. The healthy members are counted anew, by what their health "
+        "if a component has failed. The healthy members are counted again, by what their health "
         "sources really answered; each still counts for five heartbeats, two polls and a "
-        "poll_interval. Judged until a fault delays messages, and for cluster actions also after "
+        "poll_interval. Checked until a fault delays messages, and for cluster actions also after "
         "partitions. A violation means that a sick member counts as healthy, or that an old "
         "record counts as a new one.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,

@@ -60,14 +60,12 @@ static const uint8_t tags[] = {MUSTER_TAG_SAMPLE, 0};
 
 const struct muster_property muster_check_success_verified = {
     .name = "success_verified",
-    .rule = "an action that is verified is no success while the newest sample says that the system "
-            "is FAILED",
+    .rule = "a verified action does not succeed while the latest health sample is FAILED",
     .explain =
-        "A target that says `done` has not said that it helped. With verify_recovery_success the "
-        "orchestrator looks again, and what called for the action must be gone; for an anomaly or "
-        "an operator's trigger that is at least a system that has not failed. Judged by the health "
-        "that the process was told. A violation means that the next step of the chain is not taken "
-        "although the fault is there.",
+        "A target's `done` does not prove that the action helped. With verify_recovery_success "
+        "the orchestrator rechecks that the cause is gone; after an anomaly or manual trigger, at "
+        "least that the system has not failed. Checked against the health that the process "
+        "received. A violation means that the chain stops although the fault persists.",
     .by_default = true,
     .applies = verifies,
     .per_process = sizeof(struct process),

@@ -111,12 +111,11 @@ const struct muster_property muster_check_worse_storm_blocks = {
     .name = "worse_storm_blocks",
     .rule = "a storm that got worse after its acknowledgement blocks the next leader",
     .explain =
-        "An operator acknowledges that so many members are healthy, and the ledger tells the next "
-        "leader (rule R16). If still fewer are healthy while nobody leads, that is a new storm, of "
-        "which neither the operator nor the ledger knows. Judged when a member takes over the "
-        "ledger, if it fell ill itself after it had read that, and so left fewer healthy members "
-        "than were ever acknowledged; and only until a fault delays messages. A violation means "
-        "that one acknowledgement covers all later storms.",
+        "An operator acknowledges a specific healthy count, which the next leader inherits in the "
+        "ledger (rule R16). A further drop while nobody leads is a new, unacknowledged storm. "
+        "Checked when a member inherits the ledger, if it became unhealthy after reading it and "
+        "so brought the count below any acknowledged one; only until a fault delays messages. A "
+        "violation means that one acknowledgement covers all later storms.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = is_bounded,

@@ -57,11 +57,10 @@ const struct muster_property muster_check_refused_work_void = {
     .name = "refused_work_void",
     .rule = "a work item that was refused because of the disk is not accepted later, nor run",
     .explain =
-        "Whoever is refused goes elsewhere with the item, so a refusal is a promise, too. After a "
-        "write that failed nobody knows whether the disk has it, and a restart would take up what "
-        "it finds there. So the submitter writes that the item is void, and refuses it when that "
-        "is durable. Judged over restarts by what a process has refused and accepted. A violation "
-        "means that a refusal was said before it was durable.",
+        "A refused client submits elsewhere, so a refusal must be final. A failed write may still "
+        "have reached the disk, where a restart would find it. The submitter therefore durably "
+        "voids the item before refusing it. Checked across restarts against what a process "
+        "refused and accepted. A violation means that a refusal was sent before it was durable.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

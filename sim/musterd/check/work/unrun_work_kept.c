@@ -147,13 +147,12 @@ const struct muster_property muster_check_unrun_work_kept = {
     .rule = "a work item that nobody ran does not end as unknown if its assignee lives, or was "
             "dead before the item was assigned",
     .explain =
-        "An item that is not idempotent and ends as unknown is lost: a person has to find out "
-        "whether it ran. That cannot be helped when its assignee dies with it. But a member that "
-        "has died seems live for some heartbeats, and what is assigned to it then must go to "
-        "another. And while nothing goes wrong, an item that waits for its turn must get it. The "
-        "dead assignee is not judged after a fault of the store, nor where a member is of version "
-        "0.1.0 or has no vote. A violation means that the submitter has not waited for the "
-        "assignee to confirm, or that the assignee has let an item wait until it forgot about it.",
+        "A non-idempotent item that ends as unknown needs manual investigation. That is "
+        "unavoidable if its assignee dies with it. But a dead member appears live for a few "
+        "heartbeats, and items assigned then must be reassigned. Without faults, every queued "
+        "item must run. The dead-assignee case is not checked after a Redis fault, or with 0.1.0 "
+        "or non-voting members. A violation means that the submitter did not wait for the "
+        "assignee's confirmation, or the assignee forgot a queued item.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

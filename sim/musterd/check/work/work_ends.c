@@ -143,14 +143,13 @@ const struct muster_property muster_check_work_ends = {
     .name = "work_ends",
     .rule = "every accepted work item gets its terminal record once the faults have stopped",
     .explain =
-        "Once an item is accepted, whoever submitted it need not remember it any more. So a "
-        "submitter that is up, and has not refused to work beside its twin, goes on until it knows "
-        "how the item ended, or that nobody ever will: through a store that lost everything, a "
-        "leader that died between assignment and run, an assignee that never came back, and its "
-        "own restart. That may take a failover, the lifetime of a vote in which a dead assignee is "
-        "noticed, and two whole runs, from when faults are over and there are a healthy member "
-        "that stays and a leader that gives work out. A violation means that an item was lost: "
-        "nobody puts it back on the board, or nobody takes it from a member that is gone.",
+        "A client may forget an accepted item. A live submitter that has not yielded to a "
+        "duplicate node therefore tracks it until its outcome is known or unknowable, despite "
+        "Redis data loss, a leader dying after assignment, a lost assignee or its own restart. "
+        "The bound is a failover, a vote's lifetime to detect a dead assignee, and two full runs, "
+        "from when faults have ended, a healthy member stays up and a leader assigns work. A "
+        "violation means that an item was lost: it is never requeued, or never taken from a "
+        "departed member.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_DRIFT,
     .shared = sizeof(struct muster_check_items),

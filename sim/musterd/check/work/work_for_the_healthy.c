@@ -44,12 +44,11 @@ const struct muster_property muster_check_work_for_the_healthy = {
     .rule = "a leader gives no work to a member that has failed, or is gone, for longer than its "
             "last vote lives",
     .explain =
-        "An item that is given to a member which cannot do it is late at best, and ends as unknown "
-        "at worst. So the leader reads from the votes which members are there and how well, and "
-        "names none whose health is FAILED. Judged by the health that the member itself reads, and "
-        "by whether it runs, once it has been so for a vote_ttl and no fault was in the way of the "
-        "news. A violation means that the leader counts a member which it should pass over, or "
-        "goes by a vote that has ended.",
+        "An item assigned to a failed member is late at best and ends as unknown at worst. The "
+        "leader reads liveness and health from the votes, and skips FAILED members. Checked "
+        "against the member's own health and liveness, once unchanged for a vote_ttl with no "
+        "fault delaying updates. A violation means that the leader picks an ineligible member or "
+        "uses an expired vote.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

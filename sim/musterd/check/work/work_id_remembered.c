@@ -104,9 +104,9 @@ const struct muster_property muster_check_work_id_remembered = {
             "succeeded",
     .explain =
         "Several servers may submit the same item, each by its own clock. Redis remembers the id "
-        "of an ended item, and a later item with that id ends as cancelled. Judged for the newest "
-        "128 items, from the start of the earlier one, until a fault strikes the store or a clock. "
-        "A violation means that the id is not written down, or not looked up.",
+        "of an ended item, and a later item with that id ends as cancelled. Checked for the "
+        "newest 128 items, from the start of the earlier one, until a fault affects the store or "
+        "a clock. A violation means that the id is not written down, or not looked up.",
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = remembers,

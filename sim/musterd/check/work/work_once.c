@@ -81,14 +81,12 @@ const struct muster_property muster_check_work_once = {
             "most once and in their order, one that is not idempotent at most once, and it has "
             "one terminal record",
     .explain =
-        "Between a submitter and its item stand a store that forgets, members that die and "
-        "messages that come late. So the submitter's journal, the item's number, and the target "
-        "that remembers the highest number decide together what an item may do (Gray 1978 on "
-        "intents in a log). Judged by what the targets have accepted, and by the terminal records: "
-        "one for each item, `success` only for what a target has accepted, `cancelled` and "
-        "`fenced` only for what none has. A violation means that an assignment was run before it "
-        "was journaled, that an interrupted run was repeated, or that a target does not look at "
-        "numbers.",
+        "Redis can lose data, members can die and messages can be late. The submitter's journal, "
+        "the item's number and the highest number at the target therefore decide whether it may "
+        "run (intent logging, Gray 1978). Checked against what targets accepted and the terminal "
+        "records: one per item, `success` only if a target accepted it, `cancelled` and `fenced` "
+        "only if none did. A violation means that an assignment ran before it was journaled, an "
+        "interrupted run was repeated, or a target ignores numbers.",
     .assumes = MUSTER_ASSUME_FENCING | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

@@ -55,13 +55,13 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_work_result_kept = {
     .name = "work_result_kept",
-    .rule = "a work item ends with the result of its run, while members only stop in order",
+    .rule = "a work item ends with the result of its run, while members only shut down gracefully",
     .explain =
-        "An item that ends as unknown wakes somebody up. After a crash that may be all that can be "
-        "said; a deployment is no reason for it. So a member that stops waits until the store has "
-        "the results of its runs. Judged at the terminal record, as long as the timeline has only "
-        "submitted work, stopped and restarted members, and moved the leadership. A violation "
-        "means that a member left with a result that it had told nobody.",
+        "An item that ends as unknown pages an operator. A crash may justify that, but a "
+        "deployment does not, so a stopping member waits until Redis has its results. Checked at "
+        "the terminal record, while the timeline has only submitted work, stopped and restarted "
+        "members, and moved leadership. A violation means that a member exited with an unreported "
+        "result.",
     .assumes = MUSTER_ASSUME_DRIFT,
     .by_default = true,
     .applies = muster_to_members,

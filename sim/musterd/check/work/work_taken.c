@@ -84,10 +84,10 @@ const struct muster_property muster_check_work_taken = {
             "within two poll_every while another member can run it",
     .explain =
         "Clients go on sending items to a member until they learn that it stops. So it takes them "
-        "for two more poll_every, has another member run them, and waits for their end. The "
-        "other member must have been up and healthy for three heartbeats, and no fault may have "
-        "struck the network, the store or a disk. A violation means that a rolling restart refuses "
-        "work that the cluster could do.",
+        "for two more poll_every, has another member run them, and waits for their end. The other "
+        "member must have been up and healthy for three heartbeats, and no fault may have "
+        "affected the network, the store or a disk. A violation means that a rolling restart "
+        "refuses work that the cluster could do.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = takes_work,
