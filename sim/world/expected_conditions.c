@@ -2,6 +2,9 @@
 /* Evaluates `leader`, `mode` and `state` on the current state of the world. */
 #include "sim/world/expectations.h"
 
+#include "core/base/text.h"
+#include "core/health/health.h"
+
 #define DESCRIPTION_MAX BUFFER_MAX
 
 /* pairs: lines of "key=value". */
@@ -69,6 +72,28 @@ bool expect_condition_holds(struct muster_world *w, uint32_t i)
            (!x->negate || select_matches_any(w, &x->who));
 }
 
+/* "n1 is PRIMARY, n2 is SAFE": the first node in each mode. The text does not grow with the
+ * cluster, so the shrinker can drop nodes and still keep the modes. */
+static void fail_with_modes(struct muster_world *w, uint32_t i)
+{
+    char room[256];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    for (uint32_t mode = 0; mode <= MUSTER_MODE_SAFE; mode++) {
+        for (uint32_t p = 0; p < w->process_count; p++) {
+            const struct process *node = &w->process[p];
+            if (!node->running || node->claim.mode != mode ||
+                !is_subject(w, &w->scenario->expect[i], p))
+                continue;
+            muster_text_add(&t, t.length > 0 ? ", " : "");
+            muster_text_add(&t, node->name);
+            muster_text_add(&t, " is ");
+            muster_text_add(&t, muster_mode_text(mode));
+            break;
+        }
+    }
+    expect_fail(w, i, "%s", room);
+}
+
 void expect_condition_fail(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
@@ -81,6 +106,8 @@ void expect_condition_fail(struct muster_world *w, uint32_t i)
     else if (x->kind == MUSTER_EXPECT_LEADER)
         expect_fail(w, i, "the leader is %s with epoch %llu", w->process[p].name,
                     (unsigned long long)w->process[p].claim.epoch);
+    else if (x->kind == MUSTER_EXPECT_MODE && w->process[p].running)
+        fail_with_modes(w, i);
     else
         expect_fail(w, i, "%s %s", w->process[p].name,
                     w->process[p].running ? "does not match" : "is down");

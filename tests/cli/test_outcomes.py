@@ -114,6 +114,13 @@ class Outcomes(ScriptCase):
         self.assertIn("drops an assumption", text)
         self.assertNotIn("judged beside", text)
 
+    def test_shrinking_keeps_the_modes_that_were_seen(self):
+        self.write("x.yaml", "version: 1\nduration: 70s\nexpect: [{at: 65s, mode: SAFE}]\n"
+                   "timeline: [{at: 9s, health: {n3: {system: DEGRADED, failed_components: 3}}}]")
+        self.assertRegex(self.said("run x.yaml", 2), "n. is PRIMARY, n. is SAFE")
+        self.said("shrink x.yaml -o s.yaml")
+        self.assertIn(" is SAFE\n", self.said("run s.yaml", 2))
+
     def test_shrinking_keeps_a_script_error(self):
         self.write("m.lua", "sleep(1)\nassert(config.wait)\nassert(config.missing)\n")
         self.write("x.yaml", "version: 1\nduration: 9s\nnetwork: {latency: 3ms}\n"
