@@ -199,7 +199,7 @@ static void print_how_often(FILE *out, const struct muster_report_scenario *s)
     muster_report_sum(s, &total);
     fprintf(out,
             "  %" PRIu64 " of %" PRIu64
-            " %s failed. A seed draws the faults, but real processes keep "
+            " %s failed. A seed picks the faults, but real processes keep "
             "their own\n  time: another run may differ.\n",
             total.failed, total.runs, total.runs == 1 ? "run" : "runs");
 }

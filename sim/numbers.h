@@ -29,7 +29,7 @@ extern "C" {
     X(ELECTIONS, "elections", false, "elections",                                                  \
       "elections won, including re-elections")                                                     \
     X(HANDOVERS, "handovers", false, "hand-overs", "leaderships ended by an operator")             \
-    X(STORE_COMMANDS, "store_commands", false, "commands at the store",                            \
+    X(STORE_COMMANDS, "store_commands", false, "Redis commands",                                   \
       "commands that Redis executed for the members; a script counts as one")                      \
     X(RECOVERIES, "recoveries", false, "recoveries started",                                       \
       "actions started, excluding retries; for a custom process, every action dispatched")         \

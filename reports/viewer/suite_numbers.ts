@@ -19,7 +19,7 @@ const WORDS: Record<string, string> = {
     handovers: 'hand-overs',
     recoveries: 'recoveries started',
     held_back: 'recoveries held back',
-    store_commands: 'commands at the store',
+    store_commands: 'Redis commands',
 };
 
 export function numberWords(name: string): string {

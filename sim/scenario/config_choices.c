@@ -74,7 +74,7 @@ static void find_choices(struct loader *l, const struct muster_doc *mapping,
             COMPLAIN(l, node->mark,
                      "expected a range such as 100ms..1s, or a list such as [true, false]");
         } else if (*count == MUSTER_FUZZ_CHOICES_MAX) {
-            COMPLAIN(l, node->key_mark, "more than %d keys to draw", MUSTER_FUZZ_CHOICES_MAX);
+            COMPLAIN(l, node->key_mark, "more than %d keys to vary", MUSTER_FUZZ_CHOICES_MAX);
         } else {
             struct muster_fuzz_choice *c = &choices[(*count)++];
             *c = (struct muster_fuzz_choice){.node = node};

@@ -146,7 +146,7 @@ static void load_change(struct loader *l, const struct muster_doc *node, muster_
     if (muster_doc_integer(muster_field_value(node, "seed"), 0, UINT64_MAX, &change->seed, l->d))
         return;
     if (muster_field_value(node, "until") || muster_field_value(node, "order"))
-        COMPLAIN(l, node->mark, "a new 'seed' holds for good: leave 'until' and 'order' out");
+        COMPLAIN(l, node->mark, "a new 'seed' is permanent: leave 'until' and 'order' out");
     else if (at == 0)
         COMPLAIN(l, node->mark, "at 0s no luck can change yet: say the seed under 'seeds'");
     else if (l->s->change_count > 0 && at <= change[-1].at)

@@ -45,7 +45,7 @@ static const struct muster_property *load_name(struct loader *l, const struct mu
         return found;
     for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
         if (strcmp(always[i], node->text) == 0) {
-            COMPLAIN(l, node->mark, "'%s' is judged in every run and is not named", always[i]);
+            COMPLAIN(l, node->mark, "'%s' is checked in every run and is not named", always[i]);
             return NULL;
         }
     }
@@ -188,7 +188,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
     use_one_leader(l, all);
     if (l->s->property_count > MUSTER_JUDGED_MAX)
         COMPLAIN(l, root->mark,
-                 "%u properties are to be judged, and %d is the most: name fewer, or "
+                 "%u properties would be checked, and %d is the most: name fewer, or "
                  "have fewer by default in this program",
                  (unsigned)l->s->property_count, MUSTER_JUDGED_MAX);
 }

@@ -227,7 +227,7 @@ class Usage(Exploring):
                             (["race.yaml", "--until", "50ms", "--from", "40ms"],
                              "nothing happens between"),
                             (["race.yaml", "--faults", "17"], "0 to 16"),
-                            (["race.yaml", "--draw", "5", "--progress", "p"], "be continued"),
+                            (["race.yaml", "--draw", "5", "--progress", "p"], "be resumed"),
                             (["race.yaml", "-o", "./race.yaml"], "is the scenario itself")):
             self.assertIn(says, self.explore(*words, code=64).stderr)
         self.explore("nothing.yaml", code=74)

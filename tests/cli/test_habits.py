@@ -246,7 +246,8 @@ class Completion(Case):
 
     def test_fish(self):
         self.script("fish")
-        for line, wanted in (("muster ru", "run\trun scenarios"), ("muster run -", "-j\tuse N worker"),
+        for line, wanted in (("muster ru", "run\trun scenarios"),
+                             ("muster run -", "-j\tuse N worker"),
                              ("muster explain one_valid", "one_valid_lease"),
                              ("muster completion ", "zsh")):
             found = "\n".join(self.shell("fish", "-c", f"source ./c; complete -C '{line}'"))

@@ -42,7 +42,7 @@ class Numbers(Case):
         self.assertIn("until the first leader 2.0 s 2.0 s 2.0 s 1".split(), rows)
         self.assertIn("without a leader 4.0 s 4.0 s 4.0 s 1".split(), rows)
         self.assertIn("elections 2 2 2 1".split(), rows)
-        self.assertIn("commands at the store 1 1 1 1".split(), rows)
+        self.assertIn("Redis commands 1 1 1 1".split(), rows)
         retries = next(row for row in rows if row[0] == "retries")
         self.assertEqual(retries[2:4], ["3", "3"])
         self.assertLessEqual(max(len(line) for line in lines[1:]), 80)

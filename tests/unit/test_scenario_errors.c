@@ -54,7 +54,7 @@ TEST(typing_errors_get_suggestions)
                  "s.yml:3:10: error: unknown property 'one_leader_per_epok', did you mean "
                  "'one_leader_per_epoch'?\nalways: [one_leader_per_epok]\n         ^\n");
     expect_error("always: [no_crash]\n",
-                 "s.yml:3:10: error: 'no_crash' is judged in every run and is not named\n"
+                 "s.yml:3:10: error: 'no_crash' is checked in every run and is not named\n"
                  "always: [no_crash]\n         ^\n");
     expect_error(
         "always: [leader_back]\n",
@@ -224,7 +224,7 @@ TEST(no_more_properties_than_can_be_judged)
         f.s = muster_scenario_load("s.yml", &f.sources, &own, &f.d);
         assert_int_equal(f.s == NULL, more);
         if (more)
-            assert_non_null(strstr(printed(), "error: 129 properties are to be judged, and 128 "
+            assert_non_null(strstr(printed(), "error: 129 properties would be checked, and 128 "
                                               "is the most: name fewer"));
     }
 }

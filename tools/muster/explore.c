@@ -219,7 +219,7 @@ static void print_judged(const struct muster_scenario *s)
     bool any = false;
     for (uint32_t i = 0; i < s->property_count; i++) {
         if (s->properties[i].named && is_in_force(s, i)) {
-            printf("%s%s", any ? ", " : "  judged beside the usual properties: ",
+            printf("%s%s", any ? ", " : "  checked besides the default properties: ",
                    s->properties[i].property->name);
             any = true;
         }

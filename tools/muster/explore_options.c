@@ -201,7 +201,7 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
         return muster_options_usage(o, "'%s' is about faults; say how many, as in '--faults 1'",
                                     ret->has_kinds ? "--kinds" : "--for");
     if (ret->draws > 0 && ret->progress)
-        return muster_options_usage(o, "drawn runs cannot be continued; leave out '--progress'");
+        return muster_options_usage(o, "random runs cannot be resumed; leave out '--progress'");
     if (ret->draws > 0) {
         ret->jobs = 1;
         ret->merges = false;

@@ -216,7 +216,7 @@ int muster_exploration_load(struct muster_exploration *x,
     } else if (is_same_search(&head.identity, identity, path)) {
         loaded = get_rest(&f, &head, x);
         if (!loaded)
-            muster_options_say("'%s' is damaged; remove it to begin anew", path);
+            muster_options_say("'%s' is damaged; remove it to start over", path);
     }
     (void)fclose(f.file);
     return loaded ? 0 : MUSTER_EXIT_INVALID;

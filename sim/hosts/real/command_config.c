@@ -69,7 +69,7 @@ static const struct muster_field fields[] = {
 static const struct muster_field cluster_fields[] = {
     FIELD("time", WORD, "the clock that programs run on", INTO(muster_service_config, timing),
           .words = timings),
-    FIELD("check", SCALAR, "a program that judges the trace", .form = MUSTER_FIELD_LIST),
+    FIELD("check", SCALAR, "a program that checks the trace", .form = MUSTER_FIELD_LIST),
     FIELD("redis", WORD, "muster's own Redis, or a redis-server",
           INTO(muster_service_config, redis), .words = stores),
     FIELD("speed", NUMBER, "time passes so many times faster", INTO(muster_service_config, speed),

@@ -218,7 +218,7 @@ bool real_can_play(const struct muster_scenario *s, char *why, size_t size)
     }
     reason = unseen_demand(s);
     if (reason)
-        (void)snprintf(why, size, "only the simulator can judge %s", reason);
+        (void)snprintf(why, size, "only the simulator can check %s", reason);
     return !reason;
 }
 
