@@ -63,6 +63,11 @@ class ClearingUp(RealCase):
         self.assertIn("n1 floods its output", self.play(1))
         self.assert_nothing_is_left()
 
+    def test_expectations_see_all_of_a_long_output(self):
+        self.write("seq 15000; sleep 3; seq 5001; sleep 600", duration="12s",
+                   expect=[{"during": ["0s", "12s"], "event": "printed", "at_most": 20000}])
+        self.assertIn("20001", self.play(2))
+
     def test_a_flood_without_a_line_end(self):
         self.write(STUBBORN + "yes | tr -d '\\n'")
         self.assertIn("n1 floods its output", self.play(1))

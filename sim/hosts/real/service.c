@@ -11,9 +11,6 @@
 
 #define OWN_VARIABLES 11
 #define WAKING_MAX    (250 * MUSTER_MILLISECOND) /* real time */
-/* What goes into the trace. Patterns see all lines. */
-#define LINES_KEPT   20000 /* of each member */
-#define TRAFFIC_KEPT 100000
 /* More output is a flood, which would keep muster from all else. */
 #define LINES_A_SECOND 10000
 #define BYTES_A_SECOND (1 << 20)
@@ -162,8 +159,7 @@ static void on_line(void *cookie, const char *line)
              name_of(m), LINES_A_SECOND, line);
         return;
     }
-    if (m->lines++ < LINES_KEPT)
-        service_note(m, MUSTER_SERVICE_PRINTED, text);
+    service_note(m, MUSTER_SERVICE_PRINTED, text);
     service_matcher_read(&m->matcher, line, on_match, m);
 }
 
@@ -207,11 +203,6 @@ static void observe(void *self)
 
 /* ---- Redis ---- */
 
-static uint64_t record_traffic(struct service *s, struct muster_record *r)
-{
-    return s->traffic++ < TRAFFIC_KEPT ? run_record(s->run, r) : 0;
-}
-
 static uint64_t on_request(void *self, struct muster_record *r)
 {
     struct service *s = self;
@@ -221,7 +212,7 @@ static uint64_t on_request(void *self, struct muster_record *r)
     service_key_on_command(m, r->data);
     if (!m->life.config->leads.url)
         service_is_awake(m);
-    return record_traffic(s, r);
+    return run_record(s->run, r);
 }
 
 /* To the world a reply would begin the first step of a member that wakes up. */
@@ -234,7 +225,7 @@ static void on_reply(void *self, struct muster_record *r, uint32_t master)
     muster_outside_advance(run->world, run_now(run));
     if (r->kind == MUSTER_IN_REPLY)
         run_record_executed(run, r, muster_outside_route(run->world, r->process, master));
-    (void)record_traffic(s, r);
+    (void)run_record(s->run, r);
 }
 
 /* ---- stopping, and faults ---- */

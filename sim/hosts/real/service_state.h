@@ -40,14 +40,12 @@ struct service_member {
     struct life life;
     struct service_matcher matcher;
     int64_t clock_steps;              /* ns: all that the timeline has added to its clock */
-    uint32_t lines;                   /* of its output in the trace */
     struct muster_buffer key_command; /* flat: its last command that named `key` */
 };
 
 struct service {
     struct real_run *run;
     struct service_member member[MUSTER_MEMBERS_MAX];
-    uint32_t traffic;     /* records of commands and replies in the trace */
     const char *faketime; /* path of the library; null: no member needs it */
     struct {
         struct muster_buffer value; /* as it was last read */
