@@ -291,8 +291,8 @@ void store_client_expire(struct muster_world *w, uint32_t p, muster_time clock)
 void store_client_start(struct muster_world *w, uint32_t p, uint64_t seed)
 {
     struct process *x = &w->process[p];
-    x->instance = w->store.address;
-    x->stays = false;
+    if (!x->stays)
+        x->instance = w->store.address;
     for (uint32_t m = 0; m < w->scenario->store.masters; m++)
         (void)store_lose_reply(&w->store.group[m], p); /* it was for the previous incarnation */
     x->connection_due = MUSTER_NEVER;

@@ -158,6 +158,11 @@ class RedisFaults(Case):
                   "{at: 1500ms, for: 5s, store: crash}, {at: 3s, store: failover, stay: n1}",
                   "store: {replicas: 1, persistence: everysec}")
 
+    def test_a_restarted_node_stays_with_the_old_master(self):
+        self.play("sleep(9000) assert(redis('DBSIZE') == (me == 'n1' and 0 or 1))",
+                  "{at: 2s, store: failover, stay: n1}, {at: 3s, store: set, key: k, value: v}, "
+                  "{at: 4s, for: 1s, crash: n1}", "store: {replicas: 1}")
+
     def test_a_partition_delays_resynchronization(self):
         for restart in ("restart", "restart, replica: 1"):
             for lasts, keys in (("50s", 0), ("3s", 1)):
