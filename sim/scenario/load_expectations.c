@@ -16,34 +16,35 @@ static const char *const modes[] = {"PRIMARY", "HEURISTIC", "SAFE", NULL};
 static const char *const results[] = {MUSTER_RESULTS(X) NULL};
 #undef X
 
-static const struct muster_field not_fields[] = {FIELD("not", WHO, "does not lead"), {0}};
+static const struct muster_field not_fields[] = {FIELD("not", WHO, "one selector that must not match the leader"), {0}};
 
 #define COUNT_MOST .most = (MUSTER_ANY - 1)
 const struct muster_field muster_expect_fields[] = {
-    FIELD("by", TIME, "it is so at some time up to then", .otherwise = "the end"),
-    FIELD("after", TIME, "with `by`: and not before"),
-    FIELD("at", TIME, "it is so at this time"),
-    FIELD("during", TIME, "it is so all the time from one to the other", .form = MUSTER_FIELD_LIST,
+    FIELD("by", TIME, "must hold at some point up to this time", .otherwise = "the end"),
+    FIELD("after", TIME, "with `by`: start of the window"),
+    FIELD("at", TIME, "must hold at this time"),
+    FIELD("during", TIME, "must hold throughout this window", .form = MUSTER_FIELD_LIST,
           .least = 2, .most = 2, .example = "[10s, 20s]"),
-    FIELD("leader", WHO, "who leads; also `any` and `none`"),
-    FIELD("leader", MAPPING, "who does not lead", .fields = not_fields, .example = "{not: old}"),
-    FIELD("leaders", TEXT, "who is elected, in order: every election, and no other",
+    FIELD("leader", WHO, "one selector that must match the leader, `any` or `none`"),
+    FIELD("leader", MAPPING, "exclude a leader", .fields = not_fields, .example = "{not: old}"),
+    FIELD("leaders", TEXT, "the winners of all elections, in order",
           .form = MUSTER_FIELD_LIST, .example = "[n1, n3, n1]"),
-    FIELD("event", TEXT, "an event happens"),
+    FIELD("event", TEXT, "count this event"),
     FIELD("mode", WORD, "the fallback mode", .words = modes),
-    FIELD("result", WORD, "an action ends so, or is skipped", .words = results),
-    FIELD("target", TEXT, "a target accepts effects"),
-    FIELD("state", SCALAR, "what the process says of itself", .form = MUSTER_FIELD_BY_NAME,
-          .example = "{role: leader}"),
+    FIELD("result", WORD, "count actions with this result", .words = results),
+    FIELD("target", TEXT, "count the effects that this target accepts"),
+    FIELD("state", SCALAR, "values that the process reports", .form = MUSTER_FIELD_BY_NAME,
+          .example = "{lease: leading}"),
     FIELD("counter", TEXT,
           "how often something happens: `elections`, `store_commands`, one of your "
           "own ([numbers](../testing/comparing-settings.md))"),
-    FIELD("leaderless", MAPPING, "for how long nobody leads, at most",
+    FIELD("leaderless", MAPPING, "limits on time without a leader",
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
-    FIELD("recovery", MAPPING, "how long a fault lasts, at most", .fields = muster_recovery_fields,
+    FIELD("recovery", MAPPING, "limits on recovery time", .fields = muster_recovery_fields,
           .example = "{longest: 40s}"),
-    FIELD("of", WHO, "of whom", .otherwise = "anybody; with `mode` and `state` all that run"),
-    FIELD("action", TEXT, "with `result`: of which action"),
+    FIELD("of", WHO, "one selector for the nodes to check; not with `target`",
+          .otherwise = "any node; with `mode` and `state` all running nodes"),
+    FIELD("action", TEXT, "with `result`: the action"),
     FIELD("accepted", NUMBER, "with `target`: this many effects", COUNT_MOST),
     FIELD("count", NUMBER, "exact count", COUNT_MOST),
     FIELD("at_least", NUMBER, "minimum count", COUNT_MOST, .otherwise = "1"),

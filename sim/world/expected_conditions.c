@@ -94,6 +94,26 @@ static void fail_with_modes(struct muster_world *w, uint32_t i)
     expect_fail(w, i, "%s", room);
 }
 
+/* "n1 does not match: it reports lease=idle", with the node's values for the expected keys. */
+static void fail_with_state(struct muster_world *w, uint32_t i, uint32_t p)
+{
+    char text[DESCRIPTION_MAX] = " ", room[160] = "";
+    struct muster_text t = muster_text_in(room, sizeof room);
+    (void)w->scenario->process->describe(w->process[p].self, text + 1, sizeof text - 1);
+    for (const char *pair = w->scenario->expect[i].word; *pair; pair += *pair == '\n') {
+        const size_t key = strcspn(pair, "=");
+        const char *at = text;
+        while (at && strncmp(at + 1, pair, key + 1) != 0)
+            at = strchr(at + 1, ' ');
+        muster_text_add(&t, t.length > 0 ? ", " : "");
+        muster_text_add(&t, at ? "" : "no key ");
+        muster_text_add_bytes(&t, (struct muster_bytes){(const uint8_t *)(at ? at + 1 : pair),
+                                                        at ? strcspn(at + 1, " ") : key});
+        pair += strcspn(pair, "\n");
+    }
+    expect_fail(w, i, "%s does not match: it reports %s", w->process[p].name, room);
+}
+
 void expect_condition_fail(struct muster_world *w, uint32_t i)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
@@ -106,9 +126,12 @@ void expect_condition_fail(struct muster_world *w, uint32_t i)
     else if (x->kind == MUSTER_EXPECT_LEADER)
         expect_fail(w, i, "the leader is %s with epoch %llu", w->process[p].name,
                     (unsigned long long)w->process[p].claim.epoch);
-    else if (x->kind == MUSTER_EXPECT_MODE && w->process[p].running)
+    else if (!w->process[p].running)
+        expect_fail(w, i, "%s is down", w->process[p].name);
+    else if (x->kind == MUSTER_EXPECT_MODE)
         fail_with_modes(w, i);
+    else if (w->scenario->process->describe)
+        fail_with_state(w, i, p);
     else
-        expect_fail(w, i, "%s %s", w->process[p].name,
-                    w->process[p].running ? "does not match" : "is down");
+        expect_fail(w, i, "%s reports no state", w->process[p].name);
 }

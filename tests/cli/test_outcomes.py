@@ -121,6 +121,11 @@ class Outcomes(ScriptCase):
         self.said("shrink x.yaml -o s.yaml")
         self.assertIn(" is SAFE\n", self.said("run s.yaml", 2))
 
+    def test_an_unmet_state_shows_what_the_node_reports(self):
+        self.write("x.yaml", "version: 1\nduration: 30s\n"
+                   "expect: [{at: 30s, of: leader, state: {lease: idle, role: x}}]")
+        self.assertIn("it reports lease=leading, no key role", self.said("run x.yaml", 2))
+
     def test_shrinking_keeps_a_script_error(self):
         self.write("m.lua", "sleep(1)\nassert(config.wait)\nassert(config.missing)\n")
         self.write("x.yaml", "version: 1\nduration: 9s\nnetwork: {latency: 3ms}\n"
