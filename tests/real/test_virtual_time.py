@@ -38,6 +38,11 @@ class VirtualCase(RealCase):
 
 
 class Commands(VirtualCase):
+    def test_cr_and_nul_hide_nothing_from_patterns(self):
+        self.write(r"printf '\0elected\r\n'; idle",
+                   {"leads": {"output": "^elected$", "until": "deposed"}}, 2)
+        self.assertIn("one_leader violated", self.play(1))
+
     def test_a_failure_repeats_and_replays(self):
         self.write(LOCK, LEADS, 2, timeline=[PAUSE])
         self.assertIn("one_leader violated at 12.", self.play(1, "--html", "x.html"))

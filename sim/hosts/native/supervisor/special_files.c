@@ -25,8 +25,11 @@ static unsigned output_events(struct sv_file *f)
 
 static void end_line(struct output *o)
 {
-    sv_notify((struct sv_notice){PRINTED, o->file.node->index, o->program}, o->line.at,
-              o->line.size);
+    size_t size = 0;
+    for (size_t i = 0; i < o->line.size; i++)
+        if (o->line.at[i] != '\r' && o->line.at[i] != 0)
+            o->line.at[size++] = o->line.at[i];
+    sv_notify((struct sv_notice){PRINTED, o->file.node->index, o->program}, o->line.at, size);
     sv_bytes_drop(&o->line, o->line.size);
     sv.ends_turn = true; /* the caller may react to the line before the program goes on */
 }

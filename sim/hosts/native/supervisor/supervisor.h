@@ -31,8 +31,8 @@ struct muster_supervisor_callbacks {
     /* Whether a packet sent now is lost. TCP retransmits it with Linux's backoff. */
     bool (*is_cut)(void *cookie, int from, int to);
     int64_t (*latency)(void *cookie, int from, int to, size_t size);
-    /* A line on standard output or error, null-terminated, without its newline. Only a line of more
-     * than 1 MiB comes in parts. `program` is a result of muster_supervisor_start. */
+    /* A line on standard output or error, null-terminated, without LF, CR and NUL. Only a line of
+     * more than 1 MiB comes in parts. `program` is a result of muster_supervisor_start. */
     void (*printed)(void *cookie, int node, int program, const char *line, size_t size);
     /* The first process of a program has ended, other than by muster_supervisor_kill. Its
      * descendants keep running. `status` is that of wait(). */
