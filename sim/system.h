@@ -91,7 +91,7 @@ struct muster_system {
 };
 
 /* Register hooks, before muster_main or any scenario is loaded. *system must outlive all scenarios.
- * Returns false if its process has hooks already, or MUSTER_SYSTEMS_MAX are registered. */
+ * Returns false if its process is null or has hooks, or MUSTER_SYSTEMS_MAX are registered. */
 bool muster_system_register(const struct muster_system *system);
 
 /* The hooks for a process name or a scenario. Never null: without any, all fields are zero. */

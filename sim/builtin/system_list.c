@@ -19,7 +19,7 @@ static const struct muster_system **find_slot(const char *process)
 
 bool muster_system_register(const struct muster_system *system)
 {
-    const struct muster_system **slot = find_slot(system->process->name);
+    const struct muster_system **slot = system->process ? find_slot(system->process->name) : NULL;
     if (!slot || *slot)
         return false;
     *slot = system;

@@ -275,6 +275,10 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     f->file_kib = muster_doc_get(muster_doc_get(s->root, "disk"), "file_kib") ? s->file_kib : 0;
     memset(base, 0, sizeof *base);
     read_shape(base, f, s);
+    *problem = "the fuzz_profile hook of its system gives no faults, or a pace above one day";
+    if (f->system->fuzz_profile &&
+        (plan_profile(s).faults == 0 || base->pace > 86400 * MUSTER_SECOND))
+        return false;
     *problem = "it is too large for the fuzzer, which takes 8 KiB of script and settings, "
                "and 48 entries of 191 bytes";
     if (!read_head(base, s, s->fuzz.surroundings) || !add_liveness(base, s) ||

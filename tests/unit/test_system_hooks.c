@@ -51,7 +51,7 @@ static void explain_no_leader(const void *config, muster_time now, struct muster
 static void fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile)
 {
     profile->pace = ((const struct raft_config *)s->config)->election;
-    profile->faults = MUSTER_FAULT_BIT(PAUSE);
+    profile->faults = s->members > 1 ? MUSTER_FAULT_BIT(PAUSE) : 0;
 }
 
 static void add_faults(struct muster_plan *p, muster_time from, muster_time until,
@@ -116,6 +116,7 @@ TEST(a_process_has_one_set_of_hooks)
 {
     register_hooks();
     assert_false(muster_system_register(&hooks));
+    assert_false(muster_system_register(&(struct muster_system){0}));
     assert_ptr_equal(muster_system_named("hooked"), &hooks);
     assert_null(muster_system_named("raft")->process);
 }
@@ -153,6 +154,10 @@ TEST(the_fuzzer_uses_the_profile_and_the_fault_patterns)
         muster_plan_write(&plan, text);
         assert_non_null(strstr(text, "pause: [n3, n1]"));
     }
+    muster_scenario_free(s);
+    s = load(HEAD "cluster: {process: hooked, nodes: 1}\n");
+    assert_false(muster_plan_frame_of(&frame, &base, s, &problem));
+    assert_non_null(strstr(problem, "fuzz_profile hook"));
     muster_scenario_free(s);
 }
 
