@@ -4,6 +4,6 @@ cluster:
   process: command
   config:
     time: virtual
-    run: [python3, worker_mended.py]
+    run: [/usr/bin/python3, worker_mended.py]   # the Python that sees python3-redis
     leads: {output: became leader, until: lost the lock}
     acts: {output: 'job (\d+) done'}
