@@ -16,7 +16,10 @@ static const char *const modes[] = {"PRIMARY", "HEURISTIC", "SAFE", NULL};
 static const char *const results[] = {MUSTER_RESULTS(X) NULL};
 #undef X
 
-static const struct muster_field not_fields[] = {FIELD("not", WHO, "one selector that must not match the leader"), {0}};
+static const struct muster_field not_fields[] = {
+    FIELD("not", WHO, "one selector that must not match the leader"),
+    {0},
+};
 
 #define COUNT_MOST .most = (MUSTER_ANY - 1)
 const struct muster_field muster_expect_fields[] = {

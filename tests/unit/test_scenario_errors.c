@@ -14,7 +14,7 @@ TEST(include_cycles_and_missing_files_are_errors)
         printed(),
         "a.inc.yaml:1:11: error: cannot include 'a.inc.yaml': it includes itself\n"
         "include: [a.inc.yaml]\n          ^\n"
-        "s.yml:1:1: error: 'duration' is missing: how much virtual time a run has, such as "
+        "s.yml:1:1: error: 'duration' is missing: virtual time per run, such as "
         "duration: 60s\nversion: 1\n^\n"
         "s.yml:2:23: error: 'plain.yml' is no fragment; included files are named *.inc.yaml\n"
         "include: [a.inc.yaml, plain.yml, gone.inc.yaml]\n                      ^\n"

@@ -107,7 +107,7 @@ TEST(malformed_orders_are_errors)
     static const char *const cases[][2] = {
         {"{at: 1s, anomaly: power_fault}", "a mapping such as {type: power_fault"},
         {"{at: 1s, anomaly: {severity: 0.5}}",
-         "'type' is missing: of the anomaly, such as type: power_fault"},
+         "'type' is missing: anomaly type, such as type: power_fault"},
         {"{at: 1s, anomaly: {type: two words}}", "'two words' is no type of anomaly"},
         {"{at: 1s, anomaly: {type: a, severity: 1.5}}", "1.5' is out of range"},
         {"{at: 1s, anomaly: {type: a, confidence: sure}}", "s.yml:5:"},

@@ -163,7 +163,8 @@ static void print_scenario(struct page *p)
                 "[writing a scenario](../testing/scenarios.md)");
     fputs(
         "| range | `1ms..5ms`; both ends belong to it |\n"
-        "| who | `n2`, `leader`, `follower` (one, random), `followers`, `all`, `any` (one, random), "
+        "| who | `n2`, `leader`, `follower` (one, random), `followers`, `all`, "
+        "`any` (one, random), "
         "`minority`, `majority` (of the last partition), a name given by `as`, or a list of "
         "these |\n",
         p->out);
