@@ -348,14 +348,32 @@ static void add_clock_jump(struct history *h, const struct sighting *s)
     one->breaks = MUSTER_ASSUME_DRIFT;
 }
 
+/* Whether the member got replies between two stalls, and each took at least `delay`. Late replies
+ * can keep a slow process so busy that it misses no deadline for a while. */
+static bool stays_slow(const struct evidence *e, const struct sighting *earlier,
+                       const struct sighting *later, muster_dur delay)
+{
+    bool has_reply = false;
+    for (size_t i = evidence_find(e, earlier->at); &e->seen.at[i] < later; i++) {
+        const struct sighting *s = &e->seen.at[i];
+        if (s->kind != SEEN_ANSWER || s->member != later->member)
+            continue;
+        if (s->at - s->since < delay)
+            return false;
+        has_reply = true;
+    }
+    return has_reply;
+}
+
 /* A slow process misses deadline after deadline, by about the same short time. */
 static bool is_same_delay(const struct findings *f, const struct sighting *earlier,
                           const struct sighting *later)
 {
     const muster_dur shorter = muster_time_min(earlier->stall.late, later->stall.late);
     const muster_dur longer = muster_time_max(earlier->stall.late, later->stall.late);
-    return later->since < earlier->at + 2 * findings_silence_limit(f) && longer < 2 * shorter &&
-           longer < findings_config(f)->renew_every;
+    return longer < 2 * shorter && longer < findings_config(f)->renew_every &&
+           (later->since < earlier->at + 2 * findings_silence_limit(f) ||
+            stays_slow(f->e, earlier, later, shorter));
 }
 
 static void find_stalls(struct history *h)
