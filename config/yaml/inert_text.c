@@ -27,8 +27,13 @@ static bool is_command(const char *at, bool leading)
 
 void muster_inert_vprintf(FILE *out, const char *format, va_list ap)
 {
-    char *text;
-    const int size = vasprintf(&text, format, ap);
+    char line[4096], *text = line; /* ordinary reports must work when the heap is exhausted */
+    va_list copy;
+    va_copy(copy, ap);
+    int size = vsnprintf(line, sizeof line, format, copy);
+    va_end(copy);
+    if (size >= (int)sizeof line)
+        size = vasprintf(&text, format, ap);
     if (size < 0)
         muster_memory_short();
     const char *const end = text + size, *pending = text;
@@ -45,7 +50,8 @@ void muster_inert_vprintf(FILE *out, const char *format, va_list ap)
         at += length;
     }
     fputs(pending, out);
-    free(text);
+    if (text != line)
+        free(text);
 }
 
 void muster_inert_printf(FILE *out, const char *format, ...)
