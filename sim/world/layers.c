@@ -129,7 +129,7 @@ void layers_observe(struct muster_world *w, const struct layer *list, uint32_t p
         if (!((parameters | if_lowered) & bit) || l->by == 0 || w->entry[l->by - 1].acted)
             continue;
         const uint64_t below = value_below(list, l);
-        if (parameters & bit ? l->sets.value != below : l->sets.value < below)
+        if ((parameters & bit) ? l->sets.value != below : l->sets.value < below)
             entry_acted(w, l->by);
     }
 }

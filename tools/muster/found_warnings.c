@@ -307,7 +307,8 @@ void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
         add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)
         add_outside_state(e);
-    if (!measures && total.runs > 0 && e->warnings.count == 0) /* else one may be the reason */
+    /* Another warning may already give the reason. */
+    if (e->scenario && s->runs && !measures && total.runs > 0 && e->warnings.count == 0)
         add_nothing_checked(e, s);
     s->warnings = e->warnings.at;
     s->warning_count = e->warnings.count;
