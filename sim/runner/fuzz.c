@@ -131,6 +131,9 @@ static void add_failure(struct muster_fuzz *x, uint32_t i)
     }
     if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX)
         return;
+    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX - 1)
+        x->say("the limit of %d findings is reached; further failures are only counted",
+               MUSTER_FUZZ_FINDINGS_MAX);
     struct muster_fuzz_finding *f = &x->findings[x->finding_count];
     *f = (struct muster_fuzz_finding){.count = 1,
                                       .code = result->code,

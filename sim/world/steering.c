@@ -2,6 +2,7 @@
 /* Steps that the caller chooses: see steering.h. */
 #include "sim/world/steering.h"
 
+#include "sim/world/limit_reached.h"
 #include "sim/world/network.h"
 #include "sim/world/store_client.h"
 
@@ -13,6 +14,9 @@ const char *const muster_step_names[MUSTER_STEP_KINDS] = {MUSTER_STEP_EVENTS(X)
 muster_dur world_steered_draw(struct muster_world *w, muster_dur least, muster_dur greatest)
 {
     struct steering *s = &w->steering;
+    if (least != greatest && s->draws == MUSTER_STEP_DRAWS_MAX && s->late != 0)
+        muster_limit_reached(w, "one step has more than %d latencies to vary; use '--late 0'",
+                             MUSTER_STEP_DRAWS_MAX);
     if (least == greatest || s->draws == MUSTER_STEP_DRAWS_MAX)
         return least;
     return (s->late >> s->draws++ & 1) ? greatest : least;
@@ -132,9 +136,10 @@ static struct ready_event describe(const struct muster_world *w, struct muster_q
                                 muster_queue_slot(entry) & ~MUSTER_QUEUE_TIMER};
 }
 
-/* Add an event in its usual place. If the list is full, the last one has to wait. */
+/* Add an event in its usual place. If the list is full, the last one is left out. */
 static void insert_ready(struct ready_events *ready, struct ready_event event)
 {
+    ready->overflows |= ready->count == READY_MAX;
     if (ready->count == READY_MAX && ready->at[READY_MAX - 1].entry.order < event.entry.order)
         return;
     uint32_t i = ready->count < READY_MAX ? ready->count++ : READY_MAX - 1;
@@ -175,6 +180,7 @@ bool steering_ready(struct muster_world *w, muster_time until, struct ready_even
     struct muster_queue *q = &w->queue;
     assert(w->steering.on || w->failed);
     ret->count = 0;
+    ret->overflows = false;
     while (q->count > 0 && steering_is_void(w, q->heap[0]))
         muster_queue_pop(q);
     if (w->failed || q->count == 0 || q->heap[0].time > until ||
@@ -369,6 +375,8 @@ bool steering_take(struct muster_world *w, const struct ready_events *ready,
 {
     assert(w->steering.on && step->at == w->now);
     w->steering.late = step->late;
+    if (ready->overflows)
+        muster_limit_reached(w, "more than %d events are due at once; use fewer nodes", READY_MAX);
     w->steering.draws = 0;
     if (step->kind >= MUSTER_STEP_FIRST_FAULT) {
         if (!steering_can_strike(w, step->kind, step->process))

@@ -8,11 +8,12 @@
 #include "sim/luck.h"
 #include "sim/world/world_inside.h"
 
-#define READY_MAX 512 /* further events of an instant become ready when these have happened */
+#define READY_MAX 512
 
 /* The events that can happen next, in their usual order. All are due now. Of each stream only the
  * first is ready; an event of the timeline is ready alone. */
 struct ready_events {
+    bool overflows; /* more than READY_MAX are due; the next step ends the run */
     uint32_t count;
     struct ready_event {
         struct muster_queue_entry entry;

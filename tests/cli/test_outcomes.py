@@ -105,6 +105,15 @@ class Outcomes(ScriptCase):
             self.said("explore x.yaml --jobs 1 --faults 1 --kinds crash -o c.yaml " + how, 1)
             self.assertIn("p violated at 10.0s", self.said("run c.yaml", 1))
 
+    def test_explore_names_the_limits_of_its_search(self):
+        for count, late, text in (65, 1, "64 latencies"), (300, 0, "512 events"):
+            self.write("x.yaml", "version: 1\nduration: 1s\nalways: [script_runs]\n"
+                       "cluster: {nodes: 2, process: lua, script: "
+                       f"\"for i = 1, {count} do send(me == 'n1' and 'n2' or 'n1', 'x') end\"}}")
+            until = "1us" if late else "1s"
+            self.assertIn(text, self.said(
+                f"explore x.yaml -j1 --from 0s --until {until} --faults 0 --late {late}", 2))
+
     def test_explore_checks_what_it_claims(self):
         self.model("leading(true)", "expect_failure: one_leader")
         self.said("explore x.yaml --jobs 1 -o c.yaml", 1)
