@@ -42,7 +42,7 @@ if has_supervisor
   )
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
     depend_files: files('clock_page.h', 'vdso.c', 'vdso.ld'),
-    command: [find_program('build-vdso'), '@OUTPUT@', meson.project_source_root(), cc.cmd_array()])
+    command: [find_program('embed-vdso'), '@OUTPUT@', meson.project_source_root(), cc.cmd_array()])
 endif
 supervisor_lib = static_library('muster-supervisor', supervisor_sources,
   include_directories: root_inc, dependencies: [xxhash_dep, dependency('threads')])
