@@ -126,7 +126,7 @@ class Findings(Exploring):
         self.write("blind.yaml", RACE.replace("always: [one_leader]\n", ""))
         self.assertIn("two leaders are NOT looked for",
                       self.explore("blind.yaml", "--late", "0", code=2).stdout)
-        self.assertIn("usual properties: one_leader\n", self.explore("race.yaml", code=1).stdout)
+        self.assertIn("default properties: one_leader\n", self.explore("race.yaml", code=1).stdout)
         self.assertNotIn("NOT looked for", self.explore(*BOUND).stdout)
 
     def test_expectations_and_liveness_are_not_judged(self):

@@ -121,7 +121,7 @@ class Outcomes(ScriptCase):
         self.model("sleep(5)", "assumptions: {drift: false}", "always: [one_valid_lease]")
         text = self.said("explore x.yaml --jobs 1 --faults 0", 2)
         self.assertIn("drops an assumption", text)
-        self.assertNotIn("judged beside", text)
+        self.assertNotIn("checked besides", text)
 
     def test_shrinking_keeps_the_modes_that_were_seen(self):
         self.write("x.yaml", "version: 1\nduration: 70s\nexpect: [{at: 65s, mode: SAFE}]\n"
