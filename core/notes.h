@@ -175,7 +175,8 @@ extern "C" {
     X(ROLE_CHANGED, role_changed, (leads, epoch),                                                  \
       "on_change is to be told of a new role or leader (text: the leader, if known)")              \
     X(ON_CHANGE_FAILED, on_change_failed, (how, code),                                             \
-      "on_change failed or was killed (enum muster_program_end); it is not called again for this")
+      "on_change failed or was killed (enum muster_program_end); it is not called again for this") \
+    X(OP_REPORTED, op_reported, (NONE), "a custom process reports a client operation (text: JSON)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

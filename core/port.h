@@ -106,6 +106,7 @@ enum muster_verb {
     MUSTER_VERB_RESUME,       /* cluster actions start again */
     MUSTER_VERB_VOTER_INIT,   /* a voter without a valid state may get a new one: "floor=N" */
     MUSTER_VERB_WORK, /* submit a work item: "id=ID action=NAME idempotent=yes|no parameters…" */
+    MUSTER_VERB_OPERATION, /* perform an operation of the workload: JSON (sim/operation.h) */
 };
 
 /* Flags of START. */

@@ -405,6 +405,7 @@ struct muster_group {
 };
 
 struct muster_luck;
+struct muster_workload;
 
 struct muster_scenario {
     const char *path, *name, *defends;
@@ -470,6 +471,7 @@ struct muster_scenario {
     uint32_t group_count;
 
     const struct muster_health_state *health_changes; /* what each point of `health` changes */
+    const struct muster_workload *workload;           /* null: the scenario has none */
 };
 
 /* The keys of a scenario file. */

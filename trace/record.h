@@ -121,7 +121,14 @@ extern "C" {
       "a guard started the program of while_leading")                                              \
     X(PROGRAM_TERM, "program_term", program_term, (epoch), "a guard sent TERM to its program")     \
     X(PROGRAM_DOWN, "program_down", program_down, (epoch, how, code),                              \
-      "the program of while_leading is gone (enum muster_program_end)")
+      "the program of while_leading is gone (enum muster_program_end)")                            \
+    X(OP_INVOKE, "op_invoke", op_invoke, (op, client), "a client operation began (data: JSON)")    \
+    X(OP_OK, "op_ok", op_ok, (op, client), "a client operation took effect (data: JSON)")          \
+    X(OP_FAIL, "op_fail", op_fail, (op, client), "a client operation had no effect (data: JSON)")  \
+    X(OP_INFO, "op_info", op_info, (op, client),                                                   \
+      "the outcome of a client operation is unknown (data: JSON)")                                 \
+    X(OP_CONFLICT, "op_conflict", op_conflict, (op, culprit),                                      \
+      "one of the operations that make the history invalid (data: a description)")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \

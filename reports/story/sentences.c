@@ -65,6 +65,11 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(REPLICA_LEFT) = {MUSTER_NOTABLE, "{p} leaves a replica, to find the primary"},
     WORLD(RECONNECT_PAUSE) = {MUSTER_DETAIL, "{p} waits before it connects to the store again"},
     WORLD(KEY_EXPIRED) = {MUSTER_NOTABLE, "the store forgets {data}: its time is over"},
+    WORLD(OP_INVOKE) = {MUSTER_DETAIL, "{p} invokes operation {op}: {data}"},
+    WORLD(OP_OK) = {MUSTER_DETAIL, "operation {op} of {p} succeeds: {data}"},
+    WORLD(OP_FAIL) = {MUSTER_DETAIL, "operation {op} of {p} fails: {data}"},
+    WORLD(OP_INFO) = {MUSTER_DETAIL, "operation {op} of {p} has an unknown outcome: {data}"},
+    WORLD(OP_CONFLICT) = {MUSTER_NOTABLE, "conflicting operation: {data}"},
 
     NOTE(STARTED) = {MUSTER_TRAFFIC, "{p} has started"},
     NOTE(JOINED) = {MUSTER_DETAIL, "{p} joins the cluster"},

@@ -39,6 +39,7 @@ static enum source source_of(const struct event *e)
     case EV_FREE:
     case EV_REPLICATE:
     case EV_LUCK:
+    case EV_WORKLOAD:
     case EV_HEALTH:
     case EV_START:
     case EV_GUARD:

@@ -78,6 +78,7 @@ static enum muster_step_kind kind_of(const struct event *e)
     case EV_TARGET_WAIT:
     case EV_TARGET_END:
         return MUSTER_STEP_ACTION;
+    case EV_WORKLOAD:
     case EV_GUARD:
         return MUSTER_STEP_PROGRAM;
     case EV_FREE:

@@ -409,6 +409,7 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
     case EV_EXPECT:
         expect_on_time(w);
         break;
+    case EV_WORKLOAD:
     case EV_FREE:
         assert(false);
         break;

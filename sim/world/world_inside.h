@@ -53,6 +53,7 @@ enum event_type {
     EV_GUARD,       /* a program or its guard has something to do (programs.h) */
     EV_FAULT_END,   /* the `for` of a fault of `luck` ends (steering.h) */
     EV_LUCK,        /* another seed decides from now on (sim/luck.h) */
+    EV_WORKLOAD,    /* a client is due for an operation, or one times out (sim/history) */
 };
 
 /* A scheduled event. The slot in the queue is its index. Its data is a buffer of the pool. It takes
@@ -299,6 +300,7 @@ struct muster_world {
 
     const struct muster_system *system;
     void *cache; /* muster_world_cache */
+    struct recorder *recorder; /* of client operations; null without a workload */
     const struct muster_host *host;
     void *outside; /* the state of a host that runs the members itself; null: they run here */
     muster_record_sink sink;
