@@ -16,6 +16,15 @@ enum muster_host_capability {
     MUSTER_HOST_SIMULATED = 7,
 };
 
+/* A file that a script can require. */
+struct muster_script_module {
+    const struct muster_script_module *next;
+    const char *name; /* as given to require */
+    const char *path; /* relative to the script's directory */
+    const char *text;
+    size_t size;
+};
+
 /* Where a script stands. */
 struct muster_script_text {
     const struct muster_source *file;
@@ -23,6 +32,7 @@ struct muster_script_text {
     uint32_t line;    /* of the file: there the text begins */
     const char *text;
     size_t size;
+    const struct muster_script_module *modules;
 };
 
 struct muster_host {

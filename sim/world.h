@@ -38,6 +38,8 @@ enum muster_mistake_kind {
     /* Of unmodified programs. */
     MUSTER_MISTAKE_UNMATCHED,   /* a key never matched, likewise; text: `leads` or `acts` */
     MUSTER_MISTAKE_UNSUPPORTED, /* text: the beginning of the supervisor's warning */
+    /* A Lua property reads its own copy of a variable that nodes change; text: the variable. */
+    MUSTER_MISTAKE_OWN_COPY,
 };
 
 struct muster_mistake {

@@ -9,7 +9,8 @@ if host_machine.cpu_family() == 'x86_64' and host_machine.system() == 'linux'
   wide_hash_args = '-DMUSTER_HAS_WIDE_HASH'
 endif
 trace_lib = static_library('muster-trace',
-  files('flat_json.c', 'line.c', 'record.c', 'repeats.c', 'step.c', 'words.c', 'write.c'),
+  files('flat_json.c', 'line.c', 'message_type.c', 'record.c', 'repeats.c', 'step.c', 'words.c',
+    'write.c'),
   objects: wide_hash, include_directories: root_inc,
   c_args: [library_args, tuned_args, wide_hash_args, '-include', 'core/banned.h',
     '-DMUSTER_BANNED_SIM'],

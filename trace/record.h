@@ -128,7 +128,8 @@ extern "C" {
     X(OP_INFO, "op_info", op_info, (op, client),                                                   \
       "the outcome of a client operation is unknown (data: JSON)")                                 \
     X(OP_CONFLICT, "op_conflict", op_conflict, (op, culprit),                                      \
-      "one of the operations that make the history invalid (data: a description)")
+      "one of the operations that make the history invalid (data: a description)")                 \
+    X(PROPERTY_PRINT, "property_print", property_print, (NONE), "a Lua property called print()")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \

@@ -12,6 +12,7 @@ sim_sources += files(
   'expected_times.c',
   'faults.c',
   'follow_luck.c',
+  'goals.c',
   'health_source.c',
   'health_state.c',
   'history_lines.c',

@@ -297,6 +297,7 @@ struct muster_world {
     struct audience *audience;       /* of the world's own records; the first of all (audience.h) */
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
+    struct muster_goal *goals; /* goals.h */
 
     const struct muster_system *system;
     void *cache; /* muster_world_cache */

@@ -23,6 +23,7 @@ struct muster_real_request {
     const struct muster_real_folder *folder;
     const char *trace; /* where to write it */
     uint8_t *deeds;    /* shared memory, for muster_world_entries, then muster_vacuity_add */
+    struct muster_goals *goals; /* shared memory; may be null */
 };
 
 struct muster_real_result {

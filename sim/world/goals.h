@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Coverage goals: conditions that at least one of many runs should reach. A goal is identified by
+ * its text, and does not affect the verdict or hash of a run. */
+#ifndef MUSTER_SIM_WORLD_GOALS_H
+#define MUSTER_SIM_WORLD_GOALS_H
+
+#include "sim/world.h"
+
+#define MUSTER_GOALS_MAX 1024
+
+struct muster_goal {
+    struct muster_goal *next;
+    uint64_t hash; /* of the whole text; never 0 */
+    bool reached;
+    char text[175]; /* a longer one ends in "…" */
+};
+
+/* Declare a goal, and record whether it is reached now. The text is copied. More than
+ * MUSTER_GOALS_MAX goals end the run with a resource limit. */
+void muster_goal(struct muster_world *w, const char *text, bool reached);
+/* The goals of a run so far, as a list in its arena. */
+const struct muster_goal *muster_world_goals(const struct muster_world *w);
+
+/* The goals of many runs. Empty when zeroed. */
+struct muster_goals {
+    bool overflowed; /* some did not fit */
+    struct muster_goal at[MUSTER_GOALS_MAX];
+};
+
+/* Add the goals of the world in an arena. Several processes may add to one set in shared memory. */
+void muster_goals_add(struct muster_goals *all, const struct muster_arena *a);
+/* The next goal in alphabetical order that no run has reached, or null. Start with null. */
+const struct muster_goal *muster_goals_next_missed(const struct muster_goals *all,
+                                                   const struct muster_goal *previous);
+
+#endif
