@@ -115,6 +115,8 @@ enum muster_verb {
 /* Members exchange settings, and keep the cooldowns of their local actions on disk. Version 0.1.0
  * does neither. */
 #define MUSTER_START_SETTINGS UINT64_C(4)
+/* Without this flag a member decides as version 0.2.0 did, so that its recordings replay. */
+#define MUSTER_START_0_3 UINT64_C(8)
 /* For replays: the bits from this one on are the number of the scenario's config, from 0. */
 #define MUSTER_START_CONFIG_SHIFT 8
 

@@ -46,7 +46,8 @@ static const struct muster_layout muster_anomaly_layout = MUSTER_LAYOUT(
     PART(struct muster_anomaly, answer_block, muster_why_not_layout));
 
 static const struct muster_layout muster_enhanced_recovery_layout =
-    MUSTER_LAYOUT(struct muster_enhanced_recovery, LEFT_OUT(struct muster_enhanced_recovery, cfg),
+    MUSTER_LAYOUT(struct muster_enhanced_recovery,
+                  LEFT_OUT(struct muster_enhanced_recovery, cfg, node_cfg),
                   KEPT(struct muster_enhanced_recovery, phase_ordered, dry_run_ordered, changes,
                        heard_from, was_blind, vote_ttl, dry_run_by_config, orders_unsent,
                        orders_version, asked_at),

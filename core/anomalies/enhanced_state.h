@@ -124,6 +124,7 @@ struct muster_enhanced_recovery {
     muster_time heard_from; /* by then each live member has been heard; 0: no cycle yet */
     bool was_blind;         /* the store was away, and the members were not counted since */
     muster_dur vote_ttl;
+    const struct muster_config *node_cfg;
     bool dry_run_by_config;  /* and no operator has ended it in this life */
     bool orders_unsent;      /* this leader's ledger does not have the orders yet … */
     uint64_t orders_version; /* … or has them in this version, which is not stored yet; else 0 */

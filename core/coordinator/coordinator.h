@@ -51,6 +51,7 @@ struct muster_standing {
     enum muster_result refusal;
     bool paused;              /* an operator has paused recovery: no cluster action starts (R16) */
     bool knows_newest_ledger; /* this member leads, and its `ledger` is the newest (R16) */
+    bool lacks_holders;       /* no ledger can be stored: too many voters have hold_history off */
     /* The newest version that `store_ledger` returned under this epoch and that a majority has on
      * disk; 0: none. */
     uint64_t ledger_stored;

@@ -15,7 +15,7 @@ const struct muster_layout muster_self_layout =
 
 const struct muster_layout muster_members_layout =
     MUSTER_LAYOUT(struct muster_members, LEFT_OUT(struct muster_members, cfg, count, at),
-                  KEPT(struct muster_members, polled, present),
+                  KEPT(struct muster_members, polled, since_0_3, present),
                   PART(struct muster_members, voter, muster_member_record_layout));
 
 static const struct muster_layout muster_memory_file_layout =
@@ -37,6 +37,7 @@ static const struct muster_layout muster_settings_exchange_layout =
                   KEPT(struct muster_settings_exchange, text, known, life, came, was_known, started,
                        asking, asked, told, at, publish, was_present, lost, is_blank, waits_since,
                        listed_by),
+                  KEPT(struct muster_settings_exchange, lacks_holders),
                   PART(struct muster_settings_exchange, memory, muster_memory_file_layout),
                   PART(struct muster_settings_exchange, of, muster_member_settings_layout),
                   PART(struct muster_settings_exchange, ttl, muster_settings_exchange_ttl_layout));

@@ -39,6 +39,7 @@ struct muster_members {
     uint32_t count;
     struct muster_member *at;
     muster_time polled; /* sending of the last poll; 0: there was none */
+    bool since_0_3;     /* MUSTER_START_0_3 */
     bool present[MUSTER_VOTERS_MAX];
     struct muster_member_record voter[MUSTER_VOTERS_MAX]; /* copies for the lease */
 };
@@ -64,5 +65,8 @@ void muster_members_polled(struct muster_members *m, muster_time now, muster_tim
  * unknown, so it counts from the sending of the poll before. A record that was written while this
  * member was stalled, or before it started, is therefore not taken for a new one. */
 bool muster_members_fresh(const struct muster_members *m, muster_time now, uint32_t index);
+/* The same for its health, which must also count from one poll to the next where polls are rarer
+ * than heartbeats. */
+bool muster_members_health_counts(const struct muster_members *m, muster_time now, uint32_t index);
 
 #endif

@@ -91,6 +91,7 @@ struct muster_settings_exchange {
     bool publish;     /* write the own key */
     bool was_present; /* the last poll showed the own member record */
     muster_time lost; /* when the store had last lost the own record; 0: never */
+    bool lacks_holders; /* as in the standing, at the last poll */
     bool is_blank;    /* this voter has never had a vote with this disk */
     muster_time
         waits_since;    /* when this new member began to wait for its vote; 0: it does not wait */

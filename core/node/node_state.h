@@ -32,6 +32,8 @@ struct muster_node {
     struct muster_probe probe;
     struct muster_duty duty;
     uint64_t inherited; /* the epoch for which the orchestrator has the ledger of former leaders */
+    struct muster_ledger_version inherited_version; /* of that ledger */
+    bool since_0_3;                                 /* MUSTER_START_0_3 */
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */
     bool standing_known;

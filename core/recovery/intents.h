@@ -98,6 +98,15 @@ struct muster_run {
     uint32_t looks;        /* taken so far */
 };
 
+/* The open intents of the inherited ledger count as having run, until their leader withdraws them.
+ * This is the state that is needed to undo that. */
+struct muster_assumed_runs {
+    uint64_t epoch;                    /* in which this member inherited the ledger */
+    uint32_t actions;                  /* bit i: the cooldown of action i is only assumed */
+    struct muster_cooldowns cooldowns; /* without that ledger */
+    struct muster_limits limits;       /* the same */
+};
+
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
  * for `restrictions`, which the orchestrator sets. */
 struct muster_intents {
@@ -118,6 +127,7 @@ struct muster_intents {
     struct muster_run run[MUSTER_RUNS_MAX];
     struct muster_cooldowns cooldowns;
     struct muster_limits limits;
+    struct muster_assumed_runs assumed;
     struct muster_blast blast;
     struct muster_breaker breaker[MUSTER_ACTIONS_MAX]; /* by action */
     struct muster_why_not latest[MUSTER_ACTIONS_MAX];  /* by action: what stopped it last */
@@ -224,6 +234,9 @@ void muster_intents_drain(struct muster_intents *intents, struct muster_turn *t)
 struct muster_why_not muster_intents_ask(const struct muster_intents *intents,
                                          const struct muster_turn *t, uint32_t action,
                                          uint32_t subject);
+/* The way to clear the rule that stops this action, for people. */
+const char *muster_intents_remedy(const struct muster_intents *intents, const struct muster_turn *t,
+                                  uint32_t action, uint64_t result);
 /* The intent under way of this action for this subject; 0: none. */
 uint64_t muster_intents_runs(const struct muster_intents *intents, uint32_t action,
                              uint32_t subject);
@@ -283,6 +296,13 @@ bool muster_intents_withdraw(struct muster_intents *intents, muster_time now,
  * just ended. */
 void muster_intents_take_over(struct muster_intents *intents, muster_time now,
                               struct muster_bytes text, muster_dur passed);
+/* The same for a new leader (`inherit` of orchestrator.h). A second ledger in one epoch is a late
+ * version of the former leader: it can only shorten what was assumed of its open intents. */
+void muster_intents_inherit(struct muster_intents *intents, const struct muster_turn *t,
+                            struct muster_bytes text, muster_dur passed);
+/* True if a ledger was already inherited in this epoch. */
+bool muster_intents_has_inherited(const struct muster_intents *intents,
+                                  const struct muster_turn *t);
 
 /* The local ledger: the same for the next life of this member (`local_ledger` and `recall` of
  * orchestrator.h). */

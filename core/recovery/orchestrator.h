@@ -29,8 +29,10 @@ struct muster_authority {
     bool unread; /* the disk has not told yet which local actions cool down: no action starts */
     /* When it does not lead: SKIPPED_NOT_LEADER, SKIPPED_NO_QUORUM or SKIPPED_STORE_LOST. */
     enum muster_result refusal;
-    bool holds;    /* a cluster action must wait until the ledger that tells of it is stored … */
-    uint64_t held; /* … and this is the newest stored version of those written in this epoch */
+    bool holds;         /* a cluster action must wait until the ledger that lists it is stored */
+    bool lacks_holders; /* no ledger can be stored: too many voters have hold_history off */
+    bool as_0_2;        /* decide as version 0.2.0 did (MUSTER_START_0_3) */
+    uint64_t held;      /* the newest stored version of those written in this epoch */
     uint64_t epoch;
     muster_time not_after; /* lease clock; no cluster action starts at or after it */
 };
@@ -87,7 +89,8 @@ struct muster_orchestrator_kind {
      * changed. entrusted: the coordinator has taken it as this version. inherit: go on from the
      * ledger of another leader, or of an earlier life, that was read `passed` ago. What is
      * malformed counts as done just now. withdraw: a former leader writes one more version when it
-     * has given up actions that it had only prepared; false: it has not. */
+     * has given up actions that it had only prepared; false: it has not. If that version arrives
+     * late, its successor's `inherit` is called again in the same epoch. */
     bool (*account)(const void *self, muster_time now, struct muster_text *t);
     void (*entrusted)(void *self, uint64_t version);
     void (*inherit)(void *self, struct muster_turn *t, struct muster_bytes text, muster_dur passed);

@@ -31,6 +31,11 @@ static const struct muster_layout muster_limits_layout =
     MUSTER_LAYOUT(struct muster_limits, LEFT_OUT(struct muster_limits, cfg),
                   NUMBERS(struct muster_limits, until, muster_time));
 
+static const struct muster_layout muster_assumed_runs_layout =
+    MUSTER_LAYOUT(struct muster_assumed_runs, KEPT(struct muster_assumed_runs, epoch, actions),
+                  PART(struct muster_assumed_runs, cooldowns, muster_cooldowns_layout),
+                  PART(struct muster_assumed_runs, limits, muster_limits_layout));
+
 static const struct muster_layout muster_blast_layout =
     MUSTER_LAYOUT(struct muster_blast, LEFT_OUT(struct muster_blast, cfg),
                   KEPT(struct muster_blast, count, seen, healthy, storm, acknowledged, calm_since,
@@ -55,6 +60,7 @@ static const struct muster_layout muster_intents_layout =
                   PART(struct muster_intents, run, muster_run_layout),
                   PART(struct muster_intents, cooldowns, muster_cooldowns_layout),
                   PART(struct muster_intents, limits, muster_limits_layout),
+                  PART(struct muster_intents, assumed, muster_assumed_runs_layout),
                   PART(struct muster_intents, blast, muster_blast_layout),
                   PART(struct muster_intents, breaker, muster_breaker_layout),
                   PART(struct muster_intents, latest, muster_why_not_layout),

@@ -120,6 +120,7 @@ struct muster_check_item {
     uint64_t effects;          /* accepted by the target */
     muster_time accepted;      /* true time; of the submission */
     muster_time assigned;      /* true time; of the first assignment with the highest number */
+    muster_time grant_assigned; /* the same, of the number that was granted last; 0: unknown */
     uint16_t submitter, assignee;
     uint8_t result;
     bool idempotent, ended;
