@@ -137,6 +137,7 @@ struct muster_config {
     muster_dur work_remembered; /* how long the id of an ended item is not run again; 0: it is */
     struct muster_recovery_config recovery;
     struct muster_duty_config duty;
+    muster_dur old_lease_ttl; /* the lease_ttl of members of version 0.1.0; 0: not stated */
 };
 
 /* The place of a process in its cluster. The caller owns the names, which outlive the process. The

@@ -24,7 +24,9 @@ enum muster_property_class {
     X(DRIFT, "drift", "every lease clock within max_clock_drift_ppm of true time")                 \
     X(DURABLE, "durable_voters", "a voter's disk keeps acknowledged writes")                       \
     X(UNIQUE, "unique_ids", "no two processes share an id")                                        \
-    X(FENCING, "fencing_targets", "targets compare epochs and deduplicate")
+    X(FENCING, "fencing_targets", "targets compare epochs and deduplicate")                        \
+    X(STORE, "consistent_store",                                                                   \
+      "under `authority: store`, Redis does not split, roll back or lose an unread epoch")
 
 enum muster_assumption_index {
 #define X(id, name, what) MUSTER_ASSUME_INDEX_##id,
@@ -96,6 +98,9 @@ void muster_judged(struct muster_world *w);
  */
 void muster_violated(struct muster_world *w, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* The run has just broken an assumption that its scenario drops: no property is judged any more. */
+void muster_world_stop_checking(struct muster_world *w);
 
 /* The property being judged, for functions that several properties share. */
 const struct muster_property *muster_world_judging(const struct muster_world *w);

@@ -18,6 +18,7 @@ extern "C" {
 #define MUSTER_CONFIG_TEXT_MAX    (384 * 1024) /* bytes that write_config may append */
 #define MUSTER_PLAN_ANOMALIES_MAX 6
 #define MUSTER_PLAN_PHASES_MAX    8
+#define MUSTER_PLAN_EXCLUDED_MAX  4
 
 /* How to fuzz a scenario. The hook receives the defaults. */
 struct muster_fuzz_profile {
@@ -28,6 +29,11 @@ struct muster_fuzz_profile {
     const char *liveness; /* comma-separated properties for scenarios without `eventually` */
     const char *anomalies[MUSTER_PLAN_ANOMALIES_MAX]; /* values for `anomaly`; unused: null */
     const char *phases[MUSTER_PLAN_PHASES_MAX];       /* values for `phase`; unused: null */
+    uint32_t dropped; /* MUSTER_ASSUME_* that every input drops, unless the scenario states them */
+    struct muster_excluded_faults {
+        uint64_t faults;    /* kinds that the system is not meant to survive; unused: 0 */
+        const char *reason; /* a constant, which `muster fuzz` prints */
+    } excluded[MUSTER_PLAN_EXCLUDED_MAX];
 };
 
 /* A fuzzer input that is being generated. */

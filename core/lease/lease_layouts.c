@@ -22,8 +22,8 @@ static const struct muster_layout muster_lease_lock_layout =
     MUSTER_LAYOUT(LEASE_LOCK, KEPT(LEASE_LOCK, until, wanted));
 
 static const struct muster_layout muster_lease_script_layout =
-    MUSTER_LAYOUT(struct lease_script,
-                  KEPT(struct lease_script, wanted, running, expected, written, sent_at));
+    MUSTER_LAYOUT(struct lease_script, KEPT(struct lease_script, wanted, running, expected, written,
+                                            sent_at, expects_record, expected_counter));
 
 const struct muster_layout muster_voter_state_layout =
     MUSTER_LAYOUT(struct muster_voter_state,
@@ -39,7 +39,9 @@ static const struct muster_layout muster_lease_voter_layout =
                   PART(struct lease_voter, next, muster_voter_state_layout));
 
 static const struct muster_layout muster_lease_seen_layout =
-    MUSTER_LAYOUT(struct lease_seen, KEPT(struct lease_seen, text, since, is_dead, nobody_leads));
+    MUSTER_LAYOUT(struct lease_seen,
+                  KEPT(struct lease_seen, text, since, is_dead, nobody_leads, is_present, counter,
+                       known, missing_since, length, released, first_poll));
 
 static const struct muster_layout muster_lease_candidate_layout =
     MUSTER_LAYOUT(struct lease_candidate,
@@ -64,7 +66,7 @@ static const struct muster_layout muster_lease_record_layout =
 const struct muster_layout muster_lease_layout =
     MUSTER_LAYOUT(struct muster_lease, LEFT_OUT(struct muster_lease, cfg, place),
                   KEPT(struct muster_lease, trusts_store, shares_settings, state, known, active,
-                       draining, is_stuck, is_kept, publish, wake),
+                       draining, is_stuck, is_kept, publish, wake, since_0_3),
                   PART(struct muster_lease, incarnation, muster_incarnation_layout),
                   PART(struct muster_lease, pair, muster_pair_layout),
                   PART(struct muster_lease, pause, muster_pause_layout),

@@ -62,6 +62,13 @@ struct lease_seen {
     muster_time since; /* it has stood unchanged since then, on the own clock */
     bool is_dead;      /* it has stood unchanged for as long as its lease may last */
     bool nobody_leads; /* it is missing, released or dead */
+    /* The rest is kept only if muster_lease_guards_record. */
+    bool is_present;           /* the last poll showed a record or a tombstone, … */
+    uint64_t counter, known;   /* … this epoch counter, and this was the highest known epoch */
+    muster_time missing_since; /* all polls since then showed no record, and those two numbers */
+    muster_dur length;         /* of the last lease that was read */
+    uint64_t released;         /* epoch of the last tombstone that was read */
+    muster_time first_poll;
 };
 
 /* When this member may try to become the leader (R12, R15). */
@@ -113,6 +120,8 @@ struct lease_script {
     char expected[MUSTER_RECORD_MAX]; /* RENEW, RELEASE: the record that must stand there … */
     char written[MUSTER_RECORD_MAX];  /* … and the one that takes its place */
     muster_time sent_at;
+    bool expects_record;       /* ACQUIRE: what the poll before the campaign showed, … */
+    uint64_t expected_counter; /* … for MUSTER_SCRIPT_ACQUIRE_GUARDED */
 };
 
 struct muster_lease {
@@ -122,6 +131,7 @@ struct muster_lease {
     struct muster_incarnation incarnation;
     bool trusts_store;    /* the store is the authority; else the voters are */
     bool shares_settings; /* leases carry their length; false: the rules of version 0.1.0 */
+    bool since_0_3;       /* false: the rules of version 0.2.0, to replay its recordings */
     enum muster_lease_state state;
     struct muster_pair pair;   /* of the attempt to lead, or of the leadership */
     uint64_t known;            /* highest epoch heard of */

@@ -328,12 +328,12 @@ void muster_key_of_member(struct muster_text *t, const char *cluster, const char
 /* %.0f, because Lua prints 10^14 as 1e+14. A record or epoch that no parser accepts counts as
  * missing. */
 static_assert(MUSTER_RECORD_MAX == 344 && MUSTER_FLOOR_MAX == 4503599627370495, "as in the script");
-#define ACQUIRE(left_out)                                                                          \
+#define ACQUIRE(guard, left_out)                                                                   \
     "local cur = redis.call('GET', KEYS[1])\n"                                                     \
     "local held = cur and cur ~= ARGV[5] and string.sub(cur, 1, 1) == 'H'\n"                       \
     "if held and #cur < 344 then return cur end\n"                                                 \
     "local epoch = tonumber(redis.call('GET', KEYS[2]) or '0') or 0\n"                             \
-    "if not (epoch >= 0 and epoch <= 4503599627370495) then epoch = 0 end\n"                       \
+    "if not (epoch >= 0 and epoch <= 4503599627370495) then epoch = 0 end\n" guard                 \
     "local floor = tonumber(ARGV[1])\n"                                                            \
     "if epoch < floor then epoch = floor" left_out " end\n"                                        \
     "local taken = string.format('%.0f', epoch + 1)\n"                                             \
@@ -344,8 +344,15 @@ static_assert(MUSTER_RECORD_MAX == 344 && MUSTER_FLOOR_MAX == 4503599627370495, 
     " (pe or '0') .. ' ' .. (pa or '0')\n"                                                         \
     "redis.call('SET', KEYS[1], rec, 'PX', ARGV[4])\n"                                             \
     "return rec\n"
-static const char acquire[] = ACQUIRE(" + tonumber(ARGV[6])");
-static const char acquire_0_1[] = ACQUIRE("");
+static const char acquire[] = ACQUIRE("", " + tonumber(ARGV[6])");
+static const char acquire_0_1[] = ACQUIRE("", "");
+static const char acquire_guarded[] =
+    ACQUIRE("if ARGV[7] == '1' and not cur then return cur end\n"
+            "local counter = redis.call('GET', KEYS[2]) or '0'\n"
+            "if counter ~= ARGV[8] and counter == string.format('%.0f', epoch) then\n"
+            "  return cur\n"
+            "end\n",
+            " + tonumber(ARGV[6])");
 
 static const char replace[] = "local cur = redis.call('GET', KEYS[1])\n"
                               "if cur ~= ARGV[1] then return cur end\n"
@@ -411,6 +418,7 @@ static const struct {
     [MUSTER_SCRIPT_WORK] = {work, "3b6cb0a9a0474f46b40dcdd1195c8db145571837"},
     [MUSTER_SCRIPT_WORK_ONCE] = {work_once, "d3811e58749197a710c974da002d772ef2483008"},
     [MUSTER_SCRIPT_ACQUIRE_0_1] = {acquire_0_1, "4876bd56bc7337e42c5d47c9be35c0d5929b005b"},
+    [MUSTER_SCRIPT_ACQUIRE_GUARDED] = {acquire_guarded, "c5692da84513241e9a661b0387d3f52e36a71fa8"},
 };
 
 const char *muster_script_text(enum muster_script script)

@@ -148,6 +148,9 @@ enum muster_script {
     MUSTER_SCRIPT_WORK,
     MUSTER_SCRIPT_WORK_ONCE,   /* the same, and remembers the ids of ended items */
     MUSTER_SCRIPT_ACQUIRE_0_1, /* as version 0.1.0 sends it: without the last argument */
+    /* ACQUIRE with two more arguments, from the last poll: 1 if there was a leader record, and the
+     * epoch counter. It writes nothing if the record has vanished or the counter has changed. */
+    MUSTER_SCRIPT_ACQUIRE_GUARDED,
     MUSTER_SCRIPT_COUNT
 };
 const char *muster_script_text(enum muster_script script);

@@ -66,11 +66,11 @@ void draw_disk(struct muster_plan *p, const struct muster_plan_frame *f, struct 
     plan_append(&o, "}");
 }
 
-/* One plan in four drops one assumption. */
+/* One plan in four drops one assumption. Only a fuzz profile drops `consistent_store`. */
 void draw_assumptions(struct muster_plan *p, struct muster_random *r)
 {
     if (one_in(r, 4))
-        p->assumptions &= ~(UINT32_C(1) << draw_bit(r, PLAN_ASSUMPTIONS));
+        p->assumptions &= ~(UINT32_C(1) << draw_bit(r, PLAN_ASSUMPTIONS & ~MUSTER_ASSUME_STORE));
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
 }
 

@@ -34,6 +34,12 @@ void muster_violated(struct muster_world *w, const char *format, ...)
                (struct muster_mark){0});
 }
 
+void muster_world_stop_checking(struct muster_world *w)
+{
+    for (uint32_t i = 0; i < w->use_count; i++)
+        w->use[i].in_force = false;
+}
+
 void *muster_world_memory(const struct muster_world *w)
 {
     return w->use[w->judging].self;
