@@ -38,9 +38,10 @@ static int64_t latency(void *cookie, int from, int to, size_t size)
     return (int64_t)(muster_random_between(cookie, 200000, 1000000) + size);
 }
 
-static void printed(void *cookie, int node, int program, const char *line, size_t size)
+static void printed(void *cookie, int node, int program, enum muster_supervisor_stream stream,
+                    const char *line, size_t size)
 {
-    say(node, "printed");
+    say(node, (const char *[]){"", "printed", "stderr", "channel"}[stream]);
     puts(line);
 }
 
@@ -77,13 +78,24 @@ static bool is(const char *a, const char *b)
     return strcmp(a, b) == 0;
 }
 
+static void input(int node, const char *text)
+{
+    if (muster_supervisor_input(node, nodes[node].program, text, text ? strlen(text) : 0))
+        return;
+    say(node, "warned");
+    puts("no input");
+}
+
 static void act(const char *verb, int node, const char *const *rest)
 {
     static const struct muster_supervisor_endpoint echo = {echo_opened, echo_received, echo_closed};
     const double number = rest[0] ? strtod(rest[0], NULL) : 0;
-    if (is(verb, "start"))
+    if (is(verb, "start") || is(verb, "start-piped"))
         nodes[node].program = muster_supervisor_start(
-            node, &(struct muster_supervisor_program){rest, (const char *const *)environ});
+            node, &(struct muster_supervisor_program){rest, (const char *const *)environ,
+                                                      .has_input = is(verb, "start-piped")});
+    else if (is(verb, "input"))
+        input(node, rest[0]);
     else if (is(verb, "kill") || is(verb, "power-off"))
         muster_supervisor_kill(node, is(verb, "power-off"));
     else if (is(verb, "signal"))

@@ -44,7 +44,7 @@ class Run:
     def timeline(self):
         """The printed lines, with their times rounded to tenths of a second."""
         return [(round(float(at), 1), text) for at, _, kind, text in self.events
-                if kind == 'printed']
+                if kind in ('printed', 'stderr')]
 
 
 class Case(unittest.TestCase):
@@ -65,4 +65,4 @@ class Case(unittest.TestCase):
             native = subprocess.run(command, cwd=directory, env=ENVIRONMENT | {'TMPDIR': directory},
                                     text=True, stdout=subprocess.PIPE, check=True, timeout=100)
         run = self.assert_repeats(('start', 'a', *command), 'wait')
-        self.assertEqual(run.texts('printed', 'ended'), native.stdout.splitlines() + ['0'])
+        self.assertEqual(run.texts('printed', 'stderr', 'ended'), native.stdout.splitlines() + ['0'])

@@ -54,6 +54,25 @@ class SystemCalls(Case):
         self.assertNotEqual(lines[1], Run(*steps, seed=2).texts('printed')[1])
 
 
+class Streams(Case):
+    def test_input_wakes_the_reader_and_is_not_limited(self):
+        run = Run(('start-piped', 'a', 'sh', '-c', 'head -c2; echo; wc -c </dev/stdin'), 'until 1',
+                  'input a hi', 'until 2', *['input a ' + 'x' * 5000] * 40, 'until 3', 'input a',
+                  'wait', 'input a late')
+        self.assertEqual(run.timeline(), [(1, 'hi'), (3, '200000')])
+        self.assertEqual(run.texts('warned').count('no input'), 1)
+
+    def test_each_stream_and_each_open_of_the_channel_has_its_own_lines(self):
+        run = Run(python('a', '''
+            one, two = (open('/dev/muster-channel', mode, 0) for mode in ('w+b', 'ab'))
+            one.truncate(0); one.seek(0); os.fsync(one); assert os.path.isfile(one.name)
+            fds = 1, 2, one.fileno(), two.fileno()
+            for fd in fds: os.write(fd, b'%d' % fd)
+            for fd in fds: os.write(fd, b'\\n')'''), 'wait')
+        self.assertEqual([run.texts(kind) for kind in ('printed', 'stderr', 'channel')],
+                         [['1'], ['2'], ['3', '4']])
+
+
 class Network(Case):
     def client(self, action, *faults, server=SERVER):
         """A client connects at 1 s, acts, and prints what it reads. Faults begin at 2 s."""
@@ -218,7 +237,7 @@ class Limits(Case):
         self.assertEqual(Run(*steps, before=load_docker_profile).events, Run(*steps).events)
 
     def test_missing_program(self):
-        self.assertEqual(Run('start a ./missing', 'wait').texts('printed', 'ended'),
+        self.assertEqual(Run('start a ./missing', 'wait').texts('stderr', 'ended'),
                          ["cannot execute './missing': No such file or directory", str(127 << 8)])
 
     def test_long_and_unfinished_lines_arrive_whole(self):

@@ -91,10 +91,11 @@ static void on_match(void *cookie, const struct muster_record *r)
         native_set_awake(n);
 }
 
-void native_printed(void *self, int node, int program, const char *line, size_t size)
+void native_printed(void *self, int node, int program, enum muster_supervisor_stream stream,
+                    const char *line, size_t size)
 {
     struct native_node *n = node_of(self, (uint32_t)node);
-    (void)program;
+    (void)program, (void)stream;
     if (n->now.phase == NATIVE_DOWN)
         return;
     if (native_now() >= n->now.second_ends) {

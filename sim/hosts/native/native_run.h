@@ -101,7 +101,8 @@ void native_start(void *self, uint32_t node, const struct muster_input *in);
 void native_stop(void *self, uint32_t node, const struct muster_input *in);
 void native_pause(void *self, uint32_t node, bool paused);
 void native_crash(struct native_node *n, bool power_off, bool loses_disk);
-void native_printed(void *self, int node, int program, const char *line, size_t size);
+void native_printed(void *self, int node, int program, enum muster_supervisor_stream stream,
+                    const char *line, size_t size);
 void native_ended(void *self, int node, int program, int status);
 void native_node_tick(struct native_node *n);
 /* The run is over: fail it if the node's program has never started. */

@@ -59,7 +59,7 @@ void sv_deliver_notices(void)
         const char *data = (const char *)(n + 1);
         STAILQ_REMOVE_HEAD(&sv.notices, in_queue);
         if (n->kind == PRINTED && c->printed)
-            c->printed(cookie, n->node, n->program, data, n->size);
+            c->printed(cookie, n->node, n->program, n->stream, data, n->size);
         else if (n->kind == ENDED && c->ended)
             c->ended(cookie, n->node, n->program, n->status);
         else if (n->kind == EXECUTED && c->executed)

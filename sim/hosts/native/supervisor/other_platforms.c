@@ -44,6 +44,11 @@ int muster_supervisor_start(int node, const struct muster_supervisor_program *pr
     return 0;
 }
 
+bool muster_supervisor_input(int node, int program, const void *data, size_t size)
+{
+    return false;
+}
+
 void muster_supervisor_signal(int node, int program, int number)
 {
 }

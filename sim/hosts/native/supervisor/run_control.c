@@ -31,6 +31,7 @@ bool muster_supervisor_open(const struct muster_supervisor_options *options)
         return false;
     if (!realpath(options->directory, sv.directory))
         sv_fail(NULL, sv_format("cannot use '%s': %s", options->directory, strerror(errno)));
+    sv.channel = sv_copy_text(sv_format("%s/.channel", sv.directory));
     sv_tracing_open();
     sv_watchdog_open();
     sv_inodes_open();
@@ -122,9 +123,11 @@ int muster_supervisor_start(int node, const struct muster_supervisor_program *pr
     struct sv_node *n = sv.nodes[node];
     struct sv_process *p = sv_process_new(n, NULL, sv_spawn(n, program))->process;
     n->is_off = false;
-    p->is_program = true;
-    sv_install(p, STDOUT_FILENO, sv_output_new(n, p->id));
-    sv_install(p, STDERR_FILENO, sv_output_new(n, p->id));
+    p->program = p->id;
+    if (program->has_input)
+        sv_input_open(p);
+    sv_install(p, STDOUT_FILENO, sv_output_new(p, MUSTER_STREAM_STDOUT));
+    sv_install(p, STDERR_FILENO, sv_output_new(p, MUSTER_STREAM_STDERR));
     return p->id;
 }
 

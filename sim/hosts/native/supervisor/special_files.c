@@ -9,11 +9,12 @@
 #define LINE_BYTES_MAX (1 << 20)
 #define CACHE_PADDING  (1 << 20)
 
-/* ---- Standard output and error ---- */
+/* ---- Output streams ---- */
 
 struct output {
     struct sv_file file;
     int program;
+    enum muster_supervisor_stream stream;
     struct sv_bytes line;
 };
 
@@ -29,7 +30,8 @@ static void end_line(struct output *o)
     for (size_t i = 0; i < o->line.size; i++)
         if (o->line.at[i] != '\r' && o->line.at[i] != 0)
             o->line.at[size++] = o->line.at[i];
-    sv_notify((struct sv_notice){PRINTED, o->file.node->index, o->program}, o->line.at, size);
+    sv_notify((struct sv_notice){PRINTED, o->file.node->index, o->program, .stream = o->stream},
+              o->line.at, size);
     sv_bytes_drop(&o->line, o->line.size);
     sv.ends_turn = true; /* the caller may react to the line before the program goes on */
 }
@@ -57,12 +59,20 @@ static void output_close(struct sv_file *f)
     sv_free(o);
 }
 
-struct sv_file *sv_output_new(struct sv_node *n, int program)
+static const struct sv_file_type output_type = {output_events, NULL, output_write, output_close};
+
+struct sv_file *sv_output_new(const struct sv_process *p, enum muster_supervisor_stream stream)
 {
-    static const struct sv_file_type type = {output_events, NULL, output_write, output_close};
-    struct output *o = sv_file_new(n, &type, sizeof *o, 0);
-    o->program = program;
+    struct output *o = sv_file_new(p->node, &output_type, sizeof *o, 0);
+    o->program = p->program;
+    o->stream = stream;
     return &o->file;
+}
+
+bool sv_is_channel(const struct sv_file *f)
+{
+    return f && f->type == &output_type &&
+           ((const struct output *)f)->stream == MUSTER_STREAM_CHANNEL;
 }
 
 /* ---- /dev/urandom ---- */
@@ -269,6 +279,8 @@ long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags)
     if (f)
         return sv_install(t->process,
                           KERNEL(t, fcntl, fd, (flags & O_CLOEXEC) ? F_DUPFD_CLOEXEC : F_DUPFD), f);
+    if (strcmp(path, sv.channel) == 0)
+        return sv_install(t->process, FORWARD(t), sv_output_new(t->process, MUSTER_STREAM_CHANNEL));
     if (strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0)
         return sv_install(t->process, FORWARD(t), sv_file_new(t->node, &random_type, sizeof *f, 0));
     for (size_t i = 0; i < COUNT(made_up); i++)

@@ -23,6 +23,14 @@
 #define MUSTER_SUPERVISOR_SUBNET "10.0.0."
 /* The path under which programs see their node's directory, the same in every run. */
 #define MUSTER_SUPERVISOR_DIRECTORY "/proc/self/fd/1023"
+/* A third output stream. To programs it is an empty regular file; each open has its own lines. */
+#define MUSTER_SUPERVISOR_CHANNEL "/dev/muster-channel"
+
+enum muster_supervisor_stream {
+    MUSTER_STREAM_STDOUT = 1,
+    MUSTER_STREAM_STDERR,
+    MUSTER_STREAM_CHANNEL,
+};
 
 /* `is_cut` and `latency` are called at any time and may call only muster_supervisor_now. The others
  * are called at the end of muster_supervisor_step, may be null, and may call everything but
@@ -31,9 +39,10 @@ struct muster_supervisor_callbacks {
     /* Whether a packet sent now is lost. TCP retransmits it with Linux's backoff. */
     bool (*is_cut)(void *cookie, int from, int to);
     int64_t (*latency)(void *cookie, int from, int to, size_t size);
-    /* A line on standard output or error, null-terminated, without LF, CR and NUL. Only a line of
+    /* A line on an output stream, null-terminated, without LF, CR and NUL. Only a line of
      * more than 1 MiB comes in parts. `program` is a result of muster_supervisor_start. */
-    void (*printed)(void *cookie, int node, int program, const char *line, size_t size);
+    void (*printed)(void *cookie, int node, int program, enum muster_supervisor_stream stream,
+                    const char *line, size_t size);
     /* The first process of a program has ended, other than by muster_supervisor_kill. Its
      * descendants keep running. `status` is that of wait(). */
     void (*ended)(void *cookie, int node, int program, int status);
@@ -91,6 +100,7 @@ struct muster_supervisor_program {
     const char *const *arguments;   /* null-terminated; the first is looked up in its own PATH */
     const char *const *environment; /* null-terminated NAME=VALUE; nothing is inherited */
     const char *directory;          /* the working directory; null: the node's */
+    bool has_input;                 /* standard input is a pipe from the caller, not /dev/null */
 };
 
 /* Start a program beside those that the node already runs, and power the node on. Returns its
@@ -98,6 +108,9 @@ struct muster_supervisor_program {
  * exits with 127. If the caller is root, programs see the uid and gid 65534, also as the owner of
  * root's files, since some servers refuse to run as root. */
 int muster_supervisor_start(int node, const struct muster_supervisor_program *program);
+/* Copy data, however much, to the standard input of a program with `has_input`. Null closes it, as
+ * does the end of the first process. Returns false, and does nothing, if either end is closed. */
+bool muster_supervisor_input(int node, int program, const void *data, size_t size);
 /* Signal the first process of a program, if it still runs. */
 void muster_supervisor_signal(int node, int program, int number);
 /* Kill all processes of a node, close its built-in listeners and connections (no callbacks; the

@@ -91,7 +91,8 @@ struct sv_process {
     struct sv_process *parent; /* null: init */
     pid_t real_pid, real_group;
     pid_t id, group, session;
-    bool is_program; /* muster_supervisor_start has made it */
+    pid_t program;         /* it, or its ancestor, that muster_supervisor_start has made */
+    struct sv_file *input; /* the caller's end of its standard input, or null */
     bool has_ended, is_stopped, is_subreaper;
     bool has_status; /* for wait() */
     int status, parent_death_signal;
@@ -198,6 +199,7 @@ struct sv_state {
     struct sv_shared *shared;
     int shared_fd, courier[2]; /* the courier's ends: ours, the programs' */
     char directory[PATH_MAX];
+    char *channel; /* the real, empty file behind MUSTER_SUPERVISOR_CHANNEL */
     uid_t uid; /* that programs see */
     gid_t gid;
     bool is_root; /* really */
@@ -254,6 +256,7 @@ long sv_unsupported(const struct sv_thread *t, const char *feature, int error);
 struct sv_notice {
     enum { PRINTED, ENDED, EXECUTED, WARNED, DELIVERED } kind;
     int node, program, status, from;
+    enum muster_supervisor_stream stream;
     uint64_t connection;
     uint16_t port;
     bool to_server;
@@ -409,7 +412,8 @@ void sv_locks_changed(void);
 /* These POLL* events may have become true. */
 void sv_file_changed(struct sv_file *f, unsigned events);
 void sv_file_unwatch(struct sv_file *f);
-struct sv_file *sv_output_new(struct sv_node *n, int program);
+struct sv_file *sv_output_new(const struct sv_process *p, enum muster_supervisor_stream stream);
+bool sv_is_channel(const struct sv_file *f); /* accepts null */
 /* Update a directory with PID/stat for each process of the node, and return its path. */
 const char *sv_process_directory(const struct sv_thread *t);
 /* Open a path that the supervisor makes up or hides. NATIVE for any other. */
@@ -418,6 +422,8 @@ long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags);
 /* ---- sys_pipe.c ---- */
 
 extern const struct sv_file_type sv_pipe_type;
+/* Give a new program a pipe as its standard input, and set p->input. */
+void sv_input_open(struct sv_process *p);
 /* Open the current call's path if it is a named pipe; else return NATIVE. */
 long sv_open_named_pipe(struct sv_thread *t, uint64_t flags);
 long sv_pipe_reopen(struct sv_thread *t, const struct sv_file *f, uint64_t flags);

@@ -201,8 +201,9 @@ static long call_ioctl(struct sv_thread *t)
 static long call_sync(struct sv_thread *t)
 {
     if (t->call.number != SYS_sync && !t->call.is_retry) {
-        if (sv_file_of(t, t->arg[0]))
-            return -EINVAL;
+        const struct sv_file *f = sv_file_of(t, t->arg[0]);
+        if (f)
+            return sv_is_channel(f) ? 0 : -EINVAL;
         if (!sv_is_open(t, (int)t->arg[0]))
             return -EBADF;
     }

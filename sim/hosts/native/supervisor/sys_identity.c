@@ -61,7 +61,7 @@ static long call_setpgid(struct sv_thread *t)
 static long call_setsid(struct sv_thread *t)
 {
     struct sv_process *p = t->process;
-    if (session_has_group(p, p->id) && !p->is_program)
+    if (session_has_group(p, p->id) && p->program != p->id)
         return -EPERM;
     return p->session = p->group = p->id;
 }

@@ -47,6 +47,10 @@ static const char *redirect(const struct sv_thread *t, const char *path)
         return sv_format("/proc/self%s", rest);
     if ((rest = below(path, "/proc")) && rest[0] && isdigit((unsigned char)rest[1]))
         return sv_format("%s%s", sv_process_directory(t), rest);
+    if (strcmp(path, MUSTER_SUPERVISOR_CHANNEL) == 0) {
+        mknod(sv.channel, S_IFREG | 0600, 0);
+        return sv.channel;
+    }
     if (!(rest = below(path, "/dev/shm")))
         return NULL;
     const char *directory = sv_format("%s/.shm-%d", sv.directory, t->node->index);

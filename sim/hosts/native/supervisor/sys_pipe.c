@@ -86,7 +86,7 @@ static long pipe_write(struct sv_file *f, struct sv_io *io)
 {
     const struct end *e = (struct end *)f;
     struct sv_pipe *p = e->pipe;
-    const size_t size = MIN(io->size, PIPE_BYTES - p->data.size);
+    const size_t size = MIN(io->size, PIPE_BYTES - MIN(p->data.size, PIPE_BYTES));
     if (!e->can[WRITES] || io->size == 0)
         return e->can[WRITES] ? 0 : -EBADF;
     if (!p->open[READS])
@@ -144,6 +144,30 @@ static struct sv_file *end_new(struct sv_node *n, uint64_t inode, uint64_t flags
         any->had_partner |= p->open[READS] && p->open[WRITES];
     sv_wake_all(n, FOR_CHANGE);
     return &e->file;
+}
+
+void sv_input_open(struct sv_process *p)
+{
+    p->input = end_new(p->node, ++sv.inodes, O_WRONLY);
+    p->input->references++;
+    sv_install(p, STDIN_FILENO, end_new(p->node, p->input->inode, O_RDONLY));
+}
+
+bool muster_supervisor_input(int node, int program, const void *data, size_t size)
+{
+    struct sv_process *p = sv_process_of(sv.nodes[node], program);
+    struct sv_pipe *pipe = p && p->input ? ((struct end *)p->input)->pipe : NULL;
+    if (!pipe || !pipe->open[READS])
+        return false;
+    if (data) {
+        sv_record_data(p->node, data, size);
+        sv_bytes_add(&pipe->data, data, size);
+        notify(pipe, READS, POLLIN);
+    } else {
+        sv_file_release(p->input);
+        p->input = NULL;
+    }
+    return true;
 }
 
 static long open_placeholder(struct sv_thread *t, uint64_t flags)

@@ -62,7 +62,7 @@ struct sv_process *sv_process_of(const struct sv_node *n, pid_t id)
 /* Programs take a parent of 1 to mean that theirs has died. */
 pid_t sv_parent_id(const struct sv_process *p)
 {
-    return p->parent ? p->parent->id : p->is_program ? 2 : 1;
+    return p->parent ? p->parent->id : p->program == p->id ? 2 : 1;
 }
 
 struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, pid_t real_pid)
@@ -76,6 +76,7 @@ struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, p
     TAILQ_INSERT_TAIL(&n->processes, p, in_node);
     if (parent) {
         p->real_group = parent->real_group;
+        p->program = parent->program;
         p->group = parent->group;
         p->session = parent->session;
         p->actions = parent->actions;
@@ -169,10 +170,12 @@ void sv_process_end(struct sv_process *p, int status)
     p->has_ended = true;
     for (int fd = 0; fd < p->file_slots; fd++)
         sv_install(p, fd, NULL);
+    sv_file_release(p->input);
+    p->input = NULL;
     sv_signals_discard(p, NULL);
     release_image(p);
     reparent_children(p);
-    if (p->is_program && !sv.is_killing)
+    if (p->program == p->id && !sv.is_killing)
         sv_notify((struct sv_notice){ENDED, p->node->index, p->id, status}, NULL, 0);
     sv_process_report(p, status);
 }

@@ -240,7 +240,12 @@ static long call_utimensat(struct sv_thread *t)
 
 long sv_modify_file(struct sv_thread *t)
 {
-    if (!sv_file_of(t, t->arg[0]))
+    const struct sv_file *f = sv_file_of(t, t->arg[0]);
+    if (sv_is_channel(f))
+        return t->call.number == SYS_ftruncate
+                   ? 0
+                   : sv_unsupported(t, MUSTER_SUPERVISOR_CHANNEL, ESPIPE);
+    if (!f)
         sv_touch(t, sv_resolve(t, (int)t->arg[0], ""));
     return NATIVE;
 }

@@ -111,13 +111,13 @@ static void set_limit(int resource, rlim_t value)
     setrlimit(resource, &limit);
 }
 
-static bool set_descriptors(const struct sv_node *n)
+static bool set_descriptors(const struct sv_node *n, bool has_input)
 {
     int output[2];
     if (dup2(sv.shared_fd, SHARED_FD) < 0 || dup2(sv.courier[1], COURIER_FD) < 0 ||
         dup2(open(n->directory, O_PATH | O_CLOEXEC), DIRECTORY_FD) < 0 ||
         dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), 0) < 0 || pipe2(output, O_CLOEXEC) != 0 ||
-        dup2(output[1], 1) < 0 || dup2(output[1], 2) < 0)
+        dup2(output[1], 1) < 0 || dup2(output[1], 2) < 0 || (has_input && dup2(output[0], 0) < 0))
         return false;
     if (syscall(SYS_close_range, 3, SHARED_FD - 1, 0) != 0 ||
         syscall(SYS_close_range, DIRECTORY_FD + 1, ~0U, 0) != 0)
@@ -133,7 +133,7 @@ static _Noreturn void become(const struct sv_node *n, const struct muster_superv
     set_limit(RLIMIT_NOFILE, FDS_MAX);
     set_limit(RLIMIT_STACK, 8 << 20);
     set_limit(RLIMIT_CORE, 0);
-    if (!set_descriptors(n))
+    if (!set_descriptors(n, p->has_input))
         _exit(NO_DESCRIPTORS);
     if (chdir(p->directory ? p->directory : n->directory) != 0)
         _exit(NO_DIRECTORY);
