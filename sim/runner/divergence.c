@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares two runs record by record: see divergence.h. */
 #include "sim/runner/divergence.h"
+#include "sim/hosts.h"
 #include "trace/line.h"
 
 #include <stdio.h>
@@ -14,12 +15,14 @@
 
 void muster_run_log_begin(struct muster_run_log *log, uint64_t first)
 {
+    if (log->file)
+        (void)fclose(log->file);
     *log = (struct muster_run_log){.bytes = log->bytes, .capacity = log->capacity, .first = first};
 }
 
 static bool make_room(struct muster_run_log *log, size_t size)
 {
-    if (size <= log->capacity - log->used)
+    if (size <= log->capacity)
         return true;
     const size_t larger = log->capacity > 0 ? 2 * log->capacity : KEPT_LEAST;
     uint8_t *moved = larger <= KEPT_MOST ? realloc(log->bytes, larger) : NULL;
@@ -27,23 +30,41 @@ static bool make_room(struct muster_run_log *log, size_t size)
         return false;
     log->bytes = moved;
     log->capacity = larger;
-    return size <= log->capacity - log->used;
+    return size <= log->capacity;
+}
+
+static void append(struct muster_run_log *log, const void *data, size_t size)
+{
+    if (size > 0 && log->file)
+        (void)fwrite(data, 1, size, log->file); /* read_kept notices a failure */
+    else if (size > 0)
+        memcpy(log->bytes + log->used, data, size);
+    log->used += size;
 }
 
 void muster_run_log_keep(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct muster_run_log *log = cookie;
-    (void)w;
+    const size_t size = log->used + sizeof *r + r->data.size;
     if (r->number < log->first || log->full)
         return;
-    log->full = !make_room(log, sizeof *r + r->data.size);
+    if (log->count == 0 && muster_host_of(muster_world_scenario(w))->log_calls)
+        log->file = tmpfile();
+    log->full = size > KEPT_MOST || !make_room(log, log->file ? r->data.size : size);
     if (log->full)
         return;
-    memcpy(log->bytes + log->used, r, sizeof *r);
-    if (r->data.size > 0)
-        memcpy(log->bytes + log->used + sizeof *r, r->data.at, r->data.size);
-    log->used += sizeof *r + r->data.size;
+    append(log, r, sizeof *r);
+    append(log, r->data.at, r->data.size);
     log->count++;
+}
+
+static bool read_kept(struct muster_run_log *log, struct muster_record *ret)
+{
+    if ((log->compared == 0 && fseek(log->file, 0, SEEK_SET) != 0) || ferror(log->file) ||
+        fread(ret, sizeof *ret, 1, log->file) != 1)
+        return false;
+    ret->data.at = log->bytes;
+    return ret->data.size == 0 || fread(log->bytes, ret->data.size, 1, log->file) == 1;
 }
 
 /* Take the next record of the first run. False if there is none. */
@@ -51,8 +72,14 @@ static bool take_kept(struct muster_run_log *log, struct muster_record *ret)
 {
     if (log->compared == log->used)
         return false;
-    memcpy(ret, log->bytes + log->compared, sizeof *ret);
-    ret->data.at = log->bytes + log->compared + sizeof *ret;
+    if (!log->file) {
+        memcpy(ret, log->bytes + log->compared, sizeof *ret);
+        ret->data.at = log->bytes + log->compared + sizeof *ret;
+    } else if (!read_kept(log, ret)) {
+        snprintf(log->difference, sizeof log->difference,
+                 "the records of the first run are lost; check whether /tmp is full\n");
+        return false;
+    }
     log->compared += sizeof *ret + ret->data.size;
     return true;
 }
@@ -128,7 +155,7 @@ void muster_run_log_compare(void *cookie, const struct muster_world *w,
     if (r->number < log->first || log->difference[0])
         return;
     if (!take_kept(log, &kept)) {
-        if (!log->full)
+        if (!log->full && !log->difference[0])
             write_difference(log, muster_world_scenario(w), NULL, r);
     } else if (!are_equal(&kept, r)) {
         write_difference(log, muster_world_scenario(w), &kept, r);

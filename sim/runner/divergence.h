@@ -8,11 +8,16 @@
 
 #include "sim/world.h"
 
+#include <stdio.h>
+
 #define MUSTER_DIFFERENCE_SIZE 2200
 
 /* Empty when zeroed. The memory is kept from one comparison to the next. */
 struct muster_run_log {
     uint8_t *bytes; /* records, each followed by its data */
+    /* Takes the records of real programs, whose every run is kept, so that memory does not grow.
+     * `bytes` then holds only the data of the record that is being compared. */
+    FILE *file;
     size_t used, capacity;
     uint64_t first, count; /* number of the first record that is kept, and how many are */
     bool full;             /* the first run had later records, which are not kept */

@@ -64,7 +64,8 @@ class Commands(VirtualCase):
 
     def test_a_failure_that_does_not_repeat_is_a_divergence(self):
         self.write("echo x >>outside; cat outside; exit 1", seeds=2)
-        self.assertRegex(self.play(3), r"first differing system call.*\n.*write")
+        self.assertRegex(self.play(3), r"first differing system call.*\n.*write.*\n.*\n"
+                                       r" *first: .*exit.*\n *second: .*printed")
 
     def test_nothing_is_left_after_a_kill(self):
         self.write('touch started; while sleep 1; do :; done', duration="100h")
