@@ -20,6 +20,9 @@ fuzz_targets = {
 if live_dep.found()
   fuzz_targets += {'health_json': live_dep, 'daemon_config': live_dep}
 endif
+if has_supervisor
+  fuzz_targets += {'socket_messages': supervisor_dep}
+endif
 
 fuzz_programs = []
 foreach name, dependency : fuzz_targets

@@ -3,7 +3,6 @@
  * It gets and returns that through the courier, a real socket pair that is otherwise empty. */
 #include "sim/hosts/native/supervisor/socket_state.h"
 
-#define RIGHTS_MAX  253 /* SCM_MAX_FD */
 #define CONTROL_MAX 4096
 
 struct sv_rights {
@@ -60,22 +59,23 @@ void sv_rights_free(struct sv_rights *rights)
     sv_free(rights);
 }
 
-static long take_all(struct sv_thread *t, const struct cmsghdr *c, struct sv_rights *rights)
+long sv_rights_parse(const char *control, size_t size, int fds[RIGHTS_MAX])
 {
-    const int *fds = (const int *)CMSG_DATA(c);
-    if (c->cmsg_level != SOL_SOCKET || c->cmsg_type != SCM_RIGHTS)
-        return sv_unsupported(t, "control data other than SCM_RIGHTS", EINVAL);
-    for (size_t i = 0; CMSG_LEN((i + 1) * sizeof *fds) <= c->cmsg_len; i++) {
-        const long real = rights->count < RIGHTS_MAX ? take_descriptor(t, fds[i]) : -EINVAL;
-        struct sv_file *f = sv_file_of(t, fds[i]);
-        if (real < 0)
-            return real;
-        if (f)
-            f->references++;
-        rights->list[rights->count].real = (int)real;
-        rights->list[rights->count++].file = f;
+    size_t count = 0;
+    for (size_t at = 0; at + sizeof(struct cmsghdr) <= size;) {
+        const struct cmsghdr *c = (const struct cmsghdr *)(control + at);
+        if (c->cmsg_len < sizeof *c || c->cmsg_len > size - at)
+            return -EINVAL;
+        if (c->cmsg_level != SOL_SOCKET || c->cmsg_type != SCM_RIGHTS)
+            return sv_unsupported(sv.current, "control data other than SCM_RIGHTS", EINVAL);
+        const size_t more = (c->cmsg_len - sizeof *c) / sizeof *fds;
+        if (more > RIGHTS_MAX - count)
+            return -EINVAL;
+        memcpy(fds + count, CMSG_DATA(c), more * sizeof *fds);
+        count += more;
+        at += CMSG_ALIGN(c->cmsg_len);
     }
-    return 0;
+    return (long)count;
 }
 
 struct sv_rights *sv_rights_take(struct sv_thread *t, const struct msghdr *message)
@@ -87,16 +87,23 @@ struct sv_rights *sv_rights_take(struct sv_thread *t, const struct msghdr *messa
         sv_reject(ENOBUFS);
     char *control = sv_scratch(size);
     sv_peek(t, (uint64_t)message->msg_control, control, size);
+    int fds[RIGHTS_MAX] = {0};
+    const long count = sv_rights_parse(control, size, fds);
+    if (count < 0)
+        sv_reject((int)-count);
     struct sv_rights *rights = sv_alloc(sizeof *rights);
-    for (size_t at = 0; at + sizeof(struct cmsghdr) <= size;) {
-        const struct cmsghdr *c = (struct cmsghdr *)(control + at);
-        const long result =
-            c->cmsg_len < sizeof *c || c->cmsg_len > size - at ? -EINVAL : take_all(t, c, rights);
-        if (result < 0) {
+    for (long i = 0; i < count; i++) {
+        const long real = take_descriptor(t, fds[i]);
+        struct sv_file *f = sv_file_of(t, fds[i]);
+        if (real < 0) {
             sv_rights_free(rights);
-            sv_reject((int)-result);
+            sv_reject((int)-real);
         }
-        at += CMSG_ALIGN(c->cmsg_len);
+        if (f)
+            f->references++;
+        rights->list[i].real = (int)real;
+        rights->list[i].file = f;
+        rights->count++;
     }
     return rights;
 }

@@ -182,6 +182,9 @@ long sv_socket_ioctl(struct sv_thread *t, struct sv_socket *s);
 
 /* ---- descriptor_passing.c ---- */
 
+#define RIGHTS_MAX 253 /* SCM_MAX_FD */
+/* List the descriptors in aligned control data. Returns how many there are, or -EINVAL. */
+long sv_rights_parse(const char *control, size_t size, int fds[RIGHTS_MAX]);
 /* The descriptors in the control data of a message to send; null if there are none. */
 struct sv_rights *sv_rights_take(struct sv_thread *t, const struct msghdr *message);
 /* Install them, write the control data and update *message. `rights` may be null. */
