@@ -12,7 +12,7 @@
 
 #define USER_CODE_64 0x33 /* the code segment of a 64-bit program */
 #define DOCKER_REMEDY                                                                              \
-    "in Docker, pass --security-opt seccomp=docker-seccomp.json (see docs/supervisor.md)"
+    "in Docker, pass --security-opt seccomp=docker-seccomp.json (see docs/reference/limitations.md)"
 
 static const unsigned char vdso_image[] = {
 #include <vdso_image.inc>
