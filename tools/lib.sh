@@ -86,6 +86,28 @@ packages_need() {
     rm -f "$log"
 }
 
+# Install the servers of examples/servers. Debian would start them as system services, now and at
+# every boot; this prevents both. Services that were installed before are left alone.
+servers_need() (
+    set -- etcd-server postgresql redis-server
+    command -v dpkg-query >/dev/null 2>&1 && [ -n "$(packages_missing "$@")" ] || exit 0
+    flock 9 # tests that run at the same time share the policy file
+    new=
+    for service in etcd postgresql redis-server; do
+        [ -e "/etc/init.d/$service" ] || new="$new $service"
+    done
+    policy=/usr/sbin/policy-rc.d
+    if [ ! -e $policy ] && as_root true 2>/dev/null; then
+        trap 'as_root rm -f $policy' EXIT
+        trap 'exit 130' HUP INT TERM
+        printf '#!/bin/sh\nexit 101\n' | as_root sh -c "cat >$policy && chmod 755 $policy"
+    fi
+    packages_need "$@"
+    for service in $new; do
+        as_root /usr/sbin/update-rc.d "$service" disable
+    done
+) 9<"$tools/lib.sh"
+
 # Print the packages of Node.js, unless it is already installed in some way.
 node_packages() {
     command -v npm >/dev/null || echo nodejs npm

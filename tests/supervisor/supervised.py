@@ -20,6 +20,21 @@ def python(node, source):
     return ('start', node, *PYTHON, '-c', f'exec({source!r})')
 
 
+def current(name):
+    """The path of a current `go` or `node`; see tools/test-runtimes."""
+    path = pathlib.Path(os.environ['CURRENT_RUNTIMES'], 'bin', name)
+    if not path.exists():
+        raise unittest.SkipTest(f'no current {name}: install micromamba, or set CURRENT_RUNTIMES')
+    return path
+
+
+def build_go(compiler, source):
+    """Returns the path of a static executable."""
+    subprocess.run([compiler, 'build', source.name], cwd=source.parent, check=True,
+                   env=os.environ | {'CGO_ENABLED': '0'})
+    return source.with_suffix('')
+
+
 def plan(*steps):
     """A step is a tuple of fields, or a string of them."""
     return ''.join('\t'.join(map(str, step.split() if isinstance(step, str) else step)) + '\n'
@@ -65,4 +80,5 @@ class Case(unittest.TestCase):
             native = subprocess.run(command, cwd=directory, env=ENVIRONMENT | {'TMPDIR': directory},
                                     text=True, stdout=subprocess.PIPE, check=True, timeout=100)
         run = self.assert_repeats(('start', 'a', *command), 'wait')
-        self.assertEqual(run.texts('printed', 'stderr', 'ended'), native.stdout.splitlines() + ['0'])
+        self.assertEqual(run.texts('printed', 'stderr', 'ended'),
+                         native.stdout.splitlines() + ['0'])

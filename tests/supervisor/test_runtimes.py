@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Language runtimes print the same natively and supervised, and repeat. Each program serves and
 fetches over TCP, uses threads and timers, starts a child and lists the network interfaces."""
-import os
 import pathlib
 import subprocess
 import tempfile
 import unittest
 
-from supervised import PYTHON, Case
+from supervised import PYTHON, Case, build_go, current
 
 GO = '''package main
 import ("fmt"; "io"; "net"; "net/http"; "os/exec"; "runtime"; "time")
@@ -89,10 +88,13 @@ class Runtimes(Case):
         return path
 
     def test_static_go(self):
-        source = self.write('probe.go', GO)
-        subprocess.run(['go', 'build', source.name], cwd=source.parent, check=True,
-                       env=os.environ | {'CGO_ENABLED': '0'})
-        self.assert_as_native(source.with_suffix(''))
+        self.assert_as_native(build_go('go', self.write('probe.go', GO)))
+
+    def test_current_go(self):
+        self.assert_as_native(build_go(current('go'), self.write('probe.go', GO)))
+
+    def test_current_node(self):
+        self.assert_as_native(current('node'), '--no-warnings', self.write('probe.js', NODE))
 
     def test_node(self):
         self.assert_as_native('node', '--no-warnings', self.write('probe.js', NODE))

@@ -37,8 +37,13 @@ class SystemCalls(Case):
                 self.assert_as_native(*PYTHON, HERE / 'probes.py', name)
 
     def test_static_program(self):
-        self.assert_as_native(os.environ['STATIC_PROBE'])
-        self.assert_repeats(('start', 'a', os.environ['STATIC_PROBE'], 'values'), 'wait')
+        probe = self.enterContext(tempfile.TemporaryDirectory()) + '/probe'
+        link = *os.environ.get('CC', 'cc').split(), '-static', '-pthread', '-o', probe
+        if subprocess.run([*link, '-xc', '-'], input=b'int main(void) {}').returncode:
+            self.skipTest('this machine has no static libc')
+        subprocess.run([*link, '-D_GNU_SOURCE', HERE / 'static_probe.c'], check=True)
+        self.assert_as_native(probe)
+        self.assert_repeats(('start', 'a', probe, 'values'), 'wait')
 
     def test_the_seed_alone_determines_what_a_program_sees(self):
         steps = python('a', '''
