@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the files of a campaign: corpus, findings, and the number of the next input. */
+#include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "core/base/text.h"
+#include "sim/hosts.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
+#include "sim/scenario/relocate.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -18,9 +21,11 @@
 static int write_file(const struct muster_fuzz *x, const char *path, const char *comment,
                       const char *text)
 {
+    struct muster_memory memory = {0};
     FILE *out = muster_atomic_open(path);
     if (out)
-        fprintf(out, "%s%s", comment, text);
+        fprintf(out, "%s%s", comment, muster_relocate_scenario(text, path, &memory));
+    muster_memory_free(&memory);
     if (muster_atomic_commit(out, path, false))
         return 0;
     x->say("cannot write '%s': %s", path, strerror(errno));
@@ -129,6 +134,15 @@ static const char *load_as_is(struct muster_fuzz *x, const char *path,
     if (!alone) {
         free(text);
         return "it has another cluster and needs other files";
+    }
+    if (muster_host_of(alone)->pin_paths) { /* it runs under another path */
+        struct muster_memory memory = {0};
+        size_t size;
+        const char *pinned =
+            muster_document_write(alone->root, &(struct muster_document_style){0}, &memory, &size);
+        free(text);
+        text = memcpy(muster_memory_need(size + 1), pinned, size + 1);
+        muster_memory_free(&memory);
     }
     muster_scenario_free(alone);
     memset(&x->plans[x->count], 0, sizeof x->plans[x->count]);
@@ -323,7 +337,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     if (!f->same && error == 0) {
         reuse_earlier_finding(x, f);
         if (!too_long && !muster_interrupted && !f->unrepeatable)
-            x->found(x, f, text, seed);
+            x->found(x, f, muster_relocate_scenario(text, f->path, &memory), seed);
     }
     muster_memory_free(&memory);
     return error;

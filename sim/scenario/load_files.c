@@ -9,6 +9,7 @@
 #include "config/node/include.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/time_option.h"
 
 #include <assert.h>
 #include <string.h>
@@ -68,6 +69,7 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
         check_variables(l, root, "env");
         check_variables(l, root, "parameters");
         root = apply_changes(l, drop_replaced_script(l, root), sources);
+        root = muster_time_option_apply(root, sources, &l->memory);
     }
     return root;
 }

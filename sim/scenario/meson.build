@@ -26,6 +26,8 @@ sim_sources += files(
   'load_timeline.c',
   'load_world.c',
   'loader_helpers.c',
+  'relocate.c',
   'replace_process.c',
+  'time_option.c',
   'warnings.c',
 )

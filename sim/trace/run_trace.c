@@ -6,6 +6,8 @@
 
 #include "sim/trace/trace.h"
 
+#include "sim/hosts.h"
+#include "sim/scenario/relocate.h"
 #include "sim/system.h"
 
 #include <errno.h>
@@ -59,11 +61,17 @@ struct muster_trace_writer *muster_trace_create_as(const char *path,
                                     .compact = compact,
                                     .sources = &s->sources,
                                     .settings = settings};
+    struct muster_sources located = {0};
+    if (muster_host_of(s)->pin_paths) {
+        muster_locations_record(&located, &s->sources, path);
+        h.sources = &located;
+    }
     h.settings_count = write_settings(s, &memory, settings);
     name_actions(s, &memory, &h.words);
     h.words.endpoints = muster_world_endpoints(s, &memory, &h.words.endpoint_count);
     struct muster_trace_writer *t = muster_trace_writer_open(path, &h);
     int error = errno;
+    muster_sources_free(&located);
     muster_memory_free(&memory);
     errno = error;
     if (t)

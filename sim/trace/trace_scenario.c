@@ -2,6 +2,7 @@
 /* Loads the scenario that a trace carries in its header. */
 #include "core/banned.h"
 
+#include "sim/scenario/relocate.h"
 #include "sim/trace/trace.h"
 
 /* Let messages refer to the sources in the trace, because the loader's copies are freed. */
@@ -23,9 +24,7 @@ static struct muster_scenario *load_scenario(const struct muster_trace *t,
                                              struct muster_diagnostics *d)
 {
     struct muster_sources sources = {0};
-    for (const struct muster_source *s = t->sources.first; s; s = s->next)
-        muster_source_add(&sources, s->path, s->text, s->size);
-    sources.sealed = true;
+    muster_locations_resolve(&sources, &t->sources, t->path);
     struct muster_scenario *s = muster_scenario_load(t->scenario, &sources, registry, d);
     keep_marks(t, d);
     muster_sources_free(&sources); /* empty if the scenario was loaded */

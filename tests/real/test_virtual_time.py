@@ -61,6 +61,33 @@ class Commands(VirtualCase):
         finding = min((self.folder / "found").glob("*.yaml"), key=lambda p: len(p.name))
         self.assertEqual(len(re.findall(r"- {.*pause", finding.read_text())), 1)
         self.assertIn("one_leader violated", self.muster(1, "run", finding))
+        self.muster(0, "shrink", finding, "-o", "found/small.yaml", "--jobs", 1)
+        self.muster(1, "run", finding, "--trace-dir", "found")
+        moved = self.folder / "another" / "checkout"
+        moved.mkdir(parents=True)
+        for name in ("found", "member.sh"):
+            (self.folder / name).rename(moved / name)
+        self.assertEqual(self.muster(1, "run", moved / "found").count("one_leader violated"), 2)
+        self.assertEqual(self.muster(0, "replay", *moved.glob("*/*.jsonl")).count("identical"), 3)
+
+    def test_shrink_rejects_a_failure_that_does_not_repeat(self):
+        self.write("echo x >>outside; cat outside; exit 1")
+        self.assertIn("does not repeat", self.muster(3, "shrink", "x.yaml", "--jobs", 1,
+                                                     "--property", "service_runs"))
+        self.assertFalse((self.folder / "x-shrunk.yaml").exists())
+
+    def test_the_time_option(self):
+        self.write("sleep 600; exit 1", {"time": "real"}, duration="1h")
+        self.assertIn("--seed 1 --time virtual", self.play(1, "--time", "virtual"))
+        self.muster(0, "replay", "traces/x-1.jsonl")
+        self.muster(0, "shrink", "x.yaml", "--time", "virtual", "--time", "1m")
+        self.muster(1, "run", "x-shrunk.yaml")
+        self.muster(1, "fuzz", "x.yaml", "--time", "virtual", "--runs", 3, "--shrink-time", 0)
+        self.assertIn("do not repeat", self.muster(64, "fuzz", "x.yaml", "--time", "real"))
+        self.play(64, "--time", "soon")
+        self.write('echo "$REDIS_HOST"; exit 1', expect_failure="service_runs")
+        self.play(0, "--time", "real")
+        self.assertEqual(self.printed(), ["127.0.0.1"])
 
     def test_a_failure_that_does_not_repeat_is_a_divergence(self):
         self.write("echo x >>outside; cat outside; exit 1", seeds=2)
@@ -221,6 +248,38 @@ class Events(VirtualCase):
         self.write('if [ "$MUSTER_NODE" = n1 ]; then echo elected; sleep 4; echo deposed; '
                    "else sleep 5; echo elected; fi; idle", LEADS, 2, timeline=[PAUSE])
         self.play(0, "--strict")
+
+    def test_a_resumed_leader_counts_once_it_waits_again(self):
+        self.write('if [ "$MUSTER_NODE" = n1 ]; then echo elected; sleep 4; sleep 0.001; '
+                   "echo deposed; else sleep 5; echo elected; fi; idle", LEADS, 2, timeline=[PAUSE])
+        self.assertIn("goes on leading", self.play(1))
+
+    def test_a_line_needs_no_newline(self):
+        self.write("printf elected; idle", LEADS, 2)
+        for clock in ("virtual", "real"):
+            self.assertIn("one_leader violated", self.play(1, "--time", clock))
+
+    def test_every_match_counts_once(self):
+        self.write("printf 'job a, job'; sleep 1; echo x >&2; echo ' b, job c'; printf end; idle",
+                   {"acts": {"output": r"job (\w)"}, "events": {"first": "^.", "empty": "y*"}})
+        self.play(0)
+        self.assertEqual([r["data"] for r in self.records("job_done")], ["a", "b", "c"])
+        self.assertEqual(self.printed(), ["x", "job a, job b, job c", "end"])
+        self.assertEqual([len(self.records(kind)) for kind in ("first", "empty")], [3, 3])
+
+    def test_a_line_that_matches_output_and_until(self):
+        for line, until, code, warns in (("deposed, elected", "deposed", 1, True),
+                                         ("elected, deposed", "deposed", 0, True),
+                                         ("elected", "elect", 1, False),
+                                         ("not elected", "not elected", 0, False)):
+            self.write(f"echo {line}; idle", {"leads": {"output": "elected", "until": until}}, 2)
+            self.assertEqual("matches both" in self.play(code), warns, line)
+
+    def test_an_event_that_never_matches_is_reported(self):
+        self.write("echo paid; idle", {"events": {"good": "paid", "typo": "payd"}}, duration="1s",
+                   expect=[{"event": "typo", "count": 0}])
+        self.assertIn("`events.typo`", self.play(2, "--strict", "--time", "real"))
+        self.assertEqual(set(re.findall(r"`events.(\w+)`", self.play(2, "--strict"))), {"typo"})
 
     def test_leader_by_key(self):
         self.write(LOCK.replace("$MUSTER_NODE", "token$PORT"), {"leads": {"key": "lock"}}, 2,

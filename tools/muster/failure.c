@@ -43,6 +43,8 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
         fputs(" --with ", out);
         muster_options_print_quoted(out, request->change);
     }
+    if (request->time)
+        fprintf(out, " %s", request->time);
     if (request->real)
         fputs(" --real", out);
     if (check)

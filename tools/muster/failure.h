@@ -13,6 +13,7 @@ struct muster_failure_request {
     const char *program; /* name of the program, as it was called */
     const char *process; /* value of --process; may be null */
     const char *change;  /* value of --with; may be null */
+    const char *time;    /* see time_option.h; may be null */
     uint64_t max_events; /* value of --max-events; 0: not given */
     bool real;           /* --real was given */
     bool strict;         /* the failure needs --strict … */

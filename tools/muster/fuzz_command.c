@@ -218,7 +218,7 @@ static void look_for_outside_state(const struct muster_fuzz_command *c)
 static int start_campaign(struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
-    const struct muster_suite_request request = {.registry = x->registry};
+    const struct muster_suite_request request = {.registry = x->registry, .time = c->time};
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
     int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);

@@ -13,6 +13,7 @@ struct muster_fuzz_command {
     struct muster_paths merge; /* inputs of earlier campaigns */
     const char *coverage;      /* null: not written */
     const char *stock;         /* names of stock configs, with commas; null: all */
+    const char *time;          /* see time_option.h; may be null */
     uint32_t nodes;
     bool quiet;
     struct muster_plan *bases;       /* of each frame */

@@ -2,6 +2,8 @@
 /* Reads the options of `muster fuzz`. */
 #include "tools/muster/fuzz_command.h"
 
+#include "tools/muster/run_real.h"
+
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -33,21 +35,21 @@ const struct muster_option muster_fuzz_options[] = {
                    "only [all]"},
     [OPT_SEEDS] = {"--seeds", "A..B", "run these inputs, inclusive [1.., or where --corpus ended]"},
     [OPT_RUNS] = {"--runs", "N", "run N inputs"},
-    [OPT_TIME] = {"--time", "T", "run for this long, such as 10m [60s, unless --seeds or --runs]"},
+    [OPT_TIME] = {"--time", "T",
+                  "run for this long, such as 10m [60s, unless --seeds or --runs]; "
+                  "'virtual': run programs in virtual time"},
     [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
     [OPT_NO_BRANCHES] = {"--no-branches", NULL, "do nothing; accepted for compatibility"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]",
-                  "-j"},
-    [OPT_CORPUS] = {"--corpus", "DIR",
-                    "load this corpus, and add inputs that reach new coverage"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]", "-j"},
+    [OPT_CORPUS] = {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage"},
     [OPT_OUT] = {"-o", "DIR", "write each finding's scenario and trace here [findings]"},
-    [OPT_SHRINK] = {"--shrink-time", "T", "shrink each finding for this long; 0 disables [2000 "
-                                          "runs]"},
+    [OPT_SHRINK] = {"--shrink-time", "T",
+                    "shrink each finding for this long; 0 disables [2000 "
+                    "runs]"},
     [OPT_SHARD] = {"--shard", "I/N", "run only every N-th input, starting with the I-th"},
     [OPT_MERGE] = {"--merge", "DIR",
                    "run the inputs in this directory, too, and keep what is new; repeatable"},
-    [OPT_COVERAGE] = {"--coverage", "FILE",
-                      "add the coverage reached to this file"},
+    [OPT_COVERAGE] = {"--coverage", "FILE", "add the coverage reached to this file"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
     {NULL, NULL, NULL},
 };
@@ -91,6 +93,8 @@ static int read_value(const struct muster_options *o, int i, const char *value,
                    ? 0
                    : muster_options_invalid(o, i, value, "expected a number");
     case OPT_TIME:
+        if (muster_time_option(value))
+            return muster_require_virtual_time(o, value, &c->time);
         return muster_options_time(value, &r->time) && r->time > 0
                    ? 0
                    : muster_options_invalid(o, i, value, "expected a duration, such as 60s");

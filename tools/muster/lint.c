@@ -8,9 +8,11 @@
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 
-enum { OPT_VERBOSE };
+enum { OPT_VERBOSE, OPT_TIME };
 static const struct muster_option options[] = {
     [OPT_VERBOSE] = {"--verbose", NULL, "print the times that follow from lease_ttl, too", "-v"},
+    [OPT_TIME] = {"--time", "CLOCK",
+                  "check programs for 'virtual' or 'real' time [as in the file]"},
     {NULL, NULL, NULL},
 };
 
@@ -46,14 +48,18 @@ static void say_counts(uint32_t scenarios, uint32_t configs, uint32_t invalid, u
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_suite suite = {.paths = {.configs = true}};
-    const struct muster_suite_request request = {.registry = registry, .lint = true};
+    struct muster_suite_request request = {.registry = registry, .lint = true};
     const char *value;
     int i, code = 0;
     uint32_t named = 0;
     bool verbose = false;
-    while ((i = muster_options_next(o, &value)) == MUSTER_OPTION_OPERAND || i == OPT_VERBOSE) {
+    while ((i = muster_options_next(o, &value)) == MUSTER_OPTION_OPERAND || i >= 0) {
         verbose = verbose || i == OPT_VERBOSE;
-        if (i == OPT_VERBOSE)
+        if (i == OPT_TIME && !(request.time = muster_time_option(value))) {
+            muster_suite_free(&suite);
+            return muster_options_invalid(o, i, value, "expected 'virtual' or 'real'");
+        }
+        if (i >= 0)
             continue;
         named++;
         code = muster_report_graver(code, muster_paths_add(&suite.paths, value));

@@ -2,6 +2,7 @@
 /* `muster list` prints scenarios, and the names that scenarios can use. */
 #include "config/yaml/inert_text.h"
 #include "reports/report.h"
+#include "sim/hosts/real/command_process.h"
 #include "sim/runner/guards.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
@@ -36,6 +37,9 @@ static void list_properties(const struct muster_registry *registry)
     }
     for (const struct muster_property *const *p = registry->properties; *p; p++)
         list_property(*p, width, (*p)->by_default ? "" : " [if a scenario names it]");
+    for (const struct muster_property *const *p = muster_service_properties; *p; p++)
+        list_property(*p, width,
+                      (*p)->by_default ? " [process: command]" : " [process: command, if named]");
     for (size_t i = 0; i < MUSTER_GUARDS; i++)
         list_property(&muster_guards[i], width, " [always checked]");
 }

@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
+#include "sim/scenario/relocate.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -43,7 +44,8 @@ char *muster_new_program(const char *path, char *const *command)
         muster_doc_append(run, NULL, muster_doc_scalar(*command, true, &m), &m);
     muster_doc_append(config, "run", run, &m);
     if (strchr(path, '/') && getcwd(directory, sizeof directory))
-        muster_doc_append(config, "directory", muster_doc_scalar(directory, true, &m), &m);
+        muster_doc_append(config, "directory",
+                          muster_doc_scalar(muster_path_from(path, directory, &m), true, &m), &m);
     const char *keys = muster_document_write(config, &(struct muster_document_style){0}, &m, &size);
     FILE *out = open_memstream(&text, &size);
     if (!out)

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Repeats a run in a child process, to write its trace and to draw its story. */
 #include "tools/muster/repeat_run.h"
-#include "sim/runner/run_scenario.h"
+#include "sim/runner/jobs.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
+#include "tools/muster/options.h"
 #include "tools/muster/program_lines.h"
 #include "tools/muster/trace_file.h"
 
@@ -96,4 +97,43 @@ char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const ch
     if (!trace)
         muster_temporary_file_close(&file);
     return story;
+}
+
+/* ---- the verdict ---- */
+
+struct rerun {
+    const struct muster_scenario *scenario;
+    struct muster_runner runner;
+    struct muster_run_result *result;
+};
+
+static bool open_worker(void *cookie)
+{
+    return muster_runner_open(&((struct rerun *)cookie)->runner);
+}
+
+static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct rerun *x = cookie;
+    muster_runner_run(&x->runner, x->scenario, seed, NULL, result);
+}
+
+static void keep_result(void *cookie, const struct muster_run_result *result)
+{
+    *((struct rerun *)cookie)->result = *result;
+}
+
+bool muster_repeat_verdict(const struct muster_scenario *s, uint64_t seed,
+                           struct muster_run_result *result)
+{
+    struct rerun x = {.scenario = s, .runner.check_all = true, .result = result};
+    const struct muster_jobs jobs = {.workers = 1,
+                                     .ranges = &(struct muster_jobs_range){0, seed, seed},
+                                     .count = 1,
+                                     .cookie = &x,
+                                     .open = open_worker,
+                                     .work = run_seed,
+                                     .say = muster_options_say,
+                                     .done = keep_result};
+    return muster_jobs_run(&jobs) == MUSTER_JOBS_DONE;
 }

@@ -11,4 +11,9 @@
 char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const char *trace,
                         bool compact, const struct muster_story_look *look);
 
+/* Run a seed twice, as `muster run --check-determinism` does. False if that was interrupted. */
+struct muster_run_result;
+bool muster_repeat_verdict(const struct muster_scenario *s, uint64_t seed,
+                           struct muster_run_result *result);
+
 #endif

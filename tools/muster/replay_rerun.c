@@ -25,9 +25,10 @@ static void compare(const struct muster_trace *t, const struct muster_trace *aga
     if (!r && !t->complete)
         divergence->found = false;
     if (r && r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_EXECUTABLE)
-        (void)snprintf(divergence->text, sizeof divergence->text,
-                       "a program has changed or is missing; replay needs the same files and the "
-                       "same working directory");
+        (void)snprintf(
+            divergence->text, sizeof divergence->text,
+            "a program has changed or is missing; replay needs the same files, in the same "
+            "place relative to the trace");
     else if (r)
         (void)snprintf(divergence->text, sizeof divergence->text,
                        "a new run of the seed differs at record %llu",

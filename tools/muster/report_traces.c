@@ -5,6 +5,7 @@
 #include "reports/report.h"
 #include "reports/report_file.h"
 #include "reports/shown_path.h"
+#include "sim/scenario/time_option.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/paths.h"
@@ -59,6 +60,7 @@ static char *make_command(const struct muster_trace *t)
     const struct muster_failure_request request = {
         .path = muster_shown_path(t->scenario),
         .program = "muster",
+        .time = muster_time_option_of(&t->sources),
         .process = process ? muster_shown_path(process) : NULL,
         .change =
             change && !muster_scenario_is_assignment(change) ? muster_shown_path(change) : change,

@@ -127,6 +127,7 @@ static struct muster_failure_request failure_request(const struct run *x, uint32
         .max_events = x->request.max_events,
         .process = x->suite.at[scenario].process,
         .change = x->suite.at[scenario].change,
+        .time = x->request.time,
         .real = x->request.real,
     };
 }
@@ -488,8 +489,8 @@ static int run_suite(struct run *x)
                                                x->request.junit_files};
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
-    else if (x->request.change_count <= 1 && !x->request.real) /* a comparison may well fail */
-        muster_failed_update(&report);
+    else if (x->request.change_count <= 1 && !x->request.real && !x->request.time)
+        muster_failed_update(&report); /* a comparison, or another clock, may well fail */
     if (end == MUSTER_JOBS_INTERRUPTED)
         fprintf(x->out, "interrupted after %" PRIu64 " of %" PRIu64 " runs\n", x->done, x->total);
     if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
@@ -513,6 +514,7 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
                                            .lint = true,
                                            .runs_own_seeds = !x->request.seeded && !x->request.real,
                                            .hushed = x->request.quiet && !x->request.strict,
+                                           .time = x->request.time,
                                            .process = x->request.process};
     request.changes = x->request.change_count > 0 ? x->request.changes : NULL;
     memcpy(request.tags, x->request.tags, sizeof request.tags);

@@ -37,13 +37,13 @@ enum {
     OPT_HTML,
     OPT_STRICT,
     OPT_REAL,
+    OPT_TIME,
 };
 
 const struct muster_option muster_run_options[] = {
     [OPT_SEED] = {"--seed", "N", "run this seed only"},
     [OPT_SEEDS] = {"--seeds", "A..B", "run these seeds, inclusive [those of the file]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect output [CPUs]",
-                  "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect output [CPUs]", "-j"},
     [OPT_FILTER] = {"--filter", "TAG",
                     "select scenarios with this tag; repeat to match any of several"},
     [OPT_FAIL_FAST] = {"--fail-fast", NULL, "stop at the first failure"},
@@ -53,8 +53,7 @@ const struct muster_option muster_run_options[] = {
     [OPT_JSON] = {"--json", "FILE", "write JSON, with the hash of every run; - is standard output"},
     [OPT_TRACE_DIR] = {"--trace-dir", "DIR",
                        "write traces; with more than 1000 runs, of failures and first seeds only"},
-    [OPT_TRACE_FAILURES] = {"--trace-failures", NULL,
-                            "write only failures to --trace-dir"},
+    [OPT_TRACE_FAILURES] = {"--trace-failures", NULL, "write only failures to --trace-dir"},
     [OPT_TRACE_COMPACT] = {"--trace-compact", NULL,
                            "omit redundant data and clocks from traces in --trace-dir"},
     [OPT_CHECK] = {"--check-determinism", NULL, "run every seed twice and compare [one in twenty]"},
@@ -71,19 +70,16 @@ const struct muster_option muster_run_options[] = {
                          "rerun only what failed last time; without PATH, in this directory"},
     [OPT_JUNIT_FILES] = {"--junit-files", NULL,
                          "add the 'file' attribute to --junit test cases; Jenkins rejects it"},
-    [OPT_STATS] = {"--stats", NULL,
-                   "print p50, p99 and the worst seed of each statistic"},
-    [OPT_WITH] =
-        {"--with", "KEY=VALUE",
-         "override a config key, or `cluster` with a file; repeat to compare"},
-    [OPT_HTML] = {"--html", "FILE",
-                  "write an HTML report with details of failed runs"},
+    [OPT_STATS] = {"--stats", NULL, "print p50, p99 and the worst seed of each statistic"},
+    [OPT_WITH] = {"--with", "KEY=VALUE",
+                  "override a config key, or `cluster` with a file; repeat to compare"},
+    [OPT_HTML] = {"--html", "FILE", "write an HTML report with details of failed runs"},
     [OPT_STRICT] = {"--strict", NULL,
                     "fail a scenario with warnings, such as of a fault without "
                     "effect"},
-    [OPT_REAL] =
-        {"--real", NULL,
-         "run each scenario's first seed in real time, with musterd and redis-server"},
+    [OPT_REAL] = {"--real", NULL,
+                  "run each scenario's first seed in real time, with musterd and redis-server"},
+    [OPT_TIME] = {"--time", "CLOCK", "run programs in 'virtual' or 'real' time [as in the file]"},
     {NULL, NULL, NULL},
 };
 
@@ -149,6 +145,9 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         return 0;
     case OPT_WITH:
         return read_change(o, value, r);
+    case OPT_TIME:
+        r->time = muster_time_option(value);
+        return r->time ? 0 : muster_options_invalid(o, i, value, "expected 'virtual' or 'real'");
     case OPT_JUNIT:
         r->junit = value;
         return 0;

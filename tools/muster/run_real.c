@@ -36,9 +36,18 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
         muster_options_say("%s: %s", s->path, NO_PROGRAMS);
     else if (lacks)
         muster_options_say("%s runs real programs in real time, which does not repeat; add "
-                           "`time: virtual` to `cluster.config`",
+                           "`time: virtual` to `cluster.config`, or use `--time virtual`",
                            s->path);
     return lacks;
+}
+
+int muster_require_virtual_time(const struct muster_options *o, const char *value,
+                                const char **option)
+{
+    *option = MUSTER_TIME_VIRTUAL;
+    if (strcmp(value, "virtual") == 0)
+        return 0;
+    return muster_options_usage(o, "runs in real time do not repeat; use '--time virtual'");
 }
 
 /* ---- before the runs ---- */
@@ -66,7 +75,8 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
 {
     char why[WHY_ROOM] = NO_PROGRAMS, traces[PATH_MAX + 64];
     const bool is_service = !(muster_host_of(e->scenario)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
-    if (!is_service && !request->real)
+    const bool wants_real = request->time && strcmp(request->time, MUSTER_TIME_REAL) == 0;
+    if (!is_service && !request->real && !wants_real)
         return;
     x->request = request;
     const bool can_play = runner && runner->can_play(e->scenario, why, sizeof why);

@@ -5,12 +5,15 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
+#include "sim/hosts/real/command_process.h"
 #include "sim/musterd/incident/incident.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_pool.h"
+#include "sim/scenario/relocate.h"
 #include "sim/trace/trace.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
+#include "tools/muster/repeat_run.h"
 #include "tools/muster/run_real.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -30,13 +33,13 @@
 enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT };
 
 static const struct muster_option options[] = {
-    [OPT_SEED] = {"--seed", "N",
-                  "shrink this seed [the first that fails, or the trace's]"},
+    [OPT_SEED] = {"--seed", "N", "shrink this seed [the first that fails, or the trace's]"},
     [OPT_PROPERTY] = {"--property", "NAME",
                       "preserve a failure of this property [the first that fails]"},
-    [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect the result [CPUs]",
-                  "-j"},
+    [OPT_TIME] = {"--time", "T",
+                  "stop with the best so far after this time [20s; programs: 5m]; "
+                  "'virtual': run programs in virtual time"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect the result [CPUs]", "-j"},
     [OPT_OUTPUT] = {"-o", "FILE",
                     "write the scenario here and its trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]"},
@@ -46,6 +49,7 @@ static const struct muster_option options[] = {
 struct run_search {
     const struct muster_registry *registry;
     const char *program, *input, *property, *output;
+    const char *clock; /* see time_option.h; may be null */
     muster_dur time;
     uint32_t jobs;
     bool seeded;
@@ -78,9 +82,7 @@ static int open_trace(struct run_search *x)
         code = MUSTER_EXIT_INVALID;
     } else {
         x->path = muster_memory_copy(&x->memory, t->scenario, strlen(t->scenario));
-        x->sources = t->sources;
-        x->sources.sealed = true;
-        t->sources = (struct muster_sources){0};
+        muster_locations_resolve(&x->sources, &t->sources, t->path);
         if (!x->seeded)
             x->seed = t->seed;
         x->seeded = true;
@@ -100,7 +102,9 @@ static int open_scenario(struct run_search *x)
     if (!trace)
         muster_input_add(&x->sources, x->input);
     x->path = x->path ? x->path : x->input;
-    struct muster_scenario *s = muster_scenario_load(x->path, &x->sources, x->registry, x->d);
+    struct muster_scenario *s = muster_time_option_add(x->clock, x->path, &x->sources, x->d)
+                                    ? muster_scenario_load(x->path, &x->sources, x->registry, x->d)
+                                    : NULL;
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     if (x->time == 0)
@@ -300,6 +304,28 @@ static int print_result(struct run_search *x, muster_dur wall)
     return lost ? MUSTER_EXIT_IO : 0;
 }
 
+/* The search accepts a try after one run, which proves little if programs can leave the simulation.
+ * Returns 0, or an exit code after a message. */
+static int confirm(struct run_search *x)
+{
+    const struct muster_shrink_result *r = &x->result;
+    struct muster_sources sources = {.sealed = true};
+    struct muster_run_result run;
+    muster_source_add(&sources, x->output, r->text, r->size);
+    struct muster_scenario *s = muster_scenario_load(x->output, &sources, x->registry, x->d);
+    const bool differs = s && muster_runner_confirms(s) &&
+                         muster_repeat_verdict(s, r->seed, &run) &&
+                         strcmp(run.property, r->outcome.property) != 0;
+    muster_scenario_free(s);
+    muster_sources_free(&sources);
+    if (!differs)
+        return 0;
+    muster_options_say("the shrunk failure of %s does not repeat, so nothing was written: %s",
+                       r->outcome.property, run.code ? run.text : "it passed when it was rerun");
+    muster_inert_printf(stderr, "%s", run.difference);
+    return MUSTER_REPORT_DIVERGED;
+}
+
 /* ---- the command ---- */
 
 static void clear_progress(const struct run_search *x)
@@ -344,6 +370,12 @@ static int run_search(struct run_search *x)
     clear_progress(x);
     if (error)
         return explain_no_failure(x, &x->result.outcome, x->seed);
+    if (!muster_interrupted && (code = confirm(x)))
+        return code;
+    if (!standard) {
+        x->result.text = muster_relocate_scenario(x->result.text, x->output, &x->memory);
+        x->result.size = strlen(x->result.text);
+    }
     code = write_scenario(x);
     if (code == 0)
         code = print_result(x, muster_runner_now() - before);
@@ -378,6 +410,8 @@ static int check_property(const struct muster_options *o, const struct run_searc
     size_t n = 4;
     for (const struct muster_property *const *p = x->registry->properties; p && *p && n < 127; p++)
         names[n++] = (*p)->name;
+    for (const struct muster_property *const *p = muster_service_properties; *p && n < 127; p++)
+        names[n++] = (*p)->name;
     names[n] = NULL;
     for (size_t i = 0; i < n; i++) {
         if (strcmp(names[i], x->property) == 0)
@@ -403,6 +437,8 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         x->property = value;
         return check_property(o, x);
     case OPT_TIME:
+        if (muster_time_option(value))
+            return muster_require_virtual_time(o, value, &x->clock);
         if (muster_options_time(value, &x->time) && x->time > 0 &&
             x->time <= 365 * 86400 * MUSTER_SECOND)
             return 0;

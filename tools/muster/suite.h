@@ -5,6 +5,7 @@
 
 #include "reports/report.h"
 #include "sim/scenario.h"
+#include "sim/scenario/time_option.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/warning_list.h"
 
@@ -57,6 +58,7 @@ struct muster_suite_request {
      * as it is. See muster_scenario_change_config; MUSTER_SUITE_UNCHANGED changes nothing. */
     const char *const *changes;
     const char *process; /* script to run instead of each scenario's process; may be null */
+    const char *time;    /* see time_option.h; may be null */
     const struct muster_suite_item *items; /* load these, not the paths; null: the paths */
     size_t item_count;
 };

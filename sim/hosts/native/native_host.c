@@ -50,9 +50,7 @@ static void on_executed(void *self, int node, const char *path)
 static void on_warning(void *self, int node, const char *text)
 {
     struct native_run *run = self;
-    native_note(&run->node[node < 0 ? 0 : node], MUSTER_SERVICE_WARNING, text);
-    const char *cause = muster_memory_copy(&run->memory, text, strcspn(text, ";"));
-    (void)mistake_add(run->world, MUSTER_MISTAKE_UNSUPPORTED, cause, 0);
+    native_warn(&run->node[node < 0 ? 0 : node], text);
 }
 
 static void copy_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
@@ -111,6 +109,7 @@ static void open_run(struct muster_world *w)
     const struct muster_supervisor_options options = {.callbacks = {.is_cut = native_is_cut,
                                                                     .latency = native_latency,
                                                                     .printed = native_printed,
+                                                                    .unfinished = native_unfinished,
                                                                     .ended = native_ended,
                                                                     .executed = on_executed,
                                                                     .warned = on_warning},
@@ -166,6 +165,7 @@ static void warn_of_unmatched(const struct native_run *run)
         (void)mistake_add(run->world, MUSTER_MISTAKE_UNMATCHED, "leads", 0);
     if (has_acts && !run->saw_job)
         (void)mistake_add(run->world, MUSTER_MISTAKE_UNMATCHED, "acts", 0);
+    service_declare_events(run->world, run->saw_note);
 }
 
 static void close_trace(struct checked_run *x)

@@ -11,7 +11,8 @@
 #include <sys/wait.h>
 
 #define NOT_EXECUTED   W_EXITCODE(127, 0) /* no restart will help */
-#define WAKING_MAX     (250 * MUSTER_MILLISECOND)
+#define WAKING_MAX     (250 * MUSTER_MILLISECOND) /* for a node that never waits */
+#define WAKING_POLL    (50 * MUSTER_MICROSECOND)
 #define LINES_A_SECOND 20000
 #define RECORDED_MAX   32768 /* bytes; a longer line takes several records */
 
@@ -86,16 +87,43 @@ static void on_match(void *cookie, const struct muster_record *r)
         native_set_ready(n);
     else
         (void)native_record(n, *r);
+    if (note >= MUSTER_NOTE_CUSTOM)
+        n->run->saw_note[note - MUSTER_NOTE_CUSTOM] = true;
     n->run->saw_job |= note == MUSTER_SERVICE_JOB_DONE;
     if (note == MUSTER_SERVICE_JOB_DONE && !n->config->leads.url)
         native_set_awake(n);
+}
+
+static void record_line(struct native_node *n, const char *line, size_t size)
+{
+    for (size_t at = 0; at == 0 || at < size; at += RECORDED_MAX) {
+        const struct muster_bytes part = {(const uint8_t *)line + at,
+                                          size - at < RECORDED_MAX ? size - at : RECORDED_MAX};
+        const uint16_t kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
+        (void)native_record(n, (struct muster_record){.kind = kind, .data = part});
+    }
+}
+
+static void match_line(struct native_node *n, struct service_line line)
+{
+    if (n->now.phase != NATIVE_RUNNING || line.stream == MUSTER_STREAM_CHANNEL)
+        return;
+    service_matcher_read(&n->matcher, line, on_match, n);
+    if (n->matcher.is_ambiguous)
+        native_warn(n, SERVICE_AMBIGUOUS SERVICE_AMBIGUOUS_REMEDY);
+    n->matcher.is_ambiguous = false;
+}
+
+void native_unfinished(void *self, int node, enum muster_supervisor_stream stream, const char *line)
+{
+    match_line(node_of(self, (uint32_t)node), (struct service_line){line, stream, true});
 }
 
 void native_printed(void *self, int node, int program, enum muster_supervisor_stream stream,
                     const char *line, size_t size)
 {
     struct native_node *n = node_of(self, (uint32_t)node);
-    (void)program, (void)stream;
+    (void)program;
     if (n->now.phase == NATIVE_DOWN)
         return;
     if (native_now() >= n->now.second_ends) {
@@ -105,17 +133,11 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
     if (++n->now.lines > LINES_A_SECOND)
         native_fail(n, "%s floods its output: more than %d lines a second", n->name,
                     LINES_A_SECOND);
-    for (size_t at = 0; at == 0 || at < size; at += RECORDED_MAX) {
-        const struct muster_bytes part = {(const uint8_t *)line + at,
-                                          size - at < RECORDED_MAX ? size - at : RECORDED_MAX};
-        const uint16_t kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
-        (void)native_record(n, (struct muster_record){.kind = kind, .data = part});
-    }
+    record_line(n, line, size);
     if (size > 0)
         (void)snprintf(n->now.last_line, sizeof n->now.last_line, "%s",
                        size < sizeof n->now.last_line ? line : "");
-    if (n->now.phase == NATIVE_RUNNING)
-        service_matcher_read(&n->matcher, line, on_match, n);
+    match_line(n, (struct service_line){line, stream, false});
 }
 
 /* ---- ending ---- */
@@ -214,6 +236,15 @@ static bool expires(struct native_node *n, muster_time *timer)
     return true;
 }
 
+/* A resumed node has had its chance to notice once all its threads wait again. */
+static void watch_waking(struct native_node *n)
+{
+    if (expires(n, &n->now.awake_at) || muster_supervisor_is_idle((int)n->index))
+        native_set_awake(n);
+    else
+        native_wake_at(n->run, native_now() + WAKING_POLL);
+}
+
 void native_node_tick(struct native_node *n)
 {
     if (expires(n, &n->now.restart_at))
@@ -224,8 +255,8 @@ void native_node_tick(struct native_node *n)
         finish_stop(n);
     if (expires(n, &n->now.kill_at))
         native_fail(n, "%s ignores SIGTERM: it still runs after its stop_timeout", n->name);
-    if (expires(n, &n->now.awake_at) && !n->config->leads.url)
-        native_set_awake(n);
+    if (n->now.is_waking && !n->config->leads.url)
+        watch_waking(n);
     if (n->now.phase == NATIVE_WAITING && !find_blocker(n))
         launch(n);
     if (n->now.phase == NATIVE_RUNNING)
@@ -235,6 +266,9 @@ void native_node_tick(struct native_node *n)
 void native_node_finish(struct native_node *n)
 {
     char text[160];
+    for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++)
+        if (n->matcher.unfinished[i])
+            record_line(n, n->matcher.unfinished[i], strlen(n->matcher.unfinished[i]));
     if (n->was_ready || n->now.phase == NATIVE_DOWN)
         return;
     const struct native_node *blocker = find_blocker(n);

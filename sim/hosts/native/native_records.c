@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/world/mistakes.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -35,6 +36,14 @@ void native_note(struct native_node *n, uint16_t note, const char *text)
 {
     (void)native_record(n, (struct muster_record){.kind = (uint16_t)(MUSTER_EVENT_NOTE + note),
                                                   .data = muster_text_bytes(text)});
+}
+
+void native_warn(struct native_node *n, const char *text)
+{
+    char cause[sizeof((struct muster_mistake *)0)->text];
+    (void)snprintf(cause, sizeof cause, "%.*s", (int)strcspn(text, ";"), text);
+    native_note(n, MUSTER_SERVICE_WARNING, text);
+    (void)mistake_add(n->run->world, MUSTER_MISTAKE_UNSUPPORTED, cause, 0);
 }
 
 void native_fail(struct native_node *n, const char *format, ...)

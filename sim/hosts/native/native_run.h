@@ -65,6 +65,7 @@ struct native_run {
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
     muster_time due;                  /* of the earliest timer */
     bool saw_leader, saw_job;
+    bool saw_note[MUSTER_SERVICE_NOTES_MAX]; /* from MUSTER_NOTE_CUSTOM on */
 };
 
 /* ---- native_records.c ---- */
@@ -75,6 +76,8 @@ void native_wake_at(struct native_run *run, muster_time at);
 /* Add a record of a node. Returns its number; 0: the run has failed. */
 uint64_t native_record(struct native_node *n, struct muster_record r);
 void native_note(struct native_node *n, uint16_t note, const char *text);
+/* Warn of "CAUSE; REMEDY". */
+void native_warn(struct native_node *n, const char *text);
 /* Violate `service_runs`. */
 void native_fail(struct native_node *n, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
@@ -103,6 +106,8 @@ void native_pause(void *self, uint32_t node, bool paused);
 void native_crash(struct native_node *n, bool power_off, bool loses_disk);
 void native_printed(void *self, int node, int program, enum muster_supervisor_stream stream,
                     const char *line, size_t size);
+void native_unfinished(void *self, int node, enum muster_supervisor_stream stream,
+                       const char *line);
 void native_ended(void *self, int node, int program, int status);
 void native_node_tick(struct native_node *n);
 /* The run is over: fail it if the node's program has never started. */

@@ -8,7 +8,7 @@
 
 extern const struct muster_property muster_check_one_leader_per_epoch;
 
-#define NOTES_MAX  256 /* that the trace format can name */
+#define NOTES_MAX  MUSTER_SERVICE_NOTES_MAX
 #define BUILT_IN   (MUSTER_SERVICE_EVENT - MUSTER_NOTE_CUSTOM)
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyz0123456789_"
 

@@ -5,14 +5,11 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/relocate.h"
 
 const char *muster_service_file_of(const struct muster_doc *node)
 {
-    static const char with[] = MUSTER_SOURCE_WITH;
-    const char *file = node->mark.source ? node->mark.source->path : "";
-    if (strncmp(file, with, sizeof with - 1) != 0)
-        return file;
-    return muster_scenario_is_assignment(file + sizeof with - 1) ? "" : file + sizeof with - 1;
+    return node->mark.source ? muster_source_file(node->mark.source) : "";
 }
 
 const char *muster_service_directory(const struct muster_service_config *c,

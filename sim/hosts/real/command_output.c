@@ -3,13 +3,17 @@
 #include "sim/hosts/real/command_output.h"
 
 #include "core/base/text.h"
+#include "sim/world/goals.h"
+
+#include <stdio.h>
 
 #define BUILT_IN_PATTERNS 4
-#define CAPTURES_MAX      128 /* more do not fit into a pattern */
 
 struct service_pattern {
     regex_t compiled;
     uint16_t note;
+    regmatch_t *group; /* of its next match in the current line; group[0].rm_so < 0: none is left */
+    uint32_t known;    /* matches in that line that were reported while it was unfinished */
 };
 
 static void add(struct service_matcher *m, const char *pattern, uint32_t note)
@@ -18,7 +22,9 @@ static void add(struct service_matcher *m, const char *pattern, uint32_t note)
         return;
     if (muster_service_pattern(&m->pattern[m->count].compiled, pattern) != 0)
         muster_memory_short(); /* the loader has compiled it, too */
-    m->pattern[m->count++].note = (uint16_t)note;
+    struct service_pattern *p = &m->pattern[m->count++];
+    p->note = (uint16_t)note;
+    p->group = muster_memory_take(&m->memory, (p->compiled.re_nsub + 2) * sizeof *p->group);
 }
 
 void service_matcher_open(struct service_matcher *m, const struct muster_service_config *config,
@@ -43,8 +49,20 @@ void service_matcher_close(struct service_matcher *m)
 {
     for (uint32_t i = 0; i < m->count; i++)
         regfree(&m->pattern[i].compiled);
+    for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++)
+        muster_memory_free(&m->line_memory[i]);
     muster_memory_free(&m->memory);
     *m = (struct service_matcher){0};
+}
+
+void service_declare_events(struct muster_world *w, const bool seen[MUSTER_SERVICE_NOTES_MAX])
+{
+    const char *const *names = muster_world_scenario(w)->process->note_names;
+    for (uint32_t i = MUSTER_SERVICE_EVENT - MUSTER_NOTE_CUSTOM; names[i]; i++) {
+        char goal[MUSTER_NAME_MAX + 64];
+        (void)snprintf(goal, sizeof goal, "a line matches `events.%s`", names[i]);
+        muster_goal(w, goal, seen[i]);
+    }
 }
 
 struct muster_record service_leader_record(bool leads, uint64_t term)
@@ -92,28 +110,103 @@ static struct muster_record elected(const struct service_matcher *m, const char 
         .data = muster_text_bytes("the term that `leads` has captured is not a positive integer")};
 }
 
-void service_matcher_read(const struct service_matcher *m, const char *line,
-                          void (*found)(void *cookie, const struct muster_record *r), void *cookie)
+static struct muster_record record_of(const struct service_matcher *m,
+                                      const struct service_pattern *p, const char *line,
+                                      struct muster_memory *memory)
 {
-    struct muster_memory memory = {0};
-    regmatch_t group[1 + CAPTURES_MAX];
-    bool has_lost = false;
-    for (uint32_t i = 0; i < m->count; i++) {
-        const struct service_pattern *p = &m->pattern[i];
-        struct muster_record r = {.kind = (uint16_t)(MUSTER_EVENT_NOTE + p->note)};
-        if ((has_lost && p->note == MUSTER_NOTE_LEADER_ELECTED) ||
-            regexec(&p->compiled, line, p->compiled.re_nsub + 2, group, 0) != 0)
-            continue;
-        has_lost |= p->note == MUSTER_NOTE_LEADER_LOST;
-        if (p->note == MUSTER_NOTE_LEADER_LOST)
-            r = service_leader_record(false, 0);
-        else if (p->note == MUSTER_NOTE_LEADER_ELECTED)
-            r = elected(m, line, group);
-        else if (p->note == MUSTER_SERVICE_JOB_DONE)
-            r.data = captured(line, group[1]);
-        else
-            r.data = join(line, group + 1, p->compiled.re_nsub, &memory);
-        found(cookie, &r);
+    if (p->note == MUSTER_NOTE_LEADER_LOST)
+        return service_leader_record(false, 0);
+    if (p->note == MUSTER_NOTE_LEADER_ELECTED)
+        return elected(m, line, p->group);
+    return (struct muster_record){.kind = (uint16_t)(MUSTER_EVENT_NOTE + p->note),
+                                  .data =
+                                      p->note == MUSTER_SERVICE_JOB_DONE
+                                          ? captured(line, p->group[1])
+                                          : join(line, p->group + 1, p->compiled.re_nsub, memory)};
+}
+
+/* ---- the matches of a line ---- */
+
+static bool has_match(const struct service_pattern *p)
+{
+    return p && p->group[0].rm_so >= 0;
+}
+
+/* Only the first match of a line may be empty. */
+static void search(struct service_pattern *p, const char *line, bool is_first)
+{
+    const regoff_t from = is_first ? 0 : p->group[0].rm_eo;
+    const size_t count = p->compiled.re_nsub + 2;
+    if (regexec(&p->compiled, line + from, count, p->group, is_first ? 0 : REG_NOTBOL) != 0 ||
+        (!is_first && p->group[0].rm_so == p->group[0].rm_eo))
+        p->group[0].rm_so = -1;
+    for (regmatch_t *g = p->group; has_match(p) && g < p->group + count; g++)
+        if (g->rm_so >= 0)
+            *g = (regmatch_t){g->rm_so + from, g->rm_eo + from};
+}
+
+static bool is_part_of(regmatch_t a, regmatch_t b)
+{
+    return a.rm_so >= b.rm_so && a.rm_eo <= b.rm_eo && a.rm_eo - a.rm_so < b.rm_eo - b.rm_so;
+}
+
+/* "no longer leader" overrides "leader" within it. Returns whether both patterns still match. */
+static bool resolve_leads(struct service_matcher *m, const char *line)
+{
+    struct service_pattern *output = NULL, *until = NULL;
+    for (struct service_pattern *p = m->pattern; p < m->pattern + m->count; p++) {
+        output = p->note == MUSTER_NOTE_LEADER_ELECTED ? p : output;
+        until = p->note == MUSTER_NOTE_LEADER_LOST ? p : until;
     }
-    muster_memory_free(&memory);
+    while (has_match(output) && has_match(until)) {
+        if (is_part_of(output->group[0], until->group[0]))
+            search(output, line, false);
+        else if (is_part_of(until->group[0], output->group[0]))
+            search(until, line, false);
+        else
+            return true;
+    }
+    return false;
+}
+
+/* found: null only counts the matches, as known. */
+static void scan(struct service_matcher *m, const char *line, service_found found, void *cookie)
+{
+    for (uint32_t i = 0; i < m->count; i++)
+        search(&m->pattern[i], line, true);
+    for (;;) {
+        struct service_pattern *next = NULL;
+        m->is_ambiguous |= resolve_leads(m, line);
+        for (struct service_pattern *p = m->pattern; p < m->pattern + m->count; p++)
+            if (has_match(p) && (!next || p->group[0].rm_so < next->group[0].rm_so))
+                next = p;
+        if (!next)
+            return;
+        if (!found) {
+            next->known++;
+        } else if (next->known > 0) {
+            next->known--;
+        } else {
+            struct muster_memory memory = {0};
+            const struct muster_record r = record_of(m, next, line, &memory);
+            found(cookie, &r);
+            muster_memory_free(&memory);
+        }
+        search(next, line, false);
+    }
+}
+
+void service_matcher_read(struct service_matcher *m, struct service_line line, service_found found,
+                          void *cookie)
+{
+    assert(line.stream < SERVICE_UNFINISHED_MAX);
+    char **start = &m->unfinished[line.stream];
+    for (uint32_t i = 0; i < m->count; i++)
+        m->pattern[i].known = 0;
+    if (*start && strncmp(line.text, *start, strlen(*start)) == 0)
+        scan(m, *start, NULL, NULL);
+    scan(m, line.text, found, cookie);
+    struct muster_memory *memory = &m->line_memory[line.stream];
+    muster_memory_free(memory);
+    *start = line.is_unfinished ? muster_memory_copy(memory, line.text, strlen(line.text)) : NULL;
 }

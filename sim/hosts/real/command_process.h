@@ -11,6 +11,7 @@
 
 #define MUSTER_SERVICE_WORDS_MAX     64 /* of a command line */
 #define MUSTER_SERVICE_VARIABLES_MAX 64
+#define MUSTER_SERVICE_NOTES_MAX     256 /* that the trace format can name */
 
 enum muster_service_note {
     MUSTER_SERVICE_FAILED = MUSTER_NOTE_CUSTOM, /* text: what the member did wrong */

@@ -227,6 +227,8 @@ static void close_run(void *self)
     struct real_run *run = &c->run;
     for (uint32_t p = 0; p < run->scenario->members; p++)
         (void)child_kill(&run->member[p].child);
+    if (!muster_outside_has_failed(run->world) && run->member_kind->finish)
+        run->member_kind->finish(run->members);
     if (!muster_outside_has_failed(run->world) && muster_trace_writer_flush(c->trace) == 0)
         run_checker(run, c->trace_path);
 }

@@ -175,7 +175,7 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
     if (!member_kind_of(s))
         return "its members exist only in the simulator";
     if (muster_service_is_virtual(s))
-        return "it has `time: virtual`; override that by `--with time=real`";
+        return "it has `time: virtual`; override that with `--time real`";
     if (s->luck_count > 0 || s->change_count > 0)
         return "only the simulator can order events as `luck` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))

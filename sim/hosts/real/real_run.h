@@ -36,6 +36,8 @@ struct member_kind {
     muster_time (*tend)(void *self);
     /* A member has ended, and all its output has been observed. status: of wait(). */
     void (*ended)(void *self, uint32_t p, int status);
+    /* The run has reached its end without a failure. May be null. */
+    void (*finish)(void *self);
     /* The world has done something to a member. Must not add records. */
     void (*on_record)(void *self, const struct muster_record *r);
     /* A member has sent a command to Redis, or is about to get a reply. Each gets a record with

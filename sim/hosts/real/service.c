@@ -4,6 +4,7 @@
 
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/service_state.h"
+#include "sim/world/mistakes.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -11,6 +12,7 @@
 
 #define OWN_VARIABLES 11
 #define WAKING_MAX    (250 * MUSTER_MILLISECOND) /* real time */
+#define STALLED       (100 * MUSTER_MILLISECOND) /* real time without the rest of a line */
 /* More output is a flood, which would keep muster from all else. */
 #define LINES_A_SECOND 10000
 #define BYTES_A_SECOND (1 << 20)
@@ -126,6 +128,8 @@ static void on_match(void *cookie, const struct muster_record *found)
     m->service->has_matched.leads |= note == MUSTER_NOTE_LEADER_ELECTED;
     m->service->has_matched.until |= note == MUSTER_NOTE_LEADER_LOST;
     m->service->has_matched.acts |= note == MUSTER_SERVICE_JOB_DONE;
+    if (note >= MUSTER_NOTE_CUSTOM)
+        m->service->has_matched.note[note - MUSTER_NOTE_CUSTOM] = true;
     if (note == MUSTER_NOTE_LEADER_ELECTED && found->leader_elected.epoch != m->life.term) {
         m->life.term = found->leader_elected.epoch;
         m->life.leads = false; /* a new term is a new election */
@@ -148,6 +152,17 @@ static bool is_within_rate(struct service_member *m, size_t size)
     return m->life.output_until <= now + BURST;
 }
 
+static void match_line(struct service_member *m, const char *line, bool is_unfinished)
+{
+    service_matcher_read(&m->matcher, (struct service_line){line, 1, is_unfinished}, on_match, m);
+    if (!m->matcher.is_ambiguous)
+        return;
+    m->matcher.is_ambiguous = false;
+    service_note(m, MUSTER_SERVICE_WARNING,
+                 muster_text_bytes(SERVICE_AMBIGUOUS SERVICE_AMBIGUOUS_REMEDY));
+    (void)mistake_add(m->service->run->world, MUSTER_MISTAKE_UNSUPPORTED, SERVICE_AMBIGUOUS, 0);
+}
+
 static void on_line(void *cookie, const char *line)
 {
     struct service_member *m = cookie;
@@ -160,7 +175,19 @@ static void on_line(void *cookie, const char *line)
         return;
     }
     service_note(m, MUSTER_SERVICE_PRINTED, text);
-    service_matcher_read(&m->matcher, line, on_match, m);
+    match_line(m, line, false);
+}
+
+static void read_output(struct service_member *m)
+{
+    struct child *c = &m->service->run->member[m->index].child;
+    if (child_read(c, on_line, m) > 0)
+        m->life.stalled_at = boot_time() + STALLED;
+    if (c->used == 0 || m->life.stalled_at == 0 || boot_time() < m->life.stalled_at)
+        return;
+    m->life.stalled_at = 0;
+    c->line[c->used] = 0;
+    match_line(m, c->line, true);
 }
 
 static void add_unmatched(char *text, size_t size, const char *key, const char *pattern)
@@ -184,6 +211,12 @@ void service_name_unmatched(const void *self, char *text, size_t size)
         add_unmatched(text, size, "acts.output", config->acts);
 }
 
+static void warn_of_unmatched(void *self)
+{
+    const struct service *s = self;
+    service_declare_events(s->run->world, s->has_matched.note);
+}
+
 /* The pipes do not tell which line was first. Leaders are read first, so that a handover that has
  * happened since the last look does not seem to be two leaders. */
 static void observe(void *self)
@@ -194,11 +227,11 @@ static void observe(void *self)
     for (uint32_t p = 0; p < members; p++) {
         led[p] = s->member[p].life.leads;
         if (led[p])
-            (void)child_read(&s->run->member[p].child, on_line, &s->member[p]);
+            read_output(&s->member[p]);
     }
     for (uint32_t p = 0; p < members; p++)
         if (!led[p])
-            (void)child_read(&s->run->member[p].child, on_line, &s->member[p]);
+            read_output(&s->member[p]);
 }
 
 /* ---- Redis ---- */
@@ -320,6 +353,7 @@ const struct member_kind service_members = {
     .observe = observe,
     .tend = tend,
     .ended = ended,
+    .finish = warn_of_unmatched,
     .on_record = on_record,
     .on_request = on_request,
     .on_reply = on_reply,

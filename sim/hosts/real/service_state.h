@@ -30,6 +30,7 @@ struct life {
     muster_time kill_at, restart_at; /* MUSTER_NEVER: not due */
     muster_time output_until; /* real time: so long its output so far takes at the allowed rate */
     int64_t clock_offset;     /* ns: what libfaketime adds at its start */
+    muster_time stalled_at;   /* its unfinished line is matched then; 0: it has none */
     struct probe probe;
 };
 
@@ -53,6 +54,7 @@ struct service {
     } key;
     struct {
         bool leads, until, acts;
+        bool note[MUSTER_SERVICE_NOTES_MAX]; /* from MUSTER_NOTE_CUSTOM on */
     } has_matched; /* a line of any member */
 };
 

@@ -60,6 +60,8 @@ void sv_deliver_notices(void)
         STAILQ_REMOVE_HEAD(&sv.notices, in_queue);
         if (n->kind == PRINTED && c->printed)
             c->printed(cookie, n->node, n->program, n->stream, data, n->size);
+        else if (n->kind == UNFINISHED && c->unfinished)
+            c->unfinished(cookie, n->node, n->stream, data);
         else if (n->kind == ENDED && c->ended)
             c->ended(cookie, n->node, n->program, n->status);
         else if (n->kind == EXECUTED && c->executed)

@@ -61,6 +61,11 @@ void muster_supervisor_pause(int node, bool paused)
 {
 }
 
+bool muster_supervisor_is_idle(int node)
+{
+    return true;
+}
+
 void muster_supervisor_slow(int node, int64_t delay)
 {
 }

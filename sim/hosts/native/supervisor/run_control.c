@@ -159,6 +159,15 @@ void muster_supervisor_pause(int node, bool paused)
     sv_enqueue(sv.nodes[node]);
 }
 
+bool muster_supervisor_is_idle(int node)
+{
+    const struct sv_thread *t;
+    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+        if ((t->wait == RUNNABLE || t->wait == FOR_CPU) && !t->process->is_stopped)
+            return false;
+    return true;
+}
+
 void muster_supervisor_slow(int node, int64_t delay)
 {
     sv.nodes[node]->delay = delay;

@@ -16,6 +16,7 @@ struct output {
     int program;
     enum muster_supervisor_stream stream;
     struct sv_bytes line;
+    struct sv_event stalled; /* no more of the line has come */
 };
 
 static unsigned output_events(struct sv_file *f)
@@ -24,14 +25,26 @@ static unsigned output_events(struct sv_file *f)
     return POLLOUT;
 }
 
-static void end_line(struct output *o)
+static void notify_line(struct output *o, bool is_whole)
 {
     size_t size = 0;
     for (size_t i = 0; i < o->line.size; i++)
         if (o->line.at[i] != '\r' && o->line.at[i] != 0)
             o->line.at[size++] = o->line.at[i];
-    sv_notify((struct sv_notice){PRINTED, o->file.node->index, o->program, .stream = o->stream},
+    o->line.size = size;
+    sv_notify((struct sv_notice){is_whole ? PRINTED : UNFINISHED, o->file.node->index, o->program,
+                                 .stream = o->stream},
               o->line.at, size);
+}
+
+static void on_stalled(struct sv_event *e)
+{
+    notify_line(OWNER(e, output, stalled), false);
+}
+
+static void end_line(struct output *o)
+{
+    notify_line(o, true);
     sv_bytes_drop(&o->line, o->line.size);
     sv.ends_turn = true; /* the caller may react to the line before the program goes on */
 }
@@ -47,6 +60,10 @@ static long output_write(struct sv_file *f, struct sv_io *io)
             end_line(o);
         at = newline ? newline + 1 : end;
     }
+    sv_event_cancel(&o->stalled);
+    o->stalled.fire = on_stalled;
+    if (o->line.size)
+        sv_event_at(&o->stalled, sv_now() + MILLISECOND);
     return (long)io->size;
 }
 
@@ -55,6 +72,7 @@ static void output_close(struct sv_file *f)
     struct output *o = (struct output *)f;
     if (o->line.size && !sv.is_killing)
         end_line(o);
+    sv_event_cancel(&o->stalled);
     sv_free(o->line.at);
     sv_free(o);
 }

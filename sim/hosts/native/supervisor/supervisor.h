@@ -43,6 +43,9 @@ struct muster_supervisor_callbacks {
      * more than 1 MiB comes in parts. `program` is a result of muster_supervisor_start. */
     void (*printed)(void *cookie, int node, int program, enum muster_supervisor_stream stream,
                     const char *line, size_t size);
+    /* Likewise for the start of a line that has had no newline for 1 ms. It comes again. */
+    void (*unfinished)(void *cookie, int node, enum muster_supervisor_stream stream,
+                       const char *line);
     /* The first process of a program has ended, other than by muster_supervisor_kill. Its
      * descendants keep running. `status` is that of wait(). */
     void (*ended)(void *cookie, int node, int program, int status);
@@ -122,6 +125,8 @@ void muster_supervisor_kill(int node, bool power_off);
 
 /* A paused node runs no thread. Its kernel still accepts connections and data. */
 void muster_supervisor_pause(int node, bool paused);
+/* Whether all threads of the node wait for time to pass or for input. */
+bool muster_supervisor_is_idle(int node);
 /* Each thread of the node runs `delay` ns late whenever it wakes. 0 ends that. */
 void muster_supervisor_slow(int node, int64_t delay);
 void muster_supervisor_step_clock(int node, int64_t by);     /* the wall clock only */

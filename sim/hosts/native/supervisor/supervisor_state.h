@@ -254,7 +254,7 @@ void sv_warn(const struct sv_node *n, const char *text);
 /* Warn that the current call, or this feature of it (may be null), is missing. Returns -error. */
 long sv_unsupported(const struct sv_thread *t, const char *feature, int error);
 struct sv_notice {
-    enum { PRINTED, ENDED, EXECUTED, WARNED, DELIVERED } kind;
+    enum { PRINTED, UNFINISHED, ENDED, EXECUTED, WARNED, DELIVERED } kind;
     int node, program, status, from;
     enum muster_supervisor_stream stream;
     uint64_t connection;

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps written scenarios and traces valid when the directory tree that holds them is moved. In
+ * memory, a program's `directory` is absolute (`pin_paths` in sim/hosts.h); on disk it is relative.
+ * All results live in *m. */
+#ifndef MUSTER_SIM_SCENARIO_RELOCATE_H
+#define MUSTER_SIM_SCENARIO_RELOCATE_H
+
+#include "config/document.h"
+#include "config/yaml/memory.h"
+
+/* `target`, a real path, as seen from the directory of `file`, which need not exist yet. It stays
+ * absolute if the two have only the root directory in common. */
+const char *muster_path_from(const char *file, const char *target, struct muster_memory *m);
+
+/* The text of a generated scenario as it is to be stored in `file`. Any other text is unchanged. */
+const char *muster_relocate_scenario(const char *text, const char *file, struct muster_memory *m);
+
+/* Copy sources for a trace at the path `trace`, and add where their files are, as seen from it. */
+void muster_locations_record(struct muster_sources *to, const struct muster_sources *from,
+                             const char *trace);
+/* Copy the sources of that trace for loading, and drop locations that no longer exist. */
+void muster_locations_resolve(struct muster_sources *to, const struct muster_sources *from,
+                              const char *trace);
+/* The path of a source's file; empty for the command line. It lives as long as the sources. */
+const char *muster_source_file(const struct muster_source *source);
+
+#endif
