@@ -10,18 +10,14 @@
 #include "live/action_seal.h"
 
 #include <assert.h>
-#include <signal.h>
+#include <limits.h>
 #include <string.h>
 
 #define SAY_MAX 4096
-/* A process that daemonizes leaves the group only after its parent has exited (daemon(3)). */
-#define LEAVE_STEP  (10 * MUSTER_MILLISECOND)
-#define LEAVE_STEPS 20
 
 enum run_state {
     RUN_WAITING, /* the loop will start its command */
     RUN_RUNNING, /* its command runs */
-    RUN_LEAVING, /* its command has exited; children may still leave the group */
     RUN_CLOSING, /* reported; its handles are closing */
 };
 
@@ -34,8 +30,9 @@ struct run {
     char *action, *subject, *reason, *params, *metadata;
     enum muster_result given_up; /* TIMED_OUT or CANCELLED; SUCCESS: it was neither */
     uint32_t handles;            /* still open */
-    uint32_t steps;              /* checks left in RUN_LEAVING */
-    uv_timer_t timer;            /* for the start, then the timeout, then the grace after SIGTERM */
+    const char *program;
+    muster_time timeout_at;
+    uv_timer_t timer; /* for the start */
     struct muster_live_job job;
 };
 
@@ -44,6 +41,7 @@ struct muster_live_executor {
     uv_loop_t *loop;
     struct muster_live_executor_config config;
     struct muster_live_sink sink;
+    char guard[PATH_MAX];
     struct run *runs;
     uint32_t running; /* number of running commands */
     bool closing;
@@ -65,6 +63,7 @@ struct muster_live_executor *muster_live_executor_new(
     x->loop = loop;
     x->config = *config;
     x->sink = *sink;
+    (void)muster_live_guard_path(x->guard, sizeof x->guard); /* each start says if it is missing */
     uv_timer_init(loop, &x->anchor);
     x->anchor.data = x;
     return x;
@@ -87,8 +86,9 @@ static void close_when_empty(struct muster_live_executor *x)
         uv_close((uv_handle_t *)&x->anchor, on_executor_closed);
 }
 
-static void handle_closed(struct run *run)
+static void handle_closed(void *owner)
 {
+    struct run *run = owner;
     assert(run->state == RUN_CLOSING && run->handles > 0);
     if (--run->handles > 0)
         return;
@@ -107,17 +107,11 @@ static void on_timer_closed(uv_handle_t *handle)
     handle_closed(handle->data);
 }
 
-static void on_job_closed(uv_handle_t *handle)
-{
-    struct muster_live_job *job = handle->data;
-    handle_closed(job->owner);
-}
-
 static void close_run(struct run *run)
 {
     assert(run->state != RUN_CLOSING);
     run->state = RUN_CLOSING;
-    run->handles = 1 + muster_live_job_close(&run->job, on_job_closed);
+    run->handles = 1 + muster_live_job_close(&run->job, handle_closed);
     uv_close((uv_handle_t *)&run->timer, on_timer_closed);
 }
 
@@ -164,11 +158,14 @@ static void say(const struct run *run, enum muster_live_level level, const char 
 static void say_end(const struct run *run, enum muster_result result)
 {
     const struct muster_live_job *job = &run->job;
+    const struct muster_guarded_end *end = &job->command.end;
     char room[SAY_MAX];
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add(&t, muster_result_text(result));
-    muster_text_add(&t, job->signal != 0 ? ", killed by signal " : ", exit code ");
-    muster_text_add_u64(&t, job->signal != 0 ? (uint64_t)job->signal : (uint64_t)job->exit_code);
+    muster_text_add(&t, end->signal != 0 ? ", killed by signal " : ", exit code ");
+    muster_text_add_u64(&t, end->signal != 0 ? (uint64_t)end->signal : (uint64_t)end->exit_code);
+    if (end->guard_code != 0)
+        muster_text_add(&t, ", after " MUSTER_GUARD_NAME " died");
     if (job->output.used > 0)
         muster_text_add(&t, ": ");
     muster_live_add_printable(&t, job->output.at, job->output.used);
@@ -186,33 +183,42 @@ static void say_wrong_line(const struct run *run)
     say(run, MUSTER_LIVE_WARNING, "action_report_wrong", room);
 }
 
+static void cannot_start(struct run *run, const char *what, const char *why)
+{
+    char room[SAY_MAX];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_text_add(&t, what);
+    muster_text_add(&t, why);
+    say(run, MUSTER_LIVE_ERROR, "action_not_started", room);
+    report_result(run, MUSTER_RESULT_FAILED);
+}
+
+static void cannot_execute(struct run *run, const char *file, int error)
+{
+    char what[SAY_MAX];
+    struct muster_text t = muster_text_in(what, sizeof what);
+    muster_text_add(&t, "cannot start '");
+    muster_text_add(&t, file);
+    muster_text_add(&t, "': ");
+    cannot_start(run, what, uv_strerror(error));
+}
+
 /* ---- a running command ---- */
 
-static void set_timer(struct run *run, muster_dur length, uv_timer_cb callback)
+static struct muster_guard_limits stop_at(const struct run *run, muster_time at)
 {
-    uv_update_time(run->executor->loop);
-    uv_timer_start(&run->timer, callback, length / MUSTER_MILLISECOND, 0);
+    const muster_dur grace = run->executor->config.stop_time / 2;
+    return (struct muster_guard_limits){at, muster_time_add(at, grace), grace};
 }
 
-static void on_grace_over(uv_timer_t *timer)
+static void cancel_command(struct run *run)
 {
-    struct run *run = timer->data;
-    muster_live_job_signal(&run->job, SIGKILL);
-}
-
-static void give_up(struct run *run, enum muster_result result)
-{
+    const struct muster_guard_limits limits = stop_at(run, muster_live_clock());
     assert(run->state == RUN_RUNNING);
-    if (run->given_up != MUSTER_RESULT_SUCCESS)
+    if (run->given_up != MUSTER_RESULT_SUCCESS || limits.term_at >= run->timeout_at)
         return;
-    run->given_up = result;
-    muster_live_job_signal(&run->job, SIGTERM);
-    set_timer(run, run->executor->config.stop_time / 2, on_grace_over);
-}
-
-static void on_timeout(uv_timer_t *timer)
-{
-    give_up(timer->data, MUSTER_RESULT_TIMED_OUT);
+    run->given_up = MUSTER_RESULT_CANCELLED;
+    muster_guarded_limit(&run->job.command, &limits);
 }
 
 /* The result of a command that has exited. A timeout or cancel only explains a failure; any other
@@ -220,26 +226,41 @@ static void on_timeout(uv_timer_t *timer)
 static enum muster_result result_of(const struct run *run)
 {
     const struct muster_live_job *job = &run->job;
+    const struct muster_guarded_end *end = &job->command.end;
     enum muster_result result = MUSTER_RESULT_FAILED;
     if (job->report.has_result)
         result = job->report.result;
-    else if (job->signal == 0 && job->exit_code == 0)
+    else if (end->signal == 0 && end->exit_code == 0)
         result = MUSTER_RESULT_SUCCESS;
-    else if (job->signal == 0 && job->exit_code == MUSTER_LIVE_EXIT_FENCED)
+    else if (end->signal == 0 && end->exit_code == MUSTER_LIVE_EXIT_FENCED)
         result = MUSTER_RESULT_FENCED;
     bool failed = result == MUSTER_RESULT_FAILED;
     return failed && run->given_up != MUSTER_RESULT_SUCCESS ? run->given_up : result;
 }
 
-static void end_run(struct run *run)
+static void end_run(void *owner)
 {
+    struct run *run = owner;
     struct muster_live_job *job = &run->job;
+    const struct muster_guarded_end *end = &job->command.end;
     struct muster_live_executor *x = run->executor;
-    assert(run->state == RUN_LEAVING && x->running > 0);
+    assert(run->state == RUN_RUNNING && x->running > 0);
     muster_live_job_end(job);
     x->running--;
     if (x->closing) {
         close_run(run);
+        return;
+    }
+    if (end->how == MUSTER_END_EXITED) /* before any signal */
+        run->given_up = MUSTER_RESULT_SUCCESS;
+    else if (run->given_up == MUSTER_RESULT_SUCCESS && muster_live_clock() >= run->timeout_at)
+        run->given_up = MUSTER_RESULT_TIMED_OUT;
+    if (end->start_error == UV_ECANCELED && run->given_up != MUSTER_RESULT_SUCCESS) {
+        report_result(run, run->given_up);
+        return;
+    }
+    if (end->start_error != 0) {
+        cannot_execute(run, run->program, end->start_error);
         return;
     }
     enum muster_result result = result_of(run);
@@ -248,35 +269,6 @@ static void end_run(struct run *run)
     if (result != MUSTER_RESULT_SUCCESS)
         say_end(run, result);
     report_result(run, result);
-}
-
-static void on_leaving(uv_timer_t *timer)
-{
-    struct run *run = timer->data;
-    if (run->steps == 0 || !muster_live_job_left_any(&run->job)) {
-        end_run(run);
-        return;
-    }
-    run->steps--;
-    set_timer(run, LEAVE_STEP, on_leaving);
-}
-
-static void on_leader_exit(struct muster_live_job *job)
-{
-    struct run *run = job->owner;
-    bool by_itself = run->given_up == MUSTER_RESULT_SUCCESS && !run->executor->closing;
-    assert(run->state == RUN_RUNNING);
-    run->state = RUN_LEAVING;
-    run->steps = by_itself ? LEAVE_STEPS : 0;
-    on_leaving(&run->timer);
-}
-
-/* Kill the rest of the group without a grace time. The loop ends the run. */
-static void end_without_grace(struct run *run)
-{
-    muster_live_job_signal(&run->job, SIGKILL);
-    run->steps = 0;
-    set_timer(run, 0, on_leaving);
 }
 
 /* ---- starting ---- */
@@ -325,33 +317,24 @@ static char **make_environment(struct run *run)
     return v.at;
 }
 
-static void cannot_start(struct run *run, const char *what, const char *why)
-{
-    char room[SAY_MAX];
-    struct muster_text t = muster_text_in(room, sizeof room);
-    muster_text_add(&t, what);
-    muster_text_add(&t, why);
-    say(run, MUSTER_LIVE_ERROR, "action_not_started", room);
-    report_result(run, MUSTER_RESULT_FAILED);
-}
-
 static void start_command(struct run *run, char *const *argument)
 {
     struct muster_live_executor *x = run->executor;
-    char **environment = make_environment(run);
-    int error = muster_live_job_start(&run->job, x->loop, argument, environment);
+    run->program = muster_memory_copy(&run->memory, argument[0], strlen(argument[0]));
+    run->timeout_at = muster_time_add(muster_live_clock(), run->effect.action.timeout);
+    const struct muster_guarded_options options = {
+        .guard = x->config.guard ? x->config.guard : x->guard,
+        .argument = argument,
+        .environment = make_environment(run),
+        .limits = stop_at(run, run->timeout_at),
+    };
+    const int error = muster_live_job_start(&run->job, x->loop, options);
     if (error != 0) {
-        char what[SAY_MAX];
-        struct muster_text t = muster_text_in(what, sizeof what);
-        muster_text_add(&t, "cannot start '");
-        muster_text_add(&t, argument[0]);
-        muster_text_add(&t, "': ");
-        cannot_start(run, what, uv_strerror(error));
+        cannot_execute(run, options.guard, error);
         return;
     }
     run->state = RUN_RUNNING;
     x->running++;
-    set_timer(run, run->effect.action.timeout, on_timeout);
 }
 
 static void on_start(uv_timer_t *timer)
@@ -424,12 +407,12 @@ void muster_live_executor_begin(struct muster_live_executor *x, const struct mus
     run->reason = next_text(run, &r);
     run->params = next_text(run, &r);
     run->metadata = next_text(run, &r);
-    muster_live_job_init(&run->job, run, on_leader_exit);
+    muster_live_job_init(&run->job, run, end_run);
     uv_timer_init(x->loop, &run->timer);
     run->timer.data = run;
     run->next = x->runs;
     x->runs = run;
-    set_timer(run, 0, on_start);
+    uv_timer_start(&run->timer, on_start, 0, 0);
 }
 
 void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent)
@@ -439,10 +422,8 @@ void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent
         return;
     if (run->state == RUN_WAITING)
         run->given_up = MUSTER_RESULT_CANCELLED; /* on_start reports it, from the loop */
-    else if (run->state == RUN_LEAVING)
-        end_without_grace(run);
     else
-        give_up(run, MUSTER_RESULT_CANCELLED);
+        cancel_command(run);
 }
 
 void muster_live_executor_close(struct muster_live_executor *x, void (*closed)(void *cookie),
@@ -456,9 +437,7 @@ void muster_live_executor_close(struct muster_live_executor *x, void (*closed)(v
         if (run->state == RUN_WAITING)
             close_run(run);
         else if (run->state == RUN_RUNNING)
-            muster_live_job_signal(&run->job, SIGKILL); /* on_leader_exit closes it */
-        else if (run->state == RUN_LEAVING)
-            end_without_grace(run);
+            cancel_command(run); /* end_run closes it */
     }
     close_when_empty(x);
 }

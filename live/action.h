@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The executor on a real machine runs each action as a command, in a process group of its own.
+/* The executor on a real machine runs each action as a command, under a guard (live/guarded.h).
  *
  * Every ACTION effect ends in exactly one ACTION input. The executor reads the lease clock once
  * more before it starts a command. It drops a cluster action that is late and reports FENCED with
@@ -23,15 +23,13 @@
  *   `muster-fence --state FILE --seal EPOCH`; no other command can be sealed -> FAILED
  *   unknown action, too many commands at once, or a failed start -> FAILED, with a line in the log
  *   failed after its timeout -> TIMED_OUT; failed after a cancel -> CANCELLED
- * A timeout and a cancel end the process group: SIGTERM, then SIGKILL after half of stop_time. A
+ * A timeout and a cancel stop every descendant: SIGTERM, then SIGKILL after half of stop_time. A
  * command that reports success, fenced or unknown all the same keeps that result: it tells more
  * than the fact that the command was cancelled.
  *
- * A command has ended when its first process, the group leader, has been reaped and the rest of the
- * group has been killed. If the leader exits by itself, its children have 200 ms to leave the group
- * (setsid), as daemons do. The executor cannot reach a process that has left the group, and does
- * not wait for pipes that such a process keeps open. Timers stand still while the machine sleeps;
- * not_after does not.
+ * The result comes when those processes are gone. If the first process exits in time, its children
+ * have 200 ms to leave its group (setsid), as daemons do; then the group alone is stopped. Pipes
+ * that a daemon keeps open are not waited for.
  */
 #ifndef MUSTER_LIVE_ACTION_H
 #define MUSTER_LIVE_ACTION_H
@@ -53,6 +51,7 @@ struct muster_live_executor_config {
     uint32_t count;
     const char *node, *cluster; /* owned by the caller */
     muster_dur stop_time;
+    const char *guard; /* the path of muster-guard; null: beside the running executable */
 };
 
 /* The command that runs an action: its own, or "default". Null if there is neither. */
@@ -73,7 +72,7 @@ void muster_live_executor_configure(struct muster_live_executor *x,
 void muster_live_executor_begin(struct muster_live_executor *x, const struct muster_effect *e);
 /* Cancel the run of an intent. Does nothing if no command runs for that intent. */
 void muster_live_executor_cancel(struct muster_live_executor *x, uint64_t intent);
-/* Kill every process group at once (SIGKILL) and report nothing more. The loop calls `closed` when
+/* Cancel every command and report nothing more. The loop calls `closed` when
  * the executor has been freed. */
 void muster_live_executor_close(struct muster_live_executor *x, void (*closed)(void *cookie),
                                 void *cookie);

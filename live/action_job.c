@@ -4,7 +4,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -13,12 +12,11 @@
  * the group. */
 #define READS_AFTER_END 16
 
-void muster_live_job_init(struct muster_live_job *job, void *owner,
-                          void (*ended)(struct muster_live_job *job))
+void muster_live_job_init(struct muster_live_job *job, void *owner, void (*ended)(void *owner))
 {
     memset(job, 0, sizeof *job);
-    job->owner = owner;
-    job->ended = ended;
+    job->command.owner = owner;
+    job->command.ended = ended;
     job->output_pipe.fd = job->report_pipe.fd = -1;
 }
 
@@ -59,25 +57,8 @@ static void drain(struct muster_live_job *job, struct muster_live_pipe *pipe)
             return;
 }
 
-static void on_exit_of_leader(uv_process_t *process, int64_t exit_code, int signal)
-{
-    struct muster_live_job *job = process->data;
-    assert(job->runs);
-    job->exit_code = exit_code;
-    job->signal = signal;
-    job->ended(job);
-}
-
-bool muster_live_job_left_any(const struct muster_live_job *job)
-{
-    return job->runs && kill(-job->process.pid, 0) == 0;
-}
-
 void muster_live_job_end(struct muster_live_job *job)
 {
-    /* The kernel does not reuse the group's id while any process of the group exists. */
-    muster_live_job_signal(job, SIGKILL);
-    job->runs = false;
     drain(job, &job->output_pipe);
     drain(job, &job->report_pipe);
     muster_live_report_end(&job->report);
@@ -102,42 +83,20 @@ static int open_pipe(struct muster_live_job *job, struct muster_live_pipe *pipe,
     return uv_poll_start(&pipe->poll, UV_READABLE, on_readable);
 }
 
-static int spawn(struct muster_live_job *job, uv_loop_t *loop, char *const *argument,
-                 char **environment, int output, int report)
-{
-    uv_stdio_container_t stdio[MUSTER_LIVE_RESULT_FD + 1] = {
-        {.flags = UV_IGNORE},
-        {.flags = UV_INHERIT_FD, .data.fd = output},
-        {.flags = UV_INHERIT_FD, .data.fd = output},
-        [MUSTER_LIVE_RESULT_FD] = {.flags = UV_INHERIT_FD, .data.fd = report},
-    };
-    uv_process_options_t options = {
-        .exit_cb = on_exit_of_leader,
-        .file = argument[0],
-        .args = (char **)argument, /* libuv only reads them */
-        .env = environment,
-        .flags = UV_PROCESS_DETACHED,
-        .stdio_count = MUSTER_LIVE_RESULT_FD + 1,
-        .stdio = stdio,
-    };
-    job->has_process = true; /* libuv uses the handle even if uv_spawn fails */
-    int error = uv_spawn(loop, &job->process, &options);
-    job->process.data = job;
-    job->runs = error == 0;
-    return error;
-}
-
-int muster_live_job_start(struct muster_live_job *job, uv_loop_t *loop, char *const *argument,
-                          char **environment)
+int muster_live_job_start(struct muster_live_job *job, uv_loop_t *loop,
+                          struct muster_guarded_options options)
 {
     int output = -1, report = -1;
-    assert(job->ended && !job->has_process);
-    assert(argument[0]);
+    assert(options.argument[0]);
     int error = open_pipe(job, &job->output_pipe, loop, &output);
     if (error == 0)
         error = open_pipe(job, &job->report_pipe, loop, &report);
+    options.kind = MUSTER_GUARD_ACTION;
+    options.stdio[STDIN_FILENO] = -1;
+    options.stdio[STDOUT_FILENO] = options.stdio[STDERR_FILENO] = output;
+    options.result_fd = report;
     if (error == 0)
-        error = spawn(job, loop, argument, environment, output, report);
+        error = muster_guarded_start(&job->command, loop, &options);
     if (output >= 0)
         close(output);
     if (report >= 0)
@@ -145,15 +104,13 @@ int muster_live_job_start(struct muster_live_job *job, uv_loop_t *loop, char *co
     return error;
 }
 
-void muster_live_job_signal(const struct muster_live_job *job, int signal)
+static void on_closed(uv_handle_t *handle)
 {
-    if (!job->runs)
-        return;
-    assert(job->process.pid > 1); /* 0 and -1 would signal other processes */
-    kill(-job->process.pid, signal);
+    const struct muster_live_job *job = handle->data;
+    job->closed(job->command.owner);
 }
 
-static uint32_t close_pipe(struct muster_live_pipe *pipe, uv_close_cb on_closed)
+static uint32_t close_pipe(struct muster_live_pipe *pipe)
 {
     if (pipe->is_polled)
         uv_close((uv_handle_t *)&pipe->poll, on_closed);
@@ -163,14 +120,9 @@ static uint32_t close_pipe(struct muster_live_pipe *pipe, uv_close_cb on_closed)
     return pipe->is_polled;
 }
 
-uint32_t muster_live_job_close(struct muster_live_job *job, uv_close_cb on_closed)
+uint32_t muster_live_job_close(struct muster_live_job *job, void (*closed)(void *owner))
 {
-    assert(!job->runs);
-    uint32_t count = close_pipe(&job->output_pipe, on_closed);
-    count += close_pipe(&job->report_pipe, on_closed);
-    if (job->has_process) {
-        uv_close((uv_handle_t *)&job->process, on_closed);
-        count++;
-    }
-    return count;
+    job->closed = closed;
+    return close_pipe(&job->output_pipe) + close_pipe(&job->report_pipe) +
+           muster_guarded_close(&job->command, closed);
 }

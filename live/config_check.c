@@ -123,9 +123,9 @@ static void check_duty(struct check *c, const struct muster_live_duty_config *du
 {
     char text[512] = "";
     char *const *command = duty->program ? duty->program : duty->on_change;
-    if (command)
-        print_result(c, muster_live_duty_can_run(duty, text, sizeof text), "program", command[0],
-                     text);
+    const bool can_run = muster_live_duty_can_run(duty, text, sizeof text);
+    if (command || !can_run)
+        print_result(c, can_run, "program", command ? command[0] : "muster-guard", text);
 }
 
 static void check_api(struct check *c, const struct muster_admin_config *api)

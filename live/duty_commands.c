@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/fields.h"
+#include "live/guarded.h"
 #include "live/program_path.h"
 
 #include <limits.h>
@@ -85,7 +86,7 @@ static bool can_run(char *const *command, const char *key, char *text, size_t si
 bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size)
 {
     char guard[PATH_MAX];
-    if (duty->program && !muster_live_guard_path(guard, sizeof guard)) {
+    if (!muster_live_guard_path(guard, sizeof guard)) {
         (void)snprintf(text, size, "'%.200s' is missing: install it beside this program", guard);
         return false;
     }

@@ -4,32 +4,27 @@
 
 #include "core/config.h"
 #include "live/action_environment.h"
-#include "live/guard_protocol.h"
+#include "live/guarded.h"
 #include "live/memory_or_exit.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #define LOCK_NAME "program.lock"
 #define TEXT_MAX  (PATH_MAX + 128)
+#define HOOK_GRACE MUSTER_SECOND /* from TERM to KILL */
 
-/* A child of the member: a guard, or a call of `on_change`. */
+/* A run of the program, or a call of `on_change`. */
 struct child {
     struct muster_live_duty *port;
     uint64_t tag;
-    uv_process_t process;
-    uv_timer_t timer; /* reports a start that has failed; kills `on_change` */
-    uv_poll_t poll;   /* of `socket` */
-    int socket;       /* to the guard; -1: none */
-    uint32_t handles; /* that are not closed yet */
-    bool has_process, is_polled;
-    struct muster_guard_report report; /* the guard's last one; without a guard, the port's own */
+    struct muster_guarded command;
+    char file[PATH_MAX]; /* what is started, for messages */
+    uv_timer_t timer;    /* reports a start that has failed */
+    uint32_t handles;    /* that are not closed yet */
 };
 
 struct muster_live_duty {
@@ -44,17 +39,6 @@ struct muster_live_duty {
     void *closed_cookie;
 };
 
-bool muster_live_guard_path(char *path, size_t size)
-{
-    char own[PATH_MAX] = "";
-    size_t own_size = sizeof own;
-    (void)uv_exepath(own, &own_size);
-    const char *slash = strrchr(own, '/');
-    const int folder = slash ? (int)(slash - own) + 1 : 0;
-    const int length = snprintf(path, size, "%.*s" MUSTER_GUARD_NAME, folder, own);
-    return slash && (size_t)length < size && access(path, X_OK) == 0;
-}
-
 /* ---- the end of a child ---- */
 
 static void release_part(struct muster_live_duty *d)
@@ -67,9 +51,9 @@ static void release_part(struct muster_live_duty *d)
     closed(cookie);
 }
 
-static void on_handle_closed(uv_handle_t *handle)
+static void on_handle_closed(void *owner)
 {
-    struct child *c = handle->data;
+    struct child *c = owner;
     struct muster_live_duty *d = c->port;
     if (--c->handles > 0)
         return;
@@ -77,64 +61,52 @@ static void on_handle_closed(uv_handle_t *handle)
     release_part(d);
 }
 
+static void on_timer_closed(uv_handle_t *handle)
+{
+    on_handle_closed(handle->data);
+}
+
 static void close_child(struct child *c)
 {
     struct muster_live_duty *d = c->port;
     *(c == d->guarded ? &d->guarded : &d->told) = NULL;
-    c->handles = 1u + c->has_process + c->is_polled;
-    uv_close((uv_handle_t *)&c->timer, on_handle_closed);
-    if (c->has_process)
-        uv_close((uv_handle_t *)&c->process, on_handle_closed);
-    if (c->is_polled)
-        uv_close((uv_handle_t *)&c->poll, on_handle_closed);
-    if (c->socket >= 0)
-        close(c->socket);
+    c->handles = 1 + muster_guarded_close(&c->command, on_handle_closed);
+    uv_close((uv_handle_t *)&c->timer, on_timer_closed);
 }
 
-static void end_child(struct child *c)
+static void on_ended(void *owner)
 {
+    struct child *c = owner;
+    const struct muster_guarded_end *end = &c->command.end;
     const struct muster_live_sink sink = c->port->sink;
     struct muster_input in = {.kind = MUSTER_IN_PROGRAM, .tag = c->tag};
-    in.program.how = c->report.end;
-    in.program.code = c->report.code;
+    char text[TEXT_MAX] = "";
+    int code = end->signal != 0 ? MUSTER_CODE_SIGNAL + end->signal : end->exit_code;
+    in.program.how = MUSTER_END_EXITED;
+    if (end->start_error != 0) {
+        (void)snprintf(text, sizeof text, "cannot run '%s': %s", c->file,
+                       uv_strerror(end->start_error));
+        code = end->start_error == UV_ENOENT ? MUSTER_CODE_NOT_FOUND : MUSTER_CODE_CANNOT_RUN;
+    } else if (end->guard_code != 0) {
+        (void)snprintf(text, sizeof text, MUSTER_GUARD_NAME " has died, so '%s' was stopped",
+                       c->file);
+        code = end->guard_code;
+    } else if (end->how != MUSTER_END_EXITED) {
+        in.program.how = c == c->port->told ? MUSTER_END_KILLED : end->how;
+    }
+    in.program.code = (uint32_t)code;
+    if (text[0])
+        sink.say(sink.host, MUSTER_LIVE_ERROR, "program_error", text);
     close_child(c);
     sink.input(sink.host, &in);
 }
 
 static void on_failed_start(uv_timer_t *timer)
 {
-    end_child(timer->data);
-}
-
-/* error: of libuv. A port answers from the loop, never during the call. */
-static void fail_start(struct child *c, const char *file, int error)
-{
-    char text[TEXT_MAX];
-    (void)snprintf(text, sizeof text, "cannot run '%s': %s", file, uv_strerror(error));
-    c->port->sink.say(c->port->sink.host, MUSTER_LIVE_ERROR, "program_error", text);
-    c->report.end = MUSTER_END_EXITED;
-    c->report.code = error == UV_ENOENT ? MUSTER_CODE_NOT_FOUND : MUSTER_CODE_CANNOT_RUN;
-    uv_timer_start(&c->timer, on_failed_start, 0, 0);
-}
-
-static uint32_t shell_code(int64_t exit_code, int signal)
-{
-    return signal != 0 ? MUSTER_CODE_SIGNAL + (uint32_t)signal : (uint32_t)exit_code;
+    on_ended(timer->data);
 }
 
 /* ---- starting a child ---- */
-
-static struct child *new_child(struct muster_live_duty *d, const struct muster_effect *e)
-{
-    struct child *c = live_alloc(sizeof *c);
-    c->port = d;
-    c->tag = e->tag;
-    c->socket = -1;
-    uv_timer_init(d->loop, &c->timer);
-    c->timer.data = c;
-    d->parts++;
-    return c;
-}
 
 static char **environment_for(const struct muster_live_duty_config *config,
                               const struct muster_effect *e, struct muster_memory *m)
@@ -152,77 +124,35 @@ static char **environment_for(const struct muster_live_duty_config *config,
     return v.at;
 }
 
-/* The child gets a session of its own: a signal to the member's group, such as that of Ctrl-Z, must
- * not reach a guard. socket: for a guard; else -1. Returns 0, or libuv's error. */
-static int spawn(struct child *c, const struct muster_effect *e, char *const *argument, int socket,
-                 uv_exit_cb on_end)
+/* options: all but the guard and the environment. */
+static struct child *start_child(struct muster_live_duty *d, const struct muster_effect *e,
+                                 struct muster_guarded_options *options)
 {
-    const struct muster_live_duty_config *config = &c->port->config;
-    const bool has_terminal = config->has_terminal && socket >= 0;
     struct muster_memory memory = {0};
-    uv_stdio_container_t stdio[MUSTER_GUARD_FD + 1] = {
-        {.flags = has_terminal ? UV_INHERIT_FD : UV_IGNORE, .data.fd = STDIN_FILENO},
-        {.flags = UV_INHERIT_FD, .data.fd = has_terminal ? STDOUT_FILENO : STDERR_FILENO},
-        {.flags = UV_INHERIT_FD, .data.fd = STDERR_FILENO},
-        [MUSTER_GUARD_FD] = {.flags = UV_INHERIT_FD, .data.fd = socket},
-    };
-    const uv_process_options_t options = {
-        .exit_cb = on_end,
-        .file = argument[0],
-        .args = (char **)argument, /* libuv only reads them */
-        .env = environment_for(config, e, &memory),
-        .flags = UV_PROCESS_DETACHED,
-        .stdio_count = socket >= 0 ? MUSTER_GUARD_FD + 1 : MUSTER_GUARD_FD,
-        .stdio = stdio,
-    };
-    c->has_process = true; /* libuv uses the handle even if uv_spawn fails */
-    const int error = uv_spawn(c->port->loop, &c->process, &options);
-    c->process.data = c;
+    struct child *c = live_alloc(sizeof *c);
+    c->port = d;
+    c->tag = e->tag;
+    c->command = (struct muster_guarded){.owner = c, .ended = on_ended};
+    uv_timer_init(d->loop, &c->timer);
+    c->timer.data = c;
+    d->parts++;
+    options->guard = d->guard;
+    options->environment = environment_for(&d->config, e, &memory);
+    const int error = muster_guarded_start(&c->command, d->loop, options);
     muster_memory_free(&memory);
-    return error;
+    (void)snprintf(c->file, sizeof c->file, "%s", error != 0 ? d->guard : options->argument[0]);
+    c->command.end.start_error = error;
+    if (error != 0) /* a port answers from the loop, never during the call */
+        uv_timer_start(&c->timer, on_failed_start, 0, 0);
+    return c;
 }
 
-/* ---- while_leading ---- */
-
-/* False: the guard has closed its end. */
-static bool read_reports(struct child *c)
+static void on_program_started(void *owner, int pid)
 {
-    for (;;) {
-        char text[32];
-        struct muster_guard_report report;
-        const ssize_t size = recv(c->socket, &report, sizeof report, MSG_DONTWAIT);
-        if (size < 0 && errno == ECONNRESET)
-            continue; /* the guard has left limits unread; its reports are still there */
-        if (size != (ssize_t)sizeof report)
-            return size < 0 && errno == EAGAIN;
-        c->report = report;
-        (void)snprintf(text, sizeof text, "pid %d", (int)report.pid);
-        if (!report.has_ended)
-            c->port->sink.say(c->port->sink.host, MUSTER_LIVE_INFO, "program_runs", text);
-    }
-}
-
-static void on_report(uv_poll_t *poll, int status, int events)
-{
-    (void)events;
-    if (status != 0 || !read_reports(poll->data))
-        uv_poll_stop(poll);
-}
-
-static void on_guard_end(uv_process_t *process, int64_t exit_code, int signal)
-{
-    struct child *c = process->data;
-    (void)read_reports(c);
-    if (!c->report.has_ended) {
-        /* The kernel has killed the group, unless the program closed what it had inherited. */
-        if (c->report.pid > 1)
-            kill(-c->report.pid, SIGKILL);
-        c->report.end = MUSTER_END_EXITED;
-        c->report.code = shell_code(exit_code, signal);
-        c->port->sink.say(c->port->sink.host, MUSTER_LIVE_ERROR, "program_error",
-                          MUSTER_GUARD_NAME " has died, and the program with it");
-    }
-    end_child(c);
+    const struct child *c = owner;
+    char text[32];
+    (void)snprintf(text, sizeof text, "pid %d", pid);
+    c->port->sink.say(c->port->sink.host, MUSTER_LIVE_INFO, "program_runs", text);
 }
 
 /* Limits that do not reach the guard do no harm: it keeps to earlier ones, which lie within the
@@ -231,81 +161,37 @@ static void send_limits(struct child *c, const struct muster_effect *e)
 {
     const struct muster_guard_limits limits = {e->program.term_at, e->program.kill_at,
                                                c->port->config.stop_timeout};
-    if (c->socket >= 0)
-        (void)send(c->socket, &limits, sizeof limits, MSG_DONTWAIT | MSG_NOSIGNAL);
-}
-
-static char **guard_command(struct muster_live_duty *d, struct muster_memory *m)
-{
-    size_t count = 0;
-    while (d->config.program[count])
-        count++;
-    const size_t lock_size = strlen(d->config.state) + sizeof "/" LOCK_NAME;
-    char **argument = muster_memory_take(m, (2 + count + 1) * sizeof *argument);
-    argument[0] = d->guard;
-    argument[1] = muster_memory_take(m, lock_size);
-    (void)snprintf(argument[1], lock_size, "%s/" LOCK_NAME, d->config.state);
-    memcpy(argument + 2, d->config.program, (count + 1) * sizeof *argument);
-    return argument;
-}
-
-/* Returns 0, or libuv's error. */
-static int start_guard(struct child *c, const struct muster_effect *e)
-{
-    struct muster_memory memory = {0};
-    int end[2];
-    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) != 0)
-        return uv_translate_sys_error(errno);
-    c->socket = end[0];
-    send_limits(c, e);
-    const int error = spawn(c, e, guard_command(c->port, &memory), end[1], on_guard_end);
-    muster_memory_free(&memory);
-    close(end[1]);
-    c->is_polled = error == 0 && uv_poll_init(c->port->loop, &c->poll, c->socket) == 0;
-    c->poll.data = c;
-    if (c->is_polled)
-        uv_poll_start(&c->poll, UV_READABLE, on_report);
-    return error;
+    muster_guarded_limit(&c->command, &limits);
 }
 
 static void start_program(struct muster_live_duty *d, const struct muster_effect *e)
 {
+    char lock[PATH_MAX];
+    const bool has_terminal = d->config.has_terminal;
     assert(d->config.program && !d->guarded);
-    d->guarded = new_child(d, e);
-    const int error = start_guard(d->guarded, e);
-    if (error != 0)
-        fail_start(d->guarded, d->guard, error);
-}
-
-/* ---- on_change ---- */
-
-static void on_call_end(uv_process_t *process, int64_t exit_code, int signal)
-{
-    struct child *c = process->data;
-    c->report.code = shell_code(exit_code, signal);
-    end_child(c);
-}
-
-static void on_call_timeout(uv_timer_t *timer)
-{
-    struct child *c = timer->data;
-    assert(c->process.pid > 1); /* 0 and -1 would signal other processes */
-    c->report.end = MUSTER_END_KILLED;
-    kill(-c->process.pid, SIGKILL);
+    (void)snprintf(lock, sizeof lock, "%s/" LOCK_NAME, d->config.state);
+    struct muster_guarded_options options = {
+        .kind = MUSTER_GUARD_PROGRAM,
+        .lock = lock,
+        .argument = d->config.program,
+        .stdio = {has_terminal ? STDIN_FILENO : -1, has_terminal ? STDOUT_FILENO : STDERR_FILENO,
+                  STDERR_FILENO},
+        .limits = {e->program.term_at, e->program.kill_at, d->config.stop_timeout},
+    };
+    d->guarded = start_child(d, e, &options);
+    d->guarded->command.started = on_program_started;
 }
 
 static void call_on_change(struct muster_live_duty *d, const struct muster_effect *e)
 {
     assert(d->config.on_change && !d->told);
-    struct child *c = d->told = new_child(d, e);
-    const muster_dur timeout = muster_time_since(e->program.kill_at, muster_live_clock());
-    const int error = spawn(c, e, d->config.on_change, -1, on_call_end);
-    c->report.end = MUSTER_END_EXITED;
-    uv_update_time(d->loop);
-    if (error != 0)
-        fail_start(c, d->config.on_change[0], error);
-    else
-        uv_timer_start(&c->timer, on_call_timeout, timeout / MUSTER_MILLISECOND + 1, 0);
+    struct muster_guarded_options options = {
+        .kind = MUSTER_GUARD_HOOK,
+        .argument = d->config.on_change,
+        .stdio = {-1, STDERR_FILENO, STDERR_FILENO},
+        .limits = {e->program.kill_at, muster_time_add(e->program.kill_at, HOOK_GRACE), HOOK_GRACE},
+    };
+    d->told = start_child(d, e, &options);
 }
 
 /* ---- the port ---- */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port for PROGRAM effects: runs `while_leading` under a guard (tools/guard), and `on_change`.
+/* The port for PROGRAM effects: runs `while_leading` and `on_change` (live/guarded.h).
  *
  * A command is an argument vector; no shell is involved. Its environment is the member's, plus
  *   MUSTER_ROLE     leader or follower
@@ -7,8 +7,8 @@
  *   MUSTER_LEADER   the leader's name; empty if none is known
  *   MUSTER_NODE MUSTER_CLUSTER
  * Standard input is /dev/null. Standard output and error are the member's standard error, for its
- * standard output is the log. `on_change` runs in a session of its own, whose process group is
- * killed when its time is over; processes that it leaves behind in time are left alone.
+ * standard output is the log. When the time of `on_change` is over, it and its descendants get
+ * TERM, and KILL a second later; if it exits in time, they are left alone.
  *
  * Messages for the log:
  *   program_runs    info     the process id
@@ -28,9 +28,6 @@ struct muster_live_duty_config {
     muster_dur stop_timeout;
     bool has_terminal; /* the program gets the member's standard input and output (muster-lead) */
 };
-
-/* The path of the guard, which lies beside the running executable. False: it cannot be executed. */
-bool muster_live_guard_path(char *path, size_t size);
 
 struct muster_live_duty;
 

@@ -3,7 +3,9 @@
  *
  * The member runs `muster-guard LOCK PROGRAM [ARGUMENT…]` with a SOCK_SEQPACKET socket as
  * descriptor MUSTER_GUARD_FD, in which the first limits wait already. Each packet is one of the
- * structs below. After an upgrade a running member starts the new guard, so they never change. */
+ * structs below. After an upgrade a running member starts the new guard, so they never change.
+ *
+ * For an action or a hook, an option takes the place of LOCK. */
 #ifndef MUSTER_LIVE_GUARD_PROTOCOL_H
 #define MUSTER_LIVE_GUARD_PROTOCOL_H
 
@@ -11,6 +13,18 @@
 
 #define MUSTER_GUARD_NAME "muster-guard"
 #define MUSTER_GUARD_FD   3
+
+#define MUSTER_GUARD_ACTION_OPTION "--action"
+#define MUSTER_GUARD_HOOK_OPTION   "--hook"
+#define MUSTER_GUARD_RESULT_FD     4 /* the guard passes it to an action as descriptor 3 */
+
+/* At its limits a command is stopped with all its descendants. The kinds differ in what happens
+ *
+ *            when the first process exits in time      when the member dies
+ *   PROGRAM  all descendants are stopped               it is stopped
+ *   ACTION   the process group is stopped after 0.2 s  it runs on, up to its limits
+ *   HOOK     nothing is stopped                        it runs on, up to its limits */
+enum muster_guard_kind { MUSTER_GUARD_PROGRAM, MUSTER_GUARD_ACTION, MUSTER_GUARD_HOOK };
 
 /* Exit codes as in a shell. */
 #define MUSTER_CODE_CANNOT_RUN 126
@@ -29,7 +43,9 @@ struct muster_guard_report {
     uint32_t has_ended;
     int32_t pid;   /* of the program, and of its process group; 0: it never started */
     uint32_t end;  /* enum muster_program_end */
-    uint32_t code; /* of the program's first process */
+    /* Of a program's first process, as in a shell. Of an action or a hook: the status of waitpid(),
+     * or with MUSTER_END_SKIPPED the errno of the failed start. */
+    uint32_t code;
 };
 
 #endif

@@ -12,9 +12,9 @@ if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openss
   subdir_done()
 endif
 
-# What muster-fence needs, and nothing but libc with it.
+# What muster-fence and muster-guard need, and nothing but libc with it.
 fence_lib = static_library('muster-fence-state',
-  files('clock.c', 'fence.c', 'fence_file.c', 'file_io.c'),
+  files('cgroup.c', 'clock.c', 'descendants.c', 'fence.c', 'fence_file.c', 'file_io.c'),
   include_directories: root_inc, dependencies: core_dep)
 fence_dep = declare_dependency(link_with: fence_lib, dependencies: core_dep)
 
@@ -24,16 +24,19 @@ live_sources = files(
   'action_job.c',
   'action_output.c',
   'action_seal.c',
+  'cgroup.c',
   'clock.c',
   'config_check.c',
   'config_path.c',
   'daemon.c',
   'daemon_config.c',
+  'descendants.c',
   'disk.c',
   'disk_files.c',
   'duty_commands.c',
   'duty_port.c',
   'file_io.c',
+  'guarded.c',
   'health_anomalies.c',
   'health_file.c',
   'health_json.c',

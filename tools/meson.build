@@ -107,12 +107,15 @@ meson.override_dependency('muster', muster_dep)
 
 # The daemon, and what makes any command a target that fences.
 if live_dep.found()
-  musterd_exe = executable('musterd', 'musterd/main.c', dependencies: live_dep, install: true)
-  fence_exe = executable('muster-fence', files('fence/command.c', 'fence/main.c'),
-    dependencies: fence_dep, install: true)
-  lead_exe = executable('muster-lead', 'lead/main.c', dependencies: live_dep, install: true)
   guard_exe = executable('muster-guard', files('guard/main.c', 'guard/process_tree.c'),
     dependencies: fence_dep, install: true)
+  # link_depends: neither member starts without the guard.
+  musterd_exe = executable('musterd', 'musterd/main.c', dependencies: live_dep, install: true,
+    link_depends: guard_exe)
+  fence_exe = executable('muster-fence', files('fence/command.c', 'fence/main.c'),
+    dependencies: fence_dep, install: true)
+  lead_exe = executable('muster-lead', 'lead/main.c', dependencies: live_dep, install: true,
+    link_depends: guard_exe)
 endif
 
 # The client of musterd's admin API.

@@ -6,6 +6,7 @@
 #include "live/clock.h"
 #include "live/host.h"
 #include "tests/conformance/conformance.h"
+#include "tests/lib/built_guard.h"
 #include "tests/lib/redis_server.h"
 
 #include <errno.h>
@@ -174,6 +175,7 @@ static void action_suite(struct bench *b, char *fence)
         snprintf(x->command[i].name, sizeof x->command[i].name, "%s", action[i]);
         memcpy(x->command[i].argument, i < 3 ? argument[i] : guarded, sizeof guarded);
     }
+    x->guard = built_guard();
     b->options.actions = x;
     if (open_host(b)) {
         run(b, "action");

@@ -10,5 +10,6 @@ test('conformance-sim', conformance_sim, workdir: meson.project_source_root(),
 if live_dep.found()
   conformance_live = executable('conformance_live',
     ['live.c', '../lib/redis_server.c', conformance_sources], dependencies: live_dep)
-  test('conformance-live', conformance_live, args: fence_exe, suite: 'conformance', timeout: 60)
+  test('conformance-live', conformance_live, args: fence_exe, suite: 'conformance', timeout: 60,
+    depends: guard_exe)
 endif

@@ -5,6 +5,7 @@
 
 #include "core/flat.h"
 #include "live/action.h"
+#include "tests/lib/built_guard.h"
 #include "tests/lib/unit_test.h"
 
 #include <dirent.h>
@@ -67,6 +68,7 @@ static inline int set_up(void **state)
     strcpy(f.folder, "/tmp/muster-action-XXXXXX");
     if (!mkdtemp(f.folder) || uv_loop_init(&f.loop) != 0)
         return -1;
+    f.config.guard = built_guard();
     f.config.node = "n1";
     f.config.cluster = "earth";
     f.config.stop_time = 400 * MUSTER_MILLISECOND;

@@ -308,7 +308,7 @@ if live_dep.found()
     'live': {
       'dependencies': [live_dep, fence_dep, sim_dep, hiredis_dep],
       'sources': store_sources,
-      'depends': fence_exe,
+      'depends': [fence_exe, guard_exe],
       'env': {'MUSTER_FENCE': fence_exe.full_path()},
       'tests': [
         'action_output',

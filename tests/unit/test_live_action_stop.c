@@ -85,7 +85,7 @@ TEST_IN(set_up, pipes_that_a_daemon_keeps_open_are_not_waited_for)
     assert_true(muster_live_clock() - start < 10 * MUSTER_SECOND);
     assert_true(was_said("about to fail\n"));
     pid_t child = read_pid("child");
-    assert_true(runs(child)); /* it has left the group: out of reach, as documented */
+    assert_true(runs(child)); /* it has left the group: it survives, as documented */
     kill(child, SIGKILL);
 }
 
@@ -269,10 +269,10 @@ TEST_IN(set_up, begin_without_descriptors_left_fails_and_leaks_nothing)
     begin("act", local_effect(0));
     await(1);
     uint32_t before = count_files();
-    for (uint32_t spare = 0; spare < 8; spare++) {
+    for (uint32_t spare = 0; spare < 10; spare++) {
         while (count < FILES_MAX && (taken[count] = open("/dev/null", O_RDONLY | O_CLOEXEC)) >= 0)
             count++;
-        assert_in_range(count, 8, FILES_MAX - 1);
+        assert_in_range(count, 10, FILES_MAX - 1);
         for (uint32_t i = 0; i < spare; i++)
             close(taken[--count]);
         begin("act", local_effect(spare + 1));
@@ -280,7 +280,7 @@ TEST_IN(set_up, begin_without_descriptors_left_fails_and_leaks_nothing)
         while (count > 0)
             close(taken[--count]);
         assert_int_equal(f.ends, spare + 2);
-        bool enough = spare >= 6; /* two pipes, and the one by which libuv hears of the exec */
+        bool enough = spare >= 8; /* two pipes, the guard's socket, and libuv's pipe for the exec */
         expect_end(spare + 1, spare + 1, enough ? MUSTER_RESULT_SUCCESS : MUSTER_RESULT_FAILED, 0);
         nothing_ends_for(5);
         assert_int_equal(count_files(), before);

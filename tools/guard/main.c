@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* muster-guard runs the program of `while_leading`, and ends it in time whatever becomes of the
- * member (R17). It decides nothing: it keeps to the limits that it got last
+/* muster-guard runs a program, a hook or an action, and stops it and its descendants in time
+ * whatever becomes of the member (R17). It decides nothing: it keeps to the limits that it got last
  * (live/guard_protocol.h).
  *
- *   the member stands still   no later limits come: TERM and KILL at the last ones
- *   the member dies           the socket closes: TERM at once, KILL after stop_timeout
- *   the guard dies            the kernel kills the program's group (process_tree.h)
- *   the guard stands still    its timer sends SIGCONT, so a stopped guard goes on in time
+ * It is two nested subreapers with shared state: member, muster-guard, muster-reaper, command. The
+ * inner one does the work. The member itself cannot be the outer one, because it could not tell the
+ * orphans of a dead guard from those of a daemon that an action has detached.
+ *
+ *   the member stalls       no later limits come: TERM and KILL at the last ones
+ *   the member dies         the socket closes: a program gets TERM at once, KILL after stop_timeout
+ *   one process dies        the other sends TERM at once, and KILL after stop_timeout
+ *   both die                the kernel kills the command's group (process_tree.h)
+ *   a process is stopped    its timer sends SIGCONT, so it continues in time
  */
 #include "live/clock.h"
 #include "live/guard_protocol.h"
@@ -21,31 +26,42 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
 #define EXIT_USAGE 64
 #define RETRY      (20 * MUSTER_MILLISECOND) /* between two tries for the lock, or two KILLs */
+/* A process that daemonizes leaves the group only after its parent has exited (daemon(3)). */
+#define DETACH_TIME (200 * MUSTER_MILLISECOND)
+#define EMPTY_KILLS 5 /* in a row, before the rest of an action or hook counts as out of reach */
 
 static const char usage[] =
-    "usage: " MUSTER_GUARD_NAME " LOCK PROGRAM [ARGUMENT...]\n\n"
-    "musterd and muster-lead start this program for 'while_leading'; it is of no use by itself.\n"
-    "It ends PROGRAM before the lease ends, even if the member is killed or stalls.\n";
+    "usage: " MUSTER_GUARD_NAME " LOCK|--action|--hook PROGRAM [ARGUMENT...]\n\n"
+    "musterd and muster-lead run every command under this program; it is of no use by itself.\n"
+    "It stops PROGRAM and its descendants in time, even if the member is killed or stalls.\n";
 
+/* In shared memory. The outer process writes to it only while there is no inner one. */
 struct guard {
     struct muster_guard_limits limits;
     int member;       /* the socket; -1: the member has closed it */
-    int signals;      /* a signalfd */
-    timer_t timer;    /* sends SIGCONT */
     bool is_stopping; /* the limits can only come sooner */
     bool sent_term;
+    bool is_done;          /* nothing more is to be stopped */
+    muster_time detach_by; /* of an action that has exited in time */
+    uint32_t empty_kills;
     enum muster_program_end end;
     struct process_tree tree;
 };
 
-/* The program, if it runs, dies with the guard. */
+/* Each process has its own. */
+static int signals;   /* a signalfd */
+static timer_t timer; /* sends SIGCONT */
+
 static _Noreturn void die(const char *what)
 {
     fprintf(stderr, MUSTER_GUARD_NAME ": %s: %s\n", what, strerror(errno));
@@ -75,7 +91,8 @@ static void read_limits(struct guard *g)
             return;
         if (size != (ssize_t)sizeof limits) {
             g->member = -1;
-            stop_now(g);
+            if (g->tree.kind == MUSTER_GUARD_PROGRAM)
+                stop_now(g);
         } else if (g->is_stopping) {
             stop_by(g, limits.kill_at);
         } else {
@@ -84,40 +101,70 @@ static void read_limits(struct guard *g)
     }
 }
 
-/* A service manager sends TERM to every process of a service, and so to the guard. */
-static void read_signals(struct guard *g)
+/* ---- time and signals ---- */
+
+static void watch_time_and_signals(void)
 {
-    struct signalfd_siginfo info;
-    while (read(g->signals, &info, sizeof info) == (ssize_t)sizeof info)
-        if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
-            stop_now(g);
+    struct sigevent go_on = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGCONT};
+    sigset_t taken;
+    sigemptyset(&taken);
+    sigaddset(&taken, SIGCHLD);
+    sigaddset(&taken, SIGCONT);
+    sigaddset(&taken, SIGTERM);
+    sigaddset(&taken, SIGINT);
+    signals = signalfd(-1, &taken, SFD_CLOEXEC | SFD_NONBLOCK);
+    sigaddset(&taken, SIGHUP); /* these two are meant for the member */
+    sigaddset(&taken, SIGUSR1);
+    if (signals < 0 || sigprocmask(SIG_SETMASK, &taken, NULL) != 0 ||
+        timer_create(CLOCK_BOOTTIME, &go_on, &timer) != 0)
+        die("cannot watch time and signals");
 }
 
-/* ---- time ---- */
-
-/* Sleep until then, or until the member or a signal has something to say. The timer repeats, in
- * case the guard is stopped again before it has acted. */
-static void wait_until(struct guard *g, muster_time at)
+/* Sleep until then, a signal, or input on fd (-1: none). The timer repeats, in case the guard is
+ * stopped again before it has acted. True: TERM or INT came, as from a service manager. */
+static bool sleep_until(muster_time at, int fd)
 {
     const struct itimerspec t = {.it_value = {(time_t)(at / MUSTER_SECOND),
                                               (long)(at % MUSTER_SECOND)},
                                  .it_interval = {0, RETRY}};
-    struct pollfd watched[] = {{.fd = g->member, .events = POLLIN},
-                               {.fd = g->signals, .events = POLLIN}};
+    struct pollfd watched[] = {{.fd = fd, .events = POLLIN}, {.fd = signals, .events = POLLIN}};
+    struct signalfd_siginfo info;
+    bool must_stop = false;
     assert(at > 0); /* 0 would stop the timer */
-    if (timer_settime(g->timer, TIMER_ABSTIME, &t, NULL) != 0)
+    if (timer_settime(timer, TIMER_ABSTIME, &t, NULL) != 0)
         die("timer_settime");
     if (poll(watched, sizeof watched / sizeof *watched, -1) < 0 && errno != EINTR)
         die("poll");
-    read_limits(g);
-    read_signals(g);
+    while (read(signals, &info, sizeof info) == (ssize_t)sizeof info)
+        must_stop |= info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT;
+    return must_stop;
 }
 
-/* ---- the program ---- */
+static void wait_until(struct guard *g, muster_time at)
+{
+    const bool must_stop = sleep_until(at, g->member);
+    read_limits(g);
+    if (must_stop)
+        stop_now(g);
+}
+
+/* ---- the command ---- */
+
+static int shell_code(int status)
+{
+    return WIFEXITED(status) ? WEXITSTATUS(status) : MUSTER_CODE_SIGNAL + WTERMSIG(status);
+}
 
 static void report(const struct guard *g, bool has_ended)
 {
-    const struct muster_guard_report r = {has_ended, g->tree.first, g->end, (uint32_t)g->tree.code};
+    const struct process_tree *tree = &g->tree;
+    struct muster_guard_report r = {has_ended, tree->first, g->end, (uint32_t)tree->status};
+    if (tree->kind == MUSTER_GUARD_PROGRAM) {
+        r.code = tree->has_ended ? (uint32_t)shell_code(tree->status) : 0;
+    } else if (tree->start_error != 0) {
+        r.end = MUSTER_END_SKIPPED;
+        r.code = (uint32_t)tree->start_error;
+    }
     (void)send(MUSTER_GUARD_FD, &r, sizeof r, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
@@ -139,54 +186,112 @@ static bool wait_for_lock(struct guard *g, const char *path)
     return muster_live_clock() < g->limits.term_at;
 }
 
+static muster_time next_limit(const struct guard *g)
+{
+    return g->sent_term ? g->limits.kill_at : g->limits.term_at;
+}
+
 /* Send the signal that is due. Returns when to look again. */
 static muster_time enforce_limits(struct guard *g)
 {
-    if (g->tree.has_ended) /* the processes that it has left behind */
+    if (g->tree.has_ended && muster_live_clock() >= g->detach_by) /* what it has left behind */
         stop_now(g);
     const muster_time now = muster_live_clock();
     if (now >= g->limits.kill_at) {
         stop_by(g, now);
-        process_tree_signal(&g->tree, SIGKILL);
         g->end = g->tree.has_ended ? g->end : MUSTER_END_KILLED;
-        return now + RETRY;
+        g->empty_kills = process_tree_kill(&g->tree) ? 0 : g->empty_kills + 1;
+        return muster_live_clock() + RETRY;
     }
     if (now >= g->limits.term_at && !g->sent_term) {
         stop_by(g, g->limits.kill_at);
-        process_tree_signal(&g->tree, SIGTERM);
-        process_tree_signal(&g->tree, SIGCONT);
-        g->sent_term = true;
         g->end = g->tree.has_ended ? g->end : MUSTER_END_STOPPED;
+        process_tree_terminate(&g->tree);
+        g->sent_term = true;
     }
-    return g->sent_term ? g->limits.kill_at : g->limits.term_at;
+    /* No signal tells that a process has left the group. */
+    return muster_time_min(next_limit(g), g->tree.is_group_only ? now + RETRY : MUSTER_NEVER);
 }
 
-static void run_program(struct guard *g, char *const *argument)
+static bool has_finished(struct guard *g)
 {
-    if (!process_tree_start(&g->tree, argument))
-        die("cannot create a process");
-    g->end = MUSTER_END_EXITED;
-    report(g, false);
-    while (!process_tree_reap(&g->tree))
+    if (process_tree_reap(&g->tree))
+        return true;
+    if (g->tree.kind == MUSTER_GUARD_PROGRAM || !g->tree.has_ended)
+        return false;
+    if (g->end != MUSTER_END_EXITED || g->tree.is_group_only)
+        return g->empty_kills >= EMPTY_KILLS;
+    g->detach_by = muster_live_clock() + DETACH_TIME;
+    g->tree.is_group_only = true;
+    return g->tree.kind == MUSTER_GUARD_HOOK || process_tree_reap(&g->tree);
+}
+
+static void supervise(struct guard *g)
+{
+    while (!has_finished(g))
         wait_until(g, enforce_limits(g));
+    process_tree_release(&g->tree);
+    report(g, true);
+    g->is_done = true;
 }
 
-static void open_guard(struct guard *g)
+/* ---- the two processes ---- */
+
+/* It has a name and a group of its own, so that one kill by name or group does not hit both. */
+static void run_inner(struct guard *g, pid_t outer, char *const *argument)
 {
-    struct sigevent go_on = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGCONT};
-    sigset_t taken;
-    sigemptyset(&taken);
-    sigaddset(&taken, SIGCHLD);
-    sigaddset(&taken, SIGCONT);
-    sigaddset(&taken, SIGTERM);
-    sigaddset(&taken, SIGINT);
-    *g = (struct guard){.member = MUSTER_GUARD_FD, .end = MUSTER_END_SKIPPED};
-    g->signals = signalfd(-1, &taken, SFD_CLOEXEC | SFD_NONBLOCK);
-    sigaddset(&taken, SIGHUP); /* these two are meant for the member */
-    sigaddset(&taken, SIGUSR1);
-    if (g->signals < 0 || sigprocmask(SIG_SETMASK, &taken, NULL) != 0 ||
-        timer_create(CLOCK_BOOTTIME, &go_on, &g->timer) != 0)
-        die("cannot watch time and signals");
+    close(signals);
+    watch_time_and_signals();
+    (void)prctl(PR_SET_NAME, "muster-reaper");
+    if (setpgid(0, 0) != 0 || prctl(PR_SET_CHILD_SUBREAPER, 1) != 0 ||
+        prctl(PR_SET_PDEATHSIG, SIGTERM) != 0 || getppid() != outer ||
+        !process_tree_start(&g->tree, argument))
+        die("cannot create a process");
+    report(g, false);
+    supervise(g);
+    if (getppid() == outer)
+        kill(outer, SIGCONT); /* the member waits for its exit */
+}
+
+/* Returns the exit code of the inner process. */
+static int run_outer(struct guard *g, pid_t inner)
+{
+    int status = 0;
+    while (waitpid(inner, &status, WNOHANG) == 0)
+        if (sleep_until(muster_time_max(next_limit(g), muster_live_clock() + RETRY), -1))
+            kill(inner, SIGTERM);
+    if (g->is_done)
+        return 0;
+    stop_now(g);
+    supervise(g);
+    return shell_code(status);
+}
+
+static int run(struct guard *g, char *const *argument)
+{
+    g->end = MUSTER_END_EXITED;
+    const pid_t outer = getpid(), inner = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0 ? fork() : -1;
+    if (inner < 0)
+        die("cannot create a process");
+    if (inner > 0)
+        return run_outer(g, inner);
+    run_inner(g, outer, argument);
+    return 0;
+}
+
+static struct guard *open_guard(const char *option)
+{
+    const enum muster_guard_kind kind =
+        strcmp(option, MUSTER_GUARD_ACTION_OPTION) == 0 ? MUSTER_GUARD_ACTION
+        : strcmp(option, MUSTER_GUARD_HOOK_OPTION) == 0 ? MUSTER_GUARD_HOOK
+                                                        : MUSTER_GUARD_PROGRAM;
+    struct guard *g =
+        mmap(NULL, sizeof *g, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (g == MAP_FAILED || !process_tree_open(&g->tree, kind))
+        die("cannot start");
+    g->member = MUSTER_GUARD_FD;
+    g->end = MUSTER_END_SKIPPED;
+    return g;
 }
 
 static bool has_member(void)
@@ -199,7 +304,6 @@ static bool has_member(void)
 
 int main(int argc, char **argv)
 {
-    struct guard g;
     if (argc == 2 && strcmp(argv[1], "--version") == 0)
         return puts(MUSTER_GUARD_NAME " " MUSTER_VERSION) < 0;
     if (argc == 2 && strcmp(argv[1], "--help") == 0)
@@ -208,10 +312,13 @@ int main(int argc, char **argv)
         fputs(usage, stderr);
         return EXIT_USAGE;
     }
-    open_guard(&g);
-    read_limits(&g);
-    if (wait_for_lock(&g, argv[1]))
-        run_program(&g, argv + 2);
-    report(&g, true);
+    watch_time_and_signals();
+    struct guard *g = open_guard(argv[1]);
+    read_limits(g);
+    if (g->tree.kind == MUSTER_GUARD_PROGRAM ? wait_for_lock(g, argv[1])
+                                             : muster_live_clock() < g->limits.term_at)
+        return run(g, argv + 2);
+    g->tree.start_error = ECANCELED;
+    report(g, true);
     return 0;
 }

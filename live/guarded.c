@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a command under muster-guard: see guarded.h. */
+#include "live/guarded.h"
+
+#include "live/cgroup.h"
+#include "live/descendants.h"
+#include "live/memory_or_exit.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define KILL_AGAIN_MS 50
+
+bool muster_live_guard_path(char *path, size_t size)
+{
+    char own[PATH_MAX] = "";
+    size_t own_size = sizeof own;
+    (void)uv_exepath(own, &own_size);
+    const char *slash = strrchr(own, '/');
+    const int folder = slash ? (int)(slash - own) + 1 : 0;
+    const int length = snprintf(path, size, "%.*s" MUSTER_GUARD_NAME, folder, own);
+    return slash && (size_t)length < size && access(path, X_OK) == 0;
+}
+
+/* ---- the end ---- */
+
+/* True if some have not exited yet. */
+static bool kill_orphans(const struct muster_guarded *g)
+{
+    struct muster_cgroup cgroup;
+    struct muster_descendant *list = NULL;
+    const pid_t session = g->kind == MUSTER_GUARD_PROGRAM ? g->process.pid : g->report.pid;
+    muster_cgroup_locate(&cgroup, g->process.pid);
+    bool has_killed = muster_cgroup_kill(&cgroup);
+    const size_t count = session > 1 ? muster_descendants_list(-1, session, &list) : 0;
+    for (size_t i = 0; i < count; i++)
+        has_killed |= kill(list[i].pid, SIGKILL) == 0 && !list[i].is_zombie;
+    free(list);
+    if (!has_killed)
+        muster_cgroup_remove(&cgroup);
+    return has_killed;
+}
+
+static void on_guard_gone(uv_timer_t *timer)
+{
+    struct muster_guarded *g = timer->data;
+    const int code = (int)g->report.code;
+    if (!g->report.has_ended && kill_orphans(g)) {
+        uv_timer_start(timer, on_guard_gone, KILL_AGAIN_MS, 0);
+        return;
+    }
+    g->end.how = g->report.has_ended ? (enum muster_program_end)g->report.end : MUSTER_END_EXITED;
+    if (!g->report.has_ended)
+        g->end.signal = SIGKILL;
+    else if (g->kind == MUSTER_GUARD_PROGRAM)
+        g->end.exit_code = code;
+    else if (g->end.how == MUSTER_END_SKIPPED)
+        g->end.start_error = uv_translate_sys_error(code);
+    else if (WIFEXITED(code))
+        g->end.exit_code = WEXITSTATUS(code);
+    else
+        g->end.signal = WTERMSIG(code);
+    g->ended(g->owner);
+}
+
+/* False: both processes of the guard have closed the socket. */
+static bool read_reports(struct muster_guarded *g)
+{
+    for (;;) {
+        struct muster_guard_report report;
+        const ssize_t size = recv(g->socket, &report, sizeof report, MSG_DONTWAIT);
+        if (size < 0 && errno == ECONNRESET)
+            continue; /* the guard has left limits unread; its reports are still there */
+        if (size != (ssize_t)sizeof report)
+            return size < 0 && errno == EAGAIN;
+        g->report = report;
+        if (!report.has_ended && g->started)
+            g->started(g->owner, report.pid);
+    }
+}
+
+static void on_readable(uv_poll_t *poll, int status, int events)
+{
+    struct muster_guarded *g = poll->data;
+    (void)events;
+    if (read_reports(g) && status == 0)
+        return;
+    uv_poll_stop(poll);
+    g->has_hung_up = true;
+    if (g->has_exited)
+        on_guard_gone(&g->timer);
+}
+
+static void on_guard_exit(uv_process_t *process, int64_t exit_code, int signal)
+{
+    struct muster_guarded *g = process->data;
+    g->end.guard_code = signal != 0 ? MUSTER_CODE_SIGNAL + signal : (int)exit_code;
+    g->has_exited = true;
+    if (g->has_hung_up) /* else its inner process may still be stopping the command */
+        on_guard_gone(&g->timer);
+}
+
+/* ---- starting ---- */
+
+/* The caller frees the array, but not its strings. */
+static const char **guard_arguments(const struct muster_guarded_options *o)
+{
+    size_t count = 0;
+    while (o->argument[count])
+        count++;
+    const char **argument = live_alloc((2 + count + 1) * sizeof *argument);
+    argument[0] = o->guard;
+    argument[1] = o->kind == MUSTER_GUARD_ACTION ? MUSTER_GUARD_ACTION_OPTION
+                  : o->kind == MUSTER_GUARD_HOOK ? MUSTER_GUARD_HOOK_OPTION
+                                                 : o->lock;
+    memcpy(argument + 2, o->argument, count * sizeof *argument);
+    return argument;
+}
+
+/* The guard gets a session of its own: a signal to the member's group, such as that of Ctrl-Z, must
+ * not reach it. */
+static int spawn(struct muster_guarded *g, uv_loop_t *loop, const struct muster_guarded_options *o,
+                 int socket)
+{
+    const int fds[] = {o->stdio[0], o->stdio[1], o->stdio[2], socket, o->result_fd};
+    uv_stdio_container_t stdio[MUSTER_GUARD_RESULT_FD + 1];
+    for (int i = 0; i <= MUSTER_GUARD_RESULT_FD; i++)
+        stdio[i] = (uv_stdio_container_t){fds[i] < 0 ? UV_IGNORE : UV_INHERIT_FD, {.fd = fds[i]}};
+    const uv_process_options_t options = {
+        .exit_cb = on_guard_exit,
+        .file = o->guard,
+        .args = (char **)guard_arguments(o), /* libuv only reads them */
+        .env = o->environment,
+        .flags = UV_PROCESS_DETACHED,
+        .stdio_count = MUSTER_GUARD_RESULT_FD + (o->kind == MUSTER_GUARD_ACTION),
+        .stdio = stdio,
+    };
+    const int error = uv_spawn(loop, &g->process, &options);
+    free(options.args);
+    return error;
+}
+
+int muster_guarded_start(struct muster_guarded *g, uv_loop_t *loop,
+                         const struct muster_guarded_options *options)
+{
+    int end[2];
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) != 0)
+        return uv_translate_sys_error(errno);
+    int error = uv_poll_init(loop, &g->poll, end[0]);
+    if (error != 0) {
+        close(end[0]);
+        close(end[1]);
+        return error;
+    }
+    uv_timer_init(loop, &g->timer);
+    g->kind = options->kind;
+    g->socket = end[0];
+    g->has_handles = true; /* libuv uses the process handle even if uv_spawn fails */
+    muster_guarded_limit(g, &options->limits);
+    error = spawn(g, loop, options, end[1]);
+    close(end[1]);
+    g->process.data = g->poll.data = g->timer.data = g;
+    if (error == 0)
+        uv_poll_start(&g->poll, UV_READABLE, on_readable);
+    return error;
+}
+
+void muster_guarded_limit(const struct muster_guarded *g, const struct muster_guard_limits *limits)
+{
+    if (g->has_handles)
+        (void)send(g->socket, limits, sizeof *limits, MSG_DONTWAIT | MSG_NOSIGNAL);
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+    const struct muster_guarded *g = handle->data;
+    g->closed(g->owner);
+}
+
+uint32_t muster_guarded_close(struct muster_guarded *g, void (*closed)(void *owner))
+{
+    if (!g->has_handles)
+        return 0;
+    g->has_handles = false;
+    g->closed = closed;
+    uv_close((uv_handle_t *)&g->process, on_closed);
+    uv_close((uv_handle_t *)&g->poll, on_closed);
+    uv_close((uv_handle_t *)&g->timer, on_closed);
+    close(g->socket);
+    return 3;
+}
