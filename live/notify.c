@@ -13,6 +13,7 @@
 
 #define MESSAGE_MAX 256
 #define FEEDS       3 /* within the watchdog's time, so that one may be lost and one late */
+#define STOP_MARGIN (60 * MUSTER_SECOND) /* for KILL, the last sync and the release */
 
 struct muster_live_notify {
     int fd;
@@ -20,6 +21,7 @@ struct muster_live_notify {
     socklen_t address_size;
     uv_timer_t watchdog;
     uint64_t epoch; /* in which the member leads; 0: it does not */
+    muster_time busy_until; /* the latest timeout of any command so far */
     bool joined, store_lost, stopping, reload_refused;
 };
 
@@ -126,10 +128,35 @@ void muster_live_notify_reloaded(struct muster_live_notify *n, bool is_taken)
     send_status(n, "READY=1\n");
 }
 
+/* No fixed TimeoutStopSec covers every config. The manager never shortens its timeout for this. */
+static void extend_stop_timeout(const struct muster_live_notify *n, muster_time now)
+{
+    char message[MESSAGE_MAX];
+    if (!n->stopping || n->busy_until <= now)
+        return;
+    (void)snprintf(message, sizeof message, "EXTEND_TIMEOUT_USEC=%" PRIu64,
+                   muster_time_add(n->busy_until - now, STOP_MARGIN) / 1000);
+    send_message(n, message);
+}
+
+static void follow_commands(struct muster_live_notify *n, const struct muster_record *r)
+{
+    struct muster_effect e;
+    memcpy(e.arg, r->arg, sizeof e.arg);
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION)
+        n->busy_until = muster_time_max(n->busy_until, muster_time_add(r->time, e.action.timeout));
+    else if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_PROGRAM)
+        n->busy_until = muster_time_max(n->busy_until, e.program.kill_at);
+    else
+        return;
+    extend_stop_timeout(n, r->time);
+}
+
 void muster_live_notify_record(struct muster_live_notify *n, const struct muster_record *r)
 {
-    if (!n || r->kind < MUSTER_EVENT_NOTE)
+    if (!n)
         return;
+    follow_commands(n, r);
     const int note = r->kind - MUSTER_EVENT_NOTE;
     if (note == MUSTER_NOTE_JOINED)
         n->joined = true;
@@ -142,6 +169,7 @@ void muster_live_notify_record(struct muster_live_notify *n, const struct muster
     else
         return;
     send_status(n, note == MUSTER_NOTE_DRAINING ? "STOPPING=1\n" : "");
+    extend_stop_timeout(n, r->time);
 }
 
 static void on_closed(uv_handle_t *handle)

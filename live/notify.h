@@ -24,7 +24,7 @@ void muster_live_notify_ready(struct muster_live_notify *n);
 /* A reload begins, and ends. A refusal stands in the status until a reload succeeds. */
 void muster_live_notify_reloading(struct muster_live_notify *n);
 void muster_live_notify_reloaded(struct muster_live_notify *n, bool is_taken);
-/* Follow the member's notes, to tell its status and that it stops. */
+/* Follow the member's records, to tell its status, that it stops, and how long that may take. */
 void muster_live_notify_record(struct muster_live_notify *n, const struct muster_record *r);
 
 /* The loop frees it later. */

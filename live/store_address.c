@@ -58,8 +58,10 @@ static void connect_address(struct store_connection *c)
     }
     c->at %= p->count;
     const struct sockaddr *address = (const struct sockaddr *)&p->address[c->at];
-    if (!p->literal)
-        (void)uv_ip_name(address, c->address, sizeof c->address);
+    if (!p->literal && address->sa_family == AF_INET6) /* uv_ip_name() needs libuv 1.43 */
+        (void)uv_ip6_name((const void *)address, c->address, sizeof c->address);
+    else if (!p->literal)
+        (void)uv_ip4_name((const void *)address, c->address, sizeof c->address);
     c->state = STORE_CONNECTING;
     store_connection_step(c);
     int status = uv_tcp_connect(&c->connect, &c->handle.tcp, address, on_connect);
