@@ -2,6 +2,8 @@
 /* The output of a command. */
 #include "live/action_output.h"
 
+#include "config/yaml/inert_text.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -87,12 +89,12 @@ void muster_live_add_printable(struct muster_text *t, const char *at, size_t siz
 {
     while (size > 0 && (at[size - 1] == ' ' || at[size - 1] == '\n' || at[size - 1] == '\r'))
         size--;
-    for (size_t i = 0; i < size; i++) {
-        uint8_t c = (uint8_t)at[i];
-        if (c < ' ' || c == 0x7f)
-            c = ' ';
-        else if (c > '~')
-            c = '?';
-        muster_text_add_bytes(t, (struct muster_bytes){&c, 1});
+    for (size_t i = 0; i < size;) {
+        const size_t length = muster_inert_length(at + i, size - i);
+        if (length > 0)
+            muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)at + i, length});
+        else
+            muster_text_add(t, (uint8_t)at[i] < 0x80 ? " " : "?");
+        i += length > 0 ? length : 1;
     }
 }

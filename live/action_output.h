@@ -38,7 +38,7 @@ void muster_live_report_add(struct muster_live_report *r, struct muster_bytes da
 /* The pipe has ended. A last line without a line break counts, too. */
 void muster_live_report_end(struct muster_live_report *r);
 
-/* Append foreign bytes as printable ASCII on one line: a control character becomes a blank, any
+/* Append foreign bytes as printable UTF-8 on one line: a control character becomes a blank, any
  * other unprintable byte '?'. Trailing blanks are left out. */
 void muster_live_add_printable(struct muster_text *t, const char *at, size_t size);
 

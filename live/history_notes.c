@@ -59,6 +59,16 @@ static void fill_leadership(struct muster_live_history_line *line, const struct 
         copy_text(line->reason, sizeof line->reason, word_for(r, "reason", 2, words));
 }
 
+static void fill_work(struct muster_live_history_line *line, const struct muster_record *r)
+{
+    copy_text(line->kind, sizeof line->kind, "work");
+    copy_text(line->result, sizeof line->result, muster_result_text(r->work_ended.result));
+    memcpy(line->subject, line->reason, sizeof line->subject - 1); /* the note's text is the ID */
+    line->reason[0] = 0;
+    line->attempts = r->work_ended.number;
+    line->began_ns = r->time;
+}
+
 bool muster_live_history_note_line(const struct muster_record *r, const struct muster_words *words,
                                    uint64_t wall, struct muster_live_history_line *line)
 {
@@ -83,6 +93,9 @@ bool muster_live_history_note_line(const struct muster_record *r, const struct m
         copy_text(line->result, sizeof line->result, word_for(r, "mode", 0, words));
         line->began_ns = r->time;
         return true;
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_WORK_ENDED:
+        fill_work(line, r);
+        return !r->work_ended.restated;
     default:
         return false;
     }

@@ -7,7 +7,8 @@
  *
  *   kind      `ended`: the terminal record of an intent, written by the core; `started`: replaced
  *             by the `ended` row of the same intent; `skipped`: ended_ns is when the block ends;
- *             `leader`; `mode`. Only `ended` and `started` have an intent.
+ *             `leader`; `mode`; `work`: the final result of the item whose ID is in `subject`.
+ *             Only `ended` and `started` have an intent.
  *   id        grows in the order of writing; an intent's row moves to where it ended
  *   wall      ISO 8601 in UTC with milliseconds, for people only
  *   *_ns      on the member's lease clock, within the boot that `boot` names

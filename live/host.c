@@ -3,6 +3,7 @@
 #include "live/host.h"
 
 #include "live/health_file.h"
+#include "live/reason_limit.h"
 #include "live/tap.h"
 
 #include <assert.h>
@@ -268,6 +269,12 @@ void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const c
     struct muster_input in = {.kind = MUSTER_IN_COMMAND,
                               .data = {(const uint8_t *)text, strlen(text)}};
     in.command.verb = verb;
+    const char *warning = muster_live_reason_warning(verb, text);
+    if (warning) {
+        char message[2048];
+        (void)snprintf(message, sizeof message, "%s: %s", warning, text);
+        on_port_say(h, MUSTER_LIVE_WARNING, "reason_truncated", message);
+    }
     deliver(h, &in);
 }
 

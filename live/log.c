@@ -2,6 +2,8 @@
 /* The daemon's log. */
 #include "live/log.h"
 
+#include "config/yaml/inert_text.h"
+#include "config/yaml/utf8.h"
 #include "core/base/text.h"
 #include "core/coordinator/reply_errors.h"
 #include "live/log_words.h"
@@ -33,10 +35,30 @@ static char *put_key(char *at, const char *key)
     return at;
 }
 
+/* Write the first character of a text, and return its length in the text. Unlike in a trace, an
+ * escape stands for a character, not a byte. A byte that is not UTF-8 becomes U+FFFD. */
+static size_t put_character(char **at, const char *text, size_t size)
+{
+    char bytes[5] = "";
+    uint32_t character = 0;
+    memcpy(bytes, text, muster_utf8_length(text, size));
+    const size_t length = muster_utf8_decode(bytes, &character);
+    if (*text == '"' || *text == '\\')
+        *(*at)++ = '\\';
+    if (length > 0 && muster_inert_length(bytes, length) > 0)
+        *at = muster_line_put(*at, bytes);
+    else
+        *at += snprintf(*at, sizeof "\\uffff", "\\u%04x", length > 0 ? character & 0xffff : 0xfffd);
+    return length > 0 ? length : 1;
+}
+
 static char *put_text(char *at, const char *key, const void *text, size_t size)
 {
-    size_t kept = size < TEXT_MAX ? size : TEXT_MAX;
-    return muster_line_text(put_key(at, key), (struct muster_bytes){text, kept});
+    size_t done = 0;
+    at = muster_line_put(put_key(at, key), "\"");
+    while (done < size && done < TEXT_MAX)
+        done += put_character(&at, (const char *)text + done, size - done);
+    return muster_line_put(at, done < size ? " [truncated]\"" : "\"");
 }
 
 static char *put_word(char *at, const char *key, const char *word)

@@ -60,6 +60,10 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
         return MUSTER_LIVE_WARNING;
     case MUSTER_NOTE_LEADER_LOST:
         return is_planned(r->leader_lost.reason) ? MUSTER_LIVE_INFO : MUSTER_LIVE_WARNING;
+    case MUSTER_NOTE_WORK_ENDED:
+        return r->work_ended.result == MUSTER_RESULT_SUCCESS || r->work_ended.restated
+                   ? MUSTER_LIVE_INFO
+                   : MUSTER_LIVE_WARNING;
     case MUSTER_NOTE_STORM:
         return r->storm.storm == MUSTER_STORM_ON ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_STORE_ERROR: /* every Redis that has just started answers NOSCRIPT */

@@ -52,6 +52,7 @@ live_sources = files(
   'notify.c',
   'operator_fifo.c',
   'program_path.c',
+  'reason_limit.c',
   'recorder.c',
   'reload.c',
   'saved_json.c',

@@ -69,6 +69,9 @@ static void end_line(struct muster_live_tell *t)
     if (t->overlong) {
         (void)snprintf(text, sizeof text, "a line of more than %d bytes", MUSTER_TELL_LINE_MAX);
         t->sink.say(t->sink.cookie, MUSTER_LIVE_WARNING, "not_understood", text);
+    } else if (strlen(t->line) < t->used) {
+        t->sink.say(t->sink.cookie, MUSTER_LIVE_WARNING, "not_understood",
+                    "a line with a NUL byte");
     } else {
         handle_line(t);
     }

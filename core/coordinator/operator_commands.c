@@ -4,8 +4,6 @@
 
 #include <assert.h>
 
-#define REASON_MAX 95 /* bytes of an operator's reason that are noted */
-
 static void refuse(struct muster_effects *out, enum muster_refusal refusal, const char *successor)
 {
     muster_put_note_text(out, MUSTER_NOTE_HANDOVER_REFUSED, successor, refusal);
@@ -94,7 +92,7 @@ static void ask_pause(struct muster_redis_coordinator *c, const struct muster_in
                       struct muster_effects *out)
 {
     bool on = in->command.verb == MUSTER_VERB_PAUSE;
-    char why[REASON_MAX + 1];
+    char why[MUSTER_PAUSE_REASON_MAX + 1];
     struct muster_text t = muster_text_in(why, sizeof why);
     muster_text_add_bytes(&t, in->data);
     bool taken =

@@ -18,6 +18,8 @@
 
 #include "core/coordinator/redis_state.h"
 
+#define MUSTER_PAUSE_REASON_MAX 95 /* bytes of an operator's reason that are noted */
+
 /* Functions for the table of a coordinator (coordinator.h). */
 bool operator_command(void *self, const struct muster_input *in, struct muster_effects *out);
 void operator_yield(void *self, muster_time now, struct muster_effects *out);

@@ -29,6 +29,14 @@ static const struct muster_coordinator_view *view_of(const struct muster_node *n
     return n->kind == &muster_coordinator_redis ? &muster_view_of_redis : NULL;
 }
 
+/* An error reply, such as NOPERM or MOVED, is an answer but tells nothing about the cluster. */
+static bool polls_fail(const struct muster_node *n, muster_time now)
+{
+    const muster_time polled = view_of(n) ? view_of(n)->members(n->coordinator)->polled : 0;
+    return polled != 0 &&
+           muster_time_since(now, polled) > n->cfg.poll_every + n->cfg.renew_deadline;
+}
+
 static void report_leadership(const struct muster_node *n, struct muster_node_report *r)
 {
     const struct muster_standing *s = &r->standing;
@@ -37,7 +45,7 @@ static void report_leadership(const struct muster_node *n, struct muster_node_re
         known = n->kind->leadership(n->coordinator);
     /* The own lease may have run out since the last input. Without the store, what this member
      * knows of another leader is old. */
-    const bool lasts = s->leadership_lasts ? r->now < known.until : !r->store_is_lost;
+    const bool lasts = s->leadership_lasts ? r->now < known.until : !r->is_stale;
     if (known.epoch == 0 || !lasts)
         return;
     r->epoch = known.epoch;
@@ -69,7 +77,7 @@ static void report_other(const struct muster_node *n, const struct muster_node_r
     if (!view_of(n))
         return;
     const struct muster_member *known = &view_of(n)->members(n->coordinator)->at[index];
-    m->liveness = r->store_is_lost ? MUSTER_MEMBER_UNSEEN : known->liveness;
+    m->liveness = r->is_stale ? MUSTER_MEMBER_UNSEEN : known->liveness;
     m->heard_at = known->advanced;
     m->state = known->record.state;
 }
@@ -169,6 +177,7 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     r->is_draining = n->draining;
     r->has_store = !n->cfg.local;
     r->store_is_lost = r->standing.refusal == MUSTER_RESULT_SKIPPED_STORE_LOST;
+    r->is_stale = r->store_is_lost || polls_fail(n, now);
     r->store_refuses = store_refuses(n, r);
     r->health = n->health;
     r->has_program = n->cfg.duty.has_program;

@@ -52,6 +52,7 @@ struct muster_node_report {
     muster_dur renew_every;
     struct muster_standing standing;
     bool is_draining, has_store, store_is_lost;
+    bool is_stale;      /* the store is lost or fails every poll: the other members are unknown */
     bool store_refuses; /* Redis answers, but has not taken this member's last two heartbeats */
     uint64_t epoch;     /* of the leadership that this member knows; 0: of none */
     char leader[MUSTER_NAME_MAX + 1]; /* empty: none is known */

@@ -21,6 +21,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
         return "Redis does not answer";
     if (!s->joined)
         return "this member has not joined the cluster yet";
+    if (r->is_stale)
+        return "Redis answers reads with errors; the log says why";
     if (r->store_refuses)
         return "Redis answers, but does not take this member's heartbeats; the log says why";
     if (s->forming)

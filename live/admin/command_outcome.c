@@ -6,6 +6,7 @@
 #include "core/anomalies/response.h"
 #include "live/admin/admin_snapshot.h"
 #include "live/admin/json_values.h"
+#include "live/reason_limit.h"
 #include "trace/words.h"
 
 #include <stdarg.h>
@@ -32,6 +33,9 @@ void admin_command_end(struct admin_command *c, enum admin_outcome outcome, cons
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
+    const size_t length = strlen(message);
+    if (c->warning && outcome != ADMIN_REFUSED)
+        (void)snprintf(message + length, sizeof message - length, " (%s)", c->warning);
     r->status = statuses[outcome];
     r->answer = json_pack("{ss so ss so so}", "command", admin_route_names[r->route], "member",
                           admin_json_text(c->report->members[c->report->index].name), "outcome",
@@ -97,7 +101,10 @@ static void follow_work(struct admin_command *c, const struct note *n)
     const bool has_id = strncmp(n->text, id, length) == 0;
     c->awaited = "the item is not in the journal yet";
     if (n->kind == MUSTER_NOTE_WORK_ACCEPTED && has_id && n->text[length] == 0)
-        admin_command_end(c, ADMIN_DONE, "item %s is in the journal, and will be run", id);
+        admin_command_end(
+            c, ADMIN_DONE,
+            "item %s is in the journal, and will be run; this member's history will have its result",
+            id);
     else if (n->kind == MUSTER_NOTE_WORK_REFUSED &&
              (n->is_direct || (!n->is_other && has_id && n->text[length] == ':')))
         admin_command_end(c, ADMIN_REFUSED, "%s", n->text);
@@ -266,6 +273,7 @@ uint64_t admin_command_begin(struct admin_command *c, struct admin_request *requ
     const enum admin_route route = request->route;
     assert(commands[route].verb != 0);
     *c = (struct admin_command){request, report, muster_time_add(report->now, request->wait)};
+    c->warning = muster_live_reason_warning(commands[route].verb, request->text);
     if (commands[route].needs_enhanced && !report->recovery.is_enhanced)
         admin_command_end(c, ADMIN_REFUSED, "this command needs 'orchestrator: enhanced'");
     else if (route == ADMIN_TRIGGER)

@@ -28,6 +28,7 @@ struct admin_command {
     uint64_t intent;     /* trigger */
     uint64_t epoch;      /* switchover: of the leadership that has ended; 0: it lasts */
     bool awaits_disk, awaits_voters; /* phase, dry run */
+    const char *warning;             /* is added to the message; may be null */
 };
 
 /* Begin to follow a request. Returns the verb to give the member with the request's text, or 0 if

@@ -193,6 +193,10 @@ static void count_note(struct admin_counters *c, const struct muster_record *r, 
     case MUSTER_NOTE_ACTION_SKIPPED:
         count_result(c, r->action_skipped.action, r->action_skipped.result);
         break;
+    case MUSTER_NOTE_WORK_ENDED:
+        if (!r->work_ended.restated && r->work_ended.result < MUSTER_RESULT_COUNT)
+            c->work_results[r->work_ended.result]++;
+        break;
     case MUSTER_NOTE_ANOMALY:
         count_anomaly(c, r);
         break;

@@ -68,8 +68,8 @@ static void write_members(struct exposition *e, const struct admin_snapshot *s)
                        s->counters.disk_failures);
     if (!r->has_store)
         return;
-    exposition_gauge(e, "muster_store_up", "0 if Redis has not answered for a renew_deadline.",
-                     !r->store_is_lost);
+    exposition_gauge(e, "muster_store_up", "0 if Redis has been unreadable for a renew_deadline.",
+                     !r->is_stale);
     exposition_counter(e, "muster_store_requests_total", "Requests to Redis that have ended.",
                        s->counters.store_requests);
     exposition_counter(e, "muster_store_failures_total", "Requests to Redis that had no answer.",
@@ -102,6 +102,16 @@ static void write_recovery(struct exposition *e, const struct admin_snapshot *s)
                                          muster_result_text(k)),
                                   (double)results[k]);
     }
+}
+
+static void write_work(struct exposition *e, const struct admin_counters *c)
+{
+    exposition_family(e, "muster_work_results_total", "counter",
+                      "Final results of the work items that were submitted to this member.");
+    for (uint32_t k = 0; k < MUSTER_RESULT_COUNT; k++)
+        if (k <= MUSTER_RESULT_UNKNOWN || c->work_results[k] > 0)
+            exposition_sample(e, LABELS("result", muster_result_text(k)),
+                              (double)c->work_results[k]);
 }
 
 static void write_events(struct exposition *e, const struct admin_counters *c)
@@ -152,6 +162,7 @@ char *admin_metrics_text(const struct admin_snapshot *s, const struct admin_http
     write_leadership(&e, s);
     write_members(&e, s);
     write_recovery(&e, s);
+    write_work(&e, &s->counters);
     write_events(&e, &s->counters);
     write_server(&e, http);
     write_process(&e, s);

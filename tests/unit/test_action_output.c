@@ -172,10 +172,10 @@ TEST_AFTER(fresh, tail_is_the_last_bytes_whatever_the_pieces)
 TEST_AFTER(fresh, others_bytes_become_one_printable_line)
 {
     char room[64];
-    static const char bytes[] = "a\nb\t\x1b[31m\x7f\xc3\xa4~\0end \r\n\n";
+    static const char bytes[] = "a\nb\t\x1b[31m\x7f\xc3\xa4\xc3~\0end \r\n\n";
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_live_add_printable(&t, bytes, sizeof bytes - 1);
-    assert_string_equal(room, "a b  [31m ??~ end");
+    assert_string_equal(room, "a b  [31m \xc3\xa4?~ end");
     t = muster_text_in(room, sizeof room);
     muster_live_add_printable(&t, "\n \r\n", 4);
     assert_string_equal(room, "");

@@ -67,6 +67,21 @@ TEST_IN(following, a_follower_without_the_store_reports_no_leader_and_no_live_pe
     assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_UNSEEN);
 }
 
+TEST_IN(following, a_follower_whose_polls_get_errors_reports_no_leader_and_no_live_peer)
+{
+    n->error = "NOPERM this user has no permissions to access one of the keys";
+    n->answer[MUSTER_ASK_POLL] = NODE_ERROR;
+    node_wait(n, n->config.renew_every);
+    assert_string_equal(report_at(n->now)->leader, "n2");
+    node_wait(n, n->config.renew_deadline);
+    assert_false(report_at(n->now)->store_is_lost);
+    assert_string_equal(report.leader, "");
+    assert_int_equal(report.members[1].liveness, MUSTER_MEMBER_UNSEEN);
+    n->answer[MUSTER_ASK_POLL] = NODE_NORMAL;
+    node_wait(n, 2 * n->config.poll_every);
+    assert_false(report_at(n->now)->is_stale);
+}
+
 TEST_IN(set_up, a_voter_that_has_not_promised_the_leadership_owes_it)
 {
     n->peer[2].votes = false;

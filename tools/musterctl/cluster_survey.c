@@ -37,8 +37,10 @@ enum ctl_exit ctl_survey_init(struct ctl_survey *s, const struct ctl_arguments *
 
 static void add_address(struct ctl_survey *s, const char *scheme, const char *address)
 {
-    if (s->count < MUSTER_MEMBERS_MAX)
+    if (s->count < MUSTER_MEMBERS_MAX && strlen(scheme) + strlen(address) < CTL_ADDRESS_ROOM)
         (void)snprintf(s->statuses[s->count++].address, CTL_ADDRESS_ROOM, "%s%s", scheme, address);
+    else
+        s->has_overflow = true;
 }
 
 /* Add the sockets that are missing beside the state files that a pattern finds. */
@@ -102,7 +104,9 @@ static void find_addresses(struct ctl_survey *s)
         char word[CTL_ADDRESS_ROOM - sizeof "http://"];
         const size_t length = strcspn(at, ",");
         (void)snprintf(word, sizeof word, "%.*s", (int)length, at);
-        if (length > 0)
+        if (length >= sizeof word)
+            s->has_overflow = true;
+        else if (length > 0)
             add_word(s, word);
         at += length + (at[length] == ',');
     }
@@ -155,6 +159,11 @@ static enum ctl_exit explain_no_choice(const struct ctl_survey *s)
 
 enum ctl_exit ctl_survey_check(const struct ctl_survey *s)
 {
+    if (s->has_overflow) {
+        ctl_complain("--api takes at most %d addresses of at most %zu bytes", MUSTER_MEMBERS_MAX,
+                     CTL_ADDRESS_ROOM - sizeof "http://" - 1);
+        return CTL_USAGE;
+    }
     if (!s->chosen)
         return explain_no_choice(s);
     const char *cluster = ctl_text(s->chosen->answer, "cluster");

@@ -15,6 +15,7 @@ struct ctl_survey {
     const struct ctl_arguments *arguments;
     const char *addresses; /* with commas between them */
     struct muster_token token;
+    bool has_overflow; /* an address is too long, or there are too many */
     bool asks_stopped; /* also the members whose state folder has no socket: they do not answer */
     size_t count;
     struct ctl_exchange statuses[MUSTER_MEMBERS_MAX];
