@@ -1,6 +1,7 @@
 # The YAML edge: documents with positions, units, the core's config from files.
 yaml_dep = dependency('yaml-0.1')
 config_sources = files('process_digest.c')
+subdir('daemon')
 subdir('node')
 subdir('yaml')
 config_lib = static_library('muster-config', config_sources, c_args: [library_args, tuned_args],

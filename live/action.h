@@ -36,23 +36,8 @@
 
 #include "live/ports.h"
 
-#define MUSTER_LIVE_ACTIONS_MAX   16 /* as MUSTER_ACTIONS_MAX */
 #define MUSTER_LIVE_RUNNING_MAX   24 /* 8 actions, 8 work items and 8 seals */
-#define MUSTER_LIVE_ARGUMENTS_MAX 32
 #define MUSTER_LIVE_EXIT_FENCED   76
-
-struct muster_live_command {
-    char name[32]; /* the action's; "default": for every other action */
-    char *argument[MUSTER_LIVE_ARGUMENTS_MAX + 1]; /* ends with null; owned by the caller */
-};
-
-struct muster_live_executor_config {
-    struct muster_live_command command[MUSTER_LIVE_ACTIONS_MAX];
-    uint32_t count;
-    const char *node, *cluster; /* owned by the caller */
-    muster_dur stop_time;
-    const char *guard; /* the path of muster-guard; null: beside the running executable */
-};
 
 /* The command that runs an action: its own, or "default". Null if there is neither. */
 const struct muster_live_command *muster_live_command_for(

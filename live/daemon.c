@@ -4,7 +4,7 @@
 
 #include "core/anomalies/enhanced_state.h"
 #include "live/admin/admin_api.h"
-#include "live/duty_commands.h"
+#include "live/duty_port.h"
 #include "live/history_notes.h"
 #include "live/host.h"
 #include "live/lead_result.h"

@@ -3,7 +3,7 @@
 #ifndef MUSTER_LIVE_DAEMON_H
 #define MUSTER_LIVE_DAEMON_H
 
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 
 /* Exit codes besides 0, as in sysexits.h. */
 #define MUSTER_DAEMON_INTERNAL 70

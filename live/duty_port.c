@@ -6,6 +6,7 @@
 #include "live/action_environment.h"
 #include "live/guarded.h"
 #include "live/memory_or_exit.h"
+#include "live/program_path.h"
 
 #include <assert.h>
 #include <limits.h>
@@ -250,4 +251,23 @@ void muster_live_duty_close(struct muster_live_duty *d, void (*closed)(void *coo
     if (d->told)
         close_child(d->told);
     uv_close((uv_handle_t *)&d->last, on_last_closed);
+}
+
+static bool can_run(char *const *command, const char *key, char *text, size_t size)
+{
+    if (!command || muster_live_is_program(command[0]))
+        return true;
+    (void)snprintf(text, size, "%s: '%.200s' is no program that can be started", key, command[0]);
+    return false;
+}
+
+bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size)
+{
+    char guard[PATH_MAX];
+    if (!muster_live_guard_path(guard, sizeof guard)) {
+        (void)snprintf(text, size, "'%.200s' is missing: install it beside this program", guard);
+        return false;
+    }
+    return can_run(duty->program, "while_leading", text, size) &&
+           can_run(duty->on_change, "on_change", text, size);
 }

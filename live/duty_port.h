@@ -19,15 +19,8 @@
 
 #include "live/ports.h"
 
-/* The caller owns all strings. */
-struct muster_live_duty_config {
-    char *const *program;   /* `while_leading`, ends with null; null: there is none */
-    char *const *on_change; /* likewise */
-    const char *node, *cluster;
-    const char *state; /* the folder for the guards' lock */
-    muster_dur stop_timeout;
-    bool has_terminal; /* the program gets the member's standard input and output (muster-lead) */
-};
+/* True if the guard and every program can be executed. Else `text` says which cannot. */
+bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size);
 
 struct muster_live_duty;
 

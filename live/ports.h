@@ -16,17 +16,11 @@
 #ifndef MUSTER_LIVE_PORTS_H
 #define MUSTER_LIVE_PORTS_H
 
+#include "config/daemon/port_configs.h"
 #include "core/port.h"
 #include "live/clock.h"
 
 #include <uv.h>
-
-enum muster_live_level {
-    MUSTER_LIVE_DEBUG,
-    MUSTER_LIVE_INFO,
-    MUSTER_LIVE_WARNING,
-    MUSTER_LIVE_ERROR,
-};
 
 /* Where a port sends its answers. The port copies it; `host` must outlive the port. */
 struct muster_live_sink {

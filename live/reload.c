@@ -6,7 +6,7 @@
 #include "config/node/reload_rules.h"
 #include "config/yaml/fields.h"
 #include "core/node/reconfigure.h"
-#include "live/duty_commands.h"
+#include "live/duty_port.h"
 #include "live/memory_or_exit.h"
 #include "live/program_path.h"
 

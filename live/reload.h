@@ -14,7 +14,7 @@
 #ifndef MUSTER_LIVE_RELOAD_H
 #define MUSTER_LIVE_RELOAD_H
 
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 #include "live/host.h"
 #include "live/log.h"
 #include "live/notify.h"

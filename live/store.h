@@ -45,50 +45,9 @@
 
 #include "live/ports.h"
 
-#define MUSTER_STORE_TEXT_MAX     255
-#define MUSTER_STORE_FILE_MAX     1023 /* bytes of the path of a file */
-#define MUSTER_STORE_PLACES_MAX   8
 #define MUSTER_STORE_REQUESTS_MAX 32        /* at a time; the next one is REFUSED */
 #define MUSTER_STORE_REPLY_MAX    (1 << 20) /* bytes of a flat reply; a longer one is UNKNOWN */
 #define MUSTER_STORE_NESTING_MAX  8 /* the limit of muster_flat_skip; a deeper reply is UNKNOWN */
-
-struct muster_store_place {
-    char host[MUSTER_STORE_TEXT_MAX + 1]; /* name or address */
-    uint16_t port;
-};
-
-/* Files in PEM. An empty text is not used. */
-struct muster_store_tls_config {
-    bool on;
-    char ca_file[MUSTER_STORE_FILE_MAX + 1];   /* empty: the CAs of the system */
-    char cert_file[MUSTER_STORE_FILE_MAX + 1]; /* this member's certificate, then its chain */
-    char key_file[MUSTER_STORE_FILE_MAX + 1];
-    char server_name[MUSTER_STORE_TEXT_MAX + 1]; /* empty: the host that is connected to */
-};
-
-struct muster_live_sentinel_config {
-    char master[MUSTER_STORE_TEXT_MAX + 1]; /* the primary's name there; empty: no Sentinels */
-    struct muster_store_place place[MUSTER_STORE_PLACES_MAX];
-    uint32_t places;
-    char user[MUSTER_STORE_TEXT_MAX + 1]; /* login of the Sentinels, as below */
-    char password[MUSTER_STORE_TEXT_MAX + 1];
-    char password_file[MUSTER_STORE_FILE_MAX + 1];
-    struct muster_store_tls_config tls;
-};
-
-/* Where Redis is: one of `places` is the primary, or it listens on the Unix socket `path`, or
- * Sentinels know its address. Exactly one of the three is set. */
-struct muster_live_store_config {
-    struct muster_store_place place[MUSTER_STORE_PLACES_MAX];
-    uint32_t places;                      /* number of entries in `place` */
-    char path[MUSTER_STORE_TEXT_MAX + 1]; /* empty: not used */
-    struct muster_live_sentinel_config sentinel;
-    char user[MUSTER_STORE_TEXT_MAX + 1];          /* empty: AUTH with the password alone */
-    char password[MUSTER_STORE_TEXT_MAX + 1];      /* empty: no AUTH */
-    char password_file[MUSTER_STORE_FILE_MAX + 1]; /* has the password; empty: not used */
-    struct muster_store_tls_config tls;
-    uint32_t database; /* SELECT, when not 0 */
-};
 
 struct muster_live_store;
 

@@ -9,7 +9,8 @@
 #ifndef MUSTER_LIVE_STORE_CHECK_H
 #define MUSTER_LIVE_STORE_CHECK_H
 
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
+#include "live/store.h"
 
 enum muster_check_result {
     MUSTER_CHECK_OK,

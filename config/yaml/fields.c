@@ -166,25 +166,6 @@ void muster_fields_load(const struct muster_field *fields, const struct muster_d
     }
 }
 
-void muster_fields_check_values(const struct muster_field *fields, const struct muster_doc *mapping,
-                                struct muster_diagnostics *d)
-{
-    for (const struct muster_field *f = fields; f->key; f++) {
-        const struct muster_doc *node = muster_field_value(mapping, f->key);
-        const bool is_plain = f->type == MUSTER_FIELD_NUMBER || f->type == MUSTER_FIELD_TIME ||
-                              f->type == MUSTER_FIELD_WORD || f->type == MUSTER_FIELD_BOOLEAN;
-        uint64_t value;
-        if (!node || f->form != MUSTER_FIELD_ONE)
-            continue;
-        if (is_plain && node->kind == MUSTER_NODE_SCALAR)
-            (void)read_value(f, node, &value, d);
-        if (f->fields && node->kind == MUSTER_NODE_MAPPING) {
-            muster_fields_check(&(struct muster_field_tables){{f->fields}}, node, d);
-            muster_fields_check_values(f->fields, node, d);
-        }
-    }
-}
-
 bool muster_fields_read(const struct muster_field *fields, const struct muster_doc *node,
                         const char *what, void *to, struct muster_diagnostics *d)
 {

@@ -35,11 +35,6 @@ void muster_fields_load(const struct muster_field *fields, const struct muster_d
 bool muster_fields_read(const struct muster_field *fields, const struct muster_doc *node,
                         const char *what, void *to, struct muster_diagnostics *d);
 
-/* For keys that other code reads: complain of unknown keys in the mappings within this one, and of
- * numbers, times, words and booleans that their rows do not allow. */
-void muster_fields_check_values(const struct muster_field *fields, const struct muster_doc *mapping,
-                                struct muster_diagnostics *d);
-
 /* The value of a key; null when it is absent or null. */
 const struct muster_doc *muster_field_value(const struct muster_doc *mapping, const char *key);
 

@@ -3,7 +3,7 @@
 #ifndef MUSTER_LIVE_ADMIN_ADMIN_SOCKETS_H
 #define MUSTER_LIVE_ADMIN_ADMIN_SOCKETS_H
 
-#include "live/admin/admin_config.h"
+#include "config/daemon/admin_config.h"
 
 #include <sys/types.h>
 

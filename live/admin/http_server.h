@@ -5,7 +5,7 @@
 #ifndef MUSTER_LIVE_ADMIN_HTTP_SERVER_H
 #define MUSTER_LIVE_ADMIN_HTTP_SERVER_H
 
-#include "live/admin/admin_config.h"
+#include "config/daemon/admin_config.h"
 #include "live/admin/admin_request.h"
 
 struct admin_server;

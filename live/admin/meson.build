@@ -3,7 +3,6 @@
 admin_client_sources = files('socket_path.c', 'token_file.c') # musterctl needs them, too
 live_sources += admin_client_sources + files(
   'admin_api.c',
-  'admin_config.c',
   'admin_request.c',
   'admin_snapshot.c',
   'admin_sockets.c',

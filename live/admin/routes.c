@@ -2,9 +2,9 @@
 /* Decides what a request asks for, and whether its client may ask that: see routes.h. */
 #include "live/admin/routes.h"
 
+#include "config/daemon/admin_config.h"
 #include "config/diagnostics.h"
 #include "core/base/text.h"
-#include "live/admin/admin_config.h"
 
 #include <stdio.h>
 #include <strings.h>

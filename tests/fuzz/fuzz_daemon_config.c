@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* musterd's file of any bytes: a config that can be used, or complaints. The local coordinator is
  * taken for granted where the file begins with a comment. */
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* musterd's file: what loads, and the exact text of what does not. */
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 #include "tests/lib/unit_test.h"
 
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Whatever allocation fails while musterd's file is loaded, with what it includes. */
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 #include "tests/lib/memory_sweep.h"
 
 #define MAIN                                                                                       \

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks configs of members and of the daemon for `muster lint`. */
-#include "config/node/daemon_fields.h"
+#include "config/daemon/daemon_config.h"
 #include "config/node/include.h"
 #include "config/node/node_config.h"
-#include "config/yaml/fields.h"
 #include "reports/report.h"
 #include "tools/muster/lint.h"
 #include "tools/muster/options.h"
@@ -38,29 +37,28 @@ static int check_config(const char *path, enum muster_file_kind kind, bool verbo
     struct muster_document doc = {0};
     struct muster_memory memory = {0};
     const struct muster_reading reading = {&sources, muster_environment(&memory), &memory, d};
-    struct muster_node_config *config = muster_memory_take(&memory, sizeof *config);
+    struct muster_live_config *config = muster_memory_take(&memory, sizeof *config);
     muster_input_add(&sources, path);
     const struct muster_source *source =
         muster_source_open(&sources, path, d, (struct muster_mark){0});
-    if (source)
+    if (source && kind == MUSTER_FILE_DAEMON) {
+        (void)muster_live_config_lint(config, path, &sources, d);
+        muster_complain(d, MUSTER_SEVERITY_NOTE, (struct muster_mark){source},
+                        "files, programs and Redis are checked by 'musterd --config %s --check'",
+                        path);
+    } else if (source) {
         (void)muster_document_parse(&doc, source, reading.env, d);
-    if (doc.root) {
-        const struct muster_doc *root = muster_config_include(doc.root, &reading);
-        bool daemon = kind == MUSTER_FILE_DAEMON;
-        (void)muster_node_config_load(config, root, daemon ? muster_daemon_fields : NULL, d);
-        if (daemon) {
-            muster_fields_check_values(muster_daemon_fields, root, d);
-            muster_complain(
-                d, MUSTER_SEVERITY_NOTE, root->mark,
-                "what the daemon needs besides is checked by 'musterd --config %s --check'", path);
-        }
     }
+    if (doc.root)
+        (void)muster_node_config_load(&config->node, muster_config_include(doc.root, &reading),
+                                      NULL, d);
     muster_diagnostics_print(d, stderr);
-    if (verbose && doc.root && d->errors == 0)
+    if (verbose && d->errors == 0)
         muster_lint_tell_times(path, NULL, &config->core);
     int code = d->errors == 0 ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     muster_document_free(&doc);
     muster_sources_free(&sources);
+    muster_live_config_free(config);
     muster_memory_free(&memory);
     return code;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The key `api` of the daemon's config: see admin_config.h. */
-#include "live/admin/admin_config.h"
+#include "config/daemon/admin_config.h"
 
 #include "config/yaml/fields.h"
 #include "core/base/text.h"

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The commands of `while_leading` and `on_change` in a member's file, or on the command line of
  * muster-lead. */
-#ifndef MUSTER_LIVE_DUTY_COMMANDS_H
-#define MUSTER_LIVE_DUTY_COMMANDS_H
+#ifndef MUSTER_CONFIG_DAEMON_DUTY_COMMANDS_H
+#define MUSTER_CONFIG_DAEMON_DUTY_COMMANDS_H
 
 #include "config/document.h"
 #include "config/yaml/memory.h"
-#include "live/duty_port.h"
 
 /* The file as muster-lead reads it: `while_leading` is the command line's program, `on_exit` is
  * `stop` and the log has only warnings, unless the file says otherwise of these two. The result
@@ -18,8 +17,5 @@ const struct muster_doc *muster_live_duty_for_lead(const struct muster_doc *root
  * A relative program with a slash starts at `folder`, which is empty or ends with a slash. */
 char **muster_live_duty_command(const struct muster_doc *list, const char *folder,
                                 struct muster_memory *m);
-
-/* True if the guard and every program can be executed. Else `text` says which cannot. */
-bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size);
 
 #endif

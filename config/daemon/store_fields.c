@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the key `store` of musterd's config file. */
-#include "live/store_fields.h"
+#include "config/daemon/store_fields.h"
 
+#include "config/daemon/config_path.h"
 #include "config/node/daemon_fields.h"
 #include "config/yaml/fields.h"
 #include "core/base/text.h"
-#include "live/config_path.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Paths in the daemon's config file. */
-#include "live/config_path.h"
+#include "config/daemon/config_path.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Paths in the daemon's config file. */
-#ifndef MUSTER_LIVE_CONFIG_PATH_H
-#define MUSTER_LIVE_CONFIG_PATH_H
+#ifndef MUSTER_CONFIG_DAEMON_CONFIG_PATH_H
+#define MUSTER_CONFIG_DAEMON_CONFIG_PATH_H
 
 #include "config/document.h"
 

@@ -5,8 +5,8 @@
  *   api: {enabled: false}
  * Without the key the API listens on the Unix socket `api.sock` in the state folder, and on no
  * port. */
-#ifndef MUSTER_LIVE_ADMIN_ADMIN_CONFIG_H
-#define MUSTER_LIVE_ADMIN_ADMIN_CONFIG_H
+#ifndef MUSTER_CONFIG_DAEMON_ADMIN_CONFIG_H
+#define MUSTER_CONFIG_DAEMON_ADMIN_CONFIG_H
 
 #include "config/document.h"
 

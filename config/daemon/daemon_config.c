@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Loads the config file of musterd. */
-#include "live/daemon_config.h"
+#include "config/daemon/daemon_config.h"
 
+#include "config/daemon/config_path.h"
+#include "config/daemon/duty_commands.h"
+#include "config/daemon/store_fields.h"
 #include "config/node/daemon_fields.h"
 #include "config/node/electorate_fields.h"
 #include "config/node/include.h"
 #include "config/node/member_names.h"
 #include "config/process.h"
 #include "config/yaml/memory.h"
-#include "live/config_path.h"
-#include "live/duty_commands.h"
-#include "live/store_fields.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +19,8 @@
 struct loader {
     struct muster_live_config *c;
     struct muster_diagnostics *d;
-    const char *folder; /* the file's folder with its slash; empty: the current one */
+    const char *folder;           /* the file's folder with its slash; empty: the current one */
+    enum muster_severity missing; /* of a missing top-level key */
 };
 
 /* ---- small readers ---- */
@@ -39,15 +40,15 @@ static void load_members(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *members = muster_field_value(root, "members");
     char name[MUSTER_NAME_MAX + 1] = "";
     if (!node)
-        muster_refuse(l->d, root->mark,
-                      "'node' is missing: the name of this member, such as node: n1");
+        muster_complain(l->d, l->missing, root->mark,
+                        "'node' is missing: the name of this member, such as node: n1");
     else
         muster_doc_text(node, name, sizeof name, l->d);
     if (!members && node && c->core.local) /* a local coordinator needs no list of members */
         c->names[c->place.count++] = muster_memory_copy(c->memory, name, strlen(name));
     else if (!members)
-        muster_refuse(
-            l->d, root->mark,
+        muster_complain(
+            l->d, l->missing, root->mark,
             "'members' is missing: the names of all members, such as members: [n1, n2, n3]");
     else if (muster_member_names_load(members, c->names, &c->place.count, l->d) != 0)
         return;
@@ -78,7 +79,7 @@ static void load_voters(struct loader *l, const struct muster_doc *root)
         muster_complain(l->d, MUSTER_SEVERITY_WARNING, node ? node->mark : root->mark,
                         "two voters tolerate no loss: either of them down, and nobody leads");
     const struct muster_doc *electorate = muster_field_value(root, "electorate");
-    if (electorate)
+    if (electorate && p->count > 0)
         muster_electorate_load(electorate, l->c->names, p, l->d);
 }
 
@@ -93,12 +94,13 @@ static void load_store(struct loader *l, const struct muster_doc *root)
         muster_store_fields_load_legacy(&l->c->store, muster_field_value(root, "redis"), l->d);
         return;
     }
-    if (!store) {
-        muster_refuse(l->d, root->mark,
-                      "'store' is missing: where Redis is, such as store: {host: 127.0.0.1}");
+    if (!muster_field_value(root, "store")) {
+        muster_complain(l->d, l->missing, root->mark,
+                        "'store' is missing: where Redis is, such as store: {host: 127.0.0.1}");
         return;
     }
-    muster_store_fields_load(&l->c->store, store, l->folder, l->d);
+    if (store)
+        muster_store_fields_load(&l->c->store, store, l->folder, l->d);
 }
 
 static void load_health(struct loader *l, const struct muster_doc *root)
@@ -107,8 +109,8 @@ static void load_health(struct loader *l, const struct muster_doc *root)
     if (!health && (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change")))
         return;
     if (!health) {
-        muster_refuse(
-            l->d, root->mark,
+        muster_complain(
+            l->d, l->missing, root->mark,
             "'health' is missing: where the health state is, such as health: {file: h.json}");
         return;
     }
@@ -300,7 +302,8 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     c->core.local = c->core.local || local;
     load_members(l, root);
     load_voters(l, root);
-    muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
+    if (c->place.count > 0)
+        muster_node_config_fits(&c->core, c->names, c->place.count, root, l->d);
     load_store(l, root);
     load_health(l, root);
     load_actions(l, root);
@@ -310,8 +313,8 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     c->bootstrap = c->core.bootstrap > MUSTER_BOOTSTRAP_NO;
     const struct muster_doc *node = muster_field_value(root, "state");
     if (!node)
-        muster_refuse(
-            l->d, root->mark,
+        muster_complain(
+            l->d, l->missing, root->mark,
             "'state' is missing: the folder for this member's durable state, such as state: "
             "/var/lib/muster/n1");
     load_path(l, node, c->state);
@@ -321,16 +324,11 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_duty(l, root);
 }
 
-int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
-                            struct muster_sources *sources, struct muster_diagnostics *d)
+static int load_file(struct loader l, const char *path, bool local, char *const *program,
+                     struct muster_sources *sources)
 {
-    return muster_live_config_load_lead(c, path, local, NULL, sources, d);
-}
-
-int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
-                                 char *const *program, struct muster_sources *sources,
-                                 struct muster_diagnostics *d)
-{
+    struct muster_live_config *c = l.c;
+    struct muster_diagnostics *d = l.d;
     uint32_t errors = d->errors;
     struct muster_document doc = {0};
     struct muster_memory scratch = {0};
@@ -342,7 +340,6 @@ int muster_live_config_load_lead(struct muster_live_config *c, const char *path,
     c->forced_local = local;
     c->lead_program = program;
     const char *slash = strrchr(path, '/');
-    struct loader l = {c, d, ""};
     if (slash)
         l.folder = muster_memory_copy(&scratch, path, (size_t)(slash - path) + 1);
     const struct muster_source *source =
@@ -356,6 +353,27 @@ int muster_live_config_load_lead(struct muster_live_config *c, const char *path,
     muster_document_free(&doc);
     muster_memory_free(&scratch);
     return d->errors == errors ? 0 : MUSTER_E_INVALID;
+}
+
+int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
+                            struct muster_sources *sources, struct muster_diagnostics *d)
+{
+    return muster_live_config_load_lead(c, path, local, NULL, sources, d);
+}
+
+int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
+                                 char *const *program, struct muster_sources *sources,
+                                 struct muster_diagnostics *d)
+{
+    return load_file((struct loader){c, d, "", MUSTER_SEVERITY_ERROR}, path, local, program,
+                     sources);
+}
+
+int muster_live_config_lint(struct muster_live_config *c, const char *path,
+                            struct muster_sources *sources, struct muster_diagnostics *d)
+{
+    return load_file((struct loader){c, d, "", MUSTER_SEVERITY_WARNING}, path, false, NULL,
+                     sources);
 }
 
 void muster_live_config_free(struct muster_live_config *c)

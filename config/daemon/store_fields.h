@@ -8,13 +8,13 @@
  * Exactly one of the four; user, password or password_file, tls and database of Redis itself stand
  * beside it. The Sentinels have the same `tls` unless they have their own.
  */
-#ifndef MUSTER_LIVE_STORE_FIELDS_H
-#define MUSTER_LIVE_STORE_FIELDS_H
+#ifndef MUSTER_CONFIG_DAEMON_STORE_FIELDS_H
+#define MUSTER_CONFIG_DAEMON_STORE_FIELDS_H
 
+#include "config/daemon/port_configs.h"
 #include "config/document.h"
-#include "live/store.h"
 
-/* Read the mapping `store`. folder: where relative paths start (live/config_path.h). Reports every
+/* Read the mapping `store`. folder: where relative paths start (config/daemon/config_path.h). Reports every
  * error; *s is then only partly filled. */
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
                               const char *folder, struct muster_diagnostics *d);

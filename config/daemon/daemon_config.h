@@ -12,14 +12,14 @@
  *                                  # true, a majority; default false
  *   state: /var/lib/muster/n1      # folder of the voter state and the history; one for each daemon
  *   store: {host: 127.0.0.1, port: 6379, user: muster, password: "${REDIS_PASSWORD}", database: 0}
- *          # or a path, several addresses, Sentinels: live/store_fields.h
+ *          # or a path, several addresses, Sentinels: config/daemon/store_fields.h
  *   health: {file: /run/muster/health.json}
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
  *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/musterd/singleton-services.md
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
  *                                  # only its path; default none
  *   log: {level: info, file: /var/log/muster/n1.log}   # default: standard output
- *   api: {listen: 127.0.0.1:8008}  # live/admin/admin_config.h
+ *   api: {listen: 127.0.0.1:8008}  # config/daemon/admin_config.h
  *   lease_ttl: 15s                 # and every other key of a scenario's cluster.config
  *   include: [policies.yaml]       # merged beneath this file (config/node/include.h)
  *
@@ -27,14 +27,12 @@
  * A command without a slash is looked up in PATH. `coordinator: {type: local}` needs exactly one
  * member and no Redis.
  */
-#ifndef MUSTER_LIVE_DAEMON_CONFIG_H
-#define MUSTER_LIVE_DAEMON_CONFIG_H
+#ifndef MUSTER_CONFIG_DAEMON_DAEMON_CONFIG_H
+#define MUSTER_CONFIG_DAEMON_DAEMON_CONFIG_H
 
+#include "config/daemon/admin_config.h"
+#include "config/daemon/port_configs.h"
 #include "config/node/node_config.h"
-#include "live/action.h"
-#include "live/admin/admin_config.h"
-#include "live/duty_port.h"
-#include "live/store.h"
 
 #define MUSTER_LIVE_PATH_MAX 1023
 
@@ -81,11 +79,15 @@ struct muster_live_config {
  * *c in either case. */
 int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
                             struct muster_sources *sources, struct muster_diagnostics *d);
-/* The same for muster-lead (live/duty_commands.h). program: ends with null, and outlives *c; null:
+/* The same for muster-lead (config/daemon/duty_commands.h). program: ends with null, and outlives *c; null:
  * as for musterd. */
 int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
                                  char *const *program, struct muster_sources *sources,
                                  struct muster_diagnostics *d);
+/* The same for `muster lint`. A missing top-level key is only a warning, because the file may be
+ * meant for `include`, `--local` or muster-lead. */
+int muster_live_config_lint(struct muster_live_config *c, const char *path,
+                            struct muster_sources *sources, struct muster_diagnostics *d);
 void muster_live_config_free(struct muster_live_config *c);
 
 #endif

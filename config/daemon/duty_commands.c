@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The commands of the leader's duty: see duty_commands.h. */
-#include "live/duty_commands.h"
+#include "config/daemon/duty_commands.h"
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/fields.h"
-#include "live/guarded.h"
-#include "live/program_path.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -73,23 +70,4 @@ char **muster_live_duty_command(const struct muster_doc *list, const char *folde
     }
     *next = NULL;
     return argument;
-}
-
-static bool can_run(char *const *command, const char *key, char *text, size_t size)
-{
-    if (!command || muster_live_is_program(command[0]))
-        return true;
-    (void)snprintf(text, size, "%s: '%.200s' is no program that can be started", key, command[0]);
-    return false;
-}
-
-bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *text, size_t size)
-{
-    char guard[PATH_MAX];
-    if (!muster_live_guard_path(guard, sizeof guard)) {
-        (void)snprintf(text, size, "'%.200s' is missing: install it beside this program", guard);
-        return false;
-    }
-    return can_run(duty->program, "while_leading", text, size) &&
-           can_run(duty->on_change, "on_change", text, size);
 }

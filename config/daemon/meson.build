@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: Apache-2.0
+# The config file of musterd, for the daemon and for `muster lint`.
+config_sources += files(
+  'admin_config.c',
+  'config_path.c',
+  'daemon_config.c',
+  'duty_commands.c',
+  'store_fields.c',
+)
