@@ -89,9 +89,8 @@ static void on_signal(uv_signal_t *handle, int number)
 static void on_hangup(uv_signal_t *handle, int number)
 {
     struct daemon *d = handle->data;
-    char result[MUSTER_RELOAD_TEXT_MAX]; /* the log has it, too */
     (void)number;
-    (void)muster_live_reload_run(d->reload, result);
+    muster_live_reload_start(d->reload);
 }
 
 /* Open the log file, or open it again after it was renamed. If that fails, the log stays where it

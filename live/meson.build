@@ -46,6 +46,7 @@ live_sources = files(
   'log.c',
   'log_repeats.c',
   'log_words.c',
+  'login_probe.c',
   'notify.c',
   'operator_fifo.c',
   'program_path.c',

@@ -5,8 +5,10 @@
 #include "config/node/daemon_fields.h"
 #include "config/node/reload_rules.h"
 #include "config/yaml/fields.h"
+#include "core/node/node_report.h"
 #include "core/node/reconfigure.h"
 #include "live/duty_port.h"
+#include "live/login_probe.h"
 #include "live/memory_or_exit.h"
 #include "live/program_path.h"
 
@@ -19,6 +21,14 @@ struct muster_live_reload {
     /* The config that the member has: the newest, but with the times of a lease that lasts. */
     struct muster_config running;
     uv_check_t lease_watch; /* active while the new times wait for the end of that lease */
+
+    /* The reload in progress. */
+    struct muster_live_config *next; /* null: there is none */
+    struct muster_sources sources;
+    struct muster_diagnostics *diagnostics;
+    struct muster_login_probe *probe; /* may be null */
+
+    struct muster_reload_result result; /* of the last one */
 };
 
 static const struct muster_mark nowhere;
@@ -276,34 +286,97 @@ static int open_log_file(const struct muster_live_config *c, struct muster_diagn
     return fd;
 }
 
-bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOAD_TEXT_MAX])
+static void discard_attempt(struct muster_live_reload *r)
 {
-    const struct muster_live_config *first = r->parts.config;
-    struct muster_text result = muster_text_in(text, MUSTER_RELOAD_TEXT_MAX);
-    struct muster_live_config *next = live_alloc(sizeof *next);
-    struct muster_diagnostics *d = live_alloc(sizeof *d);
-    struct muster_sources sources = {0};
-    muster_live_notify_reloading(r->parts.notify);
-    if (muster_live_config_load_lead(next, first->path, first->forced_local, first->lead_program,
-                                     &sources, d) == 0)
-        check(r, next, d);
-    const int log_fd = open_log_file(next, d);
-    add_errors(&result, d);
-    const bool is_taken = d->errors == 0 && take(r, next, log_fd, &result);
-    if (is_taken) {
+    if (r->probe)
+        muster_login_probe_close(r->probe);
+    free_config(r->next);
+    free(r->diagnostics);
+    muster_sources_free(&r->sources);
+    r->probe = NULL;
+    r->next = NULL;
+    r->diagnostics = NULL;
+}
+
+static void finish(struct muster_live_reload *r)
+{
+    struct muster_diagnostics *d = r->diagnostics;
+    struct muster_text text = muster_text_in(r->result.text, sizeof r->result.text);
+    const int log_fd = open_log_file(r->next, d);
+    add_errors(&text, d);
+    r->result.is_taken = d->errors == 0 && take(r, r->next, log_fd, &text);
+    if (r->result.is_taken) {
+        r->next = NULL;
         log_warnings(r->parts.log, d);
-        muster_live_log_say(r->parts.log, MUSTER_LIVE_INFO, "reloaded", text);
+        muster_live_log_say(r->parts.log, MUSTER_LIVE_INFO, "reloaded", r->result.text);
+        if (d->warnings > 0)
+            muster_text_add(&text, "; see config_warning in the log");
         muster_live_host_wake(r->parts.host);
     } else {
-        muster_live_log_say(r->parts.log, MUSTER_LIVE_ERROR, "reload_refused", text);
-        free_config(next);
+        muster_live_log_say(r->parts.log, MUSTER_LIVE_ERROR, "reload_refused", r->result.text);
         if (log_fd >= 0)
             close(log_fd);
     }
-    muster_live_notify_reloaded(r->parts.notify, is_taken);
-    muster_sources_free(&sources);
-    free(d);
-    return is_taken;
+    muster_live_notify_reloaded(r->parts.notify, r->result.is_taken);
+    discard_attempt(r);
+}
+
+/* ---- the login ---- */
+
+static bool has_new_login(const struct muster_live_reload *r)
+{
+    const struct muster_live_config *last = muster_live_reload_config(r);
+    return has_changed(r->next, last, "store") || has_changed(r->next, last, "redis");
+}
+
+static bool reads_login_files(const struct muster_live_store_config *s)
+{
+    return s->password_file[0] || s->tls.on || s->sentinel.password_file[0] || s->sentinel.tls.on;
+}
+
+static bool old_login_works(const struct muster_live_reload *r)
+{
+    struct muster_node_report *report = live_alloc(sizeof *report);
+    muster_node_report(muster_live_host_self(r->parts.host), muster_live_clock(), report);
+    const bool works = report->standing.joined && !report->is_stale;
+    free(report);
+    return works;
+}
+
+/* A Redis outage must not prevent a reload, but a working login is never given up on trust. */
+static void on_login_tried(void *cookie, enum muster_login_result result, const char *why)
+{
+    struct muster_live_reload *r = cookie;
+    if (result == MUSTER_LOGIN_REJECTED)
+        muster_refuse(r->diagnostics, nowhere, "Redis rejects the login: %s", why);
+    else if (result == MUSTER_LOGIN_NO_ANSWER && has_new_login(r) && old_login_works(r))
+        muster_refuse(r->diagnostics, nowhere, "cannot connect with the new login: %s", why);
+    else if (result == MUSTER_LOGIN_NO_ANSWER)
+        muster_complain(r->diagnostics, MUSTER_SEVERITY_WARNING, nowhere,
+                        "the Redis login could not be tested: %s", why);
+    finish(r);
+}
+
+void muster_live_reload_start(struct muster_live_reload *r)
+{
+    const struct muster_live_config *first = r->parts.config;
+    discard_attempt(r);
+    r->next = live_alloc(sizeof *r->next);
+    r->diagnostics = live_alloc(sizeof *r->diagnostics);
+    muster_live_notify_reloading(r->parts.notify);
+    if (muster_live_config_load_lead(r->next, first->path, first->forced_local, first->lead_program,
+                                     &r->sources, r->diagnostics) == 0)
+        check(r, r->next, r->diagnostics);
+    if (r->diagnostics->errors == 0 && !r->next->core.local &&
+        (has_new_login(r) || reads_login_files(&r->next->store)))
+        r->probe = muster_login_probe_start(r->lease_watch.loop, r->next, on_login_tried, r);
+    else
+        finish(r);
+}
+
+const struct muster_reload_result *muster_live_reload_result(const struct muster_live_reload *r)
+{
+    return r->next ? NULL : &r->result;
 }
 
 /* ---- life ---- */
@@ -328,6 +401,8 @@ static void on_closed(uv_handle_t *handle)
 
 void muster_live_reload_close(struct muster_live_reload *r)
 {
-    if (r)
-        uv_close((uv_handle_t *)&r->lease_watch, on_closed);
+    if (!r)
+        return;
+    discard_attempt(r);
+    uv_close((uv_handle_t *)&r->lease_watch, on_closed);
 }

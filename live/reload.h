@@ -2,7 +2,7 @@
 /* Reads the daemon's config file again, and lets the running member go on with it.
  *
  * A reload is all or nothing. The file is loaded as at the start and compared with the running
- * config (config/node/reload_rules.h), and the files and programs that it names are tried. Only
+ * config (config/node/reload_rules.h), and its files, programs and Redis login are tried. Only
  * then does anything change. A leader stays the leader. It keeps the times of its lease until its
  * leadership has ended, and takes the new ones then.
  *
@@ -37,10 +37,16 @@ struct muster_live_reload_parts {
 struct muster_live_reload *muster_live_reload_new(uv_loop_t *loop,
                                                   const struct muster_live_reload_parts *parts);
 
-/* Reload, and log the result. Call it from the loop, after the host's start, and not while the
- * member handles an input. True: the member has the new config, and `text` says what has changed.
- * False: nothing has changed, and `text` says why. */
-bool muster_live_reload_run(struct muster_live_reload *r, char text[MUSTER_RELOAD_TEXT_MAX]);
+struct muster_reload_result {
+    bool is_taken;
+    char text[MUSTER_RELOAD_TEXT_MAX]; /* what has changed, or why nothing has */
+};
+
+/* Reload, and log the result. It replaces a reload that is still waiting for Redis. Call it from
+ * the loop, after the host's start, and not while the member handles an input. */
+void muster_live_reload_start(struct muster_live_reload *r);
+/* The result of the last reload, valid until the next one. Null: it is waiting for Redis. */
+const struct muster_reload_result *muster_live_reload_result(const struct muster_live_reload *r);
 
 /* The newest config that was taken. It is valid until the next reload. */
 const struct muster_live_config *muster_live_reload_config(const struct muster_live_reload *r);

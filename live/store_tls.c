@@ -98,13 +98,20 @@ static bool use_file(SSL_CTX *openssl, int (*use)(SSL_CTX *, const char *), cons
     return false;
 }
 
+/* A higher minimum from openssl.cnf stays. */
+static bool require_tls_1_2(SSL_CTX *openssl)
+{
+    return SSL_CTX_get_min_proto_version(openssl) >= TLS1_2_VERSION ||
+           SSL_CTX_set_min_proto_version(openssl, TLS1_2_VERSION) == 1;
+}
+
 /* A context with the files that the config names, and no other CA. Null on failure. */
 static SSL_CTX *read_files(const struct muster_store_tls_config *config,
                            char why[STORE_TLS_WHY_MAX])
 {
     ERR_clear_error();
     SSL_CTX *openssl = SSL_CTX_new(TLS_client_method());
-    if (!openssl || SSL_CTX_set_min_proto_version(openssl, TLS1_2_VERSION) != 1)
+    if (!openssl || !require_tls_1_2(openssl))
         (void)snprintf(why, STORE_TLS_WHY_MAX, "cannot set OpenSSL up: %s", take_error());
     else if (use_file(openssl, use_ca_file, "ca_file", config->ca_file, why) &&
              use_file(openssl, SSL_CTX_use_certificate_chain_file, "cert_file", config->cert_file,

@@ -13,12 +13,23 @@
 #define REDIS_PORT    6379
 #define SENTINEL_PORT 26379
 
+/* A URL in the place of a host would never connect, and the log would show its password. */
+static int load_host(const struct muster_doc *node, char host[MUSTER_STORE_TEXT_MAX + 1],
+                     struct muster_diagnostics *d)
+{
+    if (!node->unresolved && node->text && strpbrk(node->text, "@/="))
+        return muster_refuse(
+            d, node->mark,
+            "expected a host name or an IP address, not a URL or a path; the login, TLS and a socket have keys of their own");
+    return muster_doc_text(node, host, MUSTER_STORE_TEXT_MAX + 1, d);
+}
+
 /* Read an address: "redis-1", "redis-1:6379", "::1" or "[::1]:6379". */
 static void load_address(struct muster_store_place *place, const struct muster_doc *node,
                          uint16_t port, struct muster_diagnostics *d)
 {
     char text[MUSTER_STORE_TEXT_MAX + 1] = "";
-    if (muster_doc_text(node, text, sizeof text, d) != 0)
+    if (load_host(node, text, d) != 0)
         return;
     char *colon = strrchr(text, ':'), *host = text, *bracket = strchr(text, ']');
     uint64_t number = port;
@@ -149,7 +160,7 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
                             *database = muster_field_value(store, "database");
     uint64_t number = REDIS_PORT, selected = 0;
     if (host)
-        muster_doc_text(host, s->place[0].host, sizeof s->place[0].host, d);
+        load_host(host, s->place[0].host, d);
     if (port)
         muster_doc_integer(port, 1, UINT16_MAX, &number, d);
     s->places = 1;
@@ -157,6 +168,8 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
     if (addresses)
         s->places = load_addresses(s->place, addresses, REDIS_PORT, d);
     muster_live_path_load(muster_field_value(store, "path"), folder, s->path, sizeof s->path, d);
+    if (strstr(s->path, "://"))
+        muster_refuse(d, store->mark, "'path' is the path of a Unix socket, not a URL");
     load_tls(&s->tls, store, folder, d);
     if (s->tls.on && s->path[0])
         muster_refuse(d, store->mark, "Redis has no TLS on a Unix socket; remove 'tls' or 'path'");
@@ -193,7 +206,7 @@ void muster_store_fields_load_legacy(struct muster_live_store_config *s,
         muster_refuse(d, redis->mark, "'redis' has no 'host'; write store: {host: 127.0.0.1}");
         return;
     }
-    muster_doc_text(host, s->place[0].host, sizeof s->place[0].host, d);
+    load_host(host, s->place[0].host, d);
     if (port)
         muster_doc_integer(port, 1, UINT16_MAX, &number, d);
     if (password)

@@ -4,6 +4,7 @@
 #include "config/diagnostics.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/odd_characters.h"
+#include "config/yaml/secrets.h"
 #include "config/yaml/utf8.h"
 
 #include <assert.h>
@@ -11,6 +12,7 @@
 #include <string.h>
 
 #define LINE_SHOWN 200 /* bytes of a source line that are printed */
+#define SECRET_REACH 512 /* bytes on either side of a position that are searched for secrets */
 
 /* Subjects come out of files: what could steer a terminal becomes '?'. */
 static void make_plain(char *text)
@@ -29,6 +31,75 @@ static void make_plain(char *text)
     text[to] = 0;
 }
 
+/* The line of a mark, without its end. */
+static struct muster_bytes line_of(struct muster_mark mark)
+{
+    const char *at = mark.source->text, *end = at + mark.source->size;
+    for (uint32_t line = 1; line < mark.line; line++) {
+        const char *newline = memchr(at, '\n', (size_t)(end - at));
+        if (!newline)
+            return (struct muster_bytes){(const uint8_t *)end, 0};
+        at = newline + 1;
+    }
+    const char *newline = memchr(at, '\n', (size_t)(end - at));
+    size_t size = (size_t)((newline ? newline : end) - at);
+    if (size > 0 && at[size - 1] == '\r')
+        size--;
+    return (struct muster_bytes){(const uint8_t *)at, size};
+}
+
+/* The byte of a line at which its character number `column` begins. */
+static size_t byte_of_column(struct muster_bytes line, uint32_t column)
+{
+    size_t at = 0;
+    for (uint32_t i = 1; i < column && at < line.size; i++)
+        at += muster_utf8_length((const char *)line.at + at, line.size - at);
+    return at;
+}
+
+static size_t indentation(struct muster_bytes line)
+{
+    return strspn((const char *)line.at, " \t");
+}
+
+/* True if the line before has a password's key, and this one is indented below it. */
+static bool continues_secret(struct muster_mark mark, struct muster_bytes line)
+{
+    if (mark.line-- <= 1)
+        return false;
+    const struct muster_bytes before = line_of(mark);
+    const char *text = (const char *)before.at, *end = text + before.size;
+    if (before.size > SECRET_REACH || indentation(line) <= indentation(before))
+        return false;
+    const char *value = muster_secret_find(text, end).begin;
+    return value && (value == end || *value == '|' || *value == '>');
+}
+
+/* The first secret of a mark's line that ends after byte `at`, and is near it. */
+static struct muster_secret secret_from(struct muster_mark mark, struct muster_bytes line,
+                                        size_t at)
+{
+    const char *text = (const char *)line.at;
+    const char *end = text + (line.size - at > SECRET_REACH ? at + SECRET_REACH : line.size);
+    struct muster_secret secret = {.end = text + (at > SECRET_REACH ? at - SECRET_REACH : 0)};
+    if (continues_secret(mark, line))
+        return (struct muster_secret){text + indentation(line), end};
+    do
+        secret = muster_secret_find(secret.end, end);
+    while (secret.begin && (secret.end <= text + at || secret.begin == secret.end));
+    return secret;
+}
+
+static bool is_in_secret(struct muster_mark mark)
+{
+    if (!mark.source || mark.line == 0)
+        return false;
+    const struct muster_bytes line = line_of(mark);
+    const size_t at = byte_of_column(line, mark.column);
+    const struct muster_secret secret = secret_from(mark, line, at);
+    return secret.begin && secret.begin <= (const char *)line.at + at;
+}
+
 /* The next complaint, with its text; null when there is no room for it. */
 static struct muster_diagnostic *add(struct muster_diagnostics *d, enum muster_severity severity,
                                      struct muster_mark mark, const char *format, va_list args)
@@ -39,7 +110,9 @@ static struct muster_diagnostic *add(struct muster_diagnostics *d, enum muster_s
         return NULL;
     struct muster_diagnostic *one = &d->at[d->count++];
     *one = (struct muster_diagnostic){.severity = severity, .mark = mark};
-    vsnprintf(one->text, sizeof one->text, format, args);
+    char text[sizeof one->text];
+    vsnprintf(text, sizeof text, format, args);
+    muster_secrets_mask(text, is_in_secret(mark), one->text, sizeof one->text);
     make_plain(one->text);
     return one;
 }
@@ -94,32 +167,6 @@ void muster_complain_of(struct muster_diagnostics *d, enum muster_severity sever
     make_plain(one->place);
 }
 
-/* The line of a mark, without its end. */
-static struct muster_bytes line_of(struct muster_mark mark)
-{
-    const char *at = mark.source->text, *end = at + mark.source->size;
-    for (uint32_t line = 1; line < mark.line; line++) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        if (!newline)
-            return (struct muster_bytes){(const uint8_t *)end, 0};
-        at = newline + 1;
-    }
-    const char *newline = memchr(at, '\n', (size_t)(end - at));
-    size_t size = (size_t)((newline ? newline : end) - at);
-    if (size > 0 && at[size - 1] == '\r')
-        size--;
-    return (struct muster_bytes){(const uint8_t *)at, size};
-}
-
-/* The byte of a line at which its character number `column` begins. */
-static size_t byte_of_column(struct muster_bytes line, uint32_t column)
-{
-    size_t at = 0;
-    for (uint32_t i = 1; i < column && at < line.size; i++)
-        at += muster_utf8_length((const char *)line.at + at, line.size - at);
-    return at;
-}
-
 static void print_line(struct muster_mark mark, FILE *out)
 {
     struct muster_bytes line = line_of(mark);
@@ -129,9 +176,18 @@ static void print_line(struct muster_mark mark, FILE *out)
         begin = caret > LINE_SHOWN / 2 ? caret - LINE_SHOWN / 2 : 0;
         end = line.size - begin > LINE_SHOWN ? begin + LINE_SHOWN : line.size;
     }
-    char shown[LINE_SHOWN] = "";
+    char shown[LINE_SHOWN * sizeof MUSTER_SECRET_MASK] = "";
     size_t width = 0, used = 0;
-    for (size_t at = begin; at < end; at += muster_utf8_length(text + at, line.size - at)) {
+    struct muster_secret secret = secret_from(mark, line, begin);
+    for (size_t at = begin; at < end;) {
+        if (secret.begin && secret.begin <= text + at) {
+            memcpy(shown + used, MUSTER_SECRET_MASK, sizeof MUSTER_SECRET_MASK);
+            used += strlen(MUSTER_SECRET_MASK);
+            at = (size_t)(secret.end - text);
+            width += at <= caret ? strlen(MUSTER_SECRET_MASK) : 0;
+            secret = secret_from(mark, line, at);
+            continue;
+        }
         const size_t length = muster_odd_character_at(text + at).size > 0
                                   ? 0
                                   : muster_inert_length(text + at, end - at);
@@ -139,6 +195,7 @@ static void print_line(struct muster_mark mark, FILE *out)
         memcpy(shown + used, text + at, length);
         used += length > 0 ? length : 1;
         width += at < caret;
+        at += muster_utf8_length(text + at, line.size - at);
     }
     muster_inert_printf(out, "%.*s\n%*s^\n", (int)used, shown, (int)width, "");
 }

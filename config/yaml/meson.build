@@ -16,6 +16,7 @@ config_sources += files(
   'scalar.c',
   'syntax_errors.c',
   'yaml_text.c',
+  'secrets.c',
   'source.c',
   'substitute.c',
   'suggest.c',

@@ -45,6 +45,24 @@ static void put(struct output *o, const char *text, size_t size)
     o->used += size;
 }
 
+/* The shell's operators :- := :? and :+ are the start of the default here. The sign may be
+ * intended before a number with a unit, as in ${SKEW:-5s}, so that gets only a note. */
+static void warn_of_shell_syntax(const char *name, int size, const char *fallback,
+                                 struct muster_mark mark, struct muster_diagnostics *d)
+{
+    const char sign = fallback[0];
+    if (!sign || !strchr("-=?+", sign))
+        return;
+    const size_t digits = strspn(fallback + 1, "0123456789.");
+    const char *unit = fallback + 1 + digits;
+    const bool is_offset =
+        strchr("-+", sign) && digits > 0 && *unit && !unit[strspn(unit, "numshdp%")];
+    muster_complain(
+        d, is_offset ? MUSTER_SEVERITY_NOTE : MUSTER_SEVERITY_WARNING, mark,
+        "unlike in a shell, the '%c' is part of the default, which is '%.40s'; without it, write '${%.*s%s%.40s}'",
+        sign, fallback, size, name, sign == '?' ? "" : ":", sign == '?' ? "" : fallback + 1);
+}
+
 /* One reference, whose "${" is at `text`; returns what follows it. */
 static const char *put_reference(struct output *o, const char *text, const struct muster_doc *env,
                                  struct muster_mark mark, struct muster_diagnostics *d)
@@ -60,6 +78,7 @@ static const char *put_reference(struct output *o, const char *text, const struc
     if (colon) {
         memcpy(fallback, colon + 1, (size_t)(end - colon - 1));
         fallback[end - colon - 1] = 0;
+        warn_of_shell_syntax(name, (int)(colon - name), fallback, mark, d);
     }
     const char *value = look_up(name, (size_t)((colon ? colon : end) - name),
                                 colon ? fallback : NULL, env, mark, d);

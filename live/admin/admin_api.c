@@ -106,9 +106,16 @@ static void start_query(struct muster_admin *a)
 
 static void reload(struct muster_admin *a, struct admin_command *c)
 {
-    char text[MUSTER_RELOAD_TEXT_MAX];
-    const bool is_taken = muster_live_reload_run(a->parts.reload, text);
-    admin_command_end(c, is_taken ? ADMIN_DONE : ADMIN_REFUSED, "%s", text);
+    c->awaited = "the reload is testing the Redis login";
+    c->deadline = muster_time_add(c->report->now, c->request->wait);
+    muster_live_reload_start(a->parts.reload);
+}
+
+static void check_reload(const struct muster_admin *a, struct admin_command *c)
+{
+    const struct muster_reload_result *result = muster_live_reload_result(a->parts.reload);
+    if (result)
+        admin_command_end(c, result->is_taken ? ADMIN_DONE : ADMIN_REFUSED, "%s", result->text);
 }
 
 static void set_log_level(struct muster_admin *a, struct admin_command *c)
@@ -175,6 +182,8 @@ static void check_commands(struct muster_admin *a)
     for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++) {
         if (!c->request)
             continue;
+        if (c->request->route == ADMIN_RELOAD)
+            check_reload(a, c);
         if (c->request->status == 0)
             admin_command_check(c);
         if (c->request->status != 0)
