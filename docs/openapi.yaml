@@ -84,7 +84,7 @@ paths:
           in: query
           description: Only rows with a lower id. Pass the last id of a page to get the next one.
           schema: {type: integer, minimum: 1}
-        - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode]}}
+        - {name: kind, in: query, schema: {enum: [started, ended, skipped, leader, mode, work]}}
         - {name: action, in: query, schema: {type: string, maxLength: 31}}
       responses:
         "200":
@@ -488,7 +488,7 @@ components:
             properties:
               id: {type: integer}
               time: {type: string, format: date-time}
-              kind: {enum: [started, ended, skipped, leader, mode]}
+              kind: {enum: [started, ended, skipped, leader, mode, work]}
               action: {type: [string, "null"]}
               subject: {type: [string, "null"], description: "The member being recovered"}
               result: {type: [string, "null"]}

@@ -37,7 +37,7 @@ class Configs(Case):
         self.assertEqual(done.stderr, "")
         done = self.muster("lint", "s.yaml", "m.yaml")
         self.assertEqual(done.stdout, "1 scenario, 1 config, 0 invalid\n")
-        self.assertIn("m.yaml:1:1: note: what the daemon needs besides is checked by "
+        self.assertIn("m.yaml: note: files, programs and Redis are checked by "
                       "'musterd --config "
                       "m.yaml --check'", done.stderr)
 
@@ -47,6 +47,45 @@ class Configs(Case):
         done = self.muster("lint", "m.yaml", code=65)
         for place in "3:14", "4:15", "4:23", "4:46":
             self.assertIn(f"m.yaml:{place}: error: ", done.stderr)
+
+    def lint_daemon(self, text, code):
+        self.write("m.yaml", f"node: n1\nmembers: [n1]\nstate: s\nhealth: {{file: h}}\n{text}\n")
+        return self.muster("lint", "m.yaml", code=code).stderr
+
+    def test_lint_refuses_what_the_daemon_refuses(self):
+        for text in ("store: banana", "store: {host: a, port: banana}", "store: {host: a, path: b}",
+                     "store: {addresses: ['a:0']}", "api: {listen: nowhere}", "voters: 2",
+                     "actions: {nothing: [a]}", "recording: {path: r, max_size: 1}"):
+            self.assertRegex(self.lint_daemon(text, 65), r"m.yaml:5:\d+: error: ")
+        self.assertIn("warning: 'store' is missing", self.lint_daemon("", 0))
+
+    def test_errors_show_no_password(self):
+        for store in ('"${UNSET_URL:rediss://me:S3cret@a:1/0}"', "redis://:S3cret" + "x" * 80 + "@a",
+                      "{host: 'redis://S3cret@a'}", "{addresses: ['me:S3cret@a']}",
+                      "{path: 'unix://:S3cret@/a'}", "redis://a?password=S3cret",
+                      "{host: a, password: S3cret, datbase: 1}", "{host: a, pasword: S3cret}",
+                      "{host: a, password:S3cret}", "{host: a, password S3cret}",
+                      "{host: a, password: x,S3cret}", "{password: 'x, y: S3cret'}",
+                      '{"password":"S3cret"}', "{password: *S3cret}", "{password: !S3cret }",
+                      '{password: "S3cret}', '{password: "${UNSET_WORD:-S3cret}"}',
+                      "\n  password:\n    @S3cret", "\n  password: a: S3cret",
+                      "{password: " + "S3cret" * 40 + ", datbase: 1}"):
+            self.assertNotIn("S3cret", self.lint_daemon(f"store: {store}", 65))
+
+    def test_masking_keeps_the_rest_of_the_error(self):
+        self.assertIn("unknown key 'datbase', did you mean 'database'?\n"
+                      "store: {host: a, password: ***, datbase: 1}\n"
+                      "                                ^\n",
+                      self.lint_daemon("store: {host: a, password: S3cret, datbase: 1}", 65))
+        for text in ('store: {password: "${UNSET_WORD}"}', "store: {password_file: p}",
+                     "store: redis://a:6379/0"):
+            self.assertNotIn("***", self.lint_daemon(text, 65))
+
+    def test_shell_style_default_keeps_its_value_and_gets_a_warning(self):
+        self.assertRegex(self.lint_daemon("cluster: ${UNSET_NAME:-prod}", 0),
+                         r"m.yaml:5:10: warning: .* is '-prod'; .* write '\$\{UNSET_NAME:prod\}'")
+        self.assertIn("not '-x'", self.lint_daemon("store: ${UNSET_NAME:-x}", 65))
+        self.assertNotIn("shell", self.lint_daemon("cluster: ${UNSET_NAME:prod}", 0))
 
     def test_lint_prints_the_times_that_follow_from_lease_ttl(self):
         self.write("c.yaml", "lease_ttl: 30s\n")

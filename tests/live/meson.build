@@ -31,6 +31,8 @@ test('lease-changes', find_program('lease-changes'), suite: ['live', 'realtime']
   args: [live_cluster, '--count', '2'])
 test('reload', find_program('reload'), suite: ['live', 'realtime'], timeout: 240,
   args: [live_cluster, muster_exe, '--count', '2'])
+test('descendants', find_program('descendants'), suite: ['live', 'realtime'], timeout: 240,
+  args: musterd_exe)
 test('tls', find_program('tls'), suite: ['live', 'realtime'], timeout: 240, args: musterd_exe)
 test('service', find_program('service'), suite: ['live', 'realtime'], timeout: 240,
   args: musterd_exe, depends: guard_exe)
