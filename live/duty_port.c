@@ -84,7 +84,7 @@ static void on_ended(void *owner)
     char text[TEXT_MAX] = "";
     int code = end->signal != 0 ? MUSTER_CODE_SIGNAL + end->signal : end->exit_code;
     in.program.how = MUSTER_END_EXITED;
-    if (end->start_error != 0) {
+    if (end->start_error != 0 && end->start_error != UV_ECANCELED) {
         (void)snprintf(text, sizeof text, "cannot run '%s': %s", c->file,
                        uv_strerror(end->start_error));
         code = end->start_error == UV_ENOENT ? MUSTER_CODE_NOT_FOUND : MUSTER_CODE_CANNOT_RUN;

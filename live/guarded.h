@@ -14,7 +14,7 @@
 struct muster_guarded_end {
     enum muster_program_end how;
     int exit_code, signal; /* of the first process; a program's signal is part of its exit code */
-    int start_error;       /* libuv's error if a hook or an action could not be executed; else 0 */
+    int start_error;       /* of libuv, if a hook/action did not start; UV_ECANCELED: too late */
     int guard_code;        /* not 0: a process of the guard has died, with this code of a shell */
 };
 

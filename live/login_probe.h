@@ -18,7 +18,7 @@ typedef void muster_login_done(void *cookie, enum muster_login_result result, co
 
 struct muster_login_probe;
 
-/* The loop calls `done` once, unless the probe is closed first. Copies what it needs. Never null. */
+/* The loop calls `done` once, unless the probe is closed first. Copies the config. Never null. */
 struct muster_login_probe *muster_login_probe_start(uv_loop_t *loop,
                                                     const struct muster_live_config *config,
                                                     muster_login_done *done, void *cookie);

@@ -6,7 +6,7 @@
 
 #include <stdint.h>
 
-/* text: the command's, as the core gets it. Returns a static warning, or null if nothing is lost. */
+/* text: the command's, as the core gets it. Returns a static warning; null: nothing is lost. */
 const char *muster_live_reason_warning(uint64_t verb, const char *text);
 
 #endif

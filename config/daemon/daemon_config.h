@@ -79,7 +79,7 @@ struct muster_live_config {
  * *c in either case. */
 int muster_live_config_load(struct muster_live_config *c, const char *path, bool local,
                             struct muster_sources *sources, struct muster_diagnostics *d);
-/* The same for muster-lead (config/daemon/duty_commands.h). program: ends with null, and outlives *c; null:
+/* The same for muster-lead (duty_commands.h). program: ends with null, and outlives *c; null:
  * as for musterd. */
 int muster_live_config_load_lead(struct muster_live_config *c, const char *path, bool local,
                                  char *const *program, struct muster_sources *sources,

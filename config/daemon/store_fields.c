@@ -18,9 +18,9 @@ static int load_host(const struct muster_doc *node, char host[MUSTER_STORE_TEXT_
                      struct muster_diagnostics *d)
 {
     if (!node->unresolved && node->text && strpbrk(node->text, "@/="))
-        return muster_refuse(
-            d, node->mark,
-            "expected a host name or an IP address, not a URL or a path; the login, TLS and a socket have keys of their own");
+        return muster_refuse(d, node->mark,
+                             "expected a host name or an IP address, not a URL or a path; "
+                             "the login, TLS and a socket have keys of their own");
     return muster_doc_text(node, host, MUSTER_STORE_TEXT_MAX + 1, d);
 }
 

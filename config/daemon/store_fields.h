@@ -14,7 +14,7 @@
 #include "config/daemon/port_configs.h"
 #include "config/document.h"
 
-/* Read the mapping `store`. folder: where relative paths start (config/daemon/config_path.h). Reports every
+/* Read the mapping `store`. folder: where relative paths start (config_path.h). Reports every
  * error; *s is then only partly filled. */
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
                               const char *folder, struct muster_diagnostics *d);

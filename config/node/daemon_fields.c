@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of musterd's file beside those of a member's config; config/daemon/daemon_config.c reads them. */
+/* The keys of musterd's file beside those of a member's config; config/daemon reads them. */
 #include "config/node/daemon_fields.h"
 
 #include "core/config.h"

@@ -57,10 +57,11 @@ static void warn_of_shell_syntax(const char *name, int size, const char *fallbac
     const char *unit = fallback + 1 + digits;
     const bool is_offset =
         strchr("-+", sign) && digits > 0 && *unit && !unit[strspn(unit, "numshdp%")];
-    muster_complain(
-        d, is_offset ? MUSTER_SEVERITY_NOTE : MUSTER_SEVERITY_WARNING, mark,
-        "unlike in a shell, the '%c' is part of the default, which is '%.40s'; without it, write '${%.*s%s%.40s}'",
-        sign, fallback, size, name, sign == '?' ? "" : ":", sign == '?' ? "" : fallback + 1);
+    muster_complain(d, is_offset ? MUSTER_SEVERITY_NOTE : MUSTER_SEVERITY_WARNING, mark,
+                    "unlike in a shell, the '%c' is part of the default, which is '%.40s'; "
+                    "without it, write '${%.*s%s%.40s}'",
+                    sign, fallback, size, name, sign == '?' ? "" : ":",
+                    sign == '?' ? "" : fallback + 1);
 }
 
 /* One reference, whose "${" is at `text`; returns what follows it. */

@@ -103,8 +103,7 @@ static void follow_work(struct admin_command *c, const struct note *n)
     if (n->kind == MUSTER_NOTE_WORK_ACCEPTED && has_id && n->text[length] == 0)
         admin_command_end(
             c, ADMIN_DONE,
-            "item %s is in the journal, and will be run; this member's history will have its result",
-            id);
+            "item %s is in the journal, and will be run; its result goes to the history", id);
     else if (n->kind == MUSTER_NOTE_WORK_REFUSED &&
              (n->is_direct || (!n->is_other && has_id && n->text[length] == ':')))
         admin_command_end(c, ADMIN_REFUSED, "%s", n->text);

@@ -60,7 +60,7 @@ class Configs(Case):
         self.assertIn("warning: 'store' is missing", self.lint_daemon("", 0))
 
     def test_errors_show_no_password(self):
-        for store in ('"${UNSET_URL:rediss://me:S3cret@a:1/0}"', "redis://:S3cret" + "x" * 80 + "@a",
+        for store in ('"${UNSET:rediss://me:S3cret@a:1/0}"', "redis://:S3cret" + "x" * 80 + "@a",
                       "{host: 'redis://S3cret@a'}", "{addresses: ['me:S3cret@a']}",
                       "{path: 'unix://:S3cret@/a'}", "redis://a?password=S3cret",
                       "{host: a, password: S3cret, datbase: 1}", "{host: a, pasword: S3cret}",

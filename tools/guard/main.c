@@ -197,6 +197,9 @@ static muster_time enforce_limits(struct guard *g)
     if (g->tree.has_ended && muster_live_clock() >= g->detach_by) /* what it has left behind */
         stop_now(g);
     const muster_time now = muster_live_clock();
+    /* A late guard still sends TERM first, except to a program, whose lease does not wait. */
+    if (g->tree.kind != MUSTER_GUARD_PROGRAM && !g->sent_term && now >= g->limits.term_at)
+        g->limits.kill_at = muster_time_add(now, muster_time_max(g->limits.stop_timeout, 1));
     if (now >= g->limits.kill_at) {
         stop_by(g, now);
         g->end = g->tree.has_ended ? g->end : MUSTER_END_KILLED;
