@@ -390,6 +390,9 @@ struct progress {
     uint32_t leader;                      /* who that is */
     muster_time since;                    /* when a member was last started or lost */
     muster_time logged[RAFT_LOG_MAX + 1]; /* when the newest leader took the entry in */
+    muster_time advanced;                 /* when an entry was last applied for the first time */
+    muster_time deposed;                  /* when a leader last stepped down */
+    uint64_t applied, due; /* the highest index: so far, and when the quiet period began */
 };
 
 static size_t progress_size(const struct muster_world *w)
@@ -410,6 +413,14 @@ static void see_progress(void *self, struct muster_world *w, const struct muster
     struct progress *p = self;
     if (r->kind == MUSTER_EVENT_RESTART || r->kind == MUSTER_EVENT_CRASH)
         p->since = muster_world_now(w);
+    if (r->kind == NOTE(MUSTER_NOTE_LEADER_LOST))
+        p->deposed = r->time;
+    if (r->kind == NOTE(RAFT_APPLIED) && r->arg[0] > p->applied) {
+        p->applied = r->arg[0];
+        p->advanced = r->time;
+        if (r->time + patience(w) <= muster_world_scenario(w)->duration)
+            p->due = p->applied;
+    }
     if (r->kind == NOTE(RAFT_ELECTED) && r->arg[0] > p->term) {
         p->term = r->arg[0];
         p->leader = r->process;
@@ -435,12 +446,16 @@ static void end_progress(void *self, struct muster_world *w)
         return;
     muster_judged(w);
     const struct raft *leader = p->term > 0 ? member(w, p->leader) : NULL;
-    if (!leader || leader->role != RAFT_LEADER) {
+    const bool leads = leader && leader->role == RAFT_LEADER;
+    const muster_time quiet = muster_world_now(w) - patience(w);
+    /* An election may be under way, if the log has advanced or an idle leader has just lost. */
+    const bool was_idle = leader && p->deposed > quiet && leader->length <= p->applied;
+    if (!leads && p->advanced <= quiet && !was_idle) {
         muster_violated(w, "nobody leads, although a majority is up and nothing is wrong");
         return;
     }
-    uint64_t due = leader->length; /* what came in within the last moments may be under way */
-    while (due > 0 && p->logged[due] + patience(w) > muster_world_now(w))
+    uint64_t due = leads ? leader->length : p->due; /* later entries may be under way */
+    while (due > p->due && p->logged[due] > quiet)
         due--;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct raft *m = member(w, i);
@@ -451,15 +466,21 @@ static void end_progress(void *self, struct muster_world *w)
     }
 }
 
-static const uint16_t happenings[] = {NOTE(RAFT_ELECTED), NOTE(RAFT_LOGGED), MUSTER_EVENT_RESTART,
-                                      MUSTER_EVENT_CRASH, 0};
+static const uint16_t happenings[] = {NOTE(RAFT_APPLIED),
+                                      NOTE(MUSTER_NOTE_LEADER_LOST),
+                                      NOTE(RAFT_ELECTED),
+                                      NOTE(RAFT_LOGGED),
+                                      MUSTER_EVENT_RESTART,
+                                      MUSTER_EVENT_CRASH,
+                                      0};
 
 static const struct muster_property progress = {
     .name = "raft_progress",
     .rule = "once faults are over and a majority is up, somebody leads, and all apply what it has",
     .explain = "Safety alone is easy: a cluster that does nothing applies nothing wrong. Thirty "
                "election times after the last fault every running member must have applied what "
-               "its leader had taken in by then. A member that its disk has halted does not count.",
+               "its leader had taken in by then. A member that its disk has halted does not count. "
+               "An election at the very end is fine if the cluster made progress until then.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
     .kinds = happenings,

@@ -155,21 +155,30 @@ static void step(struct puppet *p, const char *word, const uint64_t *n)
     muster_wrap_free(bytes);
 }
 
-static void on_input(void *state, const struct muster_input *in)
+/* Takes ownership of the text. "later S" delays the remaining steps by S seconds. */
+static void run_steps(void *text)
 {
-    char text[256] = "", *rest = NULL;
-    if (in->kind != MUSTER_IN_COMMAND || in->command.verb != MUSTER_VERB_CUSTOM)
-        return;
-    assert(in->data.size < sizeof text);
-    memcpy(text, in->data.at, in->data.size);
+    char *rest = NULL;
     for (char *one = strtok_r(text, ";", &rest); one; one = strtok_r(NULL, ";", &rest)) {
         uint64_t n[NUMBERS] = {0};
         char *numbers = NULL;
         const char *word = strtok_r(one, " ", &numbers);
         for (size_t i = 0; i + 1 < NUMBERS; i++)
             n[i] = strtoull(numbers, &numbers, 10);
-        step(state, word, n);
+        if (strcmp(word, "later") == 0) {
+            muster_wrap_after(n[0] * MUSTER_SECOND, run_steps, muster_wrap_strdup(rest));
+            break;
+        }
+        step(muster_wrap_state(), word, n);
     }
+    muster_wrap_free(text);
+}
+
+static void on_input(void *state, const struct muster_input *in)
+{
+    (void)state;
+    if (in->kind == MUSTER_IN_COMMAND && in->command.verb == MUSTER_VERB_CUSTOM)
+        run_steps(memcpy(muster_wrap_calloc(1, in->data.size + 1), in->data.at, in->data.size));
 }
 
 static void on_message(void *state, uint32_t from, uint64_t type, struct muster_bytes data)

@@ -80,6 +80,23 @@ class RaftProperties(Case):
         self.assertIn("no member leads", self.history(("n1", "term 2"), code=2, **named))
         self.history(*done, ("n3", "commit 3"), **named)
 
+    def quiet_period(self, *steps, code):
+        steps = ((1, "n1", "term 1 1 1"), (2, "all", "log 1 1"), (3, "n1", "commit 2"), *steps)
+        return self.play(*(f'at: 1ms, command: "later {at}; {what}", to: {to}'
+                           for at, to, what in steps),
+                         code=code, nodes=3, duration="30s", more="eventually: [raft_progress]")
+
+    def test_an_election_at_the_end_is_no_lack_of_progress(self):
+        self.quiet_period((4, "all", "commit 2"), (29, "n1", "term 2"), code=0)
+
+    def test_an_election_at_the_end_excuses_no_lagging_member(self):
+        self.assertIn("n2 has applied 0", self.quiet_period((29, "n1", "term 2 1 1"), code=2))
+
+    def test_leaders_that_never_commit_make_no_progress(self):
+        self.assertIn("none was applied", self.quiet_period(
+            (4, "all", "commit 2"), (22, "n1", "log 1 1 1"), (26, "n1", "term 2"),
+            (27, "n2", "term 2 2 1"), (28, "n2", "log 1 1 2"), code=2))
+
     def test_progress_waits_for_what_a_slow_disk_has_begun(self):
         said = self.play("at: 1s, for: 1s, disk: slow, latency: 25s, on: n1",
                          'at: 1500ms, command: "sync 0; term 1 1 1", to: n1', nodes=1, code=2,

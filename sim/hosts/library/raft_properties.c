@@ -431,23 +431,41 @@ struct pace {
     uint64_t due; /* the last entry that it logged as the leader, PATIENCE / 2 before the end */
 };
 
+/* The cluster in the quiet period, which is the last PATIENCE of the run. */
+struct quiet_period {
+    bool led, advanced;
+    bool logged[2];   /* by a leader, in each half */
+    uint64_t applied; /* the highest index so far … */
+    uint64_t due;     /* … and at half time */
+};
+
 static void follow_pace(void *own, struct muster_world *w, const struct muster_record *r)
 {
     struct pace *p = own;
-    const bool is_early = r->time + PATIENCE / 2 <= muster_world_scenario(w)->duration;
-    if (r->kind == NOTE(MUSTER_RAFT_APPLIED))
+    struct quiet_period *quiet = muster_shared(w);
+    const muster_dur left = muster_time_since(muster_world_scenario(w)->duration, r->time);
+    const bool is_early = left >= PATIENCE / 2, is_quiet = left <= PATIENCE;
+    quiet->led |= p->leads && is_quiet;
+    if (r->kind == NOTE(MUSTER_RAFT_APPLIED)) {
         p->applied = r->arg[0];
-    else if (r->kind == NOTE(MUSTER_RAFT_LOGGED))
+        if (p->applied <= quiet->applied)
+            return;
+        quiet->applied = p->applied;
+        quiet->advanced = is_quiet;
+        quiet->due = is_early ? p->applied : quiet->due;
+    } else if (r->kind == NOTE(MUSTER_RAFT_LOGGED)) {
         p->due = p->leads && is_early ? r->arg[0] : p->due;
-    else
+        quiet->logged[!is_early] |= p->leads && is_quiet;
+    } else {
         *p = (struct pace){r->kind == NOTE(MUSTER_NOTE_LEADER_ELECTED), p->applied, 0};
+    }
 }
 
 static void check_progress(void *self, struct muster_world *w)
 {
     const struct pace *leader = NULL;
+    const struct quiet_period *quiet = self;
     uint32_t running = 0;
-    (void)self;
     for (uint32_t q = 0; q < muster_world_members(w); q++) {
         const struct pace *p = muster_state_of(w, q);
         running += muster_world_running(w, q);
@@ -457,13 +475,16 @@ static void check_progress(void *self, struct muster_world *w)
         muster_time_since(muster_world_now(w), muster_world_calm_since(w)) < PATIENCE)
         return;
     muster_judged(w);
-    if (!leader)
+    if (!leader && !quiet->led)
         muster_violated(w, "no member leads, although a majority is up and the faults are over");
-    for (uint32_t q = 0; leader && q < muster_world_members(w); q++) {
+    if (quiet->logged[0] && quiet->logged[1] && !quiet->advanced)
+        muster_violated(w, "leaders log entries, but none was applied in the last 10 s");
+    const uint64_t due = leader && leader->due > quiet->due ? leader->due : quiet->due;
+    for (uint32_t q = 0; q < muster_world_members(w); q++) {
         const struct pace *p = muster_state_of(w, q);
-        if (muster_world_running(w, q) && p->applied < leader->due)
+        if (muster_world_running(w, q) && p->applied < due)
             muster_violated(w, "%s has applied %" PRIu64 " of its leader's %" PRIu64 " entries",
-                            muster_world_name(w, q), p->applied, leader->due);
+                            muster_world_name(w, q), p->applied, due);
     }
 }
 
@@ -479,14 +500,16 @@ static const struct muster_on progress_rows[] = {
 
 static const struct muster_property progress = {
     .name = "raft_progress",
-    .rule = "10 s after the last fault a majority has a leader, and all apply what it logs",
-    .explain = "A cluster that does nothing breaks no other rule. At the end of a run whose last "
-               "10 s had no fault, a member must lead, and each running member must have applied "
-               "what the leader had logged 5 s earlier.",
+    .rule = "in 10 s without faults a majority has a leader, and all apply what it logs",
+    .explain = "A cluster that does nothing breaks no other rule. If the last 10 s of a run had no "
+               "fault, a member must lead at some time in them, and a log that keeps growing must "
+               "be applied. Each running member must reach what any member had applied, or the "
+               "current leader had logged, 5 s before the end. An election at the end is fine.",
     .class = MUSTER_LIVENESS,
     .assumes = ASSUMES,
     .end = check_progress,
     .on = progress_rows,
+    .shared = sizeof(struct quiet_period),
     .per_process = sizeof(struct pace),
     .applies = is_wrapped,
 };
