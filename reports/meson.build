@@ -3,7 +3,7 @@ zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c', 'story/sentences.c',
   'story/spans.c', 'story/story_lines.c', 'story/tell.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,
-  files('comparison.c', 'coverage_report.c', 'duration.c', 'export/flat_words.c',
+  files('comparison.c', 'coverage_report.c', 'duration.c', 'export/edn.c', 'export/flat_words.c',
   'export/full_lines.c', 'export/mermaid.c', 'export/packet_file.c', 'export/perfetto.c',
   'export/redis_packets.c', 'export/resp_text.c', 'github.c', 'html_report.c',
   'idle_entries.c',

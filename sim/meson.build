@@ -27,6 +27,7 @@ sim_sources += files(
 subdir('coverage')
 subdir('explore')
 subdir('fuzz')
+subdir('history')
 subdir('musterd/stories')
 subdir('lua')
 subdir('memory')

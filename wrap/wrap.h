@@ -113,6 +113,8 @@ void muster_wrap_send(uint32_t to, uint64_t type, const void *data, size_t size)
 #define MUSTER_WRAP_MESSAGE_MAX ((size_t)2 << 20)
 /* Put out a note (core/notes.h) with four integers. */
 void muster_wrap_note(uint16_t note, uint64_t a, uint64_t b, uint64_t c, uint64_t d);
+/* Report a client operation, like muster_operation_report (sim/operation.h). */
+void muster_wrap_report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Put out any effect but a disk operation: a request to Redis, an action, a note with a text. */
 void muster_wrap_put(const struct muster_effect *effect);
 

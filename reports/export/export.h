@@ -48,6 +48,9 @@ bool muster_export_perfetto(const struct muster_export *x);
 #define MUSTER_MERMAID_STEPS 60
 bool muster_export_mermaid(const struct muster_export *x);
 
+/* The client operations as a Jepsen history in EDN, for Knossos and Elle. */
+bool muster_export_edn(const struct muster_export *x);
+
 /* The commands and replies of Redis as packets, in a pcapng file for Wireshark and tshark. */
 bool muster_export_pcapng(const struct muster_export *x);
 

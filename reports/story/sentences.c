@@ -71,6 +71,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(OP_INFO) = {MUSTER_DETAIL, "operation {op} of {p} has an unknown outcome: {data}"},
     WORLD(OP_CONFLICT) = {MUSTER_NOTABLE, "conflicting operation: {data}"},
 
+    NOTE(OP_REPORTED) = {MUSTER_TRAFFIC, "{p} reports {data}"},
     NOTE(STARTED) = {MUSTER_TRAFFIC, "{p} has started"},
     NOTE(JOINED) = {MUSTER_DETAIL, "{p} joins the cluster"},
     NOTE(DUPLICATE_ID) = {MUSTER_HEADLINE, "{p} refuses to run: a second process has its name"},

@@ -29,6 +29,8 @@ const char *muster_symmetry_obstacle(const struct muster_scenario *s)
         return "there are more than five";
     if (s->entry_count > 0)
         return "the scenario has a timeline";
+    if (s->workload)
+        return "the scenario has a workload";
     if (s->link_count > 0)
         return "the scenario names links";
     if (s->health_count > 0 || has_healing_target(s))

@@ -3,6 +3,7 @@
  * differ: tests/unit/test_explore.c compares the search with one that merges nothing. */
 #include "sim/explore/world_digest.h"
 
+#include "sim/history/op_recorder.h"
 #include "sim/redis/redis_digest.h"
 #include "sim/world/digest_words.h"
 #include "sim/world/steering.h"
@@ -354,4 +355,6 @@ void digest_world(struct muster_digest *d, const struct muster_world *w,
     digest_layers(d, w->store_clock_layers);
     digest_targets(d, w);
     digest_timeline(d, w);
+    if (w->recorder)
+        muster_history_digest(w, d);
 }

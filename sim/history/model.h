@@ -33,6 +33,7 @@ enum muster_function {
 
 #define MUSTER_MODEL_STEPS      50000000 /* default budgets */
 #define MUSTER_MODEL_MEMORY_MIB 512
+#define MUSTER_MODEL_MEMORY_MIB_MAX 16384
 
 struct muster_model {
     enum muster_model_kind kind;

@@ -7,6 +7,7 @@
 #include "config/node/member_names.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
+#include "sim/scenario/load_workload.h"
 #include "sim/verb.h"
 
 #include <assert.h>
@@ -74,17 +75,21 @@ const struct muster_field muster_scenario_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME, .fields = muster_health_fields),
     FIELD("targets", MAPPING, "what actions act on", .form = MUSTER_FIELD_BY_NAME,
           .fields = muster_targets_fields),
+    FIELD("workload", MAPPING, "client operations, and the model that their history must satisfy",
+          .fields = muster_workload_fields),
     FIELD("timeline", MAPPING, "faults and commands to inject", .form = MUSTER_FIELD_LIST,
           .fields = muster_entry_fields),
-    FIELD("luck", MAPPING, "reseeds the run or fixes its schedule",
-          .form = MUSTER_FIELD_LIST, .fields = muster_luck_fields),
+    FIELD("luck", MAPPING, "reseeds the run or fixes its schedule", .form = MUSTER_FIELD_LIST,
+          .fields = muster_luck_fields),
     FIELD("expect", MAPPING, "expected outcomes", .form = MUSTER_FIELD_LIST,
           .fields = muster_expect_fields),
     FIELD("always", TEXT, "safety properties that must have been exercised",
           .form = MUSTER_FIELD_LIST),
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
-    FIELD("assumptions", MAPPING, "assumptions that hold; `false` "
-                                  "drops one", .fields = assumption_fields),
+    FIELD("assumptions", MAPPING,
+          "assumptions that hold; `false` "
+          "drops one",
+          .fields = assumption_fields),
     FIELD("expect_failure", TEXT, "the run passes if this property fails"),
     FIELD("expect_failure", WORD, "… `sometimes`: in at least one run", .words = failures,
           .form = MUSTER_FIELD_BY_NAME, .example = "{one_leader: sometimes}"),
@@ -270,6 +275,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_clocks(l, root);
     load_disk(l, root);
     load_bindings(l, root);
+    load_workload(l, root);
     load_health(l, root);
     load_timeline(l, root);
     load_luck(l, root);

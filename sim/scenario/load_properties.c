@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties: the default ones, those a scenario names, what it takes for granted. */
+#include "sim/history/history_properties.h"
+#include "sim/history/workload.h"
 #include "sim/scenario/scenario_inside.h"
 
 #include <string.h>
@@ -35,12 +37,24 @@ static uint32_t count_properties(const struct loader *l)
     return n;
 }
 
+/* False for a history property that the scenario's workload does not provide. */
+static bool fits_workload(const struct loader *l, const struct muster_property *p)
+{
+    const struct muster_workload *load = l->s->workload;
+    for (enum muster_history_rule rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
+        if (p == &muster_history_properties[rule])
+            return load && muster_model_has_rule(load->model.kind, rule);
+    return load || p != &muster_clients_progress;
+}
+
 static const struct muster_property *load_name(struct loader *l, const struct muster_doc *node)
 {
     if (muster_doc_expect(node, MUSTER_NODE_SCALAR, "the name of a property", l->d) != 0)
         return NULL;
     static const char *const always[] = {"no_crash", "no_livelock", "determinism"};
     const struct muster_property *found = find_property(l, node->text);
+    if (found && !fits_workload(l, found))
+        COMPLAIN(l, node->mark, "'%s' needs a 'workload' with a suitable model", found->name);
     if (found)
         return found;
     for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
@@ -162,7 +176,7 @@ static void warn_of_shadowing(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
     for (const struct muster_property *const *p = own_properties(l); p && *p; p++) {
         const struct muster_property *other = find_in(l->registry->properties, (*p)->name);
-        bool shadows = other && other != *p;
+        bool shadows = other && other != *p && fits_workload(l, other);
         for (const char *const *name = verdicts; *name; name++)
             shadows |= strcmp(*name, (*p)->name) == 0;
         if (shadows)
@@ -173,15 +187,29 @@ static void warn_of_shadowing(struct loader *l, const struct muster_doc *root)
     }
 }
 
+/* A model's rules count as named, so a run that does not exercise them fails. A scenario may choose
+ * some of them in `always`. */
+static void use_model(struct loader *l, struct muster_property_use *all)
+{
+    for (uint32_t i = 0; i < l->s->property_count; i++)
+        for (size_t rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
+            if (all[i].property == &muster_history_properties[rule])
+                return;
+    for (size_t rule = 0; rule < MUSTER_HISTORY_RULES; rule++)
+        if (fits_workload(l, &muster_history_properties[rule]))
+            use(l, all, &muster_history_properties[rule])->named = true;
+}
+
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
     struct muster_property_use *all =
-        muster_memory_take(&l->memory, (count_properties(l) + 1) * sizeof *all);
+        muster_memory_take(&l->memory, (count_properties(l) + MUSTER_HISTORY_RULES) * sizeof *all);
     l->s->properties = all;
     if (muster_host_of(l->s)->script_suffix)
         warn_of_shadowing(l, root);
     use_defaults(l, all);
     load_list(l, root, "always", MUSTER_SAFETY, all);
+    use_model(l, all);
     load_list(l, root, "eventually", MUSTER_LIVENESS, all);
     load_assumptions(l, root);
     load_expected_failure(l, root, all);

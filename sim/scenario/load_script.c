@@ -5,6 +5,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/near_file.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/load_workload.h"
 
 #include <string.h>
 
@@ -99,6 +100,7 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
                                        struct muster_sources *sources, struct muster_memory *m,
                                        struct muster_diagnostics *d)
 {
+    root = inline_model(root, sources, m, d);
     const struct muster_doc *cluster = muster_field_value(root, "cluster"),
                             *process = muster_field_value(cluster, "process");
     if (!process || process->kind != MUSTER_NODE_SCALAR)

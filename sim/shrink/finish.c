@@ -261,8 +261,8 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
 {
     static const char *const order[] = {"duration",    "cluster",    "network",  "clocks",
                                         "store",       "disk",       "health",   "targets",
-                                        "assumptions", "events_max", "timeline", "expect",
-                                        NULL};
+                                        "assumptions", "events_max", "workload", "timeline",
+                                        "expect",      NULL};
     static const char *const of_cluster[] = {"process",    "nodes", "voters",
                                              "electorate", "next",  NULL};
     static const char *const replaced[] = {"version", "name", "defends", "seeds",

@@ -126,6 +126,9 @@ const struct muster_doc *shrink_rename_nodes(const struct muster_doc *root,
     const struct muster_doc *links = muster_doc_get(muster_doc_get(root, "network"), "links");
     if (links && links->first)
         edits[n++] = (struct muster_doc_edit){links, rename_each(links, r, true, m)};
+    const struct muster_doc *clients = muster_doc_get(muster_doc_get(root, "workload"), "clients");
+    if (clients && clients->first)
+        edits[n++] = (struct muster_doc_edit){clients, shrink_rename_in(clients, r, m)};
     const struct muster_doc *targets = muster_doc_get(root, "targets");
     if (targets && targets->kind == MUSTER_NODE_MAPPING)
         edits[n++] = (struct muster_doc_edit){targets, rename_healed(targets, r, m)};

@@ -36,6 +36,7 @@ static bool is_relevant(uint16_t kind)
     case MUSTER_EVENT_NOTE + MUSTER_NOTE_ELECTORATE_HELD:
     case MUSTER_EVENT_NOTE + MUSTER_NOTE_STORE_ERROR:
     case MUSTER_EVENT_NOTE + MUSTER_NOTE_ATTEMPT_RELEASED:
+    case MUSTER_EVENT_NOTE + MUSTER_NOTE_OP_REPORTED:
         return false;
     default:
         return kind >= MUSTER_EVENT_NOTE;

@@ -70,8 +70,8 @@ static void collect(struct walk *w, const struct muster_doc *node)
  * stay, because they fail. Another step removes entries. */
 static void collect_removable(struct walk *w, const struct muster_doc *root)
 {
-    static const char *const kept[] = {"version", "always",     "eventually",
-                                       "expect",  "events_max", NULL};
+    static const char *const kept[] = {"version",    "always",   "eventually", "expect",
+                                       "events_max", "workload", NULL};
     w->count = 0;
     for (const struct muster_doc *child = root->first; child; child = child->next) {
         bool whole = (strcmp(child->key, "timeline") != 0 || !child->first) &&

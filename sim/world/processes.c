@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the processes: delivers inputs, carries out effects, starts and stops them. */
 #include "core/health/health.h"
+#include "sim/history/op_recorder.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
@@ -271,6 +272,8 @@ static void carry_out(struct muster_world *w, struct process *x, uint32_t p,
         programs_order(w, p, e, r.message, number);
         break;
     case MUSTER_OUT_NOTE:
+        if (e->note == MUSTER_NOTE_OP_REPORTED)
+            muster_history_report(w, p, e->data, number);
         break;
     }
 }
@@ -539,6 +542,8 @@ void process_retire(struct muster_world *w, uint32_t p)
     x->disk_free = w->now;
     drop_backlog(w, x);
     action_orphan(w, p);
+    if (w->recorder)
+        muster_history_orphan(w, p);
     entry_acted(w, x->stop_by);
     if (x->start_due) { /* its shutdown has outlasted the `for` of a stop */
         w->calm_since = muster_time_max(w->calm_since, w->now);

@@ -78,7 +78,6 @@ static enum muster_step_kind kind_of(const struct event *e)
     case EV_TARGET_WAIT:
     case EV_TARGET_END:
         return MUSTER_STEP_ACTION;
-    case EV_WORKLOAD:
     case EV_GUARD:
         return MUSTER_STEP_PROGRAM;
     case EV_FREE:
@@ -86,6 +85,7 @@ static enum muster_step_kind kind_of(const struct event *e)
     case EV_ENTRY_END:
     case EV_FAULT_END:
     case EV_LUCK:
+    case EV_WORKLOAD:
     case EV_HEALTH:
     case EV_START:
     case EV_EXPECT:

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
+#include "sim/history/op_recorder.h"
+#include "sim/history/workload.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_reach.h"
 #include "sim/world/exercised.h"
@@ -343,7 +345,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
         return NULL;
     health_create(w);
     start_members(w);
-    return w;
+    return !s->workload || muster_history_create(w) ? w : NULL;
 }
 
 void muster_world_sink(struct muster_world *w, muster_record_sink sink, void *cookie)
@@ -410,6 +412,8 @@ __attribute__((always_inline)) static inline void dispatch(struct muster_world *
         expect_on_time(w);
         break;
     case EV_WORKLOAD:
+        muster_workload_wake(w, (uint32_t)e->tag);
+        break;
     case EV_FREE:
         assert(false);
         break;
@@ -521,7 +525,8 @@ static void finish_properties(struct muster_world *w)
             snprintf(text, sizeof text,
                      "%s is named by the scenario but was never put to the test%s",
                      u->property->name,
-                     u->in_force ? "" : ": the scenario drops an assumption that it needs");
+                     u->in_force ? muster_history_unexercised(w, u->property)
+                                 : ": the scenario drops an assumption that it needs");
             world_fail(w, MUSTER_RUN_UNMET, u->property->name, text, (struct muster_mark){0});
         }
     }

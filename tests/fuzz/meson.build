@@ -8,6 +8,7 @@ fuzz_targets = {
   'document': config_dep,
   'flat': sim_dep,
   'health': core_dep,
+  'history': sim_dep,
   'node_config': config_dep,
   'ledger': core_dep,
   'records': core_dep,

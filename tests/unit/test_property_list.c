@@ -2,6 +2,7 @@
 /* The list of built-in properties. It needs the real world, so it cannot link with the mock. */
 #include "sim/builtin/registry.h"
 #include "sim/check/handlers.h"
+#include "sim/history/history_properties.h"
 #include "sim/hosts/lua/script.h"
 #include "tests/lib/unit_test.h"
 
@@ -14,7 +15,9 @@ TEST(every_property_says_what_it_is)
         assert_true(strlen(p->rule) > 20 && strlen(p->explain) > 200);
         assert_true(p->see || p->on || p->end);
         bool is_for_scripts = p == &muster_check_one_leader || p == &muster_script_runs;
-        assert_true(p->by_default == (p->class == MUSTER_SAFETY && !is_for_scripts));
+        bool is_for_workloads = p->end == muster_history_properties[0].end;
+        assert_true(p->by_default ==
+                    (p->class == MUSTER_SAFETY && !is_for_scripts && !is_for_workloads));
         for (uint32_t q = 0; q < i; q++)
             assert_string_not_equal(p->name, muster_builtin_properties[q]->name);
     }

@@ -16,6 +16,7 @@ enum {
     OPT_MERMAID,
     OPT_PCAPNG,
     OPT_JSONL,
+    OPT_EDN,
     FORMS,
     OPT_OUTPUT = FORMS,
     OPT_FROM,
@@ -27,11 +28,11 @@ static const struct muster_option options[] = {
     [OPT_MERMAID] = {"--mermaid", NULL,
                      "write a sequence diagram of what led to the end, for Markdown"},
     [OPT_PCAPNG] = {"--pcapng", NULL, "write Redis commands and replies for Wireshark"},
-    [OPT_JSONL] = {"--jsonl", NULL,
-                   "write the trace with every key on every line"},
+    [OPT_JSONL] = {"--jsonl", NULL, "write the trace with every key on every line"},
+    [OPT_EDN] = {"--edn", NULL, "write the client operations for Knossos and Elle"},
     [OPT_OUTPUT] = {"-o", "FILE",
-                    "write here; - is standard output [-]. The extension .json, .mmd, .pcapng or "
-                    ".jsonl also selects the format"},
+                    "write here; - is standard output [-]. The extension .json, .mmd, .pcapng, "
+                    ".jsonl or .edn also selects the format"},
     [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
     [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
     {NULL, NULL, NULL},
@@ -45,6 +46,7 @@ static const struct {
     [OPT_MERMAID] = {".mmd", muster_export_mermaid},
     [OPT_PCAPNG] = {".pcapng", muster_export_pcapng},
     [OPT_JSONL] = {".jsonl", muster_export_jsonl},
+    [OPT_EDN] = {".edn", muster_export_edn},
 };
 
 struct request {
@@ -86,6 +88,8 @@ static int check_request(struct muster_options *o, struct request *r)
         return muster_options_usage(o, "packets are no text: name a file with '-o'");
     if (!standard && muster_is_same_file(r->input, r->output))
         return muster_options_usage(o, "'%s' is the trace itself: name another file", r->output);
+    if (r->form == OPT_EDN && r->x.from > 0)
+        return muster_options_usage(o, "a history needs its beginning: leave out '--from'");
     if (r->x.from > r->x.until)
         return muster_options_usage(o, "'--from' is after '--until'");
     return 0;
@@ -117,6 +121,11 @@ static int write_trace(struct request *r)
 {
     if (!check_time(&r->x))
         return MUSTER_EXIT_USAGE;
+    const struct muster_kinds invocations = muster_kinds_of(MUSTER_EVENT_OP_INVOKE);
+    if (r->form == OPT_EDN && muster_trace_find(r->x.trace, &invocations, 0) == MUSTER_NO_RECORD) {
+        muster_options_say("nothing to export: %s has no client operations", r->x.trace->path);
+        return MUSTER_EXIT_USAGE;
+    }
     r->x.out = muster_output_open(r->output);
     if (!r->x.out)
         return MUSTER_EXIT_IO;

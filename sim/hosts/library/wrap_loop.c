@@ -4,6 +4,7 @@
  * Inputs go into an inbox, the library's effects into an outbox. The library is called only when
  * the outbox is empty. The outbox drains into the effects of a call until they are full, or up to a
  * blocking sync; the rest follows in the next call, or when the sync has ended. */
+#include "config/yaml/memory.h"
 #include "sim/hosts/library/wrapped_member.h"
 
 #include <assert.h>
@@ -89,6 +90,21 @@ void muster_wrap_note(uint16_t note, uint64_t a, uint64_t b, uint64_t c, uint64_
 {
     muster_wrap_put(
         &(struct muster_effect){.kind = MUSTER_OUT_NOTE, .note = note, .arg = {a, b, c, d}});
+}
+
+void muster_wrap_report(const char *format, ...)
+{
+    char *text;
+    va_list ap;
+    va_start(ap, format);
+    const int size = vasprintf(&text, format, ap);
+    va_end(ap);
+    if (size < 0)
+        muster_memory_short();
+    muster_wrap_put(&(struct muster_effect){.kind = MUSTER_OUT_NOTE,
+                                            .note = MUSTER_NOTE_OP_REPORTED,
+                                            .data = {(const uint8_t *)text, (size_t)size}});
+    free(text);
 }
 
 /* The bytes of an effect stay in the heap until the next call, so they need no room in *out. */

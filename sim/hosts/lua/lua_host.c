@@ -34,7 +34,8 @@ static bool emits(const struct muster_scenario *s, uint16_t kind)
     if (note < 0)
         return effect != MUSTER_OUT_CANCEL && effect != MUSTER_OUT_PROGRAM;
     return note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST ||
-           note == MUSTER_NOTE_STOPPED || note == MUSTER_NOTE_COUNTED;
+           note == MUSTER_NOTE_STOPPED || note == MUSTER_NOTE_COUNTED ||
+           note == MUSTER_NOTE_OP_REPORTED;
 }
 
 const struct muster_host muster_host_lua = {

@@ -18,6 +18,7 @@ enum script_wait {
     SCRIPT_DISK,
     SCRIPT_ACTION,
     SCRIPT_MESSAGE,
+    SCRIPT_OPERATION,
 };
 
 struct script_task {

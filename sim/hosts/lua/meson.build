@@ -15,4 +15,5 @@ sim_sources += files(
   'script_warnings.c',
   'store_calls.c',
   'tasks.c',
+  'workload_calls.c',
 )

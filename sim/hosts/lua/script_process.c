@@ -2,6 +2,7 @@
 /* A script as a kind of process: its door, and its table. */
 #include "sim/hosts/lua/member.h"
 #include "sim/hosts/lua/script_config.h"
+#include "sim/hosts/lua/workload_calls.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@ static void add_calls(lua_State *l)
     script_add_basic_calls(l);
     script_add_store_calls(l);
     script_add_member_calls(l);
+    script_add_workload_calls(l);
 }
 
 static int begin(lua_State *l)
@@ -79,6 +81,8 @@ static void hear(struct script_member *m)
     if (is_command && m->in->command.verb == MUSTER_VERB_SHUTDOWN) {
         m->stops = true;
         m->failed = !script_machine_call(&m->machine, begin_shutdown, NULL);
+    } else if (is_command && m->in->command.verb == MUSTER_VERB_OPERATION) {
+        script_hear_operation(m);
     } else if (is_message && !is_waited_for(m)) {
         m->failed = !script_machine_call(&m->machine, script_keep_message, NULL);
     } else if (is_message || !is_command) {

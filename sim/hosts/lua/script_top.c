@@ -117,6 +117,29 @@ static void add_disk(lua_State *l)
     lua_setfield(l, -2, "disk");
 }
 
+static int make_operation(lua_State *l)
+{
+    refuse_in_property(l);
+    lua_settop(l, 3);
+    lua_newtable(l);
+    lua_insert(l, 1);
+    lua_setfield(l, 1, "key");
+    lua_setfield(l, 1, "value");
+    lua_setfield(l, 1, "f");
+    return 1;
+}
+
+static void add_workload(lua_State *l)
+{
+    lua_newtable(l);
+    set_named(l, "next", stop);
+    set_named(l, "invoke", make_operation);
+    set_named(l, "ok", ignore);
+    set_named(l, "fail", ignore);
+    set_named(l, "info", ignore);
+    lua_setfield(l, -2, "workload");
+}
+
 static void add_calls(lua_State *l)
 {
     static const char *const waiting[] = {"sleep", "redis", "receive", "act", NULL};
@@ -132,6 +155,7 @@ static void add_calls(lua_State *l)
     set_named(l, "counter", declare_counter);
     set_named(l, "always", declare_property);
     add_disk(l);
+    add_workload(l);
     lua_newtable(l);
     lua_setfield(l, LUA_REGISTRYINDEX, SCRIPT_EVENTS);
     lua_newtable(l);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The tasks of a script: coroutines that wait. An input goes to the one that waits for it, or to
  * those whose time has come, in the order in which they began to wait. */
+#include "sim/history/lua_values.h"
 #include "sim/hosts/lua/member.h"
 
 #include <assert.h>
@@ -77,6 +78,9 @@ static int push_results(lua_State *l, const struct script_task *t, const struct 
         return script_push_action(l, in);
     case SCRIPT_MESSAGE:
         return script_push_message(l, in);
+    case SCRIPT_OPERATION:
+        muster_lua_push_json(l, in->data);
+        return 1;
     case SCRIPT_TIME:
     case SCRIPT_FREE:
     case SCRIPT_RUNS:
@@ -127,13 +131,15 @@ static struct script_task *find(struct script_member *m, uint64_t newest)
     };
     struct script_task *found = NULL;
     const struct muster_input *in = m->in;
+    bool is_operation = in->kind == MUSTER_IN_COMMAND && in->command.verb == MUSTER_VERB_OPERATION;
     bool is_time = in->kind == MUSTER_IN_TIMER || in->kind == MUSTER_IN_START;
     for (struct script_task *t = m->task; t < m->task + SCRIPT_TASKS_MAX; t++) {
         if (t->waits == SCRIPT_FREE || t->order > newest || (found && t->order > found->order))
             continue;
         bool tagged = t->waits != SCRIPT_MESSAGE;
-        if (is_time ? t->wake <= in->now
-                    : t->waits == ends[in->kind] && (!tagged || t->tag == in->tag))
+        if (is_time        ? t->wake <= in->now
+            : is_operation ? t->waits == SCRIPT_OPERATION
+                           : t->waits == ends[in->kind] && (!tagged || t->tag == in->tag))
             found = t;
     }
     return found;

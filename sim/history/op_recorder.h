@@ -15,8 +15,8 @@
  * `client` numbers sequential clients from 0. The data is JSON with "f", "value" and, where they
  * apply, "key", "final" and "error". Just before a history property fails, op_conflict names each
  * operation involved; `culprit` is 1 for the one whose result is impossible. */
-#ifndef MUSTER_SIM_HISTORY_RECORDER_H
-#define MUSTER_SIM_HISTORY_RECORDER_H
+#ifndef MUSTER_SIM_HISTORY_OP_RECORDER_H
+#define MUSTER_SIM_HISTORY_OP_RECORDER_H
 
 #include "sim/world.h"
 
@@ -35,6 +35,9 @@ void muster_history_report(struct muster_world *w, uint32_t process, struct must
 bool muster_history_create(struct muster_world *w);
 /* A process has crashed or stopped. */
 void muster_history_orphan(struct muster_world *w, uint32_t process);
+/* ": " and the reason why a history property was not exercised; "" for any other property. */
+const char *muster_history_unexercised(const struct muster_world *w,
+                                       const struct muster_property *p);
 /* Add the history and the generator's state to a state hash. */
 void muster_history_digest(const struct muster_world *w, struct muster_digest *d);
 

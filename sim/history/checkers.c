@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Splits a history by key, and runs the model's checker on each part. Linearizability is local
+ * (Herlihy and Wing 1990), so that loses nothing. */
+#include "sim/history/checkers.h"
+
+#include "sim/history/trie.h"
+
+void history_conclude(struct key_check *c, enum muster_history_verdict verdict, const char *format,
+                      ...)
+{
+    va_list ap;
+    va_start(ap, format);
+    (void)vsnprintf(c->result.text, sizeof c->result.text, format, ap);
+    va_end(ap);
+    c->result.verdict = verdict;
+}
+
+void history_involve(struct key_check *c, const struct muster_op *op)
+{
+    struct muster_history_result *r = &c->result;
+    if (!op || r->conflicts == MUSTER_CONFLICTS_MAX)
+        return;
+    for (uint32_t i = 0; i < r->conflicts; i++)
+        if (r->conflict[i] == op)
+            return;
+    uint32_t at = r->conflicts++;
+    for (; at > 0 && r->conflict[at - 1]->invoked > op->invoked; at--)
+        r->conflict[at] = r->conflict[at - 1];
+    r->conflict[at] = op;
+}
+
+static void describe_conflict(struct muster_history_result *r)
+{
+    struct muster_text t = muster_text_in(r->text, sizeof r->text);
+    muster_text_add(&t, "no order of the operations explains ");
+    muster_op_describe(r->culprit, &t);
+}
+
+static void check_key(struct key_check *c, enum muster_history_rule rule)
+{
+    if (rule != MUSTER_RULE_LINEARIZABLE)
+        history_check_items(c, rule);
+    else if (c->model->kind == MUSTER_MODEL_LUA)
+        history_check_lua(c);
+    else if (c->model->kind == MUSTER_MODEL_MUTEX)
+        history_check_mutex(c);
+    else
+        history_check_register(c);
+    if (rule == MUSTER_RULE_LINEARIZABLE && c->result.verdict == MUSTER_HISTORY_VIOLATED)
+        describe_conflict(&c->result);
+    muster_memory_free(&c->memory);
+}
+
+struct muster_history_result muster_history_check(const struct muster_op_history *h,
+                                                  const struct muster_model *model,
+                                                  enum muster_history_rule rule)
+{
+    assert(muster_model_has_rule(model->kind, rule));
+    struct muster_history_result result = {MUSTER_HISTORY_UNEXERCISED, "no operation succeeded"};
+    struct muster_memory memory = {0};
+    struct muster_trie keys = {0};
+    uint32_t *next = muster_memory_take(&memory, (h->count + 1) * sizeof *next); /* of its key */
+    bool *follows = muster_memory_take(&memory, h->count + 1);
+    const struct muster_op **part = muster_memory_take(&memory, (h->count + 1) * sizeof *part);
+    for (uint32_t i = 0; i < h->count; i++) {
+        uint32_t *last =
+            muster_trie_value(&keys, muster_text_bytes(h->op[i].key ? h->op[i].key : ""));
+        follows[i] = *last > 0;
+        if (follows[i])
+            next[*last - 1] = i;
+        *last = i + 1;
+        if (h->op[i].type == MUSTER_OP_OK)
+            result.verdict = MUSTER_HISTORY_VALID;
+    }
+    for (uint32_t i = 0; i < h->count && result.verdict < MUSTER_HISTORY_VIOLATED; i++) {
+        if (follows[i])
+            continue;
+        struct key_check c = {.model = model, .op = part, .marks_final = h->marks_final};
+        for (uint32_t k = i; c.count == 0 || k > 0; k = next[k])
+            part[c.count++] = &h->op[k];
+        check_key(&c, rule);
+        if (c.result.verdict > result.verdict)
+            result = c.result;
+    }
+    muster_trie_free(&keys);
+    muster_memory_free(&memory);
+    return result;
+}

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See history_properties.h. */
+#include "sim/history/history_properties.h"
+
+#include "sim/history/recorder_inside.h"
+#include "sim/world/limit_reached.h"
+
+static void add_time(struct muster_text *t, const char *before, muster_time at)
+{
+    char text[48];
+    snprintf(text, sizeof text, "%s%" PRIu64 ".%03" PRIu64 "s", before, at / MUSTER_SECOND,
+             at / MUSTER_MILLISECOND % 1000);
+    muster_text_add(t, text);
+}
+
+static void emit_conflict(struct muster_world *w, const struct muster_history_result *result)
+{
+    const uint32_t judging = w->judging;
+    for (uint32_t i = 0; i < result->conflicts; i++) {
+        const struct muster_op *op = result->conflict[i];
+        char room[320];
+        struct muster_text t = muster_text_in(room, sizeof room);
+        muster_op_describe(op, &t);
+        add_time(&t, ", from ", op->began);
+        if (op->type == MUSTER_OP_OK)
+            add_time(&t, " to ", op->ended);
+        (void)world_say(w, MUSTER_EVENT_OP_CONFLICT, (uint16_t)w->recorder->client[op->client].node,
+                        (uint64_t)(op - w->recorder->history.op) + 1, op == result->culprit, 0, 0,
+                        room);
+    }
+    w->judging = judging; /* other properties have seen the records */
+}
+
+static void check_history(void *self, struct muster_world *w)
+{
+    const enum muster_history_rule rule = muster_world_judging(w) - muster_history_properties;
+    (void)self;
+    if (!w->recorder || !muster_model_has_rule(w->scenario->workload->model.kind, rule))
+        return;
+    const struct muster_history_result result =
+        muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
+    switch (result.verdict) {
+    case MUSTER_HISTORY_VALID:
+        muster_judged(w);
+        break;
+    case MUSTER_HISTORY_UNEXERCISED:
+        snprintf(w->recorder->unexercised[rule], sizeof w->recorder->unexercised[rule], ": %.60s",
+                 result.text);
+        break;
+    case MUSTER_HISTORY_UNKNOWN:
+        muster_limit_reached(
+            w,
+            "linearizability is unknown: %s; raise `steps` or `memory_mib` in `workload`, or use "
+            "fewer clients per key",
+            result.text);
+        break;
+    case MUSTER_HISTORY_VIOLATED:
+        emit_conflict(w, &result);
+        muster_judged(w);
+        muster_violated(w, "%s", result.text);
+        break;
+    case MUSTER_HISTORY_MODEL_ERROR:
+        recorder_reject(w, "%s", result.text);
+        break;
+    }
+}
+
+const char *muster_history_unexercised(const struct muster_world *w,
+                                       const struct muster_property *p)
+{
+    for (size_t rule = 0; w->recorder && rule < MUSTER_HISTORY_RULES; rule++)
+        if (p == &muster_history_properties[rule])
+            return w->recorder->unexercised[rule];
+    return "";
+}
+
+static void check_progress(void *self, struct muster_world *w)
+{
+    const muster_time calm = muster_world_calm_since(w);
+    uint32_t tried = 0;
+    bool succeeded = false;
+    (void)self;
+    for (uint32_t i = 0; w->recorder && i < w->recorder->history.count; i++) {
+        const struct muster_op *op = &w->recorder->history.op[i];
+        tried += op->began >= calm && op->type != MUSTER_OP_INVOKE;
+        succeeded |= op->began >= calm && op->type == MUSTER_OP_OK;
+    }
+    if (tried > 0)
+        muster_judged(w);
+    if (tried > 0 && !succeeded)
+        muster_violated(w, "none of %" PRIu32 " operations succeeded after the last fault", tried);
+}
+
+static const uint16_t no_events[] = {0};
+
+#define CHECKS_HISTORY .class = MUSTER_SAFETY, .kinds = no_events, .end = check_history
+
+const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
+    {
+        .name = "linearizable",
+        .rule = "each client operation appears to take effect at one instant while it is open",
+        .explain = "Checked at the end of a run whose `workload` has a register, kv, mutex or Lua "
+                   "model. A failed operation must have no effect. One with an unknown outcome may "
+                   "take effect at any later time, or never. If the search exceeds its "
+                   "budget, the run fails with a resource limit.",
+        CHECKS_HISTORY,
+    },
+    {
+        .name = "no_lost_items",
+        .rule = "a set or queue keeps every acknowledged item",
+        .explain = "Checked if `workload` has a set or queue model. Each final read of a set must "
+                   "return all items acknowledged before it. A queue must deliver them by its last "
+                   "drain; each dequeue with an unknown outcome excuses one.",
+        CHECKS_HISTORY,
+    },
+    {
+        .name = "no_duplicate_items",
+        .rule = "a set or queue returns no item twice",
+        .explain =
+            "Checked if `workload` has a set or queue model. A read of a set lists an item "
+            "once. A queue delivers it at most as often as it was enqueued. For a queue with "
+            "at-least-once delivery, list only the other two properties under `always`.",
+        CHECKS_HISTORY,
+    },
+    {
+        .name = "no_unexpected_items",
+        .rule = "a set or queue returns only items that a client added",
+        .explain =
+            "Checked if `workload` has a set or queue model. An addition that was reported "
+            "as failed does not count: report a timeout as `info`. A violation means that the "
+            "system invented an item, or applied a request that it had rejected.",
+        CHECKS_HISTORY,
+    },
+};
+
+const struct muster_property muster_clients_progress = {
+    .name = "clients_progress",
+    .rule = "a client operation succeeds after the last fault",
+    .explain = "A system that rejects everything has a valid history. Of the operations invoked "
+               "after the last fault, at least one must succeed. Needs a `workload` whose "
+               "operations go on for long enough after that fault for the system to recover.",
+    .class = MUSTER_LIVENESS,
+    .kinds = no_events,
+    .end = check_progress,
+};

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lost, duplicated and unexpected items of a set or a queue. The order of items is not checked. */
+#include "sim/history/checkers.h"
+#include "sim/history/notation.h"
+#include "sim/history/trie.h"
+
+#define ITEM_SHOWN 60
+
+struct item {
+    const struct muster_op *added;   /* the first attempt, preferably one that did not fail */
+    const struct muster_op *seen_by; /* the latest operation that returned it */
+    uint32_t attempts;               /* that did not fail */
+    uint32_t seen;                   /* in a queue: by all operations; in a set: by `seen_by` */
+};
+
+struct items {
+    struct key_check *c;
+    bool is_queue;
+    struct muster_trie index;
+    struct item *item; /* item[0] stands for all that were never added */
+};
+
+static bool adds(const struct muster_op *op)
+{
+    return op->function == MUSTER_F_ADD || op->function == MUSTER_F_ENQUEUE;
+}
+
+static struct item *find(struct items *s, struct muster_bytes value)
+{
+    return &s->item[*muster_trie_value(&s->index, value)];
+}
+
+static void index_additions(struct items *s)
+{
+    for (uint32_t i = 0; i < s->c->count; i++) {
+        const struct muster_op *op = s->c->op[i];
+        if (!adds(op))
+            continue;
+        uint32_t *index = muster_trie_value(&s->index, muster_text_bytes(op->value));
+        *index = *index > 0 ? *index : i + 1;
+        struct item *item = &s->item[*index];
+        item->added = item->attempts > 0 ? item->added : op;
+        item->attempts += op->type != MUSTER_OP_FAIL;
+    }
+}
+
+static void see(struct items *s, const struct muster_op *op, struct muster_bytes value,
+                enum muster_history_rule rule)
+{
+    struct item *item = find(s, value);
+    const struct muster_op *earlier = s->is_queue ? item->seen_by : NULL;
+    const char *problem = NULL;
+    item->seen = s->is_queue || item->seen_by == op ? item->seen + 1 : 1;
+    item->seen_by = op;
+    if (rule == MUSTER_RULE_NO_DUPLICATE && item->attempts > 0 &&
+        item->seen > (s->is_queue ? item->attempts : 1))
+        problem = "a duplicate";
+    if (rule == MUSTER_RULE_NO_UNEXPECTED && (!item->added || item->added->invoked > op->completed))
+        problem = "which no client had added";
+    else if (rule == MUSTER_RULE_NO_UNEXPECTED && item->attempts == 0)
+        problem = "although adding it failed";
+    if (!problem || s->c->result.culprit)
+        return;
+    history_conclude(s->c, MUSTER_HISTORY_VIOLATED, "a %s by %s returned %.*s%s, %s", op->f,
+                     op->who, value.size > ITEM_SHOWN ? ITEM_SHOWN : (int)value.size,
+                     (const char *)value.at, value.size > ITEM_SHOWN ? "..." : "", problem);
+    s->c->result.culprit = op;
+    history_involve(s->c, op);
+    history_involve(s->c, earlier);
+    history_involve(s->c, item->added);
+}
+
+static void see_result(struct items *s, const struct muster_op *op, enum muster_history_rule rule)
+{
+    struct muster_bytes value;
+    if (op->function != MUSTER_F_DEQUEUE)
+        for (const char *cursor = op->result; muster_notation_item(&cursor, &value);)
+            see(s, op, value, rule);
+    else if (strcmp(op->result, "null") != 0)
+        see(s, op, muster_text_bytes(op->result), rule);
+}
+
+/* Look for the items that were acknowledged before a final read began; returns their number.
+ * excused: how many may be missing, because dequeues of unknown outcome may have taken them. */
+static uint32_t find_lost(struct items *s, const struct muster_op *final, uint32_t excused)
+{
+    struct key_check *c = s->c;
+    const struct muster_op *shown[MUSTER_CONFLICTS_MAX / 2] = {0};
+    uint32_t lost = 0, due = 0;
+    for (uint32_t i = 0; i < c->count; i++) {
+        const struct muster_op *op = c->op[i];
+        if (!adds(op) || op->type != MUSTER_OP_OK || op->completed > final->invoked)
+            continue;
+        struct item *item = find(s, muster_text_bytes(op->value));
+        due++;
+        if (s->is_queue ? item->seen > 0 : item->seen_by == final)
+            item->seen -= s->is_queue;
+        else if (lost++ < MUSTER_CONFLICTS_MAX / 2)
+            shown[lost - 1] = op;
+    }
+    if (lost <= excused)
+        return due;
+    history_conclude(c, MUSTER_HISTORY_VIOLATED,
+                     "the final %s by %s lacks %" PRIu32 " of %" PRIu32
+                     " acknowledged items, such as %.60s",
+                     final->f, final->who, lost, due, shown[0]->value);
+    c->result.culprit = final;
+    history_involve(c, final);
+    for (uint32_t i = 0; i < MUSTER_CONFLICTS_MAX / 2; i++)
+        history_involve(c, shown[i]);
+    return due;
+}
+
+void history_check_items(struct key_check *c, enum muster_history_rule rule)
+{
+    struct items s = {.c = c, .is_queue = c->model->kind == MUSTER_MODEL_QUEUE};
+    const bool each_final = !s.is_queue && c->marks_final;
+    const struct muster_op *last = NULL;
+    const char *gap = NULL;
+    uint32_t excused = 0, checked = 0;
+    s.item = muster_memory_take(&c->memory, (c->count + 1) * sizeof *s.item);
+    index_additions(&s);
+    for (uint32_t i = 0; i < c->count && !c->result.culprit; i++) {
+        const struct muster_op *op = c->op[i];
+        if (adds(op) || op->type == MUSTER_OP_FAIL)
+            continue;
+        if (op->type != MUSTER_OP_OK) {
+            excused += op->function == MUSTER_F_DEQUEUE;
+            if (op->function == MUSTER_F_DRAIN && rule == MUSTER_RULE_NO_LOST)
+                gap = "a drain of unknown outcome may have taken any item";
+            continue;
+        }
+        see_result(&s, op, rule);
+        last = op->function == MUSTER_F_DEQUEUE ? last : op;
+        if (rule != MUSTER_RULE_NO_LOST)
+            checked++;
+        else if (each_final && op->final)
+            checked += find_lost(&s, op, 0);
+    }
+    if (rule == MUSTER_RULE_NO_LOST && !each_final && last && !gap)
+        checked += find_lost(&s, last, excused);
+    if (!gap)
+        gap = rule == MUSTER_RULE_NO_LOST ? "no final read succeeded after an item was acknowledged"
+                                          : "no read succeeded";
+    if (checked == 0)
+        history_conclude(c, MUSTER_HISTORY_UNEXERCISED, "%s", gap);
+    muster_trie_free(&s.index);
+}

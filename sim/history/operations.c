@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The vocabulary of the built-in models: their functions, values and rules. */
+#include "sim/history/notation.h"
+#include "sim/history/operations.h"
+
+#define VALUE_SHOWN 40
+#define BIT(f)      (1U << MUSTER_F_##f)
+
+const char *const muster_model_names[] = {"register", "kv",  "mutex", "set",
+                                          "queue",    "lua", "none",  NULL};
+const char *const muster_function_names[] = {"read",    "write",   "cas",     "append",
+                                             "delete",  "acquire", "release", "add",
+                                             "enqueue", "dequeue", "drain",   NULL};
+const char *const muster_op_type_names[MUSTER_OP_TYPES] = {"invoke", "ok", "fail", "info"};
+
+static const struct {
+    uint32_t functions;
+    const char *unknown;
+} models[MUSTER_MODEL_NONE + 1] = {
+    [MUSTER_MODEL_REGISTER] = {BIT(READ) | BIT(WRITE) | BIT(CAS),
+                               "the register model has only read, write and cas"},
+    [MUSTER_MODEL_KV] = {BIT(READ) | BIT(WRITE) | BIT(CAS) | BIT(APPEND) | BIT(DELETE),
+                         "the kv model has only read, write, cas, append and delete"},
+    [MUSTER_MODEL_MUTEX] = {BIT(ACQUIRE) | BIT(RELEASE),
+                            "the mutex model has only acquire and release"},
+    [MUSTER_MODEL_SET] = {BIT(ADD) | BIT(READ), "the set model has only add and read"},
+    [MUSTER_MODEL_QUEUE] = {BIT(ENQUEUE) | BIT(DEQUEUE) | BIT(DRAIN),
+                            "the queue model has only enqueue, dequeue and drain"},
+};
+
+enum muster_op_type muster_op_type_named(const char *name)
+{
+    enum muster_op_type type = name ? MUSTER_OP_INVOKE : MUSTER_OP_TYPES;
+    while (type < MUSTER_OP_TYPES && strcmp(name, muster_op_type_names[type]) != 0)
+        type++;
+    return type;
+}
+
+enum muster_function muster_model_function(enum muster_model_kind kind, const char *name)
+{
+    static const char *const aliases[MUSTER_F_COUNT] = {
+        [MUSTER_F_READ] = "get", [MUSTER_F_WRITE] = "put", [MUSTER_F_ADD] = "broadcast"};
+    for (enum muster_function f = MUSTER_F_READ; f < MUSTER_F_COUNT; f++)
+        if ((models[kind].functions >> f & 1) && (strcmp(name, muster_function_names[f]) == 0 ||
+                                                  (aliases[f] && strcmp(name, aliases[f]) == 0)))
+            return f;
+    return MUSTER_F_COUNT;
+}
+
+bool muster_model_has_rule(enum muster_model_kind model, enum muster_history_rule rule)
+{
+    const bool has_items = model == MUSTER_MODEL_SET || model == MUSTER_MODEL_QUEUE;
+    return model != MUSTER_MODEL_NONE && has_items == (rule != MUSTER_RULE_LINEARIZABLE);
+}
+
+const char *muster_op_validate(struct muster_op *op, enum muster_model_kind model)
+{
+    struct muster_bytes pair[2];
+    uint64_t token;
+    const enum muster_function f = op->function = muster_model_function(model, op->f);
+    if (f == MUSTER_F_COUNT)
+        return models[model].unknown;
+    if (model == MUSTER_MODEL_KV && !op->key)
+        return "the kv model needs a 'key'";
+    if (f == MUSTER_F_CAS && !muster_notation_pair(op->value, pair))
+        return "the value of cas must be [expected, new]";
+    if (f == MUSTER_F_APPEND && op->value[0] != '"')
+        return "the value of append must be a string";
+    if ((f == MUSTER_F_ADD || f == MUSTER_F_ENQUEUE) && strcmp(op->value, "null") == 0)
+        return "the item is missing from 'value'";
+    if (!op->result || strcmp(op->result, "null") == 0)
+        return NULL;
+    if (f == MUSTER_F_ACQUIRE && strcmp(op->result, op->value) != 0 &&
+        muster_text_parse_u64(muster_text_bytes(op->result), &token) != 0)
+        return "a fencing token must be a non-negative integer";
+    const bool lists = f == MUSTER_F_DRAIN || (model == MUSTER_MODEL_SET && f == MUSTER_F_READ);
+    if (lists && op->result[0] != '[' && strcmp(op->result, "{}") != 0) /* Lua's empty table */
+        return "the result must be a list of items";
+    return NULL;
+}
+
+/* Appended strings differ at their ends, so the middle is left out. */
+static void add_value(struct muster_text *t, const char *before, const char *value)
+{
+    const size_t size = strlen(value);
+    muster_text_add(t, before);
+    if (size > VALUE_SHOWN) {
+        muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)value, VALUE_SHOWN / 4});
+        muster_text_add(t, "...");
+        value += size - VALUE_SHOWN * 2 / 3;
+    }
+    muster_text_add(t, value);
+}
+
+void muster_op_describe(const struct muster_op *op, struct muster_text *t)
+{
+    const bool reads = op->function == MUSTER_F_READ;
+    add_value(t, "", op->who);
+    add_value(t, " ", op->f);
+    if (op->key)
+        add_value(t, " ", op->key);
+    if (!reads && strcmp(op->value, "null") != 0)
+        add_value(t, " ", op->value);
+    if (!op->result)
+        muster_text_add(t, op->type == MUSTER_OP_FAIL ? " (failed)" : " (outcome unknown)");
+    else if (reads || (strcmp(op->result, op->value) != 0 && strcmp(op->result, "null") != 0))
+        add_value(t, " -> ", op->result);
+}

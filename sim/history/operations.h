@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A history of client operations, and the checks on it. Independent of the simulated world. */
+#ifndef MUSTER_SIM_HISTORY_OPERATIONS_H
+#define MUSTER_SIM_HISTORY_OPERATIONS_H
+
+#include "config/yaml/memory.h"
+#include "core/base/text.h"
+#include "sim/history/model.h"
+
+/* In the order of the events MUSTER_EVENT_OP_*. An operation that stays open counts as INFO. */
+enum muster_op_type {
+    MUSTER_OP_INVOKE,
+    MUSTER_OP_OK,
+    MUSTER_OP_FAIL,
+    MUSTER_OP_INFO,
+    MUSTER_OP_TYPES
+};
+extern const char *const muster_op_type_names[MUSTER_OP_TYPES];
+/* MUSTER_OP_TYPES if the name is null or unknown. */
+enum muster_op_type muster_op_type_named(const char *name);
+
+struct muster_op {
+    const char *f;
+    const char *key;            /* canonical JSON (notation.h); null: none */
+    const char *value, *result; /* likewise; `result` is null unless the type is OK */
+    const char *who;            /* the client's name in messages */
+    uint32_t client;
+    uint32_t invoked, completed; /* positions in the total order of events */
+    uint64_t began, ended;       /* for messages: virtual times, or line numbers */
+    enum muster_op_type type;
+    enum muster_function function;
+    bool final;
+    bool paired; /* its file writes values as [key, value] */
+};
+
+struct muster_op_history {
+    struct muster_op *op; /* in order of invocation */
+    uint32_t count;
+    bool marks_final; /* otherwise the last successful read of a set is its final read */
+};
+
+/* Set op->function. Returns null, or why the model cannot interpret the operation. */
+const char *muster_op_validate(struct muster_op *op, enum muster_model_kind model);
+/* Append a description such as `c1 read "k1" -> 3`. Long values are abbreviated. */
+void muster_op_describe(const struct muster_op *op, struct muster_text *t);
+
+/* Read a stored history into *memory. Returns null, or an error and its line. */
+const char *muster_history_parse(struct muster_bytes text, enum muster_model_kind model,
+                                 struct muster_memory *memory, struct muster_op_history *ret,
+                                 uint32_t *reterr_line);
+
+enum muster_history_rule {
+    MUSTER_RULE_LINEARIZABLE,
+    MUSTER_RULE_NO_LOST,
+    MUSTER_RULE_NO_DUPLICATE,
+    MUSTER_RULE_NO_UNEXPECTED,
+    MUSTER_HISTORY_RULES,
+};
+bool muster_model_has_rule(enum muster_model_kind model, enum muster_history_rule rule);
+
+/* A history gets the highest verdict of its keys. */
+enum muster_history_verdict {
+    MUSTER_HISTORY_VALID,
+    MUSTER_HISTORY_UNEXERCISED,
+    MUSTER_HISTORY_UNKNOWN, /* a budget ran out */
+    MUSTER_HISTORY_VIOLATED,
+    MUSTER_HISTORY_MODEL_ERROR,
+};
+
+#define MUSTER_CONFLICTS_MAX 8
+
+struct muster_history_result {
+    enum muster_history_verdict verdict;
+    char text[256];                                         /* the reason, unless it is valid */
+    const struct muster_op *culprit;                        /* of a violation */
+    const struct muster_op *conflict[MUSTER_CONFLICTS_MAX]; /* with it, in order of invocation */
+    uint32_t conflicts;
+};
+
+/* Check validated operations against one of the model's rules, each key on its own. */
+struct muster_history_result muster_history_check(const struct muster_op_history *h,
+                                                  const struct muster_model *model,
+                                                  enum muster_history_rule rule);
+
+#endif

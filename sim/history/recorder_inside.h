@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The history of a run and its clients, in the arena. Private to sim/history.
+ * op_recorder.c and workload.c are one mechanism: a completion schedules the next invocation. */
+#ifndef MUSTER_SIM_HISTORY_RECORDER_INSIDE_H
+#define MUSTER_SIM_HISTORY_RECORDER_INSIDE_H
+
+#include "sim/history/op_recorder.h"
+#include "sim/history/operations.h"
+#include "sim/history/workload.h"
+#include "sim/world/world_inside.h"
+
+/* A sequential client: it has at most one open operation. */
+struct history_client {
+    uint32_t node;
+    const char *process; /* its name in the node's reports; null: the workload drives it */
+    uint32_t open;       /* the id of that operation; 0: none */
+    /* Of a client that the workload drives: */
+    muster_time due; /* its next invocation, or the timeout */
+    uint32_t draws, finals_done, key;
+    enum { LOCK_FREE, LOCK_UNKNOWN, LOCK_HELD } lock;
+};
+
+struct recorder {
+    struct muster_op_history history;
+    struct history_client *client;
+    uint32_t clients, events;
+    struct muster_digest digest;  /* of all events */
+    uint64_t *latest;             /* by key: the last integer that was read or written */
+    struct muster_lua_model *lua; /* the generator of a Lua model */
+    char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
+};
+
+/* op_recorder.c */
+/* Fail the run because the workload or a report is invalid. */
+void recorder_reject(struct muster_world *w, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Append a client; others may move. False if the run has failed for lack of memory. */
+bool recorder_add_client(struct muster_world *w, uint32_t node, const char *process);
+/* Record an invocation. f, key, value and final are copied from `op`. Returns null or an error. */
+const char *recorder_invoke(struct muster_world *w, uint32_t client, struct muster_op op,
+                            uint64_t cause);
+/* Hand a client's open operation to its node. */
+void recorder_deliver(struct muster_world *w, uint32_t client);
+/* Complete a client's open operation as `info`, if it has one. error: JSON. */
+void recorder_abandon(struct muster_world *w, uint32_t client, const char *error);
+
+/* workload.c */
+bool workload_start(struct muster_world *w);
+void workload_completed(struct muster_world *w, const struct muster_op *op);
+void workload_orphan(struct muster_world *w, uint32_t client);
+
+#endif

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Generates the operations of a workload. Each written value is the id of its operation: unique
+ * values expose stale reads, and keep the search short. */
+#include "sim/history/lua_model.h"
+#include "sim/history/notation.h"
+#include "sim/history/recorder_inside.h"
+
+static struct muster_random next_random(struct muster_world *w, uint32_t client)
+{
+    struct history_client *c = &w->recorder->client[client];
+    const uint64_t slot = client % w->scenario->workload->concurrency;
+    return muster_random_named(w->seed, w->process[c->node].name, (slot + 1) << 32 | c->draws++);
+}
+
+static void wake_at(struct muster_world *w, uint32_t client, muster_time at)
+{
+    const uint32_t slot = world_event(w, EV_WORKLOAD, MUSTER_NOBODY);
+    world_at(w, slot)->tag = client;
+    w->recorder->client[client].due = at;
+    world_push(w, at, MUSTER_CLASS_FAULT, slot);
+}
+
+static void pause_from(struct muster_world *w, uint32_t client, muster_time from)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    struct muster_random r = next_random(w, client);
+    wake_at(w, client, from + muster_random_between(&r, load->pause_min, load->pause_max));
+}
+
+bool workload_start(struct muster_world *w)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    struct recorder *r = w->recorder;
+    for (uint32_t node = 0; node < w->scenario->members; node++) {
+        for (uint32_t i = 0; load->is_client[node] && i < load->concurrency; i++) {
+            if (!recorder_add_client(w, node, NULL))
+                return false;
+            pause_from(w, r->clients - 1, load->from);
+        }
+    }
+    r->history.marks_final = r->clients > 0;
+    r->latest = muster_arena_take(w->arena, load->keys * sizeof *r->latest);
+    if (!r->latest || r->clients == 0 || load->model.kind != MUSTER_MODEL_LUA)
+        return r->latest;
+    r->lua = muster_arena_take(w->arena, sizeof *r->lua);
+    void *span = muster_arena_take(w->arena, MUSTER_LUA_GENERATOR_SIZE);
+    return r->lua && muster_lua_model_open(r->lua, &load->model, span, MUSTER_LUA_GENERATOR_SIZE);
+}
+
+/* ---- choosing an operation ---- */
+
+static enum muster_function draw_function(const struct muster_workload *load,
+                                          struct muster_random *r)
+{
+    uint64_t total = 0;
+    for (size_t i = 0; i < MUSTER_F_COUNT; i++)
+        total += load->weight[i];
+    enum muster_function f = MUSTER_F_READ;
+    for (uint64_t left = muster_random_below(r, total); left >= load->weight[f]; f++)
+        left -= load->weight[f];
+    return f;
+}
+
+static void invoke_builtin(struct muster_world *w, uint32_t client, bool final)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    const enum muster_model_kind model = load->model.kind;
+    const uint32_t id = w->recorder->history.count + 1;
+    struct history_client *c = &w->recorder->client[client];
+    struct muster_random r = next_random(w, client);
+    char key[16], value[MUSTER_NAME_MAX + 48] = "null";
+    enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
+    if (model == MUSTER_MODEL_MUTEX)
+        f = c->lock == LOCK_FREE ? MUSTER_F_ACQUIRE : MUSTER_F_RELEASE;
+    else if (!final)
+        f = draw_function(load, &r);
+    c->key = final ? c->finals_done : (uint32_t)muster_random_below(&r, load->keys);
+    snprintf(key, sizeof key, "\"k%" PRIu32 "\"", c->key + 1);
+    if (model == MUSTER_MODEL_MUTEX)
+        snprintf(value, sizeof value, "\"%s/%" PRIu32 "\"", w->process[c->node].name,
+                 client % load->concurrency + 1);
+    else if (f == MUSTER_F_CAS)
+        snprintf(value, sizeof value, "[%" PRIu64 ",%" PRIu32 "]", w->recorder->latest[c->key], id);
+    else if (f == MUSTER_F_APPEND || (f == MUSTER_F_WRITE && load->weight[MUSTER_F_APPEND] > 0))
+        snprintf(value, sizeof value, "\"%" PRIu32 ";\"", id);
+    else if (f == MUSTER_F_WRITE || f == MUSTER_F_ADD || f == MUSTER_F_ENQUEUE)
+        snprintf(value, sizeof value, "%" PRIu32, id);
+    const struct muster_op op = {.f = muster_function_names[f],
+                                 .key = model == MUSTER_MODEL_KV ? key : NULL,
+                                 .value = value,
+                                 .final = final};
+    (void)recorder_invoke(w, client, op, 0); /* fails only with the run */
+}
+
+static void invoke_lua(struct muster_world *w, uint32_t client, bool final)
+{
+    struct recorder *r = w->recorder;
+    struct muster_random random = next_random(w, client);
+    const char *json =
+        muster_lua_model_generate(r->lua, r->history.count + 1,
+                                  final ? r->client[client].finals_done + 1 : 0, &random);
+    if (!json) {
+        recorder_reject(w, "%s", r->lua->error);
+        return;
+    }
+    struct muster_notation n = muster_notation_open(muster_text_bytes(json));
+    const bool is_map = muster_notation_map(&n);
+    const struct muster_op op = {n.field[MUSTER_OP_F], n.field[MUSTER_OP_KEY],
+                                 n.field[MUSTER_OP_VALUE], .final = final};
+    if (!is_map || recorder_invoke(w, client, op, 0))
+        recorder_reject(w, "the model generated %.80s; expected {f = NAME, value = ...}", json);
+    muster_notation_close(&n);
+}
+
+/* ---- the life of a client ---- */
+
+/* The first client of each node does the final reads. A lock is released instead. */
+static bool has_final_work(const struct muster_world *w, uint32_t client)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    const struct recorder *r = w->recorder;
+    if (load->model.kind == MUSTER_MODEL_MUTEX)
+        return r->client[client].lock != LOCK_FREE;
+    return client % load->concurrency == 0 &&
+           r->client[client].finals_done < (r->lua ? r->lua->finals : load->keys);
+}
+
+void muster_workload_wake(struct muster_world *w, uint32_t client)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    const struct history_client *c = &w->recorder->client[client];
+    if (c->due != w->now)
+        return; /* the timeout of a completed operation */
+    if (c->open > 0) {
+        recorder_abandon(w, client, "\"timeout\"");
+        return;
+    }
+    if (w->now >= load->until && !has_final_work(w, client))
+        return;
+    const bool final = w->now >= load->until && load->model.kind != MUSTER_MODEL_MUTEX;
+    const muster_time settled =
+        final ? muster_time_max(load->until, muster_world_calm_since(w)) + load->settle : 0;
+    if (w->now < settled) {
+        wake_at(w, client, settled);
+    } else if (!w->process[c->node].running) {
+        pause_from(w, client, w->now + MUSTER_MILLISECOND);
+    } else {
+        (w->recorder->lua ? invoke_lua : invoke_builtin)(w, client, final);
+        if (c->open > 0)
+            recorder_deliver(w, client);
+        wake_at(w, client, w->now + load->timeout);
+    }
+}
+
+void workload_completed(struct muster_world *w, const struct muster_op *op)
+{
+    struct recorder *r = w->recorder;
+    struct history_client *c = &r->client[op->client];
+    const bool ok = op->type == MUSTER_OP_OK, failed = op->type == MUSTER_OP_FAIL;
+    if (op->function == MUSTER_F_ACQUIRE && !failed)
+        c->lock = ok ? LOCK_HELD : LOCK_UNKNOWN;
+    else if (op->function == MUSTER_F_RELEASE && !(failed && c->lock == LOCK_HELD))
+        c->lock = LOCK_FREE;
+    else if (ok && op->function == MUSTER_F_READ)
+        (void)muster_text_parse_u64(muster_text_bytes(op->result), &r->latest[c->key]);
+    else if (ok)
+        r->latest[c->key] = (uint64_t)(op - r->history.op) + 1;
+    if (ok && op->final) {
+        c->finals_done++;
+        wake_at(w, op->client, w->now);
+    } else {
+        pause_from(w, op->client, w->now);
+    }
+}
+
+/* A lock service may take the lock from a dead holder at any time. */
+void workload_orphan(struct muster_world *w, uint32_t client)
+{
+    if (w->recorder->client[client].lock == LOCK_FREE)
+        return;
+    invoke_builtin(w, client, false);
+    recorder_abandon(w, client, "\"the node went down\"");
+}

@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Loads the `workload` section. */
+#include "sim/scenario/load_workload.h"
+
+#include "config/yaml/document_edit.h"
+#include "config/yaml/path_beside.h"
+#include "sim/history/lua_model.h"
+#include "sim/history/notation.h"
+#include "sim/history/operations.h"
+#include "sim/history/workload.h"
+
+#define KV_KEYS 3
+
+const struct muster_field muster_workload_fields[] = {
+    FIELD("model", TEXT,
+          "`register`, `kv`, `mutex`, `set`, `queue`, a Lua file, or `none` to only record",
+          .required = true, .example = "register"),
+    FIELD("script", TEXT, "with `model: lua`: the model itself"),
+    FIELD("initial", ANY, "initial value of a register or of each key", .otherwise = "null"),
+    FIELD("clients", WHO, "nodes or groups that are given operations",
+          .otherwise = "none: nodes record their own"),
+    FIELD("concurrency", NUMBER, "clients on each of these nodes",
+          INTO(muster_workload, concurrency), .usual = 1, .least = 1, .most = 64),
+    FIELD("operations", NUMBER, "relative frequency of each function", .form = MUSTER_FIELD_BY_NAME,
+          .otherwise = "depends on the model", .example = "{read: 2, write: 1}"),
+    FIELD("keys", NUMBER, "number of keys of `kv`", INTO(muster_workload, keys), .usual = KV_KEYS,
+          .least = 1, .most = 10000),
+    FIELD("every", RANGE, "a client's pause between operations", .otherwise = "10ms..100ms"),
+    FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
+          INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
+    FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
+    FIELD("until", TIME, "when they stop", INTO(muster_workload, until), .least = 1,
+          .most = TIME_MAX, .otherwise = "after 80% of the available time"),
+    FIELD("settle", TIME, "wait between `until` or the last fault and the final reads",
+          INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
+          .otherwise = "1s for set and queue, else 1ms"),
+    FIELD("steps", NUMBER, "step budget of the linearizability search, per key",
+          INTO(muster_workload, model.steps), .usual = MUSTER_MODEL_STEPS, .least = 1,
+          .most = MUSTER_INTEGER_MAX),
+    FIELD("memory_mib", NUMBER, "its memory budget", INTO(muster_workload, model.memory_mib),
+          .usual = MUSTER_MODEL_MEMORY_MIB, .least = 1, .most = MUSTER_MODEL_MEMORY_MIB_MAX),
+    {0},
+};
+
+static const struct muster_source *open_model(const struct muster_doc *model,
+                                              struct muster_sources *sources,
+                                              struct muster_memory *m, struct muster_diagnostics *d)
+{
+    const char *path = muster_path_beside(m, model->mark.source->path, model->text);
+    return muster_source_open(sources, path, d, model->mark);
+}
+
+static bool names_file(const struct muster_doc *model)
+{
+    const char *suffix = model && model->text ? strrchr(model->text, '.') : NULL;
+    return suffix && strcmp(suffix, ".lua") == 0;
+}
+
+/* The value of a key, which is an error unless it applies. */
+static const struct muster_doc *value_if(struct loader *l, const struct muster_doc *section,
+                                         const char *key, bool applies, const char *needs)
+{
+    const struct muster_doc *node = muster_field_value(section, key);
+    if (node && !applies)
+        COMPLAIN(l, node->key_mark, "'%s' needs %s", key, needs);
+    return applies ? node : NULL;
+}
+
+static bool load_model(struct loader *l, const struct muster_doc *section,
+                       struct muster_model *model)
+{
+    const struct muster_doc *name = muster_field_value(section, "model");
+    uint32_t kind = MUSTER_MODEL_LUA;
+    if (!name || (!names_file(name) && muster_doc_word(name, muster_model_names, &kind, l->d) != 0))
+        return false;
+    model->kind = kind;
+    const struct muster_doc *script =
+        value_if(l, section, "script", strcmp(name->text, "lua") == 0, "'model: lua'");
+    if (names_file(name)) {
+        const struct muster_source *file = open_model(name, l->sources, &l->memory, l->d);
+        model->script = file ? file->text : NULL;
+        model->script_name = muster_path_name(name->text);
+    } else if (script && script->text) {
+        model->script = script->text;
+        model->script_name = "workload.script";
+    } else if (kind == MUSTER_MODEL_LUA) {
+        COMPLAIN(l, name->mark, "write 'model: FILE.lua', or put the model's text into 'script'");
+    }
+    if (!model->script)
+        return true;
+    struct muster_memory scratch = {0};
+    struct muster_lua_model lua;
+    if (!muster_lua_model_open(&lua, model, muster_memory_take(&scratch, MUSTER_LUA_GENERATOR_SIZE),
+                               MUSTER_LUA_GENERATOR_SIZE))
+        COMPLAIN(l, name->mark, "%s", lua.error);
+    else
+        (void)value_if(l, section, "clients", lua.generates, "a 'generate' function in the model");
+    muster_memory_free(&scratch);
+    return true;
+}
+
+static void load_initial(struct loader *l, const struct muster_doc *node,
+                         struct muster_model *model)
+{
+    char json[1024];
+    if (!node || muster_doc_json(node, "initial values", json, sizeof json, l->d) != 0)
+        return;
+    struct muster_notation n = muster_notation_open(muster_text_bytes(json));
+    if (muster_notation_value(&n))
+        model->initial = muster_memory_copy(&l->memory, n.field[MUSTER_OP_VALUE],
+                                            strlen(n.field[MUSTER_OP_VALUE]));
+    else
+        COMPLAIN(l, node->mark, "%s", n.error);
+    muster_notation_close(&n);
+}
+
+static void load_clients(struct loader *l, const struct muster_doc *node,
+                         struct muster_workload *load)
+{
+    struct muster_selection who;
+    if (!load_selection(l, node, false, &who))
+        return;
+    for (uint32_t i = 0; i < who.count; i++) {
+        const struct muster_selector *one = &who.at[i].selector;
+        struct muster_group range = {.count = l->s->members};
+        if (one->kind == MUSTER_SELECT_MEMBER)
+            range = (struct muster_group){.first = one->index, .count = 1};
+        else if (one->kind == MUSTER_SELECT_GROUP)
+            range = l->s->groups[one->index];
+        else if (one->kind != MUSTER_SELECT_ALL)
+            COMPLAIN(l, node->mark, "clients are fixed: name nodes, groups or 'all', not a role");
+        for (uint32_t k = 0; k < range.count; k++)
+            load->is_client[range.first + k] = true;
+    }
+}
+
+static void load_weights(struct loader *l, const struct muster_doc *mapping,
+                         struct muster_workload *load)
+{
+    static const uint32_t usual[MUSTER_MODEL_NONE + 1][MUSTER_F_COUNT] = {
+        [MUSTER_MODEL_REGISTER] = {[MUSTER_F_READ] = 2, [MUSTER_F_WRITE] = 1, [MUSTER_F_CAS] = 1},
+        [MUSTER_MODEL_KV] = {[MUSTER_F_READ] = 2, [MUSTER_F_WRITE] = 1, [MUSTER_F_CAS] = 1},
+        [MUSTER_MODEL_SET] = {[MUSTER_F_ADD] = 1},
+        [MUSTER_MODEL_QUEUE] = {[MUSTER_F_ENQUEUE] = 1, [MUSTER_F_DEQUEUE] = 1},
+    };
+    const char *names[MUSTER_F_COUNT + 1] = {0};
+    const uint32_t errors = l->d->errors;
+    uint32_t count = 0, total = 0;
+    if (!mapping) {
+        memcpy(load->weight, usual[load->model.kind], sizeof load->weight);
+        return;
+    }
+    if (muster_doc_expect(mapping, MUSTER_NODE_MAPPING, "weights such as {read: 2}", l->d) != 0)
+        return;
+    for (enum muster_function f = MUSTER_F_READ; f < MUSTER_F_COUNT; f++) {
+        if (muster_model_function(load->model.kind, muster_function_names[f]) != f)
+            continue;
+        names[count++] = muster_function_names[f];
+        take_count(l, mapping, muster_function_names[f], 0, MUSTER_PPM, &load->weight[f]);
+        total += load->weight[f];
+    }
+    muster_doc_keys(mapping, names, l->d);
+    if (total == 0 && l->d->errors == errors)
+        COMPLAIN(l, mapping->mark, "at least one function needs a weight above 0");
+    if (load->weight[MUSTER_F_CAS] > 0 && load->weight[MUSTER_F_APPEND] > 0)
+        COMPLAIN(l, mapping->mark, "cas uses integers and append uses strings: choose one");
+}
+
+static void load_schedule(struct loader *l, const struct muster_doc *section,
+                          struct muster_workload *load)
+{
+    const struct muster_doc *every = muster_field_value(section, "every");
+    const muster_dur duration = l->s->duration;
+    load->pause_min = 10 * MUSTER_MILLISECOND;
+    load->pause_max = 100 * MUSTER_MILLISECOND;
+    if (every && load_times(l, every, TIME_MAX, &load->pause_min, &load->pause_max) &&
+        load->pause_max == 0)
+        COMPLAIN(l, every->mark, "'every' must allow a pause, or time may never advance");
+    /* Not a share of the duration: shrinking that would turn slow replication into lost items. */
+    const bool has_items = muster_model_has_rule(load->model.kind, MUSTER_RULE_NO_LOST);
+    if (load->settle == 0)
+        load->settle = has_items ? MUSTER_SECOND : MUSTER_MILLISECOND;
+    const muster_dur span = muster_time_since(duration, load->from + load->settle);
+    if (load->until == 0)
+        load->until = load->from + 1 + span / 5 * 4;
+    if (load->from >= load->until)
+        COMPLAIN(l, section->key_mark, "'from' must be before 'until'");
+    else if (load->until + load->settle >= duration)
+        COMPLAIN(
+            l, section->key_mark,
+            "no time for final reads: raise 'duration', or lower 'from', 'until' or 'settle'");
+}
+
+void load_workload(struct loader *l, const struct muster_doc *root)
+{
+    static const char *const for_clients[] = {"concurrency", "operations", "keys",
+                                              "every",       "timeout",    "from",
+                                              "until",       "settle",     NULL};
+    const struct muster_doc *section = muster_field_value(root, "workload");
+    if (!section)
+        return;
+    struct muster_workload *load = muster_memory_take(&l->memory, sizeof *load);
+    muster_fields_default(muster_workload_fields, load);
+    if (!muster_fields_read(muster_workload_fields, section, "a mapping such as {model: register}",
+                            load, l->d) ||
+        !load_model(l, section, &load->model))
+        return;
+    const enum muster_model_kind kind = load->model.kind;
+    const bool is_kv = kind == MUSTER_MODEL_KV, has_values = is_kv || kind == MUSTER_MODEL_REGISTER;
+    l->s->workload = load;
+    load->mark = section->key_mark;
+    load->keys = is_kv ? load->keys : 1;
+    load_initial(l, value_if(l, section, "initial", has_values, "the model register or kv"),
+                 &load->model);
+    const struct muster_doc *clients =
+        value_if(l, section, "clients", kind != MUSTER_MODEL_NONE, "a model other than 'none'");
+    for (const char *const *key = for_clients; *key; key++)
+        (void)value_if(l, section, *key, clients, "'clients'");
+    if (!clients)
+        return;
+    const bool has_mix = kind != MUSTER_MODEL_MUTEX && kind != MUSTER_MODEL_LUA;
+    (void)value_if(l, section, "keys", is_kv, "'model: kv'");
+    load_clients(l, clients, load);
+    load_weights(l,
+                 value_if(l, section, "operations", has_mix,
+                          "the model register, kv, set or queue"),
+                 load);
+    load_schedule(l, section, load);
+}
+
+const struct muster_doc *inline_model(const struct muster_doc *root, struct muster_sources *sources,
+                                      struct muster_memory *m, struct muster_diagnostics *d)
+{
+    const struct muster_doc *section = muster_field_value(root, "workload"),
+                            *model = muster_field_value(section, "model");
+    const struct muster_source *file = names_file(model) ? open_model(model, sources, m, d) : NULL;
+    if (!file)
+        return root;
+    const struct muster_doc_edit name = {model, muster_doc_scalar("lua", false, m)};
+    struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(section, &name, 1, m);
+    muster_doc_append(with, "script", muster_doc_scalar(file->text, true, m), m);
+    const struct muster_doc_edit whole = {section, with};
+    return muster_doc_copy(root, &whole, 1, m);
+}

@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Workloads, recorded histories, `muster check` and the EDN export."""
+
+import glob
+import json
+import os
+import random
+
+from common import Case
+
+EXAMPLE = os.path.abspath(os.path.join(__file__, "../../../examples/register/abd.yaml"))
+
+# A client of Redis for every model. config.bug plants a defect.
+CLIENT = """
+local bug, cache = config.bug, {}
+local function numbers(list)
+  for i, x in ipairs(list) do list[i] = tonumber(x) end
+  return list
+end
+local function serve(op)
+  local f, key, v = op.f, op.key or "k", op.value
+  if bug == "rejects" and now() > 1000 or bug == "dead" then return false end
+  if f == "add" or f == "enqueue" then
+    if not (bug == "loses" and v % 7 == 0) then redis("RPUSH", key, v) end
+    if bug == "retries" then redis("RPUSH", key, v) end
+    return not (bug == "denies" and v % 7 == 0)
+  elseif f == "dequeue" then
+    return true, tonumber(redis("LPOP", key) or "")
+  elseif f == "drain" then
+    return true, numbers(redis("LPOP", key, 9999) or {})
+  elseif f == "read" and config.model == "set" then
+    return true, numbers(redis("LRANGE", key, 0, -1))
+  elseif f == "read" then
+    cache[key] = bug == "caches" and cache[key] or redis("GET", key) or nil
+    return true, tonumber(cache[key] or "") or cache[key]
+  elseif f == "cas" then
+    return 1 == redis("EVAL", [[if redis.call("GET", KEYS[1]) == ARGV[1] or ARGV[3] == "blind" then
+      redis.call("SET", KEYS[1], ARGV[2]) return 1 end return 0]], 1, key, v[1], v[2], bug)
+  elseif f == "acquire" then
+    if redis("SET", key, v, "NX", "PX", bug == "expires" and 20 or 900) ~= "OK" then return end
+    return true, redis("INCR", bug == "own_tokens" and me or "token")
+  elseif f == "release" or f == "delete" then
+    return (f == "delete" or redis("GET", key) == v) and redis("DEL", key)
+  end
+  return redis(({write = "SET", append = "APPEND", bump = "INCRBY"})[f], key, v)
+end
+while true do
+  local op = workload.next()
+  task(function()
+    local done, value = serve(op)
+    if done then workload.ok(op, value) else workload.fail(op) end
+  end)
+end
+"""
+COUNTER = """return {
+  init = 0,
+  step = function(n, op)
+    if op.f == "bump" then return true, n + op.value end
+    return (op.result or 0) == n
+  end,
+  generate = function() return math.random(2) == 1 and {f = "read"} or {f = "bump", value = 2} end,
+  final = {{f = "read"}},
+}"""
+BUGS = [("register", "caches", "linearizable"), ("register", "blind", "linearizable"),
+        ("kv", "caches", "linearizable"), ("counter.lua", "caches", "linearizable"),
+        ("mutex", "expires", "linearizable"), ("mutex", "own_tokens", "linearizable")]
+BUGS += [(model, bug, f"no_{word}_items") for model in ("set", "queue") for bug, word in
+         (("loses", "lost"), ("retries", "duplicate"), ("denies", "unexpected"))]
+
+
+class Workloads(Case):
+    def play(self, model, bug="none", keys=", clients: all", more="", script=CLIENT, code=0):
+        self.write("client.lua", script)
+        self.write("counter.lua", COUNTER)
+        config = f", config: {{bug: {bug}, model: {model}}}" if script == CLIENT else ""
+        self.write("s.yaml", f"version: 1\nduration: 5s\ncluster: {{process: client.lua{config}}}\n"
+                   + (f"workload: {{model: {model}{keys}}}\n" if model else "") + more)
+        done = self.run_("run", "s.yaml", "--trace-dir", ".", "--check-determinism", code=code)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def export(self):
+        self.run_("export", "s-1.jsonl", "-o", "h.edn")
+        return self.read("h.edn")
+
+    def test_correct_clients_pass_despite_crashes_and_pauses(self):
+        faults = ("timeline: [{after: 500ms, when: op_invoke, of: n1, then: 100us, crash: n1,"
+                  " for: 1s}, {at: 1s, pause: n2, for: 300ms}]")
+        for model in sorted({row[0] for row in BUGS}):
+            with self.subTest(model):
+                self.play(model, keys=", clients: all, concurrency: 2, timeout: 100ms", more=faults)
+                self.assertRegex(self.export(), '(?s):info.*the node went down.*:info.*"timeout"')
+                self.run_("check", "--model", model, "h.edn")
+                self.assertIn("identical", self.run_("replay", "s-1.jsonl").stdout)
+
+    def test_each_planted_bug_is_caught_in_the_run_and_in_its_export(self):
+        for model, bug, name in BUGS:
+            with self.subTest(model=model, bug=bug):
+                self.assertIn(f"{name} violated", self.play(model, bug, code=1))
+                self.assertIn("op_conflict", self.read("s-1.jsonl"))
+                self.export()
+                self.assertRegex(self.run_("check", "--model", model, "h.edn", code=1).stdout,
+                                 f"(not|violates) {name}")
+
+    def test_append_and_delete(self):
+        keys = ", clients: all, operations: {read: 3, append: 3, write: 1, delete: 1}"
+        self.play("kv", keys=keys)
+        self.play("kv", "caches", keys=keys, code=1)
+
+    def test_always_chooses_among_the_rules(self):
+        self.play("queue", "retries", more="always: [no_lost_items]")
+        self.play("queue", "loses", more="always: [no_lost_items]", code=1)
+
+    def test_no_success_and_no_budget_are_no_pass(self):
+        self.assertIn("no operation succeeded", self.play("register", "dead", code=2))
+        self.assertIn("linearizability is unknown",
+                      self.play("register", keys=", clients: all, steps: 5", code=2))
+
+    def test_final_reads_wait_for_the_last_fault(self):
+        self.play("set", more="timeline: [{at: 3s, pause: n1, for: 800ms}]")
+        self.assertEqual(self.export().count(":final? true"), 6)
+        self.assertRegex(self.export(), r":time 4800000000, .*:invoke, :f :read")
+        self.assertIn("no final read",
+                      self.play("set", more="timeline: [{at: 3s, pause: n1}]", code=2))
+
+    def test_progress(self):
+        more = "timeline: [{at: 1s, pause: n1, for: 1s}]\neventually: [clients_progress]"
+        self.play("register", more=more)
+        self.assertIn("after the last fault", self.play("register", "rejects", more=more, code=2))
+
+    def test_a_script_records_its_own_operations(self):
+        script = ('workload.invoke("write", {b = 2^53, a = "é"}) sleep(1)\n'
+                  'workload.ok(workload.invoke("read"), {a = "é", b = %s})')
+        self.play("register", keys="", script=script % "2^53")
+        self.play("register", keys="", script=script % "2^53 - 1", code=1)
+        self.assertIn("no `workload`", self.play(None, script=script % 1, code=2))
+
+    def test_transactions_are_exported_for_elle(self):
+        self.play("none", keys="", script='workload.invoke("txn", {{"r", "x", {nil, 1}}})')
+        self.assertIn(':type :invoke, :f :txn, :value [[:r "x" [nil 1]]]}', self.export())
+
+    def test_invalid_reports_fail_the_run(self):
+        for script, text in (("workload.ok(op) workload.ok(op)", "already completed"),
+                             ("workload.ok{id = 99}", "no operation with that 'id'"),
+                             ('workload.invoke("raed")', "only read, write and cas")):
+            self.assertIn(text, self.play("register", script="op = workload.next() " + script,
+                                          code=2))
+
+    def test_invalid_sections(self):
+        for model, keys, text in (("regster", "", "did you mean 'register'"),
+                                  ("kv", ", every: 1s", "needs 'clients'"),
+                                  ("set", ", clients: all, keys: 2", "needs 'model: kv'"),
+                                  ("set", ", clients: leader", "not a role"),
+                                  ("set", ", clients: all, until: 4.5s", "final reads"),
+                                  ("set", ", clients: all, operations: {cas: 1}", "'cas'"),
+                                  ("client.lua", "", "client.lua:2:")):
+            self.assertIn(text, self.play(model, keys=keys, code=65))
+        self.assertIn("suitable model", self.play("set", more="always: [linearizable]", code=65))
+
+    def test_a_shrunk_failure_keeps_its_workload_and_model(self):
+        self.play("counter.lua", "caches", code=1)
+        self.run_("shrink", "s.yaml", "-o", "small.yaml")
+        os.remove(self.path("counter.lua"))
+        self.assertIn("linearizable violated", self.run_("run", "small.yaml", code=1).stdout)
+        self.run_("run", "small.yaml", "--with", "bug=none")
+
+    def test_the_example(self):
+        self.run_("run", EXAMPLE, "--strict")
+        self.run_("fuzz", EXAMPLE, "--with", "write_back=false", "--first", "--runs", "200",
+                  "--shrink-time", "0", "-o", "out", code=1)
+        found = glob.glob(self.path("out/linearizable*.yaml"))[0]
+        self.run_("run", found, code=1)
+        self.run_("run", found, "--with", "write_back=true")
+
+
+def log(*operations):
+    """Sequential operations (f, value, type, result) in Jepsen's log format."""
+    return "".join(f"{i} :invoke :{f} {value}\n{i} :{end} :{f} {result}\n"
+                   for i, (f, value, end, result) in enumerate(operations))
+
+
+class Check(Case):
+    def check(self, model, text, *words, code=0):
+        done = self.run_("check", "--model", model, "-", *words, input=text, code=code)
+        return done.stdout + done.stderr
+
+    def test_every_format_gives_the_same_verdict(self):
+        forms = ('{"process" : 0, "type":"%s", "f":"%s", "value" :%s, "time": 1.5}\n',
+                 '#jepsen.history.Op{:process 0, :type :%s, :f :%s, :value %s, :x #{"a" :b}} ;c\n',
+                 "INFO  jepsen.util - 0\t:%s\t:%s\t%s\r\nINFO  jepsen.core - Worker 0 done\n",
+                 "00:00:00,000{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0 :%s :%s %s\n")
+        for form in forms:
+            for seen, code in (("1.0", 0), ('"1"', 1)):
+                events = (("invoke", "write", 1), ("ok", "write", 1), ("invoke", "read", "null"),
+                          ("ok", "read", seen))
+                self.check("register", "".join(form % event for event in events), code=code)
+
+    def test_a_stale_read_is_explained_by_three_operations(self):
+        writes = [("write", i, "ok", i) for i in range(50)]
+        said = self.check("register", log(*writes, ("read", "nil", "ok", 7), *writes), code=1)
+        self.assertEqual(said.splitlines()[1:], ["    line 15 to 16: process 7 write 7",
+                                                 "    line 99 to 100: process 49 write 49",
+                                                 "  > line 101 to 102: process 50 read -> 7"])
+
+    def test_initial_values(self):
+        self.check("register", log(("read", "nil", "ok", 0)), code=1)
+        self.check("register", log(("read", "nil", "ok", 0)), "--initial", "0")
+        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')))
+        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')), "--initial", "null", code=1)
+
+    def test_an_unknown_dequeue_excuses_one_item(self):
+        end = (("enqueue", 1, "ok", 1), ("dequeue", "nil", "info", "nil"),
+               ("drain", "nil", "ok", []))
+        self.check("queue", log(*end))
+        self.check("queue", log(("enqueue", 2, "ok", 2), *end), code=1)
+        self.check("queue", log(("drain", "nil", "info", "nil"), *end), code=2)
+
+    def test_budgets_give_unknown(self):
+        hard = "".join(f"{i} :{end} :write {i}\n" for end in ("invoke", "ok") for i in range(40))
+        hard += log(("read", "nil", "ok", 99))
+        self.assertIn("unknown: the search needs more",
+                      self.check("register", hard, "--steps", "999", code=2))
+        self.assertIn("out of memory", self.check("register", hard, "--memory-mib", "1", code=2))
+
+    def test_errors_name_the_line(self):
+        first = '{"process":0,"type":"invoke","f":"read"}\n'
+        for second, text in ((first, "previous operation"), (first[:-2], "incomplete"),
+                             ('{"process":1,"type":"ok"}', "no open operation"),
+                             ('{"process":0,"type":"okay"}', "'type' must be"),
+                             ('{"value":' + "[" * 999, "nested too deeply")):
+            self.assertRegex(self.check("register", first + second, code=65), "-:2: error.*" + text)
+        self.check("register", "hello", code=65)
+        self.assertIn("not exercised", self.check("register", first, code=2))
+
+    def test_errors_in_a_lua_model(self):
+        for body, text in (("return nil", "true or false"), ("while true do end", "endless loop"),
+                           ("return true, type", "plain data"), ("return x.y", "m.lua:1:")):
+            self.write("m.lua", "return {step = function() %s end}" % body)
+            self.assertIn(text, self.check("m.lua", log(("f", 1, "ok", 1)), code=65))
+
+    def slow_test_a_long_history_needs_few_steps_and_little_memory(self):
+        budget = ("--steps", "5000000", "--memory-mib", "32")
+        text = long_history(100_000)
+        self.check("register", text, *budget)
+        stale = '{"process":9,"type":"invoke","f":"read"}{"process":9,"type":"ok"}'
+        self.check("register", text + stale, *budget, code=1)
+
+
+def long_history(count):
+    """A valid history of five clients of one register. One operation in 1,000 times out."""
+    rng, lines, pending, value = random.Random(1), [], {}, None
+    while count or pending:
+        client = rng.randrange(5)
+        op = pending.get(client)
+        if op is None and count:
+            f, argument = rng.choice([("read", None), ("write", count), ("cas", [value, count])])
+            pending[client] = {"process": client, "type": "invoke", "f": f, "value": argument}
+            lines.append(json.dumps(pending[client]))
+            count -= 1
+        elif op and op["type"] == "invoke":
+            op["type"] = "fail" if op["f"] == "cas" and op["value"][0] != value else "ok"
+            if op["f"] == "read":
+                op["value"] = value
+            elif op["type"] == "ok":
+                value = op["value"][1] if op["f"] == "cas" else op["value"]
+        elif op:
+            op["type"] = op["type"] if rng.randrange(1000) else "info"
+            lines.append(json.dumps(pending.pop(client)))
+    return "\n".join(lines) + "\n"

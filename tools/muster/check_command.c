@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster check` checks stored histories against a model. */
+#include "config/yaml/path_beside.h"
+#include "reports/report.h"
+#include "sim/history/history_properties.h"
+#include "sim/history/notation.h"
+#include "tools/muster/options.h"
+#include "tools/muster/paths.h"
+#include "tools/muster/scenario_file.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define FILE_MAX ((size_t)1 << 30)
+
+enum { OPT_MODEL, OPT_INITIAL, OPT_STEPS, OPT_MEMORY, OPTIONS };
+
+static const struct muster_option options[] = {
+    [OPT_MODEL] = {"--model", "MODEL", "register, kv, mutex, set, queue, or a Lua file"},
+    [OPT_INITIAL] = {"--initial", "JSON", "initial value of the register or of each key [null]"},
+    [OPT_STEPS] = {"--steps", "N", "step budget of the search, per key [50000000]"},
+    [OPT_MEMORY] = {"--memory-mib", "N", "memory budget of the search [512]"},
+    {NULL, NULL, NULL},
+};
+
+/* A whole file or "-", null-terminated, on the heap. Null after a message. */
+static char *read_file(const char *path, size_t *ret_size)
+{
+    FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rb");
+    int error = in ? 0 : errno;
+    char *text = NULL;
+    size_t size = 0;
+    for (size_t room = 65536; in && error == 0; room *= 2) {
+        char *larger = realloc(text, room + 1);
+        if (!larger)
+            muster_memory_short();
+        text = larger;
+        size += fread(text + size, 1, room - size, in);
+        text[size] = 0;
+        error = ferror(in) ? errno : size == FILE_MAX ? EFBIG : 0;
+        if (size < room)
+            break;
+    }
+    if (in && in != stdin)
+        (void)fclose(in);
+    *ret_size = size;
+    if (error == 0)
+        return text;
+    muster_options_say("cannot read '%s': %s", path, strerror(error));
+    free(text);
+    return NULL;
+}
+
+static void print_conflict(const struct muster_history_result *result)
+{
+    for (uint32_t i = 0; i < result->conflicts; i++) {
+        const struct muster_op *op = result->conflict[i];
+        char text[256];
+        struct muster_text t = muster_text_in(text, sizeof text);
+        muster_op_describe(op, &t);
+        printf("  %c line %" PRIu64, op == result->culprit ? '>' : ' ', op->began);
+        if (op->type == MUSTER_OP_OK)
+            printf(" to %" PRIu64, op->ended);
+        printf(": %s\n", text);
+    }
+}
+
+static int check_rule(const char *path, const struct muster_op_history *h,
+                      const struct muster_model *model, enum muster_history_rule rule)
+{
+    const struct muster_history_result result = muster_history_check(h, model, rule);
+    const char *name = muster_history_properties[rule].name;
+    switch (result.verdict) {
+    case MUSTER_HISTORY_VALID:
+        printf("%s: %s (%" PRIu32 " operation%s)\n", path, name, h->count,
+               h->count == 1 ? "" : "s");
+        return MUSTER_RUN_PASSED;
+    case MUSTER_HISTORY_UNEXERCISED:
+        printf("%s: not exercised: %s: %s\n", path, name, result.text);
+        return MUSTER_RUN_UNMET;
+    case MUSTER_HISTORY_UNKNOWN:
+        printf("%s: unknown: %s; raise --steps or --memory-mib\n", path, result.text);
+        return MUSTER_RUN_UNMET;
+    case MUSTER_HISTORY_VIOLATED:
+        printf("%s: %s %s: %s\n", path, rule == MUSTER_RULE_LINEARIZABLE ? "not" : "violates", name,
+               result.text);
+        print_conflict(&result);
+        return MUSTER_RUN_SAFETY;
+    case MUSTER_HISTORY_MODEL_ERROR:
+        break;
+    }
+    muster_options_say("%s", result.text);
+    return MUSTER_EXIT_INVALID;
+}
+
+static int check_file(const char *path, const struct muster_model *model)
+{
+    struct muster_memory memory = {0};
+    struct muster_op_history h;
+    uint32_t line;
+    size_t size;
+    char *text = read_file(path, &size);
+    if (!text)
+        return MUSTER_EXIT_IO;
+    const char *error = muster_history_parse((struct muster_bytes){(const uint8_t *)text, size},
+                                             model->kind, &memory, &h, &line);
+    if (error && strncmp(text, "{\"muster", strlen("{\"muster")) == 0)
+        error = "this is a trace; get its history with 'muster export --edn'";
+    free(text);
+    int code = error ? MUSTER_EXIT_INVALID : 0;
+    if (error)
+        fprintf(stderr, "%s:%" PRIu32 ": error: %s\n", path, line, error);
+    for (enum muster_history_rule rule = 0; !error && rule < MUSTER_HISTORY_RULES; rule++)
+        if (muster_model_has_rule(model->kind, rule))
+            code = muster_report_graver(code, check_rule(path, &h, model, rule));
+    muster_memory_free(&memory);
+    return code;
+}
+
+static int read_initial(struct muster_options *o, const char *value, struct muster_model *model,
+                        struct muster_memory *memory)
+{
+    if (model->kind != MUSTER_MODEL_REGISTER && model->kind != MUSTER_MODEL_KV)
+        return muster_options_usage(o, "'--initial' needs the model register or kv");
+    struct muster_notation n = muster_notation_open(muster_text_bytes(value));
+    if (muster_notation_value(&n) && muster_notation_peek(&n) < 0)
+        model->initial =
+            muster_memory_copy(memory, n.field[MUSTER_OP_VALUE], strlen(n.field[MUSTER_OP_VALUE]));
+    muster_notation_close(&n);
+    return model->initial ? 0 : muster_options_invalid(o, OPT_INITIAL, value, "expected JSON");
+}
+
+static int read_model(struct muster_options *o, const char *const value[OPTIONS],
+                      struct muster_model *model, struct muster_memory *memory)
+{
+    const char *name = value[OPT_MODEL];
+    if (!name)
+        return muster_options_usage(o, "no '--model' given: %s", options[OPT_MODEL].help);
+    if (value[OPT_STEPS] && !muster_options_number(value[OPT_STEPS], 1, INT64_MAX, &model->steps))
+        return muster_options_invalid(o, OPT_STEPS, value[OPT_STEPS], "expected a positive number");
+    if (value[OPT_MEMORY] &&
+        !muster_options_number(value[OPT_MEMORY], 1, MUSTER_MODEL_MEMORY_MIB_MAX,
+                               &model->memory_mib))
+        return muster_options_invalid(o, OPT_MEMORY, value[OPT_MEMORY], "expected 1 to 16384");
+    while (model->kind < MUSTER_MODEL_LUA && strcmp(name, muster_model_names[model->kind]) != 0)
+        model->kind++;
+    if (model->kind == MUSTER_MODEL_LUA) {
+        size_t size;
+        if (!muster_ends_with(name, ".lua"))
+            return muster_options_invalid(o, OPT_MODEL, name,
+                                          "expected register, kv, mutex, set, queue or FILE.lua");
+        char *text = read_file(name, &size);
+        if (!text)
+            return MUSTER_EXIT_IO;
+        model->script = muster_memory_copy(memory, text, size);
+        model->script_name = muster_path_name(name);
+        free(text);
+    }
+    return value[OPT_INITIAL] ? read_initial(o, value[OPT_INITIAL], model, memory) : 0;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct muster_model model = {.steps = MUSTER_MODEL_STEPS,
+                                 .memory_mib = MUSTER_MODEL_MEMORY_MIB};
+    struct muster_memory memory = {0};
+    const char **paths = muster_memory_take(&memory, (size_t)o->argc * sizeof *paths);
+    const char *values[OPTIONS] = {0}, *value;
+    int i, count = 0, code = 0;
+    (void)registry;
+    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
+        if (i == MUSTER_OPTION_WRONG)
+            code = MUSTER_EXIT_USAGE;
+        else if (i == MUSTER_OPTION_OPERAND)
+            paths[count++] = value;
+        else
+            values[i] = value;
+    }
+    if (code == 0)
+        code = count > 0 ? read_model(o, values, &model, &memory)
+                         : muster_options_usage(o, "no history given");
+    if (code == 0)
+        for (i = 0; i < count; i++)
+            code = muster_report_graver(code, check_file(paths[i], &model));
+    muster_memory_free(&memory);
+    return code;
+}
+
+const struct muster_command muster_command_check = {
+    .name = "check",
+    .operands = "HISTORY…",
+    .summary = "check a history in JSON Lines, EDN or Jepsen's log format",
+    .options = options,
+    .run = run,
+};
