@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Debian's libraft 0.15 in the simulator, as it is installed: this file is its `struct raft_io`.
  * The members are fixed, and take no snapshots. docs/testing/c-libraries.md walks through it. */
+#include "examples/libraft/replicated_register.h"
 #include "wrap/raft_properties.h"
 
 #include <limits.h>
@@ -8,7 +9,7 @@
 #include <string.h>
 
 struct member {
-    struct raft raft;
+    struct raft raft; /* first, for register_serve */
     struct raft_io io;
     struct raft_fsm fsm;
     raft_io_recv_cb receive;
@@ -16,7 +17,7 @@ struct member {
     raft_term term;  /* the last one written */
     raft_index last; /* the last entry written */
     size_t end;      /* of the journal */
-    uint64_t state;  /* the state machine: a hash of all commands */
+    struct replicated_register state;
     struct muster_raft_observer observer;
 };
 
@@ -196,14 +197,13 @@ static void on_message(void *state, uint32_t from, uint64_t type, struct muster_
     m->receive(&m->io, &in);
 }
 
-/* ---- time, chance, clients ---- */
+/* ---- time and randomness ---- */
 
 /* clang-format off */
 static void on_tick(void *m) { ((struct member *)m)->tick(&((struct member *)m)->io); }
 static raft_time io_time(struct raft_io *io) { return muster_wrap_now() / 1000000; }
 static int io_random(struct raft_io *io, int min, int max) { return muster_wrap_random(min, max); }
 static int io_init(struct raft_io *io, raft_id id, const char *address) { return 0; }
-static void on_applied(struct raft_apply *request, int status, void *result) { raft_free(request); }
 /* clang-format on */
 
 static int io_start(struct raft_io *io, unsigned ms, raft_io_tick_cb tick, raft_io_recv_cb receive)
@@ -211,24 +211,6 @@ static int io_start(struct raft_io *io, unsigned ms, raft_io_tick_cb tick, raft_
     struct member *m = io->impl;
     m->tick = tick, m->receive = receive;
     muster_wrap_every(ms * MUSTER_MILLISECOND, on_tick, m);
-    return 0;
-}
-
-static void submit_command(void *state)
-{
-    struct member *m = state;
-    if (raft_state(&m->raft) != RAFT_LEADER)
-        return;
-    struct raft_buffer command = {raft_malloc(sizeof(uint64_t)), sizeof(uint64_t)};
-    *(uint64_t *)command.base = muster_wrap_random(1, UINT32_MAX);
-    if (raft_apply(&m->raft, raft_malloc(sizeof(struct raft_apply)), &command, 1, on_applied) != 0)
-        muster_wrap_fail("raft_apply: %s", raft_errmsg(&m->raft));
-}
-
-static int apply_command(struct raft_fsm *fsm, const struct raft_buffer *command, void **result)
-{
-    *(uint64_t *)fsm->data = *(uint64_t *)fsm->data * 31 + *(const uint64_t *)command->base;
-    *result = NULL;
     return 0;
 }
 
@@ -243,7 +225,7 @@ static void start(void *state)
         .start = io_start, .set_term = io_set_term, .set_vote = io_set_vote, .send = io_send,
         .append = io_append, .truncate = io_truncate, .time = io_time, .random = io_random};
     /* clang-format on */
-    m->fsm = (struct raft_fsm){.version = 1, .data = &m->state, .apply = apply_command};
+    m->fsm = (struct raft_fsm){.version = 1, .data = &m->state, .apply = register_apply};
     if (raft_init(&m->raft, &m->io, &m->fsm, me->index + 1, me->names[me->index]) != 0)
         muster_wrap_fail("raft_init: %s", raft_errmsg(&m->raft));
     raft_set_election_timeout(&m->raft, muster_wrap_setting("election") / MUSTER_MILLISECOND);
@@ -251,7 +233,7 @@ static void start(void *state)
     raft_set_snapshot_threshold(&m->raft, UINT_MAX);
     if (raft_start(&m->raft) != 0)
         muster_wrap_fail("raft_start: %s", raft_errmsg(&m->raft));
-    muster_wrap_every(muster_wrap_setting("load"), submit_command, m);
+    muster_wrap_every(muster_wrap_setting("load"), register_load, &m->raft);
 }
 
 static struct muster_raft_entry entry_at(void *state, uint64_t index)
@@ -269,7 +251,7 @@ static void observe(void *state)
     muster_raft_observe(&m->observer, &(struct muster_raft_status){
         .term = r->current_term, .vote = r->voted_for, .leads = r->state == RAFT_LEADER,
         .last = raft_last_index(r), .stored = r->last_stored, .committed = r->commit_index,
-        .applied = r->last_applied, .digest = m->state, .entry = entry_at});
+        .applied = r->last_applied, .digest = m->state.hash, .entry = entry_at});
     /* clang-format on */
     if (r->state == RAFT_UNAVAILABLE)
         muster_wrap_fail("libraft has shut down");
@@ -283,6 +265,7 @@ int main(int argc, char **argv)
         {"pre_vote", MUSTER_WRAP_BOOLEAN, false},
         {"sync_votes", MUSTER_WRAP_BOOLEAN, true}, /* false: a misuse of the library … */
         {"sync_log", MUSTER_WRAP_BOOLEAN, true},   /* … and another */
+        {"log_reads", MUSTER_WRAP_BOOLEAN, true},  /* false: the leader reads its own state */
         {NULL},
     };
     static const char *const messages[] = {"", "append", "appended", "vote_ask", "vote", NULL};
@@ -290,7 +273,8 @@ int main(int argc, char **argv)
     /* clang-format off */
     static const struct muster_wrapped libraft = {.name = "libraft", .settings = settings,
         .state_size = sizeof(struct member), .start = start, .message = on_message,
-        .observe = observe, .message_names = messages, .note_names = notes};
+        .input = register_serve, .observe = observe,
+        .message_names = messages, .note_names = notes};
     /* clang-format on */
     static struct raft_heap heap = {NULL, heap_malloc, heap_free, heap_calloc, heap_realloc};
     raft_heap_set(&heap);

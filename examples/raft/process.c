@@ -29,6 +29,8 @@ static void digest(const void *self, struct muster_digest *d)
     muster_digest_bytes(d, &m->votes, sizeof m->votes);
     muster_digest_bytes(d, m->next, m->place.count * sizeof m->next[0]);
     muster_digest_bytes(d, m->match, m->place.count * sizeof m->match[0]);
+    if (m->service.used)
+        muster_digest_bytes(d, m->service.waiting, sizeof m->service.waiting);
     muster_digest_time(d, raft_deadline(m));
 }
 
@@ -74,7 +76,7 @@ const struct muster_process raft_process = {
     .config_load = config_load,
     .size = size,
     .init = init,
-    .handle = raft_handle,
+    .handle = raft_serve,
     .deadline = raft_deadline,
     .digest = digest,
     .describe = describe,

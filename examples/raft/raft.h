@@ -60,6 +60,15 @@ struct raft_config {
     muster_dur load;                /* the leader appends a command of its own that often; 0: not */
 };
 
+/* The application (register.c). */
+struct raft_register {
+    uint64_t value; /* 0: never written */
+    bool used;      /* a client has submitted an entry here */
+    struct raft_request {
+        uint32_t id, term;
+    } waiting[RAFT_LOG_MAX + 1]; /* by index; id 0: none */
+};
+
 struct raft {
     const struct raft_config *config;
     struct muster_place place;
@@ -76,11 +85,14 @@ struct raft {
     /* The journal on disk: its records are numbered from 1 on. */
     uint32_t written, synced;          /* up to these */
     uint32_t record[RAFT_LOG_MAX + 1]; /* the one that holds the entry; of 0: term and vote */
+    struct raft_register service;
 };
 
 /* The door and its timer, as in the table of a process (config/process.h). */
 void raft_handle(void *self, const struct muster_input *in, struct muster_effects *out);
 muster_time raft_deadline(const void *self);
+/* raft_handle, plus the operations of a workload. */
+void raft_serve(void *self, const struct muster_input *in, struct muster_effects *out);
 
 extern const struct muster_process raft_process;
 extern const struct muster_property *const raft_properties[]; /* ends with null */

@@ -212,7 +212,8 @@ unit_programs = {
   },
   'sim': {
     'dependencies': [schema_dep, xxhash_dep],
-    'sources': ['../../examples/raft/process.c', '../../examples/raft/raft.c'],
+    'sources': ['../../examples/raft/process.c', '../../examples/raft/raft.c',
+      '../../examples/raft/register.c'],
     'tests': [
       'arena',
       'astra_scripts',
@@ -224,6 +225,7 @@ unit_programs = {
       'explore_names',
       'html_report',
       'line',
+      'linearize',
       'numbers',
       'parsed_records',
       'plan',

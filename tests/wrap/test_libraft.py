@@ -31,6 +31,11 @@ class Libraft(Case):
                              key + "=false", code=1)
             self.assertIn(name + " violated", said)
 
+    def test_reads_that_bypass_the_log_are_not_linearizable(self):
+        said = self.call("run", os.path.join(SCENARIOS, "libraft-clients.yaml"), "--with",
+                         "log_reads=false", code=1)
+        self.assertIn("linearizable violated", said)
+
     def test_the_fuzzer_finds_each_misuse_and_its_finding_passes_once_that_is_mended(self):
         with open(STOCK, encoding="utf-8") as file:
             stock = file.read()
