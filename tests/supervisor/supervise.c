@@ -151,7 +151,7 @@ int main(int argc, char **argv)
     const char *spin_limit = getenv("SPIN_LIMIT_NS");
     struct muster_random network = {strtoull(argv[2], NULL, 10)};
     const struct muster_supervisor_options options = {
-        .callbacks = {is_cut, latency, printed, ended, .warned = warned},
+        .callbacks = {is_cut, latency, printed, .ended = ended, .warned = warned},
         .cookie = &network,
         .seed = network.state,
         .directory = argv[1],
