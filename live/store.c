@@ -116,6 +116,8 @@ void muster_live_store_request(struct muster_live_store *s, uint64_t tag, struct
         store_request_end(s, r, MUSTER_STATUS_REFUSED);
         return;
     }
+    if (s->sentinel)
+        store_sentinel_check(s);
     struct store_connection *c = subscription ? NULL : s->commands;
     store_wake_at(s, r->due);
     store_session_add(c ? c : store_connection_new(s, subscription, patience), r);

@@ -149,8 +149,12 @@ static void set_place(struct store_place *p, const struct muster_store_place *na
 static void on_primary(struct muster_live_store *s, const struct muster_store_place *primary,
                        const char *why)
 {
-    if (primary)
+    const struct muster_store_place *known = &s->place[0].name;
+    if (primary && (primary->port != known->port || strcmp(primary->host, known->host) != 0)) {
+        if (s->commands && s->commands->state == STORE_READY)
+            store_connection_lose(s->commands, "Sentinel names another primary");
         set_place(&s->place[0], primary);
+    }
     for (struct store_connection *c = s->connections; c; c = c->next) {
         if (c->state == STORE_ASKING && primary)
             connect_place(c);

@@ -12,12 +12,14 @@
 #include <stdlib.h>
 
 #define PATIENCE (500 * MUSTER_MILLISECOND) /* then ask the next one */
+#define CHECK_EVERY (500 * MUSTER_MILLISECOND) /* at most; only when a request is sent */
 
 struct store_sentinel {
     struct muster_live_store *of;
     struct muster_live_store *store; /* the connection to the Sentinels */
     store_sentinel_answer *answer;
     bool asking;
+    muster_time asked_at; /* lease clock */
 };
 
 static bool read_text(struct muster_flat_reader *r, char *text, size_t size)
@@ -64,7 +66,7 @@ static void on_input(void *host, const struct muster_input *in)
     struct muster_store_place primary;
     char why[TEXT_MAX];
     bool found = read_primary(in, &primary, why);
-    if (q->store->commands) /* questions are rare: do not keep the connection */
+    if (q->store->commands) /* the next question may go to another Sentinel */
         store_connection_drop(q->store->commands);
     q->asking = false;
     q->answer(q->of, found ? &primary : NULL, found ? "" : why);
@@ -129,8 +131,16 @@ void store_sentinel_ask(struct muster_live_store *s)
     muster_flat_text(&w, MUSTER_FLAT_BULK, s->config.sentinel.master);
     assert(!w.full);
     q->asking = true;
+    q->asked_at = muster_live_clock();
     q->store->connect_at = 0; /* the connection to Redis has waited already */
     muster_live_store_request(q->store, 1, muster_flat_written(&w), PATIENCE);
+}
+
+void store_sentinel_check(struct muster_live_store *s)
+{
+    if (s->commands && s->commands->state == STORE_READY &&
+        muster_time_since(muster_live_clock(), s->sentinel->asked_at) >= CHECK_EVERY)
+        store_sentinel_ask(s);
 }
 
 static void on_closed(void *cookie)

@@ -21,6 +21,10 @@ void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *ans
 /* Ask for the primary, unless a question is pending. The answer comes from the loop. */
 void store_sentinel_ask(struct muster_live_store *s);
 
+/* Ask again while connected, at a limited rate. After a planned failover the old primary goes on
+ * accepting writes for seconds, and only the Sentinels know that these will be lost. */
+void store_sentinel_check(struct muster_live_store *s);
+
 /* Close it, and release the store's handle when it has closed. */
 void store_sentinel_close(struct muster_live_store *s);
 

@@ -25,7 +25,11 @@ static uint64_t load_set(const struct muster_doc *list, const struct muster_plac
         while (i < p->count && strcmp(p->names[i], one->text) != 0)
             i++;
         if (i == p->count)
-            muster_refuse(d, one->mark, "'%.60s' is not among the members", one->text);
+            muster_refuse(
+                d, one->mark,
+                "'%.60s' is not among the members; keep a departing voter at the end of that "
+                "list, and set 'voters' to the new number of voters",
+                one->text);
         else if (set >> i & 1)
             muster_refuse(d, one->mark, "'%.60s' is there twice", one->text);
         else

@@ -116,7 +116,8 @@ void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct
         return;
     struct muster_lease_view v = {.voter = c->members.voter,
                                   .present = c->members.present,
-                                  .shares_settings = c->settings.known};
+                                  .shares_settings = c->settings.known,
+                                  .asked = c->poll_sent};
     struct muster_bytes leader = next_text(&r), epoch = next_text(&r), decision = next_text(&r);
     v.leader_text = leader;
     v.has_leader = parse_leader(c, leader);
@@ -127,9 +128,10 @@ void poll_reply_done(struct muster_redis_coordinator *c, muster_time now, struct
         muster_members_read(&c->members, now, i, next_text(&r));
     twin_check(c, now, out);
     muster_members_polled(&c->members, now, c->poll_sent, MEMBER_NOTES_MAX, out);
-    learn_decision(c, &v, decision);
     settings_polled(c, now, v.has_leader, out);
     muster_lease_polled(&c->lease, now, &v, out);
+    if (!muster_lease_record_may_be_stale(&c->lease))
+        learn_decision(c, &v, decision);
     if (c->replicates_ledger)
         muster_replication_polled(&c->replication, now, &c->lease, &v, out);
     try_bootstrap(c, &v, out);

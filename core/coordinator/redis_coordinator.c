@@ -54,6 +54,7 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
     muster_lease_init(&c->lease, c->cfg, c->place, c->incarnation, in->start.seed, in->now);
     muster_subscription_init(&c->subscription, in->start.seed + 1);
     bool is_old = (in->start.flags & MUSTER_START_SETTINGS) == 0 || c->cfg->release_0_1;
+    c->lease.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
     settings_start(c, in->now, !is_old);
     c->replication.boot = is_old ? 0 : muster_durable_boot(in->data);
     c->answered = in->now;
@@ -144,6 +145,9 @@ static void poll_answered(struct muster_redis_coordinator *c, const struct muste
         c->unpublished = false;
     }
     c->poll_at = muster_time_add(c->poll_sent, poll_pause(c));
+    const muster_time ends = muster_lease_record_ends(&c->lease);
+    if (ends > in->now)
+        c->poll_at = muster_time_min(c->poll_at, ends);
 }
 
 /* True for a request whose success only means that the next one of its kind may be sent. */

@@ -140,7 +140,11 @@ static void put_script(const struct muster_redis_coordinator *c, struct muster_f
 static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_writer *w)
 {
     char room[MUSTER_NAME_MAX + 40];
-    put_script(c, w, c->lease.shares_settings ? MUSTER_SCRIPT_ACQUIRE : MUSTER_SCRIPT_ACQUIRE_0_1);
+    const bool guards = muster_lease_guards_record(&c->lease);
+    put_script(c, w,
+               guards                     ? MUSTER_SCRIPT_ACQUIRE_GUARDED
+               : c->lease.shares_settings ? MUSTER_SCRIPT_ACQUIRE
+                                          : MUSTER_SCRIPT_ACQUIRE_0_1);
     put_text(w, "2");
     put_key(c, w, "leader", NULL);
     put_key(c, w, "epoch", NULL);
@@ -154,10 +158,14 @@ static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_w
     muster_text_add_hex(&t, c->incarnation.high, 16);
     muster_text_add_hex(&t, c->incarnation.low, 16);
     put_text(w, room);
-    put_milliseconds(w, c->cfg->lease_ttl);
+    put_milliseconds(w, muster_lease_record_ttl(&c->lease));
     put_text(w, muster_lease_dead_record(&c->lease));
     if (c->lease.shares_settings)
         put_number(w, c->lease.trusts_store ? EPOCHS_LEFT_OUT : 0);
+    if (guards) {
+        put_number(w, c->lease.script.expects_record);
+        put_number(w, c->lease.script.expected_counter);
+    }
 }
 
 void send_script(struct muster_redis_coordinator *c, muster_time now, struct muster_effects *out)
@@ -166,7 +174,8 @@ void send_script(struct muster_redis_coordinator *c, muster_time now, struct mus
     if (!c->whole_script) /* after NOSCRIPT: the same script again, with its text */
         muster_lease_script_sent(l, now, out);
     bool acquire = l->script.wanted == MUSTER_LEASE_ACQUIRE;
-    struct muster_flat_writer w = begin_command(out, acquire ? 10 + l->shares_settings : 7);
+    const uint32_t optional = l->shares_settings + (muster_lease_guards_record(l) ? 2 : 0);
+    struct muster_flat_writer w = begin_command(out, acquire ? 10 + optional : 7);
     if (acquire) {
         put_acquire(c, &w);
     } else {
@@ -175,7 +184,7 @@ void send_script(struct muster_redis_coordinator *c, muster_time now, struct mus
         put_key(c, &w, "leader", NULL);
         put_text(&w, l->script.expected);
         put_text(&w, l->script.written);
-        put_milliseconds(&w, c->cfg->lease_ttl);
+        put_milliseconds(&w, muster_lease_record_ttl(l));
     }
     send_command(c, MUSTER_ASK_SCRIPT, &w, out);
 }

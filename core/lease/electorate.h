@@ -23,6 +23,10 @@
  * of the old set has the new generation by then, so the old generation elects nobody again. And any
  * leader that the new set elects alone later shares a voter with the new half.
  *
+ * A leader of the old generation keeps its lease meanwhile: restarted voters go on echoing the pair
+ * that they had promised, and R5's wait follows each echo. Its majority shares a voter with the old
+ * half of any joint majority, so the first joint election comes after its lease or its release.
+ *
  * The next change may begin when this one is settled on every voter's disk. A state that is not
  * known to be settled is not valid in the generation after it, nor with a config that leaves the
  * old electorate out. */

@@ -11,8 +11,8 @@
  *
  * Where the store is the authority (muster_config_trusts_store), its reply takes the place of the
  * majority: a candidate leads as soon as the store has acknowledged its acquire. Nobody promises,
- * echoes or waits, and whoever finds no leader record takes it: a store that forgets makes two
- * leaders.
+ * echoes or waits for a promise. A leader record that vanishes is waited out (lost_record.c), but a
+ * store that splits or rolls back makes two leaders.
  *
  * The coordinator tells the lease what a poll has shown, how writes ended, and the time. The lease
  * answers with wishes: a script to run, a state to write to disk, "publish my record", "wake the
@@ -92,6 +92,20 @@ static inline const char *muster_lease_dead_record(const struct muster_lease *l)
 {
     return l->seen.is_dead ? l->seen.text : "";
 }
+
+/* ---- a store that is the authority, and may lose the leader record (lost_record.c) ---- */
+
+/* True if the lease of another member may rest on the leader record alone. */
+static inline bool muster_lease_guards_record(const struct muster_lease *l)
+{
+    return l->trusts_store && l->since_0_3 && l->place->voters > 1;
+}
+/* How long the store is to keep a leader record or tombstone of this member. */
+muster_dur muster_lease_record_ttl(const struct muster_lease *l);
+/* When a guarded record counts as dead unless it is renewed; MUSTER_NEVER: no live one is known. */
+muster_time muster_lease_record_ends(const struct muster_lease *l);
+/* True if a guarded record may be older than its lease, so that its writer may be long dead. */
+bool muster_lease_record_may_be_stale(const struct muster_lease *l);
 
 /* ---- the voter's state on disk ---- */
 
@@ -198,6 +212,8 @@ static inline bool muster_lease_is_fit(const struct muster_lease *l)
 void muster_lease_publish(const struct muster_lease *l, struct muster_member_record *record);
 /* The promise to publish; epoch 0 before the first. */
 struct muster_pair muster_lease_promise(const struct muster_lease *l);
+/* The lease_ttl of version 0.1.0 as the config states it, or else that version's default. */
+muster_dur muster_lease_old_length(const struct muster_config *cfg);
 /* How long the lease of an attempt may last: the attempt says so, or it is one of version 0.1.0. */
 muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt);
 /* The longest lease that this member may have backed, or would ask for. */

@@ -41,7 +41,7 @@ static const struct muster_layout muster_lease_voter_layout =
 static const struct muster_layout muster_lease_seen_layout =
     MUSTER_LAYOUT(struct lease_seen,
                   KEPT(struct lease_seen, text, since, is_dead, nobody_leads, is_present, counter,
-                       known, missing_since, length, released, first_poll));
+                       known, missing_since, length, released, asked, written_after, may_be_stale));
 
 static const struct muster_layout muster_lease_candidate_layout =
     MUSTER_LAYOUT(struct lease_candidate,

@@ -43,6 +43,13 @@ void lease_plan_campaign(struct muster_lease *l, muster_time now,
 void lease_acquired(struct muster_lease *l, muster_time now, const struct muster_leader_record *r,
                     struct muster_bytes text, struct muster_effects *out);
 
+/* ---- lost_record.c ---- */
+
+/* Remember whether a poll showed a leader record. */
+void lease_watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v);
+/* When the lease of a record that has vanished is surely over; 0: there is none to wait for. */
+muster_time lease_lost_record_end(const struct muster_lease *l);
+
 /* ---- leader.c ---- */
 
 /* A majority, or the store where it is the authority, has confirmed the acquire (counter 0) or the

@@ -42,6 +42,8 @@ void muster_lease_script_sent(struct muster_lease *l, muster_time now, struct mu
         memset(l->leader.sent, 0xff, sizeof l->leader.sent);
         lease_remember_sending(l, 0, now);
         lease_forget_record(l);
+        l->script.expects_record = l->seen.is_present;
+        l->script.expected_counter = l->seen.counter;
         muster_put_note(out, MUSTER_NOTE_CAMPAIGN, l->known, l->pair.attempt);
         return;
     }

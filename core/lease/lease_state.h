@@ -29,6 +29,7 @@ struct muster_lease_view {
     /* By voter: it waits for as long as a lease lasts, whatever its own settings. Null: none does.
      */
     const bool *shares_settings;
+    muster_time asked; /* when the poll was sent */
 };
 
 /* A script that the lease wants to be run in the store; at most one at a time. */
@@ -66,9 +67,11 @@ struct lease_seen {
     bool is_present;           /* the last poll showed a record or a tombstone, … */
     uint64_t counter, known;   /* … this epoch counter, and this was the highest known epoch */
     muster_time missing_since; /* all polls since then showed no record, and those two numbers */
-    muster_dur length;         /* of the last lease that was read */
+    muster_dur length;         /* of the last record read; 0: it was released or our own */
     uint64_t released;         /* epoch of the last tombstone that was read */
-    muster_time first_poll;
+    muster_time asked;         /* when the last poll was sent, … */
+    muster_time written_after; /* … and the last one that showed another record; 0: none did */
+    bool may_be_stale;         /* that was more than a lease ago */
 };
 
 /* When this member may try to become the leader (R12, R15). */

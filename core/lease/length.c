@@ -5,13 +5,18 @@
  * may last, whatever its own lease_ttl is. Members of version 0.1.0 neither publish nor read a
  * length. They lead and wait for their own lease_ttl, which the others measure by the TTL of the
  * leader record. Their votes count only for a lease that is no longer than that. A voter that backs
- * one of them waits for the longest time that its lease_ttl can be. */
+ * one of them waits for the longest time that its lease_ttl can be.
+ *
+ * A measurement is too short if the store's clock jumps forward. So unless it confirms the own
+ * lease_ttl, the lease counts as at least that version's default, or as `old_lease_ttl`. */
 #include "core/lease/lease_parts.h"
 
 /* The lease_ttl of a version 0.1.0 leader counts as this many times the own one until it is
  * measured. */
 #define IN_DOUBT 2
 #define STEPS    32 /* lengths are rounded down to this fraction of the own lease_ttl */
+
+#define OLD_DEFAULT (15 * MUSTER_SECOND) /* lease_ttl of version 0.1.0 */
 
 muster_dur lease_stretched(const struct muster_lease *l, muster_dur length)
 {
@@ -22,6 +27,19 @@ muster_dur lease_stretched(const struct muster_lease *l, muster_dur length)
            (length % MUSTER_PPM * drift + MUSTER_PPM - 1) / MUSTER_PPM;
 }
 
+muster_dur muster_lease_old_length(const struct muster_config *cfg)
+{
+    return cfg->old_lease_ttl > 0 ? cfg->old_lease_ttl : OLD_DEFAULT;
+}
+
+/* A measurement is as precise as the time between two polls. */
+static bool is_measured_as_own(const struct muster_lease *l)
+{
+    const struct muster_old_lease old = l->others.old_lease;
+    return old.least <= l->cfg->lease_ttl && l->cfg->lease_ttl <= old.most &&
+           old.most - old.least <= l->cfg->poll_every + l->cfg->poll_every / 2;
+}
+
 muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt)
 {
     muster_dur own = l->cfg->lease_ttl, said = muster_attempt_length(attempt);
@@ -30,6 +48,8 @@ muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt
     if (said > 0)
         return said;
     muster_dur most = l->others.old_lease.most > 0 ? l->others.old_lease.most : IN_DOUBT * own;
+    if (l->since_0_3 && (l->cfg->old_lease_ttl > 0 || !is_measured_as_own(l)))
+        most = muster_time_max(most, muster_lease_old_length(l->cfg));
     return most > own ? most : own;
 }
 

@@ -10,6 +10,15 @@ static uint32_t needed(const struct muster_lease *l, enum muster_electorate whic
     return muster_electorate_size(l->place, which) / 2 + 1;
 }
 
+/* A voter that has moved on to the next electorate elects nobody in ours. But its promise still
+ * binds it, so its echoes extend a lease that exists (electorate.h). */
+static bool is_of_electorate(const struct muster_lease *l, const struct muster_member_record *m)
+{
+    return m->electorate == l->electorate.digest ||
+           (l->since_0_3 && l->state == MUSTER_LEASE_LEADING &&
+            m->generation == l->electorate.generation + 1);
+}
+
 /* This voter counts for us: it is of our electorate, has promised our pair, and promises nothing
  * else while our lease lasts. */
 static bool stands_behind(const struct muster_lease *l, const struct muster_lease_view *v,
@@ -17,8 +26,8 @@ static bool stands_behind(const struct muster_lease *l, const struct muster_leas
 {
     const struct muster_member_record *m = &v->voter[voter];
     return voter == l->place->index ||
-           (v->present[voter] && m->electorate == l->electorate.digest &&
-            muster_member_is_voting(m) && muster_pair_equal(m->promise, l->pair) &&
+           (v->present[voter] && is_of_electorate(l, m) && muster_member_is_voting(m) &&
+            muster_pair_equal(m->promise, l->pair) &&
             lease_is_awaited(l, v, voter, l->leader.length));
 }
 

@@ -10,6 +10,7 @@ core_sources += files(
   'lease_pause.c',
   'lease_scripts.c',
   'length.c',
+  'lost_record.c',
   'majority.c',
   'own_leader_record.c',
   'voter.c',

@@ -174,7 +174,7 @@ static void remember_attempt(struct muster_astra_lock *l, struct muster_bytes at
     muster_text_add_bytes(&t, attempt);
 }
 
-/* True if this attempt belongs to a twin that took the lock from this process. */
+/* True if this attempt may belong to a twin, rather than to a former life of this member. */
 static bool is_of_twin(struct muster_astra_lock *l, struct muster_bytes attempt)
 {
     struct muster_text t;
@@ -187,7 +187,7 @@ static bool is_of_twin(struct muster_astra_lock *l, struct muster_bytes attempt)
         t = muster_text_in(l->twin, sizeof l->twin);
         muster_text_add_bytes(&t, incarnation);
     }
-    return l->has_twin && muster_text_equal(incarnation, l->twin);
+    return l->has_twin && (l->spares_any_twin || muster_text_equal(incarnation, l->twin));
 }
 
 enum muster_astra_news muster_astra_lock_seen(struct muster_astra_lock *l, muster_time asked,

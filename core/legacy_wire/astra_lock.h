@@ -14,7 +14,8 @@
  * The lock contains only an id, so the Python package cannot tell two leaderships of one member
  * apart. muster can, because each TAKE writes its attempt beside the lock. Every script compares
  * the attempt as well, so a command that the store executes late cannot change a newer lock. If a
- * member loses the lock to its own name, it has a twin, and leaves the lock to that. */
+ * member loses the lock to its own name, it has a twin, and from then on releases only locks of
+ * its own incarnation. */
 #ifndef MUSTER_CORE_LEGACY_WIRE_ASTRA_LOCK_H
 #define MUSTER_CORE_LEGACY_WIRE_ASTRA_LOCK_H
 
@@ -40,6 +41,7 @@ struct muster_astra_lock {
     bool lost;                              /* the lock was lost; the next poll shows to whom */
     bool has_twin;                          /* the lock was lost to the own name … */
     char twin[MUSTER_ASTRA_ATTEMPT_MAX];    /* … and to this incarnation; empty: it has none */
+    bool spares_any_twin;                   /* false: only that one, to replay version 0.2.0 */
     /* The member that gets the lock at the release; empty: none. */
     char successor[MUSTER_NAME_MAX + 1];
     enum muster_astra_script script; /* wanted or running */

@@ -194,6 +194,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
 {
     assert(!n->started);
     n->started = true;
+    n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
     /* Intents are unique across members and incarnations: 44 random bits, and 256 intents for
@@ -443,7 +444,7 @@ static void ask_targets(struct muster_node *n, struct muster_effects *out)
 {
     if (muster_question_equal(standing(n)->question, n->self.asked))
         return;
-    bool idle = n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
+    bool idle = node_is_drained(n);
     if (muster_probe_advance(&n->probe, n->now, standing(n)->question, idle, &n->self, out))
         n->kind->vote(touch(n), &n->self);
 }
@@ -471,7 +472,7 @@ static void leave(struct muster_node *n, struct muster_effects *out)
 {
     if (!n->draining)
         return;
-    bool idle = n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
+    bool idle = node_is_drained(n);
     if (!standing(n)->leaving && idle && !muster_duty_may_run(&n->duty)) {
         if (n->drain_by == MUSTER_NEVER)
             n->drain_by = muster_time_add(n->now, n->cfg.renew_deadline);

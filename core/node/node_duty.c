@@ -30,18 +30,30 @@ static struct muster_leadership leadership(const struct muster_node *n,
                                       s->until};
 }
 
+/* No other member can start the program while this one keeps the lease for its actions. So a
+ * shutdown and a handover stop the program last. */
+static bool waits_for_actions(const struct muster_node *n, const struct muster_standing *s)
+{
+    if (!n->stops_program_last)
+        return false;
+    if (s->yielding)
+        return !n->plan->idle(n->orchestrator);
+    return n->draining && !node_is_drained(n);
+}
+
 void node_duty_advance(struct muster_node *n, const struct muster_standing *s,
                        struct muster_effects *out)
 {
     const struct muster_leadership known = leadership(n, s);
+    const bool waits = waits_for_actions(n, s);
     const struct muster_duty_view view = {.now = n->now,
                                           .epoch = known.epoch,
                                           .leader = known.leader,
                                           .is_own = s->leadership_lasts && known.epoch > 0,
                                           .until = known.until,
-                                          .may_start = s->leads,
-                                          .yielding = s->yielding,
-                                          .draining = n->draining};
+                                          .may_start = s->leads && !n->draining,
+                                          .yielding = s->yielding && !waits,
+                                          .draining = n->draining && !waits};
     muster_duty_advance(&n->duty, &view, out);
     keep_lease_for_program(n);
 }

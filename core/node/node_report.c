@@ -91,14 +91,15 @@ static bool store_refuses(const struct muster_node *n, const struct muster_node_
            muster_time_since(r->now, taken) > 2 * n->cfg.heartbeat_every + n->cfg.poll_every;
 }
 
-/* A voter that was away during an election must wait before it promises (R5). */
+/* A voter that was away during an election must wait before it promises (R5). One whose floor or
+ * promise is above the epoch can back only the next leader. */
 static bool owes_promise(const struct muster_node *n, const struct muster_node_report *r,
                          uint32_t index)
 {
     if (!view_of(n) || r->epoch == 0 || strcmp(r->leader, n->place.names[index]) == 0 ||
         muster_electorate_trusts_store(&n->place, &n->cfg))
         return false;
-    return view_of(n)->members(n->coordinator)->at[index].record.promise.epoch < r->epoch;
+    return view_of(n)->members(n->coordinator)->at[index].record.promise.epoch != r->epoch;
 }
 
 static void report_members(const struct muster_node *n, struct muster_node_report *r)
@@ -111,6 +112,9 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
         m->is_voter = muster_electorate_has(&n->place, MUSTER_ELECTORATE_NOW, i);
         r->voter_count += m->is_voter;
         m->owes_promise = m->is_voter && owes_promise(n, r, i);
+        m->needs_election =
+            m->owes_promise &&
+            view_of(n)->members(n->coordinator)->at[i].record.promise.epoch > r->epoch;
         if (i == n->place.index)
             report_self(n, r, m);
         else

@@ -16,6 +16,7 @@ struct muster_member_report {
     char name[MUSTER_NAME_MAX + 1];
     bool is_voter;
     bool owes_promise; /* it is a voter, and has not promised the leadership that lasts */
+    bool needs_election;            /* … and never can, because it is bound to a higher epoch */
     enum muster_liveness liveness;  /* UNSEEN: also while the store is lost */
     muster_time heard_at;           /* when its record last advanced; 0: never */
     enum muster_member_state state; /* as it was last published; 0: unknown */

@@ -41,20 +41,22 @@ static const struct muster_layout muster_probe_layout =
                   PART(struct muster_probe, question, muster_question_layout));
 
 /* `block` and `duty` are parts of their own. */
-static const struct muster_layout muster_node_layout = MUSTER_LAYOUT(
-    struct muster_node,
-    LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
-             orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator, work, duty),
-    KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples, sampled,
-         inherited, drain_by, started, led, draining, stopped, cycle_due, since_0_3),
-    PART(struct muster_node, inherited_version, muster_ledger_version_layout),
-    PART(struct muster_node, health, muster_health_layout),
-    PART(struct muster_node, self, muster_self_layout),
-    INDEX(struct muster_node, sampled_size, sizeof((struct muster_node *)0)->sampled),
-    PART(struct muster_node, store_errors, muster_store_errors_layout),
-    PART(struct muster_node, seal, muster_seal_layout),
-    PART(struct muster_node, local_ledger, muster_local_ledger_layout),
-    PART(struct muster_node, probe, muster_probe_layout));
+static const struct muster_layout muster_node_layout =
+    MUSTER_LAYOUT(struct muster_node,
+                  LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
+                           orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator,
+                           work, duty),
+                  KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
+                       sampled, inherited, drain_by, started, led, draining, stopped, cycle_due,
+                       stops_program_last, since_0_3),
+                  PART(struct muster_node, inherited_version, muster_ledger_version_layout),
+                  PART(struct muster_node, health, muster_health_layout),
+                  PART(struct muster_node, self, muster_self_layout),
+                  INDEX(struct muster_node, sampled_size, sizeof((struct muster_node *)0)->sampled),
+                  PART(struct muster_node, store_errors, muster_store_errors_layout),
+                  PART(struct muster_node, seal, muster_seal_layout),
+                  PART(struct muster_node, local_ledger, muster_local_ledger_layout),
+                  PART(struct muster_node, probe, muster_probe_layout));
 
 bool muster_node_list_parts(struct muster_node *n, struct muster_state *s)
 {

@@ -40,11 +40,18 @@ struct muster_node {
     bool orchestrator_rests; /* node_rest.h */
     struct muster_redis_rest coordinator_rest;
     bool started, inside, led, draining, stopped;
+    bool stops_program_last;          /* false: before actions drain, to replay version 0.2.0 */
     bool cycle_due;                   /* an evaluation waits for the health sample under way */
     void *coordinator, *orchestrator; /* in `block` */
     struct muster_work *work;         /* in `block`; null: this member takes no part in work */
     _Alignas(16) unsigned char block[];
 };
+
+/* True if no action and no work item is under way. */
+static inline bool node_is_drained(const struct muster_node *n)
+{
+    return n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
+}
 
 /* The rights that the orchestrator has with this standing. */
 struct muster_authority muster_node_authority(const struct muster_node *n,

@@ -29,6 +29,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
         return "this new voter has no vote yet; it waits for the other members";
     if (s->unfit)
         return "this voter has no valid state on its disk; mend the disk, or use voter-init";
+    if (r->members[r->index].needs_election)
+        return "this voter can back only a leader with a higher epoch; run musterctl switchover";
     if (r->members[r->index].owes_promise)
         return "this voter does not back the leader yet; it waits until older leases are over";
     return NULL;

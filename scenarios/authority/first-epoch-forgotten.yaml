@@ -1,4 +1,4 @@
-# A limit of the store's authority, and there to document it: see docs/musterd/guarantees.md. Redis loses everything before any
+# This breaks the assumption consistent_store: see docs/musterd/guarantees.md. Redis loses everything before any
 # other member has read the very first epoch. To those members it looks like a new Redis, so one of them gets that epoch again.
 version: 1
 name: first-epoch-forgotten

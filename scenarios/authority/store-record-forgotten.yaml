@@ -1,7 +1,7 @@
-# A limit of the store's authority, and there to document it: see docs/musterd/guarantees.md.
+# The others saw a lease that was never released, so they wait it out.
 include: record-forgotten.inc.yaml
 name: store-record-forgotten
-defends: a store that forgets the leader record makes a second leader at once (a limit)
+defends: R1, a store that forgets the leader record makes no second leader
 env: {AUTHORITY: store}
-expect: [{by: 30s, event: pause, of: old}]
-expect_failure: one_valid_lease
+expect: [{after: 46s, by: 50s, event: leader_elected}]
+always: [one_valid_lease, lost_lease_awaited]

@@ -1,4 +1,4 @@
-# A limit of the store's authority, and there to document it: see docs/musterd/guarantees.md.
+# This breaks the assumption consistent_store: see docs/musterd/guarantees.md.
 include: split.inc.yaml
 name: store-split
 defends: a store that is split in two has two leaders (a limit)

@@ -1,6 +1,6 @@
 # A fourth voter joins three. It starts anew with the next electorate and is let in by an operator, as
 # every voter without state; then the three are restarted one by one. While two of them hold the next
-# electorate and one does not, nobody leads by the old one; with the fourth there is a majority of
+# electorate and one does not, that one can only keep its lease; with the fourth there is a majority of
 # both, and from that election on the four are the electorate: three of them go on without the fourth.
 include: ../lease.inc.yaml
 name: add-voter
@@ -22,7 +22,7 @@ timeline:
 expect:
   - {by: 75s, after: 33s, event: voter_initialised, of: n4}
   - {event: electorate_held, count: 3}
-  - {by: 150s, after: 112s, event: electorate_settled, at_least: 3}
+  - {by: 162s, after: 112s, event: electorate_settled, at_least: 3}
   - {event: electorate_settled, count: 4}
   - {event: newcomer_waits, of: n4, at_least: 1}
   - {event: voter_unfit, count: 0}

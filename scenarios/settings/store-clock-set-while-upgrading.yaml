@@ -8,8 +8,8 @@ tags: [settings, upgrade, clock, pause, store]
 seeds: 1..50
 duration: 200s
 cluster:
-  config: {release: 0.1.0, lease_ttl: 15s}
-  configs: {shorter: {release: this, lease_ttl: 10s, renew_deadline: 8s}}
+  config: {release: 0.1.0, lease_ttl: 24s, renew_every: 3s, poll_every: 1500ms}
+  configs: {shorter: {release: this, lease_ttl: 10s, renew_deadline: 8s, request_timeout: 1s}}
 timeline:
   - {at: 40s, switchover: n3, optional: true}
   - {at: 50s, stop: [n1, n2]}
@@ -26,7 +26,7 @@ timeline:
   - {at: 63900ms, clock: store, step: +6s}
   - {at: 65000ms, clock: store, step: +6s}
   - {at: 66100ms, clock: store, step: +6s}
-  - {at: 100s, pause: n3, for: 13s}
+  - {at: 100s, pause: n3, for: 22s}
   - {at: 100500ms, store: evict, key: leader}
 expect:
   - {by: 190s, after: 120s, leader: any}

@@ -29,5 +29,5 @@ timeline:
   - {after: 7s, when: setting_differs, then: 600ms, store: evict, key: leader}
   - {at: 20s, crash: last}
   - {at: 20s, restart: last, config: store}
-fuzz: {surroundings: true, from: 7s, often: [crash, pause], length: 500ms..10s, count: 1..8}
+fuzz: {surroundings: true, often: [crash, pause], length: 500ms..10s, count: 1..8}
 eventually: [leader_returns, members_listed]

@@ -1,6 +1,5 @@
 # Redis says who leads, and restarts without its data while a new leader stands still. The others may have read its
-# epoch or not. No fault keeps a member from reading the very first epoch before: as long as nobody has read any,
-# such a Redis gives it out again.
+# epoch or not.
 version: 1
 name: stock-forgetful-store
 defends: what muster fuzz starts from holds without faults
@@ -25,5 +24,5 @@ timeline:
   - {at: 20s, step_down: leader}
   - {after: 20s, when: leader_elected, pause: leader, for: 10s}
   - {after: 20s, when: leader_elected, then: 2ms, store: crash, for: 1s}
-fuzz: {surroundings: true, faults: [reset, health], count: 1..8}
+fuzz: {surroundings: true, faults: [pause, slow, partition, link, reset, store_slow, health], count: 1..8}
 eventually: [leader_returns, members_listed]

@@ -1,9 +1,9 @@
 # A member of version 0.1.0 leads two that are upgraded with a shorter lease_ttl. They measure its lease by the clock of Redis,
-# which jumps at first. Faults begin when they have had time to measure again: until then a wrong measurement is all they have.
+# which jumps at first.
 version: 1
 name: stock-lowered-lease
 defends: what muster fuzz starts from holds without faults
-duration: 48s
+duration: 58s
 tags: [stock]
 lenient: true
 cluster:
@@ -28,7 +28,6 @@ timeline:
   - {at: 11s..12s, every: 700ms, count: 6, clock: store, step: +3s}
 fuzz:
   surroundings: true
-  from: 19s
   until: 34s
   faults: [crash, partition, store_slow]
   often: [pause, store_evict]

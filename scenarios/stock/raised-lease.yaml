@@ -21,7 +21,7 @@ cluster:
     vote_ttl: 4800ms
     health_ttl: 9600ms
   configs:
-    longer: {release: this, lease_ttl: 8s, renew_deadline: 5s}
+    longer: {release: this, lease_ttl: 8s, renew_deadline: 5s, old_lease_ttl: 4s}
 timeline:
   - {at: 6s, crash: [n1, n2]}
   - {at: 6s, restart: [n1, n2], config: longer}

@@ -21,5 +21,5 @@ cluster:
     poll_interval: 2s
 targets:
   things: {runs: default, takes: 100ms}
-fuzz: {surroundings: true}
+fuzz: {surroundings: true, often: [pause, store_evict]}
 eventually: [leader_returns, members_listed, leadership_stable, intents_end, faults_answered]

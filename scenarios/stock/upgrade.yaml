@@ -19,8 +19,8 @@ cluster:
     vote_ttl: 4800ms
     health_ttl: 9600ms
   configs:
-    newer: {release: this}
-    longer: {release: this, lease_ttl: 8s, renew_deadline: 5s}
+    newer: {release: this, old_lease_ttl: 4s}
+    longer: {release: this, lease_ttl: 8s, renew_deadline: 5s, old_lease_ttl: 4s}
 fuzz:
   surroundings: true
   until: 24s

@@ -28,6 +28,14 @@ uint64_t plan_senseless(uint32_t replicas, bool changes)
     return set;
 }
 
+uint64_t plan_excluded(const struct muster_fuzz_profile *profile)
+{
+    uint64_t set = 0;
+    for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
+        set |= profile->excluded[i].faults;
+    return set;
+}
+
 struct muster_fuzz_profile plan_profile(const struct muster_scenario *s)
 {
     const struct muster_system *system = muster_system_of(s);
@@ -38,7 +46,26 @@ struct muster_fuzz_profile plan_profile(const struct muster_scenario *s)
     if (system->fuzz_profile)
         system->fuzz_profile(s, &profile);
     profile.faults &= ~plan_senseless(s->store.replicas, s->config_count > 1);
+    profile.faults &= ~plan_excluded(&profile);
     if (s->target_count == 0)
         profile.faults &= ~(FAULT(TARGET) | FAULT(TARGET_UNFENCED));
     return profile;
+}
+
+void muster_plan_left_out(const struct muster_scenario *s,
+                          struct muster_excluded_faults ret[MUSTER_PLAN_REASONS])
+{
+    const struct muster_fuzz_profile profile = plan_profile(s);
+    const uint64_t drawable = MUSTER_FAULTS_ALL & ~plan_senseless(1, true);
+    const uint64_t breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
+    memcpy(ret, profile.excluded, sizeof profile.excluded);
+    ret += MUSTER_PLAN_EXCLUDED_MAX;
+    ret[0] = (struct muster_excluded_faults){
+        profile.faults & s->fuzz.faults & breaking,
+        "they break an assumption; drop it, or set 'surroundings: true' under 'fuzz'"};
+    ret[1] = (struct muster_excluded_faults){profile.faults & ~s->fuzz.faults,
+                                             "not among the 'faults' of 'fuzz'"};
+    ret[2] = (struct muster_excluded_faults){drawable & s->fuzz.faults & ~profile.faults &
+                                                 ~plan_excluded(&profile),
+                                             "the cluster has nothing that they apply to"};
 }

@@ -247,7 +247,7 @@ bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
  * faults may do no harm alone, but they do with others around them. */
 static void drop_broken_assumptions(struct muster_plan *p, const struct muster_scenario *s)
 {
-    p->assumptions &= ~muster_scenario_breaks(s) | p->upheld;
+    p->assumptions &= ~(muster_scenario_breaks(s) | plan_profile(s).dropped) | p->upheld;
 }
 
 /* Add liveness properties if the scenario names none: most bugs show in what remains after the

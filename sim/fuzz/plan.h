@@ -93,6 +93,11 @@ struct muster_plan {
 void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes);
 bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
                           const struct muster_scenario *s, const char **problem);
+/* The kinds of faults that are never added to a scenario, by reason. A set may be empty. Those that
+ * its system excludes come first. */
+#define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 3)
+void muster_plan_left_out(const struct muster_scenario *s,
+                          struct muster_excluded_faults ret[MUSTER_PLAN_REASONS]);
 
 /* Copy the used part. The rest of *to is undefined. */
 void muster_plan_copy(struct muster_plan *to, const struct muster_plan *from);

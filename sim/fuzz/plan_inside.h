@@ -144,6 +144,8 @@ uint64_t plan_senseless(uint32_t replicas, bool changes);
 uint64_t plan_breaking(uint32_t assumptions);
 /* The system's profile, without the faults that have nothing to act on in this scenario. */
 struct muster_fuzz_profile plan_profile(const struct muster_scenario *s);
+/* All faults that a profile excludes with a reason. */
+uint64_t plan_excluded(const struct muster_fuzz_profile *profile);
 
 /* ---- registered in sim/builtin ---- */
 

@@ -18,9 +18,9 @@ const struct muster_enhanced_config *warn_of_basic(const struct muster_scenario 
 /* ---- fuzzing ---- */
 
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p);
-/* The faults that a cluster does not promise to survive. trusted: the leases of some member depend
- * on the data in Redis. old: some member runs as version 0.1.0. */
-uint64_t musterd_unsurvivable(bool trusted, bool old);
+/* Exclude the faults that a cluster does not promise to survive. trusted: the leases of some member
+ * depend on the data in Redis. old: that member runs as version 0.1.0, or on the legacy wire. */
+void musterd_exclude_faults(struct muster_fuzz_profile *p, bool trusted, bool old);
 /* The time without faults that liveness properties need, from the times of a config. */
 muster_dur plan_quiet_time(muster_dur lease_ttl, muster_dur renew, muster_dur beat,
                            muster_dur poll);

@@ -91,15 +91,17 @@ void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame 
     const struct settings_change *change =
         one_in(r, CHANGED) ? settings_change_draw(p->voters, r) : NULL;
     const bool trusted = p->voters < 3 || (change && change->trusts);
+    struct muster_fuzz_profile profile = {0};
+    musterd_exclude_faults(&profile, trusted, change && change->old);
     draw_store(p, &o, trusted, r);
-    p->possible = f->bounds.faults & ~plan_senseless(p->replicas, change) &
-                  ~musterd_unsurvivable(trusted, change && change->old);
+    p->possible =
+        f->bounds.faults & ~plan_senseless(p->replicas, change) & ~plan_excluded(&profile);
     p->possible &= ~(FAULT(ACKNOWLEDGE) | FAULT(PROGRAM));
     if (!one_in(r, 3))
         p->possible &= ~FAULT(WORK);
     if (!one_in(r, 4))
         p->possible &= ~PLAN_ENHANCED_FAULTS;
-    p->assumptions = PLAN_ASSUMPTIONS;
+    p->assumptions = PLAN_ASSUMPTIONS & ~profile.dropped;
     draw_assumptions(p, r);
     draw_cluster(p, f, &o, change, r);
     plan_append(&o, "targets: {things: {runs: default, takes: %ums}}\n",

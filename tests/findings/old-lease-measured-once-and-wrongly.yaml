@@ -1,10 +1,10 @@
-# A limit. Two members are upgraded and get a shorter lease_ttl at once. The clock of Redis is set forward as they first measure
+# Two members are upgraded and get a shorter lease_ttl at once. The clock of Redis is set forward as they first measure
 # the old leader's lease, and that leader stands still before they can measure again. Found by muster fuzz.
 version: 1
 name: old-lease-measured-once-and-wrongly
-defends: upgrade first, then lower lease_ttl
+defends: R5, one wrong measurement does not shorten the wait
 seeds: 1..20
-duration: 30s
+duration: 40s
 cluster:
   nodes: 3
   config: {release: 0.1.0, lease_ttl: 8s, renew_deadline: 3s, poll_every: 600ms, heartbeat_every: 1s}
@@ -15,4 +15,4 @@ timeline:
   - {at: 16s, restart: [n2, n3], config: newer}
   - {at: 17s, clock: store, step: 5s}
   - {at: 17s, pause: leader, optional: true}
-expect_failure: {one_valid_lease: sometimes}
+always: [one_valid_lease]

@@ -212,6 +212,12 @@ const struct muster_scenario *muster_world_scenario(const struct muster_world *w
     return w->scenario;
 }
 
+/* This world goes on checking, whatever assumption is broken. */
+void muster_world_stop_checking(struct muster_world *w)
+{
+    (void)w;
+}
+
 void muster_judged(struct muster_world *w)
 {
     w->judging->judged++;

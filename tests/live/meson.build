@@ -41,6 +41,10 @@ test('while-leading', find_program('while-leading'), suite: ['live', 'realtime']
   depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
 test('never-twice', find_program('never-twice'), suite: ['live', 'realtime'], timeout: 300,
   depends: guard_exe, args: [musterd_exe, muster_exe, live_writer])
+if is_variable('musterctl_exe')
+  test('planned-changes', find_program('planned-changes'), suite: ['live', 'realtime', 'slow'],
+    timeout: 400, depends: guard_exe, args: [musterd_exe, musterctl_exe])
+endif
 test('log-lines', find_program('log-lines'), suite: ['live', 'realtime'], timeout: 240,
   args: musterd_exe)
 events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)

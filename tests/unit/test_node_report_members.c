@@ -145,6 +145,11 @@ TEST_IN(set_up, a_promise_of_an_older_epoch_is_owed_again_but_not_by_the_leader)
     assert_string_equal(report_at(n->now)->leader, "n2");
     for (uint32_t i = 0; i < 5; i++)
         assert_int_equal(report.members[i].owes_promise, i == 4);
+    assert_false(report.members[4].needs_election);
+    n->peer[4].promise = (struct muster_pair){1000, 0}; /* the floor of a voter-init */
+    node_wait(n, S(6));
+    assert_true(report_at(n->now)->members[4].owes_promise);
+    assert_true(report.members[4].needs_election);
 }
 
 TEST_IN(set_up, no_promise_is_owed_where_the_store_is_the_authority)

@@ -5,6 +5,7 @@
 #include "tools/muster/run_real.h"
 #include "tools/muster/stock.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,25 @@
 #define DRAWN_WEIGHT  12
 #define LEGACY_WEIGHT 4
 #define LEGACY_STOCK  "astra"
+
+/* Say which faults a scenario never gets, and why. The stock configs complement each other, so a
+ * campaign over all of them names only what musterd is not meant to survive. */
+static void say_left_out(const struct muster_fuzz_command *c, const struct muster_scenario *s)
+{
+    struct muster_excluded_faults left[MUSTER_PLAN_REASONS];
+    const bool is_chosen = c->suite.count > 0 || c->stock;
+    muster_plan_left_out(s, left);
+    for (uint32_t i = 0; i < (is_chosen ? MUSTER_PLAN_REASONS : MUSTER_PLAN_EXCLUDED_MAX); i++) {
+        if (left[i].faults == 0)
+            continue;
+        printf("%s: leaves out", s->name);
+        for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)
+            if (left[i].faults >> kind & 1)
+                printf(" %s", muster_fault_names[kind]);
+        printf(" (%s)\n", left[i].reason);
+    }
+    fflush(stdout);
+}
 
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
 static void add_frame(struct muster_fuzz_command *c, const char *path,
@@ -23,6 +43,8 @@ static void add_frame(struct muster_fuzz_command *c, const char *path,
     struct muster_plan *base = &c->bases[c->campaign.frame_count];
     if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem)) {
         c->campaign.turns[c->campaign.frame_count++].weight = weight;
+        if (!c->quiet)
+            say_left_out(c, s);
         return;
     }
     const bool error = !s->expect_failure && (c->suite.count > 0 || c->stock);

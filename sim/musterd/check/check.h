@@ -146,7 +146,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(one_leader) X(one_leader_per_epoch) X(one_valid_lease) X(lease_has_majority) \
     X(promise_only_rises) X(own_attempt) X(leader_record_kept) X(own_record) X(lease_from_sending) \
     X(campaign_above) X(campaigns_spread) X(voter_waits) X(state_kept) X(new_state_above) \
-    X(newcomer_is_new) \
+    X(newcomer_is_new) X(lost_lease_awaited) \
     X(electorate_kept) X(init_informed) X(twin_refuses) X(limits_said) X(unknown_read_first) \
     X(store_spared) X(reconnects_paced) X(steps_down_in_time) X(effect_epoch) X(no_late_effect) \
     X(no_stale_effect) X(sealed_first) X(effect_once) X(decided_with_quorum) X(decision_agreed) \

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: once faults are over and a majority is up, a leader is back within the bound. */
 #include "core/lease/electorate.h"
+#include "core/lease/lease.h"
 #include "core/lease/voter_state.h"
 #include "sim/musterd/check/check.h"
 #include "sim/world.h"
@@ -14,6 +15,8 @@ struct process {
 };
 
 struct state {
+    bool has_old_lease;  /* a member of version 0.1.0 has campaigned */
+    bool may_expire;     /* a record whose TTL is only its lease may be the latest */
     muster_dur set_back; /* the steps back of the store's clock, where version 0.1.0 takes part */
     uint64_t highest;    /* epoch that the store has given out */
     bool is_used;        /* since the last election it has given out one that is not above that */
@@ -134,6 +137,26 @@ static muster_dur attempt_with_used_epoch(const struct muster_world *w,
     return s->is_used && more > 0 ? muster_check_with_drift(c, more) : 0;
 }
 
+/* Members may have to assume a longer lease for version 0.1.0 than it has. And those that trust the
+ * store cannot tell an expired record from a lost one, so they wait for its lease once more. */
+static muster_dur wait_in_doubt(const struct muster_world *w, const struct muster_config *c)
+{
+    const struct state *s = muster_shared(w);
+    muster_dur most = 0;
+    for (uint32_t p = 0; p < muster_world_members(w); p++) {
+        const struct muster_config *own = muster_check_config_of(w, p);
+        if (own->release_0_1)
+            continue;
+        muster_dur wait = c->lease_ttl;
+        if (s->has_old_lease)
+            wait = muster_time_max(wait, muster_lease_old_length(own));
+        if (s->may_expire && muster_electorate_trusts_store(muster_world_place(w, p), own))
+            wait = muster_time_max(wait, s->has_old_lease ? 2 * own->lease_ttl : 0) + c->lease_ttl;
+        most = muster_time_max(most, wait - c->lease_ttl);
+    }
+    return most > 0 ? muster_check_with_drift(c, most) : 0;
+}
+
 static void judge_failover(struct muster_world *w, uint32_t elected)
 {
     const struct muster_config *c = muster_check_slowest_config(w);
@@ -149,6 +172,7 @@ static void judge_failover(struct muster_world *w, uint32_t elected)
     muster_judged(w);
     muster_time lost = leaderless_since(w, elected);
     from = muster_time_max(from, lost);
+    bound += wait_in_doubt(w, c);
     if (lost != MUSTER_NEVER && now - from > bound)
         muster_violated(w,
                         "%s: no leader for " SECONDS " since " SECONDS
@@ -168,10 +192,25 @@ HANDLER(on_acquired, void, own)
         s->is_used = true;
 }
 
+static bool has_short_ttl(const struct muster_world *w, const struct muster_record *r)
+{
+    return config_of(w, r)->release_0_1 ||
+           !muster_electorate_trusts_store(muster_world_place(w, r->process), config_of(w, r));
+}
+
+HANDLER(on_campaign, void, own)
+{
+    struct state *s = muster_shared(w);
+    s->has_old_lease |= config_of(w, r)->release_0_1;
+    s->may_expire |= has_short_ttl(w, r);
+}
+
 HANDLER(on_elected, void, own)
 {
+    struct state *s = muster_shared(w);
     judge_failover(w, r->process);
-    ((struct state *)muster_shared(w))->is_used = false;
+    s->is_used = false;
+    s->may_expire = has_short_ttl(w, r);
 }
 
 HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
@@ -211,15 +250,11 @@ static void end(void *self, struct muster_world *w)
 }
 
 static const struct muster_on on[] = {
-    {EVENT(DURABLE), on_durable},
-    {EVENT(CRASH), on_crash},
-    {EVENT(CLOCK), on_clock},
-    {NOTE(LEADER_ELECTED), on_elected},
-    {NOTE(VOTER_UNFIT), on_unfit},
-    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
-    {NOTE(NEWCOMER_WAITS), on_unfit},
-    {NOTE(ACQUIRED), on_acquired},
-    {0},
+    {EVENT(DURABLE), on_durable},     {EVENT(CRASH), on_crash},
+    {EVENT(CLOCK), on_clock},         {NOTE(LEADER_ELECTED), on_elected},
+    {NOTE(VOTER_UNFIT), on_unfit},    {NOTE(BOOTSTRAP_REFUSED), on_unfit},
+    {NOTE(NEWCOMER_WAITS), on_unfit}, {NOTE(CAMPAIGN), on_campaign},
+    {NOTE(ACQUIRED), on_acquired},    {0},
 };
 
 const struct muster_property muster_check_leader_returns = {

@@ -15,6 +15,7 @@ sim_sources += files(
   'lease_cancels.c',
   'lease_from_sending.c',
   'lease_has_majority.c',
+  'lost_lease_awaited.c',
   'majority_keeps_leader.c',
   'new_state_above.c',
   'newcomer_is_new.c',

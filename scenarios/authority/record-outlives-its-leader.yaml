@@ -1,0 +1,13 @@
+# A member is cut off while the other one leads, decides and dies. When it is back, Redis still has the record.
+version: 1
+name: record-outlives-its-leader
+defends: R14, no decision is applied for a record that may be older than its lease
+tags: [authority, crash, partition]
+seeds: 1..20
+duration: 80s
+cluster: {nodes: 2, voters: 2}
+timeline:
+  - {at: 29s, name: follower, as: away}
+  - {at: 30s, for: 25s, partition: [[away], [store]]}
+  - {at: 36s, crash: leader}
+always: [decided_with_quorum]

@@ -1,0 +1,25 @@
+# n4 replaces n3 as the manual says.
+# The leader keeps its lease until it is stopped last, and the new voters elect the next one at once.
+version: 1
+name: planned-replacement
+defends: R8, a planned change of voters costs one handover
+tags: [electorate, operator]
+seeds: 1..20
+duration: 190s
+cluster: {nodes: 4, voters: 3, next: [n1, n2, n4], config: {while_leading: [scheduler]}}
+timeline:
+  - {at: 1s, program: all, stops_in: 100ms}
+  - {at: 25s, switchover: n3, optional: true}
+  - {at: 30s, crash: n4}
+  - {at: 31s, restart: n4, electorate: next}
+  - {at: 70s, stop: n1}
+  - {at: 71s, restart: n1, electorate: next}
+  - {at: 90s, stop: n2}
+  - {at: 91s, restart: n2, electorate: next}
+  - {at: 150s, stop: n3}
+expect:
+  - {after: 30s, by: 149s, event: program_term, count: 0}
+  - {after: 150s, by: 152s, event: program_up}
+  - {after: 150s, by: 152s, event: electorate_settled, at_least: 1}
+  - {after: 152s, by: 190s, event: program_term, count: 0}
+always: [one_program, lease_has_majority]

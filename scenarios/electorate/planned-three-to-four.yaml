@@ -1,0 +1,27 @@
+# A fourth voter joins as the manual says. It needs voter-init, because the leader cannot admit it yet.
+# The leader keeps its lease until it is stopped last, and the new voters elect the next one at once.
+version: 1
+name: planned-three-to-four
+defends: R8, a planned change of voters costs one handover
+tags: [electorate, operator]
+seeds: 1..20
+duration: 190s
+cluster: {nodes: 4, voters: 3, next: [n1, n2, n3, n4], config: {while_leading: [scheduler]}}
+timeline:
+  - {at: 1s, program: all, stops_in: 100ms}
+  - {at: 25s, switchover: n1, optional: true}
+  - {at: 30s, crash: n4}
+  - {at: 31s, restart: n4, electorate: next}
+  - {at: 45s, voter_init: n4, floor: 100}
+  - {at: 70s, stop: n2}
+  - {at: 71s, restart: n2, electorate: next}
+  - {at: 90s, stop: n3}
+  - {at: 91s, restart: n3, electorate: next}
+  - {at: 150s, stop: n1}
+  - {at: 151s, restart: n1, electorate: next}
+expect:
+  - {after: 30s, by: 149s, event: program_term, count: 0}
+  - {after: 150s, by: 152s, event: program_up}
+  - {after: 150s, by: 152s, event: electorate_settled, at_least: 1}
+  - {after: 152s, by: 190s, event: program_term, count: 0}
+always: [one_program, lease_has_majority]

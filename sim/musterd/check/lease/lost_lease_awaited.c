@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: under `authority: store`, a lease whose record has vanished is waited out. It also
+ * recognizes the losses that no wait can make up for, which break `consistent_store`. */
+#include "core/coordinator/redis_state.h"
+#include "sim/musterd/check/store_traffic.h"
+#include "sim/world.h"
+
+#define EPOCHS_SKIPPED 1000 /* by an acquire that finds the counter lost */
+
+struct process {
+    muster_dur length;   /* of another member's unreleased lease in the last record read; 0: none */
+    muster_time lost_at; /* own clock: polls have shown no record since; 0: the last one did */
+    uint64_t known;      /* highest epoch that it knew at its last campaign */
+};
+
+struct state {
+    uint64_t restarted; /* highest epoch that the store granted without a counter */
+};
+
+static bool applies(const struct muster_world *w, uint32_t process)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    for (uint32_t i = 0; i < s->config_count && muster_to_clustered(w, process); i++)
+        if (muster_config_trusts_store(s->configs[i], s->voters))
+            return true;
+    return false;
+}
+
+HANDLER(on_reply, struct process, p)
+{
+    if (!muster_check_is_poll_reply(w, r))
+        return;
+    const struct muster_leader_record *leader = muster_check_polled_leader(w, r);
+    if (leader) {
+        const struct muster_place *place = muster_world_place(w, r->process);
+        const bool binds = !leader->released && strcmp(leader->id, place->names[place->index]) != 0;
+        p->length = binds ? muster_check_lease_length(config_of(w, r), leader->pair.attempt) : 0;
+        p->lost_at = 0;
+    } else if (p->lost_at == 0) {
+        p->lost_at = r->clock;
+    }
+}
+
+HANDLER(on_campaign, struct process, p)
+{
+    const struct muster_config *c = config_of(w, r);
+    p->known = r->campaign.epoch;
+    if (p->length == 0 || p->lost_at == 0 || c->release_0_1 || muster_world_voters(w) == 1 ||
+        !muster_electorate_trusts_store(muster_world_place(w, r->process), c))
+        return;
+    const muster_dur waited = muster_time_since(clock_of(w, r), p->lost_at);
+    JUDGE(w, r, waited >= p->length,
+          "campaigns " SECONDS " after the record of a lease of " SECONDS " has vanished",
+          SECONDS_OF(waited), SECONDS_OF(p->length));
+}
+
+/* ---- the assumption ---- */
+
+static void break_assumption(struct muster_world *w)
+{
+    if (!(muster_world_scenario(w)->assumptions & MUSTER_ASSUME_STORE))
+        muster_world_stop_checking(w);
+}
+
+/* The store was empty, granted an epoch, and was empty again before this member read that epoch. */
+HANDLER(on_acquired, struct process, p)
+{
+    struct state *s = muster_shared(w);
+    p->length = 0;
+    if (r->acquired.epoch != 1 && r->acquired.epoch <= p->known + EPOCHS_SKIPPED)
+        return;
+    if (p->known < s->restarted)
+        break_assumption(w);
+    else
+        s->restarted = r->acquired.epoch;
+}
+
+HANDLER(on_store_fault, void, none)
+{
+    const uint64_t what = r->store.what;
+    const bool lags = muster_world_scenario(w)->store.persistence == MUSTER_PERSIST_EVERYSEC;
+    if (applies(w, 0) && (what == MUSTER_STORE_FAILOVER || what == MUSTER_STORE_DEMOTE ||
+                          what == MUSTER_STORE_RESTORE || (what == MUSTER_STORE_CRASH && lags)))
+        break_assumption(w);
+}
+
+static const struct muster_on on[] = {
+    {INPUT(REPLY), on_reply},        {NOTE(CAMPAIGN), on_campaign},  {NOTE(ACQUIRED), on_acquired},
+    {EVENT(RESTART), muster_forget}, {EVENT(STORE), on_store_fault}, {0},
+};
+static const uint8_t tags[] = {MUSTER_ASK_POLL, 0};
+
+const struct muster_property muster_check_lost_lease_awaited = {
+    .name = "lost_lease_awaited",
+    .rule = "if Redis is the authority and an unreleased leader record vanishes, members that saw "
+            "it wait a full lease before they campaign",
+    .explain =
+        "Redis can evict a key, lose it in a restart, or expire it early when its clock jumps. The "
+        "leader may have renewed just before, and learns of the loss only at its next request "
+        "(rule R1). Checked on each member's clock, from the first poll that shows no record. Not "
+        "checked for members of version 0.1.0. A violation means that two leases can overlap.",
+    .by_default = true,
+    .applies = applies,
+    .shared = sizeof(struct state),
+    .per_process = sizeof(struct process),
+    .tags = tags,
+    .on = on,
+};
