@@ -16,7 +16,7 @@ static bool fits_history(const char *reason)
     size_t size = 0;
     while (reason[size] >= ' ' && reason[size] <= '~' && !strchr("\"\\", reason[size]))
         size++;
-    return reason[size] == 0 && size <= MUSTER_HISTORY_TEXT_MAX;
+    return size <= MUSTER_HISTORY_TEXT_MAX && reason[size] == 0;
 }
 
 const char *muster_live_reason_warning(uint64_t verb, const char *text)
