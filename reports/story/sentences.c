@@ -64,6 +64,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(TARGET_SEALED) = {MUSTER_DETAIL, "a target learns that {p} leads"},
     WORLD(REPLICA_LEFT) = {MUSTER_NOTABLE, "{p} leaves a replica, to find the primary"},
     WORLD(RECONNECT_PAUSE) = {MUSTER_DETAIL, "{p} waits before it connects to the store again"},
+    WORLD(PROPERTY_PRINT) = {MUSTER_NOTABLE, "{data}"},
     WORLD(KEY_EXPIRED) = {MUSTER_NOTABLE, "the store forgets {data}: its time is over"},
     WORLD(OP_INVOKE) = {MUSTER_DETAIL, "{p} invokes operation {op}: {data}"},
     WORLD(OP_OK) = {MUSTER_DETAIL, "operation {op} of {p} succeeds: {data}"},

@@ -2,6 +2,7 @@
 /* Runs the inputs of one round of `muster fuzz` in workers. */
 #include "sim/runner/fuzz.h"
 #include "sim/world/exercised.h"
+#include "sim/world/goals.h"
 
 #include <string.h>
 
@@ -68,6 +69,8 @@ static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint6
     }
     muster_run_result_set(result, &v);
     report_judged(told, s, &v);
+    if (x->runner.goals)
+        muster_goals_add(x->runner.goals, &x->runner.first);
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&watch.signature, s, result->property, result->text,
                                told->signature);

@@ -5,6 +5,7 @@
 #include "sim/runner/differing_call.h"
 #include "sim/runner/watchdog.h"
 #include "sim/world/exercised.h"
+#include "sim/world/goals.h"
 #include "sim/world/vacuity.h"
 
 #include <errno.h>
@@ -220,6 +221,8 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         muster_world_entries(&r->first, r->deeds);
         muster_vacuity_add(&r->first, r->deeds + s->entry_count);
     }
+    if (ran && r->goals)
+        muster_goals_add(r->goals, &r->first);
     if (trace)
         close_trace(audience.writer, trace, &v, result);
     result->wall = muster_runner_now() - before;

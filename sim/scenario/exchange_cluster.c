@@ -46,7 +46,7 @@ static const struct muster_doc *variables_of(struct loader *l, const struct must
 const struct muster_doc *exchange_cluster(struct loader *l, const struct muster_doc *root,
                                           const struct muster_source *source)
 {
-    static const char *const replaced[] = {"process", "script", "config", "configs"};
+    static const char *const replaced[] = {"process", "script", "modules", "config", "configs"};
     static const char *const known[] = {"cluster", NULL};
     struct muster_doc_edit edits[sizeof replaced / sizeof *replaced];
     size_t count = 0;

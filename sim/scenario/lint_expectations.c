@@ -11,6 +11,7 @@ static bool can_occur(const struct muster_scenario *s, uint16_t kind)
     switch (kind) {
     case MUSTER_EVENT_CUT: /* only in files */
     case MUSTER_EVENT_STATE:
+    case MUSTER_EVENT_PROPERTY_PRINT:
     case MUSTER_EVENT_DISK_DONE:
         return false;
     case MUSTER_EVENT_KEY_EXPIRED:

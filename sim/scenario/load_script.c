@@ -6,6 +6,7 @@
 #include "config/yaml/near_file.h"
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/load_workload.h"
+#include "sim/scenario/script_modules.h"
 
 #include <string.h>
 
@@ -90,11 +91,39 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
     struct muster_script_text text = {0};
     if (!host->load && script)
         COMPLAIN(l, script->key_mark, "'script' needs 'process: lua'");
-    if (host->load && (script || host->script_suffix) && find_text(l, cluster, &text))
-        host->load(l->s, &text, &l->memory, l->d);
+    const struct muster_doc *modules = muster_field_value(cluster, "modules");
+    const bool has_script = host->load && (script || host->script_suffix);
+    if (modules && !has_script)
+        COMPLAIN(l, modules->key_mark, "'modules' needs a Lua script");
+    if (modules && muster_doc_expect(modules, MUSTER_NODE_MAPPING, "modules by name", l->d) == 0)
+        for (const struct muster_doc *one = modules->first; one; one = one->next)
+            muster_doc_expect(one, MUSTER_NODE_SCALAR, "the text of a module", l->d);
+    if (!has_script || !find_text(l, cluster, &text))
+        return;
+    text.modules =
+        muster_script_modules(text.text, text.file->path, modules, l->sources, &l->memory);
+    host->load(l->s, &text, &l->memory, l->d);
 }
 
 /* ---- a scenario that needs no other file ---- */
+
+static const struct muster_doc *inline_modules(const struct muster_doc *root, const char *script,
+                                               const char *path, struct muster_sources *sources,
+                                               struct muster_memory *m)
+{
+    const struct muster_doc *cluster = muster_doc_get(root, "cluster");
+    const struct muster_doc_edit old = {muster_doc_get(cluster, "modules"), NULL};
+    const struct muster_script_module *one =
+        muster_script_modules(script, path, old.at, sources, m);
+    if (!one)
+        return root;
+    struct muster_doc *modules = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    for (; one; one = one->next)
+        muster_doc_append(modules, one->name, muster_doc_scalar(one->text, true, m), m);
+    struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &old, 1, m);
+    muster_doc_append(with, "modules", modules, m);
+    return muster_doc_copy(root, &(struct muster_doc_edit){cluster, with}, 1, m);
+}
 
 const struct muster_doc *inline_script(const struct muster_doc *root,
                                        struct muster_sources *sources, struct muster_memory *m,
@@ -106,6 +135,9 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     if (!process || process->kind != MUSTER_NODE_SCALAR)
         return root;
     const struct muster_host *host = muster_host_named(process->text);
+    const struct muster_doc *script = muster_field_value(cluster, "script");
+    if (script && script->text && script->mark.source)
+        root = inline_modules(root, script->text, script->mark.source->path, sources, m);
     if (!is_script_file(process->text))
         return host->pin_paths ? host->pin_paths(root, m) : root;
     const char *path = muster_path_beside(m, process->mark.source->path, process->text);
@@ -118,5 +150,5 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     struct muster_doc *with = (struct muster_doc *)(uintptr_t)muster_doc_copy(cluster, &name, 1, m);
     muster_doc_append(with, "script", muster_doc_scalar(file->text, true, m), m);
     const struct muster_doc_edit whole = {cluster, with};
-    return muster_doc_copy(root, &whole, 1, m);
+    return inline_modules(muster_doc_copy(root, &whole, 1, m), file->text, path, sources, m);
 }

@@ -29,6 +29,7 @@ sim_sources += files(
   'loader_helpers.c',
   'relocate.c',
   'replace_process.c',
+  'script_modules.c',
   'time_option.c',
   'warnings.c',
 )

@@ -5,6 +5,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/script_modules.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -58,12 +59,12 @@ bool process_is_replaced(const struct muster_sources *sources)
 
 const struct muster_doc *drop_replaced_script(struct loader *l, const struct muster_doc *root)
 {
-    const struct muster_doc_edit script = {muster_doc_get(muster_doc_get(root, "cluster"),
-                                                          "script"),
-                                           NULL};
-    if (!script.at || !process_is_replaced(l->sources))
+    const struct muster_doc *cluster = muster_doc_get(root, "cluster");
+    const struct muster_doc_edit edits[] = {{muster_doc_get(cluster, "script"), NULL},
+                                            {muster_doc_get(cluster, "modules"), NULL}};
+    if (!edits[0].at || !process_is_replaced(l->sources))
         return root;
-    return muster_doc_copy(root, &script, 1, &l->memory);
+    return muster_doc_copy(root, edits, 2, &l->memory);
 }
 
 bool muster_scenario_replace_process(const char *path, const char *script,
@@ -87,6 +88,11 @@ bool muster_scenario_replace_process(const char *path, const char *script,
         const char *beside = muster_path_beside(&memory, process->mark.source->path, name);
         write_name(sources, process, name, &memory);
         muster_source_add(sources, beside, text->text, text->size);
+        for (const struct muster_script_module *m =
+                 muster_script_modules(text->text, script, NULL, &scripts, &memory);
+             m; m = m->next)
+            muster_source_add(sources, muster_path_beside(&memory, beside, m->path), m->text,
+                              m->size);
         add_option(sources, script, &memory);
     }
     muster_memory_join(&memory, &l->memory);

@@ -38,7 +38,8 @@ static bool describes_program(const struct muster_doc *parent, const struct must
 /* What the members run is no detail: without it, the scenario is about other code. */
 static bool is_process(const struct muster_doc *node)
 {
-    return node->key && (strcmp(node->key, "process") == 0 || strcmp(node->key, "script") == 0) &&
+    static const char *const keys[] = {"process", "script", "modules", NULL};
+    return muster_word_is_one_of(node->key, keys) &&
            !(node->text && muster_system_named(node->text) == muster_default_system);
 }
 

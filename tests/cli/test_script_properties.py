@@ -38,7 +38,7 @@ class Results(ScriptCase):
 
     def test_calls_work_or_raise(self):
         self.check(on_event('return now() == 70, "wrong time"'))
-        for call in ("sleep", "redis", "receive", "act", "task", "leading", "print", "send", "wall",
+        for call in ("sleep", "redis", "receive", "act", "task", "leading", "send", "wall",
                      "store(1)", "disk.write", "event", "counter", "always", "d", "c"):
             self.check(on_event(call + '("x", print) return true'), 1, "inside a property")
 

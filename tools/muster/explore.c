@@ -41,6 +41,7 @@ struct explorer {
     struct muster_explore_pool *pool;
     struct muster_search_identity identity;
     bool terminal; /* standard error is one */
+    bool suggested; /* `--draw` */
 };
 
 /* ---- input ---- */
@@ -268,6 +269,25 @@ static void print_round(FILE *out, const struct muster_exploration_totals *t)
             per_second(t->counts.states, t->wall), wall);
 }
 
+/* Whether the estimate is an hour or more. After many states, 0 % means too little to measure. */
+static bool takes_hours(const struct muster_exploration *search)
+{
+    const double done = muster_exploration_done(search);
+    return search->totals.counts.states >= 1000 &&
+           (double)search->totals.wall * (1 - done) >= done * 3600 * MUSTER_SECOND;
+}
+
+static void suggest_drawing(struct explorer *x)
+{
+    if (x->suggested || x->options.draws > 0 || !takes_hours(&x->search))
+        return;
+    x->suggested = true;
+    if (x->terminal)
+        fputs("\r\033[K", stderr);
+    printf("this may take hours or more: sample it with '--draw 100000', or lower '--until'\n");
+    fflush(stdout);
+}
+
 static void print_estimate(FILE *out, const struct muster_exploration *search)
 {
     const double done = muster_exploration_done(search), year = 365.0 * 86400 * MUSTER_SECOND;
@@ -448,6 +468,7 @@ static enum muster_explore_end run_round(struct explorer *x, muster_time deadlin
         if (end != MUSTER_EXPLORE_PAUSED || muster_interrupted || now >= deadline ||
             all_states(&x->search) >= states)
             return end;
+        suggest_drawing(x);
         show_progress(x);
         if (now >= save_at) {
             (void)save_progress(x); /* after its message the search is still worth going on */
@@ -482,6 +503,8 @@ static int run_rounds(struct explorer *x)
     while (end == MUSTER_EXPLORE_DONE && x->search.totals.faults <= x->options.faults) {
         end = run_round(x, deadline, states);
         finish_line(x, end);
+        if (end == MUSTER_EXPLORE_PAUSED)
+            suggest_drawing(x);
         if (x->options.draws > 0)
             break;
         if (end == MUSTER_EXPLORE_DONE)

@@ -27,14 +27,17 @@ bool muster_deeds_open(struct muster_deeds *x, const struct muster_suite *suite)
         x->size += s ? s->entry_count + s->expect_count : 0;
     }
     x->at = x->first ? muster_subprocess_share(x->size) : NULL;
-    return x->at != NULL;
+    x->goals_size = suite->count * sizeof *x->goals + 1;
+    x->goals = muster_subprocess_share(x->goals_size);
+    return x->at && x->goals;
 }
 
 void muster_deeds_close(struct muster_deeds *x)
 {
     muster_subprocess_unshare(x->at, x->size);
+    muster_subprocess_unshare(x->goals, x->goals_size);
     free(x->first);
-    *x = (struct muster_deeds){NULL, 0, NULL};
+    *x = (struct muster_deeds){0};
 }
 
 static bool same_mark(struct muster_mark a, struct muster_mark b)
@@ -87,6 +90,31 @@ static void find_vacuous(struct muster_warnings *w, const struct muster_scenario
     }
 }
 
+/* ---- goals ---- */
+
+#define MISSED_GOAL "no run reached the goal '%s'"
+#define MANY_GOALS  "there are more than 1024 goals; the others were not checked"
+
+void muster_goals_print(const struct muster_goals *all)
+{
+    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));)
+        muster_options_say("warning: " MISSED_GOAL, g->text);
+    if (all->overflowed)
+        muster_options_say("warning: " MANY_GOALS);
+}
+
+static void find_missed_goals(struct muster_suite_entry *e, const struct muster_goals *all)
+{
+    char text[256];
+    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
+        snprintf(text, sizeof text, MISSED_GOAL, g->text);
+        muster_warnings_put(&e->warnings, e->scenario->root->mark, text,
+                            "check the condition, or add seeds or faults");
+    }
+    if (all->overflowed)
+        muster_warnings_put(&e->warnings, e->scenario->root->mark, MANY_GOALS, "use fixed names");
+}
+
 /* ---- mistakes of members ---- */
 
 struct muster_mistakes *muster_mistakes_keep(const struct muster_mistakes *made)
@@ -112,11 +140,15 @@ static const char *const property_mistakes[] = {
                                    "write `return ok, \"what is wrong\"` with a boolean",
     [MUSTER_MISTAKE_READS_ME] = "reads `me`, which is always the first node there: use `e.member`",
     [MUSTER_MISTAKE_UNEXERCISED] =
-        "was never exercised: check its event names, and return true where it holds",
+        "was never exercised: check its event names, and return true where it holds"
+        " (`eventually` also needs the faults to end)",
 };
 
 #define UNMATCHED   "`%s` never matched, so it checks nothing; `muster run -v` shows the output"
 #define UNSUPPORTED "%s; `muster run -v` shows the remedy"
+#define OWN_COPY                                                                                   \
+    "a property reads its own copy of `%s`, not that of a node: write `function(e, nodes)` and "   \
+    "`nodes[e.member].%s`"
 
 void muster_mistakes_print(const struct muster_mistakes *all)
 {
@@ -129,6 +161,8 @@ void muster_mistakes_print(const struct muster_mistakes *all)
             muster_options_say("warning: " UNMATCHED, m->text);
         else if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
             muster_options_say("warning: " UNSUPPORTED, m->text);
+        else if (m->kind == MUSTER_MISTAKE_OWN_COPY)
+            muster_options_say("warning: " OWN_COPY, m->text, m->text);
         else if (m->kind < sizeof property_mistakes / sizeof *property_mistakes &&
                  property_mistakes[m->kind])
             muster_options_say("warning: property '%s' %s", m->text, property_mistakes[m->kind]);
@@ -196,6 +230,8 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
         snprintf(text, size, UNMATCHED, m->text);
     else if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
         snprintf(text, size, UNSUPPORTED, m->text);
+    else if (m->kind == MUSTER_MISTAKE_OWN_COPY)
+        snprintf(text, size, OWN_COPY, m->text, m->text);
     else if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
         snprintf(text, size, "property '%s' %s", m->text, property_mistakes[m->kind]);
     else if (m->kind == MUSTER_MISTAKE_COMMAND)
@@ -253,7 +289,8 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
         snprintf(line, sizeof line, "process: %s", e->scenario->process->name);
         if (script && number > 0)
             mark.column = copy_line(script->text, number, line, sizeof line);
-        if (made[i].mistake.kind >= MUSTER_MISTAKE_UNMATCHED)
+        if (made[i].mistake.kind >= MUSTER_MISTAKE_UNMATCHED &&
+            made[i].mistake.kind != MUSTER_MISTAKE_OWN_COPY)
             mark = muster_doc_get(muster_doc_get(e->scenario->root, "cluster"), "process")->mark;
         describe_mistake(e->scenario, &made[i], text, sizeof text);
         muster_warnings_put(&e->warnings, mark, text, line);
@@ -295,13 +332,15 @@ static void add_nothing_checked(struct muster_suite_entry *e,
 }
 
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
-                            struct muster_report_scenario *s, bool measures)
+                            const struct muster_goals *goals, struct muster_report_scenario *s,
+                            bool measures)
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
     if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0) {
         find_idle(&e->warnings, e->scenario, deeds, total.runs);
         find_vacuous(&e->warnings, e->scenario, deeds + e->scenario->entry_count);
+        find_missed_goals(e, goals);
     }
     if (e->scenario)
         add_mistakes(e, s, total.runs);

@@ -6,6 +6,7 @@
 
 #include "reports/report.h"
 #include "sim/runner/run_scenario.h"
+#include "sim/world/goals.h"
 
 struct muster_suite; /* tools/muster/suite.h */
 struct muster_suite_entry;
@@ -15,6 +16,8 @@ struct muster_deeds {
     uint8_t *at; /* MUSTER_ENTRY_*, a byte for each entry */
     size_t size;
     size_t *first; /* by scenario */
+    struct muster_goals *goals; /* by scenario */
+    size_t goals_size;
 };
 
 /* False when memory is short. */
@@ -25,11 +28,14 @@ void muster_deeds_close(struct muster_deeds *x);
 struct muster_mistakes *muster_mistakes_keep(const struct muster_mistakes *made);
 /* Print the mistakes of a campaign or a search as warnings, on standard error. */
 void muster_mistakes_print(const struct muster_mistakes *all);
+/* The same for the goals that no run has reached. */
+void muster_goals_print(const struct muster_goals *all);
 
 /* Hand the warnings of a scenario to its report, with the mistakes of its members. If all its runs
  * have passed, entries without effect are among them, unless they are optional or have a warning
  * already. measures: the runs are for their statistics, so they need not check anything. */
 void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
-                            struct muster_report_scenario *s, bool measures);
+                            const struct muster_goals *goals, struct muster_report_scenario *s,
+                            bool measures);
 
 #endif

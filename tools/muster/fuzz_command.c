@@ -145,6 +145,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     if (x->progress)
         fputs("\r\033[K", stderr);
     muster_mistakes_print(&x->mistakes);
+    if (x->runner.goals && !(x->request.stops_at_first && x->failed > 0))
+        muster_goals_print(x->runner.goals);
     print_findings(x);
     if (x->runs > 0 && !(x->request.stops_at_first && x->failed > 0))
         print_unjudged(c);

@@ -92,9 +92,10 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
     struct run *x = cookie;
     const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
     x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
+    x->runner.goals = &x->deeds.goals[result->scenario];
     if (x->scenarios[result->scenario].real_traces) {
         muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.deeds,
-                              result);
+                              x->runner.goals, result);
         return;
     }
     char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
@@ -227,7 +228,8 @@ static void check_all_seeds(struct run *x, uint32_t i)
     const struct muster_failure_request request = failure_request(x, i);
     muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
     const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
-    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->scenarios[i], measures);
+    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->deeds.goals[i], &x->scenarios[i],
+                           measures);
     if (x->request.strict)
         muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }

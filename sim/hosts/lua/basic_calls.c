@@ -2,11 +2,11 @@
 /* What a script calls for time, tasks, leadership and events. */
 #include "sim/hosts/lua/event_arguments.h"
 #include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/value_text.h"
 
 #include <assert.h>
 #include <string.h>
 
-#define TEXT_MAX 1000         /* of what print() and events say */
 #define SLEEP_MS 315360000000 /* ten years: more than any run */
 
 struct muster_effect *script_effect(lua_State *l, uint16_t kind)
@@ -83,6 +83,12 @@ static int call_task(lua_State *l)
     return 0;
 }
 
+/* End the task, but keep its coroutine. */
+static int call_park(lua_State *l)
+{
+    return script_task_wait(l, SCRIPT_FREE, 0, MUSTER_NEVER);
+}
+
 /* ---- leadership ---- */
 
 /* The token is the epoch; 0: it has none. It leads until it says otherwise, so `until` stays 0. */
@@ -104,26 +110,52 @@ static int call_leading(lua_State *l)
 
 /* ---- events ---- */
 
-/* A note with all arguments from `first` on, with blanks between them. */
-static void add_note(lua_State *l, uint16_t note, int first)
+/* Push a value as a string. A table shows as much of its contents as fits in `size` bytes. */
+static void push_printed(lua_State *l, int index, size_t size)
 {
-    char text[TEXT_MAX];
-    size_t used = 0;
-    for (int i = first; i <= lua_gettop(l); i++) {
-        size_t size;
+    char room[SCRIPT_TEXT_MAX];
+    if (!lua_istable(l, index)) {
         lua_getglobal(l, "tostring");
-        lua_pushvalue(l, i);
+        lua_pushvalue(l, index);
         lua_call(l, 1, 1);
+    } else if (!luaL_callmeta(l, index, "__tostring")) {
+        luaL_checkstack(l, SCRIPT_VALUE_SLOTS, "table");
+        lua_pushvalue(l, index);
+        lua_pushstring(l, script_value_show(l, room, size < 8 ? 8 : size));
+        lua_remove(l, -2);
+    }
+}
+
+size_t script_print_text(lua_State *l, char text[SCRIPT_TEXT_MAX])
+{
+    size_t used = 0, others = 0, tables = 0;
+    for (int i = 1; i <= lua_gettop(l); i++) {
+        tables += lua_istable(l, i);
+        others += lua_type(l, i) == LUA_TSTRING ? lua_objlen(l, i) + 1 : LUAI_MAXNUMBER2STR;
+    }
+    const size_t share =
+        tables > 0 && others < SCRIPT_TEXT_MAX ? (SCRIPT_TEXT_MAX - others) / tables : 0;
+    for (int i = 1; i <= lua_gettop(l); i++) {
+        size_t size;
+        push_printed(l, i, share);
         const char *word = luaL_checklstring(l, -1, &size);
-        if (size + 1 > sizeof text - used)
+        if (size + 1 > SCRIPT_TEXT_MAX - used)
             (void)script_fail(script_at_limit(l, SCRIPT_FIXED), "more than %d bytes of text",
-                              TEXT_MAX - 1);
+                              SCRIPT_TEXT_MAX - 1);
         if (used > 0)
             text[used++] = ' ';
         memcpy(text + used, word, size);
         used += size;
         lua_pop(l, 1);
     }
+    return used;
+}
+
+/* A note with all arguments. */
+static void add_note(lua_State *l, uint16_t note)
+{
+    char text[SCRIPT_TEXT_MAX];
+    const size_t used = script_print_text(l, text);
     const struct muster_bytes data = {script_room_add(l, text, used), used};
     if (note >= MUSTER_SCRIPT_EVENT && script_member_of(l)->config->script->property[0])
         script_arguments_write(l);
@@ -134,13 +166,13 @@ static void add_note(lua_State *l, uint16_t note, int first)
 
 static int call_print(lua_State *l)
 {
-    add_note(l, MUSTER_SCRIPT_PRINTED, 1);
+    add_note(l, MUSTER_SCRIPT_PRINTED);
     return 0;
 }
 
 static int say_event(lua_State *l)
 {
-    add_note(l, (uint16_t)lua_tointeger(l, lua_upvalueindex(1)), 1);
+    add_note(l, (uint16_t)lua_tointeger(l, lua_upvalueindex(1)));
     return 0;
 }
 
@@ -193,7 +225,7 @@ static int call_counter(lua_State *l)
 }
 
 /* Properties are checked in script_properties.c, but only those that the loader has seen. */
-static int call_always(lua_State *l)
+static int call_property(lua_State *l)
 {
     const struct muster_lua_script *s = script_member_of(l)->config->script;
     const char *name = luaL_checkstring(l, 1);
@@ -222,5 +254,8 @@ void script_add_basic_calls(lua_State *l)
     muster_lua_set_function(l, "print", call_print);
     muster_lua_set_function(l, "event", call_event);
     muster_lua_set_function(l, "counter", call_counter);
-    muster_lua_set_function(l, "always", call_always);
+    muster_lua_set_function(l, "always", call_property);
+    muster_lua_set_function(l, "eventually", call_property);
+    muster_lua_set_function(l, "sometimes", call_property);
+    muster_lua_set_function(l, SCRIPT_PARK, call_park);
 }

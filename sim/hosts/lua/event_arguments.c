@@ -40,7 +40,7 @@ static void write_value(lua_State *l, int index, int depth)
             write_value(l, lua_gettop(l), depth + 1);
         }
         write_byte(l, END);
-    } else if (type != LUA_TNIL) {
+    } else if (type != LUA_TNIL && type != LUA_TLIGHTUSERDATA) {
         (void)script_fail(l, "an event cannot carry a %s", lua_typename(l, type));
     }
 }
@@ -74,6 +74,9 @@ static const uint8_t *read_value(lua_State *l, const uint8_t *at)
         for (lua_newtable(l); *at != END; lua_rawset(l, -3))
             at = read_value(l, read_value(l, at));
         return at + 1;
+    case LUA_TLIGHTUSERDATA: /* cjson.null */
+        lua_pushlightuserdata(l, NULL);
+        return at;
     default:
         lua_pushnil(l);
         return at;

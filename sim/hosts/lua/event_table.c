@@ -3,6 +3,7 @@
 #include "sim/hosts/lua/event_table.h"
 #include "sim/hosts/lua/event_arguments.h"
 #include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/value_text.h"
 #include "sim/world.h"
 #include "trace/words.h"
 
@@ -56,6 +57,9 @@ static void add_data(lua_State *l, const struct muster_record *r)
     struct muster_flat_reader reader = muster_flat_reader_of(r->data);
     if (muster_event_type(r->kind)->form == MUSTER_DATA_FLAT)
         script_push_flat(l, &reader, false);
+    else if ((r->kind == MUSTER_IN_MESSAGE || r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND) &&
+             r->out_send.type == SCRIPT_TABLE_MESSAGE)
+        script_value_read(l, r->data);
     else
         lua_pushlstring(l, (const char *)r->data.at, r->data.size);
     lua_setfield(l, -2, "data");

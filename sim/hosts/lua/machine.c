@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See machine.h. */
 #include "sim/hosts/lua/machine.h"
+#include "sim/hosts/lua/value_text.h"
+#include "sim/redis/lua_library.h"
 
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#define PLACE_SIZE  160
 #define STEPS_SLICE 10000 /* a coroutine is counted so often */
 
 struct script_machine *script_machine_of(lua_State *l)
@@ -31,14 +34,27 @@ int script_machine_line(lua_State *l)
     return 0;
 }
 
+/* Write "file:line" of the innermost call in the script or a module, or else the script's name. */
+static const char *locate(const struct script_machine *m, lua_State *l, char text[PLACE_SIZE])
+{
+    lua_Debug at;
+    for (int i = 0; l && lua_getstack(l, i, &at); i++) {
+        if (lua_getinfo(l, "Sl", &at) && at.source[0] == '@') {
+            snprintf(text, PLACE_SIZE, "%s:%d", at.source + 1, at.currentline);
+            return text;
+        }
+    }
+    return name_of(m);
+}
+
 int script_fail(lua_State *l, const char *format, ...)
 {
-    char text[200];
+    char text[200], place[PLACE_SIZE];
     va_list ap;
     va_start(ap, format);
     (void)vsnprintf(text, sizeof text, format, ap);
     va_end(ap);
-    lua_pushfstring(l, "%s:%d: %s", name_of(script_machine_of(l)), script_machine_line(l), text);
+    lua_pushfstring(l, "%s: %s", locate(script_machine_of(l), l, place), text);
     return lua_error(l);
 }
 
@@ -46,7 +62,8 @@ int script_function_line(lua_State *l, int index)
 {
     lua_Debug info;
     lua_pushvalue(l, index);
-    return lua_getinfo(l, ">S", &info) && info.linedefined > 0 ? info.linedefined : 0;
+    (void)lua_getinfo(l, ">S", &info);
+    return strcmp(info.source + 1, name_of(script_machine_of(l))) == 0 ? info.linedefined : 0;
 }
 
 /* ---- bounds ---- */
@@ -125,10 +142,39 @@ static int random_number(lua_State *l)
     return 1;
 }
 
+/* The function that a module consists of. */
+static int load_module(lua_State *l)
+{
+    if (lua_type(l, 1) != LUA_TSTRING)
+        return script_fail(l, "require() takes the name of a module");
+    const char *name = lua_tostring(l, 1);
+    const struct muster_script_module *m = script_machine_of(l)->config->script->modules;
+    while (m && strcmp(m->name, name) != 0)
+        m = m->next;
+    if (!m)
+        return script_fail(l,
+                           "module '%.40s' not found: it needs a readable %.40s.lua beside the "
+                           "script, and its name in quotes after `require`",
+                           name, luaL_gsub(l, name, ".", "/"));
+    if (lua_toboolean(l, 2))
+        return script_fail(l, "module '%.40s' requires itself, or failed to load before", name);
+    return luaL_loadbuffer(l, m->text, m->size, m->path) ? lua_error(l) : 1;
+}
+
 /* Lua's pcall() cannot be waited in, so this one runs its function as a coroutine of its own. Past
- * a bound it catches nothing. */
+ * a bound it catches nothing. require() is written in Lua so that modules can wait, too. */
 static const char prelude[] =
-    "local create, resume, status, yield, check = ...\n"
+    "local create, resume, status, yield, check, load = ...\n"
+    "local loaded, begun = {cjson = cjson, math = math, string = string, table = table}, {}\n"
+    "function require(name)\n"
+    "  if loaded[name] == nil then\n"
+    "    local run = load(name, begun[name])\n"
+    "    begun[name] = true\n"
+    "    local result = run(name)\n"
+    "    loaded[name] = result == nil or result\n"
+    "  end\n"
+    "  return loaded[name]\n"
+    "end\n"
     "function pcall(f, ...)\n"
     "  local inner = create(function(...) return f(...) end)\n"
     "  local function pass(...)\n"
@@ -147,7 +193,7 @@ void script_machine_push_prelude(lua_State *l)
         (void)lua_error(l);
 }
 
-static void add_pcall(lua_State *l)
+static void run_prelude(lua_State *l)
 {
     static const char *const parts[] = {"create", "resume", "status", "yield"};
     script_machine_push_prelude(l);
@@ -156,7 +202,8 @@ static void add_pcall(lua_State *l)
         lua_getfield(l, -1 - i, parts[i]);
     lua_remove(l, -5);
     lua_pushcfunction(l, check_bounds);
-    lua_call(l, 5, 0);
+    lua_pushcfunction(l, load_module);
+    lua_call(l, 6, 0);
 }
 
 /* ---- opening ---- */
@@ -205,7 +252,9 @@ static int furnish(lua_State *l)
     static const char *const hidden[] = {LUA_COLIBNAME, "collectgarbage", "xpcall", NULL};
     const struct script_machine_use *use = lua_touserdata(l, 1);
     muster_lua_open_libraries(l);
-    add_pcall(l);
+    (void)muster_lua_open_json(l);
+    lua_setglobal(l, "cjson");
+    run_prelude(l);
     lua_pushvalue(l, LUA_GLOBALSINDEX);
     muster_lua_remove_fields(l, hidden);
     lua_pushcfunction(l, ordered_next);
@@ -226,8 +275,8 @@ bool script_machine_open(struct script_machine *m, const struct script_machine_u
 {
     *m = (struct script_machine){.config = use->config, .place = use->place};
     m->random.state = use->seed;
-    m->lua = muster_lua_new_state(&m->memory, memory, use->config->memory, NULL);
-    if (m->lua)
+    m->lua = muster_lua_new_state(&m->memory, memory, muster_script_memory(use->config), NULL);
+    if (m->lua && lua_checkstack(m->lua, SCRIPT_VALUE_SLOTS))         /* for node_variables.c */
         lua_sethook(m->lua, count_steps, LUA_MASKCOUNT, STEPS_SLICE); /* coroutines inherit it */
     else
         script_machine_failed(m, NULL, LUA_ERRMEM);
@@ -254,25 +303,32 @@ void script_machine_push(lua_State *l)
         (void)lua_error(l);
 }
 
+static bool names_file(const char *error, const char *file)
+{
+    return strncmp(error, file, strlen(file)) == 0 && error[strlen(file)] == ':';
+}
+
 void script_machine_failed(struct script_machine *m, lua_State *thread, int status)
 {
-    const char *name = name_of(m);
-    int line = thread ? script_machine_line(thread) : 0;
+    char room[PLACE_SIZE];
+    const char *place = locate(m, thread, room);
     if (status == LUA_ERRMEM || m->memory.exhausted) {
         m->remedy = "raise `memory_kib` in `cluster.config`";
-        snprintf(m->error, sizeof m->error, "%s:%d: out of memory, of which it has %u KiB", name,
-                 line, (unsigned)(m->config->memory / 1024));
+        snprintf(m->error, sizeof m->error, "%s: out of memory, of which it has %u KiB", place,
+                 (unsigned)(m->config->memory / 1024));
         return;
     }
     /* lua_tostring() of a number would make a string of it, which needs memory. */
     const char *text = lua_type(thread, -1) == LUA_TSTRING ? lua_tostring(thread, -1) : NULL;
-    size_t size = strlen(name);
     if (!text)
         text = "an error that is no text";
-    if (strncmp(text, name, size) == 0 && text[size] == ':')
+    bool has_place = names_file(text, name_of(m));
+    for (const struct muster_script_module *x = m->config->script->modules; x; x = x->next)
+        has_place |= names_file(text, x->path);
+    if (has_place)
         snprintf(m->error, sizeof m->error, "%s", text);
     else
-        snprintf(m->error, sizeof m->error, "%s:%d: %s", name, line, text);
+        snprintf(m->error, sizeof m->error, "%s: %s", place, text);
 }
 
 const char *script_machine_explain(const struct script_machine *m,

@@ -11,6 +11,10 @@
 #include <lauxlib.h>
 #include <lualib.h>
 
+/* The loader appends a call of this global to a script. On a node it never returns, so that the
+ * top-level variables stay readable. */
+#define SCRIPT_PARK "_muster_park"
+
 struct script_machine {
     struct muster_lua_memory memory; /* first, for script_machine_of */
     lua_State *lua;           /* null: not open */
@@ -18,7 +22,7 @@ struct script_machine {
     const struct muster_place *place;
     struct muster_random random; /* of math.random */
     uint64_t steps;
-    const struct muster_world *checks; /* the world, once a property runs here; else null */
+    struct muster_world *checks; /* the world, once a property runs here; else null */
     const char *remedy; /* set once a resource limit is reached: what the user can do */
     char error[256]; /* of the last failure */
 };
@@ -32,8 +36,8 @@ struct script_machine_use {
         lua_State *l); /* to the table on top: the script's globals; may raise errors */
 };
 
-/* Make the state in `memory`, config->memory bytes aligned to 16, with the libraries, `config`,
- * `me`, `members` and the calls. False: m->error says why. */
+/* Make the state in `memory`, muster_script_memory bytes aligned to 16, with the libraries,
+ * `config`, `me`, `members` and the calls. False: m->error says why. */
 bool script_machine_open(struct script_machine *m, const struct script_machine_use *use,
                          void *memory);
 
@@ -62,7 +66,7 @@ int script_fail(lua_State *l, const char *format, ...) __attribute__((format(pri
 /* Return `l`, after marking the error about to be raised as a resource limit, which pcall() cannot
  * catch: script_fail(script_at_limit(l, "wait in between"), …). `remedy` is a constant. */
 lua_State *script_at_limit(lua_State *l, const char *remedy);
-/* The line at which the function at a stack index is defined; 0: it is a C function. */
+/* The line at which the function at a stack index is defined; 0: not in the main script. */
 int script_function_line(lua_State *l, int index);
 
 #endif

@@ -10,6 +10,8 @@
 #define SCRIPT_FIXED     "this limit is fixed" /* remedies for script_at_limit */
 #define SCRIPT_YIELD     "call sleep(0) in between"
 
+#define SCRIPT_TABLE_MESSAGE 1 /* the message type of a table; that of a string is 0 */
+
 enum script_wait {
     SCRIPT_FREE, /* no task */
     SCRIPT_RUNS,
@@ -43,6 +45,7 @@ struct script_member {
     uint32_t taken, kept;  /* messages: received since the inbox was empty, and still in it */
     struct script_task task[SCRIPT_TASKS_MAX];
     struct script_task *running;
+    lua_State *main;               /* the coroutine of the top-level code; null after a `return` */
     const struct muster_input *in; /* these two only while the door is open */
     struct muster_effects *out;
     _Alignas(16) uint8_t memory[]; /* of the Lua state */
@@ -70,6 +73,9 @@ struct muster_effect *script_effect(lua_State *l, uint16_t kind);
 const uint8_t *script_room_add(lua_State *l, const void *data, size_t size);
 /* Copy bytes into the newest effect. Raises an error when there are too many. */
 void script_effect_data(lua_State *l, struct muster_effect *e, const void *data, size_t size);
+/* Write all values on the stack as print() does. Returns the length. Raises errors. */
+#define SCRIPT_TEXT_MAX 1000
+size_t script_print_text(lua_State *l, char text[SCRIPT_TEXT_MAX]);
 /* An argument in milliseconds as a length. */
 muster_dur script_length(lua_State *l, int argument, const char *function);
 /* An argument as a fencing token. */

@@ -2,6 +2,7 @@
 /* What a script calls for messages to other members, its disk, and targets. */
 #include "core/flat.h"
 #include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/value_text.h"
 
 #include <string.h>
 
@@ -14,12 +15,28 @@
 
 /* ---- messages ---- */
 
+/* The text of the message in argument 2. *ret_size exceeds MESSAGE_MAX if it does not fit. */
+static const char *encode_message(lua_State *l, char room[MESSAGE_MAX + 1], size_t *ret_size)
+{
+    if (!lua_istable(l, 2))
+        return luaL_checklstring(l, 2, ret_size);
+    struct muster_text t = muster_text_in(room, MESSAGE_MAX + 1);
+    lua_settop(l, 2);
+    luaL_checkstack(l, SCRIPT_VALUE_SLOTS, "message");
+    const char *problem = script_value_write(l, &t);
+    if (problem)
+        (void)script_fail(l, "a message cannot carry %s", problem);
+    *ret_size = t.length;
+    return room;
+}
+
 static int call_send(lua_State *l)
 {
+    char room[MESSAGE_MAX + 1];
     size_t size;
     const struct muster_place *place = &script_member_of(l)->place;
     const char *name = luaL_checkstring(l, 1);
-    const char *text = luaL_checklstring(l, 2, &size);
+    const char *text = encode_message(l, room, &size);
     uint32_t to = 0;
     while (to < place->count && strcmp(place->names[to], name) != 0)
         to++;
@@ -30,6 +47,7 @@ static int call_send(lua_State *l)
                            MESSAGE_MAX / 1024);
     struct muster_effect *e = script_effect(l, MUSTER_OUT_SEND);
     e->send.to = to;
+    e->send.type = lua_istable(l, 2) ? SCRIPT_TABLE_MESSAGE : 0;
     script_effect_data(l, e, text, size);
     return 0;
 }
@@ -39,7 +57,10 @@ static int push_text(lua_State *l, const struct muster_input *in)
 {
     const struct muster_place *place = &script_member_of(l)->place;
     bool told = in->kind == MUSTER_IN_COMMAND;
-    lua_pushlstring(l, (const char *)in->data.at, in->data.size);
+    if (!told && in->message.type == SCRIPT_TABLE_MESSAGE)
+        script_value_read(l, in->data);
+    else
+        lua_pushlstring(l, (const char *)in->data.at, in->data.size);
     lua_pushstring(l, told ? "operator" : place->names[in->message.from]);
     return 2;
 }

@@ -7,6 +7,7 @@ sim_sources += files(
   'lua_host.c',
   'machine.c',
   'member_calls.c',
+  'node_variables.c',
   'script_config.c',
   'script_load.c',
   'script_process.c',
@@ -16,4 +17,5 @@ sim_sources += files(
   'store_calls.c',
   'tasks.c',
   'workload_calls.c',
+  'value_text.c',
 )

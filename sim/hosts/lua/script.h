@@ -24,6 +24,8 @@ struct muster_lua_script {
     const char *name;                              /* in messages: its file, without the folder */
     struct muster_bytes code;                      /* compiled */
     struct muster_bytes prelude;                   /* what every script begins with, compiled */
+    const struct muster_script_module *modules;    /* their `text` is compiled */
+    size_t code_memory;                            /* bytes that a Lua state gets for the code */
     struct muster_process process;                 /* `lua` with the names of the events */
     const struct muster_property *const *property; /* those it declares; ends with null */
     const int *property_line;                      /* where the function of each is defined */
@@ -48,6 +50,12 @@ struct muster_script_config {
     struct muster_script_value value[MUSTER_SCRIPT_VALUES_MAX];
 };
 
+/* The size in bytes of a Lua state. */
+static inline size_t muster_script_memory(const struct muster_script_config *c)
+{
+    return c->memory + (c->script ? c->script->code_memory : 0);
+}
+
 /* The process as `muster list` shows it. A scenario's own, with the names of its events, is in
  * struct muster_lua_script. */
 extern const struct muster_process muster_process_script;
@@ -66,6 +74,9 @@ bool muster_process_is_script(const struct muster_process *process);
 
 /* Where a member's running task stands, "lock.lua:6". self: its block. Only reads. */
 void muster_script_place(const void *self, char *text, size_t size);
+
+/* Append "\nname=value" for each variable of a waiting node. Long values end in "...". */
+void muster_script_variables(const void *self, struct muster_text *t);
 
 /* The line at which a member waits for the end of a request or an action with this tag; 0: none. */
 int muster_script_line(const void *self, uint64_t tag);

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#define CODE_FACTOR 16 /* bytes of memory per byte of source */
 #define NAMES_MAX 64 /* of events, and of properties */
 
 /* What is being loaded, for the functions that run inside of Lua. */
@@ -48,37 +49,61 @@ static struct muster_bytes dump(lua_State *l, struct muster_memory *memory)
     return (struct muster_bytes){(const uint8_t *)code.at, code.used};
 }
 
-/* Lines in front of the text keep the numbers of its file. */
-struct lines {
-    const struct muster_script_text *text;
-    uint32_t left;
+/* Empty lines in front of the text keep the line numbers of its file. */
+struct reader {
+    uint32_t lines;
+    struct muster_bytes text, suffix;
 };
 
 static const char *read_text(lua_State *l, void *cookie, size_t *ret_size)
 {
-    struct lines *x = cookie;
+    struct reader *x = cookie;
+    struct muster_bytes newline = muster_text_bytes("\n");
+    struct muster_bytes *part = x->lines > 0 ? &newline : x->text.size > 0 ? &x->text : &x->suffix;
     (void)l;
-    *ret_size = x->left > 0 ? 1 : x->text ? x->text->size : 0;
-    const char *at = x->left > 0 ? "\n" : x->text ? x->text->text : NULL;
-    if (x->left > 0)
-        x->left--;
-    else
-        x->text = NULL;
-    return at;
+    x->lines -= x->lines > 0;
+    *ret_size = part->size;
+    part->size = 0;
+    return (const char *)part->at;
+}
+
+/* The suffix is left out if the text does not compile with it, as after a final `return`. */
+static struct muster_bytes compile_file(lua_State *l, const char *name, struct reader with,
+                                        struct muster_memory *memory)
+{
+    struct reader without = {with.lines, with.text};
+    const char *chunk = lua_pushfstring(l, "@%s", name);
+    if (with.text.size > 0 && with.text.at[0] == LUA_SIGNATURE[0])
+        (void)luaL_error(l, "%s: this is compiled code; the text is wanted", name);
+    if ((with.suffix.size == 0 || lua_load(l, read_text, &with, chunk)) &&
+        lua_load(l, read_text, &without, chunk))
+        (void)lua_error(l);
+    const struct muster_bytes code = dump(l, memory);
+    lua_settop(l, 1);
+    return code;
 }
 
 static int compile(lua_State *l)
 {
     struct loading *x = lua_touserdata(l, 1);
-    struct lines lines = {x->text, x->text->line - 1};
-    lua_pushfstring(l, "@%s", x->script->name);
-    if (x->text->size > 0 && x->text->text[0] == LUA_SIGNATURE[0])
-        return script_fail(l, "this is compiled code; the text is wanted");
-    if (lua_load(l, read_text, &lines, lua_tostring(l, -1)))
-        return lua_error(l);
-    x->script->code = dump(l, x->memory);
+    struct muster_lua_script *s = x->script;
+    const struct reader top = {x->text->line - 1,
+                               {(const uint8_t *)x->text->text, x->text->size},
+                               muster_text_bytes("\nrepeat " SCRIPT_PARK "() until true")};
+    s->code = compile_file(l, s->name, top, x->memory);
+    s->receives = memmem(s->code.at, s->code.size, "receive", strlen("receive"));
+    for (const struct muster_script_module *m = x->text->modules; m; m = m->next) {
+        struct muster_script_module *own = muster_memory_take(x->memory, sizeof *own);
+        const struct reader text = {0, {(const uint8_t *)m->text, m->size}};
+        *own = (struct muster_script_module){s->modules, m->name, m->path};
+        s->modules = own;
+        const struct muster_bytes code = compile_file(l, m->path, text, x->memory);
+        own->text = (const char *)code.at;
+        own->size = code.size;
+        s->receives |= memmem(code.at, code.size, "receive", strlen("receive")) != NULL;
+    }
     script_machine_push_prelude(l);
-    x->script->prelude = dump(l, x->memory);
+    s->prelude = dump(l, x->memory);
     return 0;
 }
 
@@ -131,10 +156,10 @@ static int take_names(lua_State *l)
     s->process.note_names =
         copy_names(l, x->memory, SCRIPT_EVENTS, muster_process_script.note_names, NAMES_MAX);
     s->process.counter_names = copy_names(l, x->memory, SCRIPT_COUNTERS, NULL, MUSTER_COUNTERS_MAX);
-    s->property =
-        script_properties(copy_names(l, x->memory, SCRIPT_PROPERTIES, NULL, NAMES_MAX), x->memory);
+    const char **names = copy_names(l, x->memory, SCRIPT_PROPERTIES, NULL, NAMES_MAX);
+    s->property = script_properties(names, copy_names(l, x->memory, SCRIPT_KINDS, NULL, NAMES_MAX),
+                                    x->memory);
     s->property_line = find_property_lines(l, x->memory);
-    s->receives = memmem(s->code.at, s->code.size, "receive", strlen("receive"));
     return 0;
 }
 
@@ -166,6 +191,15 @@ static void complain(const struct loading *x, const char *error, struct muster_d
     muster_refuse(d, mark, "%s", what);
 }
 
+/* Memory for compiling and holding the code, so that `memory_kib` is left for data. */
+static size_t code_memory(const struct muster_script_text *text)
+{
+    size_t size = text->size;
+    for (const struct muster_script_module *m = text->modules; m; m = m->next)
+        size += m->size;
+    return (size / 1024 + 1) * 1024 * CODE_FACTOR;
+}
+
 const struct muster_lua_script *muster_script_load(const struct muster_script_text *text,
                                                    const struct muster_script_config *config,
                                                    const struct muster_place *place,
@@ -181,9 +215,10 @@ const struct muster_lua_script *muster_script_load(const struct muster_script_te
     script->name = text->name ? text->name : muster_path_name(text->file->path);
     *own = *config;
     own->script = script;
-    bool good = script_top_open(&m, own, place, muster_memory_take(&scratch, config->memory)) &&
-                script_machine_call(&m, compile, &x) && script_top_run(&m) &&
-                script_machine_call(&m, take_names, &x);
+    script->code_memory = code_memory(text);
+    void *block = muster_memory_take(&scratch, muster_script_memory(own));
+    bool good = script_top_open(&m, own, place, block) && script_machine_call(&m, compile, &x) &&
+                script_top_run(&m) && script_machine_call(&m, take_names, &x);
     if (!good) {
         char error[SCRIPT_EXPLANATION_SIZE];
         complain(&x, script_machine_explain(&m, error), d);

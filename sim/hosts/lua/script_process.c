@@ -23,6 +23,7 @@ static int begin(lua_State *l)
     lua_settop(l, 0);
     script_machine_push(l);
     script_task_start(l);
+    script_member_of(l)->main = script_member_of(l)->task[0].thread;
     return 0;
 }
 
@@ -118,7 +119,7 @@ static muster_time deadline(const void *self)
 static size_t size(const void *config, const struct muster_place *place)
 {
     (void)place;
-    return sizeof(struct script_member) + ((const struct muster_script_config *)config)->memory;
+    return sizeof(struct script_member) + muster_script_memory(config);
 }
 
 static void init(void *self, const void *config, const struct muster_place *place)
@@ -169,7 +170,7 @@ bool muster_script_has_token(const void *self, uint64_t tag)
     return false;
 }
 
-static const char *const message_names[] = {"message", NULL};
+static const char *const message_names[] = {"message", "message", NULL}; /* string, table */
 static const char *const note_names[] = {"script_failed", "print", NULL};
 
 const struct muster_process muster_process_script = {

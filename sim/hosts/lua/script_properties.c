@@ -3,8 +3,10 @@
  * script has run; its function is called for every record. */
 #include "sim/hosts/lua/script_properties.h"
 #include "sim/hosts/lua/event_table.h"
-#include "sim/hosts/lua/member.h"
+#include "sim/hosts/lua/node_variables.h"
 #include "sim/hosts/lua/script_top.h"
+#include "sim/hosts/lua/value_text.h"
+#include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
 
@@ -13,18 +15,34 @@
 
 #define NOTE(note) (uint16_t)(MUSTER_EVENT_NOTE + (note))
 
+#define CAPTURED_MAX 32
+
+/* A top-level variable that a property's function uses, and the hash of its initial value. */
+struct captured {
+    char name[40];
+    uint64_t hash;
+};
+
 struct judge {
     struct script_machine machine; /* first */
     struct muster_world *w;
     int function;  /* registry */
     uint32_t line; /* where the function is defined */
     bool answered; /* it has returned something other than nil */
+    int nodes;     /* registry: the function's second argument */
+    bool listed[MUSTER_PROCESSES_MAX]; /* which nodes that has */
+    bool held;                         /* eventually, sometimes: it has returned true … */
+    muster_time held_at;               /* … most recently at this time */
+    char reason[160];                  /* eventually: its last message */
+    uint32_t captured_count;
+    struct captured captured[CAPTURED_MAX];
     _Alignas(16) uint8_t memory[];
 };
 
 /* One call of a property's function. */
 struct question {
     const struct muster_record *r; /* null: the run has ended */
+    void (*take)(struct judge *j, lua_State *l); /* acts on the two results */
     struct muster_memory scratch;
 };
 
@@ -49,6 +67,95 @@ static void report_failure(struct muster_world *w, const struct script_machine *
         world_fail(w, MUSTER_RUN_SAFETY, muster_script_runs.name, text, (struct muster_mark){0});
 }
 
+/* ---- the variables of nodes ---- */
+
+/* Null unless the node is a script that has started. */
+static const struct script_member *node_of(const struct muster_world *w, uint32_t process)
+{
+    const struct script_member *m =
+        muster_process_is_script(w->scenario->process) ? muster_world_state(w, process) : NULL;
+    return m && m->machine.lua && !m->failed ? m : NULL;
+}
+
+/* __index of an element of `nodes`; the upvalue is its process. */
+static int read_variable(lua_State *l)
+{
+    char room[128];
+    struct muster_text goal = muster_text_in(room, sizeof room);
+    struct muster_world *w = judge_of(l)->w;
+    const char *name = luaL_checkstring(l, 2);
+    const struct script_member *m = node_of(w, (uint32_t)lua_tointeger(l, lua_upvalueindex(1)));
+    lua_State *node = m ? script_variable_find(m, name) : NULL;
+    muster_text_add(&goal, "a node has the variable ");
+    muster_text_add(&goal, name);
+    muster_goal(w, room, node); /* so that a misspelled name gets a warning */
+    if (!node)
+        return 0;
+    script_variable_copy(l, node);
+    return 1;
+}
+
+static void push_nodes(lua_State *l, struct judge *j)
+{
+    lua_rawgeti(l, LUA_REGISTRYINDEX, j->nodes);
+    for (uint32_t p = 0; p < j->w->process_count; p++) {
+        if (j->listed[p] == (node_of(j->w, p) != NULL))
+            continue;
+        j->listed[p] = !j->listed[p];
+        if (j->listed[p]) {
+            (void)lua_newuserdata(l, 0);
+            lua_createtable(l, 0, 1);
+            lua_pushinteger(l, (lua_Integer)p);
+            lua_pushcclosure(l, read_variable, 1);
+            lua_setfield(l, -2, "__index");
+            lua_setmetatable(l, -2);
+        } else {
+            lua_pushnil(l);
+        }
+        lua_setfield(l, -2, muster_world_name(j->w, p));
+    }
+}
+
+static uint64_t hash_value(lua_State *l)
+{
+    char text[1024];
+    struct muster_digest d = {0};
+    muster_digest_bytes(&d, text, strlen(script_value_show(l, text, sizeof text)));
+    return d.hash;
+}
+
+/* Remember the upvalues of the function on top of the stack, and of the functions among them. */
+static void capture(lua_State *l, struct judge *j, int depth)
+{
+    const char *name;
+    luaL_checkstack(l, SCRIPT_VALUE_SLOTS, "variable");
+    if (script_function_line(l, -1) == 0)
+        return; /* the names in a module may mean something else in the script */
+    for (int i = 1; j->captured_count < CAPTURED_MAX && (name = lua_getupvalue(l, -1, i)); i++) {
+        if (!lua_isfunction(l, -1)) {
+            struct captured *c = &j->captured[j->captured_count++];
+            snprintf(c->name, sizeof c->name, "%s", name);
+            c->hash = hash_value(l);
+        } else if (depth > 0) {
+            capture(l, j, depth - 1);
+        }
+        lua_pop(l, 1);
+    }
+}
+
+/* Nodes never call the property, so a change in their copy is one that it cannot see. */
+static void warn_of_own_copies(const struct judge *j)
+{
+    for (uint32_t p = 0; p < j->w->process_count; p++) {
+        const struct script_member *m = node_of(j->w, p);
+        for (uint32_t i = 0; m && i < j->captured_count; i++) {
+            lua_State *node = script_variable_find(m, j->captured[i].name);
+            if (node && hash_value(node) != j->captured[i].hash)
+                (void)mistake_add(j->w, MUSTER_MISTAKE_OWN_COPY, j->captured[i].name, j->line);
+        }
+    }
+}
+
 /* ---- inside Lua ---- */
 
 /* __index of the globals; the upvalue is the value of `me`. */
@@ -70,7 +177,10 @@ static int begin_checking(lua_State *l)
     lua_getfield(l, -1, muster_world_judging(j->w)->name);
     luaL_checktype(l, -1, LUA_TFUNCTION);
     j->line = (uint32_t)script_function_line(l, -1);
+    capture(l, j, 2);
     j->function = luaL_ref(l, LUA_REGISTRYINDEX);
+    lua_newtable(l);
+    j->nodes = luaL_ref(l, LUA_REGISTRYINDEX);
     if (lua_getmetatable(l, LUA_GLOBALSINDEX))
         return 0; /* the script has its own */
     lua_newtable(l);
@@ -90,7 +200,14 @@ static int ask(lua_State *l)
     struct judge *j = judge_of(l);
     lua_rawgeti(l, LUA_REGISTRYINDEX, j->function);
     script_push_event(l, j->w, q->r, &q->scratch);
-    lua_call(l, 1, 2);
+    push_nodes(l, j);
+    lua_call(l, 2, 2);
+    q->take(j, l);
+    return 0;
+}
+
+static void take_invariant(struct judge *j, lua_State *l)
+{
     const int type = lua_type(l, -2);
     const bool truthy = lua_toboolean(l, -2);
     j->answered |= type != LUA_TNIL;
@@ -105,7 +222,20 @@ static int ask(lua_State *l)
     } else if (type == LUA_TBOOLEAN) {
         warn(j, MUSTER_MISTAKE_BARE_FALSE);
     }
-    return 0;
+}
+
+static void take_condition(struct judge *j, lua_State *l)
+{
+    const int message = lua_type(l, -2) == LUA_TSTRING ? -2 : -1;
+    if (message == -1 && lua_toboolean(l, -2)) {
+        j->held = true;
+        j->held_at = j->w->now;
+        j->reason[0] = 0;
+        if (!lua_isboolean(l, -2))
+            warn(j, MUSTER_MISTAKE_RESULT_TYPE);
+    } else if (lua_isstring(l, message)) {
+        snprintf(j->reason, sizeof j->reason, ": %s", lua_tostring(l, message));
+    }
 }
 
 /* ---- the property ---- */
@@ -113,7 +243,7 @@ static int ask(lua_State *l)
 static size_t size(const struct muster_world *w)
 {
     const struct muster_script_config *c = muster_world_config(w);
-    return sizeof(struct judge) + c->memory;
+    return sizeof(struct judge) + muster_script_memory(c);
 }
 
 static bool prepare(struct judge *j, struct muster_world *w)
@@ -125,24 +255,97 @@ static bool prepare(struct judge *j, struct muster_world *w)
             script_top_run(&j->machine) && script_machine_call(&j->machine, begin_checking, NULL));
 }
 
-static void see(void *self, struct muster_world *w, const struct muster_record *r)
+static void evaluate(struct judge *j, struct muster_world *w, const struct muster_record *r,
+                     void (*take)(struct judge *j, lua_State *l))
 {
-    struct judge *j = self;
-    struct question q = {.r = r};
-    if (!w->failed && !(prepare(j, w) && script_machine_call(&j->machine, ask, &q)))
+    struct question q = {.r = r, .take = take};
+    if (w->failed)
+        return;
+    if (!(prepare(j, w) && script_machine_call(&j->machine, ask, &q)))
         report_failure(w, &j->machine);
     muster_memory_free(&q.scratch);
+    if (w->failed && r)
+        w->verdict.failed_record = r->number; /* not a line that the property has printed since */
+    if (!r)
+        warn_of_own_copies(j);
 }
 
-static void end(void *self, struct muster_world *w)
+static void see_always(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    evaluate(self, w, r, take_invariant);
+}
+
+static void end_always(void *self, struct muster_world *w)
 {
     const struct judge *j = self;
-    see(self, w, NULL);
+    see_always(self, w, NULL);
     if (!j->answered && !w->failed && !w->use[w->judging].named)
         warn(j, MUSTER_MISTAKE_UNEXERCISED);
 }
 
+static void see_eventually(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    evaluate(self, w, r, take_condition);
+}
+
+/* If a fault lasts until the end, there is no quiet period, and nothing can be demanded. */
+static void end_eventually(void *self, struct muster_world *w)
+{
+    const struct judge *j = self;
+    const muster_time quiet = muster_world_calm_since(w);
+    see_eventually(self, w, NULL);
+    const bool holds = j->held && j->held_at >= quiet;
+    if (w->failed)
+        return;
+    if (holds || quiet < w->now)
+        muster_judged(w);
+    else if (!w->use[w->judging].named)
+        warn(j, MUSTER_MISTAKE_UNEXERCISED);
+    if (!holds && quiet < w->now)
+        muster_violated(w, "never true in the final %" PRIu64 " ms without faults%s",
+                        (w->now - quiet) / MUSTER_MILLISECOND, j->reason);
+}
+
+static void see_sometimes(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    const struct judge *j = self;
+    if (j->held)
+        return;
+    evaluate(self, w, r, take_condition);
+    if (j->held || !r)
+        muster_goal(w, muster_world_judging(w)->name, j->held);
+    if (j->held && w->use[w->judging].named)
+        muster_judged(w);
+}
+
+static void end_sometimes(void *self, struct muster_world *w)
+{
+    see_sometimes(self, w, NULL);
+}
+
+static const struct muster_property templates[] = {
+    {.name = "always",
+     .rule = "what the script says of it",
+     .explain = "Declared by always() in the script of the members.",
+     .class = MUSTER_SAFETY,
+     .see = see_always,
+     .end = end_always},
+    {.name = "eventually",
+     .rule = "the script's condition is true at some point after the last fault",
+     .explain = "Declared by eventually() in the script.",
+     .class = MUSTER_LIVENESS,
+     .see = see_eventually,
+     .end = end_eventually},
+    {.name = "sometimes",
+     .rule = "the script's condition is true at some point of some run",
+     .explain = "Declared by sometimes() in the script.",
+     .class = MUSTER_LIVENESS,
+     .see = see_sometimes,
+     .end = end_sometimes},
+};
+
 const struct muster_property *const *script_properties(const char *const *names,
+                                                       const char *const *kinds,
                                                        struct muster_memory *memory)
 {
     size_t count = 0;
@@ -151,16 +354,13 @@ const struct muster_property *const *script_properties(const char *const *names,
     struct muster_property *all = muster_memory_take(memory, (count + 1) * sizeof *all);
     const struct muster_property **list = muster_memory_take(memory, (count + 1) * sizeof *list);
     for (size_t i = 0; i < count; i++) {
-        all[i] = (struct muster_property){
-            .name = names[i],
-            .rule = "what the script says of it",
-            .explain = "Declared by always() in the script of the members.",
-            .class = MUSTER_SAFETY,
-            .by_default = true,
-            .size = size,
-            .see = see,
-            .end = end,
-        };
+        const struct muster_property *kind = templates;
+        while (strcmp(kind->name, kinds[i]) != 0)
+            kind++;
+        all[i] = *kind;
+        all[i].name = names[i];
+        all[i].by_default = true;
+        all[i].size = size;
         list[i] = &all[i];
     }
     return list;

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Properties that a script declares: always("name", function(e) … end). */
+/* Properties that a script declares: always("name", function(e, nodes) … end), and likewise
+ * eventually() and sometimes(). */
 #ifndef MUSTER_SIM_SCRIPT_SCRIPT_PROPERTIES_H
 #define MUSTER_SIM_SCRIPT_SCRIPT_PROPERTIES_H
 
 #include "config/yaml/memory.h"
 #include "sim/process.h"
 
-/* A table of properties for the names; both end with null. */
+/* A table of properties for the names; both end with null. kinds: the function that declared each. */
 const struct muster_property *const *script_properties(const char *const *names,
+                                                       const char *const *kinds,
                                                        struct muster_memory *memory);
 
 #endif

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* See script_top.h. */
 #include "sim/hosts/lua/script_top.h"
+#include "sim/hosts/lua/member.h"
 #include "sim/numbers.h"
+#include "sim/world/world_inside.h"
 
 #include <string.h>
 
@@ -58,6 +60,27 @@ static int call_wall(lua_State *l)
     return call_now(l);
 }
 
+/* Properties are in the middle of another record, so this one is not shown to them. */
+static int call_print(lua_State *l)
+{
+    char text[SCRIPT_TEXT_MAX];
+    struct muster_world *w = script_machine_of(l)->checks;
+    if (!w)
+        return 0;
+    lua_pushfstring(l, "%s:", muster_world_judging(w)->name);
+    lua_insert(l, 1);
+    const size_t size = script_print_text(l, text);
+    const struct muster_record r = {.kind = MUSTER_EVENT_PROPERTY_PRINT,
+                                    .process = MUSTER_NOBODY,
+                                    .number = ++w->numbers,
+                                    .time = w->now,
+                                    .data = {(const uint8_t *)text, size}};
+    w->hash = muster_record_hash(w->hash, &r);
+    if (w->sink)
+        w->sink(w->sink_cookie, w, &r);
+    return 0;
+}
+
 /* Append the name at argument 1 to a list of the registry, and leave the list on the stack. */
 static void declare(lua_State *l, const char *list, const char *what)
 {
@@ -105,6 +128,9 @@ static int declare_property(lua_State *l)
     lua_pushvalue(l, 1);
     lua_pushvalue(l, 2);
     lua_rawset(l, -3);
+    lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_KINDS);
+    lua_pushvalue(l, lua_upvalueindex(1));
+    lua_rawseti(l, -2, (int)lua_objlen(l, -2) + 1);
     return 0;
 }
 
@@ -143,7 +169,7 @@ static void add_workload(lua_State *l)
 static void add_calls(lua_State *l)
 {
     static const char *const waiting[] = {"sleep", "redis", "receive", "act", NULL};
-    static const char *const silent[] = {"task", "leading", "print", "send", NULL};
+    static const char *const silent[] = {"task", "leading", SCRIPT_PARK, "send", NULL};
     for (const char *const *name = waiting; *name; name++)
         set_named(l, *name, stop);
     for (const char *const *name = silent; *name; name++)
@@ -154,6 +180,9 @@ static void add_calls(lua_State *l)
     set_named(l, "event", declare_event);
     set_named(l, "counter", declare_counter);
     set_named(l, "always", declare_property);
+    set_named(l, "eventually", declare_property);
+    set_named(l, "sometimes", declare_property);
+    set_named(l, "print", call_print);
     add_disk(l);
     add_workload(l);
     lua_newtable(l);
@@ -162,6 +191,8 @@ static void add_calls(lua_State *l)
     lua_setfield(l, LUA_REGISTRYINDEX, SCRIPT_COUNTERS);
     lua_newtable(l);
     lua_setfield(l, LUA_REGISTRYINDEX, SCRIPT_PROPERTIES);
+    lua_newtable(l);
+    lua_setfield(l, LUA_REGISTRYINDEX, SCRIPT_KINDS);
 }
 
 bool script_top_open(struct script_machine *m, const struct muster_script_config *config,

@@ -7,10 +7,11 @@
 #include "sim/hosts/lua/machine.h"
 
 /* Registry: what was declared. EVENTS and COUNTERS are lists of names, PROPERTIES too, and has each
- * one's function under its name. */
+ * one's function under its name. KINDS has "always", "eventually" or "sometimes" for each. */
 #define SCRIPT_EVENTS     "events"
 #define SCRIPT_COUNTERS   "counters"
 #define SCRIPT_PROPERTIES "properties"
+#define SCRIPT_KINDS      "kinds"
 
 /* Open a machine in which the script can run so far and no further, as the part of `place`. False:
  * m->error says why. */

@@ -69,8 +69,8 @@ static bool comes_from(const struct muster_doc *node, const char *option)
     return source && strncmp(source->path, option, strlen(option)) == 0;
 }
 
-static void check_key(const char *script, const struct muster_doc *node,
-                      struct muster_diagnostics *d)
+static void check_key(const char *script, const struct muster_doc *modules,
+                      const struct muster_doc *node, struct muster_diagnostics *d)
 {
     char room[KEYS_MAX][MUSTER_NAME_MAX + 1], more[MUSTER_SUGGEST_TEXT_MAX] = "";
     const char *keys[KEYS_MAX + 1];
@@ -78,6 +78,9 @@ static void check_key(const char *script, const struct muster_doc *node,
                strcmp(node->key, "lua_steps") == 0;
     if (own || find_word(script, node->key) || reads_all(script))
         return;
+    for (const struct muster_doc *m = modules ? modules->first : NULL; m; m = m->next)
+        if (m->text && (find_word(m->text, node->key) || reads_all(m->text)))
+            return;
     find_keys(script, room, keys);
     WARN(d, node->key_mark, "the script never reads '%.60s'%s", node->key,
          keys[0] ? muster_suggest_text(node->key, keys, more) : "");
@@ -140,14 +143,14 @@ void lint_script(const struct muster_scenario *s, struct muster_diagnostics *d)
         return;
     for (const struct muster_doc *one = config ? config->first : NULL; one; one = one->next) {
         if (!replaced || comes_from(one, MUSTER_SOURCE_WITH))
-            check_key(script->text, one, d);
+            check_key(script->text, muster_doc_get(cluster, "modules"), one, d);
         check_unit(one, d);
     }
     for (const struct muster_doc *other = others ? others->first : NULL; other;
          other = other->next) {
         for (const struct muster_doc *one = other->first; one; one = one->next) {
             if (!replaced)
-                check_key(script->text, one, d);
+                check_key(script->text, muster_doc_get(cluster, "modules"), one, d);
             check_unit(one, d);
             warn_of_lost_unit(muster_doc_get(config, one->key), one, d);
         }

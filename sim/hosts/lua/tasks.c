@@ -108,6 +108,7 @@ static int go_on(lua_State *l)
         m->failed = true;
     } else if (status == 0) {
         t->waits = SCRIPT_FREE;
+        m->main = m->main == t->thread ? NULL : m->main;
         luaL_unref(l, LUA_REGISTRYINDEX, t->place);
     }
     return 0;
