@@ -1,12 +1,13 @@
 # Writers of what a suite came to: for people, for CI, for programs.
 zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c', 'story/sentences.c',
-  'story/spans.c', 'story/story_lines.c', 'story/tell.c')
+  'story/operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
+  'story/tell.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,
   files('comparison.c', 'coverage_report.c', 'duration.c', 'export/edn.c', 'export/flat_words.c',
   'export/full_lines.c', 'export/mermaid.c', 'export/packet_file.c', 'export/perfetto.c',
   'export/redis_packets.c', 'export/resp_text.c', 'github.c', 'html_report.c',
-  'idle_entries.c',
+  'idle_entries.c', 'node_states.c',
   'json_report.c', 'json_text.c', 'junit.c', 'number_totals.c', 'numbers_table.c',
   'printable.c', 'readable.c', 'run_json.c', 'shown_path.c', 'sign_test.c', 'terminal.c',
   'diff_runs.c', 'recordings.c', 'report_file.c'),

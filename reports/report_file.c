@@ -3,6 +3,7 @@
 #include "reports/report_file.h"
 #include "config/yaml/path_beside.h"
 #include "reports/html_report.h"
+#include "reports/node_states.h"
 #include "reports/recordings.h"
 #include "reports/run_json.h"
 #include "sim/runner/guards.h"
@@ -73,6 +74,9 @@ uint32_t muster_report_file_add(struct muster_report_file *f, const struct muste
 {
     char name[256], part[32];
     struct muster_story *story = muster_story_tell(t);
+    for (const struct muster_process *const *p = f->registry->processes; p && *p; p++)
+        if (t->process && strcmp((*p)->name, t->process) == 0)
+            story->message_names = (*p)->message_names;
     name_of_file(t->scenario, name, sizeof name);
     const struct muster_run_json run = {.story = story,
                                         .scenario = suite ? suite->scenarios[scenario].name : name,
@@ -89,6 +93,12 @@ uint32_t muster_report_file_add(struct muster_report_file *f, const struct muste
     f->size += muster_html_end(f->html, part);
     muster_run_json_trace(muster_html_begin(f->html), &run);
     snprintf(part, sizeof part, "trace-%u", (unsigned)f->count);
+    f->size += muster_html_end(f->html, part);
+    size_t focus = t->count;
+    for (uint32_t i = 0; i < story->step_count; i++)
+        focus = story->step[i].hot ? story->step[i].record : focus;
+    muster_node_states_write(muster_html_begin(f->html), t, focus, f->registry);
+    snprintf(part, sizeof part, "states-%u", (unsigned)f->count);
     f->size += muster_html_end(f->html, part);
     muster_story_free(story);
     return f->count++;

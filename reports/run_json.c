@@ -2,6 +2,7 @@
 /* Writes the story of a run as JSON: see run_json.h. */
 #include "reports/run_json.h"
 #include "reports/json_text.h"
+#include "trace/message_type.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -17,6 +18,7 @@ static const char *const moods[] = {"plain", "good", "bad"};
 
 /* ---- which records are written ---- */
 
+#define LABEL_MAX 48  /* bytes of a message on its arrow */
 #define CHAIN_MAX 256 /* causes that are left out, and followed to one that is written */
 
 /* A record that is written. */
@@ -141,10 +143,20 @@ static uint32_t number_of(struct sentences *s, const char *text, bool *ret_new)
 
 /* ---- the parts of a run ---- */
 
+static bool uses_store(const struct muster_trace *t)
+{
+    struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST);
+    muster_kinds_add(&kinds, MUSTER_EVENT_EXECUTED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_STORE);
+    return muster_trace_find(t, &kinds, 0) != MUSTER_NO_RECORD;
+}
+
 static void put_lanes(FILE *out, const struct muster_story *s)
 {
     fputs(",\"lanes\":[", out);
     for (uint32_t i = 0; i < s->lane_count; i++) {
+        if (i == MUSTER_LANE_STORE && !uses_store(s->trace))
+            continue;
         fprintf(out, "%s{\"id\":%u,\"kind\":\"%s\"", i > 0 ? "," : "", (unsigned)i,
                 lane_kinds[s->lane[i].kind]);
         put_text(out, "name", s->lane[i].name);
@@ -275,6 +287,59 @@ static void put_records(FILE *out, const struct muster_story *s, struct choice *
     free(texts);
 }
 
+/* An entry for each arrival or loss of a datagram. */
+static void put_messages(FILE *out, const struct muster_story *s, const struct choice *choice)
+{
+    const struct muster_trace *t = s->trace;
+    struct muster_kinds ends = muster_kinds_of(MUSTER_IN_MESSAGE);
+    const char *comma = "";
+    muster_kinds_add(&ends, MUSTER_EVENT_LOST);
+    fputs(",\"messages\":[", out);
+    for (size_t i = choice->is_whole ? 0 : t->count - MUSTER_RUN_JSON_RECORDS / 2;
+         (i = muster_trace_find(t, &ends, i)) != MUSTER_NO_RECORD; i++) {
+        char room[128];
+        struct muster_text text = muster_text_in(room, sizeof room);
+        const struct muster_record r = *muster_trace_at(t, i);
+        const bool lost = r.kind == MUSTER_EVENT_LOST;
+        if (r.cause == 0 || r.cause > i || own_place(choice, r.cause - 1) < 0)
+            continue;
+        const struct muster_record *sent = muster_trace_at(t, r.cause - 1);
+        fprintf(out, "%s{\"record\":%" PRId64 ",\"to\":%u%s", comma, own_place(choice, i),
+                (unsigned)MUSTER_LANE_OF_MEMBER(lost ? r.lost.to : r.process),
+                lost ? ",\"lost\":true" : "");
+        muster_story_message(s, sent, LABEL_MAX, &text);
+        put_text(out, "text", room);
+        text = muster_text_in(room, sizeof room);
+        muster_text_add_bytes(&text, muster_message_type(sent, s->message_names));
+        put_text(out, "type", room);
+        fputc('}', out);
+        comma = ",";
+    }
+    fputc(']', out);
+}
+
+static void put_history(FILE *out, const struct muster_story *s, const struct choice *choice)
+{
+    fprintf(out, ",\"history\":{\"all\":%zu,\"operations\":[", s->operations_in_all);
+    for (size_t i = 0; i < s->operation_count; i++) {
+        const struct muster_story_operation *x = &s->operation[i];
+        fprintf(out, "%s{\"client\":%" PRIu64 ",\"lane\":%u,\"invoked\":%zu,\"ended\":%zu",
+                i > 0 ? "," : "", x->client, (unsigned)x->lane, x->invoked + 1, x->ended + 1);
+        fprintf(out, ",\"record\":%" PRId64, own_place(choice, x->ended));
+        put_time(out, "from", muster_trace_at(s->trace, x->invoked)->time - s->began);
+        put_time(out, "to", muster_trace_at(s->trace, x->ended)->time - s->began);
+        put_text(out, "outcome",
+                 x->outcome == MUSTER_EVENT_OP_OK     ? "ok"
+                 : x->outcome == MUSTER_EVENT_OP_FAIL ? "fail"
+                                                      : "info");
+        put_text(out, "blame", x->is_culprit ? "culprit" : x->conflicts ? "conflict" : NULL);
+        put_text(out, "words", x->words);
+        put_text(out, "key", x->key);
+        fputc('}', out);
+    }
+    fputs("]}", out);
+}
+
 static void put_failure(FILE *out, const struct muster_run_json *r)
 {
     const struct muster_trace *t = r->story->trace;
@@ -337,6 +402,8 @@ void muster_run_json_all(FILE *out, const struct muster_run_json *r)
     put_spans(out, s, &choice);
     put_steps(out, s, &choice);
     put_records(out, s, &choice);
+    put_messages(out, s, &choice);
+    put_history(out, s, &choice);
     fputs("}\n", out);
     free(choice.at);
 }

@@ -49,6 +49,8 @@ static const char *fault_more(struct teller *t, const struct fault *f)
                        ? "it keeps nothing"
                        : "it has forgotten everything";
     }
+    if (f->is_active && strcmp(f->verb, "partition") == 0)
+        return "until the end of the run";
     return f->to > f->from ? tell(t, "for %s", tell_length(t, f->to - f->from)) : "";
 }
 
@@ -340,12 +342,12 @@ static struct muster_step *add_record_step(struct teller *t, size_t record)
     return add_step(t, record, tell(t, "%s", told.words), "");
 }
 
-/* Add the record at which the run failed. Where there are neither faults nor leaders, as a user's
- * own processes may have none, add the notable records before it. */
+/* Add the record at which the run failed. Where there are no leaders, as a user's own processes
+ * may have none, add the notable records before it. */
 static void add_last_records(struct teller *t)
 {
     const size_t failed = t->trace->complete ? t->trace->failed_record : t->trace->count;
-    const size_t few = t->fault_count + t->lead_count > 0 ? 0 : 5;
+    const size_t few = t->lead_count > 0 || (t->fault_count > 0 && !t->trace->notes) ? 0 : 5;
     const struct muster_kinds notable = muster_story_kinds(MUSTER_NOTABLE);
     for (size_t i = failed;
          t->story->step_count < few &&
@@ -404,6 +406,27 @@ static const char *property_title(struct teller *t)
     return tell(t, "Failed: %s", title);
 }
 
+/* Add the operations that make a history invalid, and the last faults before them. False if there
+ * are none. */
+static bool explain_history(struct teller *t)
+{
+    const struct muster_story *s = t->story;
+    size_t last = 0;
+    for (int culprits = 1; culprits >= 0; culprits--) {
+        for (size_t i = s->operation_count; i-- > 0 && s->step_count < MUSTER_STEPS_MAX - 2;) {
+            const struct muster_story_operation *x = &s->operation[i];
+            if (!x->conflicts || x->is_culprit != culprits)
+                continue;
+            add_record_step(t, x->ended)->hot = x->is_culprit;
+            last = last > 0 ? last : x->ended;
+        }
+    }
+    for (size_t i = t->fault_count; i-- > 0 && s->step_count < MUSTER_STEPS_MAX;)
+        if (t->fault[i].record < last)
+            add_step(t, t->fault[i].record, t->fault[i].words, fault_more(t, &t->fault[i]));
+    return last > 0;
+}
+
 static void explain_failure(struct teller *t)
 {
     struct muster_story *s = t->story;
@@ -414,6 +437,8 @@ static void explain_failure(struct teller *t)
     s->why = t->trace->text;
     if (expected)
         explain_expectation(t, expected);
+    else if (explain_history(t))
+        told = true;
     else if (find_pair(t, &first, &second))
         told = explain_pair(t, first, second);
     else

@@ -16,7 +16,7 @@
 
 /* The spans of a member that are open; NONE: that state does not last now. */
 struct member {
-    size_t up, down, paused, slow, ill, cut, lead;
+    size_t up, down, paused, slow, ill, lead;
     muster_time clock, clock_at; /* its lease clock at its last input, and the true time then … */
     size_t clock_until;          /* … of the records before this index */
 };
@@ -28,8 +28,7 @@ struct scan {
     uint64_t store_fault_at, store_up_at; /* records: the last fault, the last to end crashes */
     uint32_t store_crashes;               /* that are active */
     bool comes_back_empty; /* the store is down, and has kept nothing */
-    bool *blocked;         /* [from * endpoint_count + to]: a partition is between them */
-    uint32_t endpoint_count;
+    struct partitions *partitions;
     bool partition_changed;
     muster_time now;
     size_t next_renewal; /* index of the first one that has not been followed; NONE: none */
@@ -91,6 +90,7 @@ static void on_fired(struct scan *f, const struct muster_record *r)
                         .from = r->time,
                         .to = r->time};
     read_entry(f->t, x, r->data);
+    x->is_active = x->entry && muster_doc_get(x->entry, "for");
 }
 
 static void on_struck(struct scan *f, const struct muster_record *r)
@@ -224,65 +224,6 @@ static void on_health(struct scan *f, const struct muster_record *r)
     m->ill = open_span(f, MUSTER_SPAN_ILL, MUSTER_LANE_OF_MEMBER(r->process), r, words);
 }
 
-/* ---- partitions ---- */
-
-static void on_partition(struct scan *f, const struct muster_record *r)
-{
-    if (r->partition.from < f->endpoint_count && r->partition.to < f->endpoint_count)
-        f->blocked[r->partition.from * f->endpoint_count + r->partition.to] =
-            r->kind == MUSTER_EVENT_PARTITION;
-    f->partition_changed = true;
-}
-
-/* Whether a partition keeps the member from the store, or from a majority. */
-static bool is_cut_off(const struct scan *f, uint32_t p)
-{
-    const uint32_t members = f->t->trace->members;
-    uint32_t missing = 0;
-    for (uint32_t q = 0; q < f->endpoint_count; q++) {
-        bool cut = f->blocked[p * f->endpoint_count + q] || f->blocked[q * f->endpoint_count + p];
-        if (cut && q >= members)
-            return true;
-        missing += cut;
-    }
-    return missing >= (members + 1) / 2;
-}
-
-/* Say what a member cannot reach, or cannot be reached by; null: it is not cut off. */
-static const char *cut_words(struct scan *f, uint32_t p)
-{
-    const char *text = NULL;
-    uint32_t count = 0;
-    for (uint32_t q = 0; q < f->endpoint_count && is_cut_off(f, p); q++) {
-        if (!f->blocked[p * f->endpoint_count + q] && !f->blocked[q * f->endpoint_count + p])
-            continue;
-        text = tell(f->t, "%s%s", text ? tell(f->t, "%s, ", text) : "cut off from ",
-                    end_name(f->t, q));
-        count++;
-    }
-    return count > 3 && count >= f->t->trace->members ? "cut off from all others" : text;
-}
-
-/* A partition is told by a record for each pair: look at it when its last one has passed. record:
- * index of the first record behind it. */
-static void update_cuts(struct scan *f, size_t record)
-{
-    f->partition_changed = false;
-    for (uint32_t p = 0; p < f->t->trace->members && p < f->endpoint_count; p++) {
-        struct member *m = &f->member[p];
-        const char *words = cut_words(f, p);
-        const char *before = m->cut != NONE ? f->t->story->span[m->cut].words : NULL;
-        if (words && before && strcmp(words, before) == 0)
-            continue;
-        close_span(f, &m->cut, f->now);
-        if (!words)
-            continue;
-        add_span(f->t, MUSTER_SPAN_CUT_OFF, MUSTER_LANE_OF_MEMBER(p), f->now, MUSTER_NEVER,
-                 record - 1, words);
-        m->cut = f->t->story->span_count - 1;
-    }
-}
-
 /* ---- the store ---- */
 
 static void on_store(struct scan *f, const struct muster_record *r)
@@ -328,6 +269,7 @@ static void on_ended(struct scan *f, const struct muster_record *r)
     if (!x)
         return;
     x->to = r->time;
+    x->is_active = false;
     if (is_store_fault(x, STORE_CRASH) && !hits_replica(x) && r->cause > f->store_up_at &&
         --f->store_crashes == 0) {
         close_span(f, &f->store_down, r->time);
@@ -496,7 +438,8 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
         break;
     case MUSTER_EVENT_PARTITION:
     case MUSTER_EVENT_HEAL:
-        on_partition(f, r);
+        partitions_record(f->partitions, r);
+        f->partition_changed = true;
         break;
     case MUSTER_EVENT_STORE:
         on_store(f, r);
@@ -516,8 +459,10 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
 
 static void on_record(struct scan *f, const struct muster_record *r)
 {
-    if (f->partition_changed && r->time > f->now)
-        update_cuts(f, r->number - 1);
+    if (f->partition_changed && r->time > f->now) {
+        partitions_update(f->partitions, f->now, r->number - 1);
+        f->partition_changed = false;
+    }
     f->now = r->time;
     if (r->kind == MUSTER_IN_START)
         on_started(f, r);
@@ -561,19 +506,6 @@ static void follow_changes(struct scan *f)
     follow_renewals(f, t->count);
 }
 
-/* The number of endpoints that partitions of this trace name. */
-static uint32_t count_endpoints(const struct muster_trace *t)
-{
-    uint64_t ends = t->endpoint_count > t->members + 1 ? t->endpoint_count : t->members + 1;
-    const struct muster_kinds partition = muster_kinds_of(MUSTER_EVENT_PARTITION);
-    for (size_t i = 0; (i = muster_trace_find(t, &partition, i)) != MUSTER_NO_RECORD; i++) {
-        const struct muster_record *r = muster_trace_at(t, i);
-        ends = r->partition.from >= ends ? r->partition.from + 1 : ends;
-        ends = r->partition.to >= ends ? r->partition.to + 1 : ends;
-    }
-    return ends < 2048 ? (uint32_t)ends : 2048;
-}
-
 void follow_records(struct teller *t)
 {
     struct scan *f = muster_memory_take(t->memory, sizeof *f);
@@ -583,15 +515,15 @@ void follow_records(struct teller *t)
                        .store_trouble = NONE,
                        .store_empty = NONE,
                        .store_knows = NONE,
-                       .endpoint_count = count_endpoints(trace)};
-    f->blocked = muster_memory_take(t->memory, (size_t)f->endpoint_count * f->endpoint_count);
+                       .partitions = partitions_create(t)};
     for (uint32_t i = 0; i < MUSTER_PROCESSES_MAX; i++) {
-        f->member[i] = (struct member){NONE, NONE, NONE, NONE, NONE, NONE, NONE, 0, 0};
+        f->member[i] = (struct member){NONE, NONE, NONE, NONE, NONE, NONE, 0, 0};
         t->up_since[i] = MUSTER_NEVER;
     }
     follow_changes(f);
     if (f->partition_changed)
-        update_cuts(f, trace->count);
+        partitions_update(f->partitions, f->now, trace->count);
+    partitions_finish(f->partitions);
     for (size_t i = 0; i < t->story->span_count; i++)
         if (t->story->span[i].to == MUSTER_NEVER)
             t->story->span[i].to = t->story->ended;

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Every kind of record as a sentence. */
+#include "config/yaml/inert_text.h"
 #include "core/base/text.h"
 #include "core/flat.h"
 #include "reports/printable.h"
 #include "reports/story/teller.h"
+#include "trace/message_type.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -12,8 +14,8 @@
 #define DATA_SHOWN  90 /* bytes of a record's text that are shown */
 #define VALUE_SHOWN 32 /* bytes of one value of a command or a reply */
 
-/* In a sentence {p} is the process, {data} the record's text, and any other name in braces is that
- * integer of the record, as a word if it has one. */
+/* In a sentence {p} is the process, {data} the record's text, {message} a datagram, {call} a client
+ * operation, and any other name in braces is that integer of the record, as a word if it has one. */
 struct sentence {
     enum muster_weight weight;
     const char *text;
@@ -27,12 +29,12 @@ struct sentence {
 static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = {
     IN(START) = {MUSTER_DETAIL, "{p} starts"},
     IN(TIMER) = {MUSTER_TRAFFIC, "a timer of {p} fires"},
-    IN(MESSAGE) = {MUSTER_TRAFFIC, "{p} hears from {from}"},
+    IN(MESSAGE) = {MUSTER_TRAFFIC, "{p} receives from {from}: {message}"},
     IN(DISK) = {MUSTER_TRAFFIC, "the disk has answered {p}"},
     IN(ACTION) = {MUSTER_TRAFFIC, "{p} learns how its action ended: {result}"},
     IN(COMMAND) = {MUSTER_DETAIL, "{p} gets an order: {data}"},
-    OUT(SEND) = {MUSTER_TRAFFIC, "{p} tells {to} something"},
-    OUT(DISK) = {MUSTER_TRAFFIC, "{p} uses its disk"},
+    OUT(SEND) = {MUSTER_TRAFFIC, "{p} sends to {to}: {message}"},
+    OUT(DISK) = {MUSTER_TRAFFIC, "{p} uses its disk: {operation}"},
     OUT(ACTION) = {MUSTER_TRAFFIC, "{p} hands an action to the executor"},
     OUT(CANCEL) = {MUSTER_DETAIL, "{p} gives a running action up"},
 
@@ -47,8 +49,8 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(HEAL) = {MUSTER_TRAFFIC, "{from} reaches {to} again"},
     WORLD(LINK) = {MUSTER_DETAIL, "a link behaves differently"},
     WORLD(RESET) = {MUSTER_DETAIL, "{p} loses its connection to {endpoint}"},
-    WORLD(LOST) = {MUSTER_TRAFFIC, "a message of {p} to {to} is lost"},
-    WORLD(DUPLICATED) = {MUSTER_TRAFFIC, "a message of {p} to {to} arrives twice"},
+    WORLD(LOST) = {MUSTER_TRAFFIC, "a message of {p} to {to} is lost: {message}"},
+    WORLD(DUPLICATED) = {MUSTER_TRAFFIC, "a message of {p} to {to} arrives twice: {message}"},
     WORLD(DISK_FAULT) = {MUSTER_NOTABLE, "the disk of {p} {what}"},
     WORLD(DURABLE) = {MUSTER_TRAFFIC, "the disk of {p} keeps it"},
     WORLD(HEALTH_SET) = {MUSTER_DETAIL, "the health of {p} changes"},
@@ -66,10 +68,10 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(RECONNECT_PAUSE) = {MUSTER_DETAIL, "{p} waits before it connects to the store again"},
     WORLD(PROPERTY_PRINT) = {MUSTER_NOTABLE, "{data}"},
     WORLD(KEY_EXPIRED) = {MUSTER_NOTABLE, "the store forgets {data}: its time is over"},
-    WORLD(OP_INVOKE) = {MUSTER_DETAIL, "{p} invokes operation {op}: {data}"},
-    WORLD(OP_OK) = {MUSTER_DETAIL, "operation {op} of {p} succeeds: {data}"},
-    WORLD(OP_FAIL) = {MUSTER_DETAIL, "operation {op} of {p} fails: {data}"},
-    WORLD(OP_INFO) = {MUSTER_DETAIL, "operation {op} of {p} has an unknown outcome: {data}"},
+    WORLD(OP_INVOKE) = {MUSTER_DETAIL, "{p} invokes {call}"},
+    WORLD(OP_OK) = {MUSTER_DETAIL, "{p} completes {call}"},
+    WORLD(OP_FAIL) = {MUSTER_DETAIL, "{p} fails to {call}"},
+    WORLD(OP_INFO) = {MUSTER_DETAIL, "{p} does not know the outcome of {call}"},
     WORLD(OP_CONFLICT) = {MUSTER_NOTABLE, "conflicting operation: {data}"},
 
     NOTE(OP_REPORTED) = {MUSTER_TRAFFIC, "{p} reports {data}"},
@@ -327,6 +329,45 @@ static bool append_traffic(struct teller *t, struct muster_text *text,
     return true;
 }
 
+/* ---- messages between nodes ---- */
+
+static bool is_text(struct muster_bytes data)
+{
+    for (size_t i = 0, length; i < data.size; i += length) {
+        const bool is_space = data.at[i] == '\n' || data.at[i] == '\r' || data.at[i] == '\t';
+        length = is_space ? 1 : muster_inert_length((const char *)data.at + i, data.size - i);
+        if (length == 0)
+            return false;
+    }
+    return data.size > 0;
+}
+
+void muster_story_message(const struct muster_story *s, const struct muster_record *r, size_t most,
+                          struct muster_text *text)
+{
+    const struct muster_bytes type = muster_message_type(r, s->message_names);
+    const bool readable = is_text(r->data);
+    const size_t offset = (uintptr_t)type.at - (uintptr_t)r->data.at;
+    if (type.size > 0 && (!readable || offset > strlen("{\"type\": \""))) {
+        muster_printable_add(text, type, ' '); /* the contents do not begin with it */
+        muster_text_add(text, " ");
+    }
+    if (readable) {
+        append(text, (const char *)r->data.at, r->data.size, most);
+    } else {
+        muster_text_add_number(text, "(", r->data.size);
+        muster_text_add(text, " bytes)");
+    }
+}
+
+static void append_message(struct teller *t, struct muster_text *text,
+                           const struct muster_record *r)
+{
+    if (r->kind >= MUSTER_EVENT_WORLD && r->cause > 0 && r->cause <= t->trace->count)
+        r = muster_trace_at(t->trace, r->cause - 1);
+    muster_story_message(t->story, r, 2 * DATA_SHOWN, text);
+}
+
 /* ---- other records ---- */
 
 static void append_integer(struct teller *t, struct muster_text *text,
@@ -371,6 +412,10 @@ static void append_sentence(struct teller *t, struct muster_text *text,
                             r->process == MUSTER_NOBODY ? "the store" : member_name(t, r->process));
         else if (length == 4 && strncmp(sentence, "data", length) == 0)
             append(text, (const char *)r->data.at, r->data.size, DATA_SHOWN);
+        else if (strncmp(sentence, "message}", length + 1) == 0)
+            append_message(t, text, r);
+        else if (strncmp(sentence, "call}", length + 1) == 0)
+            muster_text_add(text, operation_words(t, r, &(const char *){NULL}));
         else
             append_integer(t, text, r, sentence, length);
         sentence += length + 1;

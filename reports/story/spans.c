@@ -33,7 +33,8 @@ static void add_faults(struct teller *t)
     for (size_t i = 0; i < t->fault_count; i++) {
         struct fault *f = &t->fault[i];
         f->words = fault_words(t, f);
-        add_span(t, MUSTER_SPAN_FAULT, MUSTER_LANE_FAULTS, f->from, f->to, f->record, f->words);
+        add_span(t, MUSTER_SPAN_FAULT, MUSTER_LANE_FAULTS, f->from,
+                 f->is_active ? t->story->ended : f->to, f->record, f->words);
     }
 }
 

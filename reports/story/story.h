@@ -72,6 +72,17 @@ struct muster_step {
 };
 #define MUSTER_STEPS_MAX 7
 
+/* A client operation. */
+struct muster_story_operation {
+    uint64_t id, client;
+    uint32_t lane;
+    size_t invoked, ended; /* records; equal if it has not ended */
+    uint16_t outcome;      /* the kind of the last of them */
+    bool conflicts;        /* it is one of those that make the history invalid … */
+    bool is_culprit;       /* … and its own result is impossible */
+    const char *words, *key;
+};
+
 /* How much a record matters, for lists that show only a part of them. */
 enum muster_weight { MUSTER_TRAFFIC, MUSTER_DETAIL, MUSTER_NOTABLE, MUSTER_HEADLINE };
 struct muster_told {
@@ -100,6 +111,10 @@ struct muster_story {
     struct muster_step step[MUSTER_STEPS_MAX]; /* ordered by time */
     uint32_t step_count;
     size_t steps_left_out; /* how many more faults and elections came behind them */
+    /* Ordered by id. Of a long history, only those in and near the conflict, or the last ones. */
+    struct muster_story_operation *operation;
+    size_t operation_count, operations_in_all;
+    const char *const *message_names; /* of the process, for muster_story_told; the caller's part */
     struct teller *teller; /* private */
     struct muster_memory memory;
 };
@@ -109,6 +124,9 @@ struct muster_story {
 struct muster_story *muster_story_tell(const struct muster_trace *t);
 /* A record in words, by its index. Asks the trace for that record, and for its cause. */
 void muster_story_told(const struct muster_story *s, size_t record, struct muster_told *ret);
+/* Write the type and the first `most` bytes of the message in an out.send or in.message record. */
+void muster_story_message(const struct muster_story *s, const struct muster_record *r, size_t most,
+                          struct muster_text *text);
 void muster_story_free(struct muster_story *s);
 
 #endif

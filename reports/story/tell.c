@@ -93,6 +93,7 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
     s->ended = muster_time_max(s->ended, trace->failed_at);
     s->shown = s->ended;
     follow_records(t);
+    find_operations(t);
     add_spans(t);
     explain_run(t);
     if (s->span_count > 0)

@@ -18,6 +18,7 @@ struct fault {
     const struct muster_doc *value;  /* what stands behind it */
     struct muster_member_set struck; /* processes, as far as a set has room for them */
     const char *words;
+    bool is_active; /* at the end of the run */
 };
 
 /* A member's claim to lead. */
@@ -98,6 +99,12 @@ struct fault *fault_of(const struct teller *t, const struct muster_record *r);
 /* follow.c: find faults, leaderships, actions, and what became of each member, and add the spans.
  */
 void follow_records(struct teller *t);
+/* partitions.c: take each partition and heal record, add the spans after those of an instant, and
+ * finally mark the faults that are still active. The state lives as long as the story. */
+struct partitions *partitions_create(struct teller *t);
+void partitions_record(struct partitions *f, const struct muster_record *r);
+void partitions_update(struct partitions *f, muster_time now, size_t record);
+void partitions_finish(const struct partitions *f);
 /* fault_words.c: read the text of a timeline entry; say in words what it did. */
 void read_entry(struct teller *t, struct fault *f, struct muster_bytes text);
 const char *fault_words(struct teller *t, const struct fault *f);
@@ -110,6 +117,9 @@ const char *disk_fault_words(uint64_t fault);
 const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text);
 /* sentences.c: the result of an action in words. */
 const char *result_words(uint64_t result);
+/* operations.c: find the client operations; describe one by its record, as in "read k1 → 3". */
+void find_operations(struct teller *t);
+const char *operation_words(struct teller *t, const struct muster_record *r, const char **ret_key);
 /* spans.c: add the lanes, and the spans of faults, leaders and actions. */
 void add_spans(struct teller *t);
 /* causes.c: the title, the reason, and the steps. */

@@ -5,9 +5,12 @@ import { drawMarks } from './draw_marks';
 import { layOut, type Layout } from './lane_layout';
 import { Pen } from './pen';
 import type { Span } from './report_data';
-import { Scale, type Scene, type Spot } from './scene';
+import { EvenScale, Scale, type Scene, type Spot } from './scene';
+
+const MESSAGE_ROOM = 10; /* pixels; with less for each message, even spacing does not help */
 
 export class Chart {
+    spacesEvenly = false; /* when few enough messages are in view */
     scale = new Scale(0, 1, 0, 1);
     private readonly pen: Pen;
     private layout: Layout | null = null;
@@ -36,13 +39,25 @@ export class Chart {
         this.layout = layOut(run, this.unfolded, endOf);
     }
 
+    private fitScale(): Scale {
+        const { window: { from, to }, run } = this.scene;
+        const [left, right] = [this.scale.left, this.canvas.clientWidth];
+        const messages = this.spacesEvenly ? run.messagesBetween(from, to) : [];
+        if (!messages.length || messages.length * MESSAGE_ROOM > right - left)
+            return new Scale(from, to, left, right);
+        const times = messages.flatMap(({ record }) => [record, run.cause[record]])
+            .map((record) => run.time[record]).concat(run.steps.map((step) => step.time), from, to)
+            .filter((time) => time >= from && time <= to);
+        return new EvenScale([...new Set(times)].sort((a, b) => a - b), left, right);
+    }
+
     draw(): void {
         if (!this.layout)
             this.place();
         if (!this.layout)
             return;
-        const { window, run } = this.scene;
-        this.scale = new Scale(window.from, window.to, this.scale.left, this.canvas.clientWidth);
+        const { run } = this.scene;
+        this.scale = this.fitScale();
         this.spots = [];
         this.pen.begin(this.scale.right, this.layout.height);
         drawLanes(this.pen, this.scale, run, this.layout, this.spots);

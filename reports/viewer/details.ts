@@ -7,6 +7,7 @@ import { legend } from './legend';
 import type { Run } from './run_index';
 import type { Scene } from './scene';
 import { settingsList } from './settings_list';
+import { stateTable } from './state_table';
 import { durationText } from './time_text';
 
 const CAUSES_SHOWN = 10;
@@ -41,6 +42,33 @@ function rows(scene: Scene, records: number[], shown: number): HTMLElement {
     return list;
 }
 
+/* A section that appears when its content is ready, if there is any. */
+function lateSection(heading: string, content: Promise<HTMLElement | null>): HTMLElement {
+    const root = section(heading);
+    root.hidden = true;
+    void content.catch((error: unknown) => String(error)).then((node) => {
+        root.append(node ?? '');
+        root.hidden = !node;
+    });
+    return root;
+}
+
+/* The whole message of an event, if its heading shows only the beginning. */
+async function contents(run: Run, record: number): Promise<HTMLElement | null> {
+    const { k, data } = JSON.parse(await run.line(record)) as { k: string; data?: string };
+    if (k === 'lost' && run.cause[record] >= 0)
+        return contents(run, run.cause[record]);
+    if (!data || !['out.send', 'in.message'].includes(k) || !run.words(record).endsWith('…'))
+        return null;
+    const bytes = Uint8Array.from(data, (byte) => byte.charCodeAt(0));
+    return element('pre', '', new TextDecoder().decode(bytes));
+}
+
+function activeFaults(run: Run, time: number): HTMLElement[] {
+    return run.spansOf(run.lanes[0].id).between(time, time).filter((span) => span.to > span.from)
+        .map((span) => element('p', 'active', `Active fault: ${span.words ?? ''}`));
+}
+
 function describeEvent(scene: Scene, record: number): HTMLElement[] {
     const { run } = scene;
     const before = run.failedAt === null ? 0 : run.failedAt - run.time[record];
@@ -53,11 +81,16 @@ function describeEvent(scene: Scene, record: number): HTMLElement[] {
         button('close', () => { scene.choose(-1); }, 'Close'),
         element('h3', '', run.words(record)),
         element('p', 'faint', `${run.timeText(run.time[record], 1e6)}${relation}`),
-        causes.length ? section('Because', rows(scene, causes, CAUSES_SHOWN))
-            : element('p', 'faint', 'Nothing in this run caused it.'),
+        ...activeFaults(run, run.time[record]),
+        lateSection('Message', contents(run, record)),
     ];
+    const chain = [causes.length ? section('Because', rows(scene, causes, CAUSES_SHOWN))
+        : element('p', 'faint', 'Nothing in this run caused it.')];
     if (effects.length)
-        parts.push(section('It led to', rows(scene, effects, EFFECTS_SHOWN)));
+        chain.push(section('It led to', rows(scene, effects, EFFECTS_SHOWN)));
+    const state = lateSection('Node state after this step', stateTable(run, record));
+    /* Where there are arrows, the chart already shows the causes. */
+    parts.push(...run.data.messages.length ? [state, ...chain] : [...chain, state]);
     const line = element('pre', '', '…');
     parts.push(section(`Record ${run.numberOf(record).toLocaleString('en')} of the trace`, line));
     run.line(record).then((text) => { line.textContent = text; },

@@ -4,14 +4,19 @@ import { drawSpans } from './draw_spans';
 import { AXIS_HEIGHT, type Layout, type Row } from './lane_layout';
 import type { Pen } from './pen';
 import type { Run } from './run_index';
-import type { Scale, Spot } from './scene';
+import { EvenScale, type Scale, type Spot } from './scene';
 import { axisStep, axisText } from './time_text';
 
 const LABEL_ROOM = 84; /* between two times on the axis */
 
 function drawAxis(pen: Pen, scale: Scale, bottom: number): void {
-    const step = axisStep(scale.length(LABEL_ROOM));
-    for (let t = Math.ceil(scale.from / step) * step; t <= scale.to; t += step) {
+    const isEven = scale instanceof EvenScale;
+    const step = isEven ? Math.min(1e5, axisStep(scale.length(1)))
+        : axisStep(scale.length(LABEL_ROOM));
+    const next = (t: number) => isEven
+        ? scale.times.find((time) => scale.x(time) >= scale.x(t) + LABEL_ROOM) ?? Infinity
+        : t + step;
+    for (let t = Math.ceil(scale.from / step) * step; t <= scale.to; t = next(t)) {
         const x = scale.x(t);
         pen.fill('rule', Math.round(x), AXIS_HEIGHT - 5, 1, bottom - AXIS_HEIGHT + 5);
         pen.text(axisText(t, step, scale.to), x + 4, AXIS_HEIGHT / 2, LABEL_ROOM,

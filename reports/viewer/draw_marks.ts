@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws single events on top of the lanes: messages, the chosen event with its causes, what the
  * search has found, the numbered steps, and the failure. */
+import { drawArrows } from './draw_arrows';
 import { AXIS_HEIGHT, TRACK_HEIGHT, type Layout, type Row } from './lane_layout';
 import type { Pen } from './pen';
 import type { Step } from './report_data';
@@ -42,10 +43,11 @@ function isMessage(run: Run, record: number): boolean {
 }
 
 function drawMessages(picture: Picture, records: Int32Array): void {
-    const { pen, scene } = picture;
+    const { pen, scene, scale } = picture;
+    const arrows = new Set(scene.run.messagesBetween(scale.from, scale.to).map((m) => m.record));
     pen.context.globalAlpha = 0.55;
     for (const record of records) {
-        if (!isMessage(scene.run, record))
+        if (!isMessage(scene.run, record) || arrows.has(record))
             continue;
         const from = place(picture, scene.run.cause[record]);
         const to = place(picture, record);
@@ -60,7 +62,8 @@ function drawMessages(picture: Picture, records: Int32Array): void {
 /* The words of an event in the lane of a member: its name already stands there. */
 function wordsInLane(run: Run, record: number, name: string): string {
     const words = run.words(record);
-    return words.startsWith(`${name} `) ? words.slice(name.length + 1) : words;
+    const prefix = [`${name} `, `${name}: `].find((one) => words.startsWith(one)) ?? '';
+    return words.slice(prefix.length);
 }
 
 /* A tick for each event, with its words where there is room until the next one. What a bar tells
@@ -171,6 +174,7 @@ export function drawMarks(picture: Picture): void {
     pen.context.clip();
     if (records.length <= MESSAGES_MAX)
         drawMessages(picture, records);
+    picture.spots.push(...drawArrows(pen, scale, scene, picture.layout));
     if (events.length <= EVENTS_MAX)
         drawEvents(picture, events);
     drawEnd(picture);

@@ -2,8 +2,8 @@
 /* The data in a report, as reports/run_json.c and reports/report_file.c write them. Times are
  * in nanoseconds; `record` is an index into `records`, -1: none. Each part of the data is gzipped
  * and in base64, in an element of its own, so that a report of many runs unpacks only what is
- * opened: `report` (ReportData), and for each run `run-N` (RunData) and `trace-N` (a line for each
- * record). */
+ * opened: `report` (ReportData), and for each run `run-N` (RunData), `trace-N` (a line for each
+ * record) and `states-N` (reports/node_states.h). */
 
 export type LaneKind = 'faults' | 'store' | 'member' | 'actions';
 
@@ -32,6 +32,30 @@ export interface Step {
     words: string;
     more?: string;
     hot?: boolean;
+}
+
+/* A datagram. `record` is its arrival or loss, whose cause is the send. */
+export interface Message {
+    record: number;
+    to: number; /* lane */
+    lost?: boolean;
+    text: string;
+    type?: string;
+}
+
+/* A client operation. Its times count from the run's beginning. */
+export interface Operation {
+    client: number;
+    lane: number;
+    invoked: number; /* these two are numbers in the trace, which order equal times */
+    ended: number;
+    record: number;
+    from: number;
+    to: number;
+    outcome: 'ok' | 'fail' | 'info';
+    blame?: 'conflict' | 'culprit';
+    words?: string;
+    key?: string;
 }
 
 /* What is known of a run before its part is unpacked. */
@@ -64,6 +88,8 @@ export interface RunData extends RunHead {
     settings?: Record<string, string>; /* by config: a mapping in YAML's flow style */
     spans: Span[];
     steps: Step[];
+    messages: Message[];
+    history: { all: number; operations: Operation[] };
     records: {
         all: number; /* how many the trace has: of a long one only a part is here */
         number?: number[]; /* their numbers in the trace, if some are missing */
@@ -152,6 +178,6 @@ export async function readRun(index: number): Promise<RunData> {
     return JSON.parse(await unpack(`run-${String(index)}`)) as RunData;
 }
 
-export async function readTrace(index: number): Promise<string> {
-    return unpack(`trace-${String(index)}`);
+export async function readLines(part: 'trace' | 'states', index: number): Promise<string> {
+    return unpack(`${part}-${String(index)}`);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A run, prepared so that drawing and searching need not look at every record. All times count from
  * the run's beginning. */
-import type { Lane, RunData, Span, Step } from './report_data';
+import type { Lane, Message, RunData, Span, Step } from './report_data';
 import { timeText } from './time_text';
 
 /* The first index in 0..count at which `isBehind` is true; it must be true from there on. */
@@ -66,8 +66,9 @@ export class Run {
     private trace: Promise<string> | null = null;
     private lineStart: number[] = [];
 
-    /* readLines: unpacks the lines of the trace, when somebody asks for them. */
-    constructor(readonly data: RunData, private readonly readLines: () => Promise<string>) {
+    /* readLines: unpacks a part of the run, when somebody asks for it. */
+    constructor(readonly data: RunData,
+                readonly readLines: (part: 'trace' | 'states') => Promise<string>) {
         const { records, began } = data;
         this.count = records.time.length;
         this.time = Float64Array.from(records.time, (t) => t - began);
@@ -141,6 +142,13 @@ export class Run {
                              firstIndex(list.length, (k) => this.time[list[k]] > to));
     }
 
+    /* The messages that end in from..to. */
+    messagesBetween(from: number, to: number): Message[] {
+        const all = this.data.messages;
+        return all.slice(firstIndex(all.length, (k) => this.time[all[k].record] >= from),
+                         firstIndex(all.length, (k) => this.time[all[k].record] > to));
+    }
+
     /* The causes of a record, the nearest first. */
     causes(i: number): number[] {
         const chain = [];
@@ -191,7 +199,7 @@ export class Run {
     }
 
     private async lines(): Promise<string> {
-        this.trace ??= this.readLines();
+        this.trace ??= this.readLines('trace');
         const trace = await this.trace;
         if (!this.lineStart.length) {
             this.lineStart = [0];

@@ -5,18 +5,20 @@ import { Chart } from './chart';
 import { Details } from './details';
 import { button, element } from './element';
 import { EventList } from './event_list';
+import { HistoryView } from './history_view';
 import { listenToKeys } from './keyboard';
 import { Overview } from './overview';
 import { Pointer } from './pointer';
 import { runName, type RunHead } from './report_data';
 import type { Run } from './run_index';
-import type { Scene } from './scene';
+import { EvenScale, type Scene } from './scene';
 import { Search } from './search';
 import { watchTheme } from './theme';
 import { durationText } from './time_text';
 import { TimeWindow } from './time_window';
 
 const LIST_PAUSE_MS = 90; /* the list follows when the chart rests */
+const MESSAGE_WIDTH = 42; /* pixels for each message before a failure */
 
 /* How exactly the times of the steps are told: so that neighbours differ. */
 function exactness(run: Run): number {
@@ -33,6 +35,7 @@ export class RunPage {
     private readonly list: EventList;
     private readonly details: Details;
     private readonly search: Search;
+    private readonly history: HistoryView;
     private frame = 0;
     private listTimer = 0;
 
@@ -49,6 +52,10 @@ export class RunPage {
         this.list.onPoint = () => { this.redraw(); };
         this.details = new Details(this.scene);
         this.search = new Search(this.scene, () => { this.redraw(); });
+        this.history = new HistoryView(this.scene);
+        this.chart.spacesEvenly = true;
+        this.root.classList.toggle('protocol',
+                                   run.data.messages.length + run.data.history.all > 0);
         this.build();
         this.listen(signal);
     }
@@ -65,7 +72,12 @@ export class RunPage {
             void this.search.find(find);
         this.choose(event ? this.run.withNumber(Number(event)) : -1);
         this.draw();
+        this.updateTexts();
+    }
+
+    private updateTexts(): void {
         this.list.update();
+        this.history.update();
     }
 
     private build(): void {
@@ -84,7 +96,8 @@ export class RunPage {
         this.overview.canvas.setAttribute('aria-hidden', 'true');
         const scroller = element('div', 'lanes', canvas);
         const pointer = new Pointer(this.chart, scroller, this.scene);
-        this.root.append(header, this.steps(), this.tools(), this.overview.canvas, scroller,
+        this.root.append(header, this.steps(), this.history.root, this.tools(),
+                         this.overview.canvas, scroller,
                          element('div', 'texts', this.list.root, this.details.root), pointer.tip);
     }
 
@@ -136,7 +149,14 @@ export class RunPage {
         const farther = button('tool', () => { this.zoom(2); }, '−');
         nearer.setAttribute('aria-label', 'Zoom in');
         farther.setAttribute('aria-label', 'Zoom out');
-        tools.append(nearer, farther, element('span', 'hint'), this.search.root);
+        const even = button('tool', () => {
+            this.chart.spacesEvenly = !this.chart.spacesEvenly;
+            even.setAttribute('aria-pressed', String(this.chart.spacesEvenly));
+            this.redraw();
+        }, 'Space messages evenly');
+        even.setAttribute('aria-pressed', 'true');
+        even.hidden = !this.run.data.messages.length;
+        tools.append(nearer, farther, even, element('span', 'hint'), this.search.root);
         return tools;
     }
 
@@ -180,13 +200,31 @@ export class RunPage {
         window.zoom(factor, time >= window.from && time <= window.to ? time : undefined);
     }
 
+    /* The time of the last messages or operations before the decisive step; null without any. */
+    private lastExchange(): [number, number] | null {
+        const { run } = this;
+        const end = run.steps.filter((step) => step.hot).at(-1)?.time;
+        if (end === undefined)
+            return null;
+        const times = run.messagesBetween(0, end)
+            .slice(-Math.ceil(this.chart.canvas.clientWidth / MESSAGE_WIDTH))
+            .map((message) => run.time[run.cause[message.record]]);
+        const from = times.length ? Math.min(...times)
+            : run.data.history.operations.find((op) => op.blame)?.from;
+        const margin = (end - (from ?? 0)) * (times.length ? 0.001 : 0.1);
+        return from === undefined ? null : [from - margin, end + margin];
+    }
+
     /* The steps and what follows them, which is where a failure is understood. */
     private showStory(): void {
         const { window } = this.scene;
         const first = this.run.failedAt === null || !this.run.steps.length ? 0
             : this.run.steps[0].time;
         const from = first - (window.end - first) * 0.07;
-        if (from > window.end * 0.1)
+        const exchange = this.run.twoLead.length ? null : this.lastExchange();
+        if (exchange)
+            window.show(...exchange);
+        else if (from > window.end * 0.1)
             window.show(from, window.end);
         else
             window.show(0, window.end);
@@ -200,7 +238,8 @@ export class RunPage {
         const near = this.run.steps.filter((step) => failed - step.time < 5e9
             && failed - step.time > 1e5);
         const before = near.length ? failed - near[0].time : Math.min(10e9, failed / 4);
-        this.scene.window.glide(failed - before * 1.4, failed + before * 0.5);
+        this.scene.window.glide(...this.lastExchange()
+            ?? [failed - before * 1.4, failed + before * 0.5]);
     }
 
     private openStep(number: number): void {
@@ -224,7 +263,7 @@ export class RunPage {
         cancelAnimationFrame(this.frame);
         this.frame = requestAnimationFrame(() => { this.draw(); });
         clearTimeout(this.listTimer);
-        this.listTimer = setTimeout(() => { this.list.update(); }, LIST_PAUSE_MS);
+        this.listTimer = setTimeout(() => { this.updateTexts(); }, LIST_PAUSE_MS);
     }
 
     private draw(): void {
@@ -233,7 +272,8 @@ export class RunPage {
         this.overview.draw();
         const hint = this.root.querySelector('.hint');
         if (hint)
-            hint.textContent = `${durationText(window.span)} in view`;
+            hint.textContent = `${durationText(window.span)} in view`
+                + (this.chart.scale instanceof EvenScale ? ', not to scale' : '');
         const view: Address = { ...this.address, from: window.from.toFixed(0),
             to: window.to.toFixed(0) };
         delete view.event;

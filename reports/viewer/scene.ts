@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the parts of a run's page share: the run, the time in view, and what is chosen. */
-import type { Run } from './run_index';
+import { firstIndex, type Run } from './run_index';
 import type { TimeWindow } from './time_window';
 
 export interface Scene {
@@ -28,6 +28,32 @@ export class Scale {
     /* How long a distance is. */
     length(pixels: number): number {
         return pixels * (this.to - this.from) / (this.right - this.left);
+    }
+}
+
+/* A scale on which the given times are equally far apart, so that bursts become readable. */
+export class EvenScale extends Scale {
+    /* times: ascending, distinct, and at least two; the first and last are the ends of the view. */
+    constructor(readonly times: number[], left: number, right: number) {
+        super(times[0], times[times.length - 1], left, right);
+    }
+
+    private get step(): number {
+        return (this.right - this.left) / (this.times.length - 1);
+    }
+
+    override x(time: number): number {
+        const { times } = this;
+        if (time < this.from || time > this.to)
+            return super.x(time);
+        const i = firstIndex(times.length - 2, (k) => times[k + 1] > time);
+        return this.left + (i + (time - times[i]) / (times[i + 1] - times[i])) * this.step;
+    }
+
+    override time(x: number): number {
+        const steps = (x - this.left) / this.step;
+        const i = Math.max(0, Math.min(this.times.length - 2, Math.floor(steps)));
+        return this.times[i] + (steps - i) * (this.times[i + 1] - this.times[i]);
     }
 }
 

@@ -52,7 +52,8 @@ export function seriesOf(scenario: ScenarioResult): Series[] {
     const runs = scenario.runs.filter((run) => run.numbers)
         .map((run) => ({ seed: run.seed, numbers: flat(run.numbers ?? {}) }));
     const names = new Set(runs.flatMap((run) => Object.keys(run.numbers)));
-    return [...names].map((name) => {
+    const elects = runs.some((run) => run.numbers.elections > 0);
+    return [...names].filter((name) => elects || !name.includes('leader')).map((name) => {
         const values = runs.map((run) => run.numbers[name] ?? 0);
         const worst = largest(values);
         return { name, values, worst, worstSeed: runs[values.indexOf(worst)].seed,

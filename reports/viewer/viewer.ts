@@ -3,7 +3,7 @@
 import { forgetView, readAddress } from './address';
 import { ComparePage } from './compare_page';
 import { button, element } from './element';
-import { readReport, readRun, readTrace, type ReportData } from './report_data';
+import { readLines, readReport, readRun, type ReportData } from './report_data';
 import { Run } from './run_index';
 import { RunPage } from './run_page';
 import { suitePage } from './suite_page';
@@ -13,7 +13,7 @@ const runs = new Map<number, Run>(); /* those that were opened */
 let page = new AbortController(); /* ends what the open page listens to */
 
 async function runAt(index: number): Promise<Run> {
-    const run = runs.get(index) ?? new Run(await readRun(index), () => readTrace(index));
+    const run = runs.get(index) ?? new Run(await readRun(index), (part) => readLines(part, index));
     runs.set(index, run);
     return run;
 }

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Lua for message-passing protocols: tables, modules, node state, liveness and goals."""
 
-import pathlib
 import shutil
 
 from test_script_properties import ScriptCase, on_event
@@ -9,8 +8,8 @@ from test_script_properties import ScriptCase, on_event
 RUNS = "always: [script_runs]"
 
 ROUND_TRIP = r"""
-local scalars = {0, -1, 1/3, 2^53 - 1, 2^80, -1/0, 1/0, true, false, "", "end", "type", "type\0", "1",
-                 "a b", "\0001\r\n\"\\\255", "null", 1, 2, 3, 1.5, cjson.null}
+local scalars = {0, -1, 1/3, 2^53 - 1, 2^80, -1/0, 1/0, true, false, "", "end", "type", "type\0",
+                 "1", "a b", "\0001\r\n\"\\\255", "null", 1, 2, 3, 1.5, cjson.null}
 local function make(depth)
   local t = {}
   for i = 1, math.random(0, 6) do
@@ -61,35 +60,32 @@ class Messages(ScriptCase):
 
 
 class Modules(ScriptCase):
-    def module(self, name, text):
-        path = pathlib.Path(self.folder, name)
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text, encoding="utf-8")
-
     def test_modules_load_once_and_can_wait(self):
-        self.module("lib/a.lua", "send(me, 'x') sleep(config.wait) return {receive(1)}")
+        self.write("lib/a.lua", "send(me, 'x') sleep(config.wait) return {receive(1)}")
         self.check('-- require "absent"\nassert(require "lib.a" == require("lib.a"))\n'
                    'error("got " .. require "lib.a"[1])', 1, "got x", config="wait: 1s")
 
     def test_errors_name_the_module(self):
-        for text, code, said in (("\nx = = 1", 65, "a.lua:2:"), ("sleep(1)\nsleep()", 1, "a.lua:2:"),
+        for text, code, said in (("\nx = = 1", 65, "a.lua:2:"),
+                                 ("sleep(1)\nsleep()", 1, "a.lua:2:"),
                                  ("require 'a'", 65, "requires itself"),
                                  ("require 'b.c'", 65, "b/c.lua")):
-            self.module("a.lua", text)
+            self.write("a.lua", text)
             self.check('require "a"', code, said)
 
     def test_findings_and_traces_embed_modules(self):
-        self.module("src/s.lua", 'require "lib.a"')
-        self.module("src/lib/a.lua", 'if disk.read() then require "b"() end\n'
+        self.write("src/s.lua", 'require "lib.a"')
+        self.write("src/lib/a.lua", 'if disk.read() then require "b"() end\n'
                     'disk.write("x") disk.sync()')
-        self.module("src/b.lua", 'return function() error("restarted ${x}") end')
+        self.write("src/b.lua", 'return function() error("restarted ${x}") end')
         self.write("s.yaml", "version: 1\nseeds: 1..1\nduration: 60s\nfuzz: {faults: [crash]}\n"
-                   "cluster: {process: src/s.lua}\ntimeline: [{at: 3s, for: 1s, crash: n1}]\n" + RUNS)
+                   "cluster: {process: src/s.lua}\ntimeline: [{at: 3s, for: 1s, crash: n1}]\n"
+                   + RUNS)
         self.run_("run", "s.yaml", "--trace-dir", "t", code=1)
         self.run_("shrink", "s.yaml", "-o", "small.yaml")
-        self.run_("fuzz", "s.yaml", "--runs", "10", "--out", "found", code=1)
-        shutil.move(pathlib.Path(self.folder, "src"), pathlib.Path(self.folder, "fixed"))
-        self.module("fixed/b.lua", "return function() end")
+        self.run_("fuzz", "s.yaml", "--runs", "10", "--corpus", "found", code=1)
+        shutil.move(self.path("src"), self.path("fixed"))
+        self.write("fixed/b.lua", "return function() end")
         self.run_("replay", "t/s-1.jsonl")
         for path in ("small.yaml", "found"):
             self.assertIn("b.lua:1: restarted ${x}", self.run_("run", path, code=1).stdout)

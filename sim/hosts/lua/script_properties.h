@@ -7,7 +7,7 @@
 #include "config/yaml/memory.h"
 #include "sim/process.h"
 
-/* A table of properties for the names; both end with null. kinds: the function that declared each. */
+/* The properties with these names; both lists end with null. kinds: "always" and so on. */
 const struct muster_property *const *script_properties(const char *const *names,
                                                        const char *const *kinds,
                                                        struct muster_memory *memory);

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of every node after an event, with the values that the event's step has changed. */
+import { element } from './element';
+import type { Run } from './run_index';
+
+type Change = [number: number, node?: number, text?: string | null];
+type State = Map<string, string>;
+
+const NODES_SHOWN = 9;
+
+const unpacked = new WeakMap<Run, Promise<Change[]>>();
+
+function changesOf(run: Run): Promise<Change[]> {
+    const changes = unpacked.get(run) ?? run.readLines('states').then((text) =>
+        text.split('\n').slice(0, -1).map((line) => JSON.parse(line) as Change));
+    unpacked.set(run, changes);
+    return changes;
+}
+
+/* After the record with this number; null if the node is down. */
+function stateOf(changes: Change[], node: number, number: number): State | null {
+    const text = changes.filter((change) => change[1] === node && change[0] <= number).at(-1)?.[2];
+    if (typeof text !== 'string')
+        return null;
+    return new Map(text.split('\n').filter(Boolean).map((line) => {
+        const [name, ...value] = line.split('=');
+        return [name, value.join('=')];
+    }));
+}
+
+/* Null if the run has no states, as with real programs. */
+export async function stateTable(run: Run, record: number): Promise<HTMLElement | null> {
+    const changes = await changesOf(run);
+    if (!changes.some((change) => change[2]))
+        return null;
+    const [first, last] = [changes[0][0], changes[changes.length - 1][0]];
+    const number = run.numberOf(record);
+    if (number < first || number > last)
+        return element('p', 'faint', `Known only for records ${String(first)} to ${String(last)}.`);
+    const cause = run.cause[record];
+    const isEffect = run.time[cause] === run.time[record] && run.lane[cause] === run.lane[record];
+    const step = isEffect ? run.numberOf(cause) : number;
+    const nodes = run.members.flatMap((lane, i) => i < NODES_SHOWN || lane.id === run.lane[record]
+        ? [{ lane, now: stateOf(changes, i, number), old: stateOf(changes, i, step - 1) }] : []);
+    const table = element('table', 'states', element('tr', '', element('th'),
+        ...nodes.map(({ lane, now }) => element('th', '', lane.name, now ? '' : ' (down)'))));
+    for (const name of new Set(nodes.flatMap(({ now }) => [...now?.keys() ?? []])))
+        table.append(element('tr', '', element('th', '', name), ...nodes.map(({ now, old }) => {
+            const [value, before] = [now?.get(name) ?? '', old?.get(name) ?? ''];
+            return !now || !old || value === before ? element('td', '', value)
+                : element('td', 'changed', element('del', '', before), ' ', value);
+        })));
+    const hidden = run.members.length - nodes.length;
+    return element('div', 'wide', table,
+                   hidden ? `For the other ${String(hidden)} nodes, select their events.` : '');
+}
