@@ -353,6 +353,9 @@ static void add_last_records(struct teller *t)
          t->story->step_count < few &&
          (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;)
         add_record_step(t, i);
+    for (size_t i = failed; failed > 0 && i < t->trace->count && i < failed + 3; i++)
+        if (muster_trace_at(t->trace, i)->kind == MUSTER_EVENT_PROPERTY_PRINT)
+            add_record_step(t, i);
     if (failed == 0 || strcmp(t->trace->verdict, "violated") != 0)
         return;
     add_record_step(t, failed - 1)->hot = true;

@@ -15,7 +15,8 @@
 #define VALUE_SHOWN 32 /* bytes of one value of a command or a reply */
 
 /* In a sentence {p} is the process, {data} the record's text, {message} a datagram, {call} a client
- * operation, and any other name in braces is that integer of the record, as a word if it has one. */
+ * operation, and any other name in braces is that integer of the record, as a word if it has
+ * one. */
 struct sentence {
     enum muster_weight weight;
     const char *text;

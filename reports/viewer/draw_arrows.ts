@@ -5,8 +5,10 @@ import type { Pen } from './pen';
 import type { Message } from './report_data';
 import type { Scale, Scene, Spot } from './scene';
 
-const ARROW_ROOM = 4; /* pixels for each message in view; with less, none is drawn */
+const LINES_MAX = 3000; /* with more messages in view, none is drawn */
+const ARROW_ROOM = 8; /* pixels for each message in view; with less, it is a plain line */
 const CONTENTS_MAX = 16; /* with more messages in view, labels show only the type */
+const SHORT_TEXT = 20; /* characters; such a text is always preferred to the type */
 const LABEL_HEIGHT = 13;
 const LABEL_PLACES = [0.5, 0.3, 0.7, 0.4, 0.6, 0.2, 0.8]; /* along the arrow, the best first */
 
@@ -43,7 +45,8 @@ function placeLabel(from: Point, to: Point, width: number, taken: Spot[]): Point
 /* Returns the places that select a message. */
 export function drawArrows(pen: Pen, scale: Scale, { run }: Scene, layout: Layout): Spot[] {
     const messages = run.messagesBetween(scale.from, scale.to);
-    if (messages.length * ARROW_ROOM > scale.right - scale.left)
+    const isDense = messages.length * ARROW_ROOM > scale.right - scale.left;
+    if (messages.length > LINES_MAX)
         return [];
     const arrows: [Message, Point, Point][] = [];
     for (const message of messages) {
@@ -54,6 +57,10 @@ export function drawArrows(pen: Pen, scale: Scale, { run }: Scene, layout: Layou
         const short = (message.lost ? 11 : 2) * Math.sign(b.top - a.top);
         const from: Point = [scale.x(run.time[sent]), a.top + a.height / 2];
         const to: Point = [scale.x(run.time[message.record]), b.top + b.height / 2 - short];
+        if (isDense) {
+            pen.line(message.lost ? 'cut' : 'idle', 0.3, [from, to]);
+            continue;
+        }
         drawArrow(pen, from, to, message.lost ?? false);
         arrows.push([message, from, to]);
     }
@@ -62,7 +69,8 @@ export function drawArrows(pen: Pen, scale: Scale, { run }: Scene, layout: Layou
     for (const [{ record, text, type, lost }, from, to] of arrows.reverse()) {
         const style = { small: true, color: lost ? 'cut' : 'ink' } as const;
         const brief = type ?? text;
-        for (const label of messages.length <= CONTENTS_MAX ? [text, brief] : [brief]) {
+        const fits = arrows.length <= CONTENTS_MAX || text.length <= SHORT_TEXT;
+        for (const label of fits ? [text, brief] : [brief]) {
             const width = pen.widthOf(label, style);
             const place = placeLabel(from, to, width, spots);
             if (!place)

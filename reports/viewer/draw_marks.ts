@@ -174,7 +174,6 @@ export function drawMarks(picture: Picture): void {
     pen.context.clip();
     if (records.length <= MESSAGES_MAX)
         drawMessages(picture, records);
-    picture.spots.push(...drawArrows(pen, scale, scene, picture.layout));
     if (events.length <= EVENTS_MAX)
         drawEvents(picture, events);
     drawEnd(picture);
@@ -182,6 +181,7 @@ export function drawMarks(picture: Picture): void {
         pen.fill('found', scale.x(run.time[scene.pointed]) - 1, AXIS_HEIGHT, 2,
                  picture.layout.height);
     drawChosen(picture);
+    picture.spots.push(...drawArrows(pen, scale, scene, picture.layout));
     drawFound(picture);
     pen.context.restore();
     drawSteps(picture);

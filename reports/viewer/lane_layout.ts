@@ -7,6 +7,7 @@ import type { Run } from './run_index';
 export const AXIS_HEIGHT = 24;
 export const TRACK_HEIGHT = 21;
 const MEMBER_HEIGHT = 58;
+const ARROWS_HEIGHT = 300; /* the least for all members together, if they exchange messages */
 const STORE_HEIGHT = 50;
 const FOLDED_HEIGHT = 26;
 const TRACKS_MAX = 5;
@@ -94,7 +95,9 @@ export function layOut(run: Run, unfolded: boolean, endOf: (span: Span) => numbe
         const spans = run.spansOf(lane.id).all;
         const [tracks, count] = lane.kind === 'faults' || lane.kind === 'actions'
             ? placeOnTracks(spans, endOf) : [new Map<Span, number>(), 1];
-        add(lane.kind, lane.name, [lane], heightOf(lane, count), tracks);
+        const least = lane.kind === 'member' && run.data.messages.length
+            ? Math.round(ARROWS_HEIGHT / Math.max(3, run.members.length)) : 0;
+        add(lane.kind, lane.name, [lane], Math.max(least, heightOf(lane, count)), tracks);
     }
     return layout;
 }

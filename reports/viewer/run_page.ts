@@ -203,8 +203,8 @@ export class RunPage {
     /* The time of the last messages or operations before the decisive step; null without any. */
     private lastExchange(): [number, number] | null {
         const { run } = this;
-        const end = run.steps.filter((step) => step.hot).at(-1)?.time;
-        if (end === undefined)
+        const end = run.steps.filter((step) => step.hot).at(-1)?.time ?? run.failedAt;
+        if (end === null)
             return null;
         const times = run.messagesBetween(0, end)
             .slice(-Math.ceil(this.chart.canvas.clientWidth / MESSAGE_WIDTH))
@@ -221,7 +221,8 @@ export class RunPage {
         const first = this.run.failedAt === null || !this.run.steps.length ? 0
             : this.run.steps[0].time;
         const from = first - (window.end - first) * 0.07;
-        const exchange = this.run.twoLead.length ? null : this.lastExchange();
+        const isSudden = !this.run.twoLead.length && this.run.steps.some((step) => step.hot);
+        const exchange = isSudden ? this.lastExchange() : null;
         if (exchange)
             window.show(...exchange);
         else if (from > window.end * 0.1)

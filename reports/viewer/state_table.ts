@@ -44,12 +44,20 @@ export async function stateTable(run: Run, record: number): Promise<HTMLElement 
         ? [{ lane, now: stateOf(changes, i, number), old: stateOf(changes, i, step - 1) }] : []);
     const table = element('table', 'states', element('tr', '', element('th'),
         ...nodes.map(({ lane, now }) => element('th', '', lane.name, now ? '' : ' (down)'))));
-    for (const name of new Set(nodes.flatMap(({ now }) => [...now?.keys() ?? []])))
+    const names = [...new Set(nodes.flatMap(({ now }) => [...now?.keys() ?? []]))];
+    const states = nodes.flatMap(({ now, old }) => now ? [now, old ?? now] : []);
+    const common = names.filter((name) => states.every((s) => s.get(name) === states[0].get(name)));
+    for (const name of names.filter((one) => !common.includes(one)))
         table.append(element('tr', '', element('th', '', name), ...nodes.map(({ now, old }) => {
             const [value, before] = [now?.get(name) ?? '', old?.get(name) ?? ''];
-            return !now || !old || value === before ? element('td', '', value)
+            return !now || !old || !value || value === before ? element('td', '', value)
                 : element('td', 'changed', element('del', '', before), ' ', value);
         })));
+    for (const name of common) {
+        const cell = element('td', '', element('small', '', 'all: '), states[0].get(name) ?? '');
+        cell.colSpan = nodes.length;
+        table.append(element('tr', '', element('th', '', name), cell));
+    }
     const hidden = run.members.length - nodes.length;
     return element('div', 'wide', table,
                    hidden ? `For the other ${String(hidden)} nodes, select their events.` : '');

@@ -2,7 +2,6 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
-#include "sim/world/goals.h"
 #include "sim/world/merge_mistakes.h"
 
 #include <inttypes.h>
@@ -294,7 +293,6 @@ bool muster_fuzz_is_over(const struct muster_fuzz *x)
 enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count)
 {
     /* Shared memory is not copied for each fork, although each round writes it anew. */
-    x->runner.goals = muster_subprocess_share(sizeof *x->runner.goals);
     x->plans = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->plans);
     x->results = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->results);
     x->told = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->told);
@@ -312,7 +310,6 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++)
         free(x->kept[i].plan);
     clear_round(x);
-    muster_subprocess_unshare(x->runner.goals, sizeof *x->runner.goals);
     muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
     muster_subprocess_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);
     muster_subprocess_unshare(x->results, MUSTER_FUZZ_ROUND * sizeof *x->results);

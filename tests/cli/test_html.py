@@ -44,6 +44,37 @@ class Html(Case):
         self.assertEqual([json.loads(line)["i"] for line in lines],
                          list(range(1, records["all"] + 1)))
 
+    def lua_report(self, script, timeline=""):
+        self.write("x.lua", script)
+        self.write("x.yaml", "version: 1\nseeds: 1\nduration: 9s\n"
+                   f"cluster: {{process: x.lua, nodes: 5}}\ntimeline: [{timeline}]\n")
+        self.run_("run", "x.yaml", "--html", "r.html")
+        parts = self.parts("r.html")
+        return json.loads(parts["run-0"]), list(map(json.loads, parts["states-0"].splitlines()))
+
+    def test_messages_have_types_and_contents(self):
+        types = {'"prepare 1"': "prepare", '{n = 1, type = "vote"}': "vote", '{"ack", 2}': "ack",
+                 '{kind = "outer", x = {type = "inner"}}': "outer", '"17 4"': None, '"\\0"': None,
+                 '[[{"src": "type", "body": {"op": {"type": "no"}, "type": "cas"}}]]': "cas"}
+        run, _ = self.lua_report('if me == "n1" then %s end' % " ".join(
+            f'send("n2", {message}) sleep(99)' for message in types))
+        self.assertEqual([one.get("type") for one in run["messages"]], list(types.values()))
+        self.assertIn('n1 sends to n2: {type="vote",n=1}', run["records"]["texts"])
+        self.assertNotIn("store", [lane["kind"] for lane in run["lanes"]])
+
+    def test_partitions_are_drawn_while_they_last(self):
+        cut = "at: 1s, partition: [[n1], [n2, n3]]"
+        for timeline, end in ((f"{{{cut}}}", 8), (f"{{{cut}, for: 1m}}", 8),
+                              (f"{{{cut}}}, {{at: 3s, heal: all}}", 3)):
+            run, _ = self.lua_report("sleep(8000)", timeline)
+            self.assertEqual([(s["what"], s["to"]) for s in run["spans"] if s["from"] == 1e9],
+                             [("fault", end * 1e9), ("cut_off", end * 1e9)])
+
+    def test_node_states_follow_the_run(self):
+        _, states = self.lua_report("local log = {} sleep(5) log[1] = me", "{at: 1s, crash: n1}")
+        self.assertEqual([line[2] for line in states if line[1:2] == [0]],
+                         ["\nlog={}", '\nlog={"n1"}', None])
+
     def test_traces_become_runs(self):
         self.run_("run", "calm.yaml", "speak.yaml", "--trace-dir", "t", code=1)
         self.run_("report", "t/calm-2.jsonl", "t/speak-1.jsonl")

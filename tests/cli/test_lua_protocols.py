@@ -41,7 +41,7 @@ error("finished")
 
 class Messages(ScriptCase):
     def test_random_tables_arrive_unchanged(self):
-        self.check(ROUND_TRIP, 1, "finished")
+        self.check(ROUND_TRIP, 1, "finished", config="memory_kib: 512")
 
     def test_what_cannot_be_sent(self):
         for value, code, said in (("{print}", 1, "a function"), ("t", 1, "cyclic"),
@@ -83,7 +83,7 @@ class Modules(ScriptCase):
                    + RUNS)
         self.run_("run", "s.yaml", "--trace-dir", "t", code=1)
         self.run_("shrink", "s.yaml", "-o", "small.yaml")
-        self.run_("fuzz", "s.yaml", "--runs", "10", "--corpus", "found", code=1)
+        self.run_("fuzz", "s.yaml", "--runs", "10", "-o", "found", code=1)
         shutil.move(self.path("src"), self.path("fixed"))
         self.write("fixed/b.lua", "return function() end")
         self.run_("replay", "t/s-1.jsonl")

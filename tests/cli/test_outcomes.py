@@ -179,6 +179,11 @@ class NothingLeftOut(ScriptCase):
         self.write("cut.jsonl", self.read("x-1.jsonl").splitlines(keepends=True)[0])
         self.assertIn("nothing to compare", self.said("replay cut.jsonl", 64))
 
+    def test_health_takes_a_role(self):
+        self.write("x.yaml", "version: 1\nseeds: 1..3\nduration: 40s\n"
+                             "timeline: [{at: 30s, health: {leader: {system: FAILED}}}]\n")
+        self.assertRegex(self.said("run x.yaml -v"), r"(n\d) leads\n.*\1 falls ill")
+
     def test_charts_have_the_times_of_the_scenario(self):
         self.write("x.yaml", "version: 1\nduration: 9s\ncluster: {start: 2s}\n"
                              "timeline: [{at: 5s, crash: n1}]\n")

@@ -120,6 +120,8 @@ SHORTFALLS = {
     "{at: 1s, every: 1s, count: 9, twin: n1}": "at most 8 twins",
     "{at: 1s, for: 1s, clock: n1, step: +1s}": "never steps back",
     "{at: 1s, disk: rot}": "not read afterwards",
+    "{at: 1s, isolate: n1}": "did you mean 'partition'",
+    "{at: 1s, crash: n1, duration: 1s}": "did you mean 'for'",
     "{at: 1s, kill: n1}": "did you mean 'crash'",
 }
 

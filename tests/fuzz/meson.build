@@ -11,6 +11,7 @@ fuzz_targets = {
   'history': sim_dep,
   'node_config': config_dep,
   'ledger': core_dep,
+  'message_type': sim_dep,
   'records': core_dep,
   'redis': sim_dep,
   'scenario': sim_dep,

@@ -223,6 +223,7 @@ static int start_campaign(struct muster_fuzz_command *c)
     const struct muster_suite_request request = {.registry = x->registry, .time = c->time};
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
+    c->campaign.runner.goals = muster_subprocess_share(sizeof(struct muster_goals));
     int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
     if (code || (code = prepare_outputs(c)))
         return code;
@@ -250,6 +251,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     int code = muster_fuzz_read(o, c);
     if (code == 0)
         code = start_campaign(c);
+    muster_subprocess_unshare(c->campaign.runner.goals, sizeof(struct muster_goals));
     muster_fuzz_free_frames(c);
     muster_paths_free(&c->merge);
     muster_suite_free(&c->suite);
