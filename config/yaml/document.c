@@ -17,6 +17,7 @@
 #define MERGED_KEYS_MAX 1000
 #define ANCHORS_MAX     1000
 #define SCALAR_SIZE_MAX ((size_t)64 * 1024)
+#define LINES_SIZE_MAX  ((size_t)2 << 20) /* of a scalar with line breaks, such as a script */
 
 /* A collection that is still open. */
 struct frame {
@@ -123,6 +124,8 @@ static int anchor_new(struct builder *b, const yaml_char_t *name, const struct m
 static int copy_node(struct builder *b, const struct muster_doc *from, uint32_t depth,
                      struct muster_mark mark, struct muster_doc **ret_copy)
 {
+    const size_t size = (from->key ? strlen(from->key) : 0) + (from->text ? strlen(from->text) : 0);
+    b->alias_nodes += (uint32_t)(size / SCALAR_SIZE_MAX); /* a long text counts as several */
     if (++b->alias_nodes > ALIAS_NODES_MAX)
         return refuse(b, mark, "aliases expand to more than 10000 values");
     if (depth == DEPTH_MAX && from->kind != MUSTER_NODE_SCALAR)
@@ -263,8 +266,10 @@ static int take_text(struct builder *b, const yaml_event_t *e, struct muster_mar
 {
     const char *text = (const char *)e->data.scalar.value;
     size_t size = e->data.scalar.length;
-    if (size > SCALAR_SIZE_MAX)
+    if (size > SCALAR_SIZE_MAX && !memchr(text, '\n', size))
         return refuse(b, mark, "a text of more than 64 KiB");
+    if (size > LINES_SIZE_MAX)
+        return refuse(b, mark, "a text of more than 2 MiB");
     if (memchr(text, 0, size))
         return refuse(b, mark, "a text with a NUL byte in it");
     if (e->data.scalar.style == YAML_PLAIN_SCALAR_STYLE)

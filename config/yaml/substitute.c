@@ -31,13 +31,13 @@ static const char *look_up(const char *name, size_t size, const char *fallback,
 
 struct output {
     char *at;
-    size_t used;
+    size_t used, size;
     bool full;
 };
 
 static void put(struct output *o, const char *text, size_t size)
 {
-    if (size > RESULT_MAX - o->used) {
+    if (size > o->size - o->used) {
         o->full = true;
         return;
     }
@@ -74,6 +74,10 @@ static const char *put_reference(struct output *o, const char *text, const struc
         put(o, text, strlen(text));
         return text + strlen(text);
     }
+    if ((size_t)(end - name) > RESULT_MAX) {
+        o->full = true;
+        return end;
+    }
     char fallback[RESULT_MAX + 1];
     const char *colon = memchr(name, ':', (size_t)(end - name));
     if (colon) {
@@ -95,7 +99,10 @@ const char *muster_substitute(struct muster_memory *m, const char *text,
                               struct muster_diagnostics *d)
 {
     char room[RESULT_MAX];
-    struct output o = {room, 0, false};
+    const size_t size = strlen(text); /* a longer text, such as a script, may grow by as much */
+    struct output o = {room, 0, sizeof room, false};
+    if (size > RESULT_MAX)
+        o = (struct output){muster_memory_take(m, size + RESULT_MAX), 0, size + RESULT_MAX, false};
     while (*text && !o.full) {
         if (strncmp(text, "$${", 3) == 0) {
             put(&o, "${", 2);
@@ -113,5 +120,5 @@ const char *muster_substitute(struct muster_memory *m, const char *text,
         muster_refuse(d, mark, "variables make the text too long");
         return NULL;
     }
-    return muster_memory_copy(m, room, o.used);
+    return muster_memory_copy(m, o.at, o.used);
 }

@@ -69,7 +69,10 @@ static const struct muster_property *load_name(struct loader *l, const struct mu
         names[n++] = (*p)->name;
     for (const struct muster_property *const *p = l->registry->properties; p && *p; p++)
         names[n++] = (*p)->name;
-    complain_unknown(l, node, "property", names);
+    char room[MUSTER_SUGGEST_TEXT_MAX];
+    const char *more = muster_suggest_text(node->text, names, room);
+    COMPLAIN(l, node->mark, "unknown property '%.60s'%s", node->text,
+             *more ? more : "; 'muster list --properties' lists them");
     return NULL;
 }
 

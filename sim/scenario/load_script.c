@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#define SCRIPT_SIZE_MAX ((size_t)2 << 20) /* the most that a finding can embed as one YAML text */
+
 const char *script_process_name(const char *process)
 {
     const struct muster_host *host = muster_host_named(process);
@@ -102,7 +104,13 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
         return;
     text.modules =
         muster_script_modules(text.text, text.file->path, modules, l->sources, &l->memory);
-    host->load(l->s, &text, &l->memory, l->d);
+    size_t largest = text.size;
+    for (const struct muster_script_module *one = text.modules; one; one = one->next)
+        largest = one->size > largest ? one->size : largest;
+    if (largest > SCRIPT_SIZE_MAX)
+        COMPLAIN(l, cluster->mark, "a Lua file has more than 2 MiB; split it into modules");
+    else
+        host->load(l->s, &text, &l->memory, l->d);
 }
 
 /* ---- a scenario that needs no other file ---- */

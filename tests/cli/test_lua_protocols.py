@@ -93,6 +93,7 @@ class Modules(ScriptCase):
 
     def test_code_does_not_count_against_the_heap(self):
         code = "".join(f"function f{i}(a, b) return a.x{i} + b * {i} end\n" for i in range(4000))
+        code += "-- ${x}\n"
         self.check(code + on_event('return "got " .. f9({x9 = 1}, 2)'), 1, "got 19")
         self.run_("shrink", "s.yaml", "-o", "small.yaml")
 
