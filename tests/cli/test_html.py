@@ -65,7 +65,7 @@ class Html(Case):
     def test_partitions_are_drawn_while_they_last(self):
         cut = "at: 1s, partition: [[n1], [n2, n3]]"
         for timeline, end in ((f"{{{cut}}}", 8), (f"{{{cut}, for: 1m}}", 8),
-                              (f"{{{cut}}}, {{at: 3s, heal: all}}", 3)):
+                              (f"{{{cut}}}, {{at: 3s, heal: true}}", 3)):
             run, _ = self.lua_report("sleep(8000)", timeline)
             self.assertEqual([(s["what"], s["to"]) for s in run["spans"] if s["from"] == 1e9],
                              [("fault", end * 1e9), ("cut_off", end * 1e9)])

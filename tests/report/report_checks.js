@@ -37,6 +37,32 @@ function longScenario(minutes) {
         + `cluster: {process: muster, nodes: 5}\ntimeline:\n${pauses.join('')}`;
 }
 
+/* Two replicas of a register, of which one misses a write. */
+const REGISTER = `
+local value = 0
+if me == "n1" then
+  for new = 1, 2 do
+    local op = workload.invoke("write", new)
+    value = new
+    send("n2", {type = "copy", value = new})
+    sleep(100)
+    workload.ok(op)
+    sleep(2000)
+  end
+else
+  task(function() while true do value = receive().value end end)
+  sleep(3000)
+  workload.ok(workload.invoke("read"), value)
+end
+`;
+const STALE = `version: 1
+seeds: 1
+duration: 9s
+cluster: {process: register.lua, nodes: 2}
+workload: {model: register}
+timeline: [{at: 1s, partition: [[n1], [n2]]}]
+`;
+
 export function prepare(reports) {
     reports.write('lock.lua', LOCK);
     reports.write('forgetful.yaml', SCENARIO);
@@ -67,6 +93,27 @@ export const checks = {
         assert.match(await textOf(page, 'h1'), /^Two leaders at once/);
         assert.match(await textOf(page, '.steps li:last-child'), /leads, too/);
         assert.match(await textOf(page, '.details'), /one_leader/);
+        assert.deepEqual(page.errors, []);
+    },
+
+    async 'a stale read is explained'(reports) {
+        reports.write('register.lua', REGISTER);
+        reports.write('stale.yaml', STALE);
+        reports.run('run', 'stale.yaml', '--html', 'stale.html');
+        assert.doesNotMatch(await (await reports.open('stale.html'))
+            .evaluate(() => document.querySelector('.suite, .run').textContent), /leader/);
+        const page = await reports.open('stale.html', { hash: '#run=0' });
+        assert.match(await textOf(page, '.culprit'), /read → 1/);
+        await page.evaluate(() => {
+            window.drawn = new Set();
+            CanvasRenderingContext2D.prototype.fillText = (text) => window.drawn.add(text);
+        });
+        await page.click('.culprit');
+        await page.waitForSelector('.states');
+        assert.match(await textOf(page, '.states'), /value\s+2\s+1/);
+        assert.match(await textOf(page, '.active'), /n1.*n2/);
+        await waitFor(page, () => window.drawn.has('{type="copy",value=2}'));
+        assert.ok(await page.evaluate(() => !window.drawn.has('Store')));
         assert.deepEqual(page.errors, []);
     },
 
