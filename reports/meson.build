@@ -1,7 +1,7 @@
 # Writers of what a suite came to: for people, for CI, for programs.
 zlib_dep = dependency('zlib')
 story_source = files('story/causes.c', 'story/fault_words.c', 'story/follow.c', 'story/sentences.c',
-  'story/operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
+  'story/client_operations.c', 'story/partitions.c', 'story/spans.c', 'story/story_lines.c',
   'story/tell.c')
 reports_lib = static_library('muster-reports', html_frame_source, story_source,
   files('comparison.c', 'coverage_report.c', 'duration.c', 'export/edn.c', 'export/flat_words.c',

@@ -117,7 +117,7 @@ const char *disk_fault_words(uint64_t fault);
 const struct muster_doc *read_mapping(struct teller *t, struct muster_bytes text);
 /* sentences.c: the result of an action in words. */
 const char *result_words(uint64_t result);
-/* operations.c: find the client operations; describe one by its record, as in "read k1 → 3". */
+/* client_operations.c: find them; describe one by its record, as in "read k1 → 3". */
 void find_operations(struct teller *t);
 const char *operation_words(struct teller *t, const struct muster_record *r, const char **ret_key);
 /* spans.c: add the lanes, and the spans of faults, leaders and actions. */
