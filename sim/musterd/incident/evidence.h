@@ -35,6 +35,8 @@ enum sighting_kind {
     SEEN_ACTION,        /* an attempt of an action, or a seal, ended */
     SEEN_PROGRAM_START, /* of `while_leading` */
     SEEN_PROGRAM_EXIT,  /* that program ended by itself */
+    SEEN_PROGRAM_STOP,  /* that program ended after it was told to stop */
+    SEEN_ON_CHANGE,     /* a call of `on_change` ended */
 };
 
 enum answer {

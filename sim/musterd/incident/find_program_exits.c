@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds when the program of `while_leading` ended by itself. A leader whose program keeps failing
- * hands over. */
+/* Finds when the program of `while_leading` ended by itself, and how long it took to stop. A leader
+ * whose program keeps failing hands over, and a shutdown waits for the program and `on_change`. */
 #include "sim/musterd/incident/findings.h"
 
 #define MOMENT (10 * MUSTER_MILLISECOND) /* shorter than the pause before a program starts again */
@@ -47,6 +47,34 @@ static void add_late_exit(struct findings *f, const struct sighting *s)
         ->member = s->member;
 }
 
+/* The simulator draws these times at random unless it is told, so a restart could take far longer
+ * than it did. Adds an entry for the first sighting of a kind, and for each that differs. */
+static void add_durations(struct findings *f, uint32_t member, enum sighting_kind kind,
+                          const char *key, const char *subject)
+{
+    struct evidence *e = f->e;
+    const muster_dur alike = findings_config(f)->poll_every / 4;
+    const struct sighting *last = NULL;
+    muster_dur stated = 0;
+    for (size_t i = evidence_find(e, f->begin); i < e->seen.count; i++) {
+        const struct sighting *s = &e->seen.at[i];
+        if (s->kind != kind || s->member != member || s->since >= f->end)
+            continue;
+        const muster_dur took = muster_time_max(s->at - s->since, MUSTER_MILLISECOND);
+        if (!last || took > stated + alike || stated > took + alike) {
+            const char *length = evidence_duration(e, took);
+            findings_add_instant(f, last ? time_between(last->since, s->since) : f->begin,
+                                 evidence_text(e, "program: %s, %s: %s", e->names[member], key,
+                                               length),
+                                 evidence_text(e, "%s of %s takes %s at %s.", subject,
+                                               e->names[member], length,
+                                               evidence_time(e, s->since, false)));
+            stated = took;
+        }
+        last = s;
+    }
+}
+
 void find_program_exits(struct findings *f)
 {
     const struct evidence *e = f->e;
@@ -74,7 +102,10 @@ void find_program_exits(struct findings *f)
         runs->count++;
         runs->lasted += s->at - s->since;
     }
-    for (uint32_t i = 0; i < e->members; i++)
+    for (uint32_t i = 0; i < e->members; i++) {
+        add_durations(f, i, SEEN_PROGRAM_STOP, "stops_in", "Stopping the program");
+        add_durations(f, i, SEEN_ON_CHANGE, "on_change_takes", "The on_change command");
         end_short_runs(f, &open[i],
                        open[i].last && started[i] > open[i].last->at ? started[i] : MUSTER_NEVER);
+    }
 }

@@ -38,6 +38,9 @@ struct reader {
     muster_time disk_free;            /* the end of the last disk operation */
     muster_time led_since, lease_end; /* led_since 0: it does not lead */
     muster_time program_since;        /* 0: its start is not in this file */
+    muster_time stopping_since;       /* of that program; 0: it was not told to stop */
+    muster_time call_since;           /* of the call of on_change … */
+    uint64_t call_tag;                /* … with this tag; 0: none runs */
     muster_time sampled;
     const char *health;
     struct {
@@ -385,13 +388,30 @@ static void on_output(struct reader *r, const struct muster_record *out)
         r->lease_end = muster_time_since(out->lease_extended.until, r->life->jumped);
     else if (out->kind == NOTE(LEADER_LOST))
         end_leadership(r);
-    else if (out->kind == NOTE(PROGRAM_STARTED))
-        r->program_since = add_sighting(r, SEEN_PROGRAM_START, r->now)->at;
-    else if (out->kind == NOTE(PROGRAM_ENDED) && out->program_ended.how == MUSTER_END_EXITED)
-        add_sighting(r, SEEN_PROGRAM_EXIT, r->program_since)->program.code =
-            (uint8_t)out->program_ended.code;
     else if (out->kind == NOTE(STOPPED))
         r->life->stopped = true;
+}
+
+static void watch_programs(struct reader *r, const struct muster_record *x)
+{
+    if (x->kind == MUSTER_IN_START) {
+        r->call_tag = 0;
+    } else if (x->kind == NOTE(PROGRAM_STARTED)) {
+        r->program_since = add_sighting(r, SEEN_PROGRAM_START, r->now)->at;
+        r->stopping_since = 0;
+    } else if (x->kind == NOTE(PROGRAM_STOPPING)) {
+        r->stopping_since = r->now;
+    } else if (x->kind == NOTE(PROGRAM_ENDED) && x->program_ended.how == MUSTER_END_EXITED) {
+        add_sighting(r, SEEN_PROGRAM_EXIT, r->program_since)->program.code =
+            (uint8_t)x->program_ended.code;
+    } else if (x->kind == NOTE(PROGRAM_ENDED) && r->stopping_since > 0) {
+        (void)add_sighting(r, SEEN_PROGRAM_STOP, r->stopping_since);
+    } else if (x->kind == OUT(PROGRAM) && x->out_program.operation >= MUSTER_PROGRAM_TELL_LEADER) {
+        r->call_since = r->now;
+        r->call_tag = x->tag;
+    } else if (x->kind == MUSTER_IN_PROGRAM && r->call_tag != 0 && x->tag == r->call_tag) {
+        (void)add_sighting(r, SEEN_ON_CHANGE, r->call_since);
+    }
 }
 
 static void on_record(struct reader *r, const struct muster_record *record)
@@ -410,6 +430,8 @@ static void on_record(struct reader *r, const struct muster_record *record)
         on_input(r, record);
     else if (r->life)
         on_output(r, record);
+    if (r->life)
+        watch_programs(r, record);
 }
 
 /* The member of a process. A twin in a simulated run is named after its member, with an ending. */
