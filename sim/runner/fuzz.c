@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAME_MAX  5  /* findings of one property that are written to files … */
+#define SAME_MAX  5 /* findings of one property that are reported … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
 #define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
@@ -160,7 +160,7 @@ static void shrink_findings(struct muster_fuzz *x)
         if (f->tried)
             x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
         else
-            muster_fuzz_drop_draft(f);
+            x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
         if (f->same) {
             x->findings[f->same - 1].count += f->count;
             x->ways--;

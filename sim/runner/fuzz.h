@@ -71,6 +71,7 @@ struct muster_fuzz_finding {
     enum muster_failure_kind kind;
     char property[64];
     char path[288];    /* empty: the finding is only counted */
+    bool is_set_aside; /* in OUT/unshrunk */
     bool unrepeatable; /* the file does not fail like this when it is run alone */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
 };
@@ -150,6 +151,8 @@ int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
  * as an earlier finding, delete the draft and set f->same. */
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f);
 void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
+/* Keep a finding that will not be shrunk in OUT/unshrunk instead. Returns 0 or MUSTER_EXIT_IO. */
+int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f);
 /* fuzz_shrink.c: shrink a scenario that violates `property`, within the budget. *result lives in
  * *memory. False if the scenario should stay as it is. */
 bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,

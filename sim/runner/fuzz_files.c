@@ -307,6 +307,25 @@ void muster_fuzz_drop_draft(struct muster_fuzz_finding *f)
     f->path[0] = 0;
 }
 
+int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    char path[PATH_SIZE];
+    int error = f->path[0] ? 0 : muster_fuzz_save_draft(x, f);
+    char *text = f->path[0] ? read_file(f->path) : NULL;
+    if (!text)
+        return error;
+    const int size = snprintf(path, sizeof path, "%s/unshrunk", x->request.out);
+    (void)mkdir(path, 0777); /* if this fails, so does the write */
+    snprintf(path + size, sizeof path - (size_t)size, "/%.32s-%016" PRIx64 ".yaml", f->property,
+             hash_of(text));
+    error = write_file(x, path, "", text);
+    f->is_set_aside = error == 0;
+    if (f->is_set_aside)
+        muster_fuzz_drop_draft(f);
+    free(text);
+    return error;
+}
+
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];

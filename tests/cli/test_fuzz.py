@@ -75,7 +75,7 @@ class Fuzz(Case):
         for text in large.values():
             self.assertTrue(text.startswith("# Found by muster fuzz: silence\n"), text)
 
-    def test_ways_that_are_only_counted_take_one_line(self):
+    def test_further_ways_take_one_line_and_reproduce_from_their_files(self):
         faults = "faults: [crash, stop, pause, slow, partition, link, clock_drift, clock_wall]"
         self.write("many.yaml", re.sub(r"faults: .*?\]", faults, BASE).replace("[n1]", "[n1, n2]"))
         done = self.run_("fuzz", "many.yaml", "--runs", "200", "-o", "found", "--shrink-time", "0",
@@ -84,8 +84,11 @@ class Fuzz(Case):
         ways = int(re.search(r"failed in (\d+) ways", done.stdout)[1])
         self.assertGreater(ways, 6)
         lines = done.stdout.splitlines()
-        self.assertEqual(lines[5], f"{ways - 5} more ways of silence, not written")
+        self.assertEqual(lines[5], f"{ways - 5} more ways of silence, in found/unshrunk")
         self.assertEqual(len(lines), 7)
+        os.remove(self.path("many.yaml"))
+        again = self.run_("run", "found/unshrunk", "--quiet", code=1)
+        self.assertEqual(again.stdout.count("silence violated"), ways - 5)
 
     def test_the_number_of_workers_decides_nothing_of_what_is_left(self):
         for jobs in "1", "3":

@@ -58,19 +58,24 @@ static bool is_only_counted(const struct muster_fuzz_finding *f)
     return !f->same && !f->path[0];
 }
 
-/* Print one line for all findings of a property that were only counted, at the first of them. */
+/* Print one line for all findings of a property that were not shrunk, at the first of them. */
 static void print_counted(const struct muster_fuzz *x, uint32_t first)
 {
     const char *property = x->findings[first].property;
-    uint32_t ways = 0;
+    uint32_t ways = 0, kept = 0;
     for (uint32_t i = 0; i < x->finding_count; i++) {
         if (!is_only_counted(&x->findings[i]) || strcmp(x->findings[i].property, property) != 0)
             continue;
         if (i < first)
             return;
         ways++;
+        kept += x->findings[i].is_set_aside;
     }
-    printf("%u more %s of %s, not written\n", (unsigned)ways, ways == 1 ? "way" : "ways", property);
+    printf("%u more %s of %s, ", (unsigned)ways, ways == 1 ? "way" : "ways", property);
+    if (kept == ways)
+        muster_inert_printf(stdout, "in %s/unshrunk\n", x->request.out);
+    else
+        puts("not written");
 }
 
 static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
