@@ -160,8 +160,6 @@ void muster_times_warn_of_storms(const struct muster_config *c, const struct mus
 {
     if (!has_heartbeats(c))
         return;
-    if (c->poll_every > c->heartbeat_every && !do_votes_go_stale(c))
-        warn_of_time(mapping, "poll_every", c->poll_every, FALSE_STORM, c->heartbeat_every, d);
     if (c->vote_ttl / 2 < c->heartbeat_every && !do_votes_expire(c))
         warn_of_time(mapping, "vote_ttl", c->vote_ttl, FALSE_STORM, 2 * c->heartbeat_every, d);
 }

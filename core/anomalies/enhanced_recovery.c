@@ -42,6 +42,7 @@ static void init(void *self, const struct muster_config *cfg, const struct muste
     assert(cfg->enhanced->active_for > 0);
     e->cfg = cfg->enhanced;
     e->vote_ttl = cfg->vote_ttl;
+    e->node_cfg = cfg;
     muster_basic_recovery_init(&e->base, &cfg->recovery, place, &e->cfg->intents, intent_base);
     if (e->cfg->intents.bounded)
         place_in_zones(e);
@@ -93,6 +94,14 @@ static bool is_blind(const struct muster_turn *t)
     return !t->authority->leads && t->authority->refusal == MUSTER_RESULT_SKIPPED_STORE_LOST;
 }
 
+/* When a member that begins to poll now has seen two records of each live member. */
+static muster_time all_heard_at(const struct muster_enhanced_recovery *e,
+                                const struct muster_turn *t)
+{
+    const muster_dur twice = 2 * (e->node_cfg->heartbeat_every + e->node_cfg->poll_every);
+    return muster_time_add(t->now, muster_time_max(e->vote_ttl, t->authority->as_0_2 ? 0 : twice));
+}
+
 /* Count the healthy members for the blast radius, and note when a storm begins or ends. */
 static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn *t,
                           const struct muster_sight *sight)
@@ -107,7 +116,7 @@ static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn
         healthy += known && failed_of(e, sight, i) == 0;
     }
     if (e->heard_from == 0)
-        e->heard_from = muster_time_add(t->now, e->vote_ttl);
+        e->heard_from = all_heard_at(e, t);
     /* A member that has just started, or was cut off from the store, has not heard the others yet.
      * Do not take that for a storm. */
     if (healthy < muster_blast_needed(b) && t->now < e->heard_from) {
@@ -126,7 +135,7 @@ static void count_healthy(struct muster_enhanced_recovery *e, struct muster_turn
 static void watch_outage(struct muster_enhanced_recovery *e, const struct muster_turn *t)
 {
     if (is_blind(t)) {
-        e->heard_from = muster_time_add(t->now, e->vote_ttl);
+        e->heard_from = all_heard_at(e, t);
         e->was_blind = true;
     } else if (e->was_blind) {
         e->base.intents.blast.seen = false;
@@ -313,8 +322,12 @@ static void inherit(void *self, struct muster_turn *t, struct muster_bytes text,
     struct muster_enhanced_recovery *e = self;
     const struct muster_blast *b = &e->base.intents.blast;
     const enum muster_storm before = b->storm;
-    orders_from_ledger(e, t, &text);
-    muster_intents_take_over(&e->base.intents, t->now, text, passed);
+    struct muster_orders never_acknowledged;
+    if (t->authority->corrects)
+        (void)muster_orders_read(&never_acknowledged, &e->cfg->phases, &text);
+    else
+        orders_from_ledger(e, t, &text);
+    muster_intents_inherit(&e->base.intents, t, text, passed);
     if (b->storm != before && b->storm != MUSTER_STORM_ON && b->storm != MUSTER_STORM_OVER)
         muster_put_note(t->out, MUSTER_NOTE_STORM, b->storm, b->healthy, muster_blast_needed(b));
 }

@@ -66,6 +66,12 @@ void muster_members_read(struct muster_members *m, muster_time now, uint32_t ind
     muster_members_update(m, now, index, valid ? &r : NULL);
 }
 
+static bool is_silent(const struct muster_members *m, muster_time now,
+                      const struct muster_member *x)
+{
+    return muster_time_since(now, x->advanced) > (SUSPECT_HEARTBEATS + 1) * m->cfg->heartbeat_every;
+}
+
 static enum muster_liveness liveness_now(const struct muster_members *m, muster_time now,
                                          const struct muster_member *x)
 {
@@ -74,7 +80,7 @@ static enum muster_liveness liveness_now(const struct muster_members *m, muster_
         return MUSTER_MEMBER_UNSEEN;
     if (age > m->cfg->vote_ttl)
         return MUSTER_MEMBER_GONE;
-    if (age > (SUSPECT_HEARTBEATS + 1) * m->cfg->heartbeat_every)
+    if (is_silent(m, now, x))
         return x->liveness == MUSTER_MEMBER_GONE ? MUSTER_MEMBER_GONE : MUSTER_MEMBER_SUSPECT;
     return x->advances >= MUSTER_MEMBER_ADVANCES ? MUSTER_MEMBER_LIVE : x->liveness;
 }
@@ -105,6 +111,8 @@ void muster_members_polled(struct muster_members *m, muster_time now, muster_tim
     for (uint32_t i = 0; i < m->count && most > 0; i++) {
         struct muster_member *x = &m->at[i];
         enum muster_liveness next = liveness_now(m, now, x);
+        if (m->since_0_3 && is_silent(m, now, x))
+            x->advances = 0; /* two late records, far apart, are not two in a row */
         if (next == x->liveness)
             continue;
         x->liveness = next;
@@ -120,4 +128,11 @@ bool muster_members_fresh(const struct muster_members *m, muster_time now, uint3
     const struct muster_member *x = &m->at[index];
     return x->present && x->advanced_after > 0 &&
            muster_time_since(now, x->advanced_after) <= FRESH_HEARTBEATS * m->cfg->heartbeat_every;
+}
+
+/* Just before a poll is answered, the sending of the last but one is two polls ago. */
+bool muster_members_health_counts(const struct muster_members *m, muster_time now, uint32_t index)
+{
+    const muster_dur longer = 2 * muster_time_since(m->cfg->poll_every, m->cfg->heartbeat_every);
+    return muster_members_fresh(m, m->since_0_3 ? muster_time_since(now, longer) : now, index);
 }

@@ -57,6 +57,7 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
     c->lease.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
     settings_start(c, in->now, !is_old);
     c->replication.boot = is_old ? 0 : muster_durable_boot(in->data);
+    c->members.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
     c->answered = in->now;
     uint32_t voters = muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW);
     c->bootstrap = (in->start.flags & MUSTER_START_BOOTSTRAP) != 0 &&
@@ -444,6 +445,7 @@ void muster_redis_standing(const void *self, muster_time now, struct muster_stan
         .refusal = leads ? MUSTER_RESULT_SKIPPED_NOT_LEADER : refusal(c, lost),
         .paused = muster_lease_is_paused(l),
         .knows_newest_ledger = leads && c->replication.knows_newest_in == l->pair.epoch,
+        .lacks_holders = c->settings.lacks_holders,
         .ledger_stored = leads && stored->epoch == l->pair.epoch ? stored->count : 0,
         .frozen = lost && c->cfg->store_lost_freezes,
         .yielding = c->yielding,
@@ -470,7 +472,7 @@ static struct muster_member_view member(const void *self, muster_time now, uint3
     const struct muster_member *m = &c->members.at[index];
     const struct muster_member_record *r = &m->record;
     return (struct muster_member_view){
-        .fresh = muster_members_fresh(&c->members, now, index),
+        .fresh = muster_members_health_counts(&c->members, now, index),
         .failed_components = m->failed,
         .seen = m->liveness != MUSTER_MEMBER_UNSEEN,
         .live = m->liveness == MUSTER_MEMBER_LIVE,

@@ -188,6 +188,23 @@ static void compare_settings(struct muster_redis_coordinator *c, uint32_t i,
         report_agreement(c, i, out);
 }
 
+/* True if a voter has hold_history off, and the voters that are left are no majority. */
+static bool lacks_holders(const struct muster_redis_coordinator *c)
+{
+    uint32_t off = 0, holders = 0;
+    for (uint32_t i = 0; i < c->place->voters; i++)
+        off |= (uint32_t)(c->settings.known[i] && !c->settings.of[i].hold_history) << i;
+    if (off == 0 || c->lease.trusts_store || !c->replicates_ledger)
+        return false;
+    for (uint32_t i = 0; i < c->place->voters; i++) {
+        const bool votes = c->members.at[i].liveness == MUSTER_MEMBER_LIVE &&
+                           muster_member_is_voting(&c->members.voter[i]);
+        holders += muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i) &&
+                   (i == c->place->index || (votes && (off >> i & 1) == 0));
+    }
+    return holders <= muster_electorate_size(c->place, MUSTER_ELECTORATE_NOW) / 2;
+}
+
 /* Remember the longest lease_ttl. A voter that loses its disk asks the others which lease it may
  * have backed, because the store may have forgotten it. */
 static void remember_lease(struct muster_redis_coordinator *c, uint32_t i)
@@ -319,6 +336,7 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
             compare_settings(c, i, out);
         }
     }
+    x->lacks_holders = lacks_holders(c);
 }
 
 /* Read a voter's settings, which are mostly the same as before. False: they are none. */

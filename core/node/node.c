@@ -49,6 +49,8 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                          muster_local_ledger_is_awaited(&n->local_ledger, n->now),
                                      .refusal = s.refusal,
                                      .holds = waits,
+                                     .lacks_holders = n->since_0_3 && s.lacks_holders,
+                                     .as_0_2 = !n->since_0_3,
                                      .held = s.ledger_stored,
                                      .epoch = s.epoch,
                                      .not_after = s.until};
@@ -195,6 +197,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
     assert(!n->started);
     n->started = true;
     n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
+    n->since_0_3 = (in->start.flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
     /* Intents are unique across members and incarnations: 44 random bits, and 256 intents for
@@ -398,6 +401,7 @@ static void inherit(struct muster_node *n, struct muster_effects *out)
         return;
     const struct muster_ledger *l = n->kind->ledger(n->coordinator);
     n->inherited = s.epoch;
+    n->inherited_version = l->version;
     if (l->version.epoch == 0 && !l->damaged)
         return; /* no cluster action ever ran */
     muster_dur passed = muster_time_since(n->now, l->read_at);
@@ -405,6 +409,22 @@ static void inherit(struct muster_node *n, struct muster_effects *out)
     struct muster_turn t = turn_of(n, &a, out);
     n->plan->inherit(wake(n), &t, muster_ledger_text(l), passed);
     muster_put_note(out, MUSTER_NOTE_LEDGER_INHERITED, l->version.epoch, l->version.count, passed);
+}
+
+/* The former leader's last version (correct_ledger) may arrive after the takeover. */
+static void inherit_correction(struct muster_node *n, struct muster_effects *out)
+{
+    if (n->inherited_version.epoch == 0 || !n->since_0_3 || n->inherited != standing(n)->epoch)
+        return;
+    const struct muster_ledger *l = n->kind->ledger(n->coordinator);
+    if (l->version.epoch != n->inherited_version.epoch || l->version.epoch >= n->inherited ||
+        l->version.count <= n->inherited_version.count)
+        return;
+    n->inherited_version = l->version;
+    struct muster_authority a = authority(n);
+    a.corrects = true;
+    struct muster_turn t = turn_of(n, &a, out);
+    n->plan->inherit(wake(n), &t, muster_ledger_text(l), muster_time_since(n->now, l->read_at));
 }
 
 static void advance_orchestrator(struct muster_node *n, struct muster_effects *out)
@@ -541,6 +561,7 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
         sample(n, out);
     apply_decision(n, out);
     inherit(n, out);
+    inherit_correction(n, out);
     if (!n->orchestrator_rests)
         advance_orchestrator(n, out);
     yield(n, out);

@@ -133,7 +133,7 @@ static void report_action(const struct muster_intents *intents, const struct mus
         a->under_way +=
             intents->run[i].state != MUSTER_RUN_NONE && intents->run[i].record.action == action;
     a->why_not = muster_intents_ask(intents, t, action, intents->place->index);
-    a->remedy = muster_rules_remedy(t->authority, &intents->restrictions, a->why_not.result);
+    a->remedy = muster_intents_remedy(intents, t, action, a->why_not.result);
     a->has_breaker = intents->options.breaks;
     a->breaker = intents->breaker[action];
     if (a->has_breaker)

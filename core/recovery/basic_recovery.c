@@ -142,7 +142,9 @@ static bool is_free(struct muster_basic_recovery *r, const struct muster_turn *t
 void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const struct muster_turn *t)
 {
     bool any = false;
-    r->again_at = muster_intents_tell_free(&r->intents, t->now, t->authority->leads);
+    /* A new leader has its epoch, and the ledger, while it still seals its targets. */
+    const bool leads = t->authority->leads || (t->authority->epoch > 0 && !t->authority->as_0_2);
+    r->again_at = muster_intents_tell_free(&r->intents, t->now, leads);
     if (!r->is_blocked || r->looks_again)
         return;
     for (uint32_t i = 0; i < MUSTER_ACTION_SAFE_MODE; i++)
@@ -308,7 +310,7 @@ static bool withdraw(void *self, muster_time now, struct muster_text *t)
 static void inherit(void *self, struct muster_turn *t, struct muster_bytes text, muster_dur passed)
 {
     struct muster_basic_recovery *r = self;
-    muster_intents_take_over(&r->intents, t->now, text, passed);
+    muster_intents_inherit(&r->intents, t, text, passed);
 }
 
 void muster_basic_recovery_drain(void *self, struct muster_turn *t)

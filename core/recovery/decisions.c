@@ -18,10 +18,9 @@ static void note_skipped(const struct muster_intents *intents, const struct must
     muster_text_add(&text, " (");
     muster_history_reason(&text, record);
     muster_text_add(&text, "): cleared by ");
-    muster_text_add(&text, trigger->remedy
-                               ? trigger->remedy
-                               : muster_rules_remedy(t->authority, &intents->restrictions,
-                                                     record->result));
+    muster_text_add(&text, trigger->remedy ? trigger->remedy
+                                           : muster_intents_remedy(intents, t, trigger->action,
+                                                                   record->result));
     muster_put_note_text(t->out, MUSTER_NOTE_ACTION_SKIPPED, room, record->result, trigger->action,
                          record->ended, trigger->subject);
 }

@@ -154,6 +154,9 @@ void intents_start(struct muster_intents *intents, struct muster_turn *t,
     if (intents->options.limited)
         muster_limits_count(&intents->limits, t->now,
                             muster_action_is_safe_mode(intents->cfg, trigger->action));
+    if (intents->options.limited && intents->assumed.actions != 0)
+        muster_limits_count(&intents->assumed.limits, t->now,
+                            muster_action_is_safe_mode(intents->cfg, trigger->action));
     if (intents->options.bounded)
         muster_blast_begin(&intents->blast, trigger->subject);
     intents->local_version += intents->cfg->action[trigger->action].scope == MUSTER_SCOPE_LOCAL;
@@ -169,6 +172,8 @@ void muster_intents_release(struct muster_intents *intents, struct muster_turn *
         struct muster_run *run = &intents->run[i];
         bool is_stored =
             t->authority->held >= run->ledger_version && t->authority->epoch == run->record.epoch;
+        if (run->state == MUSTER_RUN_PREPARED && !is_stored && t->authority->lacks_holders)
+            run->due = t->now;
         if (run->state != MUSTER_RUN_PREPARED || !is_stored || run->cancelled)
             continue;
         if (!intents_may_go_on(intents, t, run, MUSTER_MOMENT_RELEASE)) {
@@ -224,6 +229,7 @@ static void finish(struct muster_intents *intents, struct muster_turn *t, struct
     r->ended = t->now;
     muster_effects_note(t->out, MUSTER_NOTE_ACTION_ENDED, arg, NULL);
     intents->counts[result]++;
+    intents->assumed.actions &= ~(UINT32_C(1) << r->action);
     if (intents->options.bounded)
         muster_blast_end(&intents->blast, r->subject);
     if (run->state == MUSTER_RUN_PREPARED)

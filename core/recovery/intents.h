@@ -101,7 +101,6 @@ struct muster_run {
 /* The open intents of the inherited ledger count as having run, until their leader withdraws them.
  * This is the state that is needed to undo that. */
 struct muster_assumed_runs {
-    uint64_t epoch;                    /* in which this member inherited the ledger */
     uint32_t actions;                  /* bit i: the cooldown of action i is only assumed */
     struct muster_cooldowns cooldowns; /* without that ledger */
     struct muster_limits limits;       /* the same */
@@ -296,13 +295,10 @@ bool muster_intents_withdraw(struct muster_intents *intents, muster_time now,
  * just ended. */
 void muster_intents_take_over(struct muster_intents *intents, muster_time now,
                               struct muster_bytes text, muster_dur passed);
-/* The same for a new leader (`inherit` of orchestrator.h). A second ledger in one epoch is a late
+/* The same for a new leader (`inherit` of orchestrator.h). With `corrects` the text is a late
  * version of the former leader: it can only shorten what was assumed of its open intents. */
 void muster_intents_inherit(struct muster_intents *intents, const struct muster_turn *t,
                             struct muster_bytes text, muster_dur passed);
-/* True if a ledger was already inherited in this epoch. */
-bool muster_intents_has_inherited(const struct muster_intents *intents,
-                                  const struct muster_turn *t);
 
 /* The local ledger: the same for the next life of this member (`local_ledger` and `recall` of
  * orchestrator.h). */

@@ -95,6 +95,14 @@ struct muster_why_not muster_intents_ask(const struct muster_intents *intents,
     return ask(intents, t, MUSTER_MOMENT_START, action, subject, t->authority->epoch);
 }
 
+const char *muster_intents_remedy(const struct muster_intents *intents, const struct muster_turn *t,
+                                  uint32_t action, uint64_t result)
+{
+    if (result == MUSTER_RESULT_SKIPPED_COOLDOWN && (intents->assumed.actions >> action & 1))
+        return "the end of the cooldown: a former leader prepared it and may have run it";
+    return muster_rules_remedy(t->authority, &intents->restrictions, result);
+}
+
 struct muster_why_not intents_ask_rules(const struct muster_intents *intents,
                                         const struct muster_turn *t,
                                         const struct muster_trigger *trigger)

@@ -10,7 +10,7 @@
  * member that takes the ledger over counts them as ended, and started, just now. A new version is
  * due when an intent of the cluster is prepared or ends, when a cooldown is over, and when the
  * storm rule's state changes. A leader that loses its office before a prepared intent has started
- * writes one version more, without it.
+ * writes one version more, without it. Its successor accepts that version until it writes its own.
  *
  * The local ledger has the first two lists, of local actions.
  */
@@ -167,55 +167,67 @@ void muster_intents_entrusted(struct muster_intents *intents, uint64_t version)
 
 /* ---- reading ---- */
 
-/* Another member, or an earlier incarnation, ended the action `age` ago; MUSTER_NEVER: unknown. */
-static void inherit_end(struct muster_intents *intents, muster_time now, uint32_t action,
-                        muster_dur age)
-{
-    muster_cooldown_inherit(&intents->cooldowns, action, now, age,
-                            intents->cfg->action[action].cooldown);
-}
+/* A ledger that is being read. Bit i stands for action i. */
+struct reading {
+    struct muster_bytes text; /* the rest */
+    muster_time now;
+    muster_dur passed;
+    struct muster_cooldowns *cooldowns; /* take what is read */
+    uint32_t cooling;                   /* open, or cooling down when the text was written */
+    uint32_t open;
+    uint64_t storm, acknowledged;
+};
 
 /* Read the list `ended` or `open`. An action that this member's config does not have is left
  * out. */
-static bool inherit_list(struct muster_intents *intents, muster_time now, struct muster_bytes *text,
-                         const char *name, bool ended, muster_dur passed)
+static bool read_list(const struct muster_recovery_config *cfg, struct reading *r, bool ended)
 {
     uint64_t count, value;
-    if (!muster_text_equal(muster_text_token(text), name) ||
-        !muster_text_take_u64(text, UINT64_MAX, &count))
+    if (!muster_text_equal(muster_text_token(&r->text), ended ? "ended" : "open") ||
+        !muster_text_take_u64(&r->text, UINT64_MAX, &count))
         return false;
     for (uint64_t i = 0; i < count; i++) {
-        uint32_t action = muster_action_find(intents->cfg, muster_text_token(text));
-        if (!muster_text_take_u64(text, MUSTER_INTEGER_MAX, &value))
+        uint32_t action = muster_action_find(cfg, muster_text_token(&r->text));
+        if (!muster_text_take_u64(&r->text, MUSTER_INTEGER_MAX, &value))
             return false;
         if (action == MUSTER_ACTIONS_MAX)
             continue;
-        muster_dur age = muster_time_add(value * MUSTER_MILLISECOND, passed);
-        inherit_end(intents, now, action,
-                    ended && value <= MUSTER_INTEGER_MAX / MUSTER_MILLISECOND ? age : MUSTER_NEVER);
+        const muster_dur length = cfg->action[action].cooldown;
+        const bool has_age = ended && value <= MUSTER_INTEGER_MAX / MUSTER_MILLISECOND;
+        muster_dur age = muster_time_add(value * MUSTER_MILLISECOND, r->passed);
+        muster_cooldown_inherit(r->cooldowns, action, r->now, has_age ? age : MUSTER_NEVER, length);
+        r->cooling |= (uint32_t)(!has_age || value < length / MUSTER_MILLISECOND) << action;
+        r->open |= (uint32_t)!ended << action;
     }
     return true;
+}
+
+static bool read_up_to_limits(const struct muster_recovery_config *cfg, struct reading *r)
+{
+    return read_list(cfg, r, true) && read_list(cfg, r, false) &&
+           muster_text_equal(muster_text_token(&r->text), "storm") &&
+           muster_text_take_u64(&r->text, UINT64_MAX, &r->storm) &&
+           muster_text_take_u64(&r->text, UINT64_MAX, &r->acknowledged) &&
+           muster_text_equal(muster_text_token(&r->text), "limits");
 }
 
 static bool inherit(struct muster_intents *intents, muster_time now, struct muster_bytes text,
                     muster_dur passed)
 {
-    uint64_t storm, acknowledged;
-    if (!inherit_list(intents, now, &text, "ended", true, passed) ||
-        !inherit_list(intents, now, &text, "open", false, passed) ||
-        !muster_text_equal(muster_text_token(&text), "storm") ||
-        !muster_text_take_u64(&text, UINT64_MAX, &storm) ||
-        !muster_text_take_u64(&text, UINT64_MAX, &acknowledged) ||
-        !muster_text_equal(muster_text_token(&text), "limits"))
+    struct reading r = {.text = text,
+                        .now = now,
+                        .passed = passed,
+                        .cooldowns = &intents->cooldowns};
+    if (!read_up_to_limits(intents->cfg, &r))
         return false;
     if (intents->options.bounded) {
-        muster_blast_yield(&intents->blast, now, storm, acknowledged,
+        muster_blast_yield(&intents->blast, now, r.storm, r.acknowledged,
                            muster_time_since(now, passed));
-        muster_blast_inherit(&intents->blast, now, storm, acknowledged);
+        muster_blast_inherit(&intents->blast, now, r.storm, r.acknowledged);
     }
     struct muster_limits unused = {.cfg = {0, 0}};
     return muster_limits_import(intents->options.limited ? &intents->limits : &unused, now, passed,
-                                text);
+                                r.text);
 }
 
 void muster_intents_take_over(struct muster_intents *intents, muster_time now,
@@ -225,11 +237,45 @@ void muster_intents_take_over(struct muster_intents *intents, muster_time now,
         return;
     for (uint32_t i = 0; i < intents->cfg->action_count; i++)
         if (has_scope(intents, i, MUSTER_SCOPE_CLUSTER))
-            inherit_end(intents, now, i, MUSTER_NEVER);
+            muster_cooldown_start(&intents->cooldowns, i, now, intents->cfg->action[i].cooldown);
     if (intents->options.bounded)
         muster_blast_inherit(&intents->blast, now, MUSTER_STORM_ON, 0);
     if (intents->options.limited)
         (void)muster_limits_import(&intents->limits, now, 0, (struct muster_bytes){NULL, 0});
+}
+
+/* Count as if this later version had been inherited, wherever that shortens a wait. */
+static void correct(struct muster_intents *intents, const struct reading *r)
+{
+    struct muster_limits limits = intents->assumed.limits;
+    const uint32_t settled = intents->assumed.actions & ~r->open;
+    if (settled == 0 || !muster_limits_import(&limits, r->now, r->passed, r->text))
+        return;
+    for (uint32_t i = 0; i < intents->cfg->action_count; i++)
+        if (settled >> i & 1)
+            intents->cooldowns.until[i] =
+                muster_time_min(intents->cooldowns.until[i], r->cooldowns->until[i]);
+    muster_limits_lower(&intents->limits, &limits);
+    intents->assumed.actions &= ~settled;
+}
+
+void muster_intents_inherit(struct muster_intents *intents, const struct muster_turn *t,
+                            struct muster_bytes text, muster_dur passed)
+{
+    struct muster_cooldowns cooldowns = intents->assumed.cooldowns;
+    struct reading r = {.text = text, .now = t->now, .passed = passed, .cooldowns = &cooldowns};
+    const bool is_valid = read_up_to_limits(intents->cfg, &r);
+    if (t->authority->corrects) {
+        if (is_valid && !intents->news) /* else `assumed` may lack what has happened here */
+            correct(intents, &r);
+        return;
+    }
+    if (!t->authority->as_0_2) {
+        intents->assumed =
+            (struct muster_assumed_runs){r.open, intents->cooldowns, intents->limits};
+        intents->cooling |= r.cooling; /* write its end, even if that came while nobody led */
+    }
+    muster_intents_take_over(intents, t->now, text, passed);
 }
 
 /* The text is written again: after another reboot the ages in it would be too low. */
@@ -237,6 +283,9 @@ bool muster_intents_recall(struct muster_intents *intents, muster_time now,
                            struct muster_bytes text, muster_dur passed)
 {
     intents->local_version++;
-    return inherit_list(intents, now, &text, "ended", true, passed) &&
-           inherit_list(intents, now, &text, "open", false, passed);
+    struct reading r = {.text = text,
+                        .now = now,
+                        .passed = passed,
+                        .cooldowns = &intents->cooldowns};
+    return read_list(intents->cfg, &r, true) && read_list(intents->cfg, &r, false);
 }

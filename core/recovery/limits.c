@@ -125,6 +125,13 @@ void muster_limits_move(struct muster_limits *l, muster_time from, muster_time n
              muster_time_add(now, limits[i].window));
 }
 
+void muster_limits_lower(struct muster_limits *l, const struct muster_limits *other)
+{
+    for (uint32_t i = 0; i < MUSTER_LIMIT_COUNT; i++)
+        for (uint32_t n = 0; n < MUSTER_LIMIT_MAX; n++)
+            l->until[i][n] = muster_time_min(l->until[i][n], other->until[i][n]);
+}
+
 uint32_t muster_limits_used(const struct muster_limits *l, muster_time now, enum muster_limit limit)
 {
     assert(limit < MUSTER_LIMIT_COUNT);

@@ -72,6 +72,8 @@ void muster_limits_export(const struct muster_limits *l, muster_time now, struct
 void muster_limits_undo(struct muster_limits *l, muster_time from, bool safe_mode);
 /* An action that was counted at `from` starts only now. */
 void muster_limits_move(struct muster_limits *l, muster_time from, muster_time now, bool safe_mode);
+/* Count no more than `other`, a better account of the same actions. */
+void muster_limits_lower(struct muster_limits *l, const struct muster_limits *other);
 
 /* Merge with a text that another member has written about the same actions and that was read
  * `passed` ago. An action with age 0 may have started after the text was written, so it counts as

@@ -32,6 +32,7 @@ struct muster_authority {
     bool holds;         /* a cluster action must wait until the ledger that lists it is stored */
     bool lacks_holders; /* no ledger can be stored: too many voters have hold_history off */
     bool as_0_2;        /* decide as version 0.2.0 did (MUSTER_START_0_3) */
+    bool corrects;      /* for `inherit`: a later version of the ledger that it already got */
     uint64_t held;      /* the newest stored version of those written in this epoch */
     uint64_t epoch;
     muster_time not_after; /* lease clock; no cluster action starts at or after it */
@@ -90,7 +91,7 @@ struct muster_orchestrator_kind {
      * ledger of another leader, or of an earlier life, that was read `passed` ago. What is
      * malformed counts as done just now. withdraw: a former leader writes one more version when it
      * has given up actions that it had only prepared; false: it has not. If that version arrives
-     * late, its successor's `inherit` is called again in the same epoch. */
+     * late, its successor's `inherit` is called again, with `corrects`. */
     bool (*account)(const void *self, muster_time now, struct muster_text *t);
     void (*entrusted)(void *self, uint64_t version);
     void (*inherit)(void *self, struct muster_turn *t, struct muster_bytes text, muster_dur passed);

@@ -32,7 +32,7 @@ static const struct muster_layout muster_limits_layout =
                   NUMBERS(struct muster_limits, until, muster_time));
 
 static const struct muster_layout muster_assumed_runs_layout =
-    MUSTER_LAYOUT(struct muster_assumed_runs, KEPT(struct muster_assumed_runs, epoch, actions),
+    MUSTER_LAYOUT(struct muster_assumed_runs, KEPT(struct muster_assumed_runs, actions),
                   PART(struct muster_assumed_runs, cooldowns, muster_cooldowns_layout),
                   PART(struct muster_assumed_runs, limits, muster_limits_layout));
 

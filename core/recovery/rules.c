@@ -54,7 +54,8 @@ static struct muster_why_not check_leadership(const struct muster_rule_facts *f)
 static struct muster_why_not check_ledger(const struct muster_rule_facts *f)
 {
     bool cluster = f->cfg->action[f->action].scope == MUSTER_SCOPE_CLUSTER;
-    return stop_if(cluster && f->ledger_waits, MUSTER_RESULT_SKIPPED_NO_QUORUM, 0);
+    bool waits = f->ledger_waits || f->authority->lacks_holders;
+    return stop_if(cluster && waits, MUSTER_RESULT_SKIPPED_NO_QUORUM, 0);
 }
 
 static struct muster_why_not check_phase(const struct muster_rule_facts *f)
@@ -170,6 +171,8 @@ const char *muster_rules_remedy(const struct muster_authority *authority,
     case MUSTER_RESULT_SKIPPED_NOT_LEADER:
         return "leadership of this member; else the leader acts";
     case MUSTER_RESULT_SKIPPED_NO_QUORUM:
+        if (authority->leads && authority->lacks_holders)
+            return "a majority of the voters that is up and has `hold_history: true`";
         return authority->leads ? "disks of a majority of the voters that take the ledger"
                                 : "a majority of the voters";
     case MUSTER_RESULT_SKIPPED_STORE_LOST:

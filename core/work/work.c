@@ -34,6 +34,7 @@ void muster_work_start(struct muster_work *w, const struct muster_input *in,
     w->life = in->start.incarnation_low;
     w->random.state = in->start.seed ^ in->start.incarnation_high;
     w->started = w->read_at = in->now;
+    w->checks_assignee = (in->start.flags & MUSTER_START_0_3) && !w->cfg->release_0_1;
     w->tells_grants = (in->start.flags & MUSTER_START_SETTINGS) && !w->cfg->release_0_1;
     work_journal(w, out);
 }

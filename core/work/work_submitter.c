@@ -382,6 +382,22 @@ void work_end_remembered(struct muster_work *w, struct muster_bytes id)
     }
 }
 
+/* A confirmation has no date. If the assignee has died since, a grant would end the item as
+ * unknown, while without one the leader assigns it anew. */
+static bool may_have_lost_assignee(const struct muster_work *w, const struct muster_work_turn *t,
+                                   const struct muster_work_record *r)
+{
+    if (!w->checks_assignee || r->state != MUSTER_WORK_ASSIGNED || r->idempotent)
+        return false;
+    const uint32_t i = work_member(w, r->assignee);
+    if (i == w->place->count)
+        return false; /* a new member, which only the leader's config has */
+    if (i == w->place->index)
+        return r->life != w->life;
+    const struct muster_member_view m = work_view(t, i);
+    return !m.live || !m.fresh || m.life != r->life;
+}
+
 /* The board shows a newer record than the journal. It counts once the journal has it, too. */
 static void take_newer(struct muster_work *w, const struct muster_work_turn *t,
                        struct muster_work_entry *e, const struct muster_work_record *shown)
@@ -396,7 +412,7 @@ static void take_newer(struct muster_work *w, const struct muster_work_turn *t,
         work_end_replaced(w, e); /* the store has lost that it was to run, and it may have run */
         return;
     }
-    if (work_awaits_assignee(w, t, shown))
+    if (work_awaits_assignee(w, t, shown) || may_have_lost_assignee(w, t, shown))
         return;
     e->granted = false;
     copy_changing_part(&e->record, shown);

@@ -11,6 +11,7 @@ static int bounded(void **state)
 {
     set_up(state);
     config.vote_ttl = S(VOTE_TTL);
+    config.heartbeat_every = config.poll_every = S(1);
     enhanced.intents.bounded = true;
     enhanced.intents.limited = false;
     start();
@@ -183,4 +184,21 @@ TEST_IN(set_up, bounds_of_a_blast_radius_that_is_off_do_not_matter)
     enhanced.intents.blast.healthy_min = 4;
     start();
     assert_true(may_act(T(0), &leader));
+}
+
+TEST_IN(bounded, rare_polls_get_time_to_show_two_records)
+{
+    config.poll_every = S(10);
+    cycle(T(0), FINE, 0);
+    assert_storm_begins_at(T(22), &leader);
+}
+
+TEST_IN(bounded, late_version_of_the_ledger_brings_neither_storm_nor_dry_run)
+{
+    struct muster_authority late = leader;
+    late.corrects = true;
+    cycle(T(0), FINE, 2);
+    struct muster_turn t = turn(T(1), &late);
+    table->inherit(e, &t, muster_text_bytes("dry_run damaged"), 0);
+    assert_true(may_act(T(2), &leader));
 }

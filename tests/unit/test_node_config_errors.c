@@ -349,8 +349,8 @@ TEST(keys_that_the_basic_orchestrator_does_not_read_are_warned_of)
 
 TEST(a_blast_radius_warns_of_times_that_miss_heartbeats)
 {
-    TAKES(BOUNDED "heartbeat_every: 1s\n",
-          "3:1: warning: with a 'poll_every' of 1.5s" FALSE_STORM "1s works");
+    config_load(&f, BOUNDED "heartbeat_every: 1s\n"); /* polls are rarer */
+    SAYS_NOTHING(&f);
     TAKES(BOUNDED "heartbeat_every: 5s\nvote_ttl: 9s\n",
           "4:1: note: with a 'vote_ttl' of 9s" FALSE_STORM "10s works");
     config_load(&f, BOUNDED "heartbeat_every: 1500ms\nvote_ttl: 3s\n");

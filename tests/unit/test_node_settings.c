@@ -81,3 +81,20 @@ TEST_IN(among_equals, newcomer_says_for_whom_it_waits)
     assert_string_equal(node_note(n, MUSTER_NOTE_NEWCOMER_WAITS)->text,
                         "no vote yet; waits for n2 n3");
 }
+
+TEST_IN(among_equals, leader_names_hold_history_when_too_few_voters_have_it_on)
+{
+    n->flags |= MUSTER_START_0_3;
+    n->config.hold_history = true;
+    other[1].hold_history = other[2].hold_history = false;
+    n->peer[1].votes = n->peer[2].votes = true;
+    node_start(n, true);
+    node_wait(n, S(40));
+    node_command(n, MUSTER_VERB_TRIGGER, "safe_mode");
+    assert_null(node_note(n, MUSTER_NOTE_ACTION_PREPARED));
+    assert_non_null(strstr(node_note(n, MUSTER_NOTE_ACTION_SKIPPED)->text, "`hold_history: true`"));
+    other[2].hold_history = true;
+    node_wait(n, S(10));
+    node_command(n, MUSTER_VERB_TRIGGER, "safe_mode");
+    assert_non_null(node_note(n, MUSTER_NOTE_ACTION_PREPARED));
+}

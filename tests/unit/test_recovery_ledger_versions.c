@@ -129,6 +129,90 @@ TEST_AFTER(set_up_options, a_new_leader_wakes_at_the_end_of_an_inherited_cooldow
     assert_int_equal(kind->deadline(&r), LATER + COOLDOWN - S(100));
 }
 
+/* ---- a new leader ---- */
+
+#define PREPARED  "ended 0 open 1 safe_mode 7 storm 0 0 limits actions 1 0 safe_mode 1 0"
+#define WITHDRAWN "ended 0 open 0" NO_LIMIT
+
+static void inherit(muster_time now, const char *ledger, muster_dur passed)
+{
+    struct muster_turn t = turn(now, &leader);
+    kind->inherit(&r, &t, muster_text_bytes(ledger), passed);
+}
+
+static void correct(muster_time now, const char *ledger)
+{
+    leader.corrects = true;
+    inherit(now, ledger, 0);
+    leader.corrects = false;
+}
+
+TEST_AFTER(set_up_options, a_cooldown_that_ended_while_nobody_led_is_written_once)
+{
+    inherit(LATER, "ended 1 safe_mode 299000 open 0" NO_LIMIT, S(5));
+    advance(LATER, &leader);
+    assert_string_equal(next_ledger(LATER, 1), "ended 1 safe_mode 300000 open 0" NO_LIMIT);
+    inherit(LATER, text_room, 0);
+    advance(LATER, &leader);
+    assert_string_equal(next_ledger(LATER, 1), "");
+}
+
+TEST_AFTER(set_up_options, a_cooldown_that_ends_while_targets_are_sealed_is_written)
+{
+    struct muster_authority sealing = follower;
+    sealing.epoch = leader.epoch;
+    inherit(LATER, "ended 1 safe_mode 299000 open 0" NO_LIMIT, 0);
+    advance(LATER, &sealing);
+    assert_string_equal(next_ledger(LATER, 1), "");
+    advance(LATER + S(1), &sealing);
+    assert_string_not_equal(next_ledger(LATER + S(1), 1), "");
+}
+
+TEST_AFTER(set_up_options, a_late_withdrawal_frees_cooldown_and_limits_but_local_actions_count)
+{
+    options.limited = true;
+    restart_at(&place);
+    (void)start(LATER, PURGE, 0);
+    inherit(LATER + S(1), PREPARED, 0);
+    (void)start(LATER + S(2), RESTART, 0);
+    const struct muster_turn t = turn(LATER + S(2), &leader);
+    assert_non_null(strstr(muster_intents_remedy(&r.intents, &t, SAFE, ask(t.now, SAFE).result),
+                           "a former leader prepared it"));
+    correct(t.now, WITHDRAWN);
+    assert_int_equal(ask(t.now, SAFE).result, MUSTER_RESULT_SUCCESS);
+    assert_int_equal(muster_limits_used(&r.intents.limits, t.now, MUSTER_LIMIT_SAFE_MODE), 0);
+    assert_int_equal(muster_limits_used(&r.intents.limits, t.now, MUSTER_LIMIT_ACTIONS), 2);
+}
+
+TEST_AFTER(set_up_options, a_late_version_that_withdraws_nothing_leaves_the_cooldown)
+{
+    static const char *const late[] = {PREPARED, "damaged", WITHDRAWN " damaged",
+                                       "ended 1 safe_mode 0 open 0" NO_LIMIT};
+    inherit(LATER, PREPARED, 0);
+    for (size_t i = 0; i < sizeof late / sizeof *late; i++) {
+        correct(LATER + S(9), late[i]);
+        assert_int_equal(ask(LATER + S(9), SAFE).until, LATER + COOLDOWN);
+    }
+}
+
+TEST_AFTER(set_up_options, a_late_withdrawal_leaves_the_cooldown_of_an_own_run)
+{
+    succeed(LATER, start(LATER, SAFE, 0));
+    (void)next_ledger(LATER, 1);
+    inherit(LATER + S(9), PREPARED, 0);
+    correct(LATER + S(9), WITHDRAWN);
+    assert_int_equal(ask(LATER + S(9), SAFE).until, LATER + COOLDOWN);
+}
+
+TEST_AFTER(set_up_ledger, nothing_waits_for_voters_that_store_no_ledger)
+{
+    prepare(0, 1);
+    leader.lacks_holders = true;
+    advance(LATER, &leader);
+    assert_int_equal(count_notes(MUSTER_NOTE_ACTION_ENDED), 1);
+    assert_int_equal(ask(LATER, PURGE).result, MUSTER_RESULT_SUCCESS);
+}
+
 /* ---- a new config ---- */
 
 /* safe_mode ends at LATER, and the ledger says so. Returns the config. */

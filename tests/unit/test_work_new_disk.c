@@ -114,3 +114,26 @@ TEST_IN(timed_bench, absurd_grant_on_the_board_does_not_use_up_the_versions_of_t
 {
     assert_int_equal(grant_after("A 1 5 101 n2 9007199254740991 0"), 2);
 }
+
+TEST_IN(timed_bench, grant_waits_until_the_confirming_incarnation_is_seen_alive)
+{
+    restart_with(MUSTER_START_SETTINGS | MUSTER_START_0_3);
+    offer(A);
+    for (int doubt = 0; doubt < 4; doubt++) {
+        b->member[1].live = doubt != 0;
+        b->member[1].fresh = doubt != 1;
+        b->member[1].life = LIFE(1) + (doubt == 2);
+        show("A 1 5 101 n2 1 0");
+        assert_true(begins(shown("a"), doubt < 3 ? "A 1" : "R 1"));
+    }
+}
+
+TEST_IN(timed_bench, former_incarnation_of_the_submitter_gets_no_grant_and_a_new_member_does)
+{
+    restart_with(MUSTER_START_SETTINGS | MUSTER_START_0_3);
+    offer(A);
+    show("A 1 5 999 n1 1 0");
+    assert_true(begins(shown("a"), "A 1"));
+    show("A 2 5 999 n9 2 0");
+    assert_true(begins(shown("a"), "R 2"));
+}
