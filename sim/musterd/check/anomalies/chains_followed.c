@@ -174,6 +174,16 @@ static void take_blocked_step(const struct muster_enhanced_config *e, struct cha
     }
 }
 
+/* A chain that seemed to be at rest has come to this action. */
+static void take_up(const struct muster_enhanced_config *e, struct chain *x, uint64_t action)
+{
+    take_blocked_step(e, x, action); /* if it may be either, this one promises less */
+    if (has_escalated(e, x, action)) {
+        x->progress = DUE;
+        x->step = x->beyond;
+    }
+}
+
 /* The run of an intent, or with 0 a free place; null: there is none. */
 static struct run *find_run(struct process *p, uint64_t intent)
 {
@@ -200,11 +210,7 @@ HANDLER(on_begun, struct process, p)
             *place = (struct run){intent, i, r->time};
         else
             x->unsure = true;
-        take_blocked_step(e, x, action); /* if it may be either, this one promises less */
-        if (has_escalated(e, x, action)) {
-            x->progress = DUE;
-            x->step = x->beyond;
-        }
+        take_up(e, x, action);
         if (x->progress != DUE || action_of(e, x) != action)
             continue;
         muster_judged(w);
@@ -233,7 +239,11 @@ static bool ends_with(struct muster_bytes text, const char *end)
 HANDLER(on_skipped, struct process, p)
 {
     const struct muster_enhanced_config *e = config_of(w, r)->enhanced;
-    for (uint32_t i = 0; i < CHAINS && !muster_check_is_obstacle(r->action_skipped.result); i++) {
+    const uint64_t result = r->action_skipped.result;
+    const bool passes = result == MUSTER_RESULT_SKIPPED_COOLDOWN ||
+                        result == MUSTER_RESULT_SKIPPED_RATE_LIMIT ||
+                        result == MUSTER_RESULT_SKIPPED_CIRCUIT_OPEN;
+    for (uint32_t i = 0; i < CHAINS && !muster_check_is_obstacle(result); i++) {
         struct chain *x = &p->chain[i];
         if (!muster_check_names(r->data, x->type))
             continue;
@@ -241,6 +251,8 @@ HANDLER(on_skipped, struct process, p)
             *x = (struct chain){.unsure = true};
             continue;
         }
+        if (passes && has_escalated(e, x, r->action_skipped.action))
+            take_up(e, x, r->action_skipped.action);
         if (x->progress != DUE || action_of(e, x) != r->action_skipped.action)
             continue;
         if (r->action_skipped.result == MUSTER_RESULT_SKIPPED_BLAST_RADIUS) {
@@ -252,10 +264,6 @@ HANDLER(on_skipped, struct process, p)
                   !ends_with(r->data, "cleared by its condition"),
               "passed step %u of %s over for its condition, although %u failures in a row escalate",
               x->step + 1, x->type, x->failures);
-        uint64_t result = r->action_skipped.result;
-        bool passes = result == MUSTER_RESULT_SKIPPED_COOLDOWN ||
-                      result == MUSTER_RESULT_SKIPPED_RATE_LIMIT ||
-                      result == MUSTER_RESULT_SKIPPED_CIRCUIT_OPEN;
         x->blocked |= (uint64_t)passes << x->step;
         next_step(x, r->time);
     }

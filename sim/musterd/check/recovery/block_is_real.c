@@ -17,10 +17,15 @@ struct process {
     uint32_t ran;      /* local actions that this process has started */
     uint32_t cooled;   /* no cooldown ran when it was prepared, and nothing can have begun one */
     uint32_t cluster;  /* of its cluster: started, or nobody knows whether they were */
-    /* Until when, in true time, a cooldown or another action stops at least what a fault of each
-     * member calls for, as the process has said; 0: neither does. */
+    /* Until when, in true time, a cooldown, another action or a pause stops at least what a fault
+     * of each member calls for, as the process has said; 0: none of them does. */
     muster_time until[MUSTER_MEMBERS_MAX];
+    /* Of its cluster: a resume was asked for and not acknowledged. It may end the pause at any
+     * time, without a note, when the voter that has it is heard again. */
+    bool may_resume;
     bool is_ill; /* so many components of this member have failed that they call for an action */
+    bool shows_fault;  /* its last health sample said so */
+    bool is_hidden;    /* an earlier one did, and the last one did not */
     muster_time heard; /* true time at which the store has taken its last heartbeat; 0: none */
     uint64_t order;    /* record of the last word of an operator */
 };
@@ -107,9 +112,32 @@ HANDLER(on_new_life, struct process, p)
     p->given_up = p->cooled = 0;
 }
 
-/* The others may not have seen this member as sick for a while: it had not joined yet, or its
- * health source had not answered. */
-HANDLER_DOES(on_seen_anew, void, own, forget_subject(w, r->process))
+/* Until a member has joined, the others see the record of its former life, which grows too old. */
+HANDLER_DOES(on_joined, void, own, forget_subject(w, r->process))
+
+static bool calls_for_action(const struct muster_world *w, uint64_t failed)
+{
+    return failed != MUSTER_COUNT_UNKNOWN &&
+           failed >= muster_check_config(w)->recovery.failed_components;
+}
+
+/* A fault that was out of sight, because the health source missed a sample, may wait for the first
+ * poll after it is heard of again. */
+HANDLER(on_health, struct process, p)
+{
+    const struct muster_config *c = muster_check_slowest_config(w);
+    const bool showed_fault = p->shows_fault;
+    p->shows_fault = calls_for_action(w, r->health.failed);
+    p->is_hidden = !p->shows_fault && (showed_fault || p->is_hidden);
+    if (showed_fault)
+        return;
+    const muster_time polled = r->time + muster_check_time_to_hear(c) +
+                               muster_check_with_drift(c, c->recovery.poll_interval);
+    for (uint32_t i = 0; i < muster_world_members(w); i++) {
+        muster_time *until = &((struct process *)muster_state_of(w, i))->until[r->process];
+        *until = *until == 0 ? 0 : muster_time_max(*until, polled);
+    }
+}
 
 /* Whether a heartbeat of a member is overdue. Its record then no longer counts as fresh, and it may
  * not have fresh ones of the others. */
@@ -174,7 +202,8 @@ static muster_dur free_for(const struct muster_world *w, uint32_t process, uint3
     muster_dur cooldown = c->recovery.action[MUSTER_ACTION_SAFE_MODE].cooldown;
     const struct process *p = muster_state_of(w, process);
     const struct muster_observed *o = muster_world_observed(w, process);
-    if (is_silent(w, subject))
+    const struct process *sick = muster_state_of(w, subject);
+    if (is_silent(w, subject) || (sick->is_ill && sick->is_hidden))
         return 0;
     muster_time from = muster_time_max(p->until[subject], muster_world_calm_since(w));
     from = muster_time_max(from, o->up_since);
@@ -257,7 +286,9 @@ HANDLER(on_skipped, struct process, p)
     muster_time until = r->action_skipped.until, now = clock_of(w, r);
     if (action >= c->recovery.action_count)
         return;
-    bool ends = r->action_skipped.result == MUSTER_RESULT_SKIPPED_CONCURRENCY;
+    bool ends = r->action_skipped.result == MUSTER_RESULT_SKIPPED_CONCURRENCY ||
+                (r->action_skipped.result == MUSTER_RESULT_SKIPPED_PAUSED &&
+                 !cluster_of(w, r->process)->may_resume);
     if (stops_all(r->action_skipped.result))
         memset(p->until, 0, sizeof p->until);
     if (is_looked_at(w, p, r, action, subject))
@@ -275,14 +306,15 @@ HANDLER(on_skipped, struct process, p)
           c->recovery.action[action].name);
 }
 
+HANDLER_DOES(on_pause_asked, void, own, cluster_of(w, r->process)->may_resume |= !r->pause_asked.on)
+HANDLER_DOES(on_pause_durable, void, own, cluster_of(w, r->process)->may_resume = false)
 HANDLER_DOES(on_command, struct process, p, p->order = r->number)
 
 HANDLER(on_health_set, struct process, p)
 {
     struct muster_health h;
     muster_health_parse(&h, r->data);
-    p->is_ill = h.failed_components != MUSTER_COUNT_UNKNOWN &&
-                h.failed_components >= muster_check_config(w)->recovery.failed_components;
+    p->is_ill = calls_for_action(w, h.failed_components);
     forget_subject(w, r->process);
 }
 
@@ -302,8 +334,10 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEDGER_INHERITED), on_inherited},
     {NOTE(LEADER_LOST), on_lost_lead},
-    {NOTE(JOINED), on_seen_anew},
-    {NOTE(HEALTH), on_seen_anew},
+    {NOTE(PAUSE_ASKED), on_pause_asked},
+    {NOTE(PAUSE_DURABLE), on_pause_durable},
+    {NOTE(JOINED), on_joined},
+    {NOTE(HEALTH), on_health},
     {INPUT(COMMAND), on_command},
     {INPUT(REPLY), on_reply},
     {EVENT(HEALTH_SET), on_health_set},
@@ -321,8 +355,10 @@ const struct muster_property muster_check_block_is_real = {
     .explain =
         "An action abandoned before dispatch changed nothing and must not start a cooldown. The "
         "cooldown does apply if dispatch is uncertain: the leader died, or another leader read "
-        "the prepared action. Once no cooldown or other action blocks it, an action must start "
-        "within two request_timeout and a second, without waiting for a poll. Checked against "
+        "the prepared action. Once no cooldown, pause or other action blocks it, an action must "
+        "start within two request_timeout and a second, without waiting for a poll. Only a fault "
+        "that a missed health sample has hidden may wait for the next poll, and the end of a "
+        "pause is not timed while a resume is unacknowledged. Checked against "
         "started actions, also at the end of the run, and reported blockers. A violation means "
         "that a prepared action counts as having run, or nothing wakes the orchestrator when a "
         "block ends.",

@@ -25,11 +25,12 @@ static struct cluster *cluster_of(const struct muster_world *w)
     return &((struct process *)muster_state_of(w, 0))->cluster;
 }
 
-/* With other times healthy members miss each other's heartbeats, and the config gets a warning. */
+/* Otherwise Redis can drop a healthy member's record before the next one arrives, and the config
+ * gets a warning. */
 static bool hears_heartbeats(const struct muster_config *c)
 {
-    return c->local ||
-           (c->poll_every <= c->heartbeat_every && c->heartbeat_every <= c->vote_ttl / 2);
+    return c->local || c->vote_ttl >= c->heartbeat_every +
+                                          muster_time_min(c->heartbeat_every, c->request_timeout);
 }
 
 static bool is_bounded(const struct muster_world *w, uint32_t process)
@@ -81,7 +82,8 @@ static muster_time counted_since(const struct muster_world *w, const struct must
 {
     const struct muster_config *c = config_of(w, r);
     const muster_time changed = muster_time_max(cluster_of(w)->changed, calm_since(w));
-    return changed + muster_check_with_drift(c, c->vote_ttl + 2 * c->recovery.poll_interval);
+    const muster_dur heard = muster_time_max(c->vote_ttl, 2 * (c->heartbeat_every + c->poll_every));
+    return changed + muster_check_with_drift(c, heard + 2 * c->recovery.poll_interval);
 }
 
 static uint32_t count_healthy(const struct muster_world *w)
@@ -172,9 +174,10 @@ const struct muster_property muster_check_storm_is_real = {
     .explain =
         "A storm blocks recovery until an operator intervenes, so it must be real, and one "
         "acknowledgement must hold across leaders. The check recounts healthy members from their "
-        "actual health sources, once the count has been stable without faults for a vote_ttl and "
-        "two poll_interval. Not checked if poll_every exceeds heartbeat_every, or vote_ttl is "
-        "under two heartbeats. A violation means that a healthy member is not counted, or a new "
+        "actual health sources, once the count has been stable without faults for a vote_ttl (at "
+        "least two heartbeats and two polls) and two poll_interval. Not checked if records can "
+        "expire between heartbeats: vote_ttl is below both two heartbeats and a heartbeat plus "
+        "request_timeout. A violation means that a healthy member is not counted, or a new "
         "leader keeps a block that it saw as a follower.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a work item that nobody ran does not end as unknown without a reason. */
 #include "core/coordinator/redis_state.h"
+#include "core/member_set.h"
 #include "sim/musterd/check/check.h"
 #include "sim/world.h"
 
@@ -15,6 +16,8 @@ struct process {
     bool is_listed;    /* the store has the record of this life */
     bool is_dead;      /* the life that the store has listed last is over … */
     bool is_restarted; /* … and the next one has begun, but sent no record yet */
+    struct muster_member_set seen_live; /* by this life */
+    uint64_t restored; /* the input at which it last took an item from its journal */
 };
 
 /* ---- members ---- */
@@ -39,7 +42,11 @@ HANDLER(on_start, struct process, p)
     s->may_be_old |= c->release_0_1 || c->local || place->voters < place->count;
     s->disturbed = r->time;
     p->is_restarted = true;
+    p->seen_live = (struct muster_member_set){0};
 }
+
+HANDLER_DOES(on_live, struct process, p,
+             muster_member_set_add(&p->seen_live, (uint32_t)r->member_live.member))
 
 HANDLER(on_request, struct process, p)
 {
@@ -70,6 +77,8 @@ HANDLER(on_assigned, void, own)
     if (!item || r->work_assigned.member >= muster_world_members(w))
         return;
     const struct process *to = muster_state_of(w, (uint32_t)r->work_assigned.member);
+    if (item->assigned == 0)
+        item->grant_assigned = r->time; /* until there is a grant */
     if (r->work_assigned.number > item->granted) {
         item->granted = r->work_assigned.number;
         item->assigned = r->time;
@@ -78,7 +87,7 @@ HANDLER(on_assigned, void, own)
     item->is_for_the_dead &= to->is_dead;
 }
 
-HANDLER(on_granted, void, own)
+HANDLER(on_granted, const struct process, p)
 {
     struct state *s = muster_shared(w);
     struct muster_check_item *item = muster_check_items_take(&s->items, r->work_granted.intent);
@@ -88,12 +97,18 @@ HANDLER(on_granted, void, own)
     const bool looks_old =
         s->may_be_old || (s->news_was_held_up && (to->is_restarted || !to->is_dead));
     item->assignee = (uint16_t)r->work_granted.member;
-    item->was_granted_to_the_dead =
-        item->is_for_the_dead && !looks_old && r->work_granted.number == item->granted;
+    const bool is_newest = r->work_granted.number == item->granted;
+    const bool is_blind = to->is_dead && item->assignee != r->process && r->cause != p->restored &&
+                          !config_of(w, r)->release_0_1 &&
+                          !muster_member_set_has(p->seen_live, item->assignee);
+    item->grant_assigned = is_newest ? item->assigned : 0;
+    item->was_granted_to_the_dead = is_blind || (item->is_for_the_dead && !looks_old && is_newest);
 }
 
-HANDLER(on_accepted, void, own)
+HANDLER(on_accepted, struct process, p)
 {
+    if (r->work_accepted.restated)
+        p->restored = r->cause;
     struct muster_check_item *item =
         muster_check_items_take(muster_shared(w), r->work_accepted.intent);
     if (item)
@@ -122,7 +137,7 @@ HANDLER(on_ended, void, own)
                  item->intent, muster_world_name(w, item->assignee));
     else if (muster_time_max(s->disturbed, muster_world_calm_since(w)) +
                  muster_check_slowest_config(w)->vote_ttl <
-             item->assigned)
+             item->grant_assigned)
         VIOLATED(w, r, "ends item " X64 " as unknown, though %s lives and has not run it",
                  item->intent, muster_world_name(w, item->assignee));
 }
@@ -134,6 +149,7 @@ static const struct muster_on on[] = {
     {INPUT(REPLY), on_reply},
     {EVENT(CRASH), on_down},
     {NOTE(STOPPED), on_down},
+    {NOTE(MEMBER_LIVE), on_live},
     {NOTE(WORK_ACCEPTED), on_accepted},
     {NOTE(WORK_ASSIGNED), on_assigned},
     {NOTE(WORK_GRANTED), on_granted},
@@ -152,7 +168,8 @@ const struct muster_property muster_check_unrun_work_kept = {
         "heartbeats, and items assigned then must be reassigned. Without faults, every queued "
         "item must run. The dead-assignee case is not checked after a Redis fault, or with 0.1.0 "
         "or non-voting members. A violation means that the submitter did not wait for the "
-        "assignee's confirmation, or the assignee forgot a queued item.",
+        "assignee's confirmation or had never seen it live, or that the assignee forgot a "
+        "queued item.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,
