@@ -237,6 +237,16 @@ static struct muster_old_lease old_lease_for_use(const struct muster_memory_file
                                      durable > 0 ? muster_time_max(known, durable) : 0};
 }
 
+/* The lease of a voter without settings. One that merely restarts must not cost the long wait for
+ * version 0.1.0. */
+static muster_dur lease_without_settings(const struct muster_redis_coordinator *c, uint32_t i)
+{
+    const uint64_t promised = c->members.voter[i].promise.attempt;
+    const bool backs_old = promised != 0 && muster_attempt_length(promised) == 0;
+    return backs_old || !settings_is_current(c, i) ? muster_lease_length_of(&c->lease, 0)
+                                                   : muster_lease_old_estimate(&c->lease);
+}
+
 static void measure_old_lease(struct muster_redis_coordinator *c, bool has_leader)
 {
     struct muster_old_lease *old = &c->settings.memory.known.old_lease;
@@ -324,7 +334,7 @@ void settings_polled(struct muster_redis_coordinator *c, muster_time now, bool h
             l->others.longest =
                 muster_time_max(l->others.longest, muster_time_max(s->longest, s->memory.leases));
         else if (runs_old_version(c, i))
-            l->others.longest = muster_time_max(l->others.longest, muster_lease_length_of(l, 0));
+            l->others.longest = muster_time_max(l->others.longest, lease_without_settings(c, i));
         /* Settings may be lost, but the attempt that a member has promised tells its length. */
         if (!muster_lease_is_fit(l) && c->members.present[i])
             l->others.longest = muster_time_max(

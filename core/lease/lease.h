@@ -214,6 +214,8 @@ void muster_lease_publish(const struct muster_lease *l, struct muster_member_rec
 struct muster_pair muster_lease_promise(const struct muster_lease *l);
 /* The lease_ttl of version 0.1.0 as the config states it, or else that version's default. */
 muster_dur muster_lease_old_length(const struct muster_config *cfg);
+/* The same as measured, or else twice the own lease_ttl. It may be too short. */
+muster_dur muster_lease_old_estimate(const struct muster_lease *l);
 /* How long the lease of an attempt may last: the attempt says so, or it is one of version 0.1.0. */
 muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt);
 /* The longest lease that this member may have backed, or would ask for. */

@@ -40,6 +40,12 @@ static bool is_measured_as_own(const struct muster_lease *l)
            old.most - old.least <= l->cfg->poll_every + l->cfg->poll_every / 2;
 }
 
+muster_dur muster_lease_old_estimate(const struct muster_lease *l)
+{
+    const muster_dur own = l->cfg->lease_ttl, most = l->others.old_lease.most;
+    return most > 0 ? muster_time_max(most, own) : IN_DOUBT * own;
+}
+
 muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt)
 {
     muster_dur own = l->cfg->lease_ttl, said = muster_attempt_length(attempt);
@@ -47,10 +53,10 @@ muster_dur muster_lease_length_of(const struct muster_lease *l, uint64_t attempt
         return own;
     if (said > 0)
         return said;
-    muster_dur most = l->others.old_lease.most > 0 ? l->others.old_lease.most : IN_DOUBT * own;
+    muster_dur most = muster_lease_old_estimate(l);
     if (l->since_0_3 && (l->cfg->old_lease_ttl > 0 || !is_measured_as_own(l)))
         most = muster_time_max(most, muster_lease_old_length(l->cfg));
-    return most > own ? most : own;
+    return most;
 }
 
 /* A shorter lease ends before its renewal is confirmed: that takes a poll of the voters, one of the

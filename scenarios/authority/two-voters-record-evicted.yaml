@@ -7,6 +7,7 @@ tags: [authority, pause, loss]
 seeds: 1..20
 duration: 60s
 cluster: {nodes: 2, voters: 2}
+assumptions: {consistent_store: false}  # an eviction does not break it, so everything is checked
 timeline:
   - {at: 25s..28s, pause: leader, as: owner, for: 5s}
   - {when: pause, store: evict, key: leader}

@@ -45,6 +45,18 @@ class Fuzz(Case):
         self.assertEqual(self.contents("found1"), self.contents("found2"))
         self.assertEqual(self.read("c1.json"), self.read("c2.json"))
 
+    def test_faults_that_are_left_out_are_named_with_the_reason(self):
+        self.write("two.yaml", "version: 1\nname: two\nduration: 90s\ncluster: {nodes: 2}\n")
+        said = self.run_("fuzz", "two.yaml", "--runs", "2", program="muster").stdout
+        self.assertRegex(said, r"two: leaves out .*store_restore.* \(.*consistent_store\)")
+        self.assertRegex(said, r"two: leaves out .*twin.* \(they break an assumption")
+        self.assertNotIn("store_evict", said)
+
+    def test_a_stock_config_that_needs_more_nodes_is_refused(self):
+        done = self.run_("fuzz", "--nodes", "2", "--stock", "lowered-lease", program="muster",
+                         code=65)
+        self.assertIn("does not work with --nodes 2", done.stderr)
+
     def test_no_branches_is_accepted_and_changes_nothing(self):
         for name, *options in ("usual",), ("plain", "--no-branches"):
             self.run_("fuzz", "--stock", "lone-member", "--runs", "20", "--corpus", name, *options,

@@ -199,7 +199,9 @@ TEST(change_that_is_none_or_too_large_is_refused)
             "at most one voter joins and one leaves at a time");
     refuses("{generation: 2, previous: []}", "an electorate has at least one voter");
     refuses("{generation: 2, previous: [n1, n2, n1]}", "'n1' is there twice");
-    refuses("{generation: 2, previous: [n1, n2, n9]}", "'n9' is not among the members");
+    refuses("{generation: 2, previous: [n1, n2, n9]}",
+            "'n9' is not among the members; keep a departing voter at the end of that list, "
+            "and set 'voters' to the new number of voters");
     refuses("{generation: 2, previous: n1}",
             "expected a list of names such as [n1, n2, n3], not 'n1'");
     refuses("{generation: 2, previos: [n1]}", "unknown key 'previos', did you mean 'previous'?");

@@ -315,7 +315,10 @@ TEST(electorate_that_changes_is_loaded)
     assert_int_equal(f.c.place.leaving, 8);
     drop();
     refuses(GOOD "electorate: {generation: 2, previous: [n1, n9]}\n",
-            (const char *const[]){"'n9' is not among the members", NULL});
+            (const char *const[]){
+                "'n9' is not among the members; keep a departing voter at the end of that list, "
+                "and set 'voters' to the new number of voters",
+                NULL});
 }
 
 TEST(action_without_a_program_is_refused)

@@ -380,7 +380,7 @@ TEST(every_compiler_draws_the_same_plans)
     assert_true(base.possible & MUSTER_FAULT_BIT(ACKNOWLEDGE)); /* storms have stories */
     assert_int_equal(hash_plans(&f), UINT64_C(0xc9015b6573d2f634));
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x4d16c50d29902767));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x5b1e87717c93efa7));
     muster_scenario_free(s);
 }
 

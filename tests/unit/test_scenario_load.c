@@ -25,7 +25,7 @@ static void check_normative_setting(const struct muster_scenario *s)
     assert_true(s->target[0].takes == 40 * MUSTER_SECOND);
     assert_int_equal(s->target[0].heals, 1);
     assert_true(s->target[0].fences && s->target[0].deduplicates);
-    assert_int_equal(s->assumptions, 15);
+    assert_int_equal(s->assumptions, 31);
 }
 
 static void check_normative_timeline(const struct muster_scenario *s)

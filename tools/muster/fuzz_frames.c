@@ -109,8 +109,9 @@ static int add_stock(struct muster_fuzz_command *c, const struct muster_stock *s
     if (c->loaded[place])
         add_frame(c, path, c->loaded[place],
                   strcmp(stock->name, LEGACY_STOCK) == 0 ? LEGACY_WEIGHT : 1);
-    else if (c->stock)
-        muster_diagnostics_print(d, stderr);
+    else if (c->stock) /* the marks of the diagnostics point into a source that is freed */
+        muster_options_say("'%s' does not work with --nodes %u: %s", stock->name,
+                           (unsigned)c->nodes, d->at[0].text);
     free(d);
     return c->loaded[place] || !c->stock ? 0 : MUSTER_EXIT_INVALID;
 }

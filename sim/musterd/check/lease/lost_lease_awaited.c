@@ -10,10 +10,15 @@
 struct process {
     muster_dur length;   /* of another member's unreleased lease in the last record read; 0: none */
     muster_time lost_at; /* own clock: polls have shown no record since; 0: the last one did */
-    uint64_t known;      /* highest epoch that it knew at its last campaign */
+};
+
+struct campaign {
+    uint64_t attempt; /* 0: its record has been seen */
+    uint64_t known;   /* highest epoch that the candidate knew */
 };
 
 struct state {
+    RING(struct campaign, 16) campaigns;
     uint64_t restarted; /* highest epoch that the store granted without a counter */
 };
 
@@ -26,6 +31,44 @@ static bool applies(const struct muster_world *w, uint32_t process)
     return false;
 }
 
+/* ---- the assumption ---- */
+
+static void break_assumption(struct muster_world *w)
+{
+    if (!(muster_world_scenario(w)->assumptions & MUSTER_ASSUME_STORE))
+        muster_world_stop_checking(w);
+}
+
+/* It is broken if the store was empty, granted an epoch, and was empty again before this candidate
+ * read that epoch. The candidate itself may never learn of its grant. */
+static void see_grant(struct muster_world *w, struct muster_pair granted)
+{
+    struct state *s = muster_shared(w);
+    for (uint64_t i = 0; i < RING_KEPT(&s->campaigns); i++) {
+        struct campaign *c = &s->campaigns.at[i];
+        if (c->attempt != granted.attempt)
+            continue;
+        c->attempt = 0;
+        if (granted.epoch != 1 && granted.epoch <= c->known + EPOCHS_SKIPPED)
+            return;
+        if (c->known < s->restarted)
+            break_assumption(w);
+        else
+            s->restarted = granted.epoch;
+    }
+}
+
+HANDLER(on_store_fault, void, none)
+{
+    const uint64_t what = r->store.what;
+    const bool lags = muster_world_scenario(w)->store.persistence == MUSTER_PERSIST_EVERYSEC;
+    if (applies(w, 0) && (what == MUSTER_STORE_FAILOVER || what == MUSTER_STORE_DEMOTE ||
+                          what == MUSTER_STORE_RESTORE || (what == MUSTER_STORE_CRASH && lags)))
+        break_assumption(w);
+}
+
+/* ---- the wait ---- */
+
 HANDLER(on_reply, struct process, p)
 {
     if (!muster_check_is_poll_reply(w, r))
@@ -36,6 +79,7 @@ HANDLER(on_reply, struct process, p)
         const bool binds = !leader->released && strcmp(leader->id, place->names[place->index]) != 0;
         p->length = binds ? muster_check_lease_length(config_of(w, r), leader->pair.attempt) : 0;
         p->lost_at = 0;
+        see_grant(w, leader->pair);
     } else if (p->lost_at == 0) {
         p->lost_at = r->clock;
     }
@@ -44,7 +88,8 @@ HANDLER(on_reply, struct process, p)
 HANDLER(on_campaign, struct process, p)
 {
     const struct muster_config *c = config_of(w, r);
-    p->known = r->campaign.epoch;
+    struct state *s = muster_shared(w);
+    *RING_ADD(&s->campaigns) = (struct campaign){r->campaign.attempt, r->campaign.epoch};
     if (p->length == 0 || p->lost_at == 0 || c->release_0_1 || muster_world_voters(w) == 1 ||
         !muster_electorate_trusts_store(muster_world_place(w, r->process), c))
         return;
@@ -54,34 +99,10 @@ HANDLER(on_campaign, struct process, p)
           SECONDS_OF(waited), SECONDS_OF(p->length));
 }
 
-/* ---- the assumption ---- */
-
-static void break_assumption(struct muster_world *w)
-{
-    if (!(muster_world_scenario(w)->assumptions & MUSTER_ASSUME_STORE))
-        muster_world_stop_checking(w);
-}
-
-/* The store was empty, granted an epoch, and was empty again before this member read that epoch. */
 HANDLER(on_acquired, struct process, p)
 {
-    struct state *s = muster_shared(w);
     p->length = 0;
-    if (r->acquired.epoch != 1 && r->acquired.epoch <= p->known + EPOCHS_SKIPPED)
-        return;
-    if (p->known < s->restarted)
-        break_assumption(w);
-    else
-        s->restarted = r->acquired.epoch;
-}
-
-HANDLER(on_store_fault, void, none)
-{
-    const uint64_t what = r->store.what;
-    const bool lags = muster_world_scenario(w)->store.persistence == MUSTER_PERSIST_EVERYSEC;
-    if (applies(w, 0) && (what == MUSTER_STORE_FAILOVER || what == MUSTER_STORE_DEMOTE ||
-                          what == MUSTER_STORE_RESTORE || (what == MUSTER_STORE_CRASH && lags)))
-        break_assumption(w);
+    see_grant(w, (struct muster_pair){r->acquired.epoch, r->acquired.attempt});
 }
 
 static const struct muster_on on[] = {
