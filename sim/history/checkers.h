@@ -32,10 +32,17 @@ struct specification {
     /* The state after c->op[op], or SPEC_ILLEGAL. May end the search with history_conclude. */
     uint64_t (*step)(void *self, uint64_t state, uint32_t op);
     enum spec_role (*role)(void *self, uint32_t op); /* null: all are updates */
+    uint32_t extra_cost;                             /* of each step, against the step budget */
 };
 
 /* Search for a linearization, and set c->result. A violation gets its conflict, but no text. */
 void history_linearize(struct key_check *c, const struct specification *spec);
+
+/* Whether a mutex operation has its owner as its value. Otherwise the client is the owner. */
+static inline bool history_names_owner(const struct muster_op *op)
+{
+    return op->value[0] == '"';
+}
 
 void history_check_register(struct key_check *c);
 void history_check_mutex(struct key_check *c);

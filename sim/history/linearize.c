@@ -3,9 +3,11 @@
  *
  * The search is depth-first. It may take any operation that was invoked before the earliest
  * completion among those that remain, and ends when no successful operation remains. It is pruned
- * by three rules, each of which keeps a linearization if there is one:
+ * by rules, each of which keeps a linearization if there is one:
  *  - A read that is legal now is taken now, without alternatives.
- *  - An operation of unknown outcome is taken only if it changes what the next one does.
+ *  - An operation of unknown outcome is taken only if it changes what the next one does, and
+ *    a series of them never returns to a state.
+ *  - Equal operations of unknown outcome are taken in order of invocation.
  *  - A pair of state and taken set is visited once. Pairs are stored as 128-bit hashes, so memory
  *    is linear in the number of steps. A collision could cause a false alarm, never a pass. */
 #define MUSTER_BANNED_ALLOW_HEAP
@@ -13,6 +15,7 @@
 
 #include "core/random.h"
 #include "sim/history/checkers.h"
+#include "sim/history/trie.h"
 
 #define NONE UINT32_MAX
 
@@ -23,7 +26,8 @@ struct hash {
 /* A remaining operation is in one of two circular lists, in order of invocation. */
 struct link {
     uint32_t previous, next;
-    bool reads;
+    uint32_t twin; /* 1 + the previous equal operation of unknown outcome; 0: none */
+    bool reads, taken;
 };
 
 struct frame {
@@ -105,16 +109,18 @@ static void unlink_op(struct link *link, uint32_t op)
 {
     link[link[op].previous].next = link[op].next;
     link[link[op].next].previous = link[op].previous;
+    link[op].taken = true;
 }
 
 static void relink_op(struct link *link, uint32_t op)
 {
     link[link[op].previous].next = link[link[op].next].previous = op;
+    link[op].taken = false;
 }
 
 static uint64_t step(struct search *s, uint64_t state, uint32_t op)
 {
-    s->steps++;
+    s->steps += s->spec->extra_cost + 1;
     return s->spec->step(s->spec->self, state, op);
 }
 
@@ -156,13 +162,24 @@ static uint32_t next_candidate(const struct search *s, struct frame *f)
     return op;
 }
 
+/* Whether the path has been in a state since its last successful operation. */
+static bool returns_to(const struct search *s, const struct frame *f, uint64_t state)
+{
+    while (f->state != state && is_uncertain(s, f->op))
+        f--;
+    return f->state == state;
+}
+
 /* Fill the next frame. False if the operation is illegal or pruned. */
 static bool take(struct search *s, struct frame *f, uint32_t op)
 {
-    if (s->link[op].reads && !f->forced)
+    const uint32_t twin = s->link[op].twin;
+    if ((s->link[op].reads && !f->forced) || (twin > 0 && !s->link[twin - 1].taken)) {
+        s->steps++;
         return false;
+    }
     const uint64_t state = f->forced ? f->state : step(s, f->state, op);
-    if (state == SPEC_ILLEGAL || (state == f->state && is_uncertain(s, op)) ||
+    if (state == SPEC_ILLEGAL || (is_uncertain(s, op) && returns_to(s, f, state)) ||
         (is_uncertain(s, f->op) && step(s, f[-1].state, op) == state))
         return false;
     const bool updates = s->spec->role ? !s->link[op].reads : state != f->state;
@@ -195,18 +212,38 @@ static void note_dead_end(struct search *s, const struct frame *f)
     }
 }
 
+static uint32_t find_twin(const struct search *s, struct muster_trie *seen, uint32_t index)
+{
+    const struct muster_op *op = s->c->op[index];
+    const enum muster_model_kind model = s->c->model->kind;
+    const bool client_matters =
+        model == MUSTER_MODEL_LUA || (model == MUSTER_MODEL_MUTEX && !history_names_owner(op));
+    char name[40];
+    const uint32_t f = muster_trie_add(seen, muster_text_bytes(op->f));
+    snprintf(name, sizeof name, "%" PRIu32 " %" PRIu32 " %" PRIu32, f,
+             muster_trie_add(seen, muster_text_bytes(op->value)), client_matters ? op->client : 0);
+    uint32_t *latest = muster_trie_value(seen, muster_text_bytes(name));
+    const uint32_t twin = *latest;
+    *latest = index + 1;
+    return twin;
+}
+
 static void make_lists(struct search *s)
 {
-    s->link[s->certain] = (struct link){s->certain, s->certain, false};
-    s->link[s->uncertain] = (struct link){s->uncertain, s->uncertain, false};
+    struct muster_trie seen = {0};
+    s->link[s->certain] = (struct link){s->certain, s->certain};
+    s->link[s->uncertain] = (struct link){s->uncertain, s->uncertain};
     for (uint32_t op = 0; op < s->c->count; op++) {
         const enum spec_role role = s->spec->role ? s->spec->role(s->spec->self, op) : SPEC_UPDATES;
         const uint32_t head = is_uncertain(s, op) ? s->uncertain : s->certain;
         if (s->c->op[op]->type == MUSTER_OP_FAIL || (head == s->uncertain && role != SPEC_UPDATES))
             continue;
-        s->link[op] = (struct link){s->link[head].previous, head, role == SPEC_READS};
+        s->link[op] = (struct link){s->link[head].previous, head, .reads = role == SPEC_READS};
+        if (head == s->uncertain)
+            s->link[op].twin = find_twin(s, &seen, op);
         relink_op(s->link, op);
     }
+    muster_trie_free(&seen);
 }
 
 void history_linearize(struct key_check *c, const struct specification *spec)

@@ -11,6 +11,7 @@
 
 #define SLICE      10000
 #define SLICES_MAX 1000
+#define STEP_COST  25 /* in steps of a built-in model */
 
 /* Numbers the states by their contents. The model gets copies, which it may change. */
 static const char driver[] =
@@ -252,7 +253,10 @@ void history_check_lua(struct key_check *c)
     const size_t size = c->model->memory_mib << 20;
     void *span = malloc(size);
     if (muster_lua_model_open(&x.lua, c->model, span, size))
-        history_linearize(c, &(struct specification){.self = &x, .initial = 1, .step = step});
+        history_linearize(c, &(struct specification){.self = &x,
+                                                     .initial = 1,
+                                                     .step = step,
+                                                     .extra_cost = STEP_COST - 1});
     else
         report_error(&x);
     free(span);

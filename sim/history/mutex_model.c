@@ -32,7 +32,8 @@ void history_check_mutex(struct key_check *c)
         snprintf(client, sizeof client, "%" PRIu32, op->client);
         calls[i].acquires = op->function == MUSTER_F_ACQUIRE;
         calls[i].owner =
-            muster_trie_add(&owners, muster_text_bytes(op->value[0] == '"' ? op->value : client));
+            muster_trie_add(&owners,
+                            muster_text_bytes(history_names_owner(op) ? op->value : client));
         calls[i].has_token =
             calls[i].acquires && op->result &&
             muster_text_parse_u64(muster_text_bytes(op->result), &calls[i].token) == 0;

@@ -50,7 +50,9 @@ static uint64_t step(void *self, uint64_t state, uint32_t op)
         const uint32_t from = state == m->null ? m->empty : (uint32_t)state;
         const struct muster_bytes suffix = {a->value.at + 1, a->value.size - 2};
         const bool is_string = m->values.node[from].first_byte == '"';
-        return is_string ? muster_trie_follow(&m->values, from, suffix) : UNOBSERVED;
+        const uint32_t next = is_string ? muster_trie_follow(&m->values, from, suffix) : UNOBSERVED;
+        /* An append of unknown outcome that nobody sees may as well not have happened. */
+        return next == UNOBSERVED && m->c->op[op]->type != MUSTER_OP_OK ? SPEC_ILLEGAL : next;
     }
     if (f != MUSTER_F_READ)
         return f != MUSTER_F_CAS || state == a->expects ? a->writes : SPEC_ILLEGAL;

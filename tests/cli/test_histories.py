@@ -221,6 +221,21 @@ class Check(Case):
                       self.check("register", hard, "--steps", "999", code=2))
         self.assertIn("out of memory", self.check("register", hard, "--memory-mib", "1", code=2))
 
+    def test_many_timeouts_do_not_hide_a_violation(self):
+        for model, rounds, end in (
+                ("mutex", lambda i: [(f, f'"c{i % 9}"', "info", 0) for f in ("acquire", "release")]
+                 + [("acquire", '"c0"', "ok", i), ("release", '"c0"', "ok", i)],
+                 ("acquire", '"c0"', "ok", 1)),
+                ("kv", lambda i: [("append", f'[1 "{i}"]', "info", 0), ("put", '[1 ""]', "ok", 0),
+                                  ("append", '[1 "a"]', "ok", 0), ("delete", "[1 nil]", "info", 0)],
+                 ("get", "[1 nil]", "ok", '[1 "aa"]')),
+                ("register", lambda i: [("write", 1, "info", 0), ("write", 1, "info", 0),
+                                        ("write", 2, "ok", 2), ("read", "nil", "ok", 1)],
+                 ("read", "nil", "ok", 3))):
+            with self.subTest(model):
+                text = log(*(op for i in range(100) for op in rounds(i)), end)
+                self.check(model, text, "--steps", "5000000", code=1)
+
     def test_errors_name_the_line(self):
         first = '{"process":0,"type":"invoke","f":"read"}\n'
         for second, text in ((first, "previous operation"), (first[:-2], "incomplete"),
