@@ -68,8 +68,8 @@ bool muster_export_edn(const struct muster_export *x)
     struct muster_kinds kinds = {{0}};
     uint32_t processes = 0;
     size_t first, end, index = 0;
-    for (uint16_t kind = MUSTER_EVENT_OP_INVOKE; kind <= MUSTER_EVENT_OP_INFO; kind++)
-        muster_kinds_add(&kinds, kind);
+    for (int kind = MUSTER_EVENT_OP_INVOKE; kind <= MUSTER_EVENT_OP_INFO; kind++)
+        muster_kinds_add(&kinds, (uint16_t)kind);
     muster_export_range(x, &first, &end);
     for (size_t i = first; (i = muster_trace_find(x->trace, &kinds, i)) < end; i++) {
         const struct muster_record *r = muster_trace_at(x->trace, i);

@@ -46,10 +46,10 @@ static const char *invoke(struct parser *p, uint32_t client, const struct muster
         return "this process has not completed its previous operation";
     if (!previous)
         snprintf(who, sizeof who, "process %s", p->n.field[MUSTER_OP_PROCESS]);
-    if (h->count == p->room) {
+    if (!h->op || h->count == p->room) {
         p->room = 2 * p->room + 128;
         struct muster_op *larger = muster_memory_take(p->memory, p->room * sizeof *larger);
-        h->op = h->count > 0 ? memcpy(larger, h->op, h->count * sizeof *larger) : larger;
+        h->op = h->op ? memcpy(larger, h->op, h->count * sizeof *larger) : larger;
     }
     split(p, true, pair);
     struct muster_op *op = &h->op[h->count++];

@@ -37,8 +37,10 @@ static void check_history(void *self, struct muster_world *w)
     (void)self;
     if (!w->recorder || !muster_model_has_rule(w->scenario->workload->model.kind, rule))
         return;
+    w->recorder->checking = true;
     const struct muster_history_result result =
         muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
+    w->recorder->checking = false;
     switch (result.verdict) {
     case MUSTER_HISTORY_VALID:
         muster_judged(w);
@@ -63,6 +65,11 @@ static void check_history(void *self, struct muster_world *w)
         recorder_reject(w, "%s", result.text);
         break;
     }
+}
+
+bool muster_history_is_checking(const struct muster_world *w)
+{
+    return w->recorder->checking;
 }
 
 const char *muster_history_unexercised(const struct muster_world *w,

@@ -38,6 +38,8 @@ void muster_history_orphan(struct muster_world *w, uint32_t process);
 /* ": " and the reason why a history property was not exercised; "" for any other property. */
 const char *muster_history_unexercised(const struct muster_world *w,
                                        const struct muster_property *p);
+/* Whether a check is running, which has its own budget and is no hang. Safe in a signal handler. */
+bool muster_history_is_checking(const struct muster_world *w);
 /* Add the history and the generator's state to a state hash. */
 void muster_history_digest(const struct muster_world *w, struct muster_digest *d);
 

@@ -24,6 +24,7 @@ struct recorder {
     struct muster_op_history history;
     struct history_client *client;
     uint32_t clients, events;
+    volatile bool checking;
     struct muster_digest digest;  /* of all events */
     uint64_t *latest;             /* by key: the last integer that was read or written */
     struct muster_lua_model *lua; /* the generator of a Lua model */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Answers queries about a world, takes the verdicts of properties, and makes snapshots. */
+#include "sim/history/op_recorder.h"
 #include "sim/redis/key_parts.h"
 #include "sim/redis/keyspace.h"
 #include "sim/world/draws.h"
@@ -267,6 +268,8 @@ bool muster_world_look(const struct muster_arena *a, struct muster_world_moment 
 {
     const struct muster_world *w = (const struct muster_world *)(const void *)a->base;
     if (a->used < sizeof *w || w->arena != a || w->outside) /* a host detects its own hangs */
+        return false;
+    if (w->recorder && muster_history_is_checking(w))
         return false;
     *ret = (struct muster_world_moment){.records = w->numbers, .now = w->now};
     if (w->inside == 0)

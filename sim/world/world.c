@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The event loop of a world: creates it, runs events, emits records and finishes the run. */
+#include "sim/history/history_properties.h"
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
 #include "sim/world/emit.h"
@@ -502,6 +503,12 @@ static void end_property(struct muster_world *w, uint32_t i)
 
 bool steering_finish(struct muster_world *w, muster_time until)
 {
+    /* A prefix of a history can already violate linearizability. */
+    for (uint32_t i = 0; w->recorder && until < w->end && i < w->use_count && !w->failed; i++) {
+        w->now = until;
+        if (w->use[i].property == &muster_history_properties[MUSTER_RULE_LINEARIZABLE])
+            end_property(w, i);
+    }
     for (uint32_t i = 0; until >= w->end && i < w->use_count && !w->failed; i++) {
         w->now = w->end;
         if (w->use[i].property->class == MUSTER_SAFETY)

@@ -163,6 +163,12 @@ class Workloads(Case):
         self.assertIn("linearizable violated", self.run_("run", "small.yaml", code=1).stdout)
         self.run_("run", "small.yaml", "--with", "bug=none")
 
+    def test_explore_checks_the_history_up_to_its_bound(self):
+        self.play("register", "caches", code=1)
+        self.assertIn("FAILED  linearizable",
+                      self.run_("explore", "s.yaml", "--until", "2s", "--late", "0", code=1).stdout)
+        self.run_("run", "s-counterexample.yaml", code=1)
+
     def test_the_example(self):
         self.run_("run", EXAMPLE, "--strict")
         self.run_("fuzz", EXAMPLE, "--with", "write_back=false", "--first", "--runs", "200",

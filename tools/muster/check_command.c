@@ -27,7 +27,7 @@ static const struct muster_option options[] = {
 /* A whole file or "-", null-terminated, on the heap. Null after a message. */
 static char *read_file(const char *path, size_t *ret_size)
 {
-    FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rb");
+    FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rbe");
     int error = in ? 0 : errno;
     char *text = NULL;
     size_t size = 0;
