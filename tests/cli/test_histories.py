@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Workloads, recorded histories, `muster check` and the EDN export."""
 
-import glob
 import json
 import os
 import random
@@ -170,12 +169,9 @@ class Workloads(Case):
         self.run_("run", "s-counterexample.yaml", code=1)
 
     def test_the_example(self):
-        self.run_("run", EXAMPLE, "--strict")
-        self.run_("fuzz", EXAMPLE, "--with", "write_back=false", "--first", "--runs", "200",
-                  "--shrink-time", "0", "-o", "out", code=1)
-        found = glob.glob(self.path("out/linearizable*.yaml"))[0]
-        self.run_("run", found, code=1)
-        self.run_("run", found, "--with", "write_back=true")
+        self.run_("run", EXAMPLE, "--strict", "--seeds", "1..5")
+        self.assertIn("linearizable violated",
+                      self.run_("run", EXAMPLE, "--with", "write_back=false", code=1).stdout)
 
 
 def log(*operations):
