@@ -6,7 +6,7 @@
  * 8k + 4 + p, and faults begin and end at 8k + 7. */
 #include "sim/world.h"
 #include "sim/world/named_random.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -173,7 +173,6 @@ static bool simulator_passes(struct muster_arena *a, const char *expectation,
 {
     static const struct muster_process *const processes[] = {&actor, NULL};
     static const struct muster_registry registry = {processes, NULL};
-    static struct muster_diagnostics d;
     const unsigned n = (unsigned)world_seed;
     char text[512];
     snprintf(text, sizeof text,
@@ -181,10 +180,7 @@ static bool simulator_passes(struct muster_arena *a, const char *expectation,
              "  - {at: %us, for: 16s, crash: n%u, as: old}\n  - {at: %us, for: 16s, pause: n3}\n"
              "expect: [%s]\n",
              TICKS, 7 + 16 * (n % 5), 1 + n / 4 % 2, 15 + 16 * (n % 4), expectation);
-    struct muster_sources sources = {.sealed = true};
-    muster_source_add(&sources, "t.yaml", text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load("t.yaml", &sources, &registry, &d);
-    assert_non_null(s);
+    struct muster_scenario *s = scenario_from(text, &registry);
     muster_arena_reset(a, 0);
     struct muster_world *w = muster_world_create(a, s, 1);
     assert_non_null(w);

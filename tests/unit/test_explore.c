@@ -5,7 +5,7 @@
 #include "sim/explore/counterexample.h"
 #include "sim/explore/state_digest.h"
 #include "sim/world/world_inside.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -174,15 +174,7 @@ TESTS_SHARE(open_fixture, close_fixture)
 
 static struct muster_scenario *load(const char *text)
 {
-    static struct muster_diagnostics d;
-    struct muster_sources sources = {.sealed = true};
-    d = (struct muster_diagnostics){.count = 0};
-    muster_source_add(&sources, "x.yaml", text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load("x.yaml", &sources, &f.registry, &d);
-    if (!s)
-        muster_diagnostics_print(&d, stderr);
-    assert_non_null(s);
-    return s;
+    return scenario_from(text, &f.registry);
 }
 
 static void use_scenario(const char *rest)

@@ -3,7 +3,7 @@
  * verdicts of one that keeps their names, and fewer states. */
 #include "sim/explore/symmetry.h"
 #include "sim/explore/walk.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -184,17 +184,11 @@ TESTS_SHARE(open_fixture, close_fixture)
 
 static void use_voters(const char *cluster, const char *rest)
 {
-    static struct muster_diagnostics d;
-    struct muster_sources sources = {.sealed = true};
     char text[512];
     snprintf(text, sizeof text, "version: 1\nduration: 1s\ncluster: {process: voter, %s}\n%s\n",
              cluster, rest);
-    muster_source_add(&sources, "x.yaml", text, strlen(text));
     muster_scenario_free(f.scenario);
-    f.scenario = muster_scenario_load("x.yaml", &sources, &f.registry, &d);
-    if (!f.scenario)
-        muster_diagnostics_print(&d, stderr);
-    assert_non_null(f.scenario);
+    f.scenario = scenario_from(text, &f.registry);
 }
 
 /* The states of up to three members as one number, the least of all renamings. It uses nothing of

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The numbers of a run, of which every value was computed by hand. */
 #include "sim/world.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <string.h>
 
-#define ARENA     ((size_t)64 << 20)
 #define MS        MUSTER_MILLISECOND
 #define VALUE(id) (v.numbers.value[MUSTER_NUMBER_##id])
 
@@ -74,25 +73,11 @@ static struct muster_verdict play(const struct step *list, const char *more)
 {
     static const struct muster_registry registry = {processes, NULL};
     char text[2048];
-    struct muster_sources sources = {.sealed = true};
-    struct muster_diagnostics d = {0};
-    struct muster_arena a;
-    struct muster_verdict v;
     steps = list;
     snprintf(text, sizeof text,
              "version: 1\nduration: 30s\ncluster: {process: actor, nodes: 2}\n%s", more);
-    muster_source_add(&sources, "t.yaml", text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load("t.yaml", &sources, &registry, &d);
-    if (!s)
-        muster_diagnostics_print(&d, stderr);
-    assert_non_null(s);
-    assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
-    struct muster_world *w = muster_world_create(&a, s, 1);
-    assert_non_null(w);
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    muster_world_finish(w, &v);
-    muster_arena_unmap(&a);
+    struct muster_scenario *s = scenario_from(text, &registry);
+    const struct muster_verdict v = simulate(s, 1, NULL, NULL);
     muster_scenario_free(s);
     return v;
 }

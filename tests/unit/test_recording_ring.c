@@ -5,7 +5,7 @@
 #include "live/segments.h"
 #include "sim/trace/player.h"
 #include "tests/lib/faulty_io.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <errno.h>
 #include <glob.h>
@@ -56,30 +56,7 @@ struct muster_segments *__wrap_muster_segments_open(const char *path, uint64_t m
 
 static struct muster_trace *run_cluster(const char *scenario_text)
 {
-    static struct muster_diagnostics d;
-    struct muster_sources sources = {.sealed = true};
-    struct muster_arena arena;
-    struct muster_verdict verdict;
-    muster_source_add(&sources, "ring.yaml", scenario_text, strlen(scenario_text));
-    struct muster_scenario *s =
-        muster_scenario_load("ring.yaml", &sources, &muster_registry_builtin, &d);
-    muster_diagnostics_print(&d, stderr);
-    assert_non_null(s);
-    assert_int_equal(muster_arena_map(&arena, (size_t)512 << 20, NULL), 0);
-    struct muster_world *w = muster_world_create(&arena, s, 1);
-    struct muster_trace_writer *writer = muster_trace_create(f.path, s, 1);
-    assert_true(w && writer);
-    muster_world_sink(w, muster_trace_record, writer);
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    muster_world_finish(w, &verdict);
-    assert_int_equal(muster_trace_close(writer, &verdict), 0);
-    muster_arena_unmap(&arena);
-    muster_scenario_free(s);
-    struct muster_trace *t = muster_trace_read(f.path, &d);
-    assert_non_null(t);
-    unlink(f.path);
-    return t;
+    return simulate_traced(scenario_from(scenario_text, &muster_registry_builtin), f.path);
 }
 
 static int prepare(const char *scenario)

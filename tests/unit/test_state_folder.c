@@ -7,6 +7,7 @@
 #include "live/history_notes.h"
 #include "sim/world.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/simulate.h"
 
 #define MIB          (UINT64_C(1) << 20)
 #define FOLDER_BOUND (64 * MIB) /* as in docs/musterd/deployment.md */
@@ -117,15 +118,7 @@ static void carry_out(void *cookie, const struct muster_world *w, const struct m
 
 static void live_for_a_month(void)
 {
-    static struct muster_diagnostics d;
-    struct muster_sources sources = {.sealed = true};
-    struct muster_arena arena;
-    struct muster_verdict verdict;
-    muster_source_add(&sources, "month.yaml", month, strlen(month));
-    struct muster_scenario *s =
-        muster_scenario_load("month.yaml", &sources, &muster_registry_builtin, &d);
-    muster_diagnostics_print(&d, stderr);
-    assert_non_null(s);
+    struct muster_scenario *s = scenario_from(month, &muster_registry_builtin);
     const struct muster_config *config = s->config;
     for (uint32_t i = 0; i < config->recovery.action_count; i++)
         f.actions[i] = config->recovery.action[i].name;
@@ -136,16 +129,9 @@ static void live_for_a_month(void)
     for (uint32_t i = 0; i < MUSTER_DISK_FILES; i++)
         if (muster_node_disk_room(config, i) > 0)
             assert_int_equal(disk_files_reserve(&f.files, i, muster_node_disk_room(config, i)), 0);
-    assert_int_equal(muster_arena_map(&arena, (size_t)256 << 20, NULL), 0);
-    struct muster_world *w = muster_world_create(&arena, s, 1);
-    assert_non_null(w);
-    muster_world_sink(w, carry_out, NULL);
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    muster_world_finish(w, &verdict);
+    const struct muster_verdict verdict = simulate(s, 1, carry_out, NULL);
     if (verdict.code != MUSTER_RUN_PASSED)
         fail_msg("%s: %s", verdict.property, verdict.text);
-    muster_arena_unmap(&arena);
     muster_scenario_free(s);
     measure(0);
     print_message("%llu actions, %llu KiB at most\n", (unsigned long long)f.started,

@@ -2,7 +2,7 @@
 /* A member that goes on from the text of its state does what it would have done, in the middle of
  * scenarios of every kind. SCENARIO='scenarios/store/a*' tries others. */
 #include "sim/trace/player.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <glob.h>
 #include <stdio.h>
@@ -10,7 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define ARENA ((size_t)512 << 20)
 #define EVERY 37 /* inputs between two renewals: no divisor of any period */
 
 /* Run a scenario with one seed. Null: it is no scenario of members, or needs another file. */
@@ -18,8 +17,6 @@ static struct muster_trace *run_scenario(const char *path)
 {
     static struct muster_diagnostics d;
     struct muster_sources sources = {0};
-    struct muster_arena arena;
-    struct muster_verdict verdict;
     char file[] = "/tmp/test_state_text.XXXXXX";
     memset(&d, 0, sizeof d);
     struct muster_scenario *s = muster_scenario_load(path, &sources, &muster_registry_builtin, &d);
@@ -31,21 +28,7 @@ static struct muster_trace *run_scenario(const char *path)
     int fd = mkstemp(file);
     assert_true(fd >= 0);
     close(fd);
-    assert_int_equal(muster_arena_map(&arena, ARENA, NULL), 0);
-    struct muster_world *w = muster_world_create(&arena, s, 1);
-    struct muster_trace_writer *writer = muster_trace_create(file, s, 1);
-    assert_true(w && writer);
-    muster_world_sink(w, muster_trace_record, writer);
-    while (muster_world_run(w, MUSTER_NEVER))
-        continue;
-    muster_world_finish(w, &verdict);
-    assert_int_equal(muster_trace_close(writer, &verdict), 0);
-    muster_arena_unmap(&arena);
-    muster_scenario_free(s);
-    struct muster_trace *t = muster_trace_read(file, &d);
-    unlink(file);
-    assert_non_null(t);
-    return t;
+    return simulate_traced(s, file);
 }
 
 /* Replay it, with new processes again and again. Returns how often. */

@@ -2,12 +2,11 @@
 /* Failovers in the world: who talks to which server, and after which pauses. */
 #include "sim/scenario.h"
 #include "sim/world.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define ARENA   ((size_t)64 << 20)
 #define MEMBERS 3
 
 /* What was seen of the run so far. */
@@ -43,26 +42,12 @@ static struct seen run(const char *timeline)
 {
     char text[1024];
     struct seen seen = {0};
-    struct muster_sources sources = {.sealed = true};
-    struct muster_diagnostics d = {0};
-    struct muster_arena a;
-    struct muster_verdict v;
     snprintf(text, sizeof text,
              "version: 1\nname: t\nduration: 60s\nseeds: 3\ncluster: {nodes: 3}\n"
              "store: {replicas: 1}\ntimeline:\n%s",
              timeline);
-    assert_non_null(muster_source_add(&sources, "t.yaml", text, strlen(text)));
-    struct muster_scenario *s =
-        muster_scenario_load("t.yaml", &sources, &muster_registry_builtin, &d);
-    assert_non_null(s);
-    assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
-    struct muster_world *w = muster_world_create(&a, s, 3);
-    assert_non_null(w);
-    muster_world_sink(w, look, &seen);
-    muster_world_run(w, MUSTER_NEVER);
-    muster_world_finish(w, &v);
-    assert_int_equal(v.code, MUSTER_RUN_PASSED);
-    muster_arena_unmap(&a);
+    struct muster_scenario *s = scenario_from(text, &muster_registry_builtin);
+    assert_int_equal(simulate(s, 3, look, &seen).code, MUSTER_RUN_PASSED);
     muster_scenario_free(s);
     return seen;
 }

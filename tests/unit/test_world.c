@@ -3,7 +3,7 @@
 #include "sim/world.h"
 
 #include "sim/trace/trace.h"
-#include "tests/lib/unit_test.h"
+#include "tests/lib/simulate.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -25,22 +25,9 @@ static const char crash_and_partition[] =
     "  - {at: 57s, store: failover, replica: 1, stay: [n1], for: 5s}\n"
     "  - {at: 70s, pause: any, for: 3s}\n";
 
-static struct muster_scenario *load_with(const char *text, const struct muster_registry *registry)
-{
-    struct muster_sources sources = {0};
-    struct muster_diagnostics d = {0};
-    sources.sealed = true;
-    assert_non_null(muster_source_add(&sources, "t.yaml", text, strlen(text)));
-    struct muster_scenario *s = muster_scenario_load("t.yaml", &sources, registry, &d);
-    if (!s)
-        muster_diagnostics_print(&d, stderr);
-    assert_non_null(s);
-    return s;
-}
-
 static struct muster_scenario *load(const char *text)
 {
-    return load_with(text, &muster_registry_builtin);
+    return scenario_from(text, &muster_registry_builtin);
 }
 
 static uint64_t run(struct muster_arena *a, const struct muster_scenario *s, uint64_t seed)
@@ -324,7 +311,7 @@ TEST(a_write_past_either_end_of_a_process_is_found)
                  "version: 1\nduration: 9s\ncluster: {process: own, nodes: 2}\n"
                  "timeline: [{at: 2s, command: '%c', to: n2}]\n",
                  where[i]);
-        struct muster_scenario *s = load_with(text, &registry);
+        struct muster_scenario *s = scenario_from(text, &registry);
         struct muster_world *w = muster_world_create(&a, s, 1);
         assert_non_null(w);
         muster_world_run(w, MUSTER_NEVER);
@@ -363,7 +350,7 @@ TEST(the_room_of_a_property_is_aligned_behind_states_of_any_size)
     static const struct muster_property *const properties[] = {&odd, NULL};
     const struct muster_registry registry = {muster_registry_builtin.processes, properties};
     struct muster_scenario *s =
-        load_with("version: 1\nduration: 1s\ncluster: {nodes: 3}\n", &registry);
+        scenario_from("version: 1\nduration: 1s\ncluster: {nodes: 3}\n", &registry);
     struct muster_arena a;
     assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
     assert_non_null(muster_world_create(&a, s, 1));
@@ -401,14 +388,14 @@ TEST(a_property_sees_a_process_only_while_it_applies_to_its_config)
     static const struct muster_property *const properties[] = {&choosy, NULL};
     const struct muster_registry registry = {muster_registry_builtin.processes, properties};
     struct muster_scenario *s =
-        load_with("version: 1\nduration: 40s\n"
-                  "cluster: {nodes: 3, configs: {longer: {lease_ttl: 30s}}}\n"
-                  "timeline:\n"
-                  "  - {at: 9s, crash: n2}\n"
-                  "  - {at: 10s, restart: n2, config: longer}\n"
-                  "  - {at: 20s, crash: n2}\n"
-                  "  - {at: 21s, restart: n2, config: first}\n",
-                  &registry);
+        scenario_from("version: 1\nduration: 40s\n"
+                      "cluster: {nodes: 3, configs: {longer: {lease_ttl: 30s}}}\n"
+                      "timeline:\n"
+                      "  - {at: 9s, crash: n2}\n"
+                      "  - {at: 10s, restart: n2, config: longer}\n"
+                      "  - {at: 20s, crash: n2}\n"
+                      "  - {at: 21s, restart: n2, config: first}\n",
+                      &registry);
     struct muster_arena a;
     assert_int_equal(muster_arena_map(&a, ARENA, NULL), 0);
     run(&a, s, 1);
