@@ -364,7 +364,7 @@ static uint64_t hash_plans(const struct muster_plan_frame *f)
 }
 
 /* Two draws in the arguments of one call pass with one compiler, and fail with another. A change
- * that draws other plans on purpose renews these numbers, and docs/internals/scoreboard.md. */
+ * that draws other plans on purpose renews these numbers. */
 TEST(every_compiler_draws_the_same_plans)
 {
     struct muster_plan_frame f;

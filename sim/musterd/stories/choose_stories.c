@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Chooses the stories of a plan, from the tables below. A new row, or a row in another place,
- * changes what a seed draws, and so the times in docs/internals/scoreboard.md. */
+ * changes what a seed draws, and so the times of `tools/known-bugs --full`. */
 #include "sim/musterd/musterd.h"
 #include "sim/musterd/stories/story_parts.h"
 
