@@ -97,6 +97,20 @@ uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r)
     return number;
 }
 
+void muster_outside_send(struct muster_world *w, uint32_t from, uint32_t to,
+                         struct muster_bytes data)
+{
+    const struct muster_effect e = {.kind = MUSTER_OUT_SEND, .send.to = to, .data = data};
+    struct muster_record r = {.kind = MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND,
+                              .process = (uint16_t)from,
+                              .message = ++w->messages,
+                              .out_send.to = to,
+                              .data = data};
+    const uint64_t number = muster_outside_record(w, &r);
+    if (!w->failed)
+        network_send(w, from, &e, r.message, number);
+}
+
 void muster_outside_mirror(struct muster_world *w, uint32_t process, const struct muster_input *in)
 {
     w->effects->count = w->effects->used = 0;

@@ -33,6 +33,9 @@ void muster_outside_advance(struct muster_world *w, muster_time t);
 /* Add a record at the present time. Returns its number; 0 if the run has failed already. Of disk
  * operations the world keeps a copy, to tell properties what is durable. */
 uint64_t muster_outside_record(struct muster_world *w, struct muster_record *r);
+/* Send a datagram over the world's network. It arrives through the host's `deliver`. */
+void muster_outside_send(struct muster_world *w, uint32_t from, uint32_t to,
+                         struct muster_bytes data);
 /* Give an input to the world's own copy of a member's state, which `expect: {state: …}` reads. */
 void muster_outside_mirror(struct muster_world *w, uint32_t process, const struct muster_input *in);
 /* A running member has died by itself; a member that is down is started again. */

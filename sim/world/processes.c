@@ -284,6 +284,13 @@ __attribute__((always_inline)) static inline void deliver(struct muster_world *w
                                                           uint64_t message, uint64_t cause)
 {
     if (w->outside) {
+        if (in->kind == MUSTER_IN_MESSAGE)
+            world_emit(w, &(struct muster_record){.kind = in->kind,
+                                                  .process = (uint16_t)p,
+                                                  .message = message,
+                                                  .cause = cause,
+                                                  .in_message.from = in->arg[0],
+                                                  .data = in->data});
         (in->kind == MUSTER_IN_START ? w->host->start : w->host->deliver)(w->outside, p, in);
         return;
     }

@@ -6,7 +6,7 @@ test('real-services', real_tests, suite: ['live', 'realtime'], timeout: 240,
     'test_redis_conformance'])
 if has_supervisor
   test('virtual-time', real_tests, suite: 'live', timeout: 240,
-    args: [muster_exe, 'test_virtual_time'])
+    args: [muster_exe, 'test_virtual_time', 'test_program_workloads'])
 endif
 if live_dep.found()
   test('real-daemons', real_tests, suite: ['live', 'realtime'], timeout: 240,

@@ -5,11 +5,14 @@ if not real_dep.found()
   subdir_done()
 endif
 native_lib = static_library('muster-native', files(
+    'native_assertions.c',
+    'native_clients.c',
     'native_faults.c',
     'native_host.c',
     'native_key.c',
     'native_launch.c',
     'native_limits.c',
+    'native_maelstrom.c',
     'native_nodes.c',
     'native_probe.c',
     'native_records.c',

@@ -190,6 +190,7 @@ static void close_run(void *self)
         if (w->now == w->end)
             native_node_finish(&run->node[p]);
         service_matcher_close(&run->node[p].matcher);
+        free(run->node[p].early_messages.at);
     }
     if (!w->failed || w->verdict.code == MUSTER_RUN_UNMET)
         warn_of_unmatched(run);
@@ -201,6 +202,7 @@ static void close_run(void *self)
     native_redis_close(run);
     guard_close_folder(&run->folder);
     free(run->files.at);
+    free(run->requests.at);
     muster_memory_free(&run->memory);
     free(x);
     w->outside = NULL;
@@ -239,7 +241,7 @@ void muster_native_register(void)
     host.open = open_run;
     host.log_calls = log_calls;
     host.start = native_start;
-    host.deliver = native_stop;
+    host.deliver = native_deliver;
     host.pause = native_pause;
     host.kill = kill_node;
     host.record = native_on_record;

@@ -2,6 +2,8 @@
 /* Starts a command with its node's environment. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/history/workload.h"
+
 #include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -86,10 +88,18 @@ static void fill(struct environment *e, const struct native_node *n)
     set(e, "MUSTER_STATE", MUSTER_SUPERVISOR_DIRECTORY);
     set(e, "TMPDIR", MUSTER_SUPERVISOR_DIRECTORY);
     set(e, "HOME", MUSTER_SUPERVISOR_DIRECTORY);
+    set(e, "ANTITHESIS_SDK_LOCAL_OUTPUT", MUSTER_SUPERVISOR_CHANNEL);
     set(e, "PYTHONUNBUFFERED", "1");
     set(e, "PYTHONDONTWRITEBYTECODE", "1"); /* or the first run would differ from the second */
     for (uint32_t i = 0; i < n->config->env_count; i++)
         set(e, n->config->env[i].name, n->config->env[i].value);
+}
+
+static bool has_input(const struct native_node *n)
+{
+    const struct muster_workload *load = n->run->scenario->workload;
+    return n->now.phase == NATIVE_RUNNING &&
+           (n->config->protocol == MUSTER_SERVICE_MAELSTROM || (load && load->is_client[n->index]));
 }
 
 int native_launch(struct native_node *n, const struct muster_service_command *command)
@@ -102,7 +112,8 @@ int native_launch(struct native_node *n, const struct muster_service_command *co
         fill(&e, n);
         for (const char *const *word = command->word + 1; *word; word++) /* such as a script */
             native_record_file(n, **word == '/' ? *word : text(&e, "%s/%s", directory, *word));
-        const struct muster_supervisor_program p = {command->word, e.variable, directory};
+        const struct muster_supervisor_program p = {command->word, e.variable, directory,
+                                                    has_input(n)};
         program = muster_supervisor_start((int)n->index, &p);
     } else {
         native_fail(n, "cannot start '%s' in '%s': %s", command->word[0], given, strerror(errno));

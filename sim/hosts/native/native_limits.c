@@ -50,6 +50,8 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
     const struct muster_doc *faults = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
     if (why_not_service(s))
         muster_refuse(d, cluster, "%s", why_not_service(s));
+    if (native_uses_maelstrom(s))
+        native_maelstrom_validate(s, d);
     if (s->members + s->store.masters > MUSTER_SUPERVISOR_NODES_MAX)
         muster_refuse(d, cluster, "virtual time allows %d nodes, Redis masters included",
                       MUSTER_SUPERVISOR_NODES_MAX);

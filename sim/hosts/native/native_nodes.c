@@ -2,6 +2,7 @@
 /* The life cycle of a node: waiting for other groups, set-up, output and exit. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/history/op_recorder.h"
 #include "sim/hosts/real/child.h"
 #include "sim/hosts/real/guard.h"
 #include "sim/world/world_inside.h"
@@ -59,7 +60,9 @@ static void launch(struct native_node *n)
     n->now.last_line[0] = 0;
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
     native_wake_at(n->run, 0);
-    if (!sets_up && !n->config->ready.output && !n->config->ready.port)
+    if (!sets_up && n->config->protocol == MUSTER_SERVICE_MAELSTROM)
+        native_maelstrom_start(n);
+    else if (!sets_up && !n->config->ready.output && !n->config->ready.port)
         native_set_ready(n);
 }
 
@@ -69,6 +72,7 @@ void native_start(void *self, uint32_t node, const struct muster_input *in)
     const struct muster_scenario *s = n->run->scenario;
     n->config = muster_service_config_of(n->run->world, node);
     n->now = (struct native_incarnation){.phase = NATIVE_WAITING};
+    n->early_messages.used = 0;
     service_matcher_open(&n->matcher, n->config, s->process);
     (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_START,
                                                   .in_start.flags = in->start.flags});
@@ -104,6 +108,12 @@ static void record_line(struct native_node *n, const char *line, size_t size)
     }
 }
 
+static bool is_message(const struct native_node *n, enum muster_supervisor_stream stream)
+{
+    return n->config->protocol == MUSTER_SERVICE_MAELSTROM && n->now.phase == NATIVE_RUNNING &&
+           stream == MUSTER_STREAM_STDOUT;
+}
+
 static void match_line(struct native_node *n, struct service_line line)
 {
     if (n->now.phase != NATIVE_RUNNING || line.stream == MUSTER_STREAM_CHANNEL)
@@ -133,7 +143,17 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
     if (++n->now.lines > LINES_A_SECOND)
         native_fail(n, "%s floods its output: more than %d lines a second", n->name,
                     LINES_A_SECOND);
+    if (is_message(n, stream)) {
+        native_maelstrom_printed(n, line);
+        return;
+    }
     record_line(n, line, size);
+    if (stream == MUSTER_STREAM_CHANNEL) {
+        native_read_assertion(n, line);
+        return;
+    }
+    if (muster_history_is_report(n->run->world, muster_text_bytes(line)))
+        native_report(n, line);
     if (size > 0)
         (void)snprintf(n->now.last_line, sizeof n->now.last_line, "%s",
                        size < sizeof n->now.last_line ? line : "");
@@ -272,7 +292,10 @@ void native_node_finish(struct native_node *n)
     if (n->was_ready || n->now.phase == NATIVE_DOWN)
         return;
     const struct native_node *blocker = find_blocker(n);
-    if (!blocker) {
+    if (is_message(n, MUSTER_STREAM_STDOUT)) {
+        native_fail(n, "%s did not answer `init` or `topology`; does it flush its output?",
+                    n->name);
+    } else if (!blocker) {
         native_fail(n, "%s never became ready: %s", n->name,
                     n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
                                                    : "its setup did not finish");

@@ -49,6 +49,7 @@ struct native_node {
     struct service_matcher matcher;
     bool is_set_up, was_ready;
     int32_t drift_ppm;
+    struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     struct native_incarnation now;
 };
 
@@ -62,6 +63,7 @@ struct native_run {
     struct muster_random *random; /* for the packets that each supervisor node sends */
     struct native_redis *redis;
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
+    struct muster_buffer requests;    /* see native_maelstrom.c */
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
     muster_time due;                  /* of the earliest timer */
     bool saw_leader, saw_job;
@@ -112,6 +114,28 @@ void native_ended(void *self, int node, int program, int status);
 void native_node_tick(struct native_node *n);
 /* The run is over: fail it if the node's program has never started. */
 void native_node_finish(struct native_node *n);
+
+/* ---- native_clients.c ---- */
+
+struct json_error_t;
+/* A new reference, or null. If an integer needs more than 63 bits, all become reals. */
+struct json_t *native_parse_json(const char *line, struct json_error_t *error);
+/* Write to the program's standard input, and add a newline. */
+void native_write_line(struct native_node *n, struct muster_bytes line);
+/* Add a line to the history, as muster_history_report does. */
+void native_report(struct native_node *n, const char *line);
+/* As `deliver` in struct muster_host. */
+void native_deliver(void *self, uint32_t node, const struct muster_input *in);
+
+/* ---- native_maelstrom.c and native_assertions.c: an invalid line violates `service_runs` ---- */
+
+bool native_uses_maelstrom(const struct muster_scenario *s);
+void native_maelstrom_validate(const struct muster_scenario *s, struct muster_diagnostics *d);
+void native_maelstrom_start(struct native_node *n); /* after its program has started */
+void native_maelstrom_request(struct native_node *n, const struct muster_input *in);
+void native_maelstrom_receive(struct native_node *n, struct muster_bytes line);
+void native_maelstrom_printed(struct native_node *n, const char *line);
+void native_read_assertion(struct native_node *n, const char *line);
 
 /* ---- native_redis.c ---- */
 

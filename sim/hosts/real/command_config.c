@@ -12,6 +12,7 @@
 #define WAIT_MAX  (3600 * MUSTER_SECOND)
 
 static const char *const stores[] = {"fake", "real", NULL};
+static const char *const protocols[] = {"plain", "maelstrom", NULL};
 static const char *const timings[] = {"real", "virtual", NULL};
 
 static const struct muster_field leads_fields[] = {
@@ -51,6 +52,8 @@ static const struct muster_field fields[] = {
     FIELD("directory", TEXT, "the working directory, relative to this file"),
     FIELD("ready", MAPPING, "how a node shows that it is ready", .fields = ready_fields,
           WITHIN(muster_service_config), .example = "{port: 5432}"),
+    FIELD("protocol", WORD, "what it speaks on standard input and output",
+          INTO(muster_service_config, protocol), .words = protocols),
     FIELD("after", TEXT, "the groups that must be ready first", .form = MUSTER_FIELD_LIST),
     FIELD("events", TEXT, "patterns, by the event that they emit", .form = MUSTER_FIELD_BY_NAME),
     FIELD("env", SCALAR, "variables for it", .form = MUSTER_FIELD_BY_NAME),
@@ -213,6 +216,9 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     load_leads(muster_field_value(mapping, "leads"), c, d);
     if (acts && acts->kind == MUSTER_NODE_MAPPING)
         c->acts = load_pattern(acts, "output", d);
+    if (ready && c->protocol == MUSTER_SERVICE_MAELSTROM)
+        muster_refuse(d, ready->key_mark,
+                      "a Maelstrom node is ready after init_ok; remove 'ready'");
     if (ready && ready->kind == MUSTER_NODE_MAPPING) {
         c->ready.output = load_pattern(ready, "output", d);
         if (!muster_field_value(ready, "output") == !muster_field_value(ready, "port"))
@@ -239,7 +245,7 @@ void muster_service_group_load(struct muster_service_config *c, const struct mus
 static void check_timing(const struct muster_service_config *c, const struct muster_doc *mapping,
                          struct muster_diagnostics *d)
 {
-    static const char *const virtual_only[] = {"setup", "ready", "after", NULL};
+    static const char *const virtual_only[] = {"setup", "ready", "after", "protocol", NULL};
     const bool is_virtual = c->timing == MUSTER_SERVICE_VIRTUAL_TIME;
     for (const char *const *key = virtual_only; *key && !is_virtual; key++)
         if (muster_field_value(mapping, *key))

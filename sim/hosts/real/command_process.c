@@ -39,9 +39,11 @@ static muster_time member_deadline(const void *self)
     return MUSTER_NEVER;
 }
 
-static const char *const note_names[] = {"service_failed", "printed",    "job_done",
-                                         "node_ready",     "executable", "unsupported",
-                                         "system_calls",   NULL};
+static const char *const note_names[] = {"service_failed",   "printed",
+                                         "job_done",         "node_ready",
+                                         "executable",       "unsupported",
+                                         "system_calls",     "assertion_held",
+                                         "assertion_failed", NULL};
 
 const struct muster_process muster_process_command = {
     .name = "command",
@@ -138,6 +140,32 @@ static const struct muster_property no_job_twice = {
     .see = on_job,
 };
 
+/* ---- assertions_hold ---- */
+
+static void on_assertion(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    const bool failed = r->kind == NOTE(MUSTER_SERVICE_ASSERTION_FAILED);
+    (void)self;
+    if (failed || r->kind == NOTE(MUSTER_SERVICE_ASSERTION_HELD))
+        muster_judged(w);
+    if (failed)
+        muster_violated(w, "an assertion of %s failed: %.*s", muster_world_name(w, r->process),
+                        (int)r->data.size, (const char *)r->data.at);
+}
+
+static const uint16_t assertions[] = {NOTE(MUSTER_SERVICE_ASSERTION_HELD),
+                                      NOTE(MUSTER_SERVICE_ASSERTION_FAILED), 0};
+
+static const struct muster_property assertions_hold = {
+    .name = "assertions_hold",
+    .rule = "no `always` assertion is false, and no `unreachable` one is reached",
+    .explain = "Programs in virtual time report these through an Antithesis SDK.",
+    .class = MUSTER_SAFETY,
+    .by_default = true,
+    .kinds = assertions,
+    .see = on_assertion,
+};
+
 /* ---- check ---- */
 
 /* The program has run by now, and has failed the run if it had to. */
@@ -158,10 +186,9 @@ const struct muster_property muster_service_check = {
     .end = judge_checked,
 };
 
-const struct muster_property *const muster_service_properties[] = {&service_runs, &no_job_twice,
-                                                                   &muster_service_check,
-                                                                   &muster_service_no_stale_holder,
-                                                                   NULL};
+const struct muster_property *const muster_service_properties[] = {
+    &service_runs,    &no_job_twice, &muster_service_check, &muster_service_no_stale_holder,
+    &assertions_hold, NULL};
 
 /* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
 
@@ -207,9 +234,13 @@ static bool implies_one_leader(const struct muster_scenario *s)
 
 static bool emits(const struct muster_scenario *s, uint16_t kind)
 {
-    bool can_lead = false;
-    for (uint32_t i = 0; muster_service_config_at(s, i); i++)
+    bool can_lead = false, sends = false;
+    for (uint32_t i = 0; muster_service_config_at(s, i); i++) {
         can_lead |= muster_service_can_lead(muster_service_config_at(s, i));
+        sends |= muster_service_config_at(s, i)->protocol == MUSTER_SERVICE_MAELSTROM;
+    }
+    if (kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND)
+        return sends;
     const int note = kind - MUSTER_EVENT_NOTE;
     if (note == MUSTER_NOTE_LEADER_ELECTED || note == MUSTER_NOTE_LEADER_LOST)
         return can_lead;

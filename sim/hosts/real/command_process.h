@@ -18,10 +18,12 @@ enum muster_service_note {
     MUSTER_SERVICE_PRINTED,                     /* text: a line of its output */
     MUSTER_SERVICE_JOB_DONE,                    /* text: the job's name; may be empty */
     MUSTER_SERVICE_READY,
-    MUSTER_SERVICE_EXECUTABLE, /* text: the name and hash of a file that it runs */
-    MUSTER_SERVICE_WARNING,    /* text: something that the supervisor does not support */
-    MUSTER_SERVICE_CALLS,      /* text: the hash of all system calls of the run */
-    MUSTER_SERVICE_EVENT,      /* the first of `events`; text: its captures, separated by tabs */
+    MUSTER_SERVICE_EXECUTABLE,     /* text: the name and hash of a file that it runs */
+    MUSTER_SERVICE_WARNING,        /* text: something that the supervisor does not support */
+    MUSTER_SERVICE_CALLS,          /* text: the hash of all system calls of the run */
+    MUSTER_SERVICE_ASSERTION_HELD, /* text: its message and location */
+    MUSTER_SERVICE_ASSERTION_FAILED,
+    MUSTER_SERVICE_EVENT, /* the first of `events`; text: its captures, separated by tabs */
 };
 
 /* A command line. The texts live as long as the scenario. */
@@ -58,11 +60,13 @@ struct muster_service_config {
     muster_dur stop_timeout;
     muster_dur restart_after; /* 0: a member that exits by itself fails the run */
     uint32_t timing;          /* enum muster_service_timing */
+    uint32_t protocol;        /* enum muster_service_protocol */
     /* Only in a scenario's first config: */
     struct muster_service_config *groups;
     const struct muster_property *const *properties; /* ends with null */
 };
 
+enum muster_service_protocol { MUSTER_SERVICE_PLAIN, MUSTER_SERVICE_MAELSTROM };
 enum muster_service_timing { MUSTER_SERVICE_REAL_TIME, MUSTER_SERVICE_VIRTUAL_TIME };
 enum muster_service_redis { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS };
 

@@ -4,6 +4,7 @@
 #include "sim/hosts/real/playable.h"
 
 #include "sim/check/handlers.h"
+#include "sim/history/history_properties.h"
 #include "sim/hosts/real/stores.h"
 #include "sim/world/virtual_disk.h"
 
@@ -150,7 +151,10 @@ static bool can_judge_service(const struct muster_scenario *s,
     for (const struct muster_property *const *own = service_config_of(s)->properties; *own; own++)
         if (*own == property)
             return true;
-    return property == &muster_check_one_leader;
+    for (size_t i = 0; i < MUSTER_HISTORY_RULES; i++)
+        if (property == &muster_history_properties[i])
+            return true;
+    return property == &muster_check_one_leader || property == &muster_clients_progress;
 }
 
 const char *why_not_service(const struct muster_scenario *s)
@@ -160,8 +164,8 @@ const char *why_not_service(const struct muster_scenario *s)
     for (uint32_t i = 0; i < s->property_count; i++)
         if (!can_judge_service(s, s->properties[i].property))
             return "a program of your own tells of no epochs, leases or actions; did you mean "
-                   "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs` and "
-                   "`check`";
+                   "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs`, "
+                   "`no_stale_holder`, `assertions_hold`, `check` and those of a `workload`";
     for (uint32_t i = 0; i < s->property_count; i++)
         if (s->properties[i].property == &muster_check_one_leader &&
             service_config_of(s)->leads.key)
@@ -176,6 +180,8 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
         return "its members exist only in the simulator";
     if (muster_service_is_virtual(s))
         return "it has `time: virtual`; override that with `--time real`";
+    if (s->workload)
+        return "a `workload` needs `time: virtual`, which keeps the order of the nodes' output";
     if (s->luck_count > 0 || s->change_count > 0)
         return "only the simulator can order events as `luck` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))

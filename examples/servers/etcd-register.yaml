@@ -1,0 +1,10 @@
+# etcd is linearizable under partitions: `muster fuzz etcd-register.yaml` finds nothing.
+version: 1
+include: etcd.inc.yaml
+duration: 15s
+cluster:
+  nodes: [client1, client2, client3]
+  config:
+    run: [python3, etcd_client.py]
+workload: {model: register, clients: [client1, client2, client3], every: 200ms..600ms}
+fuzz: {faults: [partition]}
