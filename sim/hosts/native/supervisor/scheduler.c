@@ -67,6 +67,7 @@ static void set_timeout(struct sv_thread *t, int clock, int64_t reading)
 
 long sv_block(struct sv_thread *t, enum sv_wait why, int64_t timeout, long on_timeout)
 {
+    t->found_nothing = !t->call.is_retry && timeout == 0;
     if (t->call.is_retry ? t->call.has_timed_out : timeout == 0)
         return on_timeout;
     if (!t->call.is_retry && timeout > 0)
@@ -134,7 +135,9 @@ static bool complete_call(struct sv_thread *t, long result)
     }
     sv_record_call(t, result);
     sv.shared->now += CALL_COST;
-    if (++t->calls > CALLS_MAX)
+    t->empty_polls = t->found_nothing ? t->empty_polls + 1 : 0;
+    t->found_nothing = false;
+    if (++t->calls > CALLS_MAX || t->empty_polls > CALLS_MAX)
         sv_preempt(t);
     return t->wait == RUNNABLE && !sv.ends_turn &&
            muster_random_below(&t->node->schedule, SWITCH_ODDS) != 0;

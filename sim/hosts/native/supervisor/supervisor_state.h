@@ -145,6 +145,8 @@ struct sv_thread {
     siginfo_t delivering; /* the signal on its way through the kernel; si_signo 0: none */
     uint64_t clear_tid;
     unsigned calls, free_calls, preemptions, spins; /* since it last blocked */
+    unsigned empty_polls;                           /* consecutive calls that found nothing */
+    bool found_nothing;                             /* in the current call */
     unsigned sleeps; /* in a row, without another call between them */
 };
 
