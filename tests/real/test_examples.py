@@ -31,7 +31,7 @@ class Examples(RealCase):
             1, "run", EXAMPLES / "python/redis-py.yaml", "--with", "time=real"))
 
     def test_servers(self):
-        self.assertIn("5 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
+        self.assertIn("8 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
 
     def test_locks_end_as_in_lua(self):
         files = [f for f in sorted(LOCKS.glob("*.yaml"))

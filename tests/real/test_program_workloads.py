@@ -29,7 +29,7 @@ class Histories(VirtualCase):
 
     def test_a_client_that_never_answers_does_not_pass(self):
         self.write("idle", workload={"model": "register", "clients": "all"})
-        self.assertIn("linearizable", self.play(1))
+        self.assertIn("linearizable (not exercised)", self.play(2))
 
     def test_a_program_reports_its_own_operations(self):
         for code, value in (0, 1), (1, 2):
@@ -78,12 +78,17 @@ class Maelstrom(VirtualCase):
             self.assertIn(message, self.store(1, hook))
         self.assertIn("model: kv", self.store(None, "", workload={"model": "queue"}))
 
+    def test_a_node_that_polls_for_a_second_makes_few_calls(self):
+        self.store(0, 'BEGIN { $n++, select undef, undef, undef, 0 until time > $^T; '
+                      'print STDERR $n, $/ }')
+        self.assertLess(int(self.printed()[0]), 2000)
+
     def test_the_broadcast_example_loses_items_only_under_faults(self):
         example = ROOT / "examples/maelstrom/broadcast.yaml"
         self.environment["PATH"] = "/usr/bin:" + self.environment["PATH"]
         self.muster(0, "run", "--strict", example)
         self.assertIn("no_lost_items", self.muster(1, "fuzz", example, "--first", "--runs", 20,
-                                                   "--no-shrink", "--jobs", 1))
+                                                   "--shrink-time", 0, "--jobs", 1))
 
 
 class Assertions(VirtualCase):
@@ -105,8 +110,8 @@ class Assertions(VirtualCase):
     def test_goals_must_be_reached(self):
         for kind in "sometimes", "reachability", "always":
             self.check(0, kind)
-            self.assertIn("100% paid", self.check(1, kind, hit=False))
-        self.assertIn("100% paid", self.check(1, "sometimes", condition=False))
+            self.assertIn("100% paid", self.check(2, kind, hit=False))
+        self.assertIn("100% paid", self.check(2, "sometimes", condition=False))
 
     def test_a_malformed_assertion_fails_the_run(self):
         self.assertIn("assert_type 'never'", self.check(1, "never"))
