@@ -336,6 +336,41 @@ def probe_shared_memory_and_futexes():
     print(event.wait(0.01), threading.Timer(0.01, event.set).start(), event.wait())
 
 
+def probe_auxiliary_vector():
+    room = ctypes.create_string_buffer(1024)
+    if libc.prctl(0x41555856, room, len(room), 0, 0) < 0:  # PR_GET_AUXV
+        room = open('/proc/self/auxv', 'rb').read()
+    libc.getauxval.restype = ctypes.c_ulong
+    print(dict(struct.iter_unpack('QQ', room))[33] == libc.getauxval(33))  # the vDSO
+
+
+def probe_fast_path():
+    """It takes over from the second call on, and only for low descriptors."""
+    for _ in range(3):
+        parent = os.getpid()
+        print(status(child(lambda: os.getpid() == parent)))
+        one, other = connection()
+        one.setblocking(False)
+        show(one.recv, 1)
+        show(os.read, one.fileno(), 1)
+        other.send(b'x')
+        print(events(one, select.POLLIN), one.recv(1), events(one), os.get_blocking(one.fileno()))
+        with one.dup() as copy:
+            copy.setblocking(True)
+        threading.Timer(0.01, other.close).start()
+        print(one.recv(1), events(one))
+        name = f'\0muster-probe-{parent}'
+        with socket.socket(AF_UNIX) as unused:
+            unused.bind(name)
+        with open(__file__) as file:
+            print(file.read(9), os.fstat(file.fileno()) == os.stat(__file__))
+        sockets = [socket.socket(AF_UNIX, 1 | socket.SOCK_NONBLOCK) for _ in range(40)]
+        sockets[0].bind(name)
+        sockets[0].listen()
+        show(sockets[0].accept)
+        print([(s.fileno(), events(s), s.close()) for s in sockets])
+
+
 def probe_paths():
     os.mkdir('a')
     with open('a/file', 'w') as file:

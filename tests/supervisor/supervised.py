@@ -51,6 +51,7 @@ class Run:
                 timeout=200)
             self.log = pathlib.Path(directory, '.log').read_text().splitlines()
         assert done.returncode == 0, done.stderr
+        self.stops = int(done.stderr.split()[-2])
         self.events = [line.split(' ', 3) for line in done.stdout.splitlines()]
 
     def texts(self, *kinds):

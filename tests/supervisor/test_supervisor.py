@@ -59,6 +59,21 @@ class SystemCalls(Case):
         self.assertNotEqual(lines[1], Run(*steps, seed=2).texts('printed')[1])
 
 
+class FastPath(Case):
+    def test_frequent_calls_seldom_stop(self):
+        run = self.assert_repeats(python('a', '''
+            print(len({(os.getpid(), os.stat('/usr')) for _ in range(5000)}))'''), 'wait')
+        self.assertEqual(run.texts('printed'), ['1'])
+        self.assertLess(run.stops, 2000)
+
+    def test_change_to_an_older_file_is_seen(self):
+        with tempfile.NamedTemporaryFile() as file:
+            run = Run(python('a', f'''
+                path = {file.name!r}; os.stat(path); time.sleep(5); os.truncate(path, 1)
+                print(int(os.stat(path).st_mtime))'''), 'wait')
+        self.assertEqual(run.texts('printed'), ['2000000005'])
+
+
 class Streams(Case):
     def test_input_wakes_the_reader_and_is_not_limited(self):
         run = Run(('start-piped', 'a', 'sh', '-c', 'head -c2; echo; wc -c </dev/stdin'), 'until 1',

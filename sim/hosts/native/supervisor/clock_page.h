@@ -4,6 +4,8 @@
 #ifndef MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 #define MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 
+#include "sim/hosts/native/supervisor/fast_path.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
@@ -16,6 +18,8 @@
 #define MILLION        1000000
 #define UPTIME         (1000 * SECOND) /* of the monotonic clocks at time 0 */
 #define READING_COST   100             /* ns */
+/* A second mapping of `stubs`, within a jump of the libraries. It is free only without ASLR. */
+#define STUBS_ADDRESS 0x7ffffc000000
 
 /* The clocks of a node. */
 struct sv_clock {
@@ -28,9 +32,12 @@ struct sv_shared {
     int64_t now;
     struct sv_clock clock; /* of the running node */
     int64_t free_readings; /* after so many a thread counts as spinning on the clock */
-    _Alignas(PAGE_BYTES) char vdso[2 * PAGE_BYTES];
+    _Alignas(PAGE_BYTES) char vdso[2 * PAGE_BYTES - 4];
+    uint8_t gate[4]; /* code for a system call that the seccomp filter lets pass */
+    char stubs[4 * PAGE_BYTES];
     char path[2][PAGE_BYTES];
     char buffer[16 * PAGE_BYTES];
+    struct sv_fast_path fast;
 };
 
 static inline bool sv_is_wall_clock(int id)

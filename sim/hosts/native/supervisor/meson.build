@@ -7,6 +7,7 @@ if has_supervisor
     'builtin_endpoints.c',
     'descriptor_passing.c',
     'event_heap.c',
+    'fast_path.c',
     'net_interfaces.c',
     'net_ip.c',
     'net_tcp.c',
@@ -41,7 +42,7 @@ if has_supervisor
     'tsc_trap.c',
   )
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
-    depend_files: files('clock_page.h', 'vdso.c', 'vdso.ld'),
+    depend_files: files('clock_page.h', 'fast_path.h', 'vdso.c', 'vdso.ld', 'vdso_fast_path.c'),
     command: [find_program('embed-vdso'), '@OUTPUT@', meson.project_source_root(), cc.cmd_array()])
 endif
 supervisor_lib = static_library('muster-supervisor', supervisor_sources,

@@ -102,7 +102,7 @@ void sv_preempt(struct sv_thread *t)
 static bool run_to_call(struct sv_thread *t)
 {
     sv.shared->free_readings = READINGS_MAX;
-    const enum sv_stop stop = sv_run(t);
+    const enum sv_stop stop = sv_run_with_fast_path(t);
     t->in_call = stop == AT_CALL;
     if (stop == DIED || (stop == AT_CALL && t->free_calls < FREE_CALLS_MAX))
         return t->in_call;

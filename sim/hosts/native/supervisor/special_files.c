@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that the supervisor makes up: standard output, /dev/urandom, and the parts of /etc, /proc
- * and /sys that describe the machine. The rest of /proc and /sys is hidden. */
+ * and /sys that describe the machine. The rest of /proc and /sys is hidden. A new special path
+ * must be known to is_ordinary in vdso_fast_path.c. */
 #include "sim/hosts/native/supervisor/supervisor_state.h"
 
 #include <ftw.h>
@@ -167,6 +168,13 @@ static void write_process_stat(FILE *out, struct sv_thread *t)
     write_stat_of(out, t->process);
 }
 
+static void write_auxiliary_vector(FILE *out, struct sv_thread *t)
+{
+    uint64_t entry[2] = {1}, at = t->process->auxiliary_vector;
+    for (; entry[0] && sv_try_peek(t, at, entry, sizeof entry); at += sizeof entry)
+        fwrite(entry, sizeof entry, 1, out);
+}
+
 static int remove_entry(const char *path, const struct stat *real, int kind, struct FTW *place)
 {
     (void)kind;
@@ -246,6 +254,7 @@ static const struct made_up {
     {"/proc/loadavg", NULL, "0.00 0.00 0.00 1/1 1\n"},
     {"/proc/meminfo", write_meminfo},
     {"/proc/net/if_inet6", write_ipv6_addresses},
+    {"/proc/self/auxv", write_auxiliary_vector},
     {"/proc/self/stat", write_process_stat},
     {"/proc/self/statm", NULL, "4096 4096 0 0 0 0 0\n"},
     {"/proc/stat", write_cpu_times},

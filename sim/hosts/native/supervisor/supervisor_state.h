@@ -94,8 +94,10 @@ struct sv_process {
     pid_t program;         /* it, or its ancestor, that muster_supervisor_start has made */
     struct sv_file *input; /* the caller's end of its standard input, or null */
     bool has_ended, is_stopped, is_subreaper;
+    bool has_stubs;  /* STUBS_ADDRESS is mapped */
     bool has_status; /* for wait() */
     int status, parent_death_signal;
+    uint64_t auxiliary_vector; /* its address */
     struct sv_thread *vforked_by;
     struct {
         uint64_t caught, ignored, restarts, resets, no_stop, no_wait;
@@ -205,6 +207,7 @@ struct sv_state {
     uid_t uid; /* that programs see */
     gid_t gid;
     bool is_root; /* really */
+    bool has_aslr;
     struct sv_node *nodes[MUSTER_SUPERVISOR_NODES_MAX];
     int node_count;
     struct sv_bytes hosts;           /* the nodes' lines of /etc/hosts */
@@ -340,6 +343,10 @@ void sv_tracing_close(void);
 pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *program);
 /* Execute the thread's execve. On success the kernel has ended all other threads. */
 long sv_exec(struct sv_thread *t);
+
+/* ---- fast_path.c ---- */
+
+enum sv_stop sv_run_with_fast_path(struct sv_thread *t);
 
 /* ---- tsc_trap.c ---- */
 

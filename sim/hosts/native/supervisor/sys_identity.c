@@ -5,6 +5,8 @@
 
 #include <sys/prctl.h>
 
+#define GET_AUXV 0x41555856 /* PR_GET_AUXV of Linux 6.4 */
+
 static struct sv_process *target(const struct sv_thread *t)
 {
     struct sv_process *p = (pid_t)t->arg[0] ? sv_process_of(t->node, (pid_t)t->arg[0]) : t->process;
@@ -125,6 +127,8 @@ static long call_prctl(struct sv_thread *t)
         return NATIVE;
     case PR_SET_DUMPABLE: /* would lock the supervisor out of the process's memory */
         return 0;
+    case GET_AUXV: /* would name the kernel's vDSO; programs fall back to /proc/self/auxv */
+        return -EINVAL;
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
         return sv_unsupported(t, "PR_SET_TSC or PR_SET_SECCOMP", EINVAL);

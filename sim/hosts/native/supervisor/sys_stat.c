@@ -22,6 +22,7 @@ struct inode {
 static void *inodes; /* a tree of tsearch */
 static int64_t real_start;
 static dev_t proc_device;
+static int published; /* inodes, for the fast path */
 
 static int64_t nanoseconds(struct timespec time)
 {
@@ -39,6 +40,8 @@ void sv_inodes_open(void)
     struct timespec now;
     stat("/proc/self", &proc);
     proc_device = proc.st_dev;
+    published = 0;
+    sv.shared->fast.root_owner = sv.is_root ? sv.uid : 0;
     sv.inodes = ANONYMOUS_INODE;
     clock_gettime(CLOCK_REALTIME, &now);
     real_start = nanoseconds(now);
@@ -83,6 +86,7 @@ void sv_inode_forget(const struct stat *real)
 {
     const struct inode key = {{real->st_dev, real->st_ino}};
     struct inode **found = tfind(&key, &inodes, compare);
+    sv_fast_inode_of(&sv.shared->fast, real)->number = 0;
     if (found) {
         sv_free(*found);
         tdelete(&key, &inodes, compare);
@@ -95,6 +99,7 @@ static void set_modified(const char *resolved, int flags, int64_t time)
     if (fstatat(AT_FDCWD, resolved, &real, flags) != 0)
         return;
     struct inode *i = inode_of(&real);
+    sv_fast_inode_of(&sv.shared->fast, &real)->number = 0;
     i->is_modified = true;
     i->modified = time;
 }
@@ -112,6 +117,15 @@ void sv_inode_created(const struct sv_thread *t, const char *resolved)
     set_modified(resolved, AT_SYMLINK_NOFOLLOW, sv_read_clock(t->node, CLOCK_REALTIME));
 }
 
+static void publish(const struct stat *real, uint64_t number, int64_t time)
+{
+    struct sv_fast_inode *slot = sv_fast_inode_of(&sv.shared->fast, real);
+    if (slot->number || published == FAST_INODES / 2)
+        return;
+    *slot = (struct sv_fast_inode){{real->st_dev, real->st_ino}, number, time};
+    published++;
+}
+
 /* `f`: the file, if the supervisor serves it. */
 static void virtualize(struct stat *s, const struct sv_file *f)
 {
@@ -121,19 +135,10 @@ static void virtualize(struct stat *s, const struct sv_file *f)
         time = i->modified;
     else if (i && S_ISREG(s->st_mode) && nanoseconds(s->st_ctim) <= real_start)
         time = nanoseconds(s->st_mtim);
-    s->st_ino = f ? f->inode : sv_inode_number(s);
-    if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
-        s->st_dev = 0;
-    s->st_atim = s->st_mtim = s->st_ctim = (struct timespec){time / SECOND, time % SECOND};
-    if (S_ISDIR(s->st_mode)) { /* other processes change directories such as /tmp */
-        s->st_size = PAGE_BYTES;
-        s->st_nlink = MIN(s->st_nlink, 1);
-    }
-    s->st_blocks = (s->st_size + PAGE_BYTES - 1) / PAGE_BYTES * (PAGE_BYTES / 512);
-    if (sv.is_root && s->st_uid == 0) {
-        s->st_uid = sv.uid;
-        s->st_gid = sv.gid;
-    }
+    const uint64_t number = f ? f->inode : sv_inode_number(s);
+    if (i && !i->is_modified && (S_ISREG(s->st_mode) || S_ISDIR(s->st_mode)))
+        publish(s, number, time);
+    sv_virtualize_stat(&sv.shared->fast, s, number, time);
 }
 
 /* The supervisor asks the kernel itself, which saves a stop. */

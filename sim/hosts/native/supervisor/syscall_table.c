@@ -107,20 +107,28 @@ long sv_handle_call(struct sv_thread *t)
 
 bool sv_install_filter(void)
 {
-    struct sock_filter code[COUNT(unsupervised) + 6] = {
+    const uint64_t gate = IN_PROGRAM(sv.shared->gate) + 2;
+    const struct sock_filter rest[] = {
+        LOAD(instruction_pointer),
+        BPF_JUMP(BPF_JMP | BPF_JEQ, (uint32_t)gate, 0, 2),
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, instruction_pointer) + 4),
+        BPF_JUMP(BPF_JMP | BPF_JEQ, gate >> 32, 1, 0),
+        BPF_STMT(BPF_RET, SECCOMP_RET_TRACE),
+        BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW),
+    };
+    struct sock_filter code[4 + COUNT(unsupervised) + COUNT(rest)] = {
         LOAD(arch),
         BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0),
         BPF_STMT(BPF_RET, SECCOMP_RET_KILL_PROCESS),
         LOAD(nr),
     };
-    unsigned short n = 4;
+    const size_t last = COUNT(code) - 1;
     for (size_t i = 0; i < COUNT(unsupervised); i++)
-        code[n++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ, unsupervised[i],
-                                                 COUNT(unsupervised) - i, 0);
-    code[n++] = (struct sock_filter)BPF_STMT(BPF_RET, SECCOMP_RET_TRACE);
-    code[n++] = (struct sock_filter)BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW);
+        code[4 + i] =
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ, unsupervised[i], last - (4 + i) - 1, 0);
+    memcpy(&code[4 + COUNT(unsupervised)], rest, sizeof rest);
     /* SPEC_ALLOW: the filter is no sandbox, so programs keep the speed they have without it. */
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
            syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
-                   &(struct sock_fprog){n, code}) == 0;
+                   &(struct sock_fprog){COUNT(code), code}) == 0;
 }

@@ -41,6 +41,10 @@ static void map_shared_memory(struct sv_thread *t)
         sv_fail(t, sv_format("cannot map the virtual clock: %s; allow executable shared memory "
                              "(vm.memfd_noexec, SELinux) or use 'time: real'",
                              strerror((int)-result)));
+    t->process->has_stubs =
+        !sv.has_aslr && KERNEL(t, mmap, STUBS_ADDRESS, sizeof sv.shared->stubs,
+                               PROT_READ | PROT_EXEC, MAP_SHARED | MAP_FIXED_NOREPLACE, SHARED_FD,
+                               offsetof(struct sv_shared, stubs)) == STUBS_ADDRESS;
     t->regs.rip = entry;
     ptrace(PTRACE_POKETEXT, t->real_id, entry, code);
 }
@@ -52,6 +56,7 @@ static void rewrite_auxiliary_vector(struct sv_thread *t)
         PEEK(t, at, word);
         lists -= word == 0;
     }
+    t->process->auxiliary_vector = at;
     for (Elf64_auxv_t entry; PEEK(t, at, entry), entry.a_type != AT_NULL; at += sizeof entry) {
         if (entry.a_type == AT_SYSINFO_EHDR)
             POKE(t, at, (Elf64_auxv_t){AT_SYSINFO_EHDR, {IN_PROGRAM(sv.shared->vdso)}});
@@ -219,12 +224,14 @@ static void create_shared_memory(void)
         sv_fail(NULL, sv_format("cannot create the virtual clock: %s", strerror(errno)));
     sv.shared = memory;
     memcpy(sv.shared->vdso, vdso_image, sizeof vdso_image);
+    memcpy(sv.shared->gate, (uint8_t[]){0x0f, 0x05, 0xc3}, 3); /* syscall; ret */
 }
 
 void sv_tracing_open(void)
 {
     create_shared_memory();
     const int persona = personality(ADDR_NO_RANDOMIZE);
+    sv.has_aslr = persona < 0;
     if (persona >= 0)
         personality(persona);
     else

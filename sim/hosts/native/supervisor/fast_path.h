@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The fast path answers frequent, simple system calls inside the program, without a ptrace stop.
+ * fast_path.c diverts calls to it and publishes this state; vdso_fast_path.c answers them.
+ *
+ * Such a call takes no time and is not hashed. So whether the fast path answers a call must itself
+ * be the same in every run. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_H
+#define MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/stat.h>
+
+#define FAST_FDS    32   /* calls on higher descriptors always stop */
+#define FAST_INODES 8192 /* slots, of which at most half are used */
+
+/* A regular file or directory that no program has changed. */
+struct sv_fast_inode {
+    uint64_t real[2]; /* device and number; the device of a free slot is 0 */
+    uint64_t number;  /* 0: withdrawn */
+    int64_t time;
+};
+
+struct sv_fast_path {
+    int budget;          /* of calls until the next stop */
+    bool has_declined;   /* the call that stops now */
+    int64_t valid_until; /* the next event */
+    bool can_open, can_close;
+    int pid;
+    unsigned root_owner; /* the uid and gid that root's files show; 0: their own */
+    struct sv_fast_fd {
+        bool is_served, is_socket; /* the rest is valid for sockets */
+        bool is_nonblocking;       /* the program may change this */
+        unsigned short events;     /* POLL* */
+        bool is_closed,
+            is_new; /* the program has closed it, or then made it a Unix stream socket */
+    } fds[FAST_FDS];
+    struct sv_fast_inode inodes[FAST_INODES];
+};
+
+/* The slot of a file, or the free one that it would get. */
+static inline struct sv_fast_inode *sv_fast_inode_of(struct sv_fast_path *f, const struct stat *s)
+{
+    for (uint64_t slot = s->st_ino * UINT64_C(0x9e3779b97f4a7c15) >> 32;; slot++) {
+        struct sv_fast_inode *i = &f->inodes[slot % FAST_INODES];
+        if (!i->real[0] || (i->real[0] == s->st_dev && i->real[1] == s->st_ino))
+            return i;
+    }
+}
+
+/* Replace the real metadata that differs between runs. */
+static inline void sv_virtualize_stat(const struct sv_fast_path *f, struct stat *s, uint64_t number,
+                                      int64_t time)
+{
+    const int64_t second = 1000000000, block = 4096;
+    s->st_ino = number;
+    if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
+        s->st_dev = 0;
+    s->st_atim = s->st_mtim = s->st_ctim = (struct timespec){time / second, time % second};
+    if (S_ISDIR(s->st_mode)) { /* other processes change directories such as /tmp */
+        s->st_size = block;
+        s->st_nlink = s->st_nlink > 0;
+    }
+    s->st_blocks = (s->st_size + block - 1) / block * (block / 512);
+    if (f->root_owner && s->st_uid == 0)
+        s->st_uid = s->st_gid = f->root_owner;
+}
+
+#endif
