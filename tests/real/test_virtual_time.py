@@ -94,6 +94,20 @@ class Commands(VirtualCase):
         self.assertRegex(self.play(3), r"first differing system call.*\n.*write.*\n.*\n"
                                        r" *first: .*exit.*\n *second: .*printed")
 
+    def test_records_kept_for_a_rerun_take_no_memory(self):
+        peaks = []
+        for lines in (1, 2000):
+            self.write(f"yes $(printf %09999d) | head -{lines}; touch {lines}; "
+                       "until [ -e measured ]; do sleep 1; done; rm measured; idle",
+                       duration="1000h", seeds=2)
+            process = self.start("run", "x.yaml", "--jobs", 1)
+            wait_for((self.folder / str(lines)).exists)
+            with open(f"/proc/{process.pid}/status") as status:
+                peaks.append(int(re.search(r"VmHWM:\s*(\d+) kB", status.read())[1]))
+            (self.folder / "measured").touch()
+            self.finish(process, 0)
+        self.assertLess(peaks[1], peaks[0] + 4000)
+
     def test_nothing_is_left_after_a_kill(self):
         self.write('touch started; while sleep 1; do :; done', duration="100h")
         process = self.start("run", "x.yaml")
