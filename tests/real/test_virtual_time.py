@@ -98,14 +98,18 @@ class Commands(VirtualCase):
         peaks = []
         for lines in (1, 2000):
             self.write(f"yes $(printf %09999d) | head -{lines}; touch {lines}; "
-                       "until [ -e measured ]; do sleep 1; done; rm measured; idle",
-                       duration="1000h", seeds=2)
+                       "while sleep 1; do :; done", duration="100h")
             process = self.start("run", "x.yaml", "--jobs", 1)
-            wait_for((self.folder / str(lines)).exists)
-            with open(f"/proc/{process.pid}/status") as status:
-                peaks.append(int(re.search(r"VmHWM:\s*(\d+) kB", status.read())[1]))
-            (self.folder / "measured").touch()
-            self.finish(process, 0)
+            try:
+                wait_for((self.folder / str(lines)).exists)
+                with open(f"/proc/{process.pid}/task/{process.pid}/children") as children:
+                    (worker,) = children.read().split()
+                with open(f"/proc/{worker}/status") as status:
+                    peaks.append(int(re.search(r"VmHWM:\s*(\d+) kB", status.read())[1]))
+            finally:
+                os.killpg(process.pid, signal.SIGKILL)
+            wait_for(lambda: not any(self.temporary.iterdir()))
+            self.finish(process, -signal.SIGKILL)
         self.assertLess(peaks[1], peaks[0] + 4000)
 
     def test_nothing_is_left_after_a_kill(self):

@@ -388,7 +388,9 @@ def probe_paths():
     for path in ('', 'a', 'hard/x', 'x' * 5000, 99):
         show(os.stat, path)
     show(os.readlink, 'hard')
-    print(os.readlink(f'/proc/{os.getpid()}/exe'))
+    print(os.readlink(f'/proc/{os.getpid()}/exe'), os.readlink('/proc/self') == str(os.getpid()))
+    libc.realpath.restype = ctypes.c_char_p
+    print(libc.realpath(b'/proc/self/exe', None), libc.realpath(os.getcwdb(), None) == os.getcwdb())
 
 
 if __name__ == '__main__':

@@ -10,7 +10,8 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 PYTHON = (sys.executable, '-BSu')
-ENVIRONMENT = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'TMPDIR': '/proc/self/fd/1023'}
+ENVIRONMENT = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8',
+               'TMPDIR': '/proc/thread-self/fd/1023'}
 
 
 def python(node, source):

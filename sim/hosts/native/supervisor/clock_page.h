@@ -4,7 +4,7 @@
 #ifndef MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 #define MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 
-#include "sim/hosts/native/supervisor/fast_path.h"
+#include "sim/hosts/native/supervisor/fast_path_state.h"
 
 #include <stdbool.h>
 #include <stdint.h>

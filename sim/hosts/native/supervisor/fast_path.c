@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The supervisor's side of the fast path (fast_path.h).
+/* The supervisor's side of the fast path (fast_path_state.h).
  *
  * When a library stops at `mov $NUMBER, %eax; syscall`, the mov is replaced by a jump to a stub.
  * The fast path returns behind the syscall instruction or, if it declines, to that instruction. So

@@ -42,7 +42,8 @@ if has_supervisor
     'tsc_trap.c',
   )
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
-    depend_files: files('clock_page.h', 'fast_path.h', 'vdso.c', 'vdso.ld', 'vdso_fast_path.c'),
+    depend_files: files('clock_page.h', 'fast_path_state.h', 'vdso.c', 'vdso.ld',
+      'vdso_fast_path.c'),
     command: [find_program('embed-vdso'), '@OUTPUT@', meson.project_source_root(), cc.cmd_array()])
 endif
 supervisor_lib = static_library('muster-supervisor', supervisor_sources,

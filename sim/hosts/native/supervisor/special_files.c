@@ -292,9 +292,10 @@ static bool starts_with(const char *text, const char *prefix)
 
 long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags)
 {
-    static const char *const visible[] = {"/proc/self/maps",    "/proc/self/exe",
-                                          "/proc/self/fd",      "/proc/self/cmdline",
-                                          "/proc/self/environ", "/proc/self/cwd"};
+    static const char *const visible[] = {
+        "/proc/self/maps",          "/proc/self/exe",     "/proc/self/fd",
+        "/proc/self/cmdline",       "/proc/self/environ", "/proc/self/cwd",
+        MUSTER_SUPERVISOR_DIRECTORY};
     /* libuuid keeps the last time and a counter in a file that only some users may write. */
     static const char *const hidden[] = {"/proc/", "/sys/", "/var/lib/libuuid/"};
     const int fd = sv_descriptor_named(path);

@@ -22,7 +22,7 @@
 /* The IPv4 address of node i is this, followed by i + 1. */
 #define MUSTER_SUPERVISOR_SUBNET "10.0.0."
 /* The path under which programs see their node's directory, the same in every run. */
-#define MUSTER_SUPERVISOR_DIRECTORY "/proc/self/fd/1023"
+#define MUSTER_SUPERVISOR_DIRECTORY "/proc/thread-self/fd/1023"
 /* A third output stream. To programs it is an empty regular file; each open has its own lines. */
 #define MUSTER_SUPERVISOR_CHANNEL "/dev/muster-channel"
 

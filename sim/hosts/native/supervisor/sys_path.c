@@ -44,7 +44,7 @@ static const char *redirect(const struct sv_thread *t, const char *path)
     if (strncmp(path, jvm_counters, sizeof jvm_counters - 1) == 0)
         sv_reject(EACCES); /* a JVM would find the files of other runs; it does without */
     if (below(path, "/proc") && (rest = below(path, sv_format("/proc/%d", t->process->id))))
-        return sv_format("/proc/self%s", rest);
+        return sv_format("/proc/self%s", rest[0] ? rest : "/");
     if ((rest = below(path, "/proc")) && rest[0] && isdigit((unsigned char)rest[1]))
         return sv_format("%s%s", sv_process_directory(t), rest);
     if (strcmp(path, MUSTER_SUPERVISOR_CHANNEL) == 0) {
@@ -188,14 +188,16 @@ static const char *read_link(const struct sv_thread *t, const char *resolved)
     return sv_format("%s%s", rest ? MUSTER_SUPERVISOR_DIRECTORY : "", rest ? rest : target);
 }
 
-/* /proc/self and the node's directory resolve to directories, so realpath() keeps their names. */
+/* /proc/thread-self and the node's directory are no links, so realpath() keeps their names. */
 static long call_readlink(struct sv_thread *t)
 {
     const uint64_t *arg = &t->arg[sv_syscall_of(t)->paths[0]];
     const struct sv_file *f = sv_file_of(t, sv_descriptor_named(paths[0]));
     if (!paths[0][0] || (int)arg[1] <= 0)
         return NATIVE;
-    const char *target = read_link(t, sv_resolve_argument(t, 0));
+    const char *target = strcmp(paths[0], "/proc/self") == 0
+                             ? sv_format("%d", t->process->id)
+                             : read_link(t, sv_resolve_argument(t, 0));
     if (f && strchr(target, '['))
         target = sv_format("%.*s[%lu]", (int)strcspn(target, "["), target, f->inode);
     const size_t size = MIN(strlen(target), (uint32_t)arg[1]);

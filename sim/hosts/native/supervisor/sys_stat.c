@@ -136,6 +136,8 @@ static void virtualize(struct stat *s, const struct sv_file *f)
     else if (i && S_ISREG(s->st_mode) && nanoseconds(s->st_ctim) <= real_start)
         time = nanoseconds(s->st_mtim);
     const uint64_t number = f ? f->inode : sv_inode_number(s);
+    if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
+        s->st_dev = 0;
     if (i && !i->is_modified && (S_ISREG(s->st_mode) || S_ISDIR(s->st_mode)))
         publish(s, number, time);
     sv_virtualize_stat(&sv.shared->fast, s, number, time);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The program's side of the fast path (fast_path.h). Each function gives the result that the
- * supervisor's handler would give, or declines. There is no libc here. */
+/* The program's side of the fast path (fast_path_state.h). Each function gives the result that
+ * the supervisor's handler would give, or declines. There is no libc here. */
 #include "sim/hosts/native/supervisor/clock_page.h"
 
 #include <errno.h>

@@ -4,8 +4,8 @@
  *
  * Such a call takes no time and is not hashed. So whether the fast path answers a call must itself
  * be the same in every run. */
-#ifndef MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_H
-#define MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_H
+#ifndef MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_STATE_H
+#define MUSTER_SIM_HOSTS_NATIVE_FAST_PATH_STATE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -54,8 +54,6 @@ static inline void sv_virtualize_stat(const struct sv_fast_path *f, struct stat 
 {
     const int64_t second = 1000000000, block = 4096;
     s->st_ino = number;
-    if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
-        s->st_dev = 0;
     s->st_atim = s->st_mtim = s->st_ctim = (struct timespec){time / second, time % second};
     if (S_ISDIR(s->st_mode)) { /* other processes change directories such as /tmp */
         s->st_size = block;
