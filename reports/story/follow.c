@@ -90,7 +90,10 @@ static void on_fired(struct scan *f, const struct muster_record *r)
                         .from = r->time,
                         .to = r->time};
     read_entry(f->t, x, r->data);
-    x->is_active = x->entry && muster_doc_get(x->entry, "for");
+    /* An optional entry that finds no target causes no record, and never ends. */
+    const struct muster_record *next = muster_trace_at(f->t->trace, r->number);
+    x->is_active = muster_doc_get(x->entry, "for") &&
+                   (!muster_doc_get(x->entry, "optional") || (next && next->cause == r->number));
 }
 
 static void on_struck(struct scan *f, const struct muster_record *r)

@@ -50,7 +50,8 @@ void partitions_record(struct partitions *f, const struct muster_record *r)
 
 static bool is_cut(const struct partitions *f, uint32_t p, uint32_t q)
 {
-    return f->blocked[p * f->endpoint_count + q] || f->blocked[q * f->endpoint_count + p];
+    return p != q &&
+           (f->blocked[p * f->endpoint_count + q] || f->blocked[q * f->endpoint_count + p]);
 }
 
 static uint32_t count_cuts(const struct partitions *f, uint32_t p)

@@ -35,7 +35,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     IN(ACTION) = {MUSTER_TRAFFIC, "{p} learns how its action ended: {result}"},
     IN(COMMAND) = {MUSTER_DETAIL, "{p} gets an order: {data}"},
     OUT(SEND) = {MUSTER_TRAFFIC, "{p} sends to {to}: {message}"},
-    OUT(DISK) = {MUSTER_TRAFFIC, "{p} uses its disk: {operation}"},
+    OUT(DISK) = {MUSTER_TRAFFIC, "{p} {operation} its disk"},
     OUT(ACTION) = {MUSTER_TRAFFIC, "{p} hands an action to the executor"},
     OUT(CANCEL) = {MUSTER_DETAIL, "{p} gives a running action up"},
 
@@ -390,6 +390,10 @@ static void append_integer(struct teller *t, struct muster_text *text,
             word = r->disk_fault.on || r->disk_fault.what == MUSTER_DISK_FAULT_GOOD
                        ? disk_fault_words(r->disk_fault.what)
                        : "recovers from one of its faults";
+        if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK)
+            word = r->arg[i] == MUSTER_DISK_READ   ? "reads from"
+                   : r->arg[i] == MUSTER_DISK_SYNC ? "syncs"
+                                                   : "writes to";
         if (!word && muster_word_is_time(own))
             word = tell_length(t, r->arg[i]);
         snprintf(number, sizeof number, "%llu", (unsigned long long)r->arg[i]);

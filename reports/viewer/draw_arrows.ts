@@ -7,7 +7,8 @@ import type { Scale, Scene, Spot } from './scene';
 
 const LINES_MAX = 3000; /* with more messages in view, none is drawn */
 const ARROW_ROOM = 8; /* pixels for each message in view; with less, it is a plain line */
-const CONTENTS_MAX = 16; /* with more messages in view, labels show only the type */
+const CONTENTS_ROOM = 100; /* likewise; with less, labels show only the type */
+const SELF_RISE = 22; /* a message to its own sender is drawn as a hop above the lane */
 const SHORT_TEXT = 20; /* characters; such a text is always preferred to the type */
 const LABEL_HEIGHT = 13;
 const LABEL_PLACES = [0.5, 0.3, 0.7, 0.4, 0.6, 0.2, 0.8]; /* along the arrow, the best first */
@@ -52,14 +53,19 @@ export function drawArrows(pen: Pen, scale: Scale, { run }: Scene, layout: Layou
     for (const message of messages) {
         const sent = run.cause[message.record];
         const [a, b] = [layout.rowOf.get(run.lane[sent]), layout.rowOf.get(message.to)];
-        if (!a || !b || a === b)
+        if (!a || !b || (a === b && (isDense || a.kind === 'folded')))
             continue;
         const short = (message.lost ? 11 : 2) * Math.sign(b.top - a.top);
-        const from: Point = [scale.x(run.time[sent]), a.top + a.height / 2];
+        let from: Point = [scale.x(run.time[sent]), a.top + a.height / 2];
         const to: Point = [scale.x(run.time[message.record]), b.top + b.height / 2 - short];
         if (isDense) {
             pen.line(message.lost ? 'cut' : 'idle', 0.3, [from, to]);
             continue;
+        }
+        if (a === b) {
+            const top: Point = [(from[0] + to[0]) / 2, from[1] - SELF_RISE];
+            pen.line('idle', 1, [from, top]);
+            from = top;
         }
         drawArrow(pen, from, to, message.lost ?? false);
         arrows.push([message, from, to]);
@@ -69,7 +75,8 @@ export function drawArrows(pen: Pen, scale: Scale, { run }: Scene, layout: Layou
     for (const [{ record, text, type, lost }, from, to] of arrows.reverse()) {
         const style = { small: true, color: lost ? 'cut' : 'ink' } as const;
         const brief = type ?? text;
-        const fits = arrows.length <= CONTENTS_MAX || text.length <= SHORT_TEXT;
+        const fits = arrows.length * CONTENTS_ROOM <= scale.right - scale.left
+            || text.length <= SHORT_TEXT;
         for (const label of fits ? [text, brief] : [brief]) {
             const width = pen.widthOf(label, style);
             const place = placeLabel(from, to, width, spots);

@@ -78,7 +78,7 @@ function drawEvents(picture: Picture, records: Int32Array): void {
             continue;
         const x = scale.x(run.time[record]);
         const next = nextOf.get(row.top) ?? scale.right;
-        const y = row.top + row.height - 12;
+        const y = row.top + row.height / 2 + 17;
         pen.fill('faint', x, y, 1, run.weight[record] > 1 ? 6 : 3);
         if (run.weight[record] > 1 && next - x > 60 && !run.told.has(record))
             pen.text(wordsInLane(run, record, row.name), x + 4, y + 5, next - x - 8,
@@ -86,6 +86,22 @@ function drawEvents(picture: Picture, records: Int32Array): void {
         if (run.weight[record] > 1)
             nextOf.set(row.top, x);
         spots.push({ x: x - 3, width: 7, y: y - 4, height: 14, record, words: run.words(record) });
+    }
+}
+
+/* Client operations, as bars on the lanes of their nodes. */
+function drawOperations({ pen, scale, scene: { run }, layout, spots }: Picture): void {
+    for (const op of run.data.history.operations) {
+        const y = heightOf(layout, op.lane);
+        if (y === null || op.to < scale.from || op.from > scale.to)
+            continue;
+        const x = Math.max(scale.left, scale.x(op.from));
+        const width = Math.max(1, Math.min(scale.right, scale.x(op.to)) - x);
+        const words = op.words ?? '';
+        pen.fill(op.blame ? 'alarm' : 'store', x, y + 3, width, 14);
+        pen.text(words, x + 4, y + 10, width - 6,
+                 { small: true, color: op.blame ? 'on-alarm' : 'on-store' });
+        spots.push({ x, y: y + 3, width, height: 14, record: op.record, words });
     }
 }
 
@@ -176,6 +192,7 @@ export function drawMarks(picture: Picture): void {
         drawMessages(picture, records);
     if (events.length <= EVENTS_MAX)
         drawEvents(picture, events);
+    drawOperations(picture);
     drawEnd(picture);
     if (scene.pointed >= 0)
         pen.fill('found', scale.x(run.time[scene.pointed]) - 1, AXIS_HEIGHT, 2,

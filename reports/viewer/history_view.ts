@@ -80,5 +80,8 @@ export class HistoryView {
                 this.grid.append(bar);
             }
         });
+        const culprit = this.grid.querySelector<HTMLElement>('.culprit');
+        if (culprit)
+            this.grid.scrollLeft = culprit.offsetLeft + culprit.offsetWidth - this.grid.clientWidth;
     }
 }

@@ -28,6 +28,11 @@ function stateOf(changes: Change[], node: number, number: number): State | null 
     }));
 }
 
+/* A value whose lines may break after commas. */
+function breakable(value: string): (Node | string)[] {
+    return value.split(',').flatMap((part, i) => i ? [',', element('wbr'), part] : [part]);
+}
+
 /* Null if the run has no states, as with real programs. */
 export async function stateTable(run: Run, record: number): Promise<HTMLElement | null> {
     const changes = await changesOf(run);
@@ -50,11 +55,13 @@ export async function stateTable(run: Run, record: number): Promise<HTMLElement 
     for (const name of names.filter((one) => !common.includes(one)))
         table.append(element('tr', '', element('th', '', name), ...nodes.map(({ now, old }) => {
             const [value, before] = [now?.get(name) ?? '', old?.get(name) ?? ''];
-            return !now || !old || !value || value === before ? element('td', '', value)
-                : element('td', 'changed', element('del', '', before), ' ', value);
+            return !now || !old || !value || value === before ? element('td', '', ...breakable(value))
+                : element('td', 'changed', element('del', '', ...breakable(before)), ' ',
+                          ...breakable(value));
         })));
     for (const name of common) {
-        const cell = element('td', '', element('small', '', 'all: '), states[0].get(name) ?? '');
+        const cell = element('td', '', element('small', '', 'all: '),
+                             ...breakable(states[0].get(name) ?? ''));
         cell.colSpan = nodes.length;
         table.append(element('tr', '', element('th', '', name), cell));
     }

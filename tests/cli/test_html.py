@@ -7,8 +7,9 @@ import json
 import os
 import re
 import shlex
+import subprocess
 
-from common import TROUBLES, Case
+from common import PROGRAMS, TROUBLES, Case
 
 
 class Html(Case):
@@ -70,10 +71,22 @@ class Html(Case):
             self.assertEqual([(s["what"], s["to"]) for s in run["spans"] if s["from"] == 1e9],
                              [("fault", end * 1e9), ("cut_off", end * 1e9)])
 
+    def test_a_fault_without_a_target_does_not_last(self):
+        run, _ = self.lua_report("sleep(8000)", "{at: 1s, for: 2s, pause: leader, optional: true}")
+        self.assertEqual([s["to"] for s in run["spans"] if s["what"] == "fault"], [1e9])
+
     def test_node_states_follow_the_run(self):
         _, states = self.lua_report("local log = {} sleep(5) log[1] = me", "{at: 1s, crash: n1}")
         self.assertEqual([line[2] for line in states if line[1:2] == [0]],
                          ["\nlog={}", '\nlog={"n1"}', None])
+
+    def test_a_closed_pipe_does_not_cut_the_report(self):
+        reader, writer = os.pipe()
+        os.close(reader)
+        subprocess.run([PROGRAMS["trouble"], "run", "calm.yaml", "--html", "r.html"], cwd=self.dir,
+                       stdout=writer, check=False)
+        os.close(writer)
+        self.assertIn("report", self.parts("r.html"))
 
     def test_traces_become_runs(self):
         self.run_("run", "calm.yaml", "speak.yaml", "--trace-dir", "t", code=1)

@@ -12,6 +12,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -183,6 +184,10 @@ int muster_run_html(const char *path, const struct muster_report_suite *report,
     struct html_suite x = {.report = report, .suite = suite, .request = request};
     char *causes = NULL;
     size_t size;
+    /* Forking flushes the summary. If its reader has gone, that must not cut the report short. */
+    void (*handler)(int) = signal(SIGPIPE, SIG_IGN);
+    fflush(stdout);
+    signal(SIGPIPE, handler);
     x.file = muster_report_file_create(path, registry, muster_options_say);
     if (!x.file)
         return MUSTER_EXIT_IO;

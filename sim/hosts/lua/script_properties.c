@@ -179,7 +179,10 @@ static int begin_checking(lua_State *l)
     j->line = (uint32_t)script_function_line(l, -1);
     capture(l, j, 2);
     j->function = luaL_ref(l, LUA_REGISTRYINDEX);
-    lua_newtable(l);
+    if (muster_process_is_script(j->w->scenario->process))
+        lua_newtable(l);
+    else
+        lua_pushnil(l); /* a loop over an empty table would pass without checking anything */
     j->nodes = luaL_ref(l, LUA_REGISTRYINDEX);
     if (lua_getmetatable(l, LUA_GLOBALSINDEX))
         return 0; /* the script has its own */
