@@ -7,7 +7,7 @@ seeds: 1..20
 duration: 80s
 cluster: {nodes: 2, voters: 2}
 timeline:
-  - {at: 29s, name: follower, as: away}
-  - {at: 30s, for: 25s, partition: [[away], [store]]}
-  - {at: 36s, crash: leader}
+  - {at: 14s, name: follower, as: away}
+  - {at: 14s, for: 25s, partition: [[away], [store]]}
+  - {at: 19s, crash: leader}
 always: [decided_with_quorum]

@@ -11,13 +11,14 @@ cluster: {nodes: 3, config: {authority: voters, heartbeat_every: 3s}, configs: {
 timeline:
   - {at: 40s, switchover: n1, optional: true}
   - {at: 60s, crash: [n2, n3]}
-  - {at: 60100ms, pause: n1, for: 14s}
+  - {at: 60100ms, pause: n1, for: 24s}
   - {at: 61s, restart: n3, config: store}
   - {at: 62s, store: evict, key: leader}
   - {at: 100s, restart: n2, config: store}
   - {at: 110s, stop: n1}
   - {at: 111s, restart: n1, config: store}
 expect:
+  - {after: 61s, by: 110s, event: leader_elected, count: 0}
   - {by: 190s, after: 112s, leader: any}
 always: [one_valid_lease]
 eventually: [leader_returns]

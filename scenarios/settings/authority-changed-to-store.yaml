@@ -19,6 +19,7 @@ timeline:
   - {at: 170s, stop: n2}
   - {at: 171s, restart: n2, config: store}
 expect:
+  - {during: [115s, 170s], leader: none}
   - {by: 99s, event: setting_differs, at_least: 2}
   - {by: 240s, after: 172s, leader: any}
 always: [one_valid_lease]
