@@ -17,6 +17,7 @@
 #define LOCK_NAME "program.lock"
 #define TEXT_MAX  (PATH_MAX + 128)
 #define HOOK_GRACE MUSTER_SECOND /* from TERM to KILL */
+#define KILL_TAKES (2 * MUSTER_MILLISECOND)
 
 /* A run of the program, or a call of `on_change`. */
 struct child {
@@ -156,12 +157,20 @@ static void on_program_started(void *owner, int pid)
     c->port->sink.say(c->port->sink.host, MUSTER_LIVE_INFO, "program_runs", text);
 }
 
+/* The program must be gone at `kill_at`, which may be the end of the lease, so signal it sooner. */
+static struct muster_guard_limits limits_of(const struct muster_live_duty *d,
+                                            const struct muster_effect *e)
+{
+    return (struct muster_guard_limits){muster_time_since(e->program.term_at, KILL_TAKES),
+                                        muster_time_since(e->program.kill_at, KILL_TAKES),
+                                        d->config.stop_timeout};
+}
+
 /* Limits that do not reach the guard do no harm: it keeps to earlier ones, which lie within the
  * lease, and the member releases nothing before the program has ended. */
 static void send_limits(struct child *c, const struct muster_effect *e)
 {
-    const struct muster_guard_limits limits = {e->program.term_at, e->program.kill_at,
-                                               c->port->config.stop_timeout};
+    const struct muster_guard_limits limits = limits_of(c->port, e);
     muster_guarded_limit(&c->command, &limits);
 }
 
@@ -177,7 +186,7 @@ static void start_program(struct muster_live_duty *d, const struct muster_effect
         .argument = d->config.program,
         .stdio = {has_terminal ? STDIN_FILENO : -1, has_terminal ? STDOUT_FILENO : STDERR_FILENO,
                   STDERR_FILENO},
-        .limits = {e->program.term_at, e->program.kill_at, d->config.stop_timeout},
+        .limits = limits_of(d, e),
     };
     d->guarded = start_child(d, e, &options);
     d->guarded->command.started = on_program_started;

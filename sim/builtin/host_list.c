@@ -8,17 +8,19 @@ static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SI
 
 const struct muster_host *const muster_hosts[] = {&muster_host_lua, &muster_host_command, NULL};
 
-static const struct muster_host *registered;
+static const struct muster_host *registered[3]; /* null-terminated */
 
 void muster_host_register(const struct muster_host *host)
 {
-    registered = host;
+    assert(!registered[1]);
+    registered[registered[0] != NULL] = host;
 }
 
 const struct muster_host *muster_host_of(const struct muster_scenario *s)
 {
-    if (registered && registered->runs(s))
-        return registered;
+    for (const struct muster_host *const *h = registered; *h; h++)
+        if ((*h)->runs(s))
+            return *h;
     for (const struct muster_host *const *h = muster_hosts; *h; h++)
         if ((*h)->runs(s))
             return *h;

@@ -2,6 +2,7 @@
 /* Makes frames, and reads plans from scenarios. */
 #include "sim/fuzz/plan_inside.h"
 #include "sim/hosts.h"
+#include "sim/scenario/time_option.h"
 
 #include <assert.h>
 #include <stddef.h>
@@ -186,6 +187,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
         p->calm = s->fuzz.until;
     p->voters = s->voters;
     p->replicas = s->store.replicas;
+    p->daemons = muster_runs_daemons(s);
     p->targets = s->target_count;
     p->assumptions = s->assumptions;
     p->upheld = read_upheld(s);

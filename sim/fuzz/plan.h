@@ -60,6 +60,7 @@ struct muster_plan {
     struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
     uint32_t change_count;
     muster_dur duration;
+    bool daemons; /* the real musterd runs it */
     muster_time first, calm; /* faults are drawn between these times */
     uint32_t voters, replicas, targets;
     uint32_t assumptions;     /* the assumptions (MUSTER_ASSUME_*) that hold … */

@@ -152,8 +152,32 @@ static void limit_crashes_for_good(struct muster_plan *p)
     }
 }
 
+/* Variants of faults that real daemons cannot be given: see sim/hosts/real/playable.c. */
+static bool needs_simulator(const struct muster_plan *p, const struct muster_plan_entry *e)
+{
+    static const char *const errors[] = {"READONLY", "MASTERDOWN", "OOM", "NOREPLICAS", NULL};
+    const uint64_t network = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
+    if (e->event == MUSTER_EVENT_TARGET_BUSY)
+        return true;
+    if (e->fault == MUSTER_FAULT_STORE_ANSWER)
+        return !muster_word_is_one_of(strrchr(e->what, ' ') + 1, errors);
+    return network >> e->fault & 1 &&
+           (strstr(e->what, "[health]") || (p->target[0] && strstr(e->what, p->target)));
+}
+
+static void fit_real_daemons(struct muster_plan *p)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < p->count; i++)
+        if (p->entry[i].pinned || !needs_simulator(p, &p->entry[i]))
+            p->entry[kept++] = p->entry[i];
+    p->count = kept;
+}
+
 void plan_repair(struct muster_plan *p)
 {
+    if (p->daemons)
+        fit_real_daemons(p);
     /* Commands that a slow Redis delays must arrive before `calm`. */
     const muster_dur late = SLOWEST * p->pace;
     limit_crashes_for_good(p);

@@ -2,6 +2,8 @@
 /* The faults, time scale and liveness properties with which a scenario of musterd is fuzzed. */
 #include "sim/musterd/musterd.h"
 
+#include "sim/scenario/time_option.h"
+
 #define LIVENESS "members_listed, intents_end, faults_answered"
 
 /* The time that liveness properties need after the last fault: lease_ttl for a
@@ -79,10 +81,19 @@ static void add_phase(struct muster_fuzz_profile *p, const char *name)
     }
 }
 
+/* The faults that real daemons cannot be given: see sim/hosts/real/playable.c. */
+static const uint64_t simulated_only =
+    FAULT(CRASH_TORN) | FAULT(SLOW) | FAULT(TWIN) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
+    FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(TARGET_UNFENCED) | FAULT(COMMAND) |
+    FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |
+    FAULT(DISK_GOOD) | FAULT(DISK_DUMP) | FAULT(DISK_RESTORE) | FAULT(DISK_READ_ONLY);
+
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p)
 {
     const struct muster_config *first = s->config;
     p->faults |= accepted_commands(first);
+    if (muster_runs_daemons(s))
+        p->faults &= ~simulated_only;
     p->pace = first->renew_every;
     p->deadline = first->renew_deadline;
     p->quiet = 0;

@@ -8,6 +8,7 @@
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
 #include "sim/scenario/load_workload.h"
+#include "sim/scenario/time_option.h"
 #include "sim/verb.h"
 
 #include <assert.h>
@@ -42,6 +43,8 @@ static const struct muster_field cluster_fields[] = {
           "named overrides of `config`, for `restart: n1, config: NAME`; `null` restores the "
           "default",
           .form = MUSTER_FIELD_BY_NAME),
+    FIELD("daemons", BOOLEAN, "with `process: muster`: run the real musterd, in virtual time",
+          .otherwise = "false"),
     FIELD("groups", ANY, "with `process: command`: further nodes, which run other programs",
           .form = MUSTER_FIELD_BY_NAME),
     {0},
@@ -260,6 +263,21 @@ static void load_cluster(struct loader *l, const struct muster_doc *root)
     load_script(l, cluster);
 }
 
+static void check_daemons(struct loader *l)
+{
+    const struct muster_doc *node =
+        muster_field_value(muster_field_value(l->s->root, "cluster"), "daemons");
+    const struct muster_host *host = muster_host_of(l->s);
+    if (!node || (node->text && strcmp(node->text, "false") == 0))
+        return;
+    l->s->fuzz.surroundings = false; /* real daemons share one clock and one disk */
+    if (!muster_runs_daemons(l->s))
+        COMPLAIN(l, node->mark, "'daemons' is true or false");
+    else if (!host->open || host->process)
+        COMPLAIN(l, node->key_mark,
+                 "'daemons' needs 'process: muster', and a `muster` built on Linux with libuv");
+}
+
 /* ---- the door ---- */
 
 static void load_all(struct loader *l, const struct muster_doc *root, const char *path)
@@ -308,6 +326,8 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
         load_all(l, root, path);
     l->s->root = root && d->errors == errors ? inline_script(root, sources, &l->memory, d) : root;
     struct muster_scenario *s = l->s;
+    if (root && d->errors == errors)
+        check_daemons(l);
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
     if (root && d->errors == errors) {

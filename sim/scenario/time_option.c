@@ -4,6 +4,8 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/fields.h"
+#include "sim/scenario.h"
+#include "sim/system.h"
 
 #include <string.h>
 
@@ -64,5 +66,22 @@ const struct muster_doc *muster_time_option_apply(const struct muster_doc *root,
         config = with(config, "time", muster_doc_scalar(strrchr(option, ' ') + 1, false, m), m);
         return with(root, "cluster", with(cluster, "config", config, m), m);
     }
-    return root;
+    const bool is_default =
+        !process || (process->text && muster_system_named(process->text) == muster_default_system);
+    if (!is_default || strcmp(option, MUSTER_TIME_VIRTUAL) == 0)
+        return root;
+    const char *value = strcmp(option, MUSTER_TIME_DAEMONS) == 0 ? "true" : "false";
+    return with(root, "cluster", with(cluster, "daemons", muster_doc_scalar(value, false, m), m),
+                m);
+}
+
+bool muster_runs_daemons(const struct muster_scenario *s)
+{
+    return muster_cluster_has_daemons(muster_doc_get(s->root, "cluster"));
+}
+
+bool muster_cluster_has_daemons(const struct muster_doc *cluster)
+{
+    const struct muster_doc *node = muster_doc_get(cluster, "daemons");
+    return node && node->text && strcmp(node->text, "true") == 0;
 }

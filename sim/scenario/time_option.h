@@ -24,4 +24,9 @@ const struct muster_doc *muster_time_option_apply(const struct muster_doc *root,
                                                   const struct muster_sources *sources,
                                                   struct muster_memory *m);
 
+/* Whether `cluster.daemons` is true: the real musterd runs the scenario, in virtual time. */
+struct muster_scenario;
+bool muster_runs_daemons(const struct muster_scenario *s);
+bool muster_cluster_has_daemons(const struct muster_doc *cluster);
+
 #endif

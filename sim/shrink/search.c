@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_write.h"
 #include "sim/hosts.h"
+#include "sim/scenario/time_option.h"
 
 #include <assert.h>
 #include <string.h>
@@ -204,6 +205,8 @@ int shrink_take_first(struct search *s)
 bool shrink_runs_programs(const struct muster_doc *cluster)
 {
     const struct muster_doc *process = muster_doc_get(cluster, "process");
+    if (muster_cluster_has_daemons(cluster))
+        return true;
     return process && process->text &&
            !(muster_host_named(process->text)->capabilities & MUSTER_HOST_SNAPSHOTS);
 }

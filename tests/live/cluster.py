@@ -207,6 +207,9 @@ class Daemon:
             event['node'] = self.name
             self.cluster.events.append(event)
             self.cluster.log.write(line)
+            if event['event'] == 'leader_elected':
+                with self.cluster.elected:
+                    self.cluster.elected.notify_all()
 
     def keep_recording(self):
         path = os.path.join(self.cluster.folder, f'{self.name}.jsonl')
@@ -255,6 +258,7 @@ class Cluster:
         self.folder, self.tools = folder, tools
         self.environment = environment or {}
         self.events = []
+        self.elected = threading.Condition()
         self.log = open(os.path.join(folder, 'log.jsonl'), 'wb', buffering=0)
         self.errors = open(os.path.join(folder, 'stderr'), 'wb')
         self.happened = open(os.path.join(folder, 'events'), 'w', encoding='utf-8', buffering=1)
@@ -299,13 +303,12 @@ class Cluster:
 
     def elected_since(self, mark, within, other_than=None):
         """Seconds from `mark` until somebody else was elected; None when nobody was in time."""
-        while time.monotonic() < mark + within:
-            for e in list(self.events):
-                if e['event'] == 'leader_elected' and e['seen'] > mark and \
-                        e['node'] != other_than:
-                    return e['seen'] - mark
-            time.sleep(0.005)
-        return None
+        def took():
+            return next((e['seen'] - mark for e in list(self.events)
+                         if e['event'] == 'leader_elected' and mark < e['seen'] < mark + within
+                         and e['node'] != other_than), None)
+        with self.elected:
+            return self.elected.wait_for(took, mark + within - time.monotonic())
 
     def accepted(self):
         """(epoch, intent, attempt) of everything the target has begun, in its order."""

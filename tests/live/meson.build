@@ -2,8 +2,6 @@
 # Three daemons on a real Redis; judged by the simulator's properties.
 live_target = executable('live_target', 'target.c')
 live_judge = executable('live_judge', 'judge.c', dependencies: sim_dep)
-test('live', find_program('suite'), suite: ['live', 'realtime'], timeout: 400, priority: 1,
-  args: [musterd_exe, muster_exe, fence_exe, live_target, live_judge])
 test('enhanced', find_program('enhanced'), suite: ['live', 'realtime'], timeout: 240,
   args: [musterd_exe, muster_exe, fence_exe, live_target])
 test('wire', find_program('wire'), suite: ['live', 'realtime'], timeout: 240,
@@ -23,8 +21,6 @@ test('takeover', find_program('takeover'), suite: ['live', 'realtime'], timeout:
   args: [musterd_exe, fence_exe, live_target])
 test('stuck-leader', find_program('stuck-leader'), suite: ['live', 'realtime'], timeout: 120,
   args: [musterd_exe, fence_exe, live_target])
-test('late-member', find_program('late-member'), suite: ['live', 'realtime'], timeout: 240,
-  args: live_cluster)
 test('two-databases', find_program('two-databases'), suite: ['live', 'realtime'], timeout: 240,
   args: live_cluster)
 test('lease-changes', find_program('lease-changes'), suite: ['live', 'realtime'], timeout: 240,
@@ -50,5 +46,17 @@ test('log-lines', find_program('log-lines'), suite: ['live', 'realtime'], timeou
 events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)
 test('both-worlds', find_program('both-worlds'), suite: ['live', 'realtime', 'slow'], timeout: 400,
   priority: 1, args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])
-test('real-incident', find_program('real-incident'), suite: ['live', 'realtime'], timeout: 300,
-  args: [musterd_exe, muster_exe, fence_exe, live_target])
+
+# These run in virtual time where they can. By name: further suites, the script and its arguments.
+live_suite = [files('suite'), musterd_exe, muster_exe, fence_exe, live_target, live_judge]
+virtual_tests = {
+  'live': ['sample', [live_suite, '3']],
+  'live-20-kills': ['slow', live_suite],
+  'late-member': [[], [files('late-member'), live_cluster]],
+  'real-incident': [[], [files('real-incident'), musterd_exe, muster_exe, fence_exe, live_target]],
+}
+is_virtual = has_supervisor and get_option('b_sanitize') == 'none'
+foreach name, entry : virtual_tests
+  test(name, python, args: [is_virtual ? [files('in-virtual-time'), supervise] : [], entry[1]],
+    suite: ['live', is_virtual ? [] : 'realtime', entry[0]], timeout: 400, depends: guard_exe)
+endforeach

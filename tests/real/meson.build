@@ -12,3 +12,11 @@ if live_dep.found()
   test('real-daemons', real_tests, suite: ['live', 'realtime'], timeout: 240,
     args: [muster_exe, 'test_daemons'], depends: [musterd_exe, fence_exe])
 endif
+if live_dep.found() and has_supervisor and get_option('b_sanitize') == 'none'
+  no_timer = shared_library('no_timer', 'no_timer.c', name_prefix: '')
+  foreach part, suites : {'Quick': 'live', 'Slow': ['live', 'slow']}
+    test('virtual-daemons-' + part.to_lower(), real_tests, suite: suites, timeout: 400,
+      args: [muster_exe, 'test_virtual_daemons.' + part], env: {'NO_TIMER': no_timer.full_path()},
+      depends: [musterd_exe, fence_exe, guard_exe, no_timer])
+  endforeach
+endif

@@ -27,6 +27,7 @@ class RealCase(unittest.TestCase):
         folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
         self.addCleanup(folder.cleanup)
         self.folder = pathlib.Path(folder.name)
+        self.program = os.environ["MUSTER"]
         self.temporary = self.folder / "tmp"
         self.temporary.mkdir()
         self.environment = {**os.environ, "TMPDIR": str(self.temporary),
@@ -42,7 +43,7 @@ class RealCase(unittest.TestCase):
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
     def start(self, *words):
-        return subprocess.Popen([os.environ["MUSTER"], *map(str, words)], cwd=self.folder,
+        return subprocess.Popen([self.program, *map(str, words)], cwd=self.folder,
                                 env=self.environment, text=True, start_new_session=True,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 

@@ -7,9 +7,7 @@ from real_case import ROOT, RealCase
 
 # Each lasts a minute at most, and leaves a busy machine some seconds to spare.
 # None depends on which request of a member a fault hits: real daemons keep their own rhythm.
-TEN = ("lease/lost-first-ack", "lease/acquire-refused", "lease/cold-start",
-       "operator/pause-refused", "orders/dry-run-handed-on-ends", "recovery/default-target",
-       "recovery/why-not-said-anew", "stock/handover", "stock/forgetful-store", "stock/lost-disk")
+CROSS_CHECK = ("lease/lost-first-ack", "stock/handover")
 QUICK = {"lease_ttl": "3s", "poll_interval": "1s"}
 
 
@@ -18,10 +16,10 @@ class Daemons(RealCase):
         scenario = {"version": 1, "duration": "60s", "cluster": {"config": QUICK}, **keys}
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
-    def test_ten_scenarios_pass_as_in_the_simulator(self):
-        report = self.report("--real", "--jobs", len(TEN),
-                             *(ROOT / "scenarios" / f"{name}.yaml" for name in TEN))
-        self.assertEqual(len(report), 10)
+    def test_scenarios_pass_as_in_the_simulator(self):
+        report = self.report("--real", "--jobs", 2,
+                             *(ROOT / "scenarios" / f"{name}.yaml" for name in CROSS_CHECK))
+        self.assertEqual(len(report), 2)
         for scenario in report.values():
             self.assertEqual((scenario["verdict"], scenario["real"]), ("passed", True), scenario)
 
@@ -36,11 +34,11 @@ class Daemons(RealCase):
         self.muster(0, "replay", "traces/x-1.jsonl")
 
     def test_a_property_fails_over_real_daemons(self):
-        """Members that trust Redis alone are no better than any lock."""
-        self.write_cluster(cluster={"config": {"poll_every": "1s", "authority": "store"}},
-                           timeline=[{"when": "leader_elected", "pause": "leader"},
-                                     {"when": "pause", "store": "evict", "key": "leader"}])
-        self.assertIn("one_valid_lease violated", self.play(1, "--real"))
+        """Members that trust Redis alone cannot survive two primaries."""
+        self.write_cluster(
+            cluster={"config": {"lease_ttl": "6s", "authority": "store"}}, store={"replicas": 1},
+            timeline=[{"when": "leader_elected", "store": "failover", "stay": ["leader"]}])
+        self.assertRegex(self.play(1, "--real"), "(one_valid_lease|one_leader_per_epoch) violated")
 
     def test_what_cannot_be_played_is_named(self):
         self.write_cluster(timeline=[{"at": "1s", "disk": "full", "on": "n1"}])

@@ -45,7 +45,7 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
     }
     if (request->time)
         fprintf(out, " %s", request->time);
-    if (request->real)
+    if (request->real && !request->time)
         fputs(" --real", out);
     if (check)
         fputs(" --check-determinism", out);

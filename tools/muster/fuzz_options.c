@@ -26,6 +26,7 @@ enum {
     OPT_MERGE,
     OPT_COVERAGE,
     OPT_QUIET,
+    OPT_REAL,
 };
 
 const struct muster_option muster_fuzz_options[] = {
@@ -51,6 +52,7 @@ const struct muster_option muster_fuzz_options[] = {
                    "run the inputs in this directory, too, and keep what is new; repeatable"},
     [OPT_COVERAGE] = {"--coverage", "FILE", "add the coverage reached to this file"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
+    [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     {NULL, NULL, NULL},
 };
 
@@ -123,6 +125,8 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         r->out = value;
     if (i == OPT_COVERAGE)
         c->coverage = value;
+    if (i == OPT_REAL)
+        c->time = MUSTER_TIME_DAEMONS;
     c->quiet |= i == OPT_QUIET;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;
@@ -173,6 +177,8 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c)
         if (i >= 0 && (error = read_value(o, i, value, c)))
             return error;
     }
+    if (!named && c->time)
+        return muster_options_usage(o, "'--real' and '--time virtual' need a scenario");
     if (named && (c->nodes > 0 || c->stock))
         return muster_options_usage(o, "'--nodes' and '--stock' are for runs without a scenario");
     if ((error = check_request(o, r, runs)))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The program `muster`: the library with its built-in tables, and the parts that need libuv. */
 #include "sim/hosts/native/native.h"
+#include "sim/musterd/real/virtual_daemons.h"
 #include "tools/muster/options.h"
 #include "tools/muster/run_real.h"
 
@@ -21,6 +22,9 @@ int main(int argc, char **argv)
         return muster_real_target(argv[2], argv[3]);
     muster_real_runs_use(&muster_real_runner);
     muster_native_register();
+    muster_virtual_daemons_register();
+    if (argc == 4 && strcmp(argv[1], MUSTER_INNER_RUN_OPTION) == 0)
+        return muster_inner_run(argv[2], argv[3]);
 #endif
     return muster_main_with(argc, argv, NULL, more);
 }

@@ -78,7 +78,7 @@ const struct muster_option muster_run_options[] = {
                     "fail a scenario with warnings, such as of a fault without "
                     "effect"},
     [OPT_REAL] = {"--real", NULL,
-                  "run each scenario's first seed in real time, with musterd and redis-server"},
+                  "run each scenario's first seed with musterd and redis-server; see --time"},
     [OPT_TIME] = {"--time", "CLOCK", "run programs in 'virtual' or 'real' time [as in the file]"},
     {NULL, NULL, NULL},
 };
@@ -252,7 +252,9 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
         return muster_options_usage(o, "to compare needs every run; leave '--fail-fast' out");
     if (r->change_count > 1 && r->last_failed)
         return muster_options_usage(o, "to compare needs every run; leave '--last-failed' out");
-    if (r->real && (r->coverage || r->check_all || r->last_failed))
+    if (r->real && r->time && strcmp(r->time, MUSTER_TIME_VIRTUAL) == 0)
+        r->time = MUSTER_TIME_DAEMONS;
+    else if (r->real && (r->coverage || r->check_all || r->last_failed))
         return muster_options_usage(o, "'--coverage', '--check-determinism' and '--last-failed' "
                                        "need the simulator; leave '--real' out");
     if (is_output(r->junit) + is_output(r->json) + is_output(r->html) > 1)

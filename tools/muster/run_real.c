@@ -28,6 +28,11 @@ void muster_real_runs_use(const struct muster_real_runner *r)
 bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed)
 {
     const bool lacks = !(muster_host_of(s)->capabilities & needed);
+    char why[WHY_ROOM];
+    if (!lacks && muster_runs_daemons(s) && !runner->can_play(s, why, sizeof why)) {
+        muster_options_say("%s cannot be played: %s", s->path, why);
+        return true;
+    }
     if (lacks && needed == MUSTER_HOST_SNAPSHOTS)
         muster_options_say("%s runs real programs, whose state cannot be copied; use `muster fuzz` "
                            "with `time: virtual`",
@@ -44,7 +49,7 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
 int muster_require_virtual_time(const struct muster_options *o, const char *value,
                                 const char **option)
 {
-    *option = MUSTER_TIME_VIRTUAL;
+    *option = *option ? *option : MUSTER_TIME_VIRTUAL;
     if (strcmp(value, "virtual") == 0)
         return 0;
     return muster_options_usage(o, "runs in real time do not repeat; use '--time virtual'");
@@ -76,7 +81,12 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
     char why[WHY_ROOM] = NO_PROGRAMS, traces[PATH_MAX + 64];
     const bool is_service = !(muster_host_of(e->scenario)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     const bool wants_real = request->time && strcmp(request->time, MUSTER_TIME_REAL) == 0;
-    if (!is_service && !request->real && !wants_real)
+    const bool has_daemons = muster_runs_daemons(e->scenario);
+    const bool is_virtual =
+        has_daemons || (request->time && !wants_real && muster_host_of(e->scenario)->open);
+    if (is_virtual && (!has_daemons || runner->can_play(e->scenario, why, sizeof why)))
+        return;
+    if (!is_service && !has_daemons && !request->real && !wants_real)
         return;
     x->request = request;
     const bool can_play = runner && runner->can_play(e->scenario, why, sizeof why);
@@ -87,7 +97,8 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
                  request->trace_dir ? request->trace_dir : x->folder.path, e->trace_name);
         s->real_traces = keep(x, traces);
         x->played++;
-    } else if (can_play || (is_service && !e->change)) { /* it was written for real processes */
+    } else if (can_play || (is_service && !e->change) || (has_daemons && !request->real)) {
+        /* It was written for real processes. */
         s->broken = can_play ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
         muster_options_say("%s cannot be played: %s", e->path, why);
         s->problem = keep(x, why);

@@ -30,7 +30,7 @@
 #define TIME_PROGRAMS (300 * MUSTER_SECOND) /* whose runs are a thousand times slower */
 #define RESERVE      10 /* a tenth of the time is kept for the last runs and the trace */
 
-enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT };
+enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_REAL };
 
 static const struct muster_option options[] = {
     [OPT_SEED] = {"--seed", "N", "shrink this seed [the first that fails, or the trace's]"},
@@ -43,6 +43,7 @@ static const struct muster_option options[] = {
     [OPT_OUTPUT] = {"-o", "FILE",
                     "write the scenario here and its trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]"},
+    [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     {NULL, NULL, NULL},
 };
 
@@ -443,6 +444,9 @@ static int read_value(const struct muster_options *o, int i, const char *value,
             x->time <= 365 * 86400 * MUSTER_SECOND)
             return 0;
         return muster_options_invalid(o, i, value, "expected a duration, such as 20s");
+    case OPT_REAL:
+        x->clock = MUSTER_TIME_DAEMONS;
+        return 0;
     case OPT_JOBS:
         if (!muster_options_number(value, 1, MUSTER_JOBS_MAX, &number))
             return muster_options_invalid(o, i, value, "expected 1 to 256");

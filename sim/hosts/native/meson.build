@@ -5,6 +5,8 @@ if not real_dep.found()
   subdir_done()
 endif
 native_lib = static_library('muster-native', files(
+    '../../musterd/real/inner_run.c',
+    '../../musterd/real/virtual_daemons.c',
     'native_assertions.c',
     'native_clients.c',
     'native_faults.c',

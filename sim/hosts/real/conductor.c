@@ -9,6 +9,7 @@
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
 #include "sim/trace/trace.h"
+#include "sim/world/exercised.h"
 #include "sim/world/goals.h"
 #include "sim/world/vacuity.h"
 
@@ -23,7 +24,7 @@ struct conductor {
     struct real_run run;             /* first, so that one pointer serves for both */
     struct muster_scenario scenario; /* as real processes play it */
     struct muster_arena arena;
-    const char *trace_path;
+    const struct muster_real_request *request;
     struct muster_trace_writer *trace;
     uint64_t hash;                    /* of the records as they are written */
     const struct muster_entry *entry; /* the one that has fired last */
@@ -131,7 +132,10 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         strike_store(&c->run, c->entry, &written);
     }
     c->hash = muster_record_hash(c->hash, &written);
-    muster_trace_record(c->trace, w, &written);
+    if (c->trace)
+        muster_trace_record(c->trace, w, &written);
+    else
+        c->request->sink(c->request->cookie, w, &written);
 }
 
 /* ---- the loop ---- */
@@ -230,8 +234,9 @@ static void close_run(void *self)
         (void)child_kill(&run->member[p].child);
     if (!muster_outside_has_failed(run->world) && run->member_kind->finish)
         run->member_kind->finish(run->members);
-    if (!muster_outside_has_failed(run->world) && muster_trace_writer_flush(c->trace) == 0)
-        run_checker(run, c->trace_path);
+    if (!muster_outside_has_failed(run->world) && c->trace &&
+        muster_trace_writer_flush(c->trace) == 0)
+        run_checker(run, c->request->trace);
 }
 
 static const struct muster_host real_time_host = {
@@ -273,6 +278,17 @@ static void cannot_write_trace(struct muster_verdict *v, const char *path, int e
     (void)snprintf(v->text, sizeof v->text, "cannot write '%s': %s", path, strerror(error));
 }
 
+/* `judged` is to count the properties that real_adapt has left out, too. */
+static void renumber_judged(struct muster_verdict *v, const struct muster_scenario *played,
+                            const struct muster_scenario *whole)
+{
+    uint64_t judged[MUSTER_EXERCISED_WORDS] = {0};
+    for (uint32_t i = 0, k = 0; k < played->property_count; i++)
+        if (whole->properties[i].property == played->properties[k].property)
+            judged[i / 64] |= (uint64_t)muster_exercised_has(v->judged, k++) << i % 64;
+    memcpy(v->judged, judged, sizeof judged);
+}
+
 void conduct(const struct muster_real_request *request, const char *folder,
              struct muster_real_result *result)
 {
@@ -281,15 +297,15 @@ void conduct(const struct muster_real_request *request, const char *folder,
     *c = (struct conductor){.run = {.scenario = &c->scenario,
                                     .seed = request->seed,
                                     .folder = folder},
-                            .trace_path = request->trace,
+                            .request = request,
                             .hash = MUSTER_HASH_START};
     real_adapt(&c->scenario, request->scenario, &run->memory);
     choose_kinds(run);
     if (uv_loop_init(&run->loop) != 0 || muster_arena_map(&c->arena, ARENA_SIZE, NULL) != 0 ||
         !(run->world = muster_world_create(&c->arena, &c->scenario, run->seed)))
         muster_memory_short();
-    c->trace = muster_trace_create(request->trace, &c->scenario, run->seed);
-    if (!c->trace) {
+    c->trace = request->trace ? muster_trace_create(request->trace, &c->scenario, run->seed) : NULL;
+    if (request->trace && !c->trace) {
         cannot_write_trace(&result->verdict, request->trace, errno);
         return;
     }
@@ -302,10 +318,11 @@ void conduct(const struct muster_real_request *request, const char *folder,
     muster_world_entries(&c->arena, request->deeds);
     muster_vacuity_add(&c->arena, request->deeds + request->scenario->entry_count);
     result->verdict.hash = c->hash;
+    renumber_judged(&result->verdict, &c->scenario, request->scenario);
     result->late = c->late;
     if (run->member_kind == &service_members && result->verdict.code != MUSTER_RUN_INTERNAL)
         service_name_unmatched(run->members, result->unmatched, sizeof result->unmatched);
-    const int error = muster_trace_close(c->trace, &result->verdict);
+    const int error = c->trace ? muster_trace_close(c->trace, &result->verdict) : 0;
     if (error)
         cannot_write_trace(&result->verdict, request->trace, -error);
 }

@@ -12,6 +12,7 @@ real_lib = static_library('muster-real', files(
     '../../musterd/real/daemon_files.c',
     '../../musterd/real/daemon_limits.c',
     '../../musterd/real/daemons.c',
+    '../../musterd/real/program_server.c',
     '../../builtin/real_members.c',
     'fake_store.c',
     'guard.c',

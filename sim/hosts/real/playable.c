@@ -33,7 +33,7 @@ bool changes_clock(const struct muster_scenario *s, enum muster_clock_which whic
 static bool needs_simulator(const struct muster_scenario *s, const struct muster_property *p)
 {
     const struct member_kind *kind = member_kind_of(s);
-    return kind->needs_simulator && kind->needs_simulator(p);
+    return kind->needs_simulator && kind->needs_simulator(s, p);
 }
 
 static bool is_unseen(uint16_t kind)
@@ -127,7 +127,6 @@ static const char *why_not_entry(const struct muster_scenario *s, const struct m
     case MUSTER_DO_TWIN:
         return "no second process is started with a member's name";
     case MUSTER_DO_COMMAND:
-    case MUSTER_DO_PROGRAM:
         return "only simulated members take such commands";
     case MUSTER_DO_RESTART:
     case MUSTER_DO_PAUSE:

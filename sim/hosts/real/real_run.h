@@ -20,8 +20,8 @@ struct real_run;
 struct member_kind {
     /* The reason why such members cannot run a scenario; null: they can. */
     const char *(*why_not)(const struct muster_scenario *s);
-    /* Whether a property cannot be checked in real time. May be null. */
-    bool (*needs_simulator)(const struct muster_property *p);
+    /* Whether a property cannot be checked over such members. May be null. */
+    bool (*needs_simulator)(const struct muster_scenario *s, const struct muster_property *p);
     /* Prepare what all members need. May fail the run. */
     void *(*open)(struct real_run *run);
     /* Start run->member[p]. flags: MUSTER_START_*. */

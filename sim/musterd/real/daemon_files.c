@@ -53,6 +53,19 @@ static void add_actions(struct real_run *run, struct muster_text *t, const struc
     muster_text_add(t, "}");
 }
 
+/* The core's config has a placeholder for the command of this key, if it has the key. */
+static const char *with_stub(struct real_run *run, const char *config, const char *key)
+{
+    const char *placeholder = run_text(run, "%s: [program]", key),
+               *at = strstr(config, placeholder);
+    if (!at)
+        return config;
+    return run_text(run,
+                    "%.*s%s: [../" DAEMON_MUSTER ", " MUSTER_REAL_TARGET_OPTION
+                    ", ../" DAEMON_PROGRAMS ", %s]%s",
+                    (int)(at - config), config, key, key, at + strlen(placeholder));
+}
+
 void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
 {
     const struct muster_scenario *s = run->scenario;
@@ -75,7 +88,8 @@ void write_daemon_config(struct real_run *run, uint32_t p, bool may_found)
     add_actions(run, &t, &c);
     muster_text_add(&t, "}\n");
     assert(!muster_text_is_cut(&t));
-    run_write_file(run, run_text(run, "%s/" DAEMON_CONFIG, run->member[p].folder), room);
+    run_write_file(run, run_text(run, "%s/" DAEMON_CONFIG, run->member[p].folder),
+                   with_stub(run, with_stub(run, room, "while_leading"), "on_change"));
     free(room);
 }
 

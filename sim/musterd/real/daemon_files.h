@@ -13,6 +13,7 @@
 #define DAEMON_MUSTER  "muster"
 #define DAEMON_FENCE   "muster-fence"
 #define DAEMON_TARGETS "targets.socket"
+#define DAEMON_PROGRAMS "programs.socket"
 
 /* The config that the member is to start with. may_found: it may found the cluster. */
 void write_daemon_config(struct real_run *run, uint32_t p, bool may_found);

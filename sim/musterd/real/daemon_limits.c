@@ -3,6 +3,7 @@
 #include "sim/hosts/real/playable.h"
 #include "sim/musterd/check/check.h"
 #include "sim/musterd/real/daemons.h"
+#include "sim/scenario/time_option.h"
 
 #include <string.h>
 
@@ -28,21 +29,21 @@ static bool needs_bounds(const struct muster_property *p)
            p == &muster_check_subscription_watched;
 }
 
-bool daemon_needs_simulator(const struct muster_property *p)
+bool daemon_needs_simulator(const struct muster_scenario *s, const struct muster_property *p)
 {
-    return needs_instants(p) || needs_bounds(p);
+    return needs_instants(p) || (needs_bounds(p) && !muster_runs_daemons(s));
 }
 
 const char *why_not_daemons(const struct muster_scenario *s)
 {
-    if (s->duration > DAEMON_RUN_MAX)
+    if (s->duration > DAEMON_RUN_MAX && !muster_runs_daemons(s))
         return "it lasts longer than 10 minutes";
     if (s->has_next || s->place[MUSTER_ELECTORATE_FIRST].generation > 1)
         return "its voters change";
-    for (uint32_t i = 0; i < s->config_count; i++) {
+    for (uint32_t i = 0; i < s->config_count && !muster_runs_daemons(s); i++) {
         const struct muster_config *c = s->configs[i];
         if (c->duty.has_program || c->duty.has_on_change)
-            return "the programs of `while_leading` and `on_change` are not watched";
+            return "the programs of `while_leading` and `on_change` need `--time virtual`";
     }
     if (muster_doc_get(s->root, "disk"))
         return "a real disk has its own speed";

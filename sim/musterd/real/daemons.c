@@ -5,6 +5,7 @@
 
 #include "live/operator_fifo.h"
 #include "sim/musterd/real/daemon_files.h"
+#include "sim/musterd/real/program_server.h"
 #include "sim/musterd/real/target_server.h"
 #include "sim/redis/server/resp.h"
 #include "trace/step.h"
@@ -43,6 +44,7 @@ struct daemons {
     int tap;          /* the other end of that */
     uint32_t waiting; /* daemons that are ready, and have not been let begin */
     struct targets *targets;
+    struct stubs *stubs;
     struct daemon daemon[MUSTER_MEMBERS_MAX];
     struct muster_process_step step;
     uint8_t room[MUSTER_STEP_MAX];
@@ -88,6 +90,7 @@ static void *open_daemons(struct real_run *run)
     link_program(run, find_program(run, self, "muster-fence"), DAEMON_FENCE);
     link_program(run, self, DAEMON_MUSTER);
     x->targets = targets_open(run);
+    x->stubs = stubs_open(run);
     return x;
 }
 
@@ -188,6 +191,7 @@ static muster_time tend(void *self)
 {
     struct daemons *x = self;
     muster_time next = targets_tend(x->targets);
+    next = muster_time_min(next, stubs_tend(x->stubs));
     for (; x->waiting > 0; x->waiting--)
         (void)send(watch_fd(x->steps), "", MUSTER_STEP_READY_SIZE, MSG_NOSIGNAL);
     for (uint32_t p = 0; p < x->run->scenario->members; p++) {
@@ -266,6 +270,8 @@ static void record_step(struct daemons *x, uint32_t p, const struct muster_proce
     if (in->kind == MUSTER_IN_REPLY && in->reply.endpoint == MUSTER_ENDPOINT_STORE &&
         in->status == MUSTER_STATUS_OK)
         run_record_executed(x->run, &r, muster_outside_route(w, p, 0));
+    if (in->kind == MUSTER_IN_PROGRAM)
+        stubs_observe(x->stubs);
     if (in->kind == MUSTER_IN_ACTION)
         targets_on_result(x->targets, &r);
     const uint64_t cause = muster_outside_record(w, &r);

@@ -9,6 +9,6 @@ extern const struct member_kind daemon_members;
 
 /* daemon_limits.c: functions of that table. */
 const char *why_not_daemons(const struct muster_scenario *s);
-bool daemon_needs_simulator(const struct muster_property *p);
+bool daemon_needs_simulator(const struct muster_scenario *s, const struct muster_property *p);
 
 #endif

@@ -233,14 +233,13 @@ void targets_on_result(struct targets *t, const struct muster_record *r)
 }
 
 /* The path of the run's folder may be too long for a socket; that of its descriptor is not. */
-static int listen_in(const char *folder)
+static int listen_in(const char *folder, const char *name)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     const int within = open(folder, O_PATH | O_CLOEXEC);
     if (within < 0)
         return -1;
-    (void)snprintf(address.sun_path, sizeof address.sun_path, "/proc/self/fd/%d/" DAEMON_TARGETS,
-                   within);
+    (void)snprintf(address.sun_path, sizeof address.sun_path, "/proc/self/fd/%d/%s", within, name);
     const int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
     const bool listens = fd >= 0 &&
                          bind(fd, (const struct sockaddr *)&address, sizeof address) == 0 &&
@@ -249,14 +248,20 @@ static int listen_in(const char *folder)
     return listens ? fd : -1;
 }
 
+struct watch *listen_for_commands(struct real_run *run, const char *name,
+                                  void (*ready)(void *cookie), void *cookie)
+{
+    const int fd = listen_in(run->folder, name);
+    if (fd >= 0)
+        return watch_open(&run->loop, fd, ready, cookie);
+    run_give_up(run, "cannot listen on '%s': %s", name, strerror(errno));
+    return NULL;
+}
+
 struct targets *targets_open(struct real_run *run)
 {
     struct targets *t = muster_memory_take(&run->memory, sizeof *t);
-    const int fd = listen_in(run->folder);
     t->run = run;
-    if (fd < 0)
-        run_give_up(run, "cannot listen for the commands of actions: %s", strerror(errno));
-    else
-        t->listener = watch_open(&run->loop, fd, on_connection, t);
+    t->listener = listen_for_commands(run, DAEMON_TARGETS, on_connection, t);
     return t;
 }

@@ -17,5 +17,8 @@ void targets_on_effect(struct targets *t, const struct muster_record *r);
 void targets_on_result(struct targets *t, const struct muster_record *r);
 /* End the actions whose time is over. Returns when the next one's is. */
 muster_time targets_tend(struct targets *t);
+/* Listen on a socket of that name in the run's folder. May give up the run. */
+struct watch *listen_for_commands(struct real_run *run, const char *name,
+                                  void (*ready)(void *cookie), void *cookie);
 
 #endif

@@ -21,7 +21,7 @@ struct inode {
 
 static void *inodes; /* a tree of tsearch */
 static int64_t real_start;
-static dev_t proc_device;
+static dev_t proc_device, run_device;
 static int published; /* inodes, for the fast path */
 
 static int64_t nanoseconds(struct timespec time)
@@ -36,10 +36,12 @@ static int compare(const void *a, const void *b)
 
 void sv_inodes_open(void)
 {
-    struct stat proc = {0};
+    struct stat proc = {0}, run = {0};
     struct timespec now;
     stat("/proc/self", &proc);
     proc_device = proc.st_dev;
+    stat(sv.options.directory, &run);
+    run_device = run.st_dev;
     published = 0;
     sv.shared->fast.root_owner = sv.is_root ? sv.uid : 0;
     sv.inodes = ANONYMOUS_INODE;
@@ -137,7 +139,7 @@ static void virtualize(struct stat *s, const struct sv_file *f)
         time = nanoseconds(s->st_mtim);
     const uint64_t number = f ? f->inode : sv_inode_number(s);
     if (S_ISFIFO(s->st_mode)) /* the placeholder of a named pipe is on another device */
-        s->st_dev = 0;
+        s->st_dev = run_device;
     if (i && !i->is_modified && (S_ISREG(s->st_mode) || S_ISDIR(s->st_mode)))
         publish(s, number, time);
     sv_virtualize_stat(&sv.shared->fast, s, number, time);

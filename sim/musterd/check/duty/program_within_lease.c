@@ -2,6 +2,8 @@
 /* Property: the program of `while_leading` runs only within the lease of its member. */
 #include "sim/musterd/check/check.h"
 
+#include "sim/hosts.h"
+
 #define ROUNDING MUSTER_MICROSECOND /* between true time and a clock that drifts */
 
 /* The run of the program on one machine. Times are on the lease clock, which outlives a member. */
@@ -12,6 +14,14 @@ struct run {
     muster_time unwanted_since; /* its leadership has ended; 0: it has not */
     muster_time term_at;        /* 0: it has got no TERM */
 };
+
+/* A real TERM takes time to arrive, and a real KILL is sent early so that it arrives in time. The
+ * end of the lease gets no such allowance. */
+static muster_dur signal_delay(const struct muster_world *w)
+{
+    return muster_world_host(w)->capabilities & MUSTER_HOST_SNAPSHOTS ? ROUNDING
+                                                                      : 5 * MUSTER_MILLISECOND;
+}
 
 HANDLER(on_up, struct run, run)
 {
@@ -45,7 +55,7 @@ HANDLER(on_term, struct run, run)
 {
     run->term_at = clock_of(w, r);
     const muster_dur late = muster_time_since(run->term_at, run->unwanted_since);
-    JUDGE(w, r, run->unwanted_since == 0 || late <= ROUNDING,
+    JUDGE(w, r, run->unwanted_since == 0 || late <= signal_delay(w),
           "lets the program work on for " SECONDS " after it has lost epoch " U64, SECONDS_OF(late),
           run->epoch);
 }
@@ -71,7 +81,7 @@ HANDLER(on_down, struct run, run)
     const muster_dur had = run->term_at > 0 ? muster_time_since(clock_of(w, r), run->term_at) : 0;
     const bool by_guard = r->program_down.how == MUSTER_END_KILLED && r->program_down.code != 0;
     judge_lease(w, r->process, run);
-    JUDGE(w, r, !by_guard || had + ROUNDING >= run->stop_timeout,
+    JUDGE(w, r, !by_guard || had + signal_delay(w) >= run->stop_timeout,
           "kills the program " SECONDS " after TERM, and its stop_timeout is " SECONDS,
           SECONDS_OF(had), SECONDS_OF(run->stop_timeout));
     run->epoch = 0;
