@@ -55,7 +55,8 @@ export async function stateTable(run: Run, record: number): Promise<HTMLElement 
     for (const name of names.filter((one) => !common.includes(one)))
         table.append(element('tr', '', element('th', '', name), ...nodes.map(({ now, old }) => {
             const [value, before] = [now?.get(name) ?? '', old?.get(name) ?? ''];
-            return !now || !old || !value || value === before ? element('td', '', ...breakable(value))
+            return !now || !old || !value || value === before
+                ? element('td', '', ...breakable(value))
                 : element('td', 'changed', element('del', '', ...breakable(before)), ' ',
                           ...breakable(value));
         })));
