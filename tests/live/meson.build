@@ -46,6 +46,8 @@ test('log-lines', find_program('log-lines'), suite: ['live', 'realtime'], timeou
 events_of_runs = executable('events_of_runs', 'events_of_runs.c', dependencies: sim_dep)
 test('both-worlds', find_program('both-worlds'), suite: ['live', 'realtime', 'slow'], timeout: 400,
   priority: 1, args: [muster_exe, events_of_runs], depends: [musterd_exe, fence_exe])
+test('real-incident', find_program('real-incident'), suite: ['live', 'realtime'], timeout: 300,
+  args: [musterd_exe, muster_exe, fence_exe, live_target], depends: guard_exe)
 
 # These run in virtual time where they can. By name: further suites, the script and its arguments.
 live_suite = [files('suite'), musterd_exe, muster_exe, fence_exe, live_target, live_judge]
@@ -53,7 +55,6 @@ virtual_tests = {
   'live': ['sample', [live_suite, '3']],
   'live-20-kills': ['slow', live_suite],
   'late-member': [[], [files('late-member'), live_cluster]],
-  'real-incident': [[], [files('real-incident'), musterd_exe, muster_exe, fence_exe, live_target]],
 }
 is_virtual = has_supervisor and get_option('b_sanitize') == 'none'
 foreach name, entry : virtual_tests

@@ -48,7 +48,8 @@ struct muster_real_runner {
 };
 extern const struct muster_real_runner muster_real_runner;
 
-/* musterd runs `muster --as-target SOCKET INDEX` for each action. Returns the exit code. */
+/* musterd runs `muster --as-target SOCKET INDEX` for each action, and with the name of the key in
+ * place of INDEX for `while_leading` and `on_change`. Returns the exit code. */
 #define MUSTER_REAL_TARGET_OPTION "--as-target"
 int muster_real_target(const char *socket_path, const char *index);
 
