@@ -107,7 +107,7 @@ struct muster_host {
 /* All hosts but that of C state machines; null-terminated. */
 extern const struct muster_host *const muster_hosts[];
 
-/* Add the one host that is not part of the library. It takes precedence over those above. */
+/* Add one of two hosts that are not part of the library. They take precedence. */
 void muster_host_register(const struct muster_host *host);
 /* The host of a scenario. Never null. */
 const struct muster_host *muster_host_of(const struct muster_scenario *s);
