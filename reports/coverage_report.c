@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads and writes coverage, as JSON and as a table. */
 #include "reports/coverage_report.h"
+#include "config/yaml/inert_text.h"
 #include "reports/report.h"
 #include "sim/runner/atomic_file.h"
 
@@ -73,7 +74,11 @@ void muster_coverage_json(FILE *out, const struct muster_coverage *c, int depth)
         fprintf(out, "}");
         comma = ",";
     }
-    fprintf(out, "}\n%*s}", depth, "");
+    fprintf(out, "},\n%*s\"tried\": [", depth + 1, "");
+    for (uint64_t left = c->tried; left != 0; left &= left - 1)
+        fprintf(out, "%s\"%s\"", left == c->tried ? "" : ", ",
+                muster_fault_names[__builtin_ctzll(left)]);
+    fprintf(out, "]\n%*s}", depth, "");
 }
 
 /* ---- reading ---- */
@@ -132,6 +137,20 @@ static void read_cells(struct muster_coverage *c, json_t *cells)
     }
 }
 
+/* In a file of version 0.2.0, only the cells tell which faults were tried. */
+static void read_tried(struct muster_coverage *c, const json_t *tried, const json_t *cells)
+{
+    for (uint32_t fault = 1; !tried && fault < MUSTER_FAULT_COUNT; fault++)
+        if (json_object_get(cells, muster_fault_names[fault]))
+            c->tried |= UINT64_C(1) << fault;
+    for (size_t i = 0; i < json_array_size(tried); i++) {
+        const char *name = json_string_value(json_array_get(tried, i));
+        const uint32_t fault = name ? find_name(muster_fault_names, name) : MUSTER_ANY;
+        if (fault != MUSTER_ANY)
+            c->tried |= UINT64_C(1) << fault;
+    }
+}
+
 static void complain(const char *what, const char *path, const char *why)
 {
     fprintf(stderr, "muster: %s '%s': %s\n", what, path, why);
@@ -152,11 +171,13 @@ int muster_coverage_load(const char *path, struct muster_coverage *c)
     const json_t *version = json_object_get(root, "muster_coverage");
     json_t *cells = json_object_get(root, "cells");
     bool good = json_integer_value(version) == 1 && json_is_object(cells);
-    if (good)
+    if (good) {
         read_cells(c, cells);
-    else
+        read_tried(c, json_object_get(root, "tried"), cells);
+    } else {
         complain("cannot add to", path,
                  root ? "the file has another format; name another file" : error.text);
+    }
     json_decref(root);
     return good ? 0 : MUSTER_REPORT_INVALID;
 }
@@ -244,21 +265,37 @@ static const char *missing_name(uint32_t rule, const char *const *notes)
     return *notes;
 }
 
+void muster_coverage_list(FILE *out, const char *label, const char *const *names)
+{
+    size_t column = strlen(label);
+    if (!*names)
+        return;
+    muster_inert_printf(out, "%s", label);
+    for (; *names; names++) {
+        if (column + strlen(*names) > 98)
+            column = (size_t)fprintf(out, "\n           ") - 1;
+        muster_inert_printf(out, " %s", *names);
+        column += 1 + strlen(*names);
+    }
+    fputs("\n", out);
+}
+
+void muster_coverage_list_faults(FILE *out, const char *label, uint64_t faults)
+{
+    const char *names[MUSTER_FAULT_COUNT + 1] = {NULL};
+    for (uint32_t fault = 0, count = 0; fault < MUSTER_FAULT_COUNT; fault++)
+        if (faults >> fault & 1)
+            names[count++] = muster_fault_names[fault];
+    muster_coverage_list(out, label, names);
+}
+
 static void print_missing(FILE *out, const struct muster_coverage *c, const char *const *notes)
 {
-    int column = 0;
-    for (uint32_t rule = 1; rule < MUSTER_COVERED_RULES; rule++) {
-        const char *name = missing_name(rule, notes);
-        if (!name || is_rule_seen(c, rule))
-            continue;
-        if (column == 0)
-            column = fprintf(out, "never seen:");
-        if (column + (int)strlen(name) > 98)
-            column = fprintf(out, "\n           ") - 1;
-        column += fprintf(out, " %s", name);
-    }
-    if (column > 0)
-        fputs("\n", out);
+    const char *names[MUSTER_COVERED_RULES] = {NULL};
+    for (uint32_t rule = 1, count = 0; rule < MUSTER_COVERED_RULES; rule++)
+        if (missing_name(rule, notes) && !is_rule_seen(c, rule))
+            names[count++] = missing_name(rule, notes);
+    muster_coverage_list(out, "never seen:", names);
 }
 
 void muster_coverage_table(FILE *out, const struct muster_coverage *c, const char *const *notes)
@@ -274,6 +311,7 @@ void muster_coverage_table(FILE *out, const struct muster_coverage *c, const cha
     }
     fputs("\n", out);
     for (uint32_t fault = 0; fault < MUSTER_FAULT_COUNT; fault++)
-        print_row(out, c, fault);
+        if (fault == MUSTER_FAULT_NONE || c->tried >> fault & 1)
+            print_row(out, c, fault);
     print_missing(out, c, notes);
 }

@@ -3,7 +3,7 @@
  * newer version can read an older file:
  *
  *   {"muster_coverage": 1, "cells": {"crash": {"after": {"follower no_leader level idle":
- *    ["campaign", …], …}, …}, …}}
+ *    ["campaign", …], …}, …}, …}, "tried": ["crash", …]}
  */
 #ifndef MUSTER_REPORTS_COVERAGE_REPORT_H
 #define MUSTER_REPORTS_COVERAGE_REPORT_H
@@ -22,9 +22,13 @@ int muster_coverage_load(const char *path, struct muster_coverage *c);
 /* Add the cells in a file to *c, then write all of them to that file. Returns 0, 65, 70 or 74. */
 int muster_coverage_save(const char *path, struct muster_coverage *c);
 
-/* Print a table: for each fault and role, how many rules fired while the fault was active and after
+/* Print a table: for each fault that was tried and each role, how many rules fired during and after
  * it; a dot stands for none. Then list the rules that never fired: muster's own or, for another
  * process, its `notes` (ends with null). */
 void muster_coverage_table(FILE *out, const struct muster_coverage *c, const char *const *notes);
+
+/* Print a label and a null-terminated list or a set of faults, wrapped; nothing if it is empty. */
+void muster_coverage_list(FILE *out, const char *label, const char *const *names);
+void muster_coverage_list_faults(FILE *out, const char *label, uint64_t faults);
 
 #endif

@@ -3,7 +3,12 @@
 #include "sim/musterd/musterd.h"
 
 const struct muster_system *const muster_default_system = &musterd_system;
-const struct plan_generators plan_generators = {musterd_draw_cluster, plan_add_stories};
+
+const struct plan_generators *plan_generators_of(const struct muster_system *system)
+{
+    static const struct plan_generators musterd = {musterd_draw_cluster, plan_add_stories};
+    return system == &musterd_system ? &musterd : NULL;
+}
 
 static const struct muster_system no_hooks;
 static const struct muster_system *systems[1 + MUSTER_SYSTEMS_MAX] = {&musterd_system};

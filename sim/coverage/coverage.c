@@ -2,6 +2,8 @@
 /* Coverage: the numbers and names of cells, and the observer that finds the cells of a run. */
 #include "sim/coverage/coverage.h"
 
+#include "sim/verb.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
@@ -143,6 +145,21 @@ uint32_t muster_coverage_count(const struct muster_coverage *c)
 }
 
 /* ---- a run ---- */
+
+uint64_t muster_coverage_tried(const struct muster_arena *a, const struct muster_scenario *s)
+{
+    struct muster_memory memory = {0};
+    uint8_t *deeds = muster_memory_take(&memory, s->entry_count + 1);
+    uint64_t tried = 0;
+    muster_world_entries(a, deeds);
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if ((deeds[i] & MUSTER_ENTRY_ACTED) ||
+            ((deeds[i] & MUSTER_ENTRY_FIRED) && !muster_entry_idle(s, i, true) &&
+             muster_verbs[s->timeline[i].verb]->hits == MUSTER_HITS_ANY))
+            tried |= UINT64_C(1) << muster_fault_of(&s->timeline[i]);
+    muster_memory_free(&memory);
+    return tried;
+}
 
 static uint32_t rule_of(const struct muster_record *r)
 {

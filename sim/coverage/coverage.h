@@ -42,6 +42,7 @@ enum muster_coverage_role { MUSTER_COVERAGE_ROLES(X) MUSTER_COVERED_ROLES };
 /* A set of cells. Empty when zeroed. */
 struct muster_coverage {
     uint64_t bits[(MUSTER_COVERED_CELLS + 63) / 64];
+    uint64_t tried; /* a bit for each kind of fault that had an effect, even without a cell */
 };
 
 struct muster_cell {
@@ -53,6 +54,9 @@ bool muster_coverage_has(const struct muster_coverage *c, uint32_t cell);
 /* Add a cell. True if it is new. Several processes may add to one set in shared memory. */
 bool muster_coverage_add(struct muster_coverage *c, uint32_t cell);
 uint32_t muster_coverage_count(const struct muster_coverage *c);
+
+/* The kinds of faults that had an effect in the finished run in an arena. */
+uint64_t muster_coverage_tried(const struct muster_arena *a, const struct muster_scenario *s);
 
 /* Names. A state is "follower no_leader behind acting". Notes of other processes than `muster` are
  * "note.0" … */

@@ -96,7 +96,7 @@ static void draw_victim(struct muster_plan_frame *f, struct muster_random *r)
 
 /* Generators whose states are a few steps apart draw the same numbers, and plans then share most of
  * their faults. So the state is drawn from the seed, not computed from it. */
-static struct muster_random generator_of(uint64_t seed)
+struct muster_random plan_generator(uint64_t seed)
 {
     struct muster_random mixer = {seed};
     return (struct muster_random){muster_random_next(&mixer)};
@@ -114,21 +114,35 @@ bool muster_plan_add_fault(struct muster_plan *p, enum muster_fault kind, muster
     return true;
 }
 
-void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
+struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_frame *f,
+                                uint64_t seed)
 {
-    struct muster_random random = generator_of(seed), *r = &random;
+    struct muster_random random = plan_generator(seed), *r = &random;
     static const struct muster_plan empty;
-    uint64_t enabled = f->bounds.often;
     muster_plan_copy(p, f->base ? f->base : &empty);
     p->name = f->name;
     p->seed = seed;
     if (!f->base)
-        plan_generators.cluster(p, f, r);
+        plan_generators_of(f->system)->cluster(p, f, r);
     else if (f->bounds.surroundings)
         draw_assumptions(p, r);
     if (plan_has_own_surroundings(f))
         draw_surroundings(p, f, r);
     draw_config(p, f, r);
+    return random;
+}
+
+void plan_finish(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
+{
+    if (f->system->add_faults && !f->unguided)
+        f->system->add_faults(p, p->first, p->calm, r);
+    plan_repair(p);
+}
+
+void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
+{
+    struct muster_random random = plan_begin(p, f, seed), *r = &random;
+    uint64_t enabled = f->bounds.often;
     struct muster_plan_frame aimed = *f;
     draw_victim(&aimed, r);
     for (uint32_t kinds = 1 + below(r, 8); kinds > 0; kinds--)
@@ -136,8 +150,7 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
     uint64_t left = draw_wide(r, f->bounds.low, f->bounds.high);
     for (; left > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX; left--)
         plan_add_drawn(p, &aimed, draw_bit(r, enabled & p->allowed), r);
-    plan_generators.patterns(p, f, &aimed, r);
-    if (f->system->add_faults)
-        f->system->add_faults(p, p->first, p->calm, r);
-    plan_repair(p);
+    if (!f->adapts && !f->unguided)
+        plan_generators_of(f->system)->patterns(p, f, &aimed, r);
+    plan_finish(p, f, r);
 }

@@ -60,6 +60,11 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
         muster_doc_without(f->cluster, (const char *const[]){"config", NULL}, &m);
     muster_doc_append(cluster, "config", muster_config_chosen(&f->bounds, f->cluster, value, &m),
                       &m);
-    replace_cluster(p, cluster);
+    if (p->scenario) {
+        struct muster_text t = muster_text_in(p->head, sizeof p->head);
+        plan_put_pair(&t, "config", muster_doc_get(cluster, "config"));
+    } else {
+        replace_cluster(p, cluster);
+    }
     muster_memory_free(&m);
 }

@@ -13,11 +13,7 @@
 
 /* ---- words ---- */
 
-static bool write_what(struct muster_plan_entry *e, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-
-/* Write the verb and keys of an entry. False if they do not fit. */
-static bool write_what(struct muster_plan_entry *e, const char *format, ...)
+bool write_what(struct muster_plan_entry *e, const char *format, ...)
 {
     va_list ap;
     va_start(ap, format);
@@ -41,13 +37,9 @@ static const char *const *words_of(enum muster_verb_kind verb, const char *key)
     return muster_field_find(&tables, key)->words;
 }
 
-struct length {
-    char text[24];
-};
-
-static struct length length_of(muster_dur d)
+struct plan_length plan_length(muster_dur d)
 {
-    struct length l = {0};
+    struct plan_length l = {0};
     struct muster_text t = muster_text_in(l.text, sizeof l.text);
     muster_text_add_duration(&t, d);
     return l;
@@ -63,9 +55,8 @@ static const char *draw_who(const struct muster_plan_frame *f, struct muster_ran
     return role ? draw_word(r, roles) : draw_member(f, r);
 }
 
-/* Append one side of a partition: some members, and perhaps Redis. */
-static void put_side(struct muster_text *t, const struct muster_plan_frame *f,
-                     struct muster_member_set members, bool store)
+void plan_put_side(struct muster_text *t, const struct muster_plan_frame *f,
+                   struct muster_member_set members, bool store)
 {
     const char *before = "[";
     for (uint32_t i = 0; i < f->members; i++) {
@@ -124,9 +115,9 @@ static bool write_partition(struct muster_plan_entry *e, const struct muster_pla
     const struct muster_member_set rest = muster_member_set_without(plan_members(f), some);
     /* 2: Redis keeps all its links */
     uint64_t store = muster_member_set_count(rest) == 0 ? 1 : muster_random_below(r, 3);
-    put_side(&t, f, some, store == 0);
+    plan_put_side(&t, f, some, store == 0);
     muster_text_add(&t, ", ");
-    put_side(&t, f, rest, store == 1);
+    plan_put_side(&t, f, rest, store == 1);
     return write_what(e, "partition: [%s]%s", sides, way);
 }
 
@@ -142,8 +133,8 @@ static bool write_link(struct muster_plan_entry *e, const struct muster_plan *p,
         snprintf(loss, sizeof loss, ", loss: %u%%", (unsigned)draw_wide(r, 1, 100));
     else
         b = target ? p->target : "store";
-    return write_what(e, "link: %s-%s, latency: %s..%s%s", a, b, length_of(high / 4).text,
-                      length_of(high).text, loss);
+    return write_what(e, "link: %s-%s, latency: %s..%s%s", a, b, plan_length(high / 4).text,
+                      plan_length(high).text, loss);
 }
 
 static bool write_clock(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -158,12 +149,12 @@ static bool write_clock(struct muster_plan_entry *e, const struct muster_plan *p
     case MUSTER_FAULT_CLOCK_DRIFT:
         return write_what(e, "clock: %s, drift: %s%uppm", who, back ? "-" : "", ppm);
     case MUSTER_FAULT_CLOCK_STEP:
-        return write_what(e, "clock: %s, step: +%s", who, length_of(step).text);
+        return write_what(e, "clock: %s, step: +%s", who, plan_length(step).text);
     case MUSTER_FAULT_CLOCK_WALL:
         return write_what(e, "clock: %s, which: wall, step: %s%s", who, back ? "-" : "+",
-                          length_of(step).text);
+                          plan_length(step).text);
     default:
-        return write_what(e, "clock: store, step: %s%s", back ? "-" : "+", length_of(step).text);
+        return write_what(e, "clock: store, step: %s%s", back ? "-" : "+", plan_length(step).text);
     }
 }
 
@@ -194,7 +185,7 @@ static bool write_target(struct muster_plan_entry *e, const struct muster_plan *
     const char *result = draw_word(r, words_of(MUSTER_DO_TARGET, "result"));
     bool unfenced = e->fault == MUSTER_FAULT_TARGET_UNFENCED;
     return write_what(e, "target: %s, result: %s, takes: %s%s", p->target, result,
-                      length_of(takes).text, draw_word(r, unfenced ? careless : busy));
+                      plan_length(takes).text, draw_word(r, unfenced ? careless : busy));
 }
 
 static bool write_store(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -214,7 +205,7 @@ static bool write_store(struct muster_plan_entry *e, const struct muster_plan *p
                           draw_word(r, words_of(MUSTER_DO_STORE, "error")));
     case MUSTER_FAULT_STORE_SLOW:
         return write_what(e, "store: slow, latency: %s",
-                          length_of(draw_length(r, MUSTER_MILLISECOND, SLOWEST * p->pace)).text);
+                          plan_length(draw_length(r, MUSTER_MILLISECOND, SLOWEST * p->pace)).text);
     case MUSTER_FAULT_STORE_EVICT:
         return write_what(e, "store: evict, key: %s", draw_word(r, keys));
     case MUSTER_FAULT_STORE_LOSE_REPLY: {
@@ -236,7 +227,7 @@ static bool write_disk(struct muster_plan_entry *e, const struct muster_plan *p,
     if (e->fault != MUSTER_FAULT_DISK_SLOW)
         return write_what(e, "disk: %s, on: %s", name, who);
     return write_what(e, "disk: slow, latency: %s, on: %s",
-                      length_of(draw_length(r, MUSTER_MILLISECOND, 2 * p->pace)).text, who);
+                      plan_length(draw_length(r, MUSTER_MILLISECOND, 2 * p->pace)).text, who);
 }
 
 static bool write_program(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -247,7 +238,7 @@ static bool write_program(struct muster_plan_entry *e, const struct muster_plan 
     const char *who = draw_who(f, r);
     const char *key = draw_word(r, keys);
     return write_what(e, "program: %s, %s: %s", who, key,
-                      length_of(draw_length(r, MUSTER_MILLISECOND, 4 * p->pace)).text);
+                      plan_length(draw_length(r, MUSTER_MILLISECOND, 4 * p->pace)).text);
 }
 
 /* Report an anomaly. Sometimes a burst of many reports of one type. */
@@ -337,7 +328,7 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
     }
     case MUSTER_FAULT_SLOW: {
         const muster_dur by = draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
-        return write_what(e, "slow: %s, by: %s", draw_who(f, r), length_of(by).text);
+        return write_what(e, "slow: %s, by: %s", draw_who(f, r), plan_length(by).text);
     }
     case MUSTER_FAULT_PARTITION:
     case MUSTER_FAULT_PARTITION_ONE_WAY:

@@ -69,3 +69,8 @@ void muster_plan_left_out(const struct muster_scenario *s,
                                                  ~plan_excluded(&profile),
                                              "the cluster has nothing that they apply to"};
 }
+
+uint64_t muster_plan_faults(const struct muster_scenario *s)
+{
+    return plan_profile(s).faults;
+}

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Drawing and mutating scenarios.
 sim_sources += files(
+  'adaptive.c',
+  'baseline.c',
   'draw.c',
   'drawn_config.c',
   'drawn_values.c',
@@ -10,6 +12,8 @@ sim_sources += files(
   'mutate.c',
   'plan.c',
   'repair_plan.c',
+  'scaled_faults.c',
+  'sweep.c',
   'turns.c',
   'write_plan.c',
 )

@@ -14,6 +14,11 @@ static const uint64_t lasting =
     FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_READ_ONLY) |
     FAULT(PROGRAM) | FAULT(STORE_SET);
 
+bool plan_fault_lasts(uint32_t fault)
+{
+    return lasting >> fault & 1;
+}
+
 /* Events during which a member is in the middle of an operation. */
 static const uint16_t moments[] = {
     NOTE(CAMPAIGN),
@@ -98,9 +103,9 @@ static bool has_own_moments(const struct muster_plan_entry *e)
 void entry_draw_when(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
-    const bool lasts = lasting >> e->fault & 1;
+    const bool lasts = plan_fault_lasts(e->fault);
     e->at = draw_time(p, r);
-    e->event = 0;
+    e->event = e->of = 0;
     e->whenever = e->own = false;
     e->until = e->then = e->lasts = 0;
     if (lasts || (e->fault == MUSTER_FAULT_HEALTH && one_in(r, 2)))

@@ -145,6 +145,7 @@ void muster_plan_mutate(struct muster_plan *p, const struct muster_plan_frame *f
     muster_plan_copy(p, from);
     p->seed = seed;
     p->change_count = 0;
+    p->keeps_seed = false;
     for (uint64_t left = 1 + muster_random_below(r, 5); left > 0; left--)
         change_once(p, f, other, r);
     plan_repair(p);

@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define GENERATED_MAX 32768 /* bytes that a plan adds to the sections of its scenario */
+
 static void copy_text(char *to, const char *from)
 {
     memcpy(to, from, strlen(from) + 1);
@@ -55,13 +57,6 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
 
 /* ---- from a scenario ---- */
 
-/* Keys that a plan writes itself or does not need. `expect` holds only without additional faults.
- */
-static const char *const dropped[] = {"version",    "name",     "defends",     "seeds",
-                                      "duration",   "tags",     "include",     "env",
-                                      "parameters", "timeline", "expect",      "expect_failure",
-                                      "fuzz",       "lenient",  "assumptions", NULL};
-
 static bool read_part(const struct muster_doc *node, char *part)
 {
     struct muster_text t = muster_text_in(part, MUSTER_PLAN_PART_MAX);
@@ -78,17 +73,20 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
                      : strcmp(node->key, "clocks") == 0 ? p->clocks
                      : strcmp(node->key, "disk") == 0   ? p->disk
                                                         : NULL;
-        if (muster_word_is_one_of(node->key, dropped) || muster_doc_is_null(node))
+        if (!plan_keeps_section(s, node))
             continue;
-        if (strcmp(node->key, "luck") == 0 && s->luck_count == 0)
-            continue; /* changes of luck belong to one seed */
         if (part && parts) {
             fits = fits && read_part(node, part);
             continue;
         }
+        if (p->scenario)
+            continue;
         plan_put_pair(&t, node->key, node);
         muster_text_add(&t, "\n");
     }
+    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
+    if (p->scenario && p->scenario->fuzz.choice_count > 0 && config)
+        plan_put_pair(&t, "config", config);
     return fits && !muster_text_is_cut(&t);
 }
 
@@ -96,7 +94,6 @@ static void read_timing(struct muster_plan_entry *e, const struct muster_entry *
 {
     e->fault = (uint8_t)muster_fault_of(from);
     e->at = from->at;
-    e->early = from->at < PLAN_FIRST;
     e->event = from->when;
     e->whenever = from->whenever;
     e->own = from->has_of;
@@ -105,6 +102,25 @@ static void read_timing(struct muster_plan_entry *e, const struct muster_entry *
     e->lasts = from->lasts;
     e->every = from->every;
     e->count = from->count;
+}
+
+/* Express a trigger in terms of the frame's scenario, whose script may have changed since `s` was
+ * written. False if it no longer has the event. */
+static bool read_trigger(struct muster_plan_entry *e, const struct muster_plan *p,
+                         const struct muster_scenario *s, const struct muster_entry *from)
+{
+    if (from->has_of && from->of.kind == MUSTER_SELECT_MEMBER && from->of.index < s->members) {
+        e->of = (uint16_t)(from->of.index + 1);
+        e->own = false;
+    }
+    if (e->event < NOTE(CUSTOM))
+        return true;
+    const char *name = s->process->note_names[e->event - NOTE(CUSTOM)];
+    uint32_t i = 0;
+    while (p->notes[i] && strcmp(p->notes[i], name) != 0)
+        i++;
+    e->event = (uint16_t)(NOTE(CUSTOM) + i);
+    return p->notes[i] != NULL;
 }
 
 /* Read the keys of an entry. whole: including those of its time. */
@@ -144,7 +160,9 @@ static bool read_entries(struct muster_plan *p, const struct muster_plan_frame *
         struct muster_plan_entry e = {.pinned = pin || is_pinned(f->base, node)};
         const struct muster_doc *health = muster_doc_get(node, "health");
         read_timing(&e, &s->timeline[loaded]);
-        if (!read_what(&e, node, e.pinned))
+        e.early = e.at < muster_time_min(p->first, PLAN_FIRST);
+        if (!read_what(&e, node, e.pinned) ||
+            (p->scenario && !read_trigger(&e, p, s, &s->timeline[loaded])))
             return false;
         loaded += health && health->children > 1 ? health->children : 1;
         if (!e.pinned && plan_is_tail(p, &e))
@@ -176,10 +194,12 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_scenario *s)
 {
     const struct muster_fuzz_profile profile = plan_profile(s);
+    static const char *const no_notes[] = {NULL};
     const muster_dur still = profile.quiet;
     p->seed = s->seed_first;
     p->duration = s->duration;
-    p->first = muster_time_max(PLAN_FIRST, f->bounds.from);
+    p->scenario = f->adapts ? f->scenario : NULL;
+    p->first = f->adapts || plan_sets(f, "from") ? f->bounds.from : PLAN_FIRST;
     p->calm = s->duration > 2 * still ? s->duration - still : s->duration / 2;
     if (f->bounds.until > 0)
         p->calm = f->bounds.until;
@@ -198,7 +218,9 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
     if (!plan_has_own_surroundings(f))
         p->allowed = f->base->allowed;
-    p->notes = s->process->note_names;
+    p->notes = (f->adapts ? f->scenario : s)->process->note_names;
+    if (f->adapts && !p->notes)
+        p->notes = no_notes;
     p->trigger = muster_host_of(s)->fuzz_trigger;
     if (p->targets > 0)
         snprintf(p->target, sizeof p->target, "%s", s->target[0].name);
@@ -223,7 +245,8 @@ static bool read_changes(struct muster_plan *p, const struct muster_scenario *s)
     p->change_count = s->change_count;
     memcpy(p->change, s->changes, s->change_count * sizeof *s->changes);
     p->first_seed = s->seed_first;
-    p->seed = s->changes[s->change_count - 1].seed;
+    if (!p->keeps_seed)
+        p->seed = s->changes[s->change_count - 1].seed;
     return true;
 }
 
@@ -241,6 +264,9 @@ bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
         if (strcmp(s->names[i], f->names[i]) != 0)
             return false;
     read_shape(p, f, s);
+    p->first_seed = s->seed_first;
+    p->keeps_seed =
+        f->adapts && muster_text_parse_u64(muster_text_bytes(s->name + length + 1), &p->seed) == 0;
     return read_changes(p, s) && read_head(p, s, plan_has_own_surroundings(f)) &&
            read_entries(p, f, s, false);
 }
@@ -252,16 +278,17 @@ static void drop_broken_assumptions(struct muster_plan *p, const struct muster_s
     p->assumptions &= ~(muster_scenario_breaks(s) | plan_profile(s).dropped) | p->upheld;
 }
 
-/* Add liveness properties if the scenario names none: most bugs show in what remains after the
- * faults. */
-static bool add_liveness(struct muster_plan *p, const struct muster_scenario *s)
+/* Complete the sections of a scenario's own plan. False if they are too long. */
+static bool finish_sections(struct muster_plan *p, const struct muster_scenario *s)
 {
-    size_t used = strlen(p->head);
-    const char *liveness = plan_profile(s).liveness;
-    if (muster_doc_get(s->root, "eventually") || !liveness)
-        return true;
-    int n = snprintf(p->head + used, sizeof p->head - used, "eventually: [%s]\n", liveness);
-    return n > 0 && (size_t)n < sizeof p->head - used;
+    if (p->scenario) {
+        struct muster_text counter = muster_text_in(NULL, 0);
+        plan_put_sections(&counter, p);
+        return counter.length < MUSTER_PLAN_TEXT_MAX - GENERATED_MAX;
+    }
+    struct muster_text t = {p->head, sizeof p->head, strlen(p->head)};
+    plan_put_liveness(&t, s);
+    return !muster_text_is_cut(&t);
 }
 
 bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
@@ -269,6 +296,9 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 {
     *f = (struct muster_plan_frame){.name = s->name, .members = s->members, .bounds = s->fuzz};
     f->system = muster_system_of(s);
+    f->scenario = s;
+    f->adapts = !plan_generators_of(f->system);
+    f->real_programs = !(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS);
     memcpy(f->names, s->names, s->members * sizeof f->names[0]);
     f->spares_members = !is_everybody(f);
     for (uint32_t i = 0; i < s->entry_count; i++)
@@ -281,9 +311,9 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     if (f->system->fuzz_profile &&
         (plan_profile(s).faults == 0 || base->pace > 86400 * MUSTER_SECOND))
         return false;
-    *problem = "it is too large for the fuzzer, which takes 8 KiB of script and settings, "
-               "and 48 entries of 191 bytes";
-    if (!read_head(base, s, s->fuzz.surroundings) || !add_liveness(base, s) ||
+    *problem = "it is too large for the fuzzer, which takes 4 MiB in all, 8 KiB of sampled config "
+               "or musterd settings, and 48 entries of 191 bytes";
+    if (!read_head(base, s, s->fuzz.surroundings) || !finish_sections(base, s) ||
         !read_entries(base, f, s, true))
         return false;
     drop_broken_assumptions(base, s);
@@ -293,9 +323,9 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
         "nothing to hit";
     if ((s->fuzz.surroundings ? base->possible : base->allowed) == 0)
         return false;
-    *problem = "its faults would end before 2s, the earliest time for a fault";
-    if (base->calm <= PLAN_FIRST)
+    *problem = "its faults would end before 2s; set an earlier 'from' in its 'fuzz'";
+    if (base->calm <= PLAN_FIRST && base->first == PLAN_FIRST)
         return false;
     *problem = "its faults would end before the 'from' of its 'fuzz'";
-    return base->calm > base->first;
+    return base->calm > base->first + MUSTER_MILLISECOND;
 }

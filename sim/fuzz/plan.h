@@ -22,8 +22,8 @@
 #define MUSTER_PLAN_WHAT_MAX      192
 #define MUSTER_PLAN_HEAD_MAX      8192
 #define MUSTER_PLAN_PART_MAX      512
-#define MUSTER_PLAN_TEXT_MAX      32768 /* bytes of a plan as YAML */
-#define MUSTER_PLAN_CHANGES_MAX   8 /* of luck, which corpora of version 0.2.0 contain */
+#define MUSTER_PLAN_TEXT_MAX      (4 << 20) /* bytes of a plan as YAML; too many for the stack */
+#define MUSTER_PLAN_CHANGES_MAX   8         /* of luck */
 
 /* Data that all plans of one origin share. */
 struct muster_plan_frame {
@@ -37,6 +37,12 @@ struct muster_plan_frame {
     uint32_t file_kib;   /* of the scenario's disks; 0: it does not say */
     const struct muster_doc *cluster; /* the scenario's section; null: there is no scenario */
     const struct muster_plan *base;   /* the plan of the scenario; null: clusters are drawn, too */
+    const struct muster_scenario *scenario; /* null: there is none */
+    bool adapts;        /* the system has no generators of its own, so it needs a baseline */
+    bool real_programs; /* runs are slow, and their packets, files and timers leave no records */
+    /* Set by the campaign: */
+    bool unguided;                          /* use no fault patterns */
+    const struct muster_baseline *baseline; /* null: none has run */
 };
 
 struct muster_plan_entry {
@@ -45,6 +51,7 @@ struct muster_plan_entry {
     bool early;    /* it may strike before `first`, and only its time changes */
     bool whenever;
     bool own;               /* the event must be one of the process that the fault hits */
+    uint16_t of;            /* 1 + the node whose event it must be; 0: see `own` */
     uint16_t event;         /* kind of the record that triggers it; 0: it starts at a time */
     muster_time at, until;  /* until: how long it waits for the event */
     muster_dur then, lasts; /* lasts: 0 if it ends at once or never */
@@ -56,7 +63,11 @@ struct muster_plan_entry {
 struct muster_plan {
     const char *name;    /* the name of the frame */
     uint64_t seed;       /* the number of the input; the seed of the run, or of its last change */
-    uint64_t first_seed; /* the seed of the run, if its luck changes */
+    uint64_t first_seed; /* the seed of the run, if its luck changes or `keeps_seed` */
+    bool keeps_seed;
+    /* If the frame adapts, sections are written from its scenario, and `head` has only the sampled
+     * `config`, if any. So a corpus always runs the current script. Otherwise null. */
+    const struct muster_scenario *scenario;
     struct muster_luck_change change[MUSTER_PLAN_CHANGES_MAX];
     uint32_t change_count;
     muster_dur duration;
@@ -100,6 +111,9 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 void muster_plan_left_out(const struct muster_scenario *s,
                           struct muster_excluded_faults ret[MUSTER_PLAN_REASONS]);
 
+/* The kinds of faults that apply to a scenario, whatever its `fuzz` section says. */
+uint64_t muster_plan_faults(const struct muster_scenario *s);
+
 /* Copy the used part. The rest of *to is undefined. */
 void muster_plan_copy(struct muster_plan *to, const struct muster_plan *from);
 
@@ -114,8 +128,11 @@ void muster_plan_mutate(struct muster_plan *p, const struct muster_plan_frame *f
 /* The seed with which the run of a plan begins. */
 static inline uint64_t muster_plan_first_seed(const struct muster_plan *p)
 {
-    return p->change_count > 0 ? p->first_seed : p->seed;
+    return p->change_count > 0 || p->keeps_seed ? p->first_seed : p->seed;
 }
+
+/* Whether records of this kind have a name that `when` accepts. The frame must adapt. */
+bool muster_plan_can_wait_for(const struct muster_plan *p, uint16_t kind);
 
 /* Write a plan as YAML. Every plan fits. Returns the length. */
 size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX]);

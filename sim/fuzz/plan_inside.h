@@ -9,7 +9,7 @@
 #include "sim/fuzz/plan.h"
 #include "sim/scenario/document_parts.h"
 
-/* The earliest time of a fault that is not `early`. Before it, voters write their first state. */
+/* The default `from` of a frame that does not adapt. Before it, voters write their first state. */
 #define PLAN_FIRST (2 * MUSTER_SECOND)
 
 #define X(id, name, what) | MUSTER_ASSUME_##id
@@ -22,6 +22,11 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
 /* Sets of faults. */
 #define FAULT(id)  MUSTER_FAULT_BIT(id)
 #define TAKES_DOWN (FAULT(CRASH) | FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(STOP))
+#define PLAN_STORE_BIT(id, name, what) | FAULT(STORE_##id)
+#define PLAN_DISK_BIT(id, name, what)  | FAULT(DISK_##id)
+
+#define STORE_FAULTS (FAULT(CLOCK_STORE) MUSTER_STORE_FAULTS(PLAN_STORE_BIT))
+#define DISK_FAULTS  (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) MUSTER_DISK_FAULTS(PLAN_DISK_BIT))
 
 /* Events that an entry can wait for. */
 #define NOTE(id)     (MUSTER_EVENT_NOTE + MUSTER_NOTE_##id)
@@ -31,6 +36,12 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
 static inline bool plan_has_own_surroundings(const struct muster_plan_frame *f)
 {
     return !f->base || f->bounds.surroundings;
+}
+
+/* Whether the scenario's `fuzz` section has this key. */
+static inline bool plan_sets(const struct muster_plan_frame *f, const char *key)
+{
+    return f->scenario && muster_doc_get(muster_doc_get(f->scenario->root, "fuzz"), key);
 }
 
 /* Whether the entry crashes a member that is not restarted. */
@@ -102,6 +113,19 @@ muster_time draw_time(const struct muster_plan *p, struct muster_random *r);
 /* entry.c: draw what an entry does, and which members it hits. False if that is impossible. */
 bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
+/* moment.c: whether this kind of fault always has a `for`. */
+bool plan_fault_lasts(uint32_t fault);
+/* entry.c: write the verb and keys of an entry. False if they do not fit. */
+bool write_what(struct muster_plan_entry *e, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* entry.c: append one side of a partition: some members, and perhaps Redis. */
+void plan_put_side(struct muster_text *t, const struct muster_plan_frame *f,
+                   struct muster_member_set members, bool store);
+/* entry.c: a duration as text. */
+struct plan_length {
+    char text[24];
+};
+struct plan_length plan_length(muster_dur d);
 /* repair_plan.c: move all entries into their bounds, and sort them. */
 void plan_repair(struct muster_plan *p);
 
@@ -114,6 +138,13 @@ struct plan_line {
 /* draw.c: append to a line. A part that does not fit is left out entirely. */
 void plan_append(struct plan_line *o, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* draw.c: the generator of an input. */
+struct muster_random plan_generator(uint64_t seed);
+/* draw.c: fill a new plan with all but its faults. Returns the generator to continue with. */
+struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_frame *f,
+                                uint64_t seed);
+/* draw.c: add the faults of the system's hook, and repair the plan. */
+void plan_finish(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 /* draw.c: sometimes drop an assumption; then derive p->allowed from p->possible. */
 void draw_assumptions(struct muster_plan *p, struct muster_random *r);
 /* draw.c: draw p->network, p->clocks and p->disk. */
@@ -127,6 +158,13 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
 
 /* Append "key: value" as YAML, in one line. */
 void plan_put_pair(struct muster_text *t, const char *key, const struct muster_doc *value);
+/* Whether plans take over this top-level section of a scenario. */
+bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc *section);
+/* Append the sections of p->scenario. */
+void plan_put_sections(struct muster_text *t, const struct muster_plan *p);
+/* Append the system's liveness properties if the scenario names none: most bugs show in what
+ * remains after the faults. */
+void plan_put_liveness(struct muster_text *t, const struct muster_scenario *s);
 /* Whether an entry is one of those that muster_plan_write adds to end the faults. */
 bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e);
 
@@ -149,13 +187,16 @@ uint64_t plan_excluded(const struct muster_fuzz_profile *profile);
 
 /* ---- registered in sim/builtin ---- */
 
-extern const struct plan_generators {
-    /* Generate a cluster of the default system, for a frame without a scenario. */
+/* Hand-written generators for one system. */
+struct plan_generators {
+    /* Generate a cluster, for a frame without a scenario. */
     void (*cluster)(struct muster_plan *p, const struct muster_plan_frame *f,
                     struct muster_random *r);
-    /* Add the built-in fault patterns that the plan allows. */
+    /* Add the fault patterns that the plan allows. */
     void (*patterns)(struct muster_plan *p, const struct muster_plan_frame *f,
                      const struct muster_plan_frame *aimed, struct muster_random *r);
-} plan_generators;
+};
+/* Null for a system without any. */
+const struct plan_generators *plan_generators_of(const struct muster_system *system);
 
 #endif

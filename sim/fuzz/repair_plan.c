@@ -190,7 +190,12 @@ void plan_repair(struct muster_plan *p)
         if (e->pinned)
             continue;
         check_own(e);
+        const muster_time until = e->until;
+        if (p->scenario && e->event != 0 && e->at == 0)
+            e->at = MUSTER_MICROSECOND; /* `until` cannot be 0 */
         fit_times(e, e->early ? 0 : p->first, last);
+        if (e->of && until > 0) /* it limits how often the entry fires */
+            e->until = muster_time_min(e->until, muster_time_max(until, e->at));
         fit_repetitions(e, last);
     }
     sort(p);

@@ -10,12 +10,17 @@
 #include "core/types.h"
 
 #define MUSTER_TURNS_WEIGHT_MAX 1024
+#define MUSTER_TURNS_NOTES      256
 
 /* The account of one frame. Zero it, and set the weight. */
 struct muster_turns {
     uint32_t weight; /* 1..MUSTER_TURNS_WEIGHT_MAX: its share of the time */
     uint64_t runs, events;
-    bool exercised; /* a run has failed, or has exercised a property; does not affect the turns */
+    /* The rest does not affect the turns. */
+    bool exercised;                 /* a run has failed, or has exercised a property */
+    uint64_t tried;                 /* kinds of faults that had an effect */
+    uint64_t unused;                /* kinds that act on nothing the baseline used */
+    bool notes[MUSTER_TURNS_NOTES]; /* custom notes that were emitted */
 };
 
 /* Count a run of the frame. */

@@ -23,10 +23,15 @@ static void put_scalar(struct muster_text *t, const char *text, bool quoted)
     }
     muster_text_add(t, "\"");
     for (const char *c = text; *c; c++) {
+        const size_t plain = strcspn(c, "\"\\$\n\t\r");
+        muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)c, plain});
+        c += plain;
+        if (!*c)
+            break;
         const char one[3] = {'\\', *c, 0}, *word = *c == '"' || *c == '\\' ? one : one + 1;
         if (c[0] == '$' && c[1] == '{') /* variables are replaced already */
             word = "$$";
-        muster_text_add(t, *c == '\n' ? "\\n" : *c == '\t' ? "\\t" : word);
+        muster_text_add(t, *c == '\n' ? "\\n" : *c == '\t' ? "\\t" : *c == '\r' ? "\\r" : word);
     }
     muster_text_add(t, "\"");
 }
@@ -57,12 +62,74 @@ void plan_put_pair(struct muster_text *t, const char *key, const struct muster_d
     put_node(t, value);
 }
 
+/* ---- the sections of a scenario ---- */
+
+bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc *section)
+{
+    /* A plan writes these itself or does not need them. `expect` may not hold under more faults. */
+    static const char *const dropped[] = {"version",    "name",     "defends",     "seeds",
+                                          "duration",   "tags",     "include",     "env",
+                                          "parameters", "timeline", "expect",      "expect_failure",
+                                          "fuzz",       "lenient",  "assumptions", NULL};
+    if (strcmp(section->key, "luck") == 0 && s->luck_count == 0)
+        return false; /* changes of luck belong to one seed */
+    return !muster_word_is_one_of(section->key, dropped) && !muster_doc_is_null(section);
+}
+
+void plan_put_liveness(struct muster_text *t, const struct muster_scenario *s)
+{
+    const char *liveness = plan_profile(s).liveness;
+    if (muster_doc_get(s->root, "eventually") || !liveness)
+        return;
+    muster_text_add(t, "eventually: [");
+    muster_text_add(t, liveness);
+    muster_text_add(t, "]\n");
+}
+
+static void put_cluster(struct muster_text *t, const struct muster_doc *cluster, const char *config)
+{
+    muster_text_add(t, "cluster: {");
+    for (const struct muster_doc *child = cluster->first; child; child = child->next) {
+        if (strcmp(child->key, "config") == 0)
+            continue;
+        plan_put_pair(t, child->key, child);
+        muster_text_add(t, ", ");
+    }
+    muster_text_add(t, config);
+    muster_text_add(t, "}");
+}
+
+void plan_put_sections(struct muster_text *t, const struct muster_plan *p)
+{
+    static const char *const surroundings[] = {"network", "clocks", "disk", NULL};
+    const struct muster_scenario *s = p->scenario;
+    for (const struct muster_doc *node = s->root->first; node; node = node->next) {
+        if (!plan_keeps_section(s, node) ||
+            (s->fuzz.surroundings && muster_word_is_one_of(node->key, surroundings)))
+            continue;
+        if (p->head[0] && strcmp(node->key, "cluster") == 0)
+            put_cluster(t, node, p->head);
+        else
+            plan_put_pair(t, node->key, node);
+        muster_text_add(t, "\n");
+    }
+    plan_put_liveness(t, s);
+}
+
 /* ---- plans ---- */
 
 static void put_time(struct muster_text *t, const char *before, muster_dur d)
 {
     muster_text_add(t, before);
     muster_text_add_duration(t, d);
+}
+
+bool muster_plan_can_wait_for(const struct muster_plan *p, uint16_t kind)
+{
+    for (uint32_t i = 0; NOTE(CUSTOM) + i <= kind; i++)
+        if (!p->notes[i])
+            return false;
+    return muster_event_type(kind) != NULL;
 }
 
 static const char *event_name(const struct muster_plan *p, uint16_t kind)
@@ -85,7 +152,10 @@ static void put_entry(struct muster_text *t, const struct muster_plan *p,
         put_time(t, ", until: ", e->until);
         muster_text_add(t, e->whenever ? ", whenever: " : ", when: ");
         muster_text_add(t, event_name(p, e->event));
-        if (e->own) {
+        if (e->of) {
+            muster_text_add(t, ", of: ");
+            muster_text_add(t, p->scenario->names[e->of - 1]);
+        } else if (e->own) {
             const char *who = strchr(e->what, ' ') + 1;
             muster_text_add(t, ", of: ");
             muster_text_add_bytes(t,
@@ -200,7 +270,10 @@ size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT
     put_time(&t, "\nlenient: true\nfuzz: {until: ", p->calm);
     muster_text_add(&t, "}\n");
     put_assumptions(&t, p);
-    muster_text_add(&t, p->head);
+    if (p->scenario)
+        plan_put_sections(&t, p);
+    else
+        muster_text_add(&t, p->head);
     put_line(&t, p->network);
     put_line(&t, p->clocks);
     put_line(&t, p->disk);

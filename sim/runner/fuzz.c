@@ -2,6 +2,7 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
+#include "sim/fuzz/adaptive.h"
 #include "sim/world/merge_mistakes.h"
 
 #include <inttypes.h>
@@ -12,6 +13,13 @@
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
 #define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
+#define SWEPT_FIRST 64  /* the same for a frame with a baseline, which starts with a sweep */
+#define SLOW_ROUND  32  /* inputs in a round with real programs */
+
+/* Shares of the later inputs of a frame with a baseline. The rest are near misses or new. */
+#define SWEPT_PERCENT    2
+#define BLIND_PERCENT    10
+#define EXTENDED_PERCENT 15
 
 #define NOTED_EVERY (MUSTER_SECOND / 2)
 
@@ -30,7 +38,7 @@ static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, u
 {
     uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
     uint32_t count = 0;
-    if (x->turns[frame].runs < DRAWN_FIRST)
+    if (x->turns[frame].runs < (x->frames[frame].baseline ? SWEPT_FIRST : DRAWN_FIRST))
         return NULL;
     for (uint16_t age = 0; age < x->kept_count && age < MUSTER_FUZZ_CORPUS_MAX; age++)
         if (kept_at(x, age)->frame == frame)
@@ -41,12 +49,49 @@ static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, u
     return kept_at(x, ages[muster_random_below(r, new ? count / 4 + 1 : count)]);
 }
 
+static void make_baseline(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
+{
+    muster_plan_copy(p, f->base);
+    p->name = f->name;
+    p->first_seed = p->seed;
+    p->keeps_seed = true;
+    p->seed = seed;
+}
+
+/* False for a share of the inputs, which stay independent of the baseline: it does not show what a
+ * system uses only after a fault. */
+static bool make_adaptive(struct muster_fuzz *x, uint32_t i, uint64_t seed, struct muster_random *r)
+{
+    const uint32_t frame = x->frame_of[i];
+    const struct muster_plan_frame *f = &x->frames[frame];
+    struct muster_plan *p = &x->plans[i];
+    const bool is_young = x->turns[frame].runs < SWEPT_FIRST;
+    const uint64_t percent = muster_random_below(r, 100);
+    const struct muster_fuzz_kept *from =
+        percent >= 100 - EXTENDED_PERCENT ? choose_kept(x, frame, r) : NULL;
+    if (x->baselines[frame].failed) {
+        x->baselines[frame].failed = false;
+        make_baseline(p, f, seed);
+    } else if (is_young ? seed % 4 != 0 : percent < SWEPT_PERCENT) {
+        muster_plan_sweep(p, f, seed, seed - seed / 4 - 1);
+    } else if (percent < SWEPT_PERCENT + BLIND_PERCENT) {
+        return false;
+    } else if (from) {
+        muster_plan_extend(p, f, from->plan, from->events, seed);
+    } else if (muster_random_below(r, 2) == 0 || !muster_fuzz_continue_near_miss(x, i, seed)) {
+        muster_plan_adapt(p, f, seed);
+    }
+    return true;
+}
+
 static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
 {
     struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
     const uint32_t frame = x->frame_of[i] = muster_turns_choose(x->turns, x->frame_count, seed);
+    if (x->frames[frame].baseline && make_adaptive(x, i, seed, &r))
+        return;
     const struct muster_fuzz_kept *from =
-        muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
+        !x->request.unguided && muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
     if (!from) {
         muster_plan_draw(&x->plans[i], &x->frames[frame], seed);
         return;
@@ -71,8 +116,11 @@ static void clear_round(struct muster_fuzz *x)
 /* Create the next inputs of this shard. False if none are left. */
 static bool make_round(struct muster_fuzz *x)
 {
+    uint32_t size = MUSTER_FUZZ_ROUND;
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        size = x->frames[i].real_programs ? SLOW_ROUND : size;
     clear_round(x);
-    while (x->count < MUSTER_FUZZ_ROUND && x->next <= x->request.last) {
+    while (x->count < size && x->next <= x->request.last) {
         uint64_t seed = x->next++;
         if (shard_of(x, seed) != x->request.shard)
             continue;
@@ -178,6 +226,11 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i)
         return;
     muster_plan_copy(place->plan, &x->plans[i]);
     place->frame = x->frame_of[i];
+    if (x->frames[place->frame].baseline) {
+        if (!place->events)
+            place->events = muster_memory_need(sizeof *place->events);
+        *place->events = x->told[i].observed.events;
+    }
     x->kept_count++;
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
@@ -212,12 +265,20 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         struct muster_turns *frame = &x->turns[x->frame_of[i]];
         muster_turns_charge(frame, x->results[i].events);
         frame->exercised |= x->results[i].code != MUSTER_REPORT_PASSED || told->exercised;
+        frame->tried |= told->tried;
+        for (uint32_t k = 0; k < MUSTER_TURNS_NOTES; k++)
+            frame->notes[k] |= told->notes[k];
     }
     for (uint32_t k = 0; k < told->judged_count; k++)
         muster_fuzz_add_judged(x, told->judged[k]);
     for (uint32_t k = 0; k < told->fresh_count; k++)
         fresh += muster_coverage_add(&x->coverage, told->fresh[k]);
     x->cells += fresh;
+    x->coverage.tried |= told->tried;
+    if (x->plans[i].scenario && x->results[i].code == MUSTER_REPORT_PASSED) {
+        fresh += muster_features_merge(&x->features, &told->features);
+        muster_fuzz_keep_near_misses(x, i);
+    }
     muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
@@ -263,6 +324,30 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
 
 /* ---- a campaign ---- */
 
+/* Run each scenario that needs a baseline, as it is and with its own first seed. */
+static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
+{
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    x->learns = true;
+    for (uint32_t i = 0; i < x->frame_count && end == MUSTER_JOBS_DONE; i++) {
+        struct muster_plan_frame *f = &x->frames[i];
+        f->unguided = x->request.unguided;
+        if (!f->adapts || f->unguided || x->next > x->request.last)
+            continue;
+        x->count = 1;
+        x->frame_of[0] = i;
+        make_baseline(&x->plans[0], f, 0);
+        memset(&x->told[0], 0, sizeof x->told[0]);
+        end = muster_fuzz_run(x);
+        x->baselines[i].observed = x->told[0].observed;
+        x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
+        f->baseline = &x->baselines[i].observed;
+        x->turns[i].unused = ~plan_relevant(f->base, f);
+    }
+    x->learns = false;
+    return end;
+}
+
 /* Run the inputs and findings of earlier campaigns once, before anything else. */
 static enum muster_jobs_end run_files(struct muster_fuzz *x, char *const *paths, size_t count)
 {
@@ -301,14 +386,24 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     const uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
     x->next = next > x->request.first ? next : x->request.first;
     x->started = muster_runner_now();
-    enum muster_jobs_end end = run_files(x, paths, count);
+    x->baselines = muster_memory_need(x->frame_count * sizeof *x->baselines);
+    enum muster_jobs_end end = run_baselines(x);
+    if (end == MUSTER_JOBS_DONE)
+        end = run_files(x, paths, count);
     x->runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->draws = true;
     while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
         end = run_round(x);
-    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++)
+    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++) {
         free(x->kept[i].plan);
+        free(x->kept[i].events);
+    }
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        x->frames[i].baseline = NULL;
+    for (uint32_t i = 0; i < MUSTER_ROLLBACK_KINDS; i++)
+        free(x->near_misses[i].plan);
+    free(x->baselines);
     clear_round(x);
     muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
     muster_subprocess_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);

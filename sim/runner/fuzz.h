@@ -10,6 +10,9 @@
 
 #include "core/base/crc32c.h"
 #include "sim/coverage/coverage.h"
+#include "sim/coverage/event_order.h"
+#include "sim/coverage/rollbacks.h"
+#include "sim/fuzz/baseline.h"
 #include "sim/fuzz/plan.h"
 #include "sim/fuzz/turns.h"
 #include "sim/runner/jobs.h"
@@ -35,6 +38,7 @@ struct muster_fuzz_request {
     uint32_t shard, shards;
     uint32_t jobs;
     bool stops_at_first; /* the first failure ends the campaign */
+    bool unguided;       /* random inputs only: no baseline, patterns or mutation */
 };
 
 /* A number for a property, made from its name. Pointers do not work here, because every load of a
@@ -52,11 +56,31 @@ struct muster_fuzz_told {
     bool exercised;                              /* see muster_exercised_any */
     uint32_t judged_count; /* properties that the scenario names and the run has checked */
     uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
+    uint64_t tried;                     /* see muster_coverage_tried */
+    bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
+    /* Only if the frame adapts: */
+    struct muster_features features;
+    struct muster_rollbacks rollbacks;
+    struct muster_baseline observed; /* only `events`, unless the run is the baseline */
 };
 
 struct muster_fuzz_kept {
     struct muster_plan *plan;
+    struct muster_event_sample *events; /* of its run, if the frame has a baseline */
     uint32_t frame;
+};
+
+/* The latest run with one kind of rollback. */
+struct muster_fuzz_near_miss {
+    struct muster_plan *plan; /* null: there was none */
+    muster_time at;
+    uint64_t runs; /* that had this kind */
+    uint32_t frame, tries_left;
+};
+
+struct muster_fuzz_baseline {
+    struct muster_baseline observed;
+    bool failed; /* and has yet to be repeated as an input, which reports it */
 };
 
 /* Failures with one signature. The input is written at once, and shrunk after the round. */
@@ -105,6 +129,9 @@ struct muster_fuzz {
     uint64_t kept_count; /* in total; `kept` has the newest */
     struct muster_coverage coverage;
     uint32_t cells;
+    struct muster_features features;
+    struct muster_fuzz_near_miss near_misses[MUSTER_ROLLBACK_KINDS];
+    struct muster_fuzz_baseline *baselines; /* of each frame */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
     uint32_t settled;             /* findings that have been shrunk */
@@ -120,6 +147,7 @@ struct muster_fuzz {
     uint64_t others; /* files with other clusters that passed */
     muster_dur simulated;
     uint64_t next;     /* number of the next input to create */
+    bool learns;       /* the round has baselines, whose results are not merged */
     bool draws;        /* the round has new inputs, not files */
     muster_time noted; /* when `next` was last written to the corpus */
     int code;
@@ -138,6 +166,11 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
 void muster_fuzz_merge(struct muster_fuzz *x);
 /* True if time is up, or if the one failure that was asked for is found. */
 bool muster_fuzz_is_over(const struct muster_fuzz *x);
+
+/* fuzz_near_misses.c: remember the rollbacks of an input of the round that passed. */
+void muster_fuzz_keep_near_misses(struct muster_fuzz *x, uint32_t input);
+/* Make an input of the round, whose frame is set, from a rare one. False if none is left. */
+bool muster_fuzz_continue_near_miss(struct muster_fuzz *x, uint32_t input, uint64_t seed);
 
 /* fuzz_files.c. Errors go to `say`; functions that return int return an exit code.
  * Write a plan into the corpus folder, unless it is there already. */

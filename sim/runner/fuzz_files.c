@@ -44,7 +44,8 @@ static uint64_t hash_of(const char *text)
 
 int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan *p)
 {
-    char path[PATH_SIZE], text[MUSTER_PLAN_TEXT_MAX];
+    static char text[MUSTER_PLAN_TEXT_MAX];
+    char path[PATH_SIZE];
     if (!x->request.corpus)
         return 0;
     muster_plan_write(p, text);

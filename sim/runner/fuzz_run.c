@@ -18,15 +18,67 @@ struct watch {
     struct muster_coverage_watch coverage;
     struct muster_signature signature;
     struct muster_run_log *log; /* null: the input is run once */
+    const struct muster_plan *plan;   /* null: the input has no frame that adapts */
+    const struct muster_world *world; /* null: nothing has been observed */
+    bool *notes;
+    struct muster_event_sample *events;
+    struct muster_order_watch order;
+    struct muster_rollback_watch rollbacks;
+    struct muster_baseline_watch baseline;
 };
+
+static void observe(struct watch *x, const struct muster_world *w, const struct muster_record *r)
+{
+    const struct muster_plan *p = x->plan;
+    if (r->process >= p->scenario->members || (p->trigger && p->trigger(r->kind) != r->kind))
+        return;
+    x->world = w;
+    if (x->baseline.result)
+        muster_baseline_record(&x->baseline, w, r);
+    const uint32_t class = muster_event_class(r, p->scenario->process->message_names);
+    if (class == 0)
+        return;
+    muster_order_record(&x->order, r, class);
+    if (!x->baseline.real_programs && p->scenario->luck_count == 0) /* else runs cannot branch */
+        muster_rollback_record(&x->rollbacks, r, class);
+    if (r->time >= p->first && r->time < p->calm && muster_plan_can_wait_for(p, r->kind))
+        muster_sample_add(x->events, r, class);
+}
+
+static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t input)
+{
+    struct muster_fuzz_told *told = &x->told[input];
+    memset(told->notes, 0, sizeof told->notes);
+    watch->notes = told->notes;
+    if (!x->plans[input].scenario || x->request.unguided)
+        return;
+    memset(&told->features, 0, sizeof told->features);
+    memset(&told->observed, 0, sizeof told->observed);
+    memset(&told->rollbacks, 0, sizeof told->rollbacks);
+    watch->plan = &x->plans[input];
+    watch->events = &told->observed.events;
+    watch->events->random.state = watch->plan->seed;
+    watch->order.features = &told->features;
+    watch->rollbacks.result = &told->rollbacks;
+    watch->order.salt = watch->rollbacks.salt = x->frame_of[input];
+    watch->order.reads_text = x->frames[x->frame_of[input]].real_programs;
+    watch->baseline.result = x->learns ? &told->observed : NULL;
+    watch->baseline.until = watch->plan->calm;
+    watch->baseline.real_programs = watch->order.reads_text;
+}
 
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct watch *x = cookie;
     if (x->log)
         muster_run_log_keep(x->log, w, r);
+    if (x->plan)
+        observe(x, w, r);
     if (r->kind < MUSTER_EVENT_WORLD)
         return; /* most records are inputs and effects, which coverage and signature ignore */
+    const uint32_t note = (uint32_t)r->kind - MUSTER_EVENT_NOTE - MUSTER_NOTE_CUSTOM;
+    if (note < MUSTER_TURNS_NOTES)
+        x->notes[note] = true;
     muster_coverage_record(&x->coverage, w, r);
     muster_signature_record(&x->signature, r);
 }
@@ -47,16 +99,18 @@ static void report_judged(struct muster_fuzz_told *told, const struct muster_sce
                 muster_fuzz_property_key(s->properties[i].property);
 }
 
-static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint64_t number,
-                         struct muster_fuzz_told *told, struct muster_run_result *result)
+static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint32_t input,
+                         struct muster_run_result *result)
 {
+    struct muster_fuzz_told *told = &x->told[input];
     struct watch watch;
     struct muster_verdict v = {.code = MUSTER_RUN_INTERNAL};
     memset(&watch, 0, sizeof watch);
     watch.coverage.seen = &x->coverage;
     watch.coverage.fresh = told->fresh;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
-    const bool is_checked = number % CHECKED_EVERY == 1;
+    start_observing(&watch, x, input);
+    const bool is_checked = x->plans[input].seed % CHECKED_EVERY == 1;
     watch.log = is_checked || muster_runner_confirms(s) ? &x->runner.log : NULL;
     muster_run_log_begin(&x->runner.log, 1);
     muster_arena_reset(&x->runner.first, POISON);
@@ -68,9 +122,14 @@ static void run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint6
         return;
     }
     muster_run_result_set(result, &v);
+    if (x->learns)
+        return;
     report_judged(told, s, &v);
     if (x->runner.goals)
         muster_goals_add(x->runner.goals, &x->runner.first);
+    if (watch.world)
+        muster_order_finish(&watch.order, watch.world);
+    told->tried = muster_coverage_tried(&x->runner.first, s);
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&watch.signature, s, result->property, result->text,
                                told->signature);
@@ -95,7 +154,7 @@ static void run_input(void *cookie, uint64_t index, struct muster_run_result *re
                                d.count > 0 ? d.at[0].text : "");
         return;
     }
-    run_scenario(x, s, x->plans[index].seed, &x->told[index], result);
+    run_scenario(x, s, (uint32_t)index, result);
     muster_scenario_free(s);
 }
 
@@ -113,6 +172,8 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     struct muster_fuzz *x = cookie;
     x->results[result->seed] = *result;
     x->done[result->seed] = true;
+    if (x->learns)
+        return;
     x->runs++;
     x->events += result->events;
     x->simulated += result->simulated;
@@ -133,6 +194,7 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
         ranges[n - 1].last = i;
         x->told[i].fresh_count = x->told[i].judged_count = 0;
         x->told[i].signature[0] = 0;
+        x->told[i].tried = 0;
     }
     memset(x->done, 0, sizeof x->done);
     x->merged = 0;

@@ -8,6 +8,7 @@ runner_sources = files(
   'fuzz.c',
   'fuzz_confirm.c',
   'fuzz_files.c',
+  'fuzz_near_misses.c',
   'fuzz_run.c',
   'fuzz_shrink.c',
   'guards.c',

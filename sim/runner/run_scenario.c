@@ -217,6 +217,9 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         run_once(&r->first, POISON_FIRST, s, seed, heard ? on_record : NULL, &audience, &v, result);
     if (ran)
         muster_run_result_set(result, &v);
+    if (ran && r->coverage) /* other workers share it */
+        __atomic_fetch_or(&r->coverage->tried, muster_coverage_tried(&r->first, s),
+                          __ATOMIC_RELAXED);
     if (ran && r->deeds) {
         muster_world_entries(&r->first, r->deeds);
         muster_vacuity_add(&r->first, r->deeds + s->entry_count);

@@ -160,8 +160,12 @@ static void offer_duration(struct search *s, muster_dur duration)
     const struct muster_doc *node = muster_doc_get(s->best.root, "duration");
     edits[count++] = (struct muster_doc_edit){node, muster_doc_of_duration(duration, &m)};
     for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next) {
+        const struct muster_doc *until = muster_doc_get(one, "until");
+        muster_time last = 0;
         if (count < ITEMS && time_of(one) >= duration)
             edits[count++] = (struct muster_doc_edit){one, NULL};
+        else if (count < ITEMS && shrink_read_duration(until, &last) && last > duration)
+            edits[count++] = (struct muster_doc_edit){until, muster_doc_of_duration(duration, &m)};
     }
     shrink_offer(s, edits, count, s->best.try.seed);
     muster_memory_free(&m);
@@ -260,7 +264,8 @@ static void offer_at(struct search *s, const struct muster_doc *item, muster_tim
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     muster_doc_append(one, "at", muster_doc_of_duration(at, &m), &m);
     for (const struct muster_doc *child = item->first; child; child = child->next)
-        if (!muster_word_is_one_of(child->key, timing))
+        if (!muster_word_is_one_of(child->key, timing) &&
+            !(shrink_waits(item) && strcmp(child->key, "until") == 0))
             muster_doc_append(one, child->key, child, &m);
     shrink_offer_edit(s, item, one);
     muster_memory_free(&m);

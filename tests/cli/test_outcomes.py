@@ -81,7 +81,7 @@ class Outcomes(ScriptCase):
     def test_one_good_file_does_not_carry_a_campaign(self):
         self.model(ONE_LEADS, NAMED, "fuzz: {faults: [pause]}", name="good.yaml")
         for script, line, code, text in [("", NAMED, 2, "x (not exercised)"),
-                                         ("--" * 5000, NAMED, 65, "8 KiB"),
+                                         ("", "fuzz: {faults: [twin]}", 65, "is left out"),
                                          ("", "expect_failure: one_leader", 0, "is left out")]:
             self.model(script, line)
             self.assertIn(text, self.said("fuzz good.yaml x.yaml --runs 8", code))

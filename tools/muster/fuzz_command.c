@@ -159,6 +159,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         check_exercised(c);
     if (c->quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
         return;
+    if (x->failed == 0)
+        muster_fuzz_print_untried(c);
     printf("%s%" PRIu64 " runs, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64
            " failed in %u %s\n",
            end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs, simulated, wall,

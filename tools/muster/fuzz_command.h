@@ -24,6 +24,10 @@ struct muster_fuzz_command {
 extern const struct muster_option muster_fuzz_options[];
 int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
 
+/* fuzz_untried.c: for each scenario, print the faults that never had an effect and the events that
+ * never happened. */
+void muster_fuzz_print_untried(const struct muster_fuzz_command *c);
+
 /* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
  * random and stock configs. Returns 0, or an exit code after a message. */
 int muster_fuzz_make_frames(struct muster_fuzz_command *c);

@@ -17,6 +17,7 @@ enum {
     OPT_RUNS,
     OPT_TIME,
     OPT_FIRST,
+    OPT_UNGUIDED,
     OPT_NO_BRANCHES,
     OPT_JOBS,
     OPT_CORPUS,
@@ -40,6 +41,8 @@ const struct muster_option muster_fuzz_options[] = {
                   "run for this long, such as 10m [60s, unless --seeds or --runs]; "
                   "'virtual': run programs in virtual time"},
     [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
+    [OPT_UNGUIDED] = {"--unguided", NULL,
+                      "use purely random faults, without learning or mutation, for comparison"},
     [OPT_NO_BRANCHES] = {"--no-branches", NULL, "do nothing; accepted for compatibility"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]", "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage"},
@@ -127,6 +130,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         c->coverage = value;
     if (i == OPT_REAL)
         c->time = MUSTER_TIME_DAEMONS;
+    r->unguided |= i == OPT_UNGUIDED;
     c->quiet |= i == OPT_QUIET;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster run`, and writes the result files that they name. */
-#include "reports/coverage_report.h"
-#include "sim/runner/jobs.h"
 #include "tools/muster/run_options.h"
+#include "reports/coverage_report.h"
+#include "sim/fuzz/plan.h"
+#include "sim/runner/jobs.h"
 #include "tools/muster/scenario_file.h"
 
 #include <errno.h>
@@ -326,5 +327,9 @@ static const char *const *own_notes(const struct muster_suite *suite)
 void muster_run_print_coverage(FILE *out, const struct muster_coverage *coverage,
                                const struct muster_suite *suite)
 {
+    uint64_t faults = 0;
+    for (uint32_t i = 0; i < suite->count; i++)
+        faults |= suite->at[i].scenario ? muster_plan_faults(suite->at[i].scenario) : 0;
     muster_coverage_table(out, coverage, own_notes(suite));
+    muster_coverage_list_faults(out, "never tried:", faults & ~coverage->tried);
 }

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Inputs that are scaled to a system's baseline and aimed at its events. Every function needs a
+ * frame with a baseline. Parameters are named as in plan_inside.h. */
+#ifndef MUSTER_SIM_FUZZ_ADAPTIVE_H
+#define MUSTER_SIM_FUZZ_ADAPTIVE_H
+
+#include "sim/fuzz/baseline.h"
+#include "sim/fuzz/plan.h"
+
+/* ---- adaptive.c ---- */
+
+/* Generate input number `seed`: varied network conditions, and faults just after events. */
+void muster_plan_adapt(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed);
+/* Mutate *from, whose run had these events. Mostly the run's seed is kept, so that it repeats up to
+ * the event at which a new fault strikes. */
+void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f,
+                        const struct muster_plan *from, const struct muster_event_sample *events,
+                        uint64_t seed);
+/* Repeat the run of *from until about `at`, and continue with another seed. Not for real programs,
+ * or for a scenario with spans of `luck`. */
+void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f,
+                        const struct muster_plan *from, muster_time at, uint64_t seed);
+/* Add faults of a few kinds at events like those of the baseline. */
+void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t count,
+                    struct muster_random *r);
+
+/* ---- sweep.c ---- */
+
+/* Generate an input with one long fault. Consecutive steps isolate, pause and crash the leader and
+ * each kind of node, then try each other kind of fault, and then start over. */
+void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed,
+                       uint64_t step);
+
+/* ---- scaled_faults.c ---- */
+
+/* The allowed faults that act on something the baseline used; all allowed ones if none does. */
+uint64_t plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f);
+muster_dur plan_round_trip(const struct muster_plan_frame *f);
+/* One of the system's timeouts, more often a long one. */
+muster_dur draw_timeout(const struct muster_plan_frame *f, struct muster_random *r);
+/* A duration in that range, or the nearest that the scenario's `length` allows. */
+muster_dur draw_bounded(const struct muster_plan_frame *f, muster_dur low, muster_dur high,
+                        struct muster_random *r);
+/* The following fill e->what for e->fault, and return false if they cannot.
+ * A partition of `side` from `others`, and from Redis if that is used. */
+bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+               struct muster_member_set side, struct muster_member_set others, bool inbound);
+/* Random conditions on the links between two ends. */
+bool entry_degrade(struct muster_plan_entry *e, const struct muster_plan_frame *f, const char *a,
+                   const char *b, struct muster_random *r);
+/* Any fault of a node. peer: the other end for a network fault, or MUSTER_NOBODY. */
+bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
+               const struct muster_plan_frame *f, uint32_t node, uint32_t peer,
+               struct muster_random *r);
+/* The nodes from which one may be cut off: the others that faults may hit, else all others. */
+struct muster_member_set plan_others(const struct muster_plan_frame *f, uint32_t node);
+
+static inline struct muster_member_set plan_only(uint32_t node)
+{
+    struct muster_member_set set = {{0}};
+    muster_member_set_add(&set, node);
+    return set;
+}
+
+#endif

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the fuzzer learns by watching runs: a sample of the events of every run, and the timing of
+ * the baseline, a run without added faults. Results hold no pointers and are valid after each
+ * record, so they can be shared with a worker that may crash. */
+#ifndef MUSTER_SIM_FUZZ_BASELINE_H
+#define MUSTER_SIM_FUZZ_BASELINE_H
+
+#include "core/random.h"
+#include "sim/world.h"
+
+#define MUSTER_SAMPLE_CLASSES   32 /* further classes share these places */
+#define MUSTER_SAMPLE_PER_CLASS 6
+#define MUSTER_BASELINE_KEYS    8
+
+struct muster_sampled_event {
+    muster_time at;
+    uint16_t kind, node;
+    uint16_t peer; /* the other end of a message, or MUSTER_NOBODY */
+};
+
+/* A reservoir sample for each muster_event_class, so that heartbeats do not crowd out rare events.
+ * Empty when zeroed. */
+struct muster_event_sample {
+    struct muster_random random;
+    uint32_t count;
+    struct {
+        uint32_t class, seen;
+        struct muster_sampled_event event[MUSTER_SAMPLE_PER_CLASS];
+    } at[MUSTER_SAMPLE_CLASSES];
+};
+
+void muster_sample_add(struct muster_event_sample *s, const struct muster_record *r,
+                       uint32_t class);
+/* A random event of a random class; null if the sample is empty. */
+const struct muster_sampled_event *muster_sample_pick(const struct muster_event_sample *s,
+                                                      struct muster_random *r);
+
+/* A histogram with a bucket for each power of two. */
+struct muster_durations {
+    uint64_t used; /* a bit for each bucket */
+    uint32_t count[64];
+    muster_dur longest[64];
+};
+
+/* The longest value in the median's bucket, and the longest of all; 0 if there are none. */
+muster_dur muster_durations_median(const struct muster_durations *d);
+muster_dur muster_durations_longest(const struct muster_durations *d);
+
+struct muster_baseline {
+    struct muster_event_sample events;
+    struct muster_durations round_trips;
+    /* Timers that were set, whether or not they fired, and TTLs in Redis. The timers of real
+     * programs are not visible, so their silences stand in. */
+    struct muster_durations timeouts;
+    muster_time settled; /* when start-up was over */
+    muster_time last_traffic;
+    bool sends, uses_store, uses_disk, uses_health, has_leader;
+    uint32_t key_count;
+    char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */
+};
+
+/* The observer of a baseline. Zero it and *result, and set the first three fields. */
+struct muster_baseline_watch {
+    struct muster_baseline *result; /* all but `events` is filled */
+    muster_time until;              /* the end of the period for faults */
+    bool real_programs;
+
+    uint32_t replies;
+    struct {
+        muster_time last_step, asked; /* asked: 1 + the time of an unanswered send; 0: none */
+        uint64_t notes;               /* the kinds that it has emitted, modulo 64 */
+        bool answers;                 /* it is reacting to a message, so it may expect no reply */
+    } node[MUSTER_PROCESSES_MAX];
+};
+
+/* Take a record of a node into account. */
+void muster_baseline_record(struct muster_baseline_watch *x, const struct muster_world *w,
+                            const struct muster_record *r);
+
+#endif

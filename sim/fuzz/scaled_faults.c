@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Single faults that fit the baseline: its time scales, and the resources that it uses. */
+#include "sim/fuzz/adaptive.h"
+#include "sim/fuzz/plan_inside.h"
+
+#define REORDER_FACTOR 10 /* a reordered datagram takes up to so many times the latency */
+
+uint64_t plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    const struct muster_baseline *b = f->baseline;
+    uint64_t unused = b->uses_health ? 0 : FAULT(HEALTH);
+    if (!b->uses_store)
+        unused |= STORE_FAULTS | (f->real_programs ? 0 : FAULT(RESET) | FAULT(RESET_SILENT));
+    if (!b->uses_disk)
+        unused |= DISK_FAULTS;
+    const uint64_t relevant = p->allowed & (~unused | f->bounds.often);
+    return relevant ? relevant : p->allowed;
+}
+
+/* ---- time scales ---- */
+
+muster_dur plan_round_trip(const struct muster_plan_frame *f)
+{
+    const struct muster_latency *usual = &f->scenario->datagram.latency;
+    /* This is too low after a broadcast, whose first answer counts. */
+    const muster_dur seen = muster_durations_median(&f->baseline->round_trips);
+    return muster_time_max(muster_time_max(seen, usual->min + usual->max),
+                           100 * MUSTER_MICROSECOND);
+}
+
+muster_dur draw_timeout(const struct muster_plan_frame *f, struct muster_random *r)
+{
+    const struct muster_durations *d = &f->baseline->timeouts;
+    if (d->used == 0 || one_in(r, 8)) /* some timers are only set after a fault */
+        return f->base->pace;
+    const uint32_t a = draw_bit(r, d->used), b = draw_bit(r, d->used);
+    return muster_time_max(d->longest[a > b ? a : b], plan_round_trip(f));
+}
+
+muster_dur draw_bounded(const struct muster_plan_frame *f, muster_dur low, muster_dur high,
+                        struct muster_random *r)
+{
+    const muster_dur length = draw_length(r, low, high);
+    if (!plan_sets(f, "length"))
+        return length;
+    return muster_time_min(muster_time_max(length, f->bounds.shortest), f->bounds.longest);
+}
+
+/* ---- the network ---- */
+
+struct muster_member_set plan_others(const struct muster_plan_frame *f, uint32_t node)
+{
+    const bool is_alone = muster_member_set_count(plan_members(f)) == 1;
+    return muster_member_set_without(is_alone ? muster_member_set_first(f->members)
+                                              : plan_members(f),
+                                     plan_only(node));
+}
+
+bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+               struct muster_member_set side, struct muster_member_set others, bool inbound)
+{
+    char near[MUSTER_PLAN_WHAT_MAX], far[MUSTER_PLAN_WHAT_MAX - 72];
+    struct muster_text a = muster_text_in(near, sizeof near), b = muster_text_in(far, sizeof far);
+    const bool store = f->baseline->uses_store || muster_member_set_count(others) == 0;
+    plan_put_side(&a, f, side, false);
+    plan_put_side(&b, f, others, store);
+    const char *rest = !muster_text_is_cut(&b) ? far : store ? "[all, store]" : "[all]";
+    return write_what(e, "partition: [%s, %s]%s", inbound ? rest : near, inbound ? near : rest,
+                      e->fault == MUSTER_FAULT_PARTITION ? "" : ", one_way: true");
+}
+
+/* Cut one link, isolate the node, or give it some company. */
+static bool draw_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f, uint32_t node,
+                     uint32_t peer, struct muster_random *r)
+{
+    struct muster_member_set side = plan_only(node), others = plan_others(f, node);
+    const unsigned shape = below(r, 4);
+    if (shape == 0 && peer != MUSTER_NOBODY)
+        others = plan_only(peer);
+    for (uint32_t i = 0; shape >= 2 && i < f->members; i++) {
+        if (i == peer || !muster_member_set_has(others, i) || !one_in(r, 3))
+            continue;
+        muster_member_set_remove(&others, i);
+        if (shape == 2 && muster_member_set_has(plan_members(f), i)) /* else it reaches both */
+            muster_member_set_add(&side, i);
+    }
+    return entry_cut(e, f, side, others, one_in(r, 2));
+}
+
+bool entry_degrade(struct muster_plan_entry *e, const struct muster_plan_frame *f, const char *a,
+                   const char *b, struct muster_random *r)
+{
+    /* Delayed packets must arrive early in the quiet period. */
+    const muster_dur limit = f->base->duration / 12, trip = plan_round_trip(f);
+    const muster_dur timeout = draw_timeout(f, r);
+    const bool is_lossy = strcmp(b, "store") != 0, datagrams = is_lossy && !f->real_programs;
+    /* On a fast link with stragglers, a whole exchange can overtake one message. */
+    const bool has_stragglers = datagrams && !one_in(r, 4);
+    const muster_dur high = muster_time_min(has_stragglers ? draw_length(r, trip / 8, trip)
+                                                           : draw_length(r, trip, timeout),
+                                            limit);
+    struct plan_line o = {e->what, sizeof e->what, 0};
+    plan_append(&o, "link: %s-%s, latency: %s..%s", a, b,
+                plan_length(high / 16 / MUSTER_MICROSECOND * MUSTER_MICROSECOND).text,
+                plan_length(high).text);
+    if (has_stragglers || one_in(r, 2)) {
+        const muster_dur tail = muster_time_min(draw_length(r, timeout / 3, 3 * timeout), limit);
+        plan_append(&o, ", tail: {share: %u%%, max: %s}",
+                    datagrams ? 10 + below(r, 50) : 1 + below(r, 5), plan_length(tail).text);
+    }
+    if (is_lossy && !one_in(r, 4))
+        plan_append(&o, ", loss: %u%%", 1 + below(r, datagrams ? 30 : 10));
+    if (datagrams && one_in(r, 3))
+        plan_append(&o, ", duplicate: %u%%", 1 + below(r, 40));
+    if (datagrams && high * REORDER_FACTOR <= limit && one_in(r, 3))
+        plan_append(&o, ", reorder: %u%%", 1 + below(r, 50));
+    return o.used > 0;
+}
+
+/* ---- any fault ---- */
+
+bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
+               const struct muster_plan_frame *f, uint32_t node, uint32_t peer,
+               struct muster_random *r)
+{
+    const struct muster_baseline *b = f->baseline;
+    const struct muster_member_set others = plan_others(f, node);
+    const uint32_t count = muster_member_set_count(others);
+    if (peer >= f->members || !muster_member_set_has(others, peer))
+        peer = count > 0 ? muster_member_set_at(others, below(r, count)) : MUSTER_NOBODY;
+    if (e->fault == MUSTER_FAULT_PARTITION || e->fault == MUSTER_FAULT_PARTITION_ONE_WAY)
+        return draw_cut(e, f, node, peer, r);
+    if (e->fault == MUSTER_FAULT_LINK) {
+        const bool store = peer == MUSTER_NOBODY || (b->uses_store && (!b->sends || one_in(r, 2)));
+        return entry_degrade(e, f, f->names[node], store ? "store" : f->names[peer], r);
+    }
+    if (e->fault == MUSTER_FAULT_STORE_EVICT && b->key_count > 0)
+        return write_what(e, "store: evict, key: \"%s\"", b->key[below(r, b->key_count)]);
+    struct muster_plan_frame aimed = *f;
+    aimed.bounds.named = plan_only(node);
+    return entry_draw_what(e, p, &aimed, r);
+}

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The first inputs of a campaign: the single faults that a person would try first. */
+#include "sim/fuzz/adaptive.h"
+#include "sim/fuzz/plan_inside.h"
+
+#define PER_KIND 3 /* nodes of one kind; any of them may have a role that muster cannot see */
+#define LEADER   MUSTER_MEMBERS_MAX /* in place of a node */
+
+enum move {
+    PARTIAL_CUT, /* one other kind of node, such as the clients, still reaches the victim */
+    PAUSE,
+    ISOLATE,
+    CRASH,
+    REBOOT, /* back before anyone notices */
+    OTHER,
+};
+static const uint8_t fault_of[OTHER] = {MUSTER_FAULT_PARTITION, MUSTER_FAULT_PAUSE,
+                                        MUSTER_FAULT_PARTITION, MUSTER_FAULT_CRASH,
+                                        MUSTER_FAULT_CRASH};
+
+struct step {
+    uint8_t move, fault;
+    uint16_t node;
+};
+
+struct steps {
+    uint32_t count;
+    struct step at[(MUSTER_MEMBERS_MAX + 1) * OTHER + MUSTER_FAULT_COUNT];
+};
+
+/* Nodes are of one kind if their names differ only in a final number, as those of a group do. */
+static size_t stem_length(const char *name)
+{
+    size_t length = strlen(name);
+    while (length > 0 && name[length - 1] >= '0' && name[length - 1] <= '9')
+        length--;
+    return length;
+}
+
+static struct muster_member_set kind_of(const struct muster_plan_frame *f, uint32_t node)
+{
+    struct muster_member_set kind = {{0}};
+    const size_t length = stem_length(f->names[node]);
+    for (uint32_t i = 0; i < f->members; i++)
+        if (stem_length(f->names[i]) == length && memcmp(f->names[i], f->names[node], length) == 0)
+            muster_member_set_add(&kind, i);
+    return kind;
+}
+
+/* Groups are usually servers, and the nodes before them their clients. */
+static uint32_t first_server(const struct muster_plan_frame *f)
+{
+    return f->scenario->group_count > 0 ? f->scenario->groups[0].first : 0;
+}
+
+static struct muster_member_set other_kinds(const struct muster_plan_frame *f, uint32_t node)
+{
+    return muster_member_set_without(plan_others(f, node), kind_of(f, node));
+}
+
+static void add_moves(struct steps *s, const struct muster_plan *p, uint32_t node, enum move first)
+{
+    for (uint8_t move = (uint8_t)first; move < OTHER; move++)
+        if (p->allowed >> fault_of[move] & 1)
+            s->at[s->count++] = (struct step){move, fault_of[move], (uint16_t)node};
+}
+
+static void list_steps(struct steps *s, const struct muster_plan *p,
+                       const struct muster_plan_frame *f)
+{
+    if (f->baseline->has_leader && is_everybody(f))
+        add_moves(s, p, LEADER, PAUSE);
+    struct muster_member_set left = plan_members(f);
+    for (uint32_t rank = 0; rank < PER_KIND; rank++) {
+        struct muster_member_set due = left;
+        for (uint32_t i = 0; i < f->members; i++) {
+            const uint32_t node = (i + first_server(f)) % f->members;
+            if (!muster_member_set_has(due, node))
+                continue;
+            const bool has_clients =
+                node >= first_server(f) && muster_member_set_count(other_kinds(f, node)) > 0;
+            add_moves(s, p, node, has_clients ? PARTIAL_CUT : PAUSE);
+            due = muster_member_set_without(due, kind_of(f, node));
+            muster_member_set_remove(&left, node);
+        }
+    }
+    if (plan_relevant(p, f) & FAULT(STORE_CRASH))
+        s->at[s->count++] = (struct step){REBOOT, MUSTER_FAULT_STORE_CRASH, 0};
+    const uint64_t rest =
+        plan_relevant(p, f) & ~(FAULT(PARTITION) | FAULT(PAUSE) | FAULT(CRASH) | FAULT(RESTART));
+    for (uint32_t fault = 0; fault < MUSTER_FAULT_COUNT; fault++)
+        if (rest >> fault & 1)
+            s->at[s->count++] = (struct step){OTHER, (uint8_t)fault, 0};
+}
+
+static bool write_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f, struct step s,
+                      struct muster_random *r)
+{
+    struct muster_member_set spared = {{0}};
+    if (s.node == LEADER)
+        return write_what(e, "partition: [[leader], [followers%s]]",
+                          f->baseline->uses_store ? ", store" : "");
+    if (s.move == PARTIAL_CUT) {
+        const struct muster_member_set others = other_kinds(f, s.node);
+        const uint32_t one =
+            muster_member_set_at(others, below(r, muster_member_set_count(others)));
+        spared = first_server(f) > 0 ? muster_member_set_first(first_server(f)) : kind_of(f, one);
+    }
+    return entry_cut(e, f, plan_only(s.node),
+                     muster_member_set_without(plan_others(f, s.node), spared), false);
+}
+
+/* Start soon after start-up. The timeout that matters may not show in the baseline, so take most of
+ * the time there is, even if the known ones are short. */
+static void draw_period(struct muster_plan_entry *e, const struct muster_plan *p,
+                        const struct muster_plan_frame *f, struct muster_random *r)
+{
+    const muster_time from = muster_time_max(p->first, f->baseline->settled);
+    const muster_dur timeout = muster_durations_longest(&f->baseline->timeouts);
+    const muster_dur room = muster_time_min(muster_time_since(p->calm, from),
+                                            muster_time_max(f->bounds.longest, 5 * timeout));
+    const muster_time at = from + muster_random_between(r, room / 32, room / 6);
+    e->at = at / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+    if (plan_fault_lasts(e->fault))
+        e->lasts = draw_bounded(f, muster_time_max(room / 2, 2 * timeout), room / 6 * 5, r);
+}
+
+static void add_step(struct muster_plan *p, const struct muster_plan_frame *f, struct step s,
+                     struct muster_random *r)
+{
+    struct muster_plan_entry *e = &p->entry[p->count];
+    *e = (struct muster_plan_entry){.fault = s.fault};
+    draw_period(e, p, f, r);
+    if (s.move == REBOOT)
+        e->lasts = draw_bounded(f, plan_round_trip(f), 10 * plan_round_trip(f), r);
+    if (s.move == OTHER || s.fault == MUSTER_FAULT_STORE_CRASH)
+        p->count += entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
+    else if (s.fault == MUSTER_FAULT_PARTITION)
+        p->count += write_cut(e, f, s, r);
+    else
+        p->count += write_what(e, "%s: %s", muster_fault_names[s.fault],
+                               s.node == LEADER ? "leader" : f->names[s.node]);
+}
+
+void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed,
+                       uint64_t step)
+{
+    struct muster_random random = plan_begin(p, f, seed), *r = &random;
+    struct steps steps = {0};
+    list_steps(&steps, p, f);
+    if (steps.count > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX)
+        add_step(p, f, steps.at[step % steps.count], r);
+    plan_add_aimed(p, f, f->bounds.low - 1, r);
+    plan_finish(p, f, r);
+}

@@ -1,0 +1,142 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`muster fuzz` finds bugs in a user's system without tuning, and says what it never tried."""
+
+import glob
+import json
+import re
+
+from test_outcomes import ScriptCase
+
+# n1 acknowledges a write 1 ms before it syncs it, once, at the given time.
+EARLY_ACK = """
+local acked, loaded = event "acked", event "loaded"
+local promised
+always("durable", function(e)
+  promised = promised or e.event == "acked"
+  return not (promised and e.event == "loaded" and e[1] == "") or "the write is lost"
+end)
+if me == "n1" then
+  loaded(disk.read() or "")
+  sleep(%d)
+  if disk.write("x") and (%s or disk.sync()) then acked() sleep(1) disk.sync() end
+end"""
+# n2 makes an assumption about the five numbers that n1 sends in its first 50 ms.
+STREAM = """
+if me == "n1" then for i = 1, 5 do send("n2", "n " .. i) sleep(10) end end
+local last, seen = 0, {}
+while me == "n2" do
+  local n = tonumber(receive():sub(3))
+  assert(%s)
+  last, seen[n] = n, true
+end"""
+PINGS = """
+local pinged = event "pinged"
+always("p", function() return true end)
+while sleep(500) do send(members[1], "ping") if receive(100) then pinged() end end"""
+
+
+class Adapts(ScriptCase):
+    def find(self, runs, options="", code=1):
+        return self.said(f"fuzz x.yaml --first -j1 --shrink-time 0 --runs {runs} {options}", code)
+
+    def texts(self, folder):
+        return [self.read(name) for name in sorted(glob.glob(self.path(folder + "/*.yaml")))]
+
+    def test_a_crash_hits_the_moment_after_a_write(self):
+        for at in 3, 4321:
+            self.model(EARLY_ACK % (at, "true"))
+            self.assertIn("durable", self.find(2000))
+        self.model(EARLY_ACK % (3, "false"))
+        self.assertNotIn("not valid", self.find(300, code=0))
+
+    def test_messages_are_lost_duplicated_and_reordered(self):
+        for assumption in "n <= last + 1", "not seen[n]", "seen[n] or n > last":
+            self.model(STREAM % assumption, "fuzz: {faults: [link]}")
+            self.find(100)
+
+    def test_unguided_inputs_do_not_vary_the_network(self):
+        self.model(PINGS)
+        for folder, option in ("guided", ""), ("unguided", "--unguided"):
+            self.find(40, f"--corpus {folder} {option}", 0)
+            self.assertEqual("all-all" in "".join(self.texts(folder)), not option)
+
+    def test_faults_start_at_zero_unless_told_otherwise(self):
+        script = ('always("p", function(e) return e.event ~= "lost" or "lost" end)\n'
+                  'for i = 1, 9 do send("n1", "x") sleep(100) end')
+        for start, code in ("", 1), ("from: 0s, ", 1), ("from: 1s, ", 0):
+            self.model(script, f"fuzz: {{{start}until: 1.5s, faults: [partition]}}")
+            self.find(100, code=code)
+        self.write("x.yaml", "version: 1\nduration: 60s\n"
+                             "fuzz: {from: 0s, until: 1s, faults: [pause]}\n")
+        self.assertNotIn("never tried", self.find(5, code=0))
+
+    def test_a_fault_outlasts_a_timeout_that_never_fired(self):
+        script = ('while me == "n1" do send("n2", "beat") sleep(1000) end '
+                  'while true do assert(receive(90000)) end')
+        self.write("x.yaml", json.dumps({
+            "version": 1, "duration": "10m",
+            "cluster": {"process": "lua", "nodes": 2, "script": script}}))
+        self.find(3)
+
+    def test_the_first_inputs_hit_each_kind_of_node(self):
+        self.write("x.yaml", json.dumps({
+            "version": 1, "duration": "10s",
+            "cluster": {"process": "lua", "nodes": ["db1", "db2", "app1"], "script": PINGS}}))
+        found = ""
+        for seed in range(1, 14):
+            self.said(f"fuzz x.yaml -j1 --seeds {seed}..{seed} --corpus c{seed}")
+            found += self.texts(f"c{seed}")[0]
+        for fault in ("partition: [[db1], [db2]]", "partition: [[db1], [db2, app1]]", "pause: db1",
+                      "crash: db1", "partition: [[app1], [db1, db2]]", "pause: app1",
+                      "crash: app1"):
+            self.assertRegex(found, r"for: [2-5](\.\d+s|\d{3}ms|s), " + re.escape(fault))
+
+    def test_a_failure_without_faults_is_reported_as_such(self):
+        self.model("sleep(9000) error('no')")
+        self.find(1)
+        self.assertNotIn("timeline", self.texts("findings")[0])
+
+    def test_a_long_script_is_fuzzed(self):
+        self.model("-- a comment\r\n" * 4000 + STREAM % "n <= last + 1")
+        command = re.search(r"run findings/\S+", self.find(100))[0]
+        self.said(command, 1)
+
+    def test_the_corpus_is_the_same_for_any_jobs_and_reads_back(self):
+        self.model(PINGS)
+        for jobs in 1, 3:
+            self.said(f"fuzz x.yaml --runs 330 -j{jobs} --corpus c{jobs}")
+        self.assertEqual(self.texts("c1"), self.texts("c3"))
+        self.assertNotIn("not kept", self.said("fuzz x.yaml --runs 0 --corpus c1"))
+        self.assertEqual(self.texts("c1"), self.texts("c3"))
+
+    def test_a_corpus_runs_the_current_script(self):
+        self.model(PINGS)
+        self.find(20, "--corpus c", 0)
+        self.model(PINGS.replace("pinged()", "error('edited')"))
+        self.find(0, "--corpus c")
+
+    def test_what_was_never_tried_is_listed(self):
+        self.model('local rare = event "rare"' + PINGS, "fuzz: {faults: [pause, crash, slow]}",
+                   "timeline: [{at: 1s, crash: leader, optional: true}]")
+        self.assertIn("x: never tried: crash slow\nx: never seen: rare\n", self.find(1, code=0))
+        self.assertNotIn("never tried", self.find(40, code=0))
+        self.find(1, "--coverage c.json", 0)
+        untried = self.said("run x.yaml --coverage c.json").split("never tried:")[1].split()
+        self.assertEqual({"crash", "switchover"} & set(untried), {"crash"})
+        self.assertEqual(json.loads(self.read("c.json"))["tried"], ["pause"])
+
+    def test_a_run_in_which_a_number_goes_backwards_is_continued(self):
+        # Plain sampling would need 300 * 12 runs on average.
+        self.model("""
+local late = event "late"
+always("p", function(e) return e.event ~= "late" or "late" end)
+if me == "n1" then
+  local slips = math.random(300) == 1
+  send("n2", {type = "vote", term = 5}) sleep(50)
+  send("n2", {type = "vote", term = slips and 4 or 6}) sleep(50)
+  local sent = now()
+  send("n1", "echo") receive()
+  if slips and now() - sent >= 110 and now() - sent < 120 then late() end
+end""", "network: {latency: 0ms..120ms}", "fuzz: {faults: [clock_wall], count: 1}")
+        self.find(2000)
+        self.assertIn("\nluck:", self.texts("findings")[0])
