@@ -26,6 +26,8 @@ struct process {
     bool is_ill; /* so many components of this member have failed that they call for an action */
     bool shows_fault;  /* its last health sample said so */
     bool is_hidden;    /* an earlier one did, and the last one did not */
+    muster_time
+        inherited;     /* when it last took cooldowns from a ledger or a former life; 0: never */
     muster_time heard; /* true time at which the store has taken its last heartbeat; 0: none */
     uint64_t order;    /* record of the last word of an operator */
 };
@@ -110,6 +112,7 @@ HANDLER(on_new_life, struct process, p)
     memset(p->until, 0, sizeof p->until);
     forget_subject(w, r->process);
     p->given_up = p->cooled = 0;
+    p->inherited = r->time;
 }
 
 /* Until a member has joined, the others see the record of its former life, which grows too old. */
@@ -164,6 +167,7 @@ HANDLER(on_inherited, struct process, p)
 {
     struct process *cluster = cluster_of(w, r->process);
     p->cooled = 0;
+    p->inherited = r->time;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         struct process *other = muster_state_of(w, i);
         if (i == r->process)
@@ -279,6 +283,23 @@ static bool stops_all(uint64_t result)
            result == MUSTER_RESULT_SKIPPED_NOT_LEADER || result == MUSTER_RESULT_SKIPPED_STORE_LOST;
 }
 
+/* Until when a block without a time of its own excuses the action at least; 0: its end cannot be
+ * seen. A pause is reported first, so it can hide a cooldown that the process has inherited. */
+static muster_time untimed_block_until(const struct muster_world *w, const struct process *p,
+                                       const struct muster_record *r, uint32_t may_have_run)
+{
+    const struct muster_config *c = config_of(w, r);
+    const uint64_t result = r->action_skipped.result, action = r->action_skipped.action;
+    if (c->recovery.action[action].scope == MUSTER_SCOPE_CLUSTER && !muster_leads(w, r->process))
+        return 0; /* it is starting: whom it will follow, and what it will inherit, is open */
+    if (result != MUSTER_RESULT_SKIPPED_PAUSED || cluster_of(w, r->process)->may_resume)
+        return result == MUSTER_RESULT_SKIPPED_CONCURRENCY ? r->time : 0;
+    if (p->inherited == 0 || (may_have_run & bit_of(action)) == 0)
+        return r->time;
+    const muster_dur cooldown = muster_check_with_drift(c, c->recovery.action[action].cooldown);
+    return muster_time_max(r->time, muster_time_add(p->inherited, cooldown));
+}
+
 HANDLER(on_skipped, struct process, p)
 {
     const struct muster_config *c = config_of(w, r);
@@ -286,19 +307,15 @@ HANDLER(on_skipped, struct process, p)
     muster_time until = r->action_skipped.until, now = clock_of(w, r);
     if (action >= c->recovery.action_count)
         return;
-    bool ends = r->action_skipped.result == MUSTER_RESULT_SKIPPED_CONCURRENCY ||
-                (r->action_skipped.result == MUSTER_RESULT_SKIPPED_PAUSED &&
-                 !cluster_of(w, r->process)->may_resume);
+    bool local = c->recovery.action[action].scope == MUSTER_SCOPE_LOCAL;
+    uint32_t may_have_run = local ? ran_here(w, r->process) : cluster_of(w, r->process)->cluster;
     if (stops_all(r->action_skipped.result))
         memset(p->until, 0, sizeof p->until);
     if (is_looked_at(w, p, r, action, subject))
         p->until[subject] = until > now ? muster_time_add(r->time, until - now)
-                            : ends      ? r->time
-                                        : 0;
+                                        : untimed_block_until(w, p, r, may_have_run);
     if (r->action_skipped.result != MUSTER_RESULT_SKIPPED_COOLDOWN)
         return;
-    bool local = c->recovery.action[action].scope == MUSTER_SCOPE_LOCAL;
-    uint32_t may_have_run = local ? ran_here(w, r->process) : cluster_of(w, r->process)->cluster;
     JUDGE(w, r, (may_have_run & bit_of(action)) != 0,
           "waits for the cooldown of %s, which never ran", c->recovery.action[action].name);
     JUDGE(w, r, (p->cooled & bit_of(action)) == 0,
