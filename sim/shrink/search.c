@@ -248,8 +248,11 @@ bool shrink_waits(const struct muster_doc *item)
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value)
 {
     struct muster_diagnostics unheard = {0};
-    return node && node->kind == MUSTER_NODE_SCALAR && !strstr(node->text, "..") &&
-           muster_doc_duration(node, 0, MUSTER_NEVER - 1, false, ret_value, &unheard) == 0;
+    if (!node || node->kind != MUSTER_NODE_SCALAR || strstr(node->text, ".."))
+        return false;
+    struct muster_doc unplaced = *node; /* a complaint reads the source, which may be freed */
+    unplaced.mark.source = NULL;
+    return muster_doc_duration(&unplaced, 0, MUSTER_NEVER - 1, false, ret_value, &unheard) == 0;
 }
 
 /* ---- the search ---- */

@@ -218,7 +218,9 @@ static void offer_smaller_count(struct search *s, const struct muster_doc *node)
     struct muster_diagnostics unheard = {0};
     struct muster_memory m = {0};
     uint64_t value = 0;
-    if (muster_doc_integer(node, 2, MUSTER_INTEGER_MAX, &value, &unheard) != 0)
+    struct muster_doc unplaced = *node; /* a complaint reads the source, which may be freed */
+    unplaced.mark.source = NULL;
+    if (muster_doc_integer(&unplaced, 2, MUSTER_INTEGER_MAX, &value, &unheard) != 0)
         return;
     for (uint64_t less = 1; less < value && !shrink_is_full(s); less *= 2)
         shrink_offer_edit(s, node, muster_doc_of_number(less, &m));
