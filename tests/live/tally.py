@@ -31,18 +31,21 @@ def percentile(values, share):
     return values[min(len(values) - 1, int(share * len(values)))]
 
 
-def judge(cluster, tools, what):
-    """Never two leaders: the simulator's properties over the recordings and the target's log."""
+def judge(cluster, tools, what, untried=()):
+    """Never two leaders: the simulator's properties over the recordings and the target's log.
+    untried: the properties that do not apply to this cluster."""
     recordings = [r for d in cluster.daemons.values() for r in d.recordings]
     result = subprocess.run(
         [tools['judge'], *recordings, '--target', os.path.join(cluster.folder, 'target.log'),
          '--events', os.path.join(cluster.folder, 'events')],
         capture_output=True, text=True, timeout=600, check=False)
     epochs = [epoch for epoch, _, _ in cluster.accepted()]
-    check(result.returncode == 0 and epochs == sorted(epochs),
+    rest = [line.split()[:3] for line in result.stdout.splitlines() if not line.startswith('holds')]
+    holds = rest == [['NOT', 'TRIED', n] for n in untried] if untried else result.returncode == 0
+    check(holds and epochs == sorted(epochs),
           f'{what}: never two leaders, by the properties over {len(recordings)} recordings and '
           f'{len(epochs)} effects of {len(set(epochs))} epochs: exit {result.returncode}')
-    if result.returncode != 0:
+    if not holds:
         print(result.stdout, result.stderr)
 
 
