@@ -48,8 +48,9 @@ class Fuzz(Case):
     def test_faults_that_are_left_out_are_named_with_the_reason(self):
         self.write("two.yaml", "version: 1\nname: two\nduration: 90s\ncluster: {nodes: 2}\n")
         said = self.run_("fuzz", "two.yaml", "--runs", "2", program="muster").stdout
-        self.assertRegex(said, r"two: leaves out .*store_restore.* \(.*consistent_store\)")
-        self.assertRegex(said, r"two: leaves out .*twin.* \(they break an assumption")
+        self.assertRegex(said, r"campaign leaves out .*store_restore.* \(.*consistent_store\)")
+        said = self.run_("fuzz", "two.yaml", "--runs", "0", "--left-out", program="muster").stdout
+        self.assertRegex(said, r"two leaves out .*twin.* \(they break an assumption")
         self.assertNotIn("store_evict", said)
 
     def test_a_stock_config_that_needs_more_nodes_is_refused(self):

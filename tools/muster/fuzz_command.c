@@ -157,6 +157,8 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         print_unjudged(c);
     if (x->runs > 0 && x->failed == 0 && end == MUSTER_JOBS_DONE)
         check_exercised(c);
+    if (x->runs > 0 && !c->quiet)
+        muster_fuzz_print_excluded(c);
     if (c->quiet && x->finding_count == 0 && end == MUSTER_JOBS_DONE)
         return;
     if (x->failed == 0)

@@ -15,7 +15,8 @@ struct muster_fuzz_command {
     const char *stock;         /* names of stock configs, with commas; null: all */
     const char *time;          /* see time_option.h; may be null */
     uint32_t nodes;
-    bool quiet;
+    bool quiet, lists_left_out;
+    struct muster_excluded_faults excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
     struct muster_plan *bases;       /* of each frame */
     struct muster_scenario **loaded; /* the stock configs that frames use; ends with null */
 };
@@ -31,6 +32,8 @@ void muster_fuzz_print_untried(const struct muster_fuzz_command *c);
 /* fuzz_frames.c: create the frames of plans: from the scenarios on the command line, else from
  * random and stock configs. Returns 0, or an exit code after a message. */
 int muster_fuzz_make_frames(struct muster_fuzz_command *c);
+/* Print the faults that the system under test is not meant to survive, and why. */
+void muster_fuzz_print_excluded(const struct muster_fuzz_command *c);
 void muster_fuzz_free_frames(struct muster_fuzz_command *c);
 
 #endif

@@ -15,23 +15,34 @@
 #define LEGACY_WEIGHT 4
 #define LEGACY_STOCK  "astra"
 
-/* Say which faults a scenario never gets, and why. The stock configs complement each other, so a
- * campaign over all of them names only what musterd is not meant to survive. */
-static void say_left_out(const struct muster_fuzz_command *c, const struct muster_scenario *s)
+static void print_left_out(const char *who, const struct muster_excluded_faults *left)
+{
+    if (left->faults == 0)
+        return;
+    printf("%s leaves out", who);
+    for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)
+        if (left->faults >> kind & 1)
+            printf(" %s", muster_fault_names[kind]);
+    printf(" (%s)\n", left->reason);
+    fflush(stdout);
+}
+
+void muster_fuzz_print_excluded(const struct muster_fuzz_command *c)
+{
+    for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
+        print_left_out("the campaign", &c->excluded[i]);
+}
+
+static void note_left_out(struct muster_fuzz_command *c, const struct muster_scenario *s)
 {
     struct muster_excluded_faults left[MUSTER_PLAN_REASONS];
-    const bool is_chosen = c->suite.count > 0 || c->stock;
     muster_plan_left_out(s, left);
-    for (uint32_t i = 0; i < (is_chosen ? MUSTER_PLAN_REASONS : MUSTER_PLAN_EXCLUDED_MAX); i++) {
-        if (left[i].faults == 0)
-            continue;
-        printf("%s: leaves out", s->name);
-        for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)
-            if (left[i].faults >> kind & 1)
-                printf(" %s", muster_fault_names[kind]);
-        printf(" (%s)\n", left[i].reason);
+    for (uint32_t i = 0; i < MUSTER_PLAN_REASONS; i++) {
+        if (c->lists_left_out)
+            print_left_out(s->name, &left[i]);
+        else if (i < MUSTER_PLAN_EXCLUDED_MAX && (left[i].faults & s->fuzz.faults))
+            c->excluded[i] = left[i];
     }
-    fflush(stdout);
 }
 
 /* Add the frame of a scenario. One that expects a failure is left out: it would only fail. */
@@ -43,8 +54,7 @@ static void add_frame(struct muster_fuzz_command *c, const char *path,
     struct muster_plan *base = &c->bases[c->campaign.frame_count];
     if (!s->expect_failure && muster_plan_frame_of(f, base, s, &problem)) {
         c->campaign.turns[c->campaign.frame_count++].weight = weight;
-        if (!c->quiet)
-            say_left_out(c, s);
+        note_left_out(c, s);
         return;
     }
     const bool error = !s->expect_failure && (c->suite.count > 0 || c->stock);

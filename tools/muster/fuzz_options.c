@@ -26,6 +26,7 @@ enum {
     OPT_SHARD,
     OPT_MERGE,
     OPT_COVERAGE,
+    OPT_LEFT_OUT,
     OPT_QUIET,
     OPT_REAL,
 };
@@ -54,6 +55,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_MERGE] = {"--merge", "DIR",
                    "run the inputs in this directory, too, and keep what is new; repeatable"},
     [OPT_COVERAGE] = {"--coverage", "FILE", "add the coverage reached to this file"},
+    [OPT_LEFT_OUT] = {"--left-out", NULL, "list the faults that each scenario never gets, and why"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     {NULL, NULL, NULL},
@@ -131,6 +133,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     if (i == OPT_REAL)
         c->time = MUSTER_TIME_DAEMONS;
     r->unguided |= i == OPT_UNGUIDED;
+    c->lists_left_out |= i == OPT_LEFT_OUT;
     c->quiet |= i == OPT_QUIET;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;
