@@ -243,8 +243,12 @@ static muster_dur lease_without_settings(const struct muster_redis_coordinator *
 {
     const uint64_t promised = c->members.voter[i].promise.attempt;
     const bool backs_old = promised != 0 && muster_attempt_length(promised) == 0;
-    return backs_old || !settings_is_current(c, i) ? muster_lease_length_of(&c->lease, 0)
-                                                   : muster_lease_old_estimate(&c->lease);
+    if (backs_old || !settings_is_current(c, i))
+        return muster_lease_length_of(&c->lease, 0);
+    const muster_dur published = c->settings.of[i].longest; /* by another incarnation */
+    if (muster_lease_guards_record(&c->lease) && published > 0)
+        return muster_time_max(published, c->settings.memory.known.leases);
+    return muster_lease_old_estimate(&c->lease);
 }
 
 static void measure_old_lease(struct muster_redis_coordinator *c, bool has_leader)
