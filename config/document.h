@@ -3,7 +3,8 @@
  *
  * Built from libyaml's events under limits of our own, so that hostile files end in an error at
  * once: 16 MiB, depth 32, 100,000 nodes, aliases expanded to at most 10,000 further nodes, scalars
- * of at most 64 KiB. Duplicate keys, tabs, anchors that point nowhere, several documents in a file,
+ * of at most 64 KiB (2 MiB with line breaks).
+ * Duplicate keys, tabs, anchors that point nowhere, several documents in a file,
  * and keys that are not scalars are errors with a position.
  */
 #ifndef MUSTER_CONFIG_DOCUMENT_H
