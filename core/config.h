@@ -10,7 +10,8 @@
 extern "C" {
 #endif
 
-#define MUSTER_NAME_MAX       31  /* bytes of a name, without the final 0 */
+#define MUSTER_NODE_NAME_MAX  63 /* bytes of a member's name, without the final 0 */
+#define MUSTER_NAME_MAX       31 /* bytes of any other name, likewise */
 #define MUSTER_VOTERS_MAX     15  /* configured voters */
 #define MUSTER_MEMBERS_MAX    256 /* members of one cluster */
 #define MUSTER_ACTIONS_MAX    32  /* actions of one orchestrator */

@@ -114,7 +114,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                to: {$ref: "#/components/schemas/Name"}
+                to: {type: string, pattern: '^[!#-\[\]-~]{1,63}$'}
       responses: &outcomes
         "200": {$ref: "#/components/responses/Done"}
         "202": {$ref: "#/components/responses/Pending"}

@@ -22,7 +22,7 @@
 #ifndef MUSTER_LIVE_HISTORY_TABLE_H
 #define MUSTER_LIVE_HISTORY_TABLE_H
 
-#include "core/types.h"
+#include "core/config.h"
 
 #define MUSTER_LIVE_HISTORY_VERSION 2 /* SQLite's user_version … */
 #define MUSTER_LIVE_HISTORY_CLOSED  3 /* … and if version 0.1.0 must not use it */
@@ -33,7 +33,7 @@ struct muster_live_history;
 struct muster_live_history_line {
     uint64_t wall; /* ms since 1970 */
     char kind[16];
-    char action[32], subject[32], result[32];
+    char action[32], subject[MUSTER_NODE_NAME_MAX + 1], result[32];
     uint64_t intent; /* 0: none */
     uint64_t epoch, attempts;
     uint64_t began_ns, ended_ns;

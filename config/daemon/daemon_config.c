@@ -38,7 +38,7 @@ static void load_members(struct loader *l, const struct muster_doc *root)
     struct muster_live_config *c = l->c;
     const struct muster_doc *node = muster_field_value(root, "node");
     const struct muster_doc *members = muster_field_value(root, "members");
-    char name[MUSTER_NAME_MAX + 1] = "";
+    char name[MUSTER_NODE_NAME_MAX + 1] = "";
     if (!node)
         muster_complain(l->d, l->missing, root->mark,
                         "'node' is missing: the name of this member, such as node: n1");

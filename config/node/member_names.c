@@ -20,7 +20,7 @@ bool muster_member_names_reserved(const char *word)
 static bool is_good(const char *name)
 {
     size_t length = strlen(name);
-    return length >= 1 && length <= MUSTER_NAME_MAX && strspn(name, LETTERS) > 0 &&
+    return length >= 1 && length <= MUSTER_NODE_NAME_MAX && strspn(name, LETTERS) > 0 &&
            strspn(name, LETTERS "_-.") == length;
 }
 
@@ -37,7 +37,7 @@ static bool is_taken(const char *const *names, uint32_t count, const char *name)
 static const char *fault_of(const char *name, const char *const *names, uint32_t count)
 {
     if (!is_good(name))
-        return "is no name of a member: 1 to 31 letters, digits, '_', '-' and '.'";
+        return "is no name of a member: 1 to 63 letters, digits, '_', '-' and '.'";
     if (muster_member_names_reserved(name))
         return "means something else already; take another name";
     return is_taken(names, count, name) ? "is there twice" : NULL;
@@ -61,7 +61,7 @@ int muster_member_names_load(const struct muster_doc *list, const char *names[MU
         }
         const char *fault = fault_of(one->text, names, *count);
         if (fault)
-            muster_refuse(d, one->mark, "'%.60s' %s", one->text, fault);
+            muster_refuse(d, one->mark, "'%.80s' %s", one->text, fault);
         else
             names[(*count)++] = one->text;
     }

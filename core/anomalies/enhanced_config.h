@@ -25,7 +25,7 @@ struct muster_policy {
 
 /* The zone of a member, for the blast radius. */
 struct muster_zoned {
-    char member[MUSTER_NAME_MAX + 1];
+    char member[MUSTER_NODE_NAME_MAX + 1];
     uint8_t zone; /* below MUSTER_MEMBERS_MAX */
 };
 

@@ -3,7 +3,9 @@
 #include "core/coordinator/newcomer.h"
 
 #define PATIENCE  2   /* heartbeats to wait before the log says that it waits */
-#define NAMES_MAX 160 /* bytes of the list of names in the log */
+/* Bytes of the list of names in the log, now and in recordings of version 0.2.0. */
+#define NAMES_MAX     (MUSTER_VOTERS_MAX * (MUSTER_NODE_NAME_MAX + 1))
+#define NAMES_MAX_0_2 160
 
 #define KNOWN_WITH_ANOTHER_DISK                                                                    \
     "the others remember this voter with another disk: if that is lost, an operator's voter_init " \
@@ -23,7 +25,8 @@ static struct listing count_listings(const struct muster_redis_coordinator *c)
 {
     struct listing l = {.with_this_disk = 0};
     const uint64_t own = c->settings.memory.disk.disk;
-    struct muster_text t = muster_text_in(l.missing, sizeof l.missing);
+    struct muster_text t =
+        muster_text_in(l.missing, c->lease.since_0_3 ? NAMES_MAX : NAMES_MAX_0_2);
     for (uint32_t i = 0; i < c->place->voters; i++) {
         if (i == c->place->index || !muster_electorate_has(c->place, MUSTER_ELECTORATE_NOW, i))
             continue;

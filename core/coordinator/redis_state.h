@@ -124,7 +124,8 @@ struct muster_twin {
 
 /* The search for other clusters on this Redis (neighbours.h). */
 struct muster_neighbours {
-    char stranger[MUSTER_NAME_MAX + 1]; /* the member whose settings are to be read; empty: none */
+    char stranger[MUSTER_NODE_NAME_MAX +
+                  1];                   /* the member whose settings are to be read; empty: none */
     bool ask;                           /* the request for them is still to be sent */
     bool told;                          /* a foreign cluster was reported */
     struct muster_member_set elsewhere; /* those that were reported for another database */

@@ -139,7 +139,7 @@ static void put_script(const struct muster_redis_coordinator *c, struct muster_f
 
 static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_writer *w)
 {
-    char room[MUSTER_NAME_MAX + 40];
+    char room[MUSTER_NODE_NAME_MAX + 40];
     const bool guards = muster_lease_guards_record(&c->lease);
     put_script(c, w,
                guards                     ? MUSTER_SCRIPT_ACQUIRE_GUARDED
@@ -280,7 +280,7 @@ static void publish(struct muster_redis_coordinator *c, enum muster_request_kind
  * and A are about twins (twin.h). */
 void send_wake(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
-    char room[MUSTER_NAME_MAX + 4];
+    char room[MUSTER_NODE_NAME_MAX + 4];
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add(&t, "W ");
     muster_text_add(&t, c->place->names[c->place->index]);

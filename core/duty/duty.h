@@ -56,7 +56,7 @@ struct muster_leader_program {
 struct muster_role_change {
     bool leads;
     uint64_t epoch;
-    char leader[MUSTER_NAME_MAX + 1]; /* empty: not known */
+    char leader[MUSTER_NODE_NAME_MAX + 1]; /* empty: not known */
 };
 
 /* The calls of `on_change`: one at a time, in the order of the changes. */

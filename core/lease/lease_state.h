@@ -105,7 +105,7 @@ struct lease_leader {
     muster_time renew_at;
     bool pause_asked;                    /* an operator waits for the answer to a pause or resume */
     bool was_running;                    /* … and the recovery was not paused before it */
-    char successor[MUSTER_NAME_MAX + 1]; /* to be named in the tombstone; empty: nobody */
+    char successor[MUSTER_NODE_NAME_MAX + 1]; /* to be named in the tombstone; empty: nobody */
 };
 
 /* This member's own leader record in the store. */

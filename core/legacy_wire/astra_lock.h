@@ -43,7 +43,7 @@ struct muster_astra_lock {
     char twin[MUSTER_ASTRA_ATTEMPT_MAX];    /* … and to this incarnation; empty: it has none */
     bool spares_any_twin;                   /* false: only that one, to replay version 0.2.0 */
     /* The member that gets the lock at the release; empty: none. */
-    char successor[MUSTER_NAME_MAX + 1];
+    char successor[MUSTER_NODE_NAME_MAX + 1];
     enum muster_astra_script script; /* wanted or running */
     bool running;
     muster_time sent; /* when the running script was sent */

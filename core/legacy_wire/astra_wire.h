@@ -22,8 +22,8 @@
 #define MUSTER_ASTRA_VOTE        "astra:resilience:vote:"
 #define MUSTER_ASTRA_HEALTH      "astra:health:"
 #define MUSTER_ASTRA_STATE       "astra:resilience:state"
-#define MUSTER_ASTRA_KEY_MAX     64  /* bytes of any key, with the final 0 */
-#define MUSTER_ASTRA_JSON_MAX    320 /* bytes of the JSON that muster writes, with the final 0 */
+#define MUSTER_ASTRA_KEY_MAX     88  /* bytes of any key, with the final 0 */
+#define MUSTER_ASTRA_JSON_MAX    352 /* bytes of the JSON that muster writes, with the final 0 */
 #define MUSTER_ASTRA_ATTEMPT_MAX 56  /* bytes of an attempt, with the final 0 */
 /* The attempt beside a lock that is reserved for a successor. */
 #define MUSTER_ASTRA_HANDED "handed"

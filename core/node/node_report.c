@@ -11,9 +11,9 @@
 
 _Static_assert(MUSTER_PHASES_MAX <= MUSTER_REPORT_PHASES_MAX, "a report names every phase");
 
-static void copy_name(char to[MUSTER_NAME_MAX + 1], const char *name)
+static void copy_name(char *to, size_t size, const char *name)
 {
-    struct muster_text t = muster_text_in(to, MUSTER_NAME_MAX + 1);
+    struct muster_text t = muster_text_in(to, size);
     muster_text_add(&t, name);
 }
 
@@ -50,7 +50,7 @@ static void report_leadership(const struct muster_node *n, struct muster_node_re
         return;
     r->epoch = known.epoch;
     r->lease_until = known.until;
-    copy_name(r->leader, known.leader);
+    copy_name(r->leader, sizeof r->leader, known.leader);
 }
 
 static void report_self(const struct muster_node *n, const struct muster_node_report *r,
@@ -108,7 +108,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
     r->member_count = n->place.count;
     for (uint32_t i = 0; i < n->place.count; i++) {
         struct muster_member_report *m = &r->members[i];
-        copy_name(m->name, n->place.names[i]);
+        copy_name(m->name, sizeof m->name, n->place.names[i]);
         m->is_voter = muster_electorate_has(&n->place, MUSTER_ELECTORATE_NOW, i);
         r->voter_count += m->is_voter;
         m->owes_promise = m->is_voter && owes_promise(n, r, i);
@@ -127,7 +127,7 @@ static void report_members(const struct muster_node *n, struct muster_node_repor
 static void report_action(const struct muster_intents *intents, const struct muster_turn *t,
                           uint32_t action, struct muster_action_report *a)
 {
-    copy_name(a->name, intents->cfg->action[action].name);
+    copy_name(a->name, sizeof a->name, intents->cfg->action[action].name);
     a->scope = intents->cfg->action[action].scope;
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
         a->under_way +=
@@ -147,7 +147,7 @@ static void report_phases(const struct muster_enhanced_recovery *e,
     r->phase = e->phase.current;
     r->phase_count = e->cfg->phases.phase_count;
     for (uint32_t i = 0; i < r->phase_count; i++)
-        copy_name(r->phases[i], e->cfg->phases.phase[i].name);
+        copy_name(r->phases[i], sizeof r->phases[i], e->cfg->phases.phase[i].name);
 }
 
 static void report_recovery(const struct muster_node *n, struct muster_node_report *report)
@@ -175,7 +175,7 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     assert(now >= n->now);
     memset(r, 0, sizeof *r);
     r->now = now;
-    copy_name(r->cluster, n->cfg.cluster);
+    copy_name(r->cluster, sizeof r->cluster, n->cfg.cluster);
     r->renew_every = n->cfg.renew_every;
     r->standing = n->kind->standing(n->coordinator, now);
     r->is_draining = n->draining;

@@ -13,7 +13,7 @@
 #define MUSTER_REPORT_PHASES_MAX 16
 
 struct muster_member_report {
-    char name[MUSTER_NAME_MAX + 1];
+    char name[MUSTER_NODE_NAME_MAX + 1];
     bool is_voter;
     bool owes_promise; /* it is a voter, and has not promised the leadership that lasts */
     bool needs_election;            /* … and never can, because it is bound to a higher epoch */
@@ -56,7 +56,7 @@ struct muster_node_report {
     bool is_stale;      /* the store is lost or fails every poll: the other members are unknown */
     bool store_refuses; /* Redis answers, but has not taken this member's last two heartbeats */
     uint64_t epoch;     /* of the leadership that this member knows; 0: of none */
-    char leader[MUSTER_NAME_MAX + 1]; /* empty: none is known */
+    char leader[MUSTER_NODE_NAME_MAX + 1]; /* empty: none is known */
     muster_time lease_until;          /* of this member's valid lease; 0: it has none */
     struct muster_health health;
     bool has_program; /* `while_leading` */

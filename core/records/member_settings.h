@@ -21,7 +21,7 @@
 extern "C" {
 #endif
 
-#define MUSTER_SETTINGS_MAX 1280 /* bytes of a record, with the final 0 */
+#define MUSTER_SETTINGS_MAX 1760 /* bytes of a record, with the final 0 */
 
 /* A leader that cannot act asks the voters whether they could (coordinator/stuck_leader.h). */
 struct muster_question {

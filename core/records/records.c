@@ -192,10 +192,10 @@ static int end_record(const struct cursor *c)
     return c->bad || c->at != c->end ? MUSTER_E_INVALID : 0;
 }
 
-static inline void take_name(struct cursor *c, char name[MUSTER_NAME_MAX + 1])
+static inline void take_name(struct cursor *c, char name[MUSTER_NODE_NAME_MAX + 1])
 {
     struct muster_bytes text = take_field(c);
-    if (text.size == 0 || text.size > MUSTER_NAME_MAX || memchr(text.at, 0, text.size))
+    if (text.size == 0 || text.size > MUSTER_NODE_NAME_MAX || memchr(text.at, 0, text.size))
         c->bad = true;
     else
         memcpy(name, text.at, text.size);

@@ -25,7 +25,7 @@ extern "C" {
 #endif
 
 #define MUSTER_RECORD_MAX 344 /* bytes of any record, with the final 0 */
-#define MUSTER_KEY_MAX    96
+#define MUSTER_KEY_MAX    128
 
 struct muster_incarnation {
     uint64_t high, low;
@@ -74,11 +74,12 @@ struct muster_leader_record {
     bool released; /* a tombstone */
     struct muster_pair pair;
     uint64_t counter; /* of renewals; 0 after the acquire */
-    char id[MUSTER_NAME_MAX + 1];
+    char id[MUSTER_NODE_NAME_MAX + 1];
     struct muster_incarnation incarnation;
     /* The pair of the tombstone that this record replaced; 0, 0: none. */
     struct muster_pair replaced;
-    char successor[MUSTER_NAME_MAX + 1]; /* in a tombstone: the next leader; empty: any member */
+    char successor[MUSTER_NODE_NAME_MAX +
+                   1]; /* in a tombstone: the next leader; empty: any member */
 };
 
 enum muster_member_state {

@@ -7,7 +7,7 @@
 #include <assert.h>
 
 /* The flat array of an ACTION: two names, a reason, parameters, metadata. */
-#define ACTION_DATA_MAX (340 + MUSTER_PARAMS_MAX + MUSTER_METADATA_MAX)
+#define ACTION_DATA_MAX (320 + MUSTER_NODE_NAME_MAX + MUSTER_PARAMS_MAX + MUSTER_METADATA_MAX)
 
 /* The ACTION of the run's newest attempt. */
 static void put_action(const struct muster_intents *intents, const struct muster_turn *t,

@@ -9,7 +9,7 @@ static void note_skipped(const struct muster_intents *intents, const struct must
                          const struct muster_trigger *trigger,
                          const struct muster_history_record *record)
 {
-    char room[INTENT_NOTE_MAX];
+    char room[INTENT_NOTE_MAX + MUSTER_NODE_NAME_MAX];
     bool known = trigger->action < intents->cfg->action_count;
     struct muster_text text = muster_text_in(room, sizeof room);
     muster_text_add(&text, known ? intents->cfg->action[trigger->action].name : "unknown action");

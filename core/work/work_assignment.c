@@ -30,7 +30,7 @@ static struct muster_work_ran *find_ran(struct muster_work *w, const struct must
 static void begin_run(struct muster_work *w, const struct muster_work_turn *t,
                       const struct muster_work_record *r, struct muster_work_run *run)
 {
-    char reason[64];
+    char reason[sizeof "work of " + MUSTER_NODE_NAME_MAX];
     struct muster_text text = muster_text_in(reason, sizeof reason);
     muster_text_add(&text, "work of ");
     muster_text_add(&text, r->submitter);

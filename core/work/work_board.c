@@ -17,7 +17,7 @@
 #define KEY         "work"
 #define KEY_ENDED   "work-ended" /* ids, where they are remembered */
 #define CHANNEL     "state"
-#define ARGV_MAX    5120
+#define ARGV_MAX    (4160 + 2 * MUSTER_WORK_RECORD_MAX)
 #define ARGUMENTS   7 /* of a call without a change: EVALSHA, sha, 1, key, most, channel, message */
 #define REMEMBERS   2 /* further ones where ids are remembered: their key, and for how long */
 #define CHANGE_MAX  (4 * MUSTER_FLAT_HEAD + MUSTER_NAME_MAX + 2 * MUSTER_WORK_RECORD_MAX)

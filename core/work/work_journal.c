@@ -17,7 +17,14 @@ void muster_work_line_write(struct muster_text *t, uint64_t version,
     const size_t checked = t->length;
     muster_text_add_u64(t, version);
     muster_text_add(t, " ");
+    const size_t record = t->length;
     muster_work_record_write(r, t);
+    if (t->length - first + sizeof "\n" > MUSTER_WORK_HALF) {
+        struct muster_work_record shorter = *r;
+        memcpy(shorter.submitter, MUSTER_WORK_OWNER, sizeof MUSTER_WORK_OWNER);
+        t->length = record;
+        muster_work_record_write(&shorter, t);
+    }
     muster_text_add(t, "\n");
     assert(!muster_text_is_cut(t) && t->length - first <= MUSTER_WORK_HALF);
     const uint64_t check = muster_voter_state_hash(MUSTER_VOTER_STATE_HASH_START, t->at + checked,

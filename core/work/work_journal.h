@@ -10,6 +10,9 @@
  * A start syncs the file before it reads it, because a former life may have been killed before its
  * sync (core/base/durable.h).
  *
+ * If long node names would make a line longer than a half, it has MUSTER_WORK_OWNER in place of
+ * the submitter, which is always the owner of the journal.
+ *
  * A slot whose record is DONE, or that has no valid half, is free. There is nothing to compact.
  */
 #ifndef MUSTER_CORE_WORK_WORK_JOURNAL_H
@@ -18,6 +21,7 @@
 #include "core/work/work_record.h"
 
 #define MUSTER_WORK_FILE      2 /* number of the file; lease/voter_state.h has the others */
+#define MUSTER_WORK_OWNER     "-"
 #define MUSTER_WORK_HALF      512
 #define MUSTER_WORK_SLOT      (2 * MUSTER_WORK_HALF)
 #define MUSTER_WORK_READ_STEP (MUSTER_DISK_READ_MAX / MUSTER_WORK_SLOT) /* slots of one READ */

@@ -7,7 +7,7 @@
 #include <assert.h>
 
 #define BLOCK     16 /* bytes of a vector register */
-#define NAME_ROOM (1 + MUSTER_NAME_MAX)
+#define NAME_ROOM (1 + MUSTER_NODE_NAME_MAX)
 #define HEAD_ROOM (2 + 6 * MUSTER_FIELD_MAX + NAME_ROOM)
 
 static const char letters[] = "OARD"; /* by state */
@@ -108,12 +108,12 @@ static inline bool take(const uint8_t **at, uint8_t byte)
 }
 
 /* The name ends at a blank or a control character. */
-static inline bool take_name(const uint8_t **at, char name[MUSTER_NAME_MAX + 1])
+static inline bool take_name(const uint8_t **at, char *name, size_t room)
 {
     const uint8_t *from = *at;
     size_t size = 0;
-    memset(name, 0, MUSTER_NAME_MAX + 1); /* equal records are equal bytes */
-    for (; size < MUSTER_NAME_MAX && from[size] > ' ' && from[size] != 0x7f; size++)
+    memset(name, 0, room); /* equal records are equal bytes */
+    for (; size < room - 1 && from[size] > ' ' && from[size] != 0x7f; size++)
         name[size] = (char)from[size];
     *at = from + size;
     return size > 0;
@@ -150,7 +150,7 @@ static inline bool take_state(const uint8_t **at, enum muster_work_state *ret_st
 
 static inline bool take_assignee(const uint8_t **at, struct muster_work_record *r)
 {
-    if (!take_name(at, r->assignee))
+    if (!take_name(at, r->assignee, sizeof r->assignee))
         return false;
     for (const char *c = r->assignee; *c; c++)
         if (*c == ';')
@@ -180,11 +180,12 @@ int muster_work_record_parse_fixed(struct muster_work_record *r, struct muster_b
 {
     const uint8_t *at = text.at, *end = at + text.size;
     if (!take_hex(&at, end, &r->intent) || !muster_work_is_intent(r->intent) || !take(&at, ' ') ||
-        !take_name(&at, r->submitter) || !take(&at, ' '))
+        !take_name(&at, r->submitter, sizeof r->submitter) || !take(&at, ' '))
         return MUSTER_E_INVALID;
     r->idempotent = take(&at, 'y');
-    if ((!r->idempotent && !take(&at, 'n')) || !take(&at, ' ') || !take_name(&at, r->id) ||
-        !take(&at, ' ') || !take_name(&at, r->action) || (at < end && !take(&at, ' ')))
+    if ((!r->idempotent && !take(&at, 'n')) || !take(&at, ' ') ||
+        !take_name(&at, r->id, sizeof r->id) || !take(&at, ' ') ||
+        !take_name(&at, r->action, sizeof r->action) || (at < end && !take(&at, ' ')))
         return MUSTER_E_INVALID;
     r->params[0] = 0;
     return take_parameters(r, muster_bytes_between(at, end)) ? 0 : MUSTER_E_INVALID;

@@ -16,8 +16,8 @@
 #include "core/port.h"
 
 #define MUSTER_WORK_PARAMS_MAX 255 /* bytes, without the final 0 */
-#define MUSTER_WORK_RECORD_MAX 480 /* bytes of a record, with the final 0 */
-#define MUSTER_WORK_HEAD_MAX   128 /* of its changing part with the intent */
+#define MUSTER_WORK_RECORD_MAX 544 /* bytes of a record, with the final 0 */
+#define MUSTER_WORK_HEAD_MAX   160 /* of its changing part with the intent */
 
 /* If two records have the same number, the one with the later state is newer. */
 enum muster_work_state {
@@ -38,8 +38,8 @@ struct muster_work_record {
     uint64_t intent; /* drawn by the submitter, one for all attempts */
     enum muster_result result; /* DONE: SUCCESS … UNKNOWN */
     bool idempotent;
-    char assignee[MUSTER_NAME_MAX + 1]; /* empty while OFFERED */
-    char submitter[MUSTER_NAME_MAX + 1];
+    char assignee[MUSTER_NODE_NAME_MAX + 1]; /* empty while OFFERED */
+    char submitter[MUSTER_NODE_NAME_MAX + 1];
     char id[MUSTER_NAME_MAX + 1];
     char action[MUSTER_NAME_MAX + 1];
     char params[MUSTER_WORK_PARAMS_MAX + 1]; /* last, for muster_work_record_copy */

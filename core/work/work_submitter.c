@@ -70,6 +70,12 @@ static bool is_closed(const struct muster_work *w, const struct muster_work_turn
     return t->standing->refused || (w->draining && !stays);
 }
 
+static void set_submitter(const struct muster_work *w, struct muster_work_record *r)
+{
+    const char *name = w->place->names[w->place->index];
+    memcpy(r->submitter, name, strlen(name) + 1);
+}
+
 void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struct muster_bytes text)
 {
     struct muster_work_record r = {0};
@@ -87,8 +93,7 @@ void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struc
     } else if (!e) {
         muster_work_refuse(t->out, MUSTER_WORK_REFUSED_FULL, r.id);
     } else {
-        const char *name = w->place->names[w->place->index];
-        memcpy(r.submitter, name, strlen(name) + 1);
+        set_submitter(w, &r);
         r.intent =
             MUSTER_WORK_INTENTS | (muster_random_next(&w->random) & MUSTER_WORK_INTENTS_MASK);
         e->record = r;
@@ -144,7 +149,11 @@ static void load_slot(struct muster_work *w, uint32_t slot, struct muster_bytes 
 {
     uint64_t version;
     struct muster_work_record r;
-    if (muster_work_slot_read(bytes, &version, &r) != 0 || !work_is_me(w, r.submitter))
+    if (muster_work_slot_read(bytes, &version, &r) != 0)
+        return;
+    if (strcmp(r.submitter, MUSTER_WORK_OWNER) == 0)
+        set_submitter(w, &r);
+    if (!work_is_me(w, r.submitter))
         return;
     if (version > w->version)
         w->version = version;

@@ -76,7 +76,7 @@ struct admin_request {
     struct admin_history_filter filter;
     muster_dur wait;                     /* of a command, for its outcome */
     char text[MUSTER_TELL_LINE_MAX + 1]; /* of a command, as the core takes it */
-    char subject[MUSTER_NAME_MAX + 1];   /* the first name in that text; may be empty */
+    char subject[MUSTER_NODE_NAME_MAX + 1]; /* the first name in that text; may be empty */
 
     /* The answer: a status with JSON, or a snapshot to make it from. The request owns both. */
     unsigned status; /* of HTTP; 0: none yet */

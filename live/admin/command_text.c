@@ -10,10 +10,11 @@
 #define FIELDS_MAX 5
 #define TEXT_MAX   255 /* bytes of a reason, or of the parameters of a work item */
 
-enum field_type { A_NAME, A_TEXT, A_SHARE, A_COUNT, AN_ON_OFF, A_YES_NO, AN_OBJECT };
+enum field_type { A_NAME, A_NODE, A_TEXT, A_SHARE, A_COUNT, AN_ON_OFF, A_YES_NO, AN_OBJECT };
 
 static const char *const expected[] = {
     [A_NAME] = "a name of 1 to 31 ASCII characters, without blanks, quotes or backslashes",
+    [A_NODE] = "a name of 1 to 63 ASCII characters, without blanks, quotes or backslashes",
     [A_TEXT] = "a text of at most 255 bytes, without control characters",
     [A_SHARE] = "a number from 0 to 1",
     [A_COUNT] = "a whole number from 0",
@@ -43,7 +44,7 @@ static const struct field fields[ADMIN_ROUTE_COUNT][FIELDS_MAX + 1] = {
                     {"idempotent", A_YES_NO, false, "idempotent=", "no"},
                     {"parameters", A_TEXT, false, ""}},
     [ADMIN_PAUSE] = {{"reason", A_TEXT, false, ""}},
-    [ADMIN_SWITCHOVER] = {{"to", A_NAME, false, ""}},
+    [ADMIN_SWITCHOVER] = {{"to", A_NODE, false, ""}},
     [ADMIN_PHASE] = {{"name", A_NAME, true, ""}},
     [ADMIN_DRY_RUN] = {{"enabled", AN_ON_OFF, true, ""}},
     [ADMIN_VOTER_INIT] = {{"floor", A_COUNT, true, "floor="}},
@@ -58,12 +59,12 @@ static bool has_control_character(const char *text)
     return false;
 }
 
-static bool is_name(const char *text)
+static bool is_name(const char *text, size_t most)
 {
     size_t length = 0;
     while (text[length] > ' ' && text[length] <= '~' && !strchr("\"\\", text[length]))
         length++;
-    return text[length] == 0 && length > 0 && length <= MUSTER_NAME_MAX;
+    return text[length] == 0 && length > 0 && length <= most;
 }
 
 static bool add_text(struct muster_text *t, const char *text)
@@ -88,7 +89,10 @@ static bool add_value(struct muster_text *t, enum field_type type, const json_t 
     const double number = json_number_value(value);
     switch (type) {
     case A_NAME:
-        return json_is_string(value) && is_name(json_string_value(value)) &&
+    case A_NODE:
+        return json_is_string(value) &&
+               is_name(json_string_value(value),
+                       type == A_NODE ? MUSTER_NODE_NAME_MAX : MUSTER_NAME_MAX) &&
                add_text(t, json_string_value(value));
     case A_TEXT:
         return add_text(t, json_string_value(value));
@@ -125,7 +129,7 @@ static void add_field(struct admin_request *r, struct muster_text *t, const stru
         muster_text_add(t, f->otherwise);
     else if (!add_value(t, f->type, value))
         admin_request_fail(r, 400, "invalid", "'%s' must be %s", f->name, expected[f->type]);
-    else if (f->type == A_NAME && !r->subject[0])
+    else if ((f->type == A_NAME || f->type == A_NODE) && !r->subject[0])
         (void)snprintf(r->subject, sizeof r->subject, "%s", json_string_value(value));
 }
 

@@ -73,7 +73,7 @@ struct admin_counters {
 
     /* The last leadership that the member has known. */
     uint64_t epoch, leader_changes;
-    char leader[MUSTER_NAME_MAX + 1];
+    char leader[MUSTER_NODE_NAME_MAX + 1];
     muster_time leader_since;
     muster_time leaderless_since; /* 0: that leadership lasts, or there was none */
 

@@ -127,7 +127,7 @@ const struct muster_doc *muster_explored_scenario(const struct muster_doc *root,
 static void add_owner(struct muster_doc *to, const struct muster_scenario *s, uint32_t process,
                       struct muster_memory *m)
 {
-    char name[MUSTER_NAME_MAX + TWINS_MAX + 1];
+    char name[MUSTER_NODE_NAME_MAX + TWINS_MAX + 1];
     if (process < s->members) {
         muster_doc_append_text(to, "of", s->names[process], m);
         return;

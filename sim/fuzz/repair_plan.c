@@ -124,7 +124,7 @@ static void break_restart_loops(struct muster_plan *p)
 static void check_own(struct muster_plan_entry *e)
 {
     static const char *const many[] = {"follower", "followers", "any", "all", NULL};
-    char who[MUSTER_NAME_MAX + 1] = "";
+    char who[MUSTER_NODE_NAME_MAX + 1] = "";
     const char *from = strchr(e->what, ' ');
     size_t size = from ? strcspn(from + 1, ",") : sizeof who;
     if (size < sizeof who)

@@ -68,7 +68,7 @@ static void invoke_builtin(struct muster_world *w, uint32_t client, bool final)
     const uint32_t id = w->recorder->history.count + 1;
     struct history_client *c = &w->recorder->client[client];
     struct muster_random r = next_random(w, client);
-    char key[16], value[MUSTER_NAME_MAX + 48] = "null";
+    char key[16], value[MUSTER_NODE_NAME_MAX + 48] = "null";
     enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
     if (model == MUSTER_MODEL_MUTEX)
         f = c->lock == LOCK_FREE ? MUSTER_F_ACQUIRE : MUSTER_F_RELEASE;

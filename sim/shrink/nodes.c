@@ -12,7 +12,7 @@
 /* The nodes of a scenario, and which of them stay. */
 struct node_list {
     uint32_t count;
-    char name[MEMBERS][MUSTER_NAME_MAX + 1];
+    char name[MEMBERS][MUSTER_NODE_NAME_MAX + 1];
     bool named; /* the scenario lists their names, so they are not renamed */
     uint32_t mentions[MEMBERS];
     bool stays[MEMBERS];

@@ -76,7 +76,8 @@ struct muster_shrink_outcome {
         muster_time at; /* when it was first triggered; MUSTER_NEVER: never */
         uint64_t hit[(MUSTER_PROCESSES_MAX + 63) / 64]; /* a bit for each process it hit */
     } item[MUSTER_SHRINK_ITEMS_MAX];
-    char name[MUSTER_PROCESSES_MAX][MUSTER_NAME_MAX + 5]; /* names of processes that were hit */
+    char name[MUSTER_PROCESSES_MAX]
+             [MUSTER_NODE_NAME_MAX + 5]; /* names of processes that were hit */
 };
 
 /* A scenario and a seed to run it with. */

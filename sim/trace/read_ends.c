@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #define PATH_SIZE_MAX 4096
+#define LISTED_NAME_MAX (MUSTER_NODE_NAME_MAX + 10) /* the endpoint "health of NODE" */
 #define NOTES_MAX     256
 #define ACTIONS_MAX   256
 #define ENDPOINTS_MAX 1024
@@ -48,7 +49,7 @@ static const char **read_names(struct muster_reader *r, const json_t *json, cons
     memset(names, 0, (room + 1) * sizeof *names);
     *count = (uint32_t)n;
     for (uint32_t i = 0; i < *count; i++) {
-        names[i] = read_string(r, json_array_get(json, i), key, MUSTER_NAME_MAX);
+        names[i] = read_string(r, json_array_get(json, i), key, LISTED_NAME_MAX);
         for (uint32_t k = 0; k < i && !r->failed; k++)
             if (strcmp(names[i], names[k]) == 0)
                 muster_reader_fail(r, "'%s' has '%s' twice", key, names[i]);

@@ -13,7 +13,7 @@ static void report(struct muster_world *w, uint32_t i, const struct measured_tim
                    muster_time from, muster_dur length)
 {
     const struct muster_expectation *x = &w->scenario->expect[i];
-    char who[MUSTER_NAME_MAX + 32] = "nobody led for";
+    char who[MUSTER_NODE_NAME_MAX + 32] = "nobody led for";
     if (x->value == MUSTER_NUMBER_RECOVERY_LONGEST)
         snprintf(who, sizeof who, "the fault of %s lasted", w->scenario->names[m->member]);
     expect_fail(w, i, "%s " SECONDS "%s from " SECONDS " to " SECONDS, who, SECONDS_OF(length),

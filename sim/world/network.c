@@ -89,7 +89,7 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
     const uint32_t count = s->members + twins + stores + s->target_count + 1 + s->members;
     const char **name = muster_memory_take(m, (count + 1) * sizeof *name);
     uint32_t n = 0;
-    char text[MUSTER_NAME_MAX + 1];
+    char text[sizeof "health of " + MUSTER_NODE_NAME_MAX];
     for (uint32_t i = 0; i < s->members; i++)
         name[n++] = s->names[i];
     for (uint32_t i = 0; i < twins; i++) {
@@ -106,7 +106,7 @@ const char *const *muster_world_endpoints(const struct muster_scenario *s, struc
     }
     name[n++] = "target default";
     for (uint32_t i = 0; i < s->members; i++) {
-        snprintf(text, sizeof text, "health of %.*s", MUSTER_NAME_MAX - 10, s->names[i]);
+        snprintf(text, sizeof text, "health of %s", s->names[i]);
         name[n++] = muster_memory_copy(m, text, strlen(text));
     }
     *ret_count = n;

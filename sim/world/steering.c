@@ -229,7 +229,7 @@ static const struct ready_event *find_ready(const struct ready_events *ready,
  */
 static uint64_t announce(struct muster_world *w, const char *verb, uint32_t p, muster_dur lasts)
 {
-    char text[MUSTER_NAME_MAX + 80];
+    char text[MUSTER_NODE_NAME_MAX + 80];
     struct muster_text t = muster_text_in(text, sizeof text);
     muster_text_add(&t, "{");
     muster_text_add(&t, verb);

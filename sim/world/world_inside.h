@@ -160,7 +160,7 @@ struct process {
     bool bootstraps;           /* may found the cluster at its next start */
     struct muster_place place; /* its place in that electorate */
     uint32_t power_cuts;       /* of its machine: the name of the boot */
-    char name[MUSTER_NAME_MAX + TWINS_MAX + 1];
+    char name[MUSTER_NODE_NAME_MAX + TWINS_MAX + 1];
     struct layer *layers; /* enum node_parameter */
     bool start_due;       /* it starts as soon as it is down and no fault keeps it down */
     bool removed;         /* a twin whose `for` is over */

@@ -97,7 +97,7 @@ struct scripted_node {
 
     char leader[MUSTER_RECORD_MAX], decision[MUSTER_RECORD_MAX], own[MUSTER_RECORD_MAX];
     char epoch[32];
-    char lock[MUSTER_NAME_MAX + 1];         /* of the legacy wire; empty: free */
+    char lock[MUSTER_NODE_NAME_MAX + 1];    /* of the legacy wire; empty: free */
     char attempt[MUSTER_ASTRA_ATTEMPT_MAX]; /* beside the lock */
     uint64_t vote_later;                    /* ms by which the peers' wall clocks are ahead */
     char own_vote[NODE_TEXT_MAX];           /* as JSON */

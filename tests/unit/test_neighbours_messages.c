@@ -6,7 +6,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#define LONGEST_NAME "a234567890123456789012345678901"
+#define LONGEST_NAME "a23456789012345678901234567890123456789012345678901234567890123"
 #define TIMES        " lease_ttl=15000 longest=15000"
 #define FOREIGN      " voter=x1:0000000000000001"
 /* Incarnations below and above that of n1. */

@@ -84,7 +84,7 @@ TEST(longest_id_and_record_fit_and_a_longer_id_is_refused)
                       longer[] = "a-longer-id-than-any-item-can-have";
     char text[MUSTER_WORK_RECORD_MAX];
     _Static_assert(sizeof id == MUSTER_NAME_MAX + 1, "the longest");
-    snprintf(text, sizeof text, "R %0*d 7 beef n2 12 0;18000000000abc n1 y %s x", 408, 3, id);
+    snprintf(text, sizeof text, "R %0*d 7 beef n2 12 0;18000000000abc n1 y %s x", 472, 3, id);
     assert_int_equal(strlen(text), MUSTER_WORK_RECORD_MAX - 1);
     memset(&cache, 0, sizeof cache);
     assert_non_null(parse_row(0, id, text));

@@ -132,7 +132,7 @@ static bool belongs_to_another(struct muster_world *w, const struct stood *x, en
                                const char *name)
 {
     if (which == RECORD_LOCK)
-        return x->size > 0 && x->size <= MUSTER_NAME_MAX && strcmp(x->text, name) != 0;
+        return x->size > 0 && x->size <= MUSTER_NODE_NAME_MAX && strcmp(x->text, name) != 0;
     const struct muster_leader_record *r = read_record(w, x);
     return r->id[0] && !r->released && strcmp(r->id, name) != 0;
 }
