@@ -33,6 +33,13 @@ class Examples(RealCase):
     def test_servers(self):
         self.assertIn("8 passed", self.muster(0, "run", ROOT / "examples/servers", "--strict"))
 
+    def test_fuzzing_real_servers(self):
+        for name, code, result in [("etcd-register", 0, "2 runs"),
+                                   ("etcd-serializable", 1, "linearizable"),
+                                   ("sentinel-set", 1, "no_lost_items")]:
+            self.assertIn(result, self.muster(code, "fuzz", ROOT / f"examples/servers/{name}.yaml",
+                                              "--first", "--runs", 2, "--shrink-time", 0, "-j1"))
+
     def test_locks_end_as_in_lua(self):
         files = [f for f in sorted(LOCKS.glob("*.yaml"))
                  if f.name not in NEED_TARGETS and not f.name.endswith(".inc.yaml")]
