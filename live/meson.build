@@ -58,6 +58,7 @@ live_sources = files(
   'store.c',
   'store_address.c',
   'store_check.c',
+  'store_cluster.c',
   'store_common.c',
   'store_connection.c',
   'store_reply.c',

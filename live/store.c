@@ -23,6 +23,21 @@ static void on_idle(uv_idle_t *idle)
     store_requests_tell(s);
 }
 
+static void dispatch(struct muster_live_store *s, struct store_request *r, bool subscription)
+{
+    const muster_time now = muster_live_clock();
+    struct store_connection *c = subscription ? NULL : s->commands;
+    const bool pause = !subscription && !c && !s->is_patient && now < s->connect_at;
+    if (!r->command || pause) {
+        store_request_end(s, r, MUSTER_STATUS_REFUSED);
+        return;
+    }
+    if (s->sentinel)
+        store_sentinel_check(s);
+    store_wake_at(s, r->due);
+    store_session_add(c ? c : store_connection_new(s, subscription, r->timeout), r);
+}
+
 /* ---- time ---- */
 
 static void on_timer(uv_timer_t *timer)
@@ -30,6 +45,12 @@ static void on_timer(uv_timer_t *timer)
     struct muster_live_store *s = timer->data;
     muster_time now = muster_live_clock();
     s->wake = MUSTER_NEVER;
+    for (struct store_request *r; (r = store_request_take(&s->delayed));) {
+        if (now < r->due)
+            dispatch(s, r, false);
+        else
+            store_request_end(s, r, MUSTER_STATUS_REFUSED);
+    }
     for (struct store_connection *c = s->connections; c; c = c->next)
         if (c->state != STORE_CLOSED) {
             store_connection_expire(c, now);
@@ -110,17 +131,7 @@ void muster_live_store_request(struct muster_live_store *s, uint64_t tag, struct
     assert(!s->closed);
     bool subscription = timeout == 0;
     muster_dur patience = subscription ? MUSTER_SUBSCRIPTION_CONFIRM_MAX : timeout;
-    struct store_request *r = store_request_new(s, tag, argv, patience);
-    bool pause = !subscription && !s->commands && muster_live_clock() < s->connect_at;
-    if (!r->command || pause) {
-        store_request_end(s, r, MUSTER_STATUS_REFUSED);
-        return;
-    }
-    if (s->sentinel)
-        store_sentinel_check(s);
-    struct store_connection *c = subscription ? NULL : s->commands;
-    store_wake_at(s, r->due);
-    store_session_add(c ? c : store_connection_new(s, subscription, patience), r);
+    dispatch(s, store_request_new(s, tag, argv, patience), subscription);
 }
 
 static void on_closed(uv_handle_t *handle)
@@ -140,6 +151,7 @@ void muster_live_store_close(struct muster_live_store *s, void (*closed)(void *c
         store_requests_free(s, &c->requests);
     }
     store_requests_free(s, &s->ended);
+    store_requests_free(s, &s->delayed);
     if (s->sentinel)
         store_sentinel_close(s);
     if (s->resolving)

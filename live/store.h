@@ -24,6 +24,9 @@
  * else the next request opens one. If the last attempt began too recently, the request
  * is REFUSED.
  *
+ * A server that refuses the login is skipped likewise. In a Redis Cluster any node will do, and
+ * redirects are followed (live/store_cluster.h).
+ *
  * With TLS the handshake is one more step. Each new connection reads the password file, and the
  * files of TLS if they have changed.
  *
@@ -36,7 +39,8 @@
  *   store_disconnected  warning  the address and why: a connection that had sent requests was lost
  *   store_refused       warning  the address and why it cannot be reached; once for each address of
  *                                the config until a connection succeeds
- *   store_auth_refused  error    the answer to AUTH or SELECT; once for each new text
+ *   store_auth_refused  error    the answer to AUTH or SELECT; once for each address and text
+ *   store_may_evict     warning  the address and its maxmemory-policy; once until that changes
  *   store_secret_unusable  warning  a file of the login that cannot be used any more, and why
  * No message contains the password.
  */
@@ -74,9 +78,9 @@ void muster_live_store_configure(struct muster_live_store *s,
  * not confirm within MUSTER_SUBSCRIPTION_CONFIRM_MAX ends like a request; if Redis answers
  * SUBSCRIBE with an error, it ends as OK with that error.
  *
- * A new connection logs in first. If Redis refuses AUTH or SELECT, every waiting request ends as OK
- * with that error line, without any part that may repeat the password. Do not call it after close.
- */
+ * A new connection logs in first. If the last address refuses AUTH or SELECT, every waiting request
+ * ends as OK with that error line, without any part that may repeat the password. Do not call it
+ * after close. */
 void muster_live_store_request(struct muster_live_store *s, uint64_t tag, struct muster_bytes argv,
                                muster_dur timeout);
 

@@ -129,7 +129,7 @@ static void resolve_name(struct store_connection *c)
 static void connect_place(struct store_connection *c)
 {
     struct store_place *p = &c->store->place[c->place];
-    if (p->literal || p->fresh || c->resolved) {
+    if (p->literal || p->fresh || (c->resolved && p->count > 0)) {
         p->fresh = false;
         connect_address(c);
     } else {
@@ -137,23 +137,14 @@ static void connect_place(struct store_connection *c)
     }
 }
 
-static void set_place(struct store_place *p, const struct muster_store_place *name)
-{
-    struct sockaddr_storage *first = &p->address[0];
-    p->name = *name;
-    p->literal = uv_ip4_addr(name->host, name->port, (struct sockaddr_in *)first) == 0 ||
-                 uv_ip6_addr(name->host, name->port, (struct sockaddr_in6 *)first) == 0;
-    p->count = p->literal;
-}
-
 static void on_primary(struct muster_live_store *s, const struct muster_store_place *primary,
                        const char *why)
 {
     const struct muster_store_place *known = &s->place[0].name;
     if (primary && (primary->port != known->port || strcmp(primary->host, known->host) != 0)) {
-        if (s->commands && s->commands->state == STORE_READY)
+        if (s->commands && s->commands->state >= STORE_CONNECTING)
             store_connection_lose(s->commands, "Sentinel names another primary");
-        set_place(&s->place[0], primary);
+        store_place_set(&s->place[0], primary);
     }
     for (struct store_connection *c = s->connections; c; c = c->next) {
         if (c->state == STORE_ASKING && primary)
@@ -171,7 +162,7 @@ void store_address_connect(struct store_connection *c)
         connect_path(c);
     } else if (s->sentinel && !c->resolved) {
         c->state = STORE_ASKING;
-        store_sentinel_ask(s);
+        store_sentinel_ask(s, c->patience);
     } else {
         connect_place(c);
     }
@@ -186,5 +177,5 @@ void store_address_init(struct muster_live_store *s)
         store_sentinel_open(s, on_primary);
     else if (!f->path[0])
         for (uint32_t i = 0; i < s->places; i++)
-            set_place(&s->place[i], &f->place[i]);
+            store_place_set(&s->place[i], &f->place[i]);
 }

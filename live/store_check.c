@@ -7,6 +7,8 @@
 #include "core/flat.h"
 #include "core/legacy_wire/astra_wire.h"
 #include "core/records/records.h"
+#include "live/store_common.h"
+#include "live/store_reply.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -16,9 +18,8 @@
 #define MESSAGE   "C"     /* members ignore this kind of message */
 #define TRIES     50      /* attempts to receive the own message … */
 #define TRY_EVERY 50      /* … ms apart */
-#define PLACE_MAX 384
-#define TEXTS_MAX 8   /* different errors to remember; further ones may be reported twice */
-#define ERROR_MAX 256 /* bytes of an error; a longer one is cut */
+#define TEXTS_MAX 32      /* different errors to remember; further ones may be reported twice */
+#define ERROR_MAX 640     /* bytes of an error; a longer one is cut */
 
 enum { TAG_COMMAND = 1, TAG_SUBSCRIBE = 2 };
 
@@ -34,10 +35,16 @@ struct store_check {
     char record[MUSTER_RECORD_MAX]; /* the last answer, if it was a text */
     char told[TEXTS_MAX][ERROR_MAX];
     uint32_t told_count;
-    bool wrong;       /* a problem was reported */
-    bool forbidden;   /* the ACL forbids something */
-    bool channel;     /* the channel is being tried … */
-    bool heard, deaf; /* … a message came, or the subscription ended */
+    /* Connection problems during the pending command: only warnings if it gets through anyway. */
+    char problem[TEXTS_MAX][ERROR_MAX];
+    uint32_t problems;
+    uint32_t retries;    /* left for asking another Sentinel or cluster node */
+    bool repeats;        /* the pending command is to be sent again */
+    bool failed;         /* MUSTER_CHECK_WRONG was reported */
+    bool refused;        /* Redis refused a command, possibly an optional one */
+    bool forbidden;      /* the ACL forbids something */
+    const char *without; /* what the daemon loses if these commands fail; null: it needs them */
+    bool heard, deaf;    /* a message came; the subscription ended */
 };
 
 /* ---- answers ---- */
@@ -47,17 +54,17 @@ static void on_store_event(void *cookie, enum muster_live_level level, const cha
 {
     struct store_check *c = cookie;
     size_t place = strcspn(text, " ");
-    bool refused = strcmp(event, "store_auth_refused") == 0; /* the command's answer reports it */
+    bool refused = strcmp(event, "store_auth_refused") == 0;
     if (strncmp(text, "subscription at ", 16) == 0)
         return;
     if (refused && place > 0 && text[place - 1] == ':')
         (void)snprintf(c->place, sizeof c->place, "%.*s", (int)place - 1, text);
     else if (strcmp(event, "store_connected") == 0)
         (void)snprintf(c->place, sizeof c->place, "%s", text);
-    if (refused || level < MUSTER_LIVE_WARNING)
-        return;
-    c->tell(c->cookie, MUSTER_CHECK_WRONG, text, "");
-    c->wrong = true;
+    if (strcmp(event, "store_may_evict") == 0)
+        c->tell(c->cookie, MUSTER_CHECK_WARNING, text, "");
+    else if (level >= MUSTER_LIVE_WARNING && c->problems < TEXTS_MAX)
+        (void)snprintf(c->problem[c->problems++], ERROR_MAX, "%s", text);
 }
 
 /* True if this error has not been reported yet. */
@@ -69,6 +76,20 @@ static bool is_new(struct store_check *c, const char *text)
     if (c->told_count < TEXTS_MAX)
         memcpy(c->told[c->told_count++], text, ERROR_MAX);
     return true;
+}
+
+/* error: the command's answer, which is reported separately; may be empty. */
+static void report_problems(struct store_check *c, struct muster_bytes error)
+{
+    for (uint32_t i = 0; i < c->problems; i++) {
+        const char *text = c->problem[i];
+        const bool is_answer = error.size > 0 && memmem(text, strlen(text), error.at, error.size);
+        if (is_answer || !is_new(c, text))
+            continue;
+        c->tell(c->cookie, c->lost ? MUSTER_CHECK_WRONG : MUSTER_CHECK_WARNING, text, "");
+        c->failed |= c->lost;
+    }
+    c->problems = 0;
 }
 
 static void report_error(struct store_check *c, struct muster_bytes error)
@@ -85,10 +106,10 @@ static void report_error(struct store_check *c, struct muster_bytes error)
     if (forbidden)
         advice = ""; /* report_rule suggests a rule at the end */
     (void)snprintf(line, sizeof line, "%s%s%s%s%s", text, advice[0] ? " (" : "", advice,
-                   advice[0] ? ")" : "",
-                   c->channel ? "; the daemon works without the channel, and reacts later" : "");
-    c->tell(c->cookie, c->channel ? MUSTER_CHECK_WARNING : MUSTER_CHECK_WRONG, c->place, line);
-    c->wrong = true;
+                   advice[0] ? ")" : "", c->without ? c->without : "");
+    c->tell(c->cookie, c->without ? MUSTER_CHECK_WARNING : MUSTER_CHECK_WRONG, c->place, line);
+    c->refused = true;
+    c->failed |= !c->without;
     c->forbidden |= forbidden;
 }
 
@@ -98,16 +119,26 @@ static void on_store_input(void *cookie, const struct muster_input *in)
     struct muster_flat_value v;
     struct muster_flat_reader r = muster_flat_reader_of(in->data);
     bool answer = in->status == MUSTER_STATUS_OK && muster_flat_next(&r, &v) == 0;
-    if (answer && v.type == MUSTER_FLAT_ERROR)
-        report_error(c, v.bytes);
+    const bool is_error = answer && v.type == MUSTER_FLAT_ERROR;
+    const bool is_down = store_reply_is_error(in->data, "CLUSTERDOWN");
+    const bool may_be_stale =
+        is_down || (c->store->sentinel && in->status == MUSTER_STATUS_REFUSED);
     uv_stop(c->loop);
+    if (in->tag == TAG_COMMAND && may_be_stale && c->retries > 0) {
+        c->retries--;
+        c->answered = c->repeats = true;
+        return;
+    }
+    if (is_error)
+        report_error(c, v.bytes);
     if (in->tag == TAG_SUBSCRIBE) {
         c->heard |= in->kind == MUSTER_IN_PUSH;
         c->deaf |= in->kind == MUSTER_IN_REPLY;
         return;
     }
     c->answered = true;
-    c->lost = !answer;
+    c->lost = !answer || is_down || (is_error && !c->store->commands); /* or a refused login */
+    report_problems(c, is_error ? v.bytes : (struct muster_bytes){0});
     c->record[0] = 0;
     if (answer && v.type == MUSTER_FLAT_BULK && v.bytes.size < sizeof c->record) {
         memcpy(c->record, v.bytes.at, v.bytes.size);
@@ -133,12 +164,12 @@ static void send_request(struct store_check *c, uint64_t tag, const char *const 
 
 static void run_command(struct store_check *c, const char *const *words)
 {
-    if (c->lost)
-        return;
-    c->answered = false;
-    send_request(c, TAG_COMMAND, words, PATIENCE);
-    while (!c->answered)
-        uv_run(c->loop, UV_RUN_DEFAULT);
+    for (c->repeats = !c->lost; c->repeats;) {
+        c->answered = c->repeats = false;
+        send_request(c, TAG_COMMAND, words, PATIENCE);
+        while (!c->answered)
+            uv_run(c->loop, UV_RUN_DEFAULT);
+    }
 }
 
 #define ASK(c, ...) run_command(c, (const char *const[]){__VA_ARGS__, NULL})
@@ -217,11 +248,27 @@ static void try_astra(struct store_check *c)
     remove_key(c, attempt);
 }
 
+/* The commands that the store sends by itself. */
+static void try_queries(struct store_check *c)
+{
+    c->without = "; the daemon works without INFO, but cannot warn about eviction";
+    ASK(c, "INFO", "memory");
+    if (!c->store->is_cluster)
+        return;
+    if (c->store->config.path[0])
+        c->tell(c->cookie, MUSTER_CHECK_WARNING, c->place,
+                "Redis Cluster redirects are not followed from a Unix socket; use a TCP address");
+    c->without = "; without it, requests fail while the slot migrates";
+    ASK(c, "ASKING");
+    c->without = "; without it, list several nodes under 'addresses'";
+    ASK(c, "CLUSTER", "SLOTS");
+}
+
 /* A subscription is silent until a message comes, so publish until one arrives. */
 static void try_channel(struct store_check *c)
 {
     struct check_key channel;
-    c->channel = true;
+    c->without = "; the daemon works without the channel, and reacts later";
     struct muster_text t = muster_text_in(channel.text, sizeof channel.text);
     muster_key(&t, c->cluster, "state");
     send_request(c, TAG_SUBSCRIBE, (const char *const[]){"SUBSCRIBE", channel.text, NULL}, 0);
@@ -251,10 +298,11 @@ static void report_rule(const struct store_check *c, const struct muster_live_co
                            ? " +time +zadd +zscore +zremrangebyscore +zremrangebyrank"
                            : "");
     (void)snprintf(rule, sizeof rule,
-                   "ACL SETUSER %s%s%s +mget +get +pttl +set +eval +evalsha +publish%s",
+                   "ACL SETUSER %s%s%s +mget +get +pttl +set +eval +evalsha +publish +info%s%s",
                    config->store.user[0] ? config->store.user : "default", native,
                    core->wire != MUSTER_WIRE_NATIVE ? " ~astra:* &astra:* +time +del +pexpire" : "",
-                   config->store.database > 0 ? " +select" : "");
+                   config->store.database > 0 ? " +select" : "",
+                   c->store->is_cluster ? " +asking +cluster|slots" : "");
     c->tell(c->cookie, MUSTER_CHECK_WARNING, "this rule allows everything that the daemon uses",
             rule);
 }
@@ -277,17 +325,20 @@ void muster_store_check(const struct muster_live_config *config, uv_loop_t *loop
                             .node = config->place.names[config->place.index]};
     const struct muster_live_sink sink = {&c, on_store_input, on_store_event};
     c.store = muster_live_store_new(loop, &config->store, &sink);
+    c.store->is_patient = true;
+    c.retries = c.store->sentinel ? config->store.sentinel.places : config->store.places - 1;
     if (core->wire != MUSTER_WIRE_ASTRA)
         try_native(&c, core->work_items > 0, remembers_work(core));
     if (MUSTER_LEGACY_WIRE && core->wire != MUSTER_WIRE_NATIVE)
         try_astra(&c);
+    try_queries(&c);
     if (!c.lost && core->wire != MUSTER_WIRE_ASTRA)
         try_channel(&c);
     if (c.forbidden)
         report_rule(&c, config);
-    if (!c.wrong && c.lost)
+    if (!c.failed && c.lost)
         tell(cookie, MUSTER_CHECK_WRONG, "Redis", "no answer within 5 s");
-    else if (!c.wrong)
+    else if (!c.failed && !c.refused)
         tell(cookie, MUSTER_CHECK_OK, c.place, "accepts every command that the daemon uses");
     muster_live_store_close(c.store, on_closed, &c);
     while (c.store)

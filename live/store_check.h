@@ -23,8 +23,8 @@ enum muster_check_result {
 typedef void muster_check_tell(void *cookie, enum muster_check_result result, const char *subject,
                                const char *text);
 
-/* Run all checks, which takes a few seconds at most. Runs the loop meanwhile. Calls `tell` at least
- * once. */
+/* Run all checks, which takes up to 10 s for each silent address. Runs the loop meanwhile. Calls
+ * `tell` at least once. */
 void muster_store_check(const struct muster_live_config *config, uv_loop_t *loop,
                         muster_check_tell *tell, void *cookie);
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Inputs to the process, and the store's handles. */
+/* Places, inputs to the process, and the store's handles. */
 #include "live/store_common.h"
 
 #include "live/store_tls.h"
@@ -8,6 +8,24 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+void store_place_set(struct store_place *p, const struct muster_store_place *name)
+{
+    struct sockaddr_storage *first = &p->address[0];
+    p->name = *name;
+    p->literal = uv_ip4_addr(name->host, name->port, (struct sockaddr_in *)first) == 0 ||
+                 uv_ip6_addr(name->host, name->port, (struct sockaddr_in6 *)first) == 0;
+    p->fresh = false;
+    p->count = p->literal;
+}
+
+uint32_t store_place_after(const struct muster_live_store *s, uint32_t place)
+{
+    while (++place < PLACES_MAX)
+        if (s->place[place].name.host[0])
+            return place;
+    return 0;
+}
 
 void store_tell(struct muster_live_store *s, uint16_t kind, uint16_t status, uint64_t tag,
                 struct muster_bytes data)

@@ -17,19 +17,16 @@ void store_connection_step(struct store_connection *c)
     store_wake_at(c->store, c->due);
 }
 
-struct store_connection *store_connection_new(struct muster_live_store *s, bool subscription,
-                                              muster_dur patience)
+struct store_connection *store_connection_new_side(struct muster_live_store *s, uint32_t place,
+                                                   muster_dur patience)
 {
-    assert(subscription || !s->commands);
     struct store_connection *c = live_alloc(sizeof *c);
     c->store = s;
-    c->subscription = subscription;
     c->state = STORE_NEW;
     c->began = muster_live_clock();
     c->patience = patience;
     c->due = MUSTER_NEVER;
-    c->place = s->first;
-    c->places_left = s->places - 1;
+    c->place = place;
     c->reply = muster_flat_writer_in(c->room, sizeof c->room);
     c->reader = store_reply_reader(&c->reply);
     if (s->config.path[0])
@@ -40,10 +37,25 @@ struct store_connection *store_connection_new(struct muster_live_store *s, bool 
     s->handles++;
     c->next = s->connections;
     s->connections = c;
-    if (!subscription)
-        s->commands = c;
     store_wake(s);
     return c;
+}
+
+struct store_connection *store_connection_new(struct muster_live_store *s, bool subscription,
+                                              muster_dur patience)
+{
+    assert(subscription || !s->commands);
+    struct store_connection *c = store_connection_new_side(s, s->first, patience);
+    c->subscription = subscription;
+    c->places_left = s->places - 1;
+    if (!subscription)
+        s->commands = c;
+    return c;
+}
+
+bool store_connection_is_side(const struct store_connection *c)
+{
+    return !c->subscription && c != c->store->commands;
 }
 
 static void on_closed(uv_handle_t *handle)
@@ -88,7 +100,7 @@ static void close_connection(struct store_connection *c)
 void store_connection_drop(struct store_connection *c)
 {
     struct muster_live_store *s = c->store;
-    if (!c->subscription)
+    if (c == s->commands)
         s->connect_at = muster_time_add(c->began, muster_reconnect_pause(&s->reconnect));
     close_connection(c);
 }
@@ -126,10 +138,11 @@ void store_connection_prefer(struct store_connection *c)
     struct muster_live_store *s = c->store;
     s->first = c->place;
     s->place[c->place].first = c->at;
-    for (uint32_t i = 0; i < s->places; i++) {
+    for (uint32_t i = 0; i < PLACES_MAX; i++) {
         s->place[i].wrong[0] = '\0';
         s->place[i].said = false;
     }
+    store_connection_say(c, MUSTER_LIVE_INFO, "store_connected", NULL);
 }
 
 static void keep_reason(struct store_connection *c, const char *why)
@@ -141,7 +154,7 @@ static void keep_reason(struct store_connection *c, const char *why)
 /* Log why each address cannot be reached, once until a connection succeeds. */
 static void say_refused(struct muster_live_store *s)
 {
-    for (uint32_t i = 0; i < s->places; i++) {
+    for (uint32_t i = 0; i < PLACES_MAX; i++) {
         struct store_place *p = &s->place[i];
         if (p->wrong[0] && !p->said)
             s->sink.say(s->sink.host, MUSTER_LIVE_WARNING, "store_refused", p->wrong);
@@ -159,15 +172,20 @@ static void end_requests(struct store_connection *c, uint16_t status)
 /* Close the connection and give its requests to a new one, which need not wait. */
 static struct store_connection *replace(struct store_connection *c)
 {
+    const bool is_side = store_connection_is_side(c);
     close_connection(c);
-    struct store_connection *next = store_connection_new(c->store, c->subscription, c->patience);
+    struct store_connection *next =
+        is_side ? store_connection_new_side(c->store, c->place, c->patience)
+                : store_connection_new(c->store, c->subscription, c->patience);
     next->requests = c->requests;
     c->requests = (struct store_requests){0};
     return next;
 }
 
-static void try_next_address(struct store_connection *c)
+bool store_connection_try_next(struct store_connection *c)
 {
+    if (c->addresses_left == 0 && c->places_left == 0)
+        return false;
     struct store_connection *next = replace(c);
     next->began = c->began;
     next->places_left = c->places_left;
@@ -177,48 +195,63 @@ static void try_next_address(struct store_connection *c)
         next->at = c->at + 1;
         next->addresses_left = c->addresses_left - 1;
     } else {
-        next->place = (c->place + 1) % c->store->places;
+        next->place = store_place_after(c->store, c->place);
         next->places_left--;
     }
+    return true;
 }
 
-static void lose_ready(struct store_connection *c)
+static void end_connection(struct store_connection *c)
 {
+    const bool sent = c->state == STORE_READY;
     store_connection_drop(c);
-    end_requests(c, MUSTER_STATUS_UNKNOWN);
-    for (struct store_connection *o = c->store->connections; o && !c->subscription; o = o->next) {
-        if (o->state == STORE_CLOSED)
-            continue;
-        bool sent = o->state == STORE_READY;
-        store_connection_drop(o);
-        end_requests(o, sent ? MUSTER_STATUS_UNKNOWN : MUSTER_STATUS_REFUSED);
-    }
+    end_requests(c, sent ? MUSTER_STATUS_UNKNOWN : MUSTER_STATUS_REFUSED);
 }
 
-/* Connect again before the next request comes, unless a pause is due. */
-static void connect_again(struct muster_live_store *s, muster_dur patience)
+static void end_subscriptions(struct muster_live_store *s)
 {
-    if (muster_live_clock() >= s->connect_at)
-        (void)store_connection_new(s, false, patience);
+    for (struct store_connection *c = s->connections; c; c = c->next)
+        if (c->subscription && c->state != STORE_CLOSED)
+            end_connection(c);
+}
+
+void store_connection_promote(struct store_connection *c)
+{
+    assert(c->state == STORE_READY && store_connection_is_side(c));
+    c->store->commands = c;
+    end_subscriptions(c->store);
+    store_connection_prefer(c);
+}
+
+static void lose_commands(struct store_connection *c)
+{
+    struct muster_live_store *s = c->store;
+    bool is_needed = false;
+    for (const struct store_request *r = c->requests.first; r; r = r->next)
+        is_needed |= r->query == STORE_QUERY_NONE;
+    end_connection(c);
+    end_subscriptions(s);
+    if (c->is_cluster) /* any other node knows who owns the slot now */
+        s->first = store_place_after(s, c->place);
+    if (is_needed && muster_live_clock() >= s->connect_at) /* before the next request comes */
+        (void)store_connection_new(s, false, c->patience);
 }
 
 void store_connection_lose(struct store_connection *c, const char *why)
 {
     if (c->state == STORE_READY) {
-        bool needed = !c->subscription && c->requests.first;
-        store_connection_say(c, MUSTER_LIVE_WARNING, "store_disconnected", why);
-        lose_ready(c);
-        if (needed)
-            connect_again(c->store, c->patience);
+        if (c->requests.first || !store_connection_is_side(c))
+            store_connection_say(c, MUSTER_LIVE_WARNING, "store_disconnected", why);
+        if (c == c->store->commands)
+            lose_commands(c);
+        else
+            end_connection(c);
         return;
     }
     keep_reason(c, why);
-    if (c->addresses_left > 0 || c->places_left > 0) {
-        try_next_address(c);
+    if (store_connection_try_next(c))
         return;
-    }
-    store_connection_drop(c);
-    end_requests(c, MUSTER_STATUS_REFUSED);
+    end_connection(c);
     say_refused(c->store);
 }
 
@@ -235,12 +268,12 @@ static void give_up_step(struct store_connection *c)
                ? "TLS: no handshake within the timeout; does the server speak TLS on this port?"
                : "no connection within the timeout");
     say_refused(s);
-    if (c->addresses_left > 0 || c->places_left > 0)
-        try_next_address(c);
-    else if (c->requests.first)
+    if (store_connection_try_next(c))
+        return;
+    if (c->requests.first && !s->is_patient)
         (void)replace(c);
     else
-        store_connection_drop(c);
+        end_connection(c);
 }
 
 /* End the requests that are due while they wait for a connection. */

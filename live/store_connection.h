@@ -31,7 +31,7 @@ struct store_connection {
     struct muster_live_store *store;
     struct store_connection *next;
     enum store_connection_state state;
-    bool subscription;   /* carries one SUBSCRIBE; else it is store->commands */
+    bool subscription;   /* carries one SUBSCRIBE; else store->commands, or a side connection */
     muster_time began;   /* lease clock: when the first address was tried */
     muster_dur patience; /* how long each step may take */
     /* Lease clock: the step under way is given up then; of a READY subscription: Redis has to
@@ -45,6 +45,10 @@ struct store_connection {
     uint32_t setup;                 /* missing answers to AUTH, SELECT and HELLO */
     struct store_requests requests; /* waiting until READY; from then on sent */
     char address[INET6_ADDRSTRLEN]; /* as text; empty: the config has the IP address */
+    bool is_cluster;                /* a node of a Redis Cluster, reached by TCP */
+    bool wants_policy;              /* INFO memory has yet to be sent */
+    muster_time slots_due;          /* lease clock: when to send CLUSTER SLOTS again */
+    muster_time answered_at;        /* lease clock: the last reply of a cluster node */
     uv_connect_t connect;
     union {
         uv_handle_t any;
@@ -62,6 +66,20 @@ struct store_connection {
  * ns, for each step. */
 struct store_connection *store_connection_new(struct muster_live_store *s, bool subscription,
                                               muster_dur patience);
+
+/* Create a side connection, which carries redirected requests to one node of a Redis Cluster. It
+ * tries no other place, and losing it affects no other connection. */
+struct store_connection *store_connection_new_side(struct muster_live_store *s, uint32_t place,
+                                                   muster_dur patience);
+bool store_connection_is_side(const struct store_connection *c);
+
+/* Make a READY side connection the one for commands, and the previous one a side connection.
+ * Subscriptions end, so that they follow. */
+void store_connection_promote(struct store_connection *c);
+
+/* Close a connection that is not READY and pass its requests on to the next address. False, with
+ * nothing done, if this was the last one. */
+bool store_connection_try_next(struct store_connection *c);
 
 /* A step begins: to resolve the name, to connect, the handshake of TLS, to log in, or to wait for
  * an answer that is late. */
@@ -84,7 +102,7 @@ void store_connection_lose(struct store_connection *c, const char *why);
  * loop. */
 void store_connection_drop(struct store_connection *c);
 
-/* The connection is READY: forget earlier failures, and begin with its address next time. */
+/* The connection is READY: log it, forget earlier failures, and try its address first next time. */
 void store_connection_prefer(struct store_connection *c);
 
 /* Log an event (live/store.h) with the connection's address. why: may be null. */

@@ -7,6 +7,7 @@
 #include "live/store_common.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,7 +36,15 @@ static void *put_string(const redisReadTask *task, char *text, size_t size)
     enum muster_flat_type type = task->type == REDIS_REPLY_ERROR    ? MUSTER_FLAT_ERROR
                                  : task->type == REDIS_REPLY_STATUS ? MUSTER_FLAT_STATUS
                                                                     : MUSTER_FLAT_BULK;
-    muster_flat_bytes(reply, type, text, size);
+    static const char denied[] = "ERR ACL failure in script: ";
+    const size_t prefix = strlen(denied);
+    if (type == MUSTER_FLAT_ERROR && size > prefix && memcmp(text, denied, prefix) == 0) {
+        char line[TEXT_MAX];
+        (void)snprintf(line, sizeof line, "NOPERM %.*s", (int)(size - prefix), text + prefix);
+        muster_flat_text(reply, type, line);
+    } else {
+        muster_flat_bytes(reply, type, text, size);
+    }
     return written(task);
 }
 
@@ -128,7 +137,7 @@ enum store_push store_reply_push(struct muster_bytes flat)
     return STORE_PUSH_NONE;
 }
 
-bool store_reply_is_replica(struct muster_bytes flat)
+bool store_reply_has_field(struct muster_bytes flat, const char *field, const char *text)
 {
     struct muster_flat_value v;
     struct muster_flat_reader r = muster_flat_reader_of(flat);
@@ -142,11 +151,100 @@ bool store_reply_is_replica(struct muster_bytes flat)
         at = r;
         if (muster_flat_skip(&r) != 0 || muster_flat_next(&at, &value) != 0)
             return false;
-        if (muster_text_equal(name.bytes, "role"))
-            return muster_flat_is_text(&value) && (muster_text_equal(value.bytes, "replica") ||
-                                                   muster_text_equal(value.bytes, "slave"));
+        if (muster_text_equal(name.bytes, field))
+            return muster_flat_is_text(&value) && muster_text_equal(value.bytes, text);
     }
     return false;
+}
+
+/* The text of a reply of this type, else empty. */
+static struct muster_bytes text_of(struct muster_bytes flat, enum muster_flat_type type)
+{
+    struct muster_flat_value v;
+    struct muster_flat_reader r = muster_flat_reader_of(flat);
+    return muster_flat_next(&r, &v) == 0 && v.type == type ? v.bytes : muster_text_bytes("");
+}
+
+bool store_reply_is_error(struct muster_bytes flat, const char *code)
+{
+    struct muster_bytes rest = text_of(flat, MUSTER_FLAT_ERROR);
+    return muster_text_equal(muster_text_token(&rest), code);
+}
+
+static bool set_node(struct muster_store_place *node, struct muster_bytes host, uint64_t port)
+{
+    if (port == 0 || port > UINT16_MAX || host.size >= sizeof node->host ||
+        memchr(host.at, 0, host.size) || muster_text_equal(host, "?"))
+        return false;
+    *node = (struct muster_store_place){.port = (uint16_t)port};
+    memcpy(node->host, host.at, host.size);
+    return true;
+}
+
+bool store_reply_redirect(struct muster_bytes flat, struct muster_store_place *ret_node)
+{
+    struct muster_bytes rest = text_of(flat, MUSTER_FLAT_ERROR);
+    const struct muster_bytes code = muster_text_token(&rest);
+    uint64_t number;
+    if (!muster_text_equal(code, "MOVED") && !muster_text_equal(code, "ASK"))
+        return false;
+    (void)muster_text_token(&rest);                              /* the slot */
+    const struct muster_bytes target = muster_text_token(&rest); /* IPv6 has no brackets here */
+    const uint8_t *colon = target.size > 0 ? memrchr(target.at, ':', target.size) : NULL;
+    if (!colon)
+        return false;
+    const struct muster_bytes host = {target.at, (size_t)(colon - target.at)},
+                              port = {colon + 1, target.size - host.size - 1};
+    return muster_text_parse_u64(port, &number) == 0 && set_node(ret_node, host, number);
+}
+
+/* Only the array of a node begins with a host (or nil) and an integer. */
+static bool read_node(struct muster_flat_reader r, struct muster_store_place *node)
+{
+    struct muster_flat_value host, port;
+    if (muster_flat_next(&r, &host) != 0 || muster_flat_next(&r, &port) != 0 ||
+        port.type != MUSTER_FLAT_INTEGER)
+        return false;
+    if (host.type == MUSTER_FLAT_NIL)
+        return set_node(node, muster_text_bytes(""), (uint64_t)port.integer);
+    return host.type == MUSTER_FLAT_BULK && set_node(node, host.bytes, (uint64_t)port.integer);
+}
+
+uint32_t store_reply_nodes(struct muster_bytes flat, struct muster_store_place *node, uint32_t most)
+{
+    struct muster_flat_value v;
+    struct muster_flat_reader r = muster_flat_reader_of(flat);
+    uint32_t count = 0;
+    while (count < most && muster_flat_next(&r, &v) == 0) {
+        if (v.type != MUSTER_FLAT_ARRAY || v.count < 2 || !read_node(r, &node[count]))
+            continue;
+        uint32_t same = 0;
+        while (node[same].port != node[count].port ||
+               strcmp(node[same].host, node[count].host) != 0)
+            same++;
+        count += same == count;
+    }
+    return count;
+}
+
+static struct muster_bytes info_value(struct muster_bytes info, const char *label)
+{
+    const uint8_t *at = memmem(info.at, info.size, label, strlen(label));
+    const uint8_t *end = at ? memchr(at, '\r', info.size - (size_t)(at - info.at)) : NULL;
+    if (!end)
+        return muster_text_bytes("");
+    at += strlen(label);
+    return (struct muster_bytes){at, (size_t)(end - at)};
+}
+
+struct muster_bytes store_reply_eviction(struct muster_bytes flat)
+{
+    const struct muster_bytes info = text_of(flat, MUSTER_FLAT_BULK);
+    struct muster_bytes policy = info_value(info, "\nmaxmemory_policy:");
+    if (muster_text_equal(policy, "noeviction") ||
+        muster_text_equal(info_value(info, "\nmaxmemory:"), "0"))
+        policy.size = 0;
+    return policy;
 }
 
 struct muster_bytes store_reply_harmless(struct muster_bytes text, const char *password)

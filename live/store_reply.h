@@ -3,6 +3,7 @@
 #ifndef MUSTER_LIVE_STORE_REPLY_H
 #define MUSTER_LIVE_STORE_REPLY_H
 
+#include "config/daemon/port_configs.h"
 #include "core/flat.h"
 
 #include <hiredis/hiredis.h>
@@ -10,7 +11,8 @@
 /* Create a hiredis reader that writes each reply into *reply. The caller frees it with
  * redisReaderFree, and provides room in *reply before each reply. redisReaderGetReply then returns
  * a marker, not the reply. A reply that does not fit, or is nested deeper than
- * MUSTER_STORE_NESTING_MAX, is a reader error with reply->full set. */
+ * MUSTER_STORE_NESTING_MAX, is a reader error with reply->full set. The error "ERR ACL failure in
+ * script: X" of Redis 7.2 and Valkey becomes "NOPERM X", as it is outside a script. */
 redisReader *store_reply_reader(struct muster_flat_writer *reply);
 
 /* Why redisReaderGetReply has failed. Valid as long as the reader. */
@@ -28,8 +30,24 @@ enum store_push {
 };
 enum store_push store_reply_push(struct muster_bytes flat);
 
-/* True if the answer to HELLO says that the server is a replica. False if it has no role. */
-bool store_reply_is_replica(struct muster_bytes flat);
+/* True if the answer to HELLO has this field with this text. */
+bool store_reply_has_field(struct muster_bytes flat, const char *field, const char *text);
+
+/* True if the reply is an error whose first word is `code`. */
+bool store_reply_is_error(struct muster_bytes flat, const char *code);
+
+/* Read the target of a MOVED or ASK error. An empty host means that of the sender. False for any
+ * other reply, and if the sender does not know the host. */
+bool store_reply_redirect(struct muster_bytes flat, struct muster_store_place *ret_node);
+
+/* Read up to `most` different nodes from the answer to CLUSTER SLOTS, with hosts as above. Returns
+ * their number. */
+uint32_t store_reply_nodes(struct muster_bytes flat, struct muster_store_place *node,
+                           uint32_t most);
+
+/* The maxmemory-policy in the answer to INFO if the server may evict keys, else empty. Points into
+ * `flat`. */
+struct muster_bytes store_reply_eviction(struct muster_bytes flat);
 
 /* The beginning of an error text, up to where it may repeat the password. Points into `text`. */
 struct muster_bytes store_reply_harmless(struct muster_bytes text, const char *password);

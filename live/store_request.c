@@ -16,7 +16,7 @@ struct store_request *store_request_new(struct muster_live_store *s, uint64_t ta
     s->requests++;
     r->tag = tag;
     r->timeout = timeout;
-    r->due = muster_time_add(muster_live_clock(), timeout);
+    r->due = s->is_patient ? MUSTER_NEVER : muster_time_add(muster_live_clock(), timeout);
     r->command = room ? store_reply_command(argv, &r->size) : NULL;
     return r;
 }
@@ -77,12 +77,20 @@ void store_request_end(struct muster_live_store *s, struct store_request *r, uin
     store_wake(s);
 }
 
-struct store_request *store_request_late(struct muster_live_store *s, struct store_request *r)
+struct store_request *store_request_placeholder(struct muster_live_store *s)
 {
     struct store_request *place = live_alloc(sizeof *place);
     s->requests++;
     place->due = MUSTER_NEVER;
     place->late = true;
+    return place;
+}
+
+struct store_request *store_request_late(struct muster_live_store *s, struct store_request *r)
+{
+    struct store_request *place = store_request_placeholder(s);
+    place->is_moved = r->is_moved;
+    place->is_asking = r->is_asking;
     store_request_end(s, r, MUSTER_STATUS_UNKNOWN);
     return place;
 }

@@ -6,6 +6,9 @@
 
 #include "live/store_common.h"
 
+/* Commands that the store sends for itself. They count as `late`: no process waits for them. */
+enum store_query { STORE_QUERY_NONE, STORE_QUERY_SLOTS, STORE_QUERY_MEMORY };
+
 struct store_request {
     struct store_request *next;
     uint64_t tag;
@@ -13,8 +16,12 @@ struct store_request {
     muster_time due; /* lease clock; MUSTER_NEVER: no deadline */
     uint16_t status; /* set when the request has ended */
     bool late;       /* it has ended already, and its place in the queue waits for the answer */
-    char *command;   /* in RESP, for free(); null once it is sent, but SUBSCRIBE is kept */
+    char *command;   /* in RESP, for free(); null if `late` */
     size_t size;     /* bytes of command */
+    enum store_query query;
+    uint32_t redirects;
+    bool is_moved;  /* its last redirect was MOVED */
+    bool is_asking; /* ASKING goes before it, and has not been answered yet */
 };
 
 /* Create a request. The caller owns it until it puts it into a queue. argv: flat, copied. If argv
@@ -36,6 +43,9 @@ void store_request_answer(struct muster_live_store *s, struct store_request *r,
 /* End a request that is in no queue, without an answer. status: MUSTER_STATUS_REFUSED or
  * MUSTER_STATUS_UNKNOWN. The loop reports it to the process later, not during this call. */
 void store_request_end(struct muster_live_store *s, struct store_request *r, uint16_t status);
+
+/* Create a `late` request, which only keeps the place of an answer in a queue. */
+struct store_request *store_request_placeholder(struct muster_live_store *s);
 
 /* End a request that was sent as MUSTER_STATUS_UNKNOWN, and return what takes its place in the
  * queue: the answer may still come, and is for nobody. */

@@ -19,6 +19,9 @@ struct store_sentinel {
     struct muster_live_store *store; /* the connection to the Sentinels */
     store_sentinel_answer *answer;
     bool asking;
+    bool is_far;          /* PATIENCE has been too short for all of them */
+    muster_dur patience;  /* for each step of the pending question */
+    uint32_t left;        /* Sentinels to ask after this one */
     muster_time asked_at; /* lease clock */
 };
 
@@ -60,14 +63,35 @@ static bool read_primary(const struct muster_input *in, struct muster_store_plac
     return true;
 }
 
+static void send_question(struct store_sentinel *q)
+{
+    uint8_t room[3 * MUSTER_FLAT_HEAD + MUSTER_STORE_TEXT_MAX + 64];
+    struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
+    muster_flat_array(&w, 3);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, "SENTINEL");
+    muster_flat_text(&w, MUSTER_FLAT_BULK, "get-master-addr-by-name");
+    muster_flat_text(&w, MUSTER_FLAT_BULK, q->of->config.sentinel.master);
+    assert(!w.full);
+    muster_live_store_request(q->store, 1, muster_flat_written(&w), q->patience);
+}
+
 static void on_input(void *host, const struct muster_input *in)
 {
     struct store_sentinel *q = host;
     struct muster_store_place primary;
     char why[TEXT_MAX];
     bool found = read_primary(in, &primary, why);
+    /* Otherwise the store has tried to log in at every address already. */
+    const bool was_sent = q->store->commands || in->status == MUSTER_STATUS_UNKNOWN;
     if (q->store->commands) /* the next question may go to another Sentinel */
         store_connection_drop(q->store->commands);
+    if (!found && was_sent && q->left > 0) {
+        q->left--;
+        q->store->first = store_place_after(q->store, q->store->first);
+        send_question(q);
+        return;
+    }
+    q->is_far |= q->store->hung || in->status == MUSTER_STATUS_UNKNOWN;
     q->asking = false;
     q->answer(q->of, found ? &primary : NULL, found ? "" : why);
 }
@@ -103,6 +127,7 @@ void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *ans
     q->of = s;
     q->answer = answer;
     q->store = muster_live_store_new(s->loop, &config, &sink);
+    q->store->is_patient = true;
     explicit_bzero(&config, sizeof config);
     s->sentinel = q;
     s->handles++;
@@ -116,31 +141,25 @@ void store_sentinel_configure(struct muster_live_store *s)
     explicit_bzero(&config, sizeof config);
 }
 
-void store_sentinel_ask(struct muster_live_store *s)
+void store_sentinel_ask(struct muster_live_store *s, muster_dur patience)
 {
     struct store_sentinel *q = s->sentinel;
-    uint8_t room[3 * MUSTER_FLAT_HEAD + MUSTER_STORE_TEXT_MAX + 64];
     if (q->asking)
         return;
     if (s->place[0].wrong[0]) /* the last answer did not lead to a primary */
-        q->store->first = (q->store->first + 1) % q->store->places;
-    struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
-    muster_flat_array(&w, 3);
-    muster_flat_text(&w, MUSTER_FLAT_BULK, "SENTINEL");
-    muster_flat_text(&w, MUSTER_FLAT_BULK, "get-master-addr-by-name");
-    muster_flat_text(&w, MUSTER_FLAT_BULK, s->config.sentinel.master);
-    assert(!w.full);
+        q->store->first = store_place_after(q->store, q->store->first);
     q->asking = true;
     q->asked_at = muster_live_clock();
-    q->store->connect_at = 0; /* the connection to Redis has waited already */
-    muster_live_store_request(q->store, 1, muster_flat_written(&w), PATIENCE);
+    q->left = q->store->places - 1;
+    q->patience = q->is_far ? muster_time_max(PATIENCE, patience) : PATIENCE;
+    send_question(q);
 }
 
 void store_sentinel_check(struct muster_live_store *s)
 {
     if (s->commands && s->commands->state == STORE_READY &&
         muster_time_since(muster_live_clock(), s->sentinel->asked_at) >= CHECK_EVERY)
-        store_sentinel_ask(s);
+        store_sentinel_ask(s, s->commands->patience);
 }
 
 static void on_closed(void *cookie)

@@ -18,8 +18,10 @@ typedef void store_sentinel_answer(struct muster_live_store *s,
  * Its warnings go to the store's sink. */
 void store_sentinel_open(struct muster_live_store *s, store_sentinel_answer *answer);
 
-/* Ask for the primary, unless a question is pending. The answer comes from the loop. */
-void store_sentinel_ask(struct muster_live_store *s);
+/* Ask the Sentinels in turn until one knows the primary, unless a question is pending. The answer
+ * comes from the loop. Each step has 500 ms; once no Sentinel has answered in time, it has
+ * `patience` (ns) if that is more. */
+void store_sentinel_ask(struct muster_live_store *s, muster_dur patience);
 
 /* Ask again while connected, at a limited rate. After a planned failover the old primary goes on
  * accepting writes for seconds, and only the Sentinels know that these will be lost. */

@@ -2,8 +2,10 @@
 /* The protocol on a connected socket: authenticate, send requests, handle replies. */
 #include "live/store_session.h"
 
+#include "core/base/text.h"
 #include "core/coordinator/subscription.h"
 #include "live/memory_or_exit.h"
+#include "live/store_cluster.h"
 #include "live/store_reply.h"
 #include "live/store_secrets.h"
 
@@ -20,6 +22,7 @@
 #define KEEPALIVE_INTERVAL 5
 #define KEEPALIVE_PROBES   3
 #define FRAMING            64 /* bytes of RESP beside the content of the longest reply */
+#define SLOTS_EVERY        (10 * MUSTER_SECOND)
 
 /* ---- sending ---- */
 
@@ -76,16 +79,25 @@ static void send_command(struct store_connection *c, char *command, size_t size)
         store_connection_lose(c, why);
 }
 
-/* A subscription keeps its command, to send it again. */
+static void send_words(struct store_connection *c, int count, const char **argument)
+{
+    char *command;
+    int size = redisFormatCommandArgv(&command, count, argument, NULL);
+    send_command(c, live_need(size > 0 ? command : NULL), (size_t)size);
+}
+
+/* The request keeps its command, for a redirect or to confirm a subscription. */
 static void send_request(struct store_connection *c, struct store_request *r)
 {
-    char *command = r->command;
-    assert(c->state == STORE_READY && command);
-    if (c->subscription)
-        command = memcpy(live_alloc(r->size), command, r->size);
-    else
-        r->command = NULL;
-    send_command(c, command, r->size);
+    assert(c->state == STORE_READY && r->command);
+    if (r->due == MUSTER_NEVER) { /* store->is_patient */
+        r->due = muster_time_add(muster_live_clock(), r->timeout);
+        store_wake_at(c->store, r->due);
+    }
+    if (r->is_asking)
+        send_words(c, 1, (const char *[]){"ASKING"});
+    if (c->state == STORE_READY)
+        send_command(c, memcpy(live_alloc(r->size), r->command, r->size), r->size);
 }
 
 void store_session_add(struct store_connection *c, struct store_request *r)
@@ -112,9 +124,9 @@ static void become_ready(struct store_connection *c)
     c->state = STORE_READY;
     c->due = MUSTER_NEVER;
     s->hung = false;
-    store_connection_prefer(c);
-    s->auth_refused[0] = '\0';
-    store_connection_say(c, MUSTER_LIVE_INFO, "store_connected", NULL);
+    s->place[c->place].auth_refused[0] = '\0';
+    if (!store_connection_is_side(c))
+        store_connection_prefer(c);
     for (struct store_request *r = c->requests.first, *next; r && c->state == STORE_READY;
          r = next) {
         next = r->next;
@@ -122,11 +134,54 @@ static void become_ready(struct store_connection *c)
     }
 }
 
+/* ---- the store's own queries ---- */
+
+static void send_query(struct store_connection *c, enum store_query query, const char *command,
+                       const char *argument)
+{
+    struct store_request *r = store_request_placeholder(c->store);
+    r->query = query;
+    store_request_put(&c->requests, r);
+    send_words(c, 2, (const char *[]){command, argument});
+}
+
+/* Queries follow an answer, so that they do not delay the first request on a connection. */
+static void send_queries(struct store_connection *c)
+{
+    const struct muster_live_store *s = c->store;
+    if (c == s->commands && c->wants_policy) {
+        c->wants_policy = false;
+        send_query(c, STORE_QUERY_MEMORY, "INFO", "memory");
+    }
+    if (c == s->commands && c->is_cluster && !s->has_long_slot_map &&
+        c->answered_at >= c->slots_due) {
+        c->slots_due = muster_time_add(c->answered_at, SLOTS_EVERY);
+        send_query(c, STORE_QUERY_SLOTS, "CLUSTER", "SLOTS");
+    }
+}
+
+static void report_eviction(struct store_connection *c, struct muster_bytes info)
+{
+    struct muster_live_store *s = c->store;
+    const struct muster_bytes policy = store_reply_eviction(info);
+    char text[TEXT_MAX];
+    if (muster_text_equal(policy, s->policy))
+        return;
+    (void)snprintf(s->policy, sizeof s->policy, "%.*s", (int)policy.size, (const char *)policy.at);
+    (void)snprintf(text, sizeof text,
+                   "maxmemory-policy %s may evict the leader record, which can cost a failover; "
+                   "use noeviction",
+                   s->policy);
+    if (policy.size > 0)
+        store_connection_say(c, MUSTER_LIVE_WARNING, "store_may_evict", text);
+}
+
 /* ---- answers ---- */
 
-/* Redis refused AUTH or SELECT: answer every waiting request with its error. Remove the part that
- * may repeat the password: Redis quotes the arguments of unknown commands. */
-static void refuse_requests(struct store_connection *c, struct muster_bytes flat)
+/* Redis refused the login. ACLs are not replicated, so try the next address; after the last one,
+ * answer every waiting request with the error. Remove the part that may repeat the password: Redis
+ * quotes the arguments of unknown commands. */
+static void handle_refused_login(struct store_connection *c, struct muster_bytes flat)
 {
     struct muster_live_store *s = c->store;
     struct muster_bytes line = {flat.at + MUSTER_FLAT_HEAD, flat.size - MUSTER_FLAT_HEAD};
@@ -137,10 +192,12 @@ static void refuse_requests(struct store_connection *c, struct muster_bytes flat
     (void)snprintf(text, sizeof text, "%.*s", (int)line.size, (const char *)line.at);
     struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
     muster_flat_text(&w, MUSTER_FLAT_ERROR, text);
-    store_connection_drop(c);
-    if (strcmp(s->auth_refused, text) != 0)
+    if (strcmp(s->place[c->place].auth_refused, text) != 0)
         store_connection_say(c, MUSTER_LIVE_ERROR, "store_auth_refused", text);
-    memcpy(s->auth_refused, text, sizeof text);
+    memcpy(s->place[c->place].auth_refused, text, sizeof text);
+    if (store_connection_try_next(c))
+        return;
+    store_connection_drop(c);
     while (
         (r = store_request_take(&c->requests))) /* none is left if the store was closed meanwhile */
         store_request_answer(s, r, muster_flat_written(&w));
@@ -161,23 +218,39 @@ static bool is_farewell(struct muster_bytes flat, char text[TEXT_MAX])
     return true;
 }
 
-/* Handle an answer to AUTH, SELECT or HELLO. The last one is for HELLO; an error there only means
- * that the server does not know the command. */
+/* Any error but NOAUTH only means that the server does not know HELLO. */
+static void handle_hello(struct store_connection *c, struct muster_bytes flat)
+{
+    struct muster_live_store *s = c->store;
+    const bool is_replica = store_reply_has_field(flat, "role", "replica") ||
+                            store_reply_has_field(flat, "role", "slave");
+    s->is_cluster = store_reply_has_field(flat, "mode", "cluster");
+    c->is_cluster = s->is_cluster && !s->config.path[0] && !s->sentinel;
+    c->wants_policy = s->is_cluster || store_reply_has_field(flat, "mode", "standalone");
+    if (is_replica && !c->is_cluster)
+        store_connection_lose(c, "a read-only replica; let the address lead to the primary");
+    else if (store_reply_is_error(flat, "NOAUTH") && c->places_left + c->addresses_left > 0)
+        handle_refused_login(c, flat);
+    else if (!c->is_cluster && s->places > 1 && c->place >= s->config.places)
+        store_connection_lose(c, "not a node of a Redis Cluster"); /* its address was reused */
+    else
+        become_ready(c);
+}
+
+/* Handle an answer to AUTH, SELECT or HELLO, which comes last. */
 static void handle_setup_answer(struct store_connection *c, struct muster_bytes flat)
 {
     char text[TEXT_MAX];
     assert(c->setup > 0 && flat.size >= MUSTER_FLAT_HEAD);
-    bool hello = c->setup == 1;
+    bool hello = --c->setup == 0;
     if (is_farewell(flat, text))
         store_connection_lose(c, text);
-    else if (hello && store_reply_is_replica(flat))
-        store_connection_lose(c, "a read-only replica; let the address lead to the primary");
-    else if (!hello && flat.at[0] == MUSTER_FLAT_ERROR)
-        refuse_requests(c, flat);
-    else if (!hello && flat.at[0] != MUSTER_FLAT_STATUS)
+    else if (hello)
+        handle_hello(c, flat);
+    else if (flat.at[0] == MUSTER_FLAT_ERROR)
+        handle_refused_login(c, flat);
+    else if (flat.at[0] != MUSTER_FLAT_STATUS)
         store_connection_lose(c, "no answer to AUTH or SELECT");
-    else if (--c->setup == 0)
-        become_ready(c);
 }
 
 /* A confirmed subscription has heard something. */
@@ -212,27 +285,44 @@ static void handle_push(struct store_connection *c, struct muster_bytes flat)
     store_request_answer(c->store, store_request_take(&c->requests), flat);
 }
 
-static void handle_answer(struct store_connection *c, struct muster_bytes flat)
+static void handle_reply(struct store_connection *c, struct muster_bytes flat)
 {
     struct muster_live_store *s = c->store;
-    struct store_request *r;
-    if (c->state == STORE_SETUP) {
-        handle_setup_answer(c, flat);
-    } else if (c->subscription) {
-        handle_push(c, flat);
-    } else if ((r = store_request_take(&c->requests))) {
-        c->due = MUSTER_NEVER;
-        if (muster_reconnect_wanted(&s->reconnect, flat))
-            store_connection_lose(c, "it has become a read-only replica");
-        else if (c->requests.first && c->requests.first->late)
-            store_connection_step(c);
-        if (r->late)
-            store_request_free(s, r);
-        else
-            store_request_answer(s, r, flat); /* last, because it may close the store */
-    } else {
-        store_connection_lose(c, "an answer that nobody asked for");
+    struct store_request *r = store_request_take(&c->requests);
+    struct store_connection *next;
+    c->due = MUSTER_NEVER;
+    if (c->requests.first && c->requests.first->late)
+        store_connection_step(c);
+    if (r->query == STORE_QUERY_SLOTS) {
+        store_cluster_learn(c, flat);
+    } else if (r->query == STORE_QUERY_MEMORY) {
+        report_eviction(c, flat);
+    } else if (muster_reconnect_wanted(&s->reconnect, flat)) {
+        store_connection_lose(c, "it has become a read-only replica");
+    } else if (c->is_cluster && store_cluster_route(c, r, flat, &next)) {
+        if (next)
+            store_session_add(next, r);
+        return;
     }
+    send_queries(c);
+    if (r->late)
+        store_request_free(s, r);
+    else
+        store_request_answer(s, r, flat); /* last, because it may close the store */
+}
+
+static void handle_answer(struct store_connection *c, struct muster_bytes flat)
+{
+    if (c->state == STORE_SETUP)
+        handle_setup_answer(c, flat);
+    else if (c->subscription)
+        handle_push(c, flat);
+    else if (!c->requests.first)
+        store_connection_lose(c, "an answer that nobody asked for");
+    else if (c->requests.first->is_asking)
+        c->requests.first->is_asking = false; /* if ASKING failed, the command is redirected */
+    else
+        handle_reply(c, flat);
 }
 
 /* ---- reading ---- */
@@ -243,6 +333,8 @@ static void handle_answers(struct store_connection *c)
     while (c->state != STORE_CLOSED) {
         void *reply;
         if (redisReaderGetReply(c->reader, &reply) != REDIS_OK) {
+            if (c->reply.full && c->requests.first && c->requests.first->query == STORE_QUERY_SLOTS)
+                c->store->has_long_slot_map = true;
             store_connection_lose(c, store_reply_error(reader));
             return;
         }
@@ -298,10 +390,8 @@ static void set_up_socket(struct store_connection *c)
 
 static void send_setup(struct store_connection *c, int count, const char **argument)
 {
-    char *command;
-    int size = redisFormatCommandArgv(&command, count, argument, NULL);
     c->setup++;
-    send_command(c, live_need(size > 0 ? command : NULL), (size_t)size);
+    send_words(c, count, argument);
 }
 
 static void log_in(struct store_connection *c)

@@ -86,6 +86,8 @@ tooling_tests = {
   'clients': [['slow', 'realtime'], '../tools/test-clients', []],
   'monitoring': [['slow', 'realtime'], '../tools/test-monitoring', []],
   'services': [['slow', 'realtime'], '../tools/test-services', []],
+  'redis-8': [['slow', 'realtime'], '../tools/test-servers', 'redis'],
+  'valkey': [['slow', 'realtime'], '../tools/test-servers', 'valkey'],
   'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
   'lint-c': ['lint', '../tools/tidy', []],
   'lint-scripts': ['lint', '../tools/lint-scripts', []],

@@ -6,4 +6,5 @@ config_sources += files(
   'daemon_config.c',
   'duty_commands.c',
   'store_fields.c',
+  'store_url.c',
 )

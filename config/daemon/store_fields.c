@@ -3,14 +3,13 @@
 #include "config/daemon/store_fields.h"
 
 #include "config/daemon/config_path.h"
+#include "config/daemon/store_url.h"
 #include "config/node/daemon_fields.h"
 #include "config/yaml/fields.h"
-#include "core/base/text.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define REDIS_PORT    6379
 #define SENTINEL_PORT 26379
 
 /* A URL in the place of a host would never connect, and the log would show its password. */
@@ -20,39 +19,19 @@ static int load_host(const struct muster_doc *node, char host[MUSTER_STORE_TEXT_
     if (!node->unresolved && node->text && strpbrk(node->text, "@/="))
         return muster_refuse(d, node->mark,
                              "expected a host name or an IP address, not a URL or a path; "
-                             "the login, TLS and a socket have keys of their own");
+                             "use 'url' or 'path' for those");
     return muster_doc_text(node, host, MUSTER_STORE_TEXT_MAX + 1, d);
 }
 
-/* Read an address: "redis-1", "redis-1:6379", "::1" or "[::1]:6379". */
 static void load_address(struct muster_store_place *place, const struct muster_doc *node,
                          uint16_t port, struct muster_diagnostics *d)
 {
     char text[MUSTER_STORE_TEXT_MAX + 1] = "";
     if (load_host(node, text, d) != 0)
         return;
-    char *colon = strrchr(text, ':'), *host = text, *bracket = strchr(text, ']');
-    uint64_t number = port;
-    bool brackets = text[0] == '[' && bracket;
-    if (brackets && colon < bracket)
-        colon = NULL;
-    else if (!brackets && colon && strchr(text, ':') != colon) /* an IPv6 address without a port */
-        colon = NULL;
-    if (brackets) {
-        host = text + 1;
-        *bracket = '\0';
-    }
-    if (colon) {
-        *colon = '\0';
-        if (muster_text_parse_u64(muster_text_bytes(colon + 1), &number) != 0)
-            number = 0;
-    }
-    bool rest = brackets && (colon ? colon != bracket + 1 : bracket[1] != '\0');
-    if (!host[0] || rest || number == 0 || number > UINT16_MAX)
+    if (!muster_store_address_parse(place, text, port) || !place->host[0])
         muster_refuse(d, node->mark, "'%.60s' is no address, such as redis-1:%u", node->text,
                       (unsigned)port);
-    (void)snprintf(place->host, sizeof place->host, "%s", host);
-    place->port = (uint16_t)number;
 }
 
 static uint32_t load_addresses(struct muster_store_place place[MUSTER_STORE_PLACES_MAX],
@@ -105,6 +84,10 @@ static void load_login(struct login to, const struct muster_doc *mapping, const 
         muster_refuse(d, file->key_mark, "there is a 'password' and a 'password_file'; keep one");
     if (user && !to.password[0] && !file)
         muster_refuse(d, mapping->mark, "there is a 'user' and no 'password'");
+    else if (to.user[0] && !to.password[0] && !file && strcmp(to.user, "default") != 0)
+        muster_refuse(d, mapping->mark,
+                      "'url' has a user and no password; a password follows a colon, as in "
+                      "redis://:PASSWORD@host");
 }
 
 /* Read the key `tls` of a mapping. Without that key *tls stays as it is. */
@@ -150,15 +133,44 @@ static void load_sentinel(struct muster_live_sentinel_config *s, const struct mu
     load_tls(&s->tls, node, folder, d);
 }
 
+/* Other keys may add to a URL, but not override it. */
+static void load_url(struct muster_live_store_config *s, const struct muster_doc *store,
+                     const struct muster_doc *url, struct muster_diagnostics *d)
+{
+    if (url->unresolved || muster_doc_expect(url, MUSTER_NODE_SCALAR, "a URL", d) != 0)
+        return;
+    const char *error = muster_store_url_parse(s, url->text);
+    if (error) {
+        muster_refuse(d, url->mark, "'url' %s", error);
+        memset(s, 0, sizeof *s);
+        return;
+    }
+    const struct {
+        const char *key;
+        bool is_in_url;
+    } parts[] = {{"port", true},
+                 {"user", s->user[0]},
+                 {"password", s->password[0]},
+                 {"password_file", s->password[0]},
+                 {"database", true}};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        const struct muster_doc *other = given(store, parts[i].key);
+        if (other && parts[i].is_in_url)
+            muster_refuse(d, other->key_mark, "'%s' conflicts with 'url'; set it in one place",
+                          parts[i].key);
+    }
+}
+
 void muster_store_fields_load(struct muster_live_store_config *s, const struct muster_doc *store,
                               const char *folder, struct muster_diagnostics *d)
 {
     const struct muster_doc *host = muster_field_value(store, "host"),
                             *port = muster_field_value(store, "port"),
+                            *url = muster_field_value(store, "url"),
                             *addresses = muster_field_value(store, "addresses"),
                             *sentinel = muster_field_value(store, "sentinel"),
                             *database = muster_field_value(store, "database");
-    uint64_t number = REDIS_PORT, selected = 0;
+    uint64_t number = MUSTER_STORE_PORT, selected = 0;
     if (host)
         load_host(host, s->place[0].host, d);
     if (port)
@@ -166,30 +178,33 @@ void muster_store_fields_load(struct muster_live_store_config *s, const struct m
     s->places = 1;
     s->place[0].port = (uint16_t)number;
     if (addresses)
-        s->places = load_addresses(s->place, addresses, REDIS_PORT, d);
+        s->places = load_addresses(s->place, addresses, MUSTER_STORE_PORT, d);
     muster_live_path_load(muster_field_value(store, "path"), folder, s->path, sizeof s->path, d);
     if (strstr(s->path, "://"))
         muster_refuse(d, store->mark, "'path' is the path of a Unix socket, not a URL");
+    if (url)
+        load_url(s, store, url, d);
+    const bool needs_tls = s->tls.on;
     load_tls(&s->tls, store, folder, d);
+    if (needs_tls && !s->tls.on)
+        muster_refuse(d, store->mark, "a rediss:// URL needs TLS; remove 'tls'");
     if (s->tls.on && s->path[0])
         muster_refuse(d, store->mark, "Redis has no TLS on a Unix socket; remove 'tls' or 'path'");
     if (muster_field_part(muster_redis_fields, store, "sentinel", d)) {
         s->sentinel.tls = s->tls;
         load_sentinel(&s->sentinel, sentinel, folder, d);
     }
-    if (!!host + !!muster_field_value(store, "path") + !!addresses + !!sentinel != 1)
+    if (!!url + !!host + !!muster_field_value(store, "path") + !!addresses + !!sentinel != 1)
         muster_refuse(
             d, store->mark,
-            "the store has either a 'host', 'addresses', a 'sentinel' or a 'path' of a Unix "
-            "socket");
+            "the store has either a 'url', a 'host', 'addresses', a 'sentinel' or a socket 'path'");
     else if (port && (addresses || sentinel))
         muster_refuse(d, port->mark,
                       "'port' belongs to a 'host'; an address has its own, as in a:%llu",
                       (unsigned long long)number);
     load_login((struct login){s->user, s->password, s->password_file}, store, folder, d);
-    if (database)
-        muster_doc_integer(database, 0, UINT16_MAX, &selected, d);
-    s->database = (uint32_t)selected;
+    if (database && muster_doc_integer(database, 0, UINT16_MAX, &selected, d) == 0)
+        s->database = (uint32_t)selected;
 }
 
 void muster_store_fields_load_legacy(struct muster_live_store_config *s,
@@ -199,7 +214,7 @@ void muster_store_fields_load_legacy(struct muster_live_store_config *s,
     const struct muster_doc *host = given(redis, "host"), *port = given(redis, "port"),
                             *password = given(redis, "password"), *db = given(redis, "db"),
                             *url = given(redis, "url");
-    uint64_t number = REDIS_PORT, selected = 0;
+    uint64_t number = MUSTER_STORE_PORT, selected = 0;
     char meant[MUSTER_STORE_TEXT_MAX + 32];
     muster_doc_keys(redis, keys, d);
     if (!host) {

@@ -31,10 +31,11 @@ static const struct muster_field sentinel_fields[] = {
 };
 
 const struct muster_field muster_redis_fields[] = {
-    FIELD("host", TEXT, "Redis host; alternatives are `path`, `addresses` and `sentinel`"),
+    FIELD("url", TEXT, "`redis://`, `rediss://` or `unix://` URL, with login and database"),
+    FIELD("host", TEXT, "Redis host; alternatives are `url`, `path`, `addresses` and `sentinel`"),
     FIELD("port", NUMBER, "TCP port", .least = 1, .most = UINT16_MAX, .otherwise = "6379"),
     FIELD("path", TEXT, "Unix socket path"),
-    FIELD("addresses", TEXT, "one of them is the primary: `redis-1:6379`",
+    FIELD("addresses", TEXT, "possible primaries, or Redis Cluster nodes: `redis-1:6379`",
           .form = MUSTER_FIELD_LIST, .least = 1, .most = 8),
     FIELD("sentinel", MAPPING, "Sentinels for discovering the primary", .fields = sentinel_fields,
           .example = "{master: mymaster, addresses: [sentinel-1]}"),

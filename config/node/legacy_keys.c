@@ -21,7 +21,7 @@ void muster_legacy_keys_explain(const struct muster_doc *config, struct muster_d
                          muster_doc_get(config, "store")
                              ? "'redis' has no effect beside 'store'"
                              : "musterd reads 'redis' as 'store', in which 'db' is called "
-                               "'database', and there is no 'url'");
+                               "'database'");
     for (size_t i = 0; i < sizeof replaced / sizeof *replaced; i++) {
         const struct muster_doc *node =
             muster_doc_get(muster_doc_get(config, replaced[i].mapping), replaced[i].key);

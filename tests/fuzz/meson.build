@@ -20,7 +20,7 @@ fuzz_targets = {
   'work': core_dep,
 }
 if live_dep.found()
-  fuzz_targets += {'health_json': live_dep, 'daemon_config': live_dep}
+  fuzz_targets += {'health_json': live_dep, 'daemon_config': live_dep, 'store_reply': live_dep}
 endif
 if has_supervisor
   fuzz_targets += {'socket_messages': supervisor_dep}

@@ -61,8 +61,19 @@ def free_port():
     return holder.getsockname()[1]
 
 
+def documented_acl(cluster, *features):
+    """The words of the ACL rule in the manual, with its additions for these features."""
+    path = os.path.join(os.path.dirname(__file__), '../../docs/musterd/redis.md')
+    with open(path, encoding='utf-8') as file:
+        text = file.read().partition('## ACL')[2]
+    patterns = ['ACL SETUSER muster (.*)', *(rf'\| `?{name}.* \| `(.*)`' for name in features)]
+    rule = ' '.join(re.findall(pattern, text)[0] for pattern in patterns)
+    return rule.replace('CLUSTER', cluster).replace('\\', '').split()
+
+
 class Redis:
-    """A server of our own on a loopback port; redis-check-rdb, called by that name, is one."""
+    """A server of our own on a loopback port; redis-check-rdb, called by that name, is one.
+    The variable REDIS_SERVER names another executable."""
 
     def __init__(self, folder, name, *options, host='127.0.0.1', port=0):
         self.host = host
@@ -70,7 +81,7 @@ class Redis:
         os.makedirs(self.folder, exist_ok=True)
         self.binary = os.path.join(folder, 'redis-server')
         if not os.path.exists(self.binary):
-            os.symlink(shutil.which('redis-check-rdb'), self.binary)
+            os.symlink(os.getenv('REDIS_SERVER') or shutil.which('redis-check-rdb'), self.binary)
         self.port = port or free_port()
         self.options = options
         self.process = None
@@ -108,8 +119,8 @@ class Redis:
 class Relay:
     """The address that the daemons know: leads to whichever server is the master."""
 
-    def __init__(self, port):
-        self.to = port
+    def __init__(self, port, delay=0.0):
+        self.to, self.delay = port, delay  # seconds in each direction
         self.server = socket.create_server(('127.0.0.1', 0))
         self.port = self.server.getsockname()[1]
         self.pairs = set()
@@ -137,6 +148,7 @@ class Relay:
         try:
             while data := a.recv(65536):
                 self.open.wait()
+                time.sleep(self.delay)
                 if b'SUBSCRIBE' in data:
                     self.subscriptions |= {a, b}
                 if a not in self.dead:

@@ -17,6 +17,8 @@ live_names = shared_library('live_names', 'names.c', name_prefix: '',
 test('failovers', find_program('failovers'), suite: ['live', 'realtime'], timeout: 300,
   args: [musterd_exe, fence_exe, live_target, live_judge, live_names])
 live_cluster = [musterd_exe, fence_exe, live_target, live_judge]
+test('redis-cluster', find_program('redis-cluster'), suite: ['live', 'realtime'], timeout: 240,
+  depends: guard_exe, args: live_cluster)
 test('takeover', find_program('takeover'), suite: ['live', 'realtime'], timeout: 120,
   args: [musterd_exe, fence_exe, live_target])
 test('stuck-leader', find_program('stuck-leader'), suite: ['live', 'realtime'], timeout: 120,
@@ -38,6 +40,8 @@ test('while-leading', find_program('while-leading'), suite: ['live', 'realtime']
 test('never-twice', find_program('never-twice'), suite: ['live', 'realtime'], timeout: 300,
   depends: guard_exe, args: [musterd_exe, muster_exe, live_writer])
 if is_variable('musterctl_exe')
+  test('connections', find_program('connections'), suite: ['live', 'realtime'], timeout: 240,
+    depends: guard_exe, args: [musterd_exe, musterctl_exe])
   test('planned-changes', find_program('planned-changes'), suite: ['live', 'realtime', 'slow'],
     timeout: 400, depends: guard_exe, args: [musterd_exe, musterctl_exe])
 endif

@@ -92,6 +92,17 @@ class Daemon:
         return self.errors.read()
 
 
+def check_config(musterd, folder, store, extra=''):
+    """The exit code and output of --check for this store."""
+    path = os.path.join(folder, 'check.yaml')
+    with open(path, 'w', encoding='utf-8') as file:
+        file.write(config(folder, extra, store).replace('/state\n', '/other\n'))
+    write_health(folder, HEALTHY)
+    done = subprocess.run([musterd, '--config', path, '--check'], capture_output=True, text=True,
+                          timeout=60, check=False)
+    return done.returncode, done.stdout + done.stderr
+
+
 def write_health(folder, state):
     with open(os.path.join(folder, 'health.json'), 'w', encoding='utf-8') as file:
         json.dump(state, file)

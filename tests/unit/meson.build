@@ -324,6 +324,7 @@ if live_dep.found()
         'live_operator_fifo',
         'live_recorder',
         'live_store',
+        'live_store_cluster',
         'live_store_failover',
         'live_store_random',
         'live_store_redis',
@@ -333,6 +334,7 @@ if live_dep.found()
         'log_repeats',
         'redis_refusals',
         'state_folder',
+        'store_url',
       ],
     },
     'live_disk': { # on a disk that fails on demand

@@ -200,7 +200,7 @@ TEST(member_that_is_none_is_refused)
 TEST(store_is_in_one_place)
 {
     static const char either[] =
-        "the store has either a 'host', 'addresses', a 'sentinel' or a 'path' of a Unix socket";
+        "the store has either a 'url', a 'host', 'addresses', a 'sentinel' or a socket 'path'";
     STORE_STORE_REFUSES("{host: r, path: /run/r.sock}", either);
     STORE_STORE_REFUSES("{host: r, addresses: [r]}", either);
     STORE_STORE_REFUSES("{port: 70000}", "'70000' is out of range; expected 1..65535", either);
@@ -385,8 +385,7 @@ TEST(list_or_empty_file_is_no_config)
 
 #define REFUSES(text, ...) refuses(text, (const char *const[]){__VA_ARGS__, NULL})
 #define WITHOUT_STORE      "node: n1\nmembers: [n1]\nstate: state\nhealth: {file: h.json}\n"
-#define REDIS_NOTE                                                                                 \
-    "musterd reads 'redis' as 'store', in which 'db' is called 'database', and there is no 'url'"
+#define REDIS_NOTE         "musterd reads 'redis' as 'store', in which 'db' is called 'database'"
 
 TEST(the_legacy_key_redis_stands_for_a_store_that_is_missing)
 {
@@ -412,4 +411,20 @@ TEST(what_the_legacy_key_redis_cannot_say_is_refused)
             "unknown key 'ssl'; expected one of host, port, password, db, url");
     REFUSES(WITHOUT_STORE "redis: redis://r", REDIS_NOTE,
             "'redis' has no 'host'; write store: {host: 127.0.0.1}");
+}
+
+TEST(other_keys_add_to_a_url_but_do_not_override_it)
+{
+    load(WITHOUT_STORE "store: {url: 'rediss://u@r/3', password_file: /p, tls: {ca_file: /ca}}");
+    assert_int_equal(f.error, 0);
+    assert_string_equal(f.c.store.tls.ca_file, "/ca");
+    assert_int_equal(f.c.core.database, 3);
+    drop();
+    REFUSES(WITHOUT_STORE "store: {url: 'rediss://r', tls: false}",
+            "a rediss:// URL needs TLS; remove 'tls'");
+    REFUSES(WITHOUT_STORE "store: {url: 'redis://r/0', database: 2}",
+            "'database' conflicts with 'url'; set it in one place");
+    REFUSES(WITHOUT_STORE "store: {url: 'redis://word@r'}",
+            "'url' has a user and no password; a password follows a colon, as in "
+            "redis://:PASSWORD@host");
 }

@@ -155,3 +155,11 @@ TEST_BETWEEN(set_up_sentinels, tear_down_sentinels, a_sentinel_that_hangs_is_pas
     EXPECT(answers, "OK nil");
     assert_int_equal(sentinel[1].accepted, 1);
 }
+
+TEST_BETWEEN(set_up_sentinels, tear_down_sentinels, a_null_reply_leads_to_the_next_sentinel_at_once)
+{
+    other_answer = "*-1\r\n";
+    sentinel[0].command = answer_otherwise;
+    open_store();
+    EXPECT_ANSWER(1, "GET|a", "OK nil");
+}
