@@ -13,7 +13,8 @@
 #include <string.h>
 
 #define SOURCE   "recording.yaml"
-#define TEXT_MAX (MUSTER_CORE_CONFIG_TEXT_MAX + 4096)
+#define TEXT_MAX                                                                                   \
+    (MUSTER_CORE_CONFIG_TEXT_MAX + MUSTER_MEMBERS_MAX * (MUSTER_NODE_NAME_MAX + 4) + 4096)
 
 #define SEGMENTS         8                     /* of a full recording, about */
 #define SEGMENT_SIZE_MAX (UINT64_C(128) << 20) /* so that each can be read */

@@ -106,7 +106,11 @@ static void print_line(const struct canvas *c, const char *name)
     const char *tone = NULL;
     while (last > 0 && strcmp(c->cell[last - 1].text, " ") == 0)
         last--;
-    uint32_t pad = c->gutter > text_columns(name) ? c->gutter - text_columns(name) : 1;
+    if (text_columns(name) >= c->gutter) { /* it would shift the lane against the scale */
+        muster_inert_printf(c->out, INDENT "%s\n", name);
+        name = "";
+    }
+    uint32_t pad = c->gutter - text_columns(name);
     muster_inert_printf(c->out, INDENT "%s%*s", name, last > 0 ? (int)pad : 0, "");
     for (uint32_t i = 0; i < last; i++) {
         if (c->color && c->cell[i].tone != tone) {

@@ -61,7 +61,10 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
         muster_text_add_number(&t, ".", state->rounds);
     if (state->count > 1) {
         muster_text_add(&t, ".");
-        muster_text_add(&t, w->process[p].name);
+        if (t.length - strlen("id=") + strlen(w->process[p].name) <= MUSTER_NAME_MAX)
+            muster_text_add(&t, w->process[p].name);
+        else
+            muster_text_add_u64(&t, p + 1);
     }
     muster_text_add(&t, " action=");
     muster_text_add(&t, e->work.action);
@@ -71,10 +74,12 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
 }
 
 const struct muster_timeline_verb muster_verb_work = {
-    .field = FIELD("work", MAPPING,
-                   "submits a work item (needs `config: {work_items: N}`); repeats add `.1`, "
-                   "`.2`, … to the id, and an entry for several nodes adds the node's name",
-                   .fields = item_fields, .example = "{id: a, action: safe_mode}"),
+    .field = FIELD(
+        "work", MAPPING,
+        "submits a work item (needs `config: {work_items: N}`); repeats add `.1`, "
+        "`.2`, … to the id, and an entry for several nodes adds the node's name, "
+                   "or its number if that is too long",
+        .fields = item_fields, .example = "{id: a, action: safe_mode}"),
     .fields = work_fields,
     .read = read_work,
     .warn = warn_of_work,

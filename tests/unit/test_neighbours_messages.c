@@ -56,7 +56,7 @@ TEST_IN(joined, settings_of_each_stranger_are_read_in_turn)
 {
     static const char *const strangers[] = {LONGEST_NAME, "n", "n22", "x1"};
     for (size_t i = 0; i < COUNT(strangers); i++) {
-        char message[64];
+        char message[MUSTER_RECORD_MAX];
         snprintf(message, sizeof message, "S %s score=1", strangers[i]);
         hear(message);
         assert_asks_for(strangers[i]);

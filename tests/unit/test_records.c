@@ -9,6 +9,7 @@
 #include "tests/lib/unit_test.h"
 
 #define INCARNATION "00000000000000ab00000000000000cd"
+#define NAME32      "a-name-of-thirty-two-characters_"
 #define DIGEST      "0123456789abcdef"
 
 static int leader(const char *text)
@@ -82,8 +83,7 @@ TEST(tombstone_names_a_successor_or_none)
     assert_string_equal(room, "R 7 a 3 n1 " INCARNATION " a-name-of-thirty-one-characters");
     assert_int_equal(muster_leader_record_parse(&back, muster_text_bytes(room)), 0);
     assert_string_equal(back.successor, r.successor);
-    assert_int_equal(leader("R 7 a 3 n1 " INCARNATION " a-name-of-thirty-two-characters_"),
-                     MUSTER_E_INVALID);
+    assert_int_equal(leader("R 7 a 3 n1 " INCARNATION " " NAME32 NAME32), MUSTER_E_INVALID);
     assert_int_equal(leader("R 7 a 3 n1 " INCARNATION " "), MUSTER_E_INVALID);
     assert_int_equal(leader("R 7 a 3 n1 " INCARNATION " n2 "), MUSTER_E_INVALID);
     assert_int_equal(leader("R 7 a 3 n1 " INCARNATION "  n2"), MUSTER_E_INVALID);
@@ -139,7 +139,7 @@ TEST(leader_record_of_another_form_is_refused)
         "H 0 a 3 n1 " INCARNATION " 6 f",
         "H 9007199254740992 a 3 n1 " INCARNATION " 6 f",
         "H 7 a 3  " INCARNATION " 6 f",
-        "H 7 a 3 a-name-of-thirty-two-characters_ " INCARNATION " 6 f",
+        "H 7 a 3 " NAME32 NAME32 " " INCARNATION " 6 f",
         "R 7 a 3 n1 " INCARNATION " 6 f",
         "H 07 a 3 n1 " INCARNATION " 6 f",
         "H 7 0a 3 n1 " INCARNATION " 6 f",

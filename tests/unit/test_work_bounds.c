@@ -96,7 +96,7 @@ TEST(field_that_is_empty_too_long_or_not_followed_by_a_blank_is_refused)
         "R 3: 7 beef n2 12 0" TAIL,                   /* ':' comes after '9' */
         "R 18446744073709551619 7 beef n2 12 0" TAIL, /* 2^64 + 3 */
         "R 3 7 10000000000000000 n2 12 0" TAIL,
-        "R 3 7 beef n2 12 0;18000000000abc " LONG31 "5 y a x",
+        "R 3 7 beef n2 12 0;18000000000abc " LONG31 LONG31 "56 y a x",
     };
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++)
         if (parse(bad[i], strlen(bad[i])) != MUSTER_E_INVALID)

@@ -88,6 +88,21 @@ TEST_IN(timed_bench, line_that_the_end_of_the_file_cuts_off_does_not_count)
     assert_int_equal(notes(NOTE(ACCEPTED)), 0);
 }
 
+TEST_IN(timed_bench, line_without_its_submitter_belongs_to_the_owner)
+{
+    const struct muster_work_record r = {.intent = FOREIGN_INTENT,
+                                         .submitter = MUSTER_WORK_OWNER,
+                                         .id = "a",
+                                         .action = "x"};
+    struct muster_text t = muster_text_in((char *)b->disk, MUSTER_WORK_HALF);
+    muster_work_line_write(&t, 2, &r);
+    b->disk_size = t.length;
+    start(LIFE(0) + 1);
+    settle();
+    assert_int_equal(notes(NOTE(ACCEPTED)), 1);
+    assert_string_equal(b->work->entry[0].record.submitter, "n1");
+}
+
 TEST(highest_version_is_read_back)
 {
     const struct muster_work_record r = {.intent = FOREIGN_INTENT,

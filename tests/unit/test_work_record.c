@@ -77,6 +77,19 @@ TEST(longest_record_fits)
     t = muster_text_in(half, sizeof half);
     muster_work_line_write(&t, MUSTER_INTEGER_MAX, &r);
     assert_false(muster_text_is_cut(&t));
+    assert_non_null(strstr(half, written(&r))); /* as version 0.2.0 reads it */
+
+    memset(r.submitter, 's', MUSTER_NODE_NAME_MAX);
+    memset(r.assignee, 'a', MUSTER_NODE_NAME_MAX);
+    assert_int_equal(parse(&back, written(&r)), 0);
+    assert_string_equal(back.submitter, r.submitter);
+    t = muster_text_in(half, sizeof half);
+    muster_work_line_write(&t, MUSTER_INTEGER_MAX - 1, &r);
+    uint64_t version;
+    assert_int_equal(muster_work_slot_read(muster_text_written(&t), &version, &back), 0);
+    strcpy(r.submitter, MUSTER_WORK_OWNER);
+    assert_non_null(strstr(half, written(&r)));
+    assert_string_equal(back.assignee, r.assignee);
 }
 
 TEST(copy_has_every_field)
