@@ -89,6 +89,7 @@ tooling_tests = {
   'redis-8': [['slow', 'realtime'], '../tools/test-servers', 'redis'],
   'valkey': [['slow', 'realtime'], '../tools/test-servers', 'valkey'],
   'upgrade': [['slow', 'realtime'], '../tools/upgrade', []],
+  'kubernetes': [['slow', 'realtime'], '../tools/test-kubernetes', []],
   'lint-c': ['lint', '../tools/tidy', []],
   'lint-scripts': ['lint', '../tools/lint-scripts', []],
   'lint-services': ['lint', '../tools/test-services', '--lint'],
