@@ -203,6 +203,23 @@ paths:
                 idempotent: {type: boolean, default: false}
                 parameters: {$ref: "#/components/schemas/Text"}
       responses: *outcomes
+  /claim:
+    post:
+      operationId: claim
+      summary: Claim an ID through a work item that does nothing; done for the first caller only
+      parameters: [{$ref: "#/components/parameters/Wait"}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id, seconds]
+              properties:
+                id: {$ref: "#/components/schemas/Name"}
+                seconds: {type: integer, minimum: 0, description: "How long other callers may claim this ID"}
+      responses: *outcomes
   /phase:
     post:
       operationId: phase
@@ -337,7 +354,8 @@ components:
         member: {type: string}
         outcome: {enum: [done, pending, refused, failed]}
         message: {type: string}
-        intent: {type: [integer, "null"], description: "The triggered action's ID in the history"}
+        intent: {type: [integer, "null"], description: "The triggered action's ID in the history, or a claim's in the log"}
+        taken: {const: true, description: "Returned by /claim if another caller was first"}
     Probe:
       type: object
       required: [ok, member, reason]

@@ -346,6 +346,10 @@ static void on_start(uv_timer_t *timer)
         report_result(run, run->given_up);
         return;
     }
+    if (strcmp(run->action, MUSTER_LIVE_CLAIM) == 0) {
+        report_result(run, MUSTER_RESULT_SUCCESS);
+        return;
+    }
     const struct muster_live_command *command = muster_live_command_for(&x->config, run->action);
     if (!command) {
         cannot_start(run, "no command under 'actions' for this action", ", and no 'default'");

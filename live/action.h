@@ -38,6 +38,8 @@
 
 #define MUSTER_LIVE_RUNNING_MAX   24 /* 8 actions, 8 work items and 8 seals */
 #define MUSTER_LIVE_EXIT_FENCED   76
+/* The action of POST /claim, which succeeds without a command. No configured action has a dot. */
+#define MUSTER_LIVE_CLAIM "muster.claim"
 
 /* The command that runs an action: its own, or "default". Null if there is neither. */
 const struct muster_live_command *muster_live_command_for(

@@ -106,7 +106,8 @@ static void load_store(struct loader *l, const struct muster_doc *root)
 static void load_health(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
-    if (!health && (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change")))
+    if (!health && (muster_field_value(root, "while_leading") ||
+                    muster_doc_get(root, "on_change") || l->c->core.work_items > 0))
         return;
     if (!health) {
         muster_complain(
@@ -199,7 +200,8 @@ static void load_duty(struct loader *l, const struct muster_doc *root)
     if (c->core.duty.has_on_change)
         c->duty.on_change =
             muster_live_duty_command(muster_field_value(root, "on_change"), l->folder, c->memory);
-    if ((c->duty.program || c->duty.on_change) && c->actions.count == 0)
+    if ((c->duty.program || c->duty.on_change || !muster_field_value(root, "health")) &&
+        c->actions.count == 0)
         c->core.seal_targets = false; /* there are no targets, and each seal would log an error */
 }
 

@@ -129,6 +129,20 @@ static void set_log_level(struct muster_admin *a, struct admin_command *c)
                            muster_suggest_text(level, muster_log_levels, hint));
 }
 
+/* Refuse a claim that Redis could forget while a rival still waits for its answer. */
+static bool check_claim(const struct muster_config *config, struct admin_command *c)
+{
+    const uint64_t seconds = c->request->count + c->request->wait / MUSTER_SECOND;
+    if (config->local)
+        admin_command_end(c, ADMIN_REFUSED, "a claim needs Redis, but the coordinator is local");
+    else if (config->work_items == 0 || config->work_remembered / MUSTER_SECOND <= seconds)
+        admin_command_end(c, ADMIN_REFUSED,
+                          "this claim needs 'work_items', and 'work_remembered' above %llus "
+                          "(the period plus the wait), on every member",
+                          (unsigned long long)seconds);
+    return c->request->status == 0;
+}
+
 static void log_command(const struct muster_admin *a, const struct admin_request *r)
 {
     char text[TEXT_MAX];
@@ -155,7 +169,7 @@ static void run_command(struct muster_admin *a, struct admin_request *r)
         reload(a, c);
     } else if (r->route == ADMIN_LOG_LEVEL) {
         set_log_level(a, c);
-    } else {
+    } else if (r->route != ADMIN_CLAIM || check_claim(&a->parts.config->core, c)) {
         const uint64_t verb = admin_command_begin(c, r, &a->now.report);
         if (verb != 0)
             muster_live_host_command(a->parts.host, verb, r->text);

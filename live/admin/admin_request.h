@@ -28,6 +28,7 @@
     X(TRIGGER, "trigger")                                                                          \
     X(ANOMALY, "anomaly")                                                                          \
     X(WORK, "work")                                                                                \
+    X(CLAIM, "claim")                                                                              \
     X(PAUSE, "pause")                                                                              \
     X(RESUME, "resume")                                                                            \
     X(STEP_DOWN, "step-down")                                                                      \
@@ -77,6 +78,7 @@ struct admin_request {
     muster_dur wait;                     /* of a command, for its outcome */
     char text[MUSTER_TELL_LINE_MAX + 1]; /* of a command, as the core takes it */
     char subject[MUSTER_NODE_NAME_MAX + 1]; /* the first name in that text; may be empty */
+    uint64_t count;                         /* the whole number in that text, if it has one */
 
     /* The answer: a status with JSON, or a snapshot to make it from. The request owns both. */
     unsigned status; /* of HTTP; 0: none yet */

@@ -4,6 +4,7 @@
 
 #include "config/diagnostics.h"
 #include "core/anomalies/response.h"
+#include "core/work/work_submitter.h"
 #include "live/admin/admin_snapshot.h"
 #include "live/admin/json_values.h"
 #include "live/reason_limit.h"
@@ -109,6 +110,35 @@ static void follow_work(struct admin_command *c, const struct note *n)
         admin_command_end(c, ADMIN_REFUSED, "%s", n->text);
 }
 
+static void refuse_as_taken(struct admin_command *c)
+{
+    admin_command_end(c, ADMIN_REFUSED, "another caller has claimed %s", c->request->subject);
+    (void)json_object_set_new(c->request->answer, "taken", json_true());
+}
+
+/* Of all work items with one ID, the first on the board succeeds and the others are cancelled. */
+static void follow_claim(struct admin_command *c, const struct note *n)
+{
+    const struct muster_record *r = n->record;
+    const char *id = c->request->subject;
+    if (n->kind == MUSTER_NOTE_WORK_REFUSED && n->is_direct &&
+        r->work_refused.reason == MUSTER_WORK_REFUSED_DUPLICATE) {
+        refuse_as_taken(c);
+    } else if (c->intent == 0 && n->kind == MUSTER_NOTE_WORK_ACCEPTED && strcmp(n->text, id) == 0) {
+        c->intent = r->work_accepted.intent;
+        c->awaited = "the claim is undecided; it needs Redis, a leader and a healthy member";
+    } else if (c->intent == 0) {
+        follow_work(c, n);
+    } else if (n->kind == MUSTER_NOTE_WORK_ENDED && r->work_ended.intent == c->intent) {
+        const uint64_t result = r->work_ended.result;
+        if (result == MUSTER_RESULT_CANCELLED && r->work_ended.number == 0)
+            refuse_as_taken(c);
+        else
+            admin_command_end(c, result == MUSTER_RESULT_SUCCESS ? ADMIN_DONE : ADMIN_FAILED,
+                              "the claim of %s has ended: %s", id, muster_result_text(result));
+    }
+}
+
 static void follow_pause(struct admin_command *c, const struct note *n)
 {
     const struct muster_record *r = n->record;
@@ -205,6 +235,7 @@ static const struct {
     [ADMIN_TRIGGER] = {MUSTER_VERB_TRIGGER, follow_trigger},
     [ADMIN_ANOMALY] = {MUSTER_VERB_ANOMALY, follow_anomaly, true},
     [ADMIN_WORK] = {MUSTER_VERB_WORK, follow_work},
+    [ADMIN_CLAIM] = {MUSTER_VERB_WORK, follow_claim},
     [ADMIN_PAUSE] = {MUSTER_VERB_PAUSE, follow_pause},
     [ADMIN_RESUME] = {MUSTER_VERB_RESUME, follow_pause},
     [ADMIN_STEP_DOWN] = {MUSTER_VERB_STEP_DOWN, follow_handover},

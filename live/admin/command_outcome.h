@@ -25,7 +25,7 @@ struct admin_command {
     uint64_t last_input; /* likewise of the newest command, from whatever source */
     const char *awaited; /* what it waits for; null: the member has not taken it */
     uint32_t action;     /* trigger */
-    uint64_t intent;     /* trigger */
+    uint64_t intent;     /* trigger, claim */
     uint64_t epoch;      /* switchover: of the leadership that has ended; 0: it lasts */
     bool awaits_disk, awaits_voters; /* phase, dry run */
     const char *warning;             /* is added to the message; may be null */

@@ -4,6 +4,7 @@
 
 #include "config/diagnostics.h"
 #include "core/base/text.h"
+#include "live/action.h"
 
 #include <stdio.h>
 
@@ -43,6 +44,8 @@ static const struct field fields[ADMIN_ROUTE_COUNT][FIELDS_MAX + 1] = {
                     {"action", A_NAME, true, "action="},
                     {"idempotent", A_YES_NO, false, "idempotent=", "no"},
                     {"parameters", A_TEXT, false, ""}},
+    [ADMIN_CLAIM] = {{"id", A_NAME, true, "action=" MUSTER_LIVE_CLAIM " idempotent=yes id="},
+                     {"seconds", A_COUNT, true, "seconds="}},
     [ADMIN_PAUSE] = {{"reason", A_TEXT, false, ""}},
     [ADMIN_SWITCHOVER] = {{"to", A_NODE, false, ""}},
     [ADMIN_PHASE] = {{"name", A_NAME, true, ""}},
@@ -129,6 +132,8 @@ static void add_field(struct admin_request *r, struct muster_text *t, const stru
         muster_text_add(t, f->otherwise);
     else if (!add_value(t, f->type, value))
         admin_request_fail(r, 400, "invalid", "'%s' must be %s", f->name, expected[f->type]);
+    else if (f->type == A_COUNT)
+        r->count = (uint64_t)json_integer_value(value);
     else if ((f->type == A_NAME || f->type == A_NODE) && !r->subject[0])
         (void)snprintf(r->subject, sizeof r->subject, "%s", json_string_value(value));
 }

@@ -34,6 +34,8 @@ test('descendants', find_program('descendants'), suite: ['live', 'realtime'], ti
 test('tls', find_program('tls'), suite: ['live', 'realtime'], timeout: 240, args: musterd_exe)
 test('service', find_program('service'), suite: ['live', 'realtime'], timeout: 240,
   args: musterd_exe, depends: guard_exe)
+test('statefulset', find_program('statefulset'), suite: ['live', 'realtime'], timeout: 400,
+  args: musterd_exe, depends: guard_exe)
 live_writer = executable('live_writer', 'writer.c')
 test('while-leading', find_program('while-leading'), suite: ['live', 'realtime'], timeout: 240,
   depends: guard_exe, args: [musterd_exe, lead_exe, live_writer])
@@ -60,6 +62,9 @@ virtual_tests = {
   'live-20-kills': ['slow', live_suite],
   'late-member': [[], [files('late-member'), live_cluster]],
 }
+if is_variable('musterctl_exe')
+  virtual_tests += {'cron-jobs': [[], [files('cron-jobs'), musterd_exe, musterctl_exe, muster_exe]]}
+endif
 is_virtual = has_supervisor and get_option('b_sanitize') == 'none'
 foreach name, entry : virtual_tests
   test(name, python, args: [is_virtual ? [files('in-virtual-time'), supervise] : [], entry[1]],

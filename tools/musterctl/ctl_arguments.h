@@ -11,7 +11,10 @@ enum ctl_exit {
     CTL_PENDING = 2, /* the member has taken the command, and its outcome is not known yet */
     CTL_USAGE = 64,
     CTL_UNREACHABLE = 69,
+    CTL_UNDECIDED = 75, /* once: no caller is known to have the period */
     CTL_FORBIDDEN = 77,
+    CTL_NOT_EXECUTABLE = 126, /* once: as in a shell */
+    CTL_NOT_FOUND = 127,
 };
 
 #define CTL_OPTIONS(X)                                                                             \

@@ -10,7 +10,6 @@
 
 #define OPERANDS_MAX 3
 #define WAIT_USUAL_S 30
-#define WAIT_MOST_S  300
 
 /* Who gets a command when several members are named, and --member chooses none. */
 enum recipient { THE_LEADER, EVERY_MEMBER, ONE_BY_NAME };
@@ -178,7 +177,7 @@ enum ctl_exit ctl_give_command(struct ctl_survey *s)
     long wait_s = WAIT_USUAL_S;
     while (strcmp(c->name, s->arguments->command) != 0)
         c++;
-    if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, WAIT_MOST_S, &wait_s))
+    if (!ctl_number_option(s->arguments, OPTION_WAIT, 0, CTL_WAIT_MOST_S, &wait_s))
         return CTL_USAGE;
     char *body = make_body(c, s->arguments);
     if (!body)

@@ -37,7 +37,9 @@ static const char usage[] =
     "  acknowledge             end the block of a storm\n"
     "  reload                  read the config file again\n"
     "  log-level LEVEL         set debug, info, warning or error until a reload\n\n"
-    "command for one member:\n"
+    "commands for one member:\n"
+    "  once JOB PERIOD -- COMMAND…  run COMMAND here, unless another caller has\n"
+    "                          claimed this period, such as 1h; --wait [300]\n"
     "  voter-init FLOOR        let a voter that has lost its disk vote again\n\n"
     "options:\n"
     "  --api ADDRESS,…         query a socket, a state directory, a directory\n"
@@ -49,7 +51,8 @@ static const char usage[] =
     "  --json                  print the API's answers, one line each\n"
     "  --version               print the version\n\n"
     "exit: 0 done, 1 refused or failed, 2 taken but not done yet, 64 usage,\n"
-    "      69 no answer, 74 output lost, 77 not allowed\n";
+    "      69 no answer, 74 output lost, 77 not allowed; once: the status of\n"
+    "      COMMAND, 0 if another caller has the period, 75 undecided\n";
 
 static const struct {
     const char *name;
@@ -57,7 +60,7 @@ static const struct {
 } questions[] = {
     {"list", ctl_list},       {"top", ctl_top},         {"status", ctl_status},
     {"why-not", ctl_why_not}, {"history", ctl_history}, {"consensus", ctl_consensus},
-    {"leader", ctl_leader},   {"ready", ctl_ready},
+    {"leader", ctl_leader},   {"ready", ctl_ready},     {"once", ctl_once},
 };
 
 static enum ctl_exit dispatch(struct ctl_survey *s)

@@ -6,6 +6,8 @@
 
 #include "tools/musterctl/cluster_survey.h"
 
+#define CTL_WAIT_MOST_S 300 /* the longest that a member lets a command wait */
+
 /* ask_questions.c */
 enum ctl_exit ctl_list(struct ctl_survey *s);
 enum ctl_exit ctl_status(struct ctl_survey *s);
@@ -14,6 +16,9 @@ enum ctl_exit ctl_consensus(struct ctl_survey *s);
 enum ctl_exit ctl_history(struct ctl_survey *s);
 enum ctl_exit ctl_leader(struct ctl_survey *s);
 enum ctl_exit ctl_ready(struct ctl_survey *s);
+
+/* run_once.c: does not return if it starts the job. */
+enum ctl_exit ctl_once(struct ctl_survey *s);
 
 /* top.c */
 enum ctl_exit ctl_top(struct ctl_survey *s);
