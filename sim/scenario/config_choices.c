@@ -67,7 +67,7 @@ static void find_choices(struct loader *l, const struct muster_doc *mapping,
 {
     uint32_t *count = &l->s->fuzz.choice_count;
     for (const struct muster_doc *node = mapping->first; node; node = node->next) {
-        const bool is_range = node->text && !node->quoted && strstr(node->text, "..");
+        const bool is_range = node->text && strstr(node->text, "..");
         if (node->kind == MUSTER_NODE_MAPPING) {
             find_choices(l, node, choices);
         } else if (!is_range && node->children == 0) {
