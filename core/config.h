@@ -96,6 +96,14 @@ struct muster_duty_config {
     muster_dur reset_after;   /* a run of this length ends the row */
 };
 
+/* Whose health makes a leader hand over (coordinator/health_failover.h). */
+enum muster_health_failover {
+    MUSTER_FAILOVER_DEFAULT = 0, /* none */
+    MUSTER_FAILOVER_NONE = 1,
+    MUSTER_FAILOVER_NODE = 2,    /* every member has a health, whether it leads or not */
+    MUSTER_FAILOVER_PROGRAM = 3, /* health counts only while `while_leading` runs */
+};
+
 struct muster_enhanced_config;
 
 /* The name of each in files, its default and its limits: base/config_fields.c. */
@@ -139,7 +147,14 @@ struct muster_config {
     struct muster_recovery_config recovery;
     struct muster_duty_config duty;
     muster_dur old_lease_ttl; /* the lease_ttl of members of version 0.1.0; 0: not stated */
+    enum muster_health_failover health_failover;
+    muster_dur health_start_period, health_recovery_time; /* 0: set by muster_config_finish */
 };
+
+static inline bool muster_config_fails_over(const struct muster_config *c)
+{
+    return c->health_failover >= MUSTER_FAILOVER_NODE;
+}
 
 /* The place of a process in its cluster. The caller owns the names, which outlive the process. The
  * voters are the first `voters` members (R8). While the electorate changes (lease/electorate.h),

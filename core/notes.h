@@ -78,7 +78,7 @@ extern "C" {
     X(STORM, storm, (storm, healthy, needed),                                                      \
       "the blast radius blocks, or is free again (enum muster_storm)")                             \
     X(HANDOVER, handover, (epoch, HEX(attempt), planned),                                          \
-      "an operator or a failing program ends this leadership (planned: drains first; text: who "   \
+      "an operator or a failure ends this leadership (planned: drains first; text: who "           \
       "is to follow)")                                                                             \
     X(HANDOVER_REFUSED, handover_refused, (reason),                                                \
       "leadership stays where it is (enum muster_refusal; text: who was to follow)")               \
@@ -176,7 +176,12 @@ extern "C" {
       "on_change is to be told of a new role or leader (text: the leader, if known)")              \
     X(ON_CHANGE_FAILED, on_change_failed, (how, code),                                             \
       "on_change failed or was killed (enum muster_program_end); it is not called again for this") \
-    X(OP_REPORTED, op_reported, (NONE), "a custom process reports a client operation (text: JSON)")
+    X(OP_REPORTED, op_reported, (NONE),                                                            \
+      "a custom process reports a client operation (text: JSON)")                                  \
+    X(ELIGIBILITY, eligibility, (state),                                                           \
+      "whether this member may succeed an unhealthy leader has changed (text: the state)")         \
+    X(UNHEALTHY, unhealthy, (epoch, hands_over, successor),                                        \
+      "this leader is unhealthy (text: whether another member takes over)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */
@@ -217,7 +222,8 @@ enum muster_note {
     X(STALLED, "stalls all the time, and could begin nothing")                                     \
     X(GAVE_UP, "gave up")                                                                          \
     X(STUCK, "could not act, and another member can")                                              \
-    X(PROGRAM, "its program kept failing")
+    X(PROGRAM, "its program kept failing")                                                         \
+    X(UNHEALTHY, "was unhealthy")
 
 enum muster_lost {
 #define X(name, text) MUSTER_LOST_##name,

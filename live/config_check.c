@@ -21,7 +21,7 @@
 struct check {
     FILE *out;
     uv_loop_t loop;
-    bool good, answered;
+    bool good, answered, probe_fails;
     char text[2048]; /* the last message or answer of a port */
 };
 
@@ -43,6 +43,7 @@ static void on_say(void *cookie, enum muster_live_level level, const char *event
     struct check *c = cookie;
     if (level >= MUSTER_LIVE_WARNING)
         snprintf(c->text, sizeof c->text, "%s", text[0] ? text : event);
+    c->probe_fails |= strcmp(event, "probe_failed") == 0;
 }
 
 static void on_answer(void *cookie, const struct muster_input *in)
@@ -82,13 +83,21 @@ static void check_health(struct check *c, const struct muster_live_config *confi
     const struct muster_live_sink sink = {c, on_answer, on_say};
     c->text[0] = 0;
     struct muster_live_health *health = muster_live_health_new(&c->loop, config->health, &sink);
-    muster_live_health_request(health, TAG, PATIENCE);
+    struct muster_live_health_config once = config->health_options;
+    once.failure_threshold = 1;
+    once.follows_program = false;
+    muster_live_health_configure(health, &once);
+    muster_live_health_request(health, TAG,
+                               PATIENCE +
+                                   (once.source == MUSTER_HEALTH_FROM_FILE ? 0 : once.timeout));
     uv_run(&c->loop, UV_RUN_DEFAULT);
     const size_t path = strlen(config->health); /* the message begins with it, too */
     const char *text = strncmp(c->text, config->health, path) == 0 && c->text[path] == ':'
                            ? c->text + path + 2
                            : c->text;
-    if (c->answered && text[0]) /* not all of it is understood */
+    c->answered &= !c->probe_fails;
+    /* Not all of it is understood, or it describes a program that need not be running. */
+    if (text[0] && (c->answered || config->health_options.follows_program))
         print_line(c, "warn", "health", config->health, text);
     else
         print_result(c, c->answered, "health", config->health, text);
@@ -146,7 +155,9 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
     check_state(&c, config);
     if (config->health[0])
         check_health(&c, config);
-    if (config->health[0] || config->actions.count > 0)
+    const bool is_for_actions = config->health[0] && !muster_config_fails_over(&config->core) &&
+                                config->health_options.source == MUSTER_HEALTH_FROM_FILE;
+    if (is_for_actions || config->actions.count > 0)
         check_actions(&c, config);
     check_duty(&c, &config->duty);
     check_api(&c, &config->api);

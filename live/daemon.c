@@ -154,6 +154,7 @@ static bool open_all(struct daemon *d)
                                                .store = c->core.local ? NULL : &c->store,
                                                .state = c->state,
                                                .health = c->health[0] ? c->health : NULL,
+                                               .health_options = &c->health_options,
                                                .anomalies = c->core.enhanced
                                                                 ? c->core.enhanced->active_for
                                                                 : 0,

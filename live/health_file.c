@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The health file, read on libuv's threads, one request after the other. */
+/* Answers health requests in turn: from the file, read on libuv's threads, or from a probe. */
 #include "live/health_file.h"
 
 #include "core/flat.h"
 #include "live/file_io.h"
+#include "live/health_probe.h"
 #include "live/memory_or_exit.h"
 
 #include <assert.h>
@@ -42,9 +43,13 @@ struct muster_live_health {
     bool told_so;          /* … and a warning about that was logged */
     struct muster_live_told told;
     char next_path[MUSTER_HEALTH_PATH_MAX + 1]; /* becomes `path` when a reading begins */
+    struct muster_live_health_config options;
+    struct muster_health_probe *probe; /* null: the source is the file */
+    bool told_failure;                 /* the log says that the probe fails */
 
     /* Used by libuv's thread while it reads. */
     char path[MUSTER_HEALTH_PATH_MAX + 1];
+    muster_dur max_age;
     char why[WHY_MAX]; /* what is wrong; empty: nothing is */
     uint32_t status;   /* enum muster_status */
     uint8_t reply[MUSTER_FLAT_HEAD + MUSTER_LIVE_HEALTH_TEXT_ROOM]; /* valid if status is OK */
@@ -53,6 +58,17 @@ struct muster_live_health {
 };
 
 /* ---- on a thread of libuv ---- */
+
+/* A time in the future counts too, or a clock that was set back would hide a dead writer. */
+static bool is_stale(const struct stat *s, muster_dur max_age)
+{
+    struct timespec now;
+    if (max_age == 0 || clock_gettime(CLOCK_REALTIME, &now) != 0)
+        return false;
+    const double age = difftime(now.tv_sec, s->st_mtim.tv_sec) * (double)MUSTER_SECOND +
+                       (double)(now.tv_nsec - s->st_mtim.tv_nsec);
+    return age > (double)max_age || -age > (double)max_age;
+}
 
 /* Open the file and check its type and size. Returns the descriptor, or -1 with the reason in why.
  */
@@ -66,6 +82,8 @@ static int open_file(struct muster_live_health *h)
         (void)snprintf(h->why, sizeof h->why, "not a regular file");
     } else if (s.st_size > MUSTER_HEALTH_FILE_MAX) {
         (void)snprintf(h->why, sizeof h->why, "larger than %d bytes", MUSTER_HEALTH_FILE_MAX);
+    } else if (is_stale(&s, h->max_age)) {
+        (void)snprintf(h->why, sizeof h->why, "not modified within 'max_age'");
     } else {
         return fd;
     }
@@ -88,16 +106,21 @@ static size_t read_file(struct muster_live_health *h, int fd, uint8_t *room)
     return SIZE_MAX;
 }
 
+static void set_reply(struct muster_live_health *h, const char *text)
+{
+    struct muster_flat_writer w = muster_flat_writer_in(h->reply, sizeof h->reply);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, text);
+    assert(!w.full);
+    h->reply_size = muster_flat_written(&w).size;
+}
+
 static uint32_t translate(struct muster_live_health *h, struct muster_bytes json)
 {
     char room[MUSTER_LIVE_HEALTH_TEXT_ROOM];
     struct muster_text text = muster_text_in(room, sizeof room);
     if (muster_health_text(json, &text, &h->found, h->why, sizeof h->why) != 0)
         return MUSTER_STATUS_REFUSED;
-    struct muster_flat_writer w = muster_flat_writer_in(h->reply, sizeof h->reply);
-    muster_flat_text(&w, MUSTER_FLAT_BULK, room);
-    assert(!w.full);
-    h->reply_size = muster_flat_written(&w).size;
+    set_reply(h, room);
     return MUSTER_STATUS_OK;
 }
 
@@ -197,7 +220,7 @@ static void report_anomalies(struct muster_live_health *h)
 
 static void free_when_closed(struct muster_live_health *h)
 {
-    if (!h->timer_closed || h->reading)
+    if (!h->timer_closed || h->reading || h->probe)
         return;
     void (*closed)(void *cookie) = h->closed;
     void *cookie = h->cookie;
@@ -237,7 +260,8 @@ static void on_timeout(uv_timer_t *timer)
     for (uint32_t i = find_overdue(h); i < h->count && !h->closed; i = find_overdue(h)) {
         if (i == 0)
             h->wanted = false;
-        log_state(h, "not read in time");
+        if (!h->probe)
+            log_state(h, "not read in time");
         if (!h->closed)
             answer_request(h, i, MUSTER_STATUS_UNKNOWN);
     }
@@ -247,15 +271,35 @@ static void on_timeout(uv_timer_t *timer)
 
 static void on_read(uv_work_t *work, int status);
 
-/* Read the file for the oldest request. */
+static void read_probe(uv_timer_t *timer)
+{
+    static const struct muster_health_sample none;
+    struct muster_live_health *h = timer->data;
+    const struct muster_health_sample *s = muster_health_probe_sample(h->probe);
+    s = s ? s : &none; /* the program has restarted meanwhile */
+    h->reading = h->wanted = true;
+    h->status = s->text[0] ? MUSTER_STATUS_OK : MUSTER_STATUS_REFUSED;
+    h->found = s->anomalies;
+    set_reply(h, s->text);
+    (void)snprintf(h->why, sizeof h->why, "%s", s->why);
+    on_read(&h->work, 0);
+}
+
+/* Read the source for the oldest request. */
 static void read_next(struct muster_live_health *h)
 {
     set_timer(h);
     if (h->reading || h->count == 0)
         return;
-    h->reading = h->wanted = true;
     h->work.data = h;
     memcpy(h->path, h->next_path, sizeof h->path);
+    if (h->probe) {
+        if (muster_health_probe_sample(h->probe))
+            (void)uv_timer_start(&h->timer, read_probe, 0, 0);
+        return;
+    }
+    h->reading = h->wanted = true;
+    h->max_age = h->options.max_age;
     int error = uv_queue_work(h->loop, &h->work, read_health, on_read);
     assert(error == 0); /* fails only without a function to call */
     (void)error;
@@ -282,7 +326,43 @@ static void on_read(uv_work_t *work, int status)
         read_next(h);
 }
 
+static void on_probed(void *owner)
+{
+    struct muster_live_health *h = owner;
+    const struct muster_health_sample *s = muster_health_probe_sample(h->probe);
+    char text[sizeof h->next_path + sizeof s->error + 2];
+    if (h->told_failure ? s->failures == 0 : s->failures >= h->options.failure_threshold) {
+        const bool fails = h->told_failure = s->failures > 0;
+        (void)snprintf(text, sizeof text, "%s: %s", h->next_path, fails ? s->error : "passes");
+        h->sink.say(h->sink.host, fails ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO,
+                    fails ? "probe_failed" : "probe_passed", text);
+    }
+    read_next(h);
+}
+
 /* ---- the port ---- */
+
+void muster_live_health_configure(struct muster_live_health *h,
+                                  const struct muster_live_health_config *options)
+{
+    if (options)
+        h->options = *options;
+    if (h->probe) {
+        muster_health_probe_configure(h->probe, &h->options);
+    } else if (h->options.source != MUSTER_HEALTH_FROM_FILE) {
+        h->probe = muster_health_probe_new(h->loop, on_probed, h);
+        muster_health_probe_configure(h->probe, &h->options);
+        muster_health_probe_run(h->probe, !h->options.follows_program);
+    }
+}
+
+void muster_live_health_program(struct muster_live_health *h, bool runs)
+{
+    if (!h->probe || !h->options.follows_program)
+        return;
+    h->told_failure = false;
+    muster_health_probe_run(h->probe, runs);
+}
 
 void muster_live_health_set_path(struct muster_live_health *h, const char *path)
 {
@@ -326,13 +406,22 @@ static void on_timer_closed(uv_handle_t *timer)
     free_when_closed(h);
 }
 
+static void on_probe_closed(void *owner)
+{
+    struct muster_live_health *h = owner;
+    h->probe = NULL;
+    free_when_closed(h);
+}
+
 void muster_live_health_close(struct muster_live_health *h, void (*closed)(void *cookie),
                               void *cookie)
 {
     assert(closed && !h->closed);
     h->closed = closed;
     h->cookie = cookie;
-    if (h->reading)
+    if (h->probe)
+        muster_health_probe_close(h->probe, on_probe_closed);
+    else if (h->reading)
         (void)uv_cancel((uv_req_t *)&h->work);
     uv_close((uv_handle_t *)&h->timer, on_timer_closed);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the health state in JSON (docs/musterd/recovery.md) into the core's health text. */
-#include "live/health_file.h"
+/* Turns the health state in JSON (docs/musterd/health.md) into the core's health text. */
+#include "live/health_json.h"
 
 #include "config/diagnostics.h"
 #include "live/saved_json.h"
@@ -22,11 +22,15 @@ struct spelling {
 };
 
 /* `pass`, `warn`, `fail`, and the others that the health+json format of the IETF draft
- * draft-inadarei-api-health-check allows for them. */
+ * draft-inadarei-api-health-check allows for them; and those of ASP.NET and Spring Boot. */
 static const struct spelling system_words[] = {
-    {"healthy", "HEALTHY"},   {"pass", "HEALTHY"},  {"ok", "HEALTHY"},    {"up", "HEALTHY"},
-    {"degraded", "DEGRADED"}, {"warn", "DEGRADED"}, {"failed", "FAILED"}, {"fail", "FAILED"},
-    {"error", "FAILED"},      {"down", "FAILED"},   {"unknown", UNKNOWN}, {0},
+    {"healthy", "HEALTHY"},   {"pass", "HEALTHY"},
+    {"ok", "HEALTHY"},        {"up", "HEALTHY"},
+    {"degraded", "DEGRADED"}, {"warn", "DEGRADED"},
+    {"failed", "FAILED"},     {"fail", "FAILED"},
+    {"error", "FAILED"},      {"down", "FAILED"},
+    {"unhealthy", "FAILED"},  {"outofservice", "FAILED"},
+    {"unknown", UNKNOWN},     {0},
 };
 static const struct spelling circuit_words[] = {
     {"closed", "CLOSED"}, {"open", "OPEN"}, {"halfopen", "HALF_OPEN"}, {"unknown", UNKNOWN}, {0},
@@ -230,6 +234,18 @@ static void add_field(struct translation *t, const struct field *f, json_t *root
         complain_of_value(t, f->part, is_short ? NULL : f->name, value, f->expected);
 }
 
+/* Most health endpoints give a top-level `status` instead of the three parts of the score. */
+static void add_status(struct translation *t, json_t *root)
+{
+    static const struct field status = {NULL, "status", "system", "UP, WARN or DOWN", system_words};
+    if (find(root, "system") || find(root, "circuit_breaker") || find(root, "retry"))
+        return;
+    add_field(t, &status, root);
+    const char *word = read_word(find(root, "status"), system_words);
+    if (word && strcmp(word, "HEALTHY") == 0)
+        muster_text_add(t->out, MUSTER_HEALTH_REST_GOOD);
+}
+
 /* Copy the name of a component for a message. Returns whether it can stand in the core's text. */
 static bool copy_name(const char *name, char copy[NAME_ROOM])
 {
@@ -273,6 +289,21 @@ static void check_keys(struct translation *t, json_t *root)
     }
 }
 
+/* Percent-encode a name for the metrics. One that cannot be a label there becomes "?". */
+static void add_encoded_name(struct muster_text *out, const char *name, const char *printable)
+{
+    if (!name[0] || strcmp(name, printable) != 0) {
+        muster_text_add(out, "?");
+        return;
+    }
+    for (; *name; name++) {
+        char one[4] = {*name};
+        if (strchr(" =%?", *name))
+            (void)snprintf(one, sizeof one, "%%%02x", (unsigned char)*name);
+        muster_text_add(out, one);
+    }
+}
+
 /* The core counts components and asks for no name, so that any name will do. */
 static void add_component(struct translation *t, const char *name, json_t *component)
 {
@@ -280,7 +311,10 @@ static void add_component(struct translation *t, const char *name, json_t *compo
     json_t *status = json_is_object(component) ? find(component, "status") : component;
     const char *word = status ? read_word(status, system_words) : UNKNOWN;
     begin_token(t->out, "component.");
-    muster_text_add(t->out, copy_name(name, told) ? name : "?");
+    if (copy_name(name, told))
+        muster_text_add(t->out, name);
+    else
+        add_encoded_name(t->out, name, told);
     muster_text_add(t->out, "=");
     muster_text_add(t->out, word ? word : MALFORMED);
     if (!status)
@@ -433,6 +467,7 @@ static void read_anomalies(struct translation *t, const json_t *anomalies)
 
 static int translate(struct translation *t, json_t *root)
 {
+    add_status(t, root);
     for (size_t i = 0; i < FIELDS; i++)
         add_field(t, &fields[i], root);
     check_keys(t, root);

@@ -171,8 +171,13 @@ static void carry_out(struct muster_live_host *h, const struct muster_effect *e)
         assert(h->duty);
         muster_live_duty_begin(h->duty, e);
         break;
-    case MUSTER_OUT_SEND: /* a datagram may be lost */
     case MUSTER_OUT_NOTE:
+        if (h->health &&
+            (e->note == MUSTER_NOTE_PROGRAM_STARTED || e->note == MUSTER_NOTE_PROGRAM_STOPPING ||
+             e->note == MUSTER_NOTE_PROGRAM_ENDED))
+            muster_live_health_program(h->health, e->note == MUSTER_NOTE_PROGRAM_STARTED);
+        break;
+    case MUSTER_OUT_SEND: /* a datagram may be lost */
         break;
     }
 }
@@ -338,8 +343,10 @@ void muster_live_host_configure_ports(struct muster_live_host *h,
 {
     if (h->store)
         muster_live_store_configure(h->store, ports->store);
-    if (h->health)
+    if (h->health) {
         muster_live_health_set_path(h->health, ports->health);
+        muster_live_health_configure(h->health, ports->health_options);
+    }
     if (h->health && ports->anomalies > 0)
         muster_live_health_tell(h->health, ports->anomalies);
     if (h->executor)
@@ -372,8 +379,10 @@ static void create_ports(struct muster_live_host *h)
     const struct muster_live_sink sink = {h, on_port_input, on_port_say};
     if (h->o.store)
         h->store = muster_live_store_new(h->loop, h->o.store, &sink);
-    if (h->o.health)
+    if (h->o.health) {
         h->health = muster_live_health_new(h->loop, h->o.health, &sink);
+        muster_live_health_configure(h->health, h->o.health_options);
+    }
     if (h->health && h->o.anomalies > 0)
         muster_live_health_tell(h->health, h->o.anomalies);
     if (h->o.actions)

@@ -31,6 +31,7 @@ struct muster_live_host_options {
     const struct muster_live_store_config *store;
     const char *state; /* the disk's folder */
     const char *health;
+    const struct muster_live_health_config *health_options; /* null: a file of any age */
     muster_dur anomalies; /* 0: the process handles none; else active_for of live/health_file.h */
     const struct muster_live_executor_config *actions;
     const struct muster_live_duty_config *duty; /* needed if the process runs programs */

@@ -46,6 +46,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_PROGRAM_FAILED:
     case MUSTER_NOTE_ON_CHANGE_FAILED:
     case MUSTER_NOTE_STUCK:
+    case MUSTER_NOTE_UNHEALTHY:
     case MUSTER_NOTE_STORE_LOST:
     case MUSTER_NOTE_WORK_REFUSED:
     case MUSTER_NOTE_WORK_ALERT:

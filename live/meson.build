@@ -6,9 +6,10 @@ hiredis_dep = dependency('hiredis', required: get_option('live'))
 sqlite_dep = dependency('sqlite3', required: get_option('live'))
 openssl_dep = dependency('openssl', version: '>=1.1.1', required: get_option('live'))
 http_dep = dependency('libmicrohttpd', version: '>=0.9.74', required: get_option('live'))
+curl_dep = dependency('libcurl', version: '>=7.66', required: get_option('live'))
 if not (uv_dep.found() and hiredis_dep.found() and sqlite_dep.found() and openssl_dep.found() and
-    http_dep.found())
-  message('libuv, hiredis, sqlite3, openssl or libmicrohttpd is not installed: no musterd')
+    http_dep.found() and curl_dep.found())
+  message('libuv, hiredis, sqlite3, openssl, libmicrohttpd or libcurl is not installed: no musterd')
   subdir_done()
 endif
 
@@ -37,6 +38,9 @@ live_sources = files(
   'health_anomalies.c',
   'health_file.c',
   'health_json.c',
+  'health_probe.c',
+  'health_request.c',
+  'health_sample.c',
   'history_notes.c',
   'history_open.c',
   'history_table.c',
@@ -72,6 +76,8 @@ live_sources = files(
 subdir('admin')
 live_lib = static_library('muster-live', live_sources,
   include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep,
+    curl_dep])
 live_dep = declare_dependency(link_with: live_lib, include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep])
+  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep,
+    curl_dep])

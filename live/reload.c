@@ -108,7 +108,9 @@ static void check_daemon_keys(const struct muster_live_config *next,
         if (!may_change && has_changed(next, last, f->key))
             muster_reload_refuse(d, f->key);
     }
-    if (!next->health[0] != !last->health[0])
+    if (!next->health[0] != !last->health[0] ||
+        (next->health_options.source == MUSTER_HEALTH_FROM_FILE) !=
+            (last->health_options.source == MUSTER_HEALTH_FROM_FILE))
         muster_reload_refuse(d, "health");
     if (!muster_live_store_is_same_server(&next->store, &last->store))
         muster_refuse(d, nowhere,
@@ -179,6 +181,7 @@ static void configure_ports(const struct muster_live_reload *r)
     duty.stop_timeout = r->running.duty.stop_timeout;
     const struct muster_live_host_options ports = {.store = &c->store,
                                                    .health = c->health,
+                                                   .health_options = &c->health_options,
                                                    .anomalies = c->core.enhanced
                                                                     ? c->core.enhanced->active_for
                                                                     : 0,

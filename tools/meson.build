@@ -7,7 +7,8 @@ stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'ch
   'operator', 'orders', 'past-store', 'phases', 'policies', 'program', 'quiet-day',
   'raised-lease', 'replaced-voter', 'several-at-once', 'slow-work', 'smaller-electorate',
   'stalls', 'storms', 'stuck-leader', 'trusted-lease', 'trusted-operator', 'trusted-store',
-  'twin', 'upgrade', 'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
+  'twin', 'unhealthy-node', 'unhealthy-program',
+  'upgrade', 'votes', 'wider-drift', 'without-vote', 'work', 'work-load', 'zones']
 stock_files = []
 foreach name : stock_names
   stock_files += files('..' / 'scenarios' / 'stock' / name + '.yaml')
@@ -121,13 +122,10 @@ if live_dep.found()
 endif
 
 # The client of musterd's admin API.
-curl_dep = dependency('libcurl', version: '>=7.66', required: get_option('live'))
-if live_dep.found() and curl_dep.found()
+if live_dep.found()
   musterctl_exe = executable('musterctl', admin_client_sources,
     files('musterctl/api_client.c', 'musterctl/ask_questions.c', 'musterctl/cluster_survey.c',
       'musterctl/cluster_view.c', 'musterctl/ctl_arguments.c', 'musterctl/give_commands.c',
       'musterctl/main.c', 'musterctl/run_once.c', 'musterctl/terminal_text.c', 'musterctl/top.c'),
     dependencies: [config_dep, jansson_dep, curl_dep], install: true)
-elif live_dep.found()
-  message('libcurl is not installed: no musterctl')
 endif

@@ -4,6 +4,7 @@
 
 #include "config/daemon/config_path.h"
 #include "config/daemon/duty_commands.h"
+#include "config/daemon/health_fields.h"
 #include "config/daemon/store_fields.h"
 #include "config/node/daemon_fields.h"
 #include "config/node/electorate_fields.h"
@@ -106,8 +107,9 @@ static void load_store(struct loader *l, const struct muster_doc *root)
 static void load_health(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *health = muster_field_part(muster_daemon_fields, root, "health", l->d);
-    if (!health && (muster_field_value(root, "while_leading") ||
-                    muster_doc_get(root, "on_change") || l->c->core.work_items > 0))
+    if (!health && !muster_config_fails_over(&l->c->core) &&
+        (muster_field_value(root, "while_leading") || muster_doc_get(root, "on_change") ||
+         l->c->core.work_items > 0))
         return;
     if (!health) {
         muster_complain(
@@ -115,9 +117,7 @@ static void load_health(struct loader *l, const struct muster_doc *root)
             "'health' is missing: where the health state is, such as health: {file: h.json}");
         return;
     }
-    if (!muster_field_value(health, "file"))
-        muster_refuse(l->d, health->mark, "'health' needs a 'file'");
-    load_path(l, muster_field_value(health, "file"), l->c->health);
+    muster_health_fields_load(l->c, health, l->folder, l->d);
 }
 
 static bool is_known_action(const struct muster_config *core, const char *name)

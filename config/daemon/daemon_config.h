@@ -13,7 +13,7 @@
  *   state: /var/lib/muster/n1      # folder of the voter state and the history; one for each daemon
  *   store: {host: 127.0.0.1, port: 6379, user: muster, password: "${REDIS_PASSWORD}", database: 0}
  *          # or a path, several addresses, Sentinels: config/daemon/store_fields.h
- *   health: {file: /run/muster/health.json}
+ *   health: {file: /run/muster/health.json}   # or a url, tcp or command: docs/musterd/health.md
  *   actions: {safe_mode: [/usr/local/bin/valve, close], default: [/usr/local/bin/act]}
  *   while_leading: [/usr/local/bin/scheduler]   # and on_change: docs/musterd/singleton-services.md
  *   recording: {path: /var/lib/muster/n1.jsonl, max_size: 256MiB}   # the trace of this process, or
@@ -59,11 +59,12 @@ struct muster_live_config {
     struct muster_live_store_config store;
     struct muster_live_executor_config actions;
     struct muster_live_duty_config duty;
+    struct muster_live_health_config health_options;
     struct muster_admin_config api;
     enum muster_live_level log_level;
     char log_file[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     char state[MUSTER_LIVE_PATH_MAX + 1];
-    char health[MUSTER_LIVE_PATH_MAX + 1];    /* empty: none, for a member with a duty */
+    char health[MUSTER_LIVE_PATH_MAX + 1];    /* a path, or a probe's name; empty: none */
     char recording[MUSTER_LIVE_PATH_MAX + 1]; /* empty: none */
     uint64_t recording_max;                   /* bytes of all its parts */
     const char *names[MUSTER_MEMBERS_MAX];

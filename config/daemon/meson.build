@@ -5,6 +5,7 @@ config_sources += files(
   'config_path.c',
   'daemon_config.c',
   'duty_commands.c',
+  'health_fields.c',
   'store_fields.c',
   'store_url.c',
 )

@@ -4,6 +4,7 @@
 #ifndef MUSTER_CONFIG_DAEMON_PORT_CONFIGS_H
 #define MUSTER_CONFIG_DAEMON_PORT_CONFIGS_H
 
+#include "config/node/health_options.h"
 #include "core/types.h"
 
 enum muster_live_level {

@@ -116,6 +116,30 @@ static void warn_of_wire(const struct muster_config *c, const struct muster_doc 
                         "lock in the store leads");
 }
 
+static void check_failover(const struct muster_config *c, const struct muster_doc *mapping,
+                           struct muster_diagnostics *d)
+{
+    const struct muster_doc *key = muster_field_value(mapping, "health_failover");
+    const struct muster_doc *start = muster_field_value(mapping, "health_start_period");
+    const struct muster_doc *recovery = muster_field_value(mapping, "health_recovery_time");
+    const bool of_program = c->health_failover == MUSTER_FAILOVER_PROGRAM;
+    if (start && !of_program)
+        muster_complain(d, MUSTER_SEVERITY_WARNING, start->key_mark,
+                        "'%s' has no effect without 'health_failover: program'", start->key);
+    if (recovery && !muster_config_fails_over(c))
+        muster_complain(d, MUSTER_SEVERITY_WARNING, recovery->key_mark,
+                        "'%s' has no effect without 'health_failover'", recovery->key);
+    if (!key || !muster_config_fails_over(c))
+        return;
+    if (of_program && !c->duty.has_program)
+        muster_refuse(d, key->mark, "'health_failover: program' needs 'while_leading'");
+    if (c->local)
+        muster_complain(d, MUSTER_SEVERITY_WARNING, key->key_mark,
+                        "'health_failover' finds no successor with 'type: local'");
+    else if (c->wire != MUSTER_WIRE_NATIVE || c->release_0_1)
+        muster_refuse(d, key->mark, "'health_failover' needs 'wire: native' and 'release: this'");
+}
+
 static void complain_at(const struct muster_doc *mapping, const char *key, const char *text,
                         struct muster_diagnostics *d)
 {
@@ -187,6 +211,7 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
         load_cooldowns(&c->recovery, mapping, d);
         muster_duty_config_load(c, mapping, d);
         warn_of_wire(c, mapping, d);
+        check_failover(c, mapping, d);
     }
     const struct muster_config said = *c;
     muster_times_derive(c, mapping);

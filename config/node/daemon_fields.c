@@ -2,6 +2,7 @@
 /* The keys of musterd's file beside those of a member's config; config/daemon reads them. */
 #include "config/node/daemon_fields.h"
 
+#include "config/node/health_options.h"
 #include "core/config.h"
 
 const char *const muster_log_levels[] = {"debug", "info", "warning", "error", NULL};
@@ -50,8 +51,22 @@ const struct muster_field muster_redis_fields[] = {
     {0},
 };
 
-static const struct muster_field health_fields[] = {
-    FIELD("file", TEXT, "the health state, as JSON", .required = true),
+const struct muster_field muster_health_source_fields[] = {
+    FIELD("file", TEXT, "the health state, as JSON; alternatives are `url`, `tcp` and `command`"),
+    FIELD("max_age", TIME, "a file that was not modified for this long yields no sample",
+          INTO(muster_live_health_config, max_age), .least = 1, .otherwise = "no limit"),
+    FIELD("url", TEXT, "probe: a GET of this HTTP or HTTPS URL returns 200 to 399"),
+    FIELD("tcp", SCALAR, "probe: `HOST:PORT`, or a port of localhost, accepts a connection"),
+    FIELD("command", SCALAR, "probe: this program, with arguments, exits with 0",
+          .form = MUSTER_FIELD_LIST, .least = 1, .example = "[pg_isready, -q]"),
+    FIELD("interval", TIME, "time between probes", INTO(muster_live_health_config, interval),
+          .usual = 2 * MUSTER_SECOND, .least = 10 * MUSTER_MILLISECOND,
+          .most = 3600 * MUSTER_SECOND),
+    FIELD("timeout", TIME, "a probe fails after this long",
+          INTO(muster_live_health_config, timeout), .usual = MUSTER_SECOND,
+          .least = MUSTER_MILLISECOND, .most = 3600 * MUSTER_SECOND),
+    FIELD("failure_threshold", NUMBER, "consecutive failed probes that make the health FAILED",
+          INTO(muster_live_health_config, failure_threshold), .usual = 3, .least = 1),
     {0},
 };
 
@@ -97,19 +112,20 @@ const struct muster_field muster_daemon_fields[] = {
           .least = 1, .most = MUSTER_MEMBERS_MAX),
     FIELD("voters", NUMBER, "number of voters, taken from the start of `members`", .least = 1,
           .most = MUSTER_VOTERS_MAX, .otherwise = "all, at most 15"),
-    FIELD("electorate", MAPPING, "membership change in "
-                                 "progress", .fields = muster_electorate_fields,
-          .example = "{generation: 2, previous: [n1, n2, n3]}"),
+    FIELD("electorate", MAPPING,
+          "membership change in "
+          "progress",
+          .fields = muster_electorate_fields, .example = "{generation: 2, previous: [n1, n2, n3]}"),
     FIELD("state", TEXT, "directory of this member's durable state", .required = true),
     FIELD("store", MAPPING, "Redis connection", .fields = muster_redis_fields,
           .example = "{host: 127.0.0.1, port: 6379}"),
-    FIELD("health", MAPPING, "health source", .fields = health_fields,
+    FIELD("health", MAPPING, "health source", .fields = muster_health_source_fields,
           .example = "{file: health.json}"),
     FIELD("actions", SCALAR, "program and arguments of each action; `default`: every other",
           .form = MUSTER_FIELD_LISTS_BY_NAME, .example = "{safe_mode: [/bin/valve, close]}"),
     FIELD("recording", TEXT, "file for a trace of this process", .otherwise = "none"),
-    FIELD("recording", MAPPING, "the same, with a size limit",
-          .fields = recording_fields, .example = "{path: n1.jsonl, max_size: 256MiB}"),
+    FIELD("recording", MAPPING, "the same, with a size limit", .fields = recording_fields,
+          .example = "{path: n1.jsonl, max_size: 256MiB}"),
     FIELD("log", MAPPING, "what is logged", .fields = log_fields, .example = "{level: info}"),
     FIELD("api", MAPPING, "where the admin API and the metrics are served", .fields = api_fields,
           .example = "{listen: '127.0.0.1:8008'}"),

@@ -5,6 +5,7 @@
 
 #include "core/base/field.h"
 
+extern const struct muster_field muster_health_source_fields[];
 extern const struct muster_field muster_daemon_fields[];
 extern const struct muster_field muster_redis_fields[]; /* its `store` */
 extern const struct muster_field muster_tls_fields[];   /* `tls` in that */

@@ -6,9 +6,8 @@
 
 #include <string.h>
 
-/* True if the mapping has a command under this key. */
-static bool has_command(const struct muster_doc *mapping, const char *key,
-                        struct muster_diagnostics *d)
+bool muster_config_has_command(const struct muster_doc *mapping, const char *key,
+                               struct muster_diagnostics *d)
 {
     const struct muster_doc *list = muster_field_value(mapping, key);
     if (!list ||
@@ -34,8 +33,8 @@ void muster_duty_config_load(struct muster_config *c, const struct muster_doc *m
                              struct muster_diagnostics *d)
 {
     muster_fields_load(muster_duty_fields, mapping, c, d);
-    c->duty.has_program = has_command(mapping, "while_leading", d);
-    c->duty.has_on_change = has_command(mapping, "on_change", d);
+    c->duty.has_program = muster_config_has_command(mapping, "while_leading", d);
+    c->duty.has_on_change = muster_config_has_command(mapping, "on_change", d);
     for (const struct muster_field *f = muster_duty_fields; f->key; f++) {
         const struct muster_doc *node = muster_field_value(mapping, f->key);
         if (node && !muster_field_value(mapping, command_of(f)))

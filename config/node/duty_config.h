@@ -14,4 +14,8 @@ void muster_duty_config_load(struct muster_config *c, const struct muster_doc *m
 /* Append the keys, with a placeholder for each command; nothing if the member has no duty. */
 void muster_duty_config_write(const struct muster_config *c, struct muster_text *t);
 
+/* True if the mapping has a command under this key. Any other value is an error. */
+bool muster_config_has_command(const struct muster_doc *mapping, const char *key,
+                               struct muster_diagnostics *d);
+
 #endif

@@ -66,6 +66,10 @@ void muster_config_finish(struct muster_config *c)
     if (astra)
         c->renew_deadline = muster_time_since(c->lease_ttl, c->margin);
     c->duty.stop_timeout = muster_config_stop_reserve(c);
+    if (c->health_start_period == 0 && c->health_failover == MUSTER_FAILOVER_PROGRAM)
+        c->health_start_period = 30 * MUSTER_SECOND;
+    if (c->health_recovery_time == 0 && muster_config_fails_over(c))
+        c->health_recovery_time = 10 * MUSTER_SECOND;
 }
 
 bool muster_config_trusts_store(const struct muster_config *c, uint32_t voters)
@@ -160,6 +164,8 @@ static void check_limits(struct check *k, const struct muster_field *fields, con
             continue;
         }
         uint64_t value = muster_field_get(f, from), most = muster_field_most(f);
+        if (value == 0 && f->usual == 0 && f->otherwise)
+            continue; /* not set */
         if (!complains(k, value < f->least || value > most, mapping ? mapping : f->key))
             continue;
         muster_text_add(t, action ? "action '" : "'");

@@ -11,6 +11,7 @@ static const char *const authorities[] = {"voters", "store", NULL};
 static const char *const bootstraps[] = {"false", "true", "all", NULL};
 static const char *const releases[] = {"this", "0.1.0", NULL};
 static const char *const store_lost[] = {"local_only", "freeze", NULL};
+static const char *const failovers[] = {"none", "node", "program", NULL};
 static const char *const scopes[] = {"local", "cluster", NULL};
 static const char *const on_exits[] = {"restart", "stop", NULL};
 
@@ -98,6 +99,14 @@ const struct muster_field muster_config_fields[] = {
           .usual = 30 * MUSTER_SECOND, .least = 1, .late = true),
     FIELD("health_ttl", TIME, "how long Redis keeps a member's health report",
           INTO(muster_config, health_ttl), .usual = 60 * MUSTER_SECOND, .least = 1, .late = true),
+    FIELD("health_failover", WORD, "a leader hands over when its node or its program is unhealthy",
+          INTO(muster_config, health_failover), .words = failovers, .least = MUSTER_FAILOVER_NONE,
+          .otherwise = "`none`"),
+    FIELD("health_start_period", TIME, "time for a started program to pass its first health check",
+          INTO(muster_config, health_start_period), .least = 1, .otherwise = "30s"),
+    FIELD("health_recovery_time", TIME,
+          "how long checks must pass before a failed member can be a successor",
+          INTO(muster_config, health_recovery_time), .least = 1, .otherwise = "10s"),
     FIELD("max_clock_drift_ppm", NUMBER, "how far each clock may drift from true time",
           INTO(muster_config, max_clock_drift_ppm), .usual = 500, .most = MUSTER_PPM - 1),
     FIELD("quorum_threshold", SHARE, "fraction of the voters that a decision has to exceed",

@@ -30,11 +30,21 @@ extern "C" {
 #define MUSTER_TAG_ORDERS       0x47 /* to 0x49: disk effects (anomalies/standing_orders.h) */
 #define MUSTER_TAG_LOCAL_LEDGER 0x4a /* to 0x4c: disk effects (node/local_ledger.h) */
 
+/* The result of the last health sample, for `health_failover`. */
+enum muster_health_check {
+    MUSTER_HEALTH_CHECK_OFF,
+    MUSTER_HEALTH_CHECK_SKIPPED, /* the program does not run, or is still starting */
+    MUSTER_HEALTH_CHECK_PASSED,
+    MUSTER_HEALTH_CHECK_DEGRADED,
+    MUSTER_HEALTH_CHECK_FAILED,
+};
+
 /* The health that this member publishes, and votes with. */
 struct muster_self {
     enum muster_circuit_state circuit;
     enum muster_fallback_mode mode;
     uint32_t score;               /* ppm */
+    enum muster_health_check check;
     uint64_t failed;              /* components; MUSTER_COUNT_UNKNOWN: no number */
     uint64_t unanswered;          /* actions and seals that had no answer, since the start */
     struct muster_question asked; /* the targets were last asked for this question … */

@@ -10,7 +10,8 @@
 
 const struct muster_layout muster_self_layout =
     MUSTER_LAYOUT(struct muster_self,
-                  KEPT(struct muster_self, circuit, mode, score, failed, unanswered, unreached),
+                  KEPT(struct muster_self, circuit, mode, score, failed, unanswered, unreached,
+                       check),
                   PART(struct muster_self, asked, muster_question_layout));
 
 const struct muster_layout muster_members_layout =
@@ -89,6 +90,11 @@ static const struct muster_layout muster_stuck_leader_layout =
                   PART(struct muster_stuck_leader, asks, muster_question_layout),
                   PART(struct muster_stuck_leader, answers, muster_question_layout));
 
+static const struct muster_layout muster_failover_layout =
+    MUSTER_LAYOUT(struct muster_failover,
+                  KEPT(struct muster_failover, has_sample, passes_since, fails_since, is_failing,
+                       has_failed, eligibility, seeks_since, told));
+
 /* `member` is a part of its own. */
 static const struct muster_layout muster_redis_coordinator_layout =
     MUSTER_LAYOUT(struct muster_redis_coordinator,
@@ -115,6 +121,7 @@ static const struct muster_layout muster_redis_coordinator_layout =
                   INDEX(struct muster_redis_coordinator, yields_for, MUSTER_LOST_COUNT - 1),
                   INDEX(struct muster_redis_coordinator, successor, MUSTER_MEMBERS_MAX),
                   PART(struct muster_redis_coordinator, stuck, muster_stuck_leader_layout),
+                  PART(struct muster_redis_coordinator, failover, muster_failover_layout),
                   PART(struct muster_redis_coordinator, decision, muster_decision_layout),
                   PART(struct muster_redis_coordinator, applied, muster_decision_record_layout),
                   PART(struct muster_redis_coordinator, leader, muster_leader_record_layout));

@@ -4,6 +4,7 @@ core_sources += files(
   'bulk_traffic.c',
   'coordinator_layouts.c',
   'decision.c',
+  'health_failover.c',
   'known_leader.c',
   'ledger_replication.c',
   'local_coordinator.c',

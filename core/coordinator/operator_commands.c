@@ -42,6 +42,13 @@ static void begin_handover(struct muster_redis_coordinator *c, uint32_t successo
     c->successor = successor;
 }
 
+void operator_fail_over(struct muster_redis_coordinator *c, uint32_t successor,
+                        struct muster_effects *out)
+{
+    begin_handover(c, successor, MUSTER_LOST_UNHEALTHY);
+    accept(c, true, c->place->names[successor], out);
+}
+
 void operator_hand_over(struct muster_redis_coordinator *c, uint32_t successor)
 {
     begin_handover(c, successor, MUSTER_LOST_STUCK);

@@ -32,6 +32,9 @@ bool operator_can_follow(const struct muster_redis_coordinator *c, muster_time n
                          enum muster_refusal *ret_refusal);
 /* A stuck leader hands over as for a switchover (stuck_leader.h). */
 void operator_hand_over(struct muster_redis_coordinator *c, uint32_t successor);
+/* So does an unhealthy one (health_failover.h). */
+void operator_fail_over(struct muster_redis_coordinator *c, uint32_t successor,
+                        struct muster_effects *out);
 
 /* Refuse a switchover whose leadership has ended. */
 void operator_advance(struct muster_redis_coordinator *c, struct muster_effects *out);

@@ -3,6 +3,7 @@
 #include "core/coordinator/coordinator_layouts.h"
 #include "core/coordinator/coordinator_view.h"
 #include "core/coordinator/decision.h"
+#include "core/coordinator/health_failover.h"
 #include "core/coordinator/known_leader.h"
 #include "core/coordinator/neighbours.h"
 #include "core/coordinator/operator_commands.h"
@@ -190,6 +191,8 @@ static bool reply(struct muster_redis_coordinator *c, const struct muster_input 
         twin_refuse(c, in->now, out);
     else if (kind == MUSTER_ASK_TTL && ok && v.type == MUSTER_FLAT_INTEGER)
         settings_ttl_read(c, in->now, v.integer);
+    if (kind == MUSTER_ASK_SETTINGS_GET && ok && v.type == MUSTER_FLAT_ARRAY)
+        health_failover_decide(c, in->now, out);
     return !ok || v.type == MUSTER_FLAT_ERROR || !is_routine(c, kind);
 }
 
@@ -260,6 +263,7 @@ static void advance(void *self, muster_time now, struct muster_effects *out)
     if (c->life == MUSTER_LIFE_LOADING || c->life == MUSTER_LIFE_REFUSED ||
         c->life == MUSTER_LIFE_LEFT)
         return;
+    health_failover_advance(c, now, out);
     stuck_leader_advance(c, now, out);
     muster_lease_tick(l, now, out);
     operator_advance(c, out);
@@ -390,6 +394,7 @@ static void vote(void *self, const struct muster_self *news)
 {
     struct muster_redis_coordinator *c = self;
     c->self = *news;
+    c->failover.has_sample = news->check != MUSTER_HEALTH_CHECK_OFF;
 }
 
 static void heard(void *self, muster_time now, uint64_t epoch, struct muster_effects *out)

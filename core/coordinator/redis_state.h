@@ -145,6 +145,17 @@ struct muster_stuck_leader {
     bool told;                      /* the log says why this leader is stuck and leads on */
 };
 
+/* Failover on health (health_failover.h). A time of 0: it is not so. */
+struct muster_failover {
+    bool has_sample; /* self.check has not been evaluated yet */
+    muster_time passes_since, fails_since;
+    bool is_failing;                     /* for long enough to hand over */
+    bool has_failed;                     /* and has not recovered since */
+    enum muster_eligibility eligibility; /* as published */
+    muster_time seeks_since;             /* this leader looks for a successor */
+    bool told;                           /* the log says that there is none */
+};
+
 /* The commands and keys that a member sends again and again (store_commands.h). */
 struct muster_prepared {
     struct muster_bytes poll;     /* its bytes lie behind the last member */
@@ -194,6 +205,7 @@ struct muster_redis_coordinator {
     enum muster_lost yields_for; /* … because an operator asked for it, or this leader is stuck … */
     uint32_t successor;          /* … to this member */
     struct muster_stuck_leader stuck;
+    struct muster_failover failover;
 
     uint64_t decision_sequence;      /* of this member's own decisions */
     struct muster_decision decision; /* the newest of them */

@@ -35,6 +35,7 @@ static struct muster_member_settings own_settings(const struct muster_redis_coor
         .trusts_store = c->lease.trusts_store,
         .hold_history = c->cfg->hold_history,
         .is_blank = c->settings.is_blank && !muster_lease_is_fit(&c->lease),
+        .eligibility = c->failover.eligibility,
         .asks = c->stuck.asks,
         .answers = c->stuck.answers,
         .unreached = c->stuck.unreached,

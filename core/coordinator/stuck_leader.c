@@ -2,6 +2,7 @@
 /* Handing over when a leader cannot act: see stuck_leader.h. */
 #include "core/coordinator/stuck_leader.h"
 
+#include "core/coordinator/health_failover.h"
 #include "core/coordinator/operator_commands.h"
 
 #define ASK_AGAIN    2 /* in lease_ttl: between two questions of a stuck leader */
@@ -129,6 +130,8 @@ static uint32_t find_successor(const struct muster_redis_coordinator *c, muster_
         return best;
     for (uint32_t i = 0; i < c->place->voters; i++) {
         int unreached = __builtin_popcountll(c->settings.of[i].unreached);
+        if (health_failover_would_return(c, i))
+            continue;
         if (!can_do_more(c, now, i) || (best < c->place->voters && unreached >= fewest))
             continue;
         best = i;

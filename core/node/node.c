@@ -4,6 +4,7 @@
 #include "core/node/node_state.h"
 
 #include "core/flat.h"
+#include "core/node/health_check.h"
 #include "core/node/node_duty.h"
 #include "core/node/node_rest.h"
 #include "core/notes.h"
@@ -150,6 +151,7 @@ static void sampled(struct muster_node *n, const struct muster_input *in,
     if (news)
         muster_put_note(out, MUSTER_NOTE_HEALTH, score, muster_health_classify(score),
                         n->health.failed_components, n->health.circuit);
+    node_check_health(n);
     observe(n, out);
 }
 

@@ -31,6 +31,7 @@ struct muster_node {
     struct muster_local_ledger local_ledger;
     struct muster_probe probe;
     struct muster_duty duty;
+    uint64_t passed_run; /* the last run of the program that has passed a health check */
     uint64_t inherited; /* the epoch for which the orchestrator has the ledger of former leaders */
     struct muster_ledger_version inherited_version; /* of that ledger */
     bool since_0_3;                                 /* MUSTER_START_0_3 */

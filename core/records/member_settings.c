@@ -4,6 +4,21 @@
 
 #define DIGITS 16 /* of each half of an incarnation */
 
+const char *muster_eligibility_text(enum muster_eligibility eligibility)
+{
+    static const char *const words[] = {"none", "ready", "stable", "degraded", "failed"};
+    return eligibility <= MUSTER_ELIGIBILITY_FAILED ? words[eligibility] : "?";
+}
+
+/* A word of a later version counts as none. */
+static enum muster_eligibility parse_eligibility(struct muster_bytes word)
+{
+    enum muster_eligibility e = MUSTER_ELIGIBILITY_FAILED;
+    while (e > MUSTER_ELIGIBILITY_NONE && !muster_text_equal(word, muster_eligibility_text(e)))
+        e--;
+    return e;
+}
+
 static void write_question(struct muster_text *t, const char *word, struct muster_question q)
 {
     if (q.epoch == 0)
@@ -36,6 +51,10 @@ void muster_member_settings_write(const struct muster_member_settings *s,
         muster_text_add(t, " unreached=");
         muster_text_add_hex(t, s->unreached, DIGITS);
     }
+    if (s->eligibility != MUSTER_ELIGIBILITY_NONE) {
+        muster_text_add(t, " health=");
+        muster_text_add(t, muster_eligibility_text(s->eligibility));
+    }
     muster_cluster_memory_write(&s->memory, place, t);
 }
 
@@ -59,6 +78,8 @@ static bool parse_setting(struct muster_member_settings *s, const struct muster_
         s->hold_history = muster_text_equal(value, "on");
     else if (muster_text_equal(key, "blank"))
         s->is_blank = muster_text_equal(value, "yes");
+    else if (muster_text_equal(key, "health"))
+        s->eligibility = parse_eligibility(value);
     return muster_cluster_memory_parse(&s->memory, place, key, value);
 }
 
@@ -96,5 +117,6 @@ bool muster_member_settings_equal(const struct muster_member_settings *a,
            a->trusts_store == b->trusts_store && a->hold_history == b->hold_history &&
            a->is_blank == b->is_blank && memcmp(&a->asks, &b->asks, sizeof a->asks) == 0 &&
            memcmp(&a->answers, &b->answers, sizeof a->answers) == 0 &&
-           a->unreached == b->unreached && memcmp(&a->memory, &b->memory, sizeof a->memory) == 0;
+           a->eligibility == b->eligibility && a->unreached == b->unreached &&
+           memcmp(&a->memory, &b->memory, sizeof a->memory) == 0;
 }

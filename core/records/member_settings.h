@@ -7,8 +7,8 @@
  * for a lease that is no longer than they are known to wait.
  *
  *   M <incarnation> lease_ttl=<ms> longest=<ms> authority=<voters|store> hold_history=<on|off>
- *     [blank=yes] [asks=<epoch>.<number>] [answers=<epoch>.<number> unreached=<digits>] and what
- *     its disk remembers (cluster_memory.h)
+ *     [blank=yes] [asks=<epoch>.<number>] [answers=<epoch>.<number> unreached=<digits>]
+ *     [health=<eligibility>] and what its disk remembers (cluster_memory.h)
  *
  * A reader ignores unknown words, so later versions can add some. */
 #ifndef MUSTER_CORE_RECORDS_MEMBER_SETTINGS_H
@@ -33,6 +33,17 @@ static inline bool muster_question_equal(struct muster_question a, struct muster
     return a.epoch == b.epoch && a.number == b.number;
 }
 
+/* Whether a member may succeed an unhealthy leader (coordinator/health_failover.h). */
+enum muster_eligibility {
+    MUSTER_ELIGIBILITY_NONE,     /* no: it runs without `health_failover` */
+    MUSTER_ELIGIBILITY_READY,    /* yes */
+    MUSTER_ELIGIBILITY_STABLE,   /* yes, and its program has passed for health_recovery_time */
+    MUSTER_ELIGIBILITY_DEGRADED, /* no: its last sample was not fully healthy */
+    MUSTER_ELIGIBILITY_FAILED,   /* no: it has failed, and not yet recovered */
+};
+
+const char *muster_eligibility_text(enum muster_eligibility eligibility);
+
 struct muster_member_settings {
     struct muster_incarnation incarnation; /* 0, 0: the settings are unknown */
     muster_dur lease_ttl;
@@ -41,6 +52,7 @@ struct muster_member_settings {
     bool trusts_store; /* the config's `authority` is the store */
     bool hold_history;
     bool is_blank; /* the member has never had a vote with this disk, and wants one */
+    enum muster_eligibility eligibility;
     struct muster_question asks, answers;
     uint64_t
         unreached; /* with `answers`: the targets that it does not reach, a bit for each action */

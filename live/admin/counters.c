@@ -107,6 +107,20 @@ static void set_status(struct admin_component *component, struct muster_bytes wo
     component->degradations += component->status == MUSTER_SYSTEM_DEGRADED;
 }
 
+/* Undo the percent-encoding of live/health_json.c. A name that is too long fills the room. */
+static struct muster_bytes decode_name(struct muster_bytes name, uint8_t room[ADMIN_COMPONENT_ROOM])
+{
+    size_t size = 0;
+    for (size_t i = 0; i < name.size && size < ADMIN_COMPONENT_ROOM; i++) {
+        uint64_t byte = name.at[i];
+        if (byte == '%' && i + 2 < name.size &&
+            muster_text_parse_hex((struct muster_bytes){name.at + i + 1, 2}, &byte) == 0)
+            i += 2;
+        room[size++] = (uint8_t)byte;
+    }
+    return (struct muster_bytes){room, size};
+}
+
 /* The core only counts components, so their names come from the text of the sample. */
 static void count_components(struct admin_counters *c, const struct muster_record *r)
 {
@@ -125,7 +139,9 @@ static void count_components(struct admin_counters *c, const struct muster_recor
         if (!muster_text_split(&value, '=', &name) || !muster_text_split(&name, '.', &prefix) ||
             !muster_text_equal(prefix, "component") || muster_text_equal(name, "?"))
             continue;
-        struct admin_component *component = find_component(c, name, in_last_sample);
+        uint8_t room[ADMIN_COMPONENT_ROOM];
+        struct admin_component *component =
+            find_component(c, decode_name(name, room), in_last_sample);
         if (component)
             set_status(component, value);
     }

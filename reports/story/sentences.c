@@ -121,6 +121,8 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
                    "{p} sees {healthy} healthy members, and needs {needed} to act"},
     NOTE(HANDOVER) = {MUSTER_HEADLINE, "{p} hands the lead over: {data}"},
     NOTE(STUCK) = {MUSTER_HEADLINE, "{p} cannot act: {data}"},
+    NOTE(ELIGIBILITY) = {MUSTER_DETAIL, "{p} publishes its health as {data}"},
+    NOTE(UNHEALTHY) = {MUSTER_HEADLINE, "{p} is unhealthy: {data}"},
     NOTE(HANDOVER_REFUSED) = {MUSTER_HEADLINE, "{p} does not hand over: {reason}"},
     NOTE(PAUSE_ASKED) = {MUSTER_NOTABLE, "{p} is told to pause or resume recovery"},
     NOTE(PAUSE_DURABLE) = {MUSTER_NOTABLE, "recovery is paused or resumed, whoever leads"},
@@ -206,6 +208,7 @@ static const char *const reasons_lost[MUSTER_LOST_COUNT] = {
     [MUSTER_LOST_GAVE_UP] = "it gave up",
     [MUSTER_LOST_STUCK] = "it cannot act, and another member can",
     [MUSTER_LOST_PROGRAM] = "its program keeps failing",
+    [MUSTER_LOST_UNHEALTHY] = "it is unhealthy",
 };
 
 enum muster_weight muster_story_weight(uint16_t kind)

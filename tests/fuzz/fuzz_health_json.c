@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A health file of any bytes: a text for the core and perhaps a reason, or a reason alone. */
 #include "core/health/health.h"
-#include "live/health_file.h"
+#include "live/health_sample.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <assert.h>
@@ -28,5 +28,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     muster_health_parse(&h, muster_text_written(&text));
     assert(muster_health_score(&h) <= 1000000);
+    /* As the body of a probe it always gives a known status, and never hides a failure. */
+    struct muster_health_sample sample = {0};
+    for (int i = 0; i < 3; i++) {
+        muster_health_sample_add(&sample, i > 0 ? "503" : "", (struct muster_bytes){data, size},
+                                 i > 0 ? 2 : 1);
+        muster_health_parse(&h, muster_text_bytes(sample.text));
+        assert(h.system != MUSTER_SYSTEM_UNKNOWN && !h.member_unknown);
+        assert(i == 0 || h.system != MUSTER_SYSTEM_HEALTHY);
+    }
+    assert(h.system == MUSTER_SYSTEM_FAILED);
     return 0;
 }

@@ -31,6 +31,8 @@ test('reload', find_program('reload'), suite: ['live', 'realtime'], timeout: 240
   args: [live_cluster, muster_exe, '--count', '2'])
 test('descendants', find_program('descendants'), suite: ['live', 'realtime'], timeout: 240,
   args: musterd_exe)
+test('health-probes', find_program('health-probes'), suite: ['live', 'realtime'], timeout: 300,
+  args: [musterd_exe, muster_exe])
 test('tls', find_program('tls'), suite: ['live', 'realtime'], timeout: 240, args: musterd_exe)
 test('service', find_program('service'), suite: ['live', 'realtime'], timeout: 240,
   args: musterd_exe, depends: guard_exe)

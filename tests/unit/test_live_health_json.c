@@ -129,7 +129,13 @@ TEST(what_is_clear_is_read)
         {"{\"note\": \"a\\u0000b\", \"load\": [NaN, -Infinity], \"accuracy\": 1}",
          "accuracy_ppm=1000000"},
         {"{\"components\": {\"db\": \"failed\", \"my radio\": {\"status\": \"ok\"}}}",
-         "component.db=FAILED component.?=HEALTHY"},
+         "component.db=FAILED component.my%20radio=HEALTHY"},
+        {"{\"status\": \"UP\"}", "system=HEALTHY circuit=CLOSED retry=STABLE"},
+        {"{\"status\": \"DOWN\"}", "system=FAILED"},
+        {"{\"status\": \"OUT_OF_SERVICE\"}", "system=FAILED"},
+        {"{\"status\": \"warn\"}", "system=DEGRADED"},
+        {"{\"status\": \"UP\", \"system\": \"FAILED\"}", "system=FAILED"},
+        {"{\"status\": 7, \"circuit_breaker\": \"OPEN\"}", "circuit=OPEN"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         assert_becomes(rows[i][0], rows[i][1], "");
@@ -191,7 +197,7 @@ TEST(complaints_without_room_are_counted)
     text = muster_text_in(room, sizeof room);
     assert_int_equal(muster_health_text(muster_text_bytes(json), &text, NULL, small, sizeof small),
                      0);
-    assert_string_equal(room, "system=? circuit=? fallback=? component.?=?");
+    assert_string_equal(room, "system=? circuit=? fallback=? component.a%20b=?");
     assert_string_equal(small, "system is 5, not HEALTHY, DEGRADED, FAILED or UNKNOWN; and 3 more");
 }
 
@@ -226,7 +232,7 @@ TEST(components_that_are_not_understood_are_unknown)
         parsed("{\"components\": {\"a\": {\"status\": \"failed\"}, \"b-1.x_Y\": {\"status\": 7},"
                " \"d\": {}, \"x=1 system\": {\"status\": \"HEALTHY\"}, \"\\u00e9\": \"FAILED\"}}");
     assert_string_equal(room, "component.a=FAILED component.b-1.x_Y=? component.d=UNKNOWN "
-                              "component.?=HEALTHY component.?=FAILED");
+                              "component.x%3d1%20system=HEALTHY component.?=FAILED");
     assert_string_equal(why, "components.b-1.x_Y is 7, not HEALTHY, DEGRADED, FAILED or UNKNOWN; "
                              "components.d has no status");
     assert_int_equal(h.failed_components, 2);

@@ -166,7 +166,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
     X(subscription_watched) X(past_votes_ignored) \
-    X(twin_leaves_lock)
+    X(twin_leaves_lock) X(health_failover_kept)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

@@ -26,7 +26,7 @@ static bool needs_bounds(const struct muster_property *p)
            p == &muster_check_stuck_member_waits || p == &muster_check_handover_helps ||
            p == &muster_check_cooldown_ends || p == &muster_check_work_taken ||
            p == &muster_check_votes_heard || p == &muster_check_worse_storm_blocks ||
-           p == &muster_check_subscription_watched;
+           p == &muster_check_subscription_watched || p == &muster_check_health_failover_kept;
 }
 
 bool daemon_needs_simulator(const struct muster_scenario *s, const struct muster_property *p)

@@ -7,7 +7,7 @@
 struct voter {
     uint64_t epoch;       /* that it has promised last … */
     muster_time promised; /* … at this true time */
-    uint64_t order;       /* record of the last word of an operator */
+    uint64_t order;       /* the last input that was another reason to hand over */
 };
 
 static bool has_program(const struct muster_world *w, uint32_t process)
@@ -49,13 +49,18 @@ HANDLER(on_handover, const struct voter, v)
 }
 
 HANDLER_DOES(on_command, struct voter, v, v->order = r->number)
+HANDLER_DOES(on_unhealthy, struct voter, v, v->order = r->cause)
 HANDLER_DOES(on_promised, struct voter, v, v->epoch = r->promised.epoch, v->promised = r->time)
 HANDLER_DOES(on_crash, struct voter, v, v->epoch = r->crash.disk == DISK_LOST ? 0 : v->epoch)
 
 static const struct muster_on on[] = {
-    {NOTE(HANDOVER), on_handover},          {NOTE(PROMISED), on_promised},
-    {INPUT(COMMAND), on_command},           {EVENT(CRASH), on_crash},
-    {EVENT(FIRED), muster_check_add_verbs}, {0},
+    {NOTE(HANDOVER), on_handover},
+    {NOTE(PROMISED), on_promised},
+    {INPUT(COMMAND), on_command},
+    {EVENT(CRASH), on_crash},
+    {EVENT(FIRED), muster_check_add_verbs},
+    {NOTE(UNHEALTHY), on_unhealthy},
+    {0},
 };
 
 const struct muster_property muster_check_program_goes_round = {

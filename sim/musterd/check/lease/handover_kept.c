@@ -103,6 +103,7 @@ HANDLER(on_lost, struct process, p)
     end_handover(w);
     if ((r->leader_lost.reason != MUSTER_LOST_SWITCHOVER &&
          r->leader_lost.reason != MUSTER_LOST_STUCK &&
+         r->leader_lost.reason != MUSTER_LOST_UNHEALTHY &&
          r->leader_lost.reason != MUSTER_LOST_PROGRAM) ||
         p->successor == MUSTER_NOBODY)
         return;

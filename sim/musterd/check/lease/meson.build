@@ -8,6 +8,7 @@ sim_sources += files(
   'electorate_kept.c',
   'handover_helps.c',
   'handover_kept.c',
+  'health_failover_kept.c',
   'init_informed.c',
   'leader_record_kept.c',
   'leader_returns.c',

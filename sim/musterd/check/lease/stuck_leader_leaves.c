@@ -2,6 +2,7 @@
 /* Property: a leader that cannot act does not stay while another member could. */
 #include "core/lease/electorate.h"
 #include "core/records/ledger.h"
+#include "core/records/member_settings.h"
 #include "core/recovery/action_names.h"
 #include "sim/musterd/check/check.h"
 #include "sim/scenario.h"
@@ -15,6 +16,7 @@ struct process {
     bool ill;          /* its disk is disturbed */
     bool unfit;        /* it has said that it has no voter's state */
     bool is_cut_off;   /* it has said that Redis does not answer, so it cannot vote */
+    bool is_unhealthy; /* with `health_failover`, so it would hand the leadership back */
     bool unanswered;   /* an action had no answer since the links have last changed */
     muster_time since; /* it leads, and cannot act where another one could; 0: this is not so */
     muster_time seen;  /* its last renewal … */
@@ -72,7 +74,8 @@ static bool could_be_relieved(const struct muster_world *w, const struct muster_
             continue;
         if (!is_able(w, c, q))
             return false;
-        could |= dead_disk || ((other & ~own) == 0 && other != own);
+        if (!((const struct process *)muster_state_of(w, q))->is_unhealthy)
+            could |= dead_disk || ((other & ~own) == 0 && other != own);
     }
     return could && (dead_disk || is_able(w, c, leader));
 }
@@ -157,6 +160,8 @@ HANDLER(on_links, void, own)
 HANDLER_DOES(on_disturbance, void, own, disturb(w, r))
 HANDLER_DOES(on_store_lost, struct process, p, p->is_cut_off = true, disturb(w, r))
 HANDLER_DOES(on_store_back, struct process, p, p->is_cut_off = false)
+HANDLER_DOES(on_eligibility, struct process, p,
+             p->is_unhealthy = r->eligibility.state == MUSTER_ELIGIBILITY_FAILED, disturb(w, r))
 HANDLER_DOES(on_unfit, struct process, p, p->unfit = true)
 HANDLER_DOES(on_fit, struct process, p, p->unfit = false)
 
@@ -196,6 +201,7 @@ static const struct muster_on on[] = {
     {NOTE(STORE_LOST), on_store_lost},
     {NOTE(STORE_BACK), on_store_back},
     {NOTE(LEADER_ELECTED), on_disturbance},
+    {NOTE(ELIGIBILITY), on_eligibility},
     {NOTE(VOTER_UNFIT), on_unfit},
     {NOTE(NEWCOMER_WAITS), on_unfit},
     {NOTE(VOTER_ADMITTED), on_fit},

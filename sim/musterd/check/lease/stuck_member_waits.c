@@ -81,7 +81,7 @@ HANDLER(on_lost, void, own)
 {
     const uint64_t reason = r->leader_lost.reason;
     if (reason == MUSTER_LOST_STUCK || reason == MUSTER_LOST_SWITCHOVER ||
-        reason == MUSTER_LOST_PROGRAM)
+        reason == MUSTER_LOST_PROGRAM || reason == MUSTER_LOST_UNHEALTHY)
         on_handover(own, w, r);
 }
 

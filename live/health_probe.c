@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The schedule of a health probe, and probes by command: see health_probe.h. */
+#include "live/health_probe.h"
+
+#include "live/guarded.h"
+#include "live/health_request.h"
+#include "live/memory_or_exit.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define GRACE (500 * MUSTER_MILLISECOND) /* for a probe to end after its timeout */
+
+struct muster_health_probe {
+    struct muster_live_health_config config;
+    void (*probed)(void *owner), (*closed)(void *owner);
+    void *owner;
+    uv_timer_t timer;
+    char guard[PATH_MAX];
+    struct muster_health_sample sample;
+    bool awaits_first;
+
+    /* The probe under way. */
+    bool is_busy;
+    bool is_wanted;      /* its result counts */
+    bool is_next_due;    /* the interval has passed meanwhile */
+    uint64_t overdue_at; /* by uv_hrtime */
+    struct muster_health_request *request;
+    struct muster_guarded command;
+    uint32_t handles; /* of the command, still to be closed */
+};
+
+static const struct muster_bytes no_body;
+
+static void on_timer(uv_timer_t *timer);
+
+static void schedule(struct muster_health_probe *p)
+{
+    p->is_next_due = false;
+    uv_timer_start(&p->timer, on_timer, 0, p->config.interval / MUSTER_MILLISECOND);
+}
+
+static void count_result(struct muster_health_probe *p, const char *error, struct muster_bytes body)
+{
+    p->is_wanted = p->awaits_first = false;
+    muster_health_sample_add(&p->sample, error, body, p->config.failure_threshold);
+    p->probed(p->owner);
+}
+
+static void on_timer_closed(uv_handle_t *timer)
+{
+    struct muster_health_probe *p = timer->data;
+    p->closed(p->owner);
+    free(p);
+}
+
+static void on_result(void *owner, const char *error, struct muster_bytes body)
+{
+    struct muster_health_probe *p = owner;
+    p->request = NULL;
+    if (p->is_wanted)
+        count_result(p, error, body);
+    p->is_busy = false;
+    if (p->closed)
+        uv_close((uv_handle_t *)&p->timer, on_timer_closed);
+    else if (p->is_next_due)
+        schedule(p);
+}
+
+/* ---- commands ---- */
+
+static void on_command_closed(void *owner)
+{
+    struct muster_health_probe *p = owner;
+    const struct muster_guarded_end *end = &p->command.end;
+    char error[128] = "";
+    if (--p->handles > 0)
+        return;
+    if (end->start_error != 0 && end->start_error != UV_ECANCELED)
+        (void)snprintf(error, sizeof error, "cannot be run: %s", uv_strerror(end->start_error));
+    else if (end->how != MUSTER_END_EXITED)
+        (void)snprintf(error, sizeof error, "timed out");
+    else if (end->signal != 0)
+        (void)snprintf(error, sizeof error, "killed by signal %d", end->signal);
+    else if (end->exit_code != 0)
+        (void)snprintf(error, sizeof error, "exit status %d", end->exit_code);
+    on_result(p, error, no_body);
+}
+
+static void close_command(void *owner)
+{
+    struct muster_health_probe *p = owner;
+    p->handles = 1 + muster_guarded_close(&p->command, on_command_closed);
+    on_command_closed(p);
+}
+
+static void start_command(struct muster_health_probe *p)
+{
+    const muster_time end = muster_time_add(muster_live_clock(), p->config.timeout);
+    const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    const struct muster_guarded_options options = {.kind = MUSTER_GUARD_ACTION,
+                                                   .guard = p->guard,
+                                                   .argument = p->config.command,
+                                                   .stdio = {-1, -1, -1},
+                                                   .result_fd = null,
+                                                   .limits = {end, end, 0}};
+    p->command = (struct muster_guarded){.owner = p, .ended = close_command};
+    const int error = null < 0 ? uv_translate_sys_error(errno)
+                               : muster_guarded_start(&p->command, p->timer.loop, &options);
+    if (null >= 0)
+        (void)close(null);
+    p->command.end.start_error = error;
+    if (error != 0)
+        close_command(p);
+}
+
+/* ---- the schedule ---- */
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct muster_health_probe *p = timer->data;
+    if (p->is_busy) {
+        p->is_next_due = true;
+        if (uv_hrtime() >= p->overdue_at) /* a DNS lookup or a process cannot be interrupted */
+            count_result(p, "timed out", no_body);
+        return;
+    }
+    p->is_busy = p->is_wanted = true;
+    p->overdue_at = uv_hrtime() + p->config.timeout + GRACE;
+    if (p->config.source == MUSTER_HEALTH_FROM_COMMAND)
+        start_command(p);
+    else
+        p->request = muster_health_request_start(timer->loop, &p->config, on_result, p);
+}
+
+struct muster_health_probe *muster_health_probe_new(uv_loop_t *loop, void (*probed)(void *owner),
+                                                    void *owner)
+{
+    struct muster_health_probe *p = live_alloc(sizeof *p);
+    p->probed = probed;
+    p->owner = owner;
+    (void)muster_live_guard_path(p->guard, sizeof p->guard); /* each start says if it is missing */
+    uv_timer_init(loop, &p->timer);
+    p->timer.data = p;
+    return p;
+}
+
+void muster_health_probe_configure(struct muster_health_probe *p,
+                                   const struct muster_live_health_config *config)
+{
+    p->config = *config;
+    if (uv_is_active((uv_handle_t *)&p->timer))
+        schedule(p);
+}
+
+void muster_health_probe_run(struct muster_health_probe *p, bool runs)
+{
+    memset(&p->sample, 0, sizeof p->sample);
+    p->is_wanted = p->is_next_due = false;
+    p->awaits_first = runs;
+    if (p->request)
+        muster_health_request_cancel(p->request);
+    muster_guarded_limit(&p->command, &(struct muster_guard_limits){1, 1, 0});
+    if (runs)
+        schedule(p);
+    else
+        uv_timer_stop(&p->timer);
+}
+
+const struct muster_health_sample *muster_health_probe_sample(const struct muster_health_probe *p)
+{
+    return p->awaits_first ? NULL : &p->sample;
+}
+
+void muster_health_probe_close(struct muster_health_probe *p, void (*closed)(void *owner))
+{
+    p->closed = closed;
+    muster_health_probe_run(p, false);
+    if (!p->is_busy)
+        uv_close((uv_handle_t *)&p->timer, on_timer_closed);
+}
