@@ -262,7 +262,7 @@ always: [blast_radius_kept, voter_waits]
         self.write("slow.yaml", calm.replace("always: [silence]\n", ""))
         words = ("fuzz", "slow.yaml", "--corpus", "c", "-o", "found", "--jobs", "1")
         done = self.run_(*words, "--time", "300ms")
-        runs = int(done.stdout.split(" runs, ")[0])
+        runs = int(done.stdout.splitlines()[-1].split(" runs, ")[0])
         self.assertLess(runs, 256)
         self.assertEqual(int(self.read("c/next")), runs + 1)
 
