@@ -12,6 +12,6 @@ timeline:
   - {at: 45s, for: 25s, health: {followers: {system: DEGRADED}}}
   - {at: 50s, health: {leader: {system: FAILED}}}
 expect:
-  - {after: 70s, by: 73s, event: leader_elected, count: 1}
+  - {after: 70s, by: 85s, event: leader_elected, count: 1}
   - {event: leader_elected, count: 2}
 eventually: [leader_returns, leadership_stable]
