@@ -276,6 +276,7 @@ struct muster_entry {
             bool has_step, has_drift;
             int64_t step;
             int32_t drift_ppm;
+            uint32_t master; /* of the store, from 1; 0: all */
         } clock;
         struct {
             const char *text;   /* the result, if no other fault is active */

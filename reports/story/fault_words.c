@@ -193,6 +193,10 @@ static bool is_ill(const struct muster_doc *v)
 static const char *clock_words(struct teller *t, const struct fault *f, const char *who)
 {
     const char *step = text_at(f, "step"), *drift = text_at(f, "drift");
+    if (*text_at(f, "master"))
+        who = tell(t, "master.%s", text_at(f, "master"));
+    else if (strncmp(text_at(f, "clock"), "master.", strlen("master.")) == 0)
+        who = text_at(f, "clock");
     if (*step)
         return tell(t, "the clock of %s jumps by %s", who, step);
     if (*drift)

@@ -7,6 +7,7 @@
 #include "sim/redis/redis_digest.h"
 #include "sim/world/digest_words.h"
 #include "sim/world/steering.h"
+#include "sim/world/store_durability.h"
 
 /* ---- times and names ---- */
 
@@ -290,17 +291,17 @@ static void digest_network(struct muster_digest *d, const struct muster_world *w
 static void digest_store(struct muster_digest *d, const struct muster_world *w)
 {
     const struct store *st = &w->store;
-    const uint64_t now_ms = store_wall_ms(w);
-    DIGEST_WORDS(d, st->master, st->address, (uint32_t)st->clock.drift_ppm,
+    const uint64_t now_ms = store_wall_ms(w, 0);
+    DIGEST_WORDS(d, st->master, st->address, (uint32_t)st->clock[0].drift_ppm,
                  ahead(w->now, st->image_until));
     if (w->connections > 0) /* keys expire at whole milliseconds */
-        DIGEST_WORDS(d, muster_clock_read(&st->clock, w->now) % MUSTER_MILLISECOND,
-                     st->clock.drift_ppm != 0 ? w->now - st->clock.base_true : 0);
+        DIGEST_WORDS(d, muster_clock_read(&st->clock[0], w->now) % MUSTER_MILLISECOND,
+                     st->clock[0].drift_ppm != 0 ? w->now - st->clock[0].base_true : 0);
     if (st->count > 1 || st->image) /* only a copy shows when expired keys are removed */
         DIGEST_WORDS(d, ahead(now_ms, st->next_sweep));
     for (uint32_t i = 0; i < st->count; i++)
         DIGEST_WORDS(d, st->at[i].up, st->at[i].detached, ahead(w->now, st->at[i].applied_until),
-                     muster_redis_digest(st->at[i].redis, now_ms));
+                     muster_redis_digest(st->at[i].redis, store_wall_ms(w, i)));
     if (st->image)
         DIGEST_WORDS(d, muster_redis_digest(st->image, now_ms));
     for (uint32_t m = 0; m < w->scenario->store.masters; m++) {
@@ -308,6 +309,11 @@ static void digest_store(struct muster_digest *d, const struct muster_world *w)
         DIGEST_WORDS(d, g->layers, g->restoring,
                      st->dump[m] ? muster_keyspace_digest(st->dump[m], now_ms) : 0);
         digest_memory(d, g->layer, g->layers * sizeof *g->layer);
+        digest_layers(d, w->store_clock_layers[m]);
+        const struct muster_clock *c = &st->clock[m];
+        if (m > 0)
+            DIGEST_WORDS(d, muster_clock_read(c, w->now) - muster_clock_read(&st->clock[0], w->now),
+                         c->drift_ppm != 0 ? w->now - c->base_true : 0);
     }
 }
 
@@ -352,7 +358,7 @@ void digest_world(struct muster_digest *d, const struct muster_world *w,
         digest_process(d, w, r, &w->process[muster_original(r, p)]);
     digest_network(d, w, r);
     digest_store(d, w);
-    digest_layers(d, w->store_clock_layers);
+    store_durability_digest(w, d);
     digest_targets(d, w);
     digest_timeline(d, w);
     if (w->recorder)

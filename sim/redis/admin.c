@@ -12,30 +12,6 @@ void muster_run_time(struct muster_call *c)
     muster_reply_bulk(c, muster_integer_text((int64_t)(c->r->now_ms % 1000 * 1000), room));
 }
 
-void muster_run_wait(struct muster_call *c)
-{
-    int64_t wanted;
-    int64_t v;
-    if (muster_error_if(c, muster_redis_is_replica(c->r),
-                        "ERR WAIT cannot be used with replica instances. Please also note "
-                        "that since Redis 4.0 if a replica is configured to be writable "
-                        "(which is not the default) writes to replicas are just local and "
-                        "are not propagated."))
-        return;
-    if (!muster_argument_integer(c, 1, &wanted))
-        return;
-    if (!muster_text_integer(c->argv[2], &v))
-        muster_reply_error(c, "ERR timeout is not an integer or out of range");
-    else if (v < 0)
-        muster_reply_error(c, "ERR timeout is negative");
-    else if (c->only)
-        return;                           /* no key ends this */
-    else if (wanted <= 0 || !c->may_wait) /* there are no replicas */
-        muster_reply_integer(c, 0);
-    else
-        muster_wait(c, v ? c->r->now_ms + (uint64_t)v : 0);
-}
-
 void muster_run_role(struct muster_call *c)
 {
     if (muster_redis_is_replica(c->r)) {

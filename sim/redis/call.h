@@ -8,6 +8,7 @@
 #ifndef MUSTER_SIM_REDIS_CALL_H
 #define MUSTER_SIM_REDIS_CALL_H
 
+#include "sim/redis/durability.h"
 #include "sim/redis/keyspace.h"
 #include "sim/redis/lua.h"
 
@@ -42,6 +43,8 @@ struct muster_redis_client {
     uint32_t shards;            /* subscribed to by SSUBSCRIBE */
     uint64_t since_ms, last_ms; /* when it came, and its last command */
     const struct muster_command *command;
+    uint64_t offset; /* of its last write */
+    struct muster_durability_wait durability;
 };
 
 struct muster_redis_watch {
@@ -112,6 +115,9 @@ struct muster_redis {
     uint32_t watch_count;
     struct muster_redis_watch *watches;
     uint32_t own_guess; /* the entry that muster_lookup_own found last */
+    uint64_t offset;    /* entries of the replication stream so far */
+    struct muster_durability_source durability;
+    bool awaits_durability; /* see muster_redis_awaits_durability */
     struct muster_listing listing;
 };
 
@@ -125,6 +131,7 @@ struct muster_call {
     uint8_t protocol; /* the client's; 0 for a script's commands */
     bool scripted;    /* from redis.call */
     bool may_wait;    /* not in a script or a transaction, nor for a simulated client */
+    bool is_queued;   /* from EXEC */
     bool applied;     /* from a master's stream: expiry is the master's business */
     const struct muster_bytes
         *only; /* the key that has data, for a client that has waited for it */

@@ -10,25 +10,41 @@ int64_t muster_client_id(const struct muster_redis *r, uint32_t client)
 
 MUSTER_COMMAND(client_id, muster_reply_integer(c, muster_client_id(c->r, c->client)))
 
-bool muster_client_set_name(struct muster_call *c, struct muster_bytes name)
+/* label: what an error calls the attribute. */
+static bool set_attribute(struct muster_call *c, enum muster_session kind,
+                          struct muster_bytes label, struct muster_bytes name)
 {
     struct muster_keyspace *k = c->r->session;
     struct muster_bytes key = muster_client_key(&c->client);
     for (size_t i = 0; i < name.size; i++) {
         if (name.at[i] < '!' || name.at[i] > '~')
-            return muster_reply_error(c,
-                                      "ERR Client names cannot contain spaces, newlines or special "
-                                      "characters.");
+            return muster_reply_errorf(
+                c, "ERR %s cannot contain spaces, newlines or special characters.", label);
     }
-    uint32_t old = muster_keyspace_find(k, MUSTER_SESSION_NAMES, key);
+    uint32_t old = muster_keyspace_find(k, kind, key);
     if (name.size == 0) {
         if (old)
             muster_keyspace_remove(k, old);
         return true;
     }
-    if (muster_keyspace_put(k, MUSTER_SESSION_NAMES, key, MUSTER_ENTRY_STRING, name))
+    if (muster_keyspace_put(k, kind, key, MUSTER_ENTRY_STRING, name))
         return true;
     return muster_reply_error(c, MUSTER_OOM);
+}
+
+bool muster_client_set_name(struct muster_call *c, struct muster_bytes name)
+{
+    return set_attribute(c, MUSTER_SESSION_NAMES, muster_text("Client names"), name);
+}
+
+void muster_run_client_setinfo(struct muster_call *c)
+{
+    const bool is_name = muster_text_is(c->argv[2], "lib-name");
+    if (!is_name && !muster_text_is(c->argv[2], "lib-ver"))
+        muster_reply_errorf(c, "ERR Unrecognized option '%s'", c->argv[2]);
+    else if (set_attribute(c, is_name ? MUSTER_SESSION_LIBRARIES : MUSTER_SESSION_VERSIONS,
+                           c->argv[2], c->argv[3]))
+        muster_reply_ok(c);
 }
 
 void muster_run_client_setname(struct muster_call *c)
@@ -91,7 +107,7 @@ static void print_client(struct muster_call *c, uint32_t client)
         c,
         "id=%lld addr=%.*s laddr=%.*s fd=%u name=%.*s age=%llu idle=%llu flags=%s db=%u "
         "sub=%u psub=%u ssub=%u multi=%d qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=16384 "
-        "rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=%s user=default redir=-1 resp=%u\n",
+        "rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events=r cmd=%s user=default redir=-1 resp=%u",
         (long long)muster_client_id(r, client), (int)from.size, (const char *)from.at, (int)to.size,
         (const char *)to.at, client + 8, (int)name.size, (const char *)name.at,
         (unsigned long long)(r->now_ms - s->since_ms) / 1000,
@@ -99,6 +115,12 @@ static void print_client(struct muster_call *c, uint32_t client)
         s->database ? UINT32_MAX - s->database : 0, s->channels - patterns, patterns, s->shards,
         s->multi ? (int)s->queued : -1, s->command ? s->command->name : "NULL",
         s->protocol == 3 ? 3 : 2);
+    const struct muster_bytes library = told(r, MUSTER_SESSION_LIBRARIES, client);
+    const struct muster_bytes version = told(r, MUSTER_SESSION_VERSIONS, client);
+    if (library.size > 0 || version.size > 0) /* Redis 7.0 has no such fields */
+        muster_reply_print(c, " lib-name=%.*s lib-ver=%.*s", (int)library.size,
+                           (const char *)library.at, (int)version.size, (const char *)version.at);
+    muster_reply_print(c, "\n");
 }
 
 static bool is_connected(const struct muster_redis *r, uint32_t client)

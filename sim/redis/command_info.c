@@ -158,7 +158,7 @@ void muster_run_command_list(struct muster_call *c)
     size_t mark = muster_reply_begin(c, MUSTER_FLAT_ARRAY);
     for (uint32_t i = 0; i < muster_command_count; i++) {
         struct muster_bytes name = muster_text(muster_commands[i].name);
-        if (all ? !is_top(&muster_commands[i]) : !muster_glob(c->argv[4], name))
+        if (!all && !muster_glob(c->argv[4], name))
             continue;
         muster_reply_bulk(c, name);
         count++;

@@ -3,7 +3,7 @@
  * so many), flags, categories, where its keys are (first, last, step), the function without
  * muster_run_.
  *
- * Everything but the function is what Redis 7.0 tells of itself (COMMAND INFO); SUBSCRIBED,
+ * Everything but the function is what the server tells of itself (COMMAND INFO); SUBSCRIBED,
  * UNQUEUED, KEYS and SUBCOMMANDS are ours (call.h). Included where X is defined. */
 /* clang-format off */
     X("acl", -2, SUBCOMMANDS, 0, 0, 0, 0, NONE)
@@ -35,6 +35,7 @@
     X("client|list", -2, ADMIN | NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_list)
     X("client|no-evict", 3, ADMIN | NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_no_evict)
     X("client|reply", 3, NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_reply)
+    X("client|setinfo", 4, NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_setinfo)
     X("client|setname", 3, NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_setname)
     X("client|unblock", -3, ADMIN | NOSCRIPT | LOADING | STALE, CONNECTION, 0, 0, 0, client_unblock)
     X("cluster", -2, SUBCOMMANDS, 0, 0, 0, 0, NONE)
@@ -78,6 +79,9 @@
     X("decr", 2, WRITE | DENYOOM | FAST | KEYS, STRING, 1, 1, 1, decr)
     X("decrby", 3, WRITE | DENYOOM | FAST | KEYS, STRING, 1, 1, 1, decrby)
     X("del", -2, WRITE | KEYS, KEYSPACE, 1, -1, 1, del)
+    X("delex", -2, WRITE | FAST | KEYS, STRING, 1, 1, 1, delex)
+    X("delifeq", 3, WRITE | FAST | KEYS, STRING, 1, 1, 1, delifeq)
+    X("digest", 2, READONLY | FAST | KEYS, STRING, 1, 1, 1, digest)
     X("discard", 1, NOSCRIPT | LOADING | STALE | FAST | BUSY | UNQUEUED, TRANSACTION, 0, 0, 0, discard)
     X("echo", 2, LOADING | STALE | FAST, CONNECTION, 0, 0, 0, echo)
     X("eval", -3, NOSCRIPT | STALE | SKIP_MONITOR | NO_KEYS | MOVABLE | KEYS, SCRIPTING, 0, 0, 0, eval)
@@ -226,6 +230,7 @@
     X("unsubscribe", -1, PUBSUB | NOSCRIPT | LOADING | STALE | SUBSCRIBED, 0, 0, 0, 0, unsubscribe)
     X("unwatch", 1, NOSCRIPT | LOADING | STALE | FAST | BUSY, TRANSACTION, 0, 0, 0, unwatch)
     X("wait", 3, NOSCRIPT, CONNECTION, 0, 0, 0, wait)
+    X("waitaof", 4, BLOCKING, CONNECTION, 0, 0, 0, waitaof)
     X("watch", -2, NOSCRIPT | LOADING | STALE | FAST | BUSY | UNQUEUED | KEYS, TRANSACTION, 1, -1, 1, watch)
     X("xack", -4, WRITE | FAST | KEYS, STREAM, 1, 1, 1, xack)
     X("xadd", -5, WRITE | DENYOOM | FAST | KEYS, STREAM, 1, 1, 1, xadd)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From an argument vector to a reply: the gates in the order of Redis's own, then the command. */
 #include "sim/redis/call.h"
+#include "sim/redis/unsupported.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -40,6 +41,8 @@ static bool refuse_unknown(struct muster_call *c)
     char name[PART_MOST + 1];
     char part[PART_MOST + 1];
     char text[TEXT_MOST];
+    if (muster_is_unsupported(c))
+        return refuse(c, "ERR unknown command '%s'" MUSTER_UNSUPPORTED, c->argv[0]);
     muster_reply_quote(name, PART_MOST, c->argv[0]);
     int used =
         snprintf(text, sizeof(text), "ERR unknown command '%s', with args beginning with: ", name);
@@ -56,6 +59,8 @@ static bool refuse_subcommand(struct muster_call *c)
 {
     char format[64];
     char name[16] = "";
+    if (muster_is_unsupported(c))
+        return refuse(c, "ERR unknown subcommand '%s'" MUSTER_UNSUPPORTED, c->argv[1]);
     for (size_t i = 0; i + 1 < sizeof(name) && c->command->name[i]; i++)
         name[i] = (char)(c->command->name[i] & ~32);
     (void)snprintf(format, sizeof(format), "ERR unknown subcommand '%%s'. Try %s HELP.", name);
@@ -111,6 +116,7 @@ static void execute(struct muster_call *c)
     struct muster_redis *r = c->r;
     struct muster_redis_client *client = &r->clients[c->client];
     size_t mark = c->reply->used;
+    const uint64_t offset = r->offset;
     r->database = client->database;
     c->protocol = client->protocol;
     c->may_wait = client->protocol != 0;
@@ -124,6 +130,8 @@ static void execute(struct muster_call *c)
         dispatch(c);
     else
         muster_reply_error(c, "ERR Protocol error: invalid multibulk length");
+    if (r->offset != offset)
+        client->offset = r->offset;
     if (client->silent == MUSTER_SILENT_OFF || client->silent == MUSTER_SILENT_NOW)
         c->reply->used = mark;
     if (client->silent == MUSTER_SILENT_NOW)

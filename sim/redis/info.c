@@ -85,7 +85,8 @@ static void print_replication(struct muster_call *c)
                            "master_link_status:%s\r\nslave_read_only:1\r\nconnected_slaves:0\r\n",
                            r->mode == MUSTER_REDIS_MASTERDOWN ? "down" : "up");
     else
-        muster_reply_print(c, "role:master\r\nconnected_slaves:0\r\n");
+        muster_reply_print(c, "role:master\r\nconnected_slaves:%u\r\n",
+                           (unsigned)muster_redis_durability(r, 0).connected);
 }
 
 static void print_cluster(struct muster_call *c)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table `redis` of scripts. */
 #include "sim/redis/lua_state.h"
+#include "sim/redis/unsupported.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -68,7 +69,9 @@ static const char *read_arguments(lua_State *l, struct muster_bytes *argv, uint3
 static const char *not_callable(const struct muster_call *c, const struct muster_lua_run *run)
 {
     if (!c->command || muster_command_is_vague(c->command, c->argc))
-        return "ERR Unknown Redis command called from script";
+        return muster_is_unsupported(c)
+                   ? "ERR Unknown Redis command called from script" MUSTER_UNSUPPORTED
+                   : "ERR Unknown Redis command called from script";
     if (!muster_command_arity(c->command, c->argc))
         return "ERR Wrong number of args calling Redis command from script";
     if (c->command->flags & MUSTER_COMMAND_NOSCRIPT)

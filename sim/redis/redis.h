@@ -102,9 +102,9 @@ enum muster_redis_mode muster_redis_mode_that_answers(const char *word);
 /* Whether it follows another server, be the link to that one up or down. */
 bool muster_redis_is_replica(const struct muster_redis *r);
 
-/* Execute one command (flat argument vector) of a client at wall time now_ms. Always leaves exactly
- * one value in out->reply (an error when the reply does not fit). Expired keys are removed lazily,
- * and by a bounded active sweep of muster_redis_sweep. */
+/* Execute one command (flat argument vector) of a client at wall time now_ms. Unless it blocks, it
+ * leaves one value in out->reply (an error when the reply does not fit). Expired keys are removed
+ * lazily, and by a bounded active sweep of muster_redis_sweep. */
 void muster_redis_execute(struct muster_redis *r, uint64_t now_ms, uint32_t client,
                           struct muster_bytes flat, struct muster_redis_out *out);
 
@@ -136,7 +136,7 @@ bool muster_redis_is_shut(const struct muster_redis *r);
 /* 2 or 3, what it speaks now; 0 for who was never connected. */
 uint8_t muster_redis_protocol(const struct muster_redis *r, uint32_t client);
 /* Whether a client's last command has left no reply because it waits for data: BLPOP and its kind.
- * Simulated clients never wait; such a command answers them that there is nothing. */
+ * Such a command answers a simulated client that there is nothing. For WAIT, see durability.h. */
 bool muster_redis_waits(const struct muster_redis *r, uint32_t client);
 bool muster_redis_has_waiting(const struct muster_redis *r);
 /* Serve a client whose wait has ended, by what others have written or because its time is over: out

@@ -87,6 +87,11 @@ uint64_t muster_redis_digest(const struct muster_redis *r, uint64_t now_ms)
         const uint64_t client[] = {c->database, c->multi | c->broken << 1 | c->touched << 2 |
                                                     c->silent << 8 | c->protocol << 16};
         sum = add_words(sum, client, sizeof client / sizeof *client);
+        const struct muster_durability_wait *x = &c->durability;
+        if (!x->is_pending)
+            continue;
+        const uint64_t wait[] = {r->offset - x->offset, x->until_ms ? x->until_ms - now_ms : 0};
+        sum = add_words(sum, wait, sizeof wait / sizeof *wait);
     }
     for (uint32_t i = 0; i < r->watch_count; i++) {
         const struct muster_redis_watch *x = &r->watches[i];

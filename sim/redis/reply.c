@@ -197,6 +197,7 @@ void muster_stream_put(struct muster_redis *r, struct muster_flat_writer *stream
     if (r->database)
         put_select(stream, r->database);
     put_entry(stream, argc, argv);
+    r->offset++;
     if (r->database)
         put_select(stream, 0);
 }

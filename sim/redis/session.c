@@ -46,6 +46,8 @@ void muster_session_forget(struct muster_redis *r, uint32_t client)
     muster_session_reset(r, client);
     forget_one(r->session, MUSTER_SESSION_ADDRESSES, client);
     forget_one(r->session, MUSTER_SESSION_WAITS, client);
+    forget_one(r->session, MUSTER_SESSION_LIBRARIES, client);
+    forget_one(r->session, MUSTER_SESSION_VERSIONS, client);
 }
 
 uint32_t muster_session_patterns(const struct muster_redis *r, uint32_t client)

@@ -18,6 +18,8 @@ enum muster_session {
     MUSTER_SESSION_WAITS,     /* client to the command that waits for data, oldest first */
     MUSTER_SESSION_READY,     /* database to the keys that have got data, oldest first */
     MUSTER_SESSION_CONFIG,    /* parameter to what CONFIG SET gave it */
+    MUSTER_SESSION_LIBRARIES, /* client to CLIENT SETINFO LIB-NAME */
+    MUSTER_SESSION_VERSIONS,  /* client to CLIENT SETINFO LIB-VER */
     MUSTER_SESSION_END,
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Commands on strings. */
-#include "sim/redis/call.h"
+#include "sim/redis/value_conditions.h"
 
 #include <assert.h>
 #include <math.h>
@@ -16,6 +16,12 @@ enum { /* options of SET */
        OPTION_EXAT = 64,
        OPTION_PXAT = 128,
        OPTION_PERSIST = 256,
+       OPTION_IFEQ = 512,
+       OPTION_IFNE = 1024,
+       OPTION_IFDEQ = 2048,
+       OPTION_IFDNE = 4096,
+       OPTION_COMPARES = OPTION_IFEQ | OPTION_IFNE | OPTION_IFDEQ | OPTION_IFDNE,
+       OPTION_CONDITIONS = OPTION_COMPARES | OPTION_NX | OPTION_XX,
        OPTION_TIMES = OPTION_EX | OPTION_PX | OPTION_EXAT | OPTION_PXAT,
        OPTION_LIFES = OPTION_TIMES | OPTION_KEEPTTL | OPTION_PERSIST,
 };
@@ -23,6 +29,7 @@ enum { /* options of SET */
 struct set_options {
     uint32_t flags;
     uint32_t time_at; /* argument with the time, 0: none */
+    uint32_t test_at; /* argument with IFEQ or the like, 0: none */
     uint64_t expires; /* wall ms, 0: none */
 };
 
@@ -74,14 +81,18 @@ static uint32_t option_flag(struct muster_bytes word, uint32_t *forbids)
         uint32_t flag, forbids;
     } options[] = {
         {"px", OPTION_PX, OPTION_LIFES}, /* the most frequent */
-        {"nx", OPTION_NX, OPTION_XX},
-        {"xx", OPTION_XX, OPTION_NX},
+        {"nx", OPTION_NX, OPTION_CONDITIONS},
+        {"xx", OPTION_XX, OPTION_CONDITIONS},
         {"get", OPTION_GET, 0},
         {"keepttl", OPTION_KEEPTTL, OPTION_LIFES},
         {"persist", OPTION_PERSIST, OPTION_LIFES},
         {"ex", OPTION_EX, OPTION_LIFES},
         {"exat", OPTION_EXAT, OPTION_LIFES},
         {"pxat", OPTION_PXAT, OPTION_LIFES},
+        {"ifeq", OPTION_IFEQ, OPTION_CONDITIONS},
+        {"ifne", OPTION_IFNE, OPTION_CONDITIONS},
+        {"ifdeq", OPTION_IFDEQ, OPTION_CONDITIONS},
+        {"ifdne", OPTION_IFDNE, OPTION_CONDITIONS},
     };
     for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
         if (!muster_text_is(word, options[i].word))
@@ -99,12 +110,14 @@ static bool read_flags(struct muster_call *c, uint32_t i, uint32_t allowed, stru
     for (; i < c->argc; i++) {
         uint32_t forbids = 0;
         uint32_t flag = option_flag(c->argv[i], &forbids);
-        bool missing = flag & OPTION_TIMES && i + 1 == c->argc;
+        bool missing = flag & (OPTION_TIMES | OPTION_COMPARES) && i + 1 == c->argc;
         if (!(flag & allowed) || missing || (o->flags & forbids))
             return muster_reply_error(c, MUSTER_SYNTAX);
         o->flags |= flag;
         if (flag & OPTION_TIMES)
             o->time_at = ++i;
+        if (flag & OPTION_COMPARES)
+            o->test_at = i++;
     }
     return true;
 }
@@ -119,19 +132,22 @@ static bool read_time(struct muster_call *c, struct set_options *o)
 void muster_run_set(struct muster_call *c)
 {
     struct set_options o = {0};
-    uint32_t allowed = OPTION_NX | OPTION_XX | OPTION_GET | OPTION_KEEPTTL | OPTION_TIMES;
+    uint32_t allowed = OPTION_CONDITIONS | OPTION_GET | OPTION_KEEPTTL | OPTION_TIMES;
     if (c->argc > 3 && (!read_flags(c, 3, allowed, &o) || !read_time(c, &o)))
         return;
     uint32_t n = 0;
     size_t mark = c->reply->used;
-    if (o.flags & OPTION_GET) {
-        if (!muster_lookup_own(c, c->argv[1], &n))
+    bool holds = true;
+    if (o.flags & (OPTION_GET | OPTION_COMPARES)) {
+        if (!muster_lookup_own(c, c->argv[1], &n) ||
+            (o.test_at && !muster_no_error(c, muster_condition_test(c, o.test_at, n, &holds))))
             return;
-        muster_reply_value(c, n);
+        if (o.flags & OPTION_GET)
+            muster_reply_value(c, n);
     } else if (o.flags & (OPTION_NX | OPTION_XX)) {
         n = muster_lookup(c, c->argv[1]);
     }
-    if ((n && (o.flags & OPTION_NX)) || (!n && (o.flags & OPTION_XX))) {
+    if (!holds || (n && (o.flags & OPTION_NX)) || (!n && (o.flags & OPTION_XX))) {
         if (!(o.flags & OPTION_GET))
             muster_flat_nil(c->reply);
         return;

@@ -93,6 +93,7 @@ static void run_queued(struct muster_call *c)
             continue;
         struct muster_call queued = *c;
         queued.may_wait = false;
+        queued.is_queued = true;
         queued.argv = r->argv[1];
         queued.argc = muster_argv_split((struct muster_bytes){r->queue + at + RECORD_HEAD, size},
                                         r->argv[1], r->limits.arguments);

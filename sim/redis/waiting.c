@@ -34,6 +34,9 @@ void muster_wait(struct muster_call *c, uint64_t until)
         muster_reply_no_array(c);
         return;
     }
+    /* Keys that were left over when the last blocked client was served are no news to this one. */
+    while (!muster_redis_has_waiting(r) && muster_keyspace_entry(k, MUSTER_SESSION_READY)->first)
+        muster_keyspace_remove(k, muster_keyspace_entry(k, MUSTER_SESSION_READY)->first);
     /* There is room behind the commands of open MULTIs. */
     struct muster_flat_writer w =
         muster_flat_writer_in(r->queue + r->queue_used, r->limits.queued - r->queue_used);
@@ -81,6 +84,7 @@ void muster_wait_end(struct muster_redis *r, uint32_t client)
     if (n)
         muster_keyspace_remove(r->session, n);
     r->clients[client].waits = false;
+    r->clients[client].durability = (struct muster_durability_wait){0};
 }
 
 struct muster_bytes muster_wait_keep(const struct muster_redis *r, size_t at, struct muster_bytes b)
@@ -118,13 +122,13 @@ void muster_client_release(struct muster_redis *r, uint32_t client, const char *
                            struct muster_flat_writer *reply)
 {
     struct muster_call c = {.r = r, .protocol = r->clients[client].protocol, .reply = reply};
-    const struct muster_command *command = r->clients[client].command;
+    const struct muster_durability_wait durability = r->clients[client].durability;
     assert(r->clients[client].waits);
     muster_wait_end(r, client);
     if (error)
         muster_reply_error(&c, error);
-    else if (command->run == muster_run_wait)
-        muster_reply_integer(&c, 0);
+    else if (durability.is_pending)
+        muster_durability_reply(r, &durability, reply);
     else
         muster_reply_no_array(&c);
 }

@@ -24,7 +24,10 @@ static bool try_again(struct muster_redis *r, uint32_t client, uint32_t n, struc
     assert(c.argc > 0);
     c.command = muster_command_find(c.argv, c.argc);
     size_t mark = out->reply.used;
+    const uint64_t offset = r->offset;
     muster_call_run(&c);
+    if (r->offset != offset)
+        r->clients[client].offset = r->offset;
     return out->reply.used > mark;
 }
 
@@ -37,10 +40,29 @@ static bool serve_key(struct muster_redis *r, uint32_t key, uint32_t *client,
          n = muster_keyspace_entry(k, n)->next) {
         memcpy(client, muster_keyspace_key(k, n).at, sizeof(*client));
         if (r->clients[*client].database != r->database ||
+            r->clients[*client].durability.is_pending ||
             !try_again(r, *client, n, muster_keyspace_key(k, key), out))
             continue;
         muster_wait_end(r, *client);
         return true;
+    }
+    return false;
+}
+
+/* A client whose WAIT or WAITAOF has succeeded. */
+static bool serve_durable(struct muster_redis *r, uint32_t *client, struct muster_redis_out *out)
+{
+    const struct muster_keyspace *k = r->session;
+    r->awaits_durability = false;
+    for (uint32_t n = muster_keyspace_entry(k, MUSTER_SESSION_WAITS)->first; n;
+         n = muster_keyspace_entry(k, n)->next) {
+        memcpy(client, muster_keyspace_key(k, n).at, sizeof(*client));
+        const struct muster_durability_wait *x = &r->clients[*client].durability;
+        r->awaits_durability |= x->is_pending;
+        if (x->is_pending && muster_durability_is_met(r, x)) {
+            muster_client_release(r, *client, NULL, &out->reply);
+            return true;
+        }
     }
     return false;
 }
@@ -83,5 +105,5 @@ bool muster_redis_serve(struct muster_redis *r, uint64_t now_ms, uint32_t *clien
         }
         muster_keyspace_remove(k, d);
     }
-    return serve_late(r, client, out);
+    return (r->awaits_durability && serve_durable(r, client, out)) || serve_late(r, client, out);
 }

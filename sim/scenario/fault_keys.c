@@ -23,7 +23,7 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"heal", "", "", "", ""},
     {"link", "", "for latency tail loss duplicate reorder bandwidth", "", "loss duplicate reorder"},
     {"reset", "", "as endpoint connection silent", "", ""},
-    {"clock", "", "for as which step drift", "", "drift"},
+    {"clock", "", "for as which step drift master", "", "drift"},
     {"disk", "full error read_only", "for as on", "", "all"},
     {"disk", "slow", "for as on latency", "", "all"},
     {"disk", "good rot lost dump restore", "as on", "", "all"},

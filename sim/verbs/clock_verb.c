@@ -2,6 +2,7 @@
 /* clock: steps and drifts of a member's clocks, or of the store's. */
 #include "sim/verbs/verb_helpers.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static const char *const which[] = {"lease", "wall", NULL};
@@ -13,16 +14,40 @@ static const struct muster_field clock_fields[] = {
           INTO(muster_entry, clock.step), .example = "+1h"),
     FIELD("drift", DRIFT, "against true time, from now on", INTO(muster_entry, clock.drift_ppm),
           .example = "300ppm"),
+    FIELD("master", NUMBER, "with `clock: store`: the affected master, if there are several",
+          .least = 1, .most = MUSTER_MASTERS_MAX, .otherwise = "all"),
     {0},
 };
+
+/* Whether the entry is about the store or one of its masters. */
+static bool read_store(struct loader *l, const struct muster_doc *node,
+                       const struct muster_doc *value, struct muster_entry *e)
+{
+    const char *name = value->kind == MUSTER_NODE_SCALAR ? value->text : "";
+    const struct muster_doc *master = muster_field_value(node, "master");
+    if (strcmp(name, "store") == 0) {
+        take_count(l, node, "master", 1, l->s->store.masters, &e->clock.master);
+        return true;
+    }
+    if (master)
+        COMPLAIN(l, master->key_mark, "'master' goes only with clock: store");
+    if (l->s->store.masters == 1 || strncmp(name, "master.", strlen("master.")) != 0)
+        return false;
+    const char *number = name + strlen("master.");
+    _Static_assert(MUSTER_MASTERS_MAX <= 9, "the number of a master is one digit");
+    e->clock.master = strlen(number) == 1 ? (uint32_t)(number[0] - '0') : 0;
+    if (e->clock.master < 1 || e->clock.master > l->s->store.masters)
+        COMPLAIN(l, value->mark, "the masters are master.1 to master.%u", l->s->store.masters);
+    return true;
+}
 
 static uint32_t read_clock(struct loader *l, const struct muster_doc *node,
                            const struct muster_doc *value, struct muster_entry *e)
 {
     const struct muster_doc *step = muster_field_value(node, "step"),
                             *drift = muster_field_value(node, "drift");
-    bool store = value->kind == MUSTER_NODE_SCALAR && strcmp(value->text, "store") == 0;
     muster_fields_load(clock_fields, node, e, l->d);
+    const bool store = read_store(l, node, value, e);
     if (store && muster_field_value(node, "which"))
         COMPLAIN(l, muster_field_value(node, "which")->key_mark,
                  "the store has one clock; leave 'which' out");
@@ -66,13 +91,14 @@ static uint32_t clock_breaks(const struct muster_scenario *s, const struct muste
     return breaks ? MUSTER_ASSUME_DRIFT : 0;
 }
 
-/* Apply or undo an entry. p: MUSTER_NOBODY for the store. */
-static void change(struct muster_world *w, uint32_t p, const struct muster_entry *e, bool begins)
+/* Apply or undo an entry. p: MUSTER_NOBODY for master m of the store. */
+static void change(struct muster_world *w, uint32_t p, uint32_t m, const struct muster_entry *e,
+                   bool begins)
 {
     struct process *x = p == MUSTER_NOBODY ? NULL : &w->process[p];
     const bool lease = e->clock.which == MUSTER_CLOCK_LEASE;
-    struct muster_clock *c = !x ? &w->store.clock : lease ? &x->lease : &x->wall;
-    struct layer **layers = x ? &x->layers : &w->store_clock_layers;
+    struct muster_clock *c = !x ? &w->store.clock[m] : lease ? &x->lease : &x->wall;
+    struct layer **layers = x ? &x->layers : &w->store_clock_layers[m];
     const int64_t usual =
         x ? w->scenario->clock[x->member].drift_ppm : w->scenario->store.drift_ppm;
     const struct setting s = {lease ? NODE_LEASE_DRIFT : NODE_WALL_DRIFT,
@@ -89,13 +115,23 @@ static void change(struct muster_world *w, uint32_t p, const struct muster_entry
     if (step != 0)
         entry_acted(w, entry_number(w, e));
     muster_clock_change(c, w->now, step, (int32_t)drift);
-    if (begins || step != 0)
+    char master[24] = "";
+    if (e->clock.master > 0)
+        (void)snprintf(master, sizeof master, "master.%u", e->clock.master);
+    if ((begins || step != 0) && (m == 0 || *master)) /* one record stands for all masters */
         world_say(w, MUSTER_EVENT_CLOCK, (uint16_t)p, e->clock.which, (uint64_t)step,
-                  (uint64_t)drift, 0, NULL);
+                  (uint64_t)drift, 0, *master ? master : NULL);
     if (x) {
         process_arm(w, p);
         programs_arm(w, p);
     }
+}
+
+static void change_store(struct muster_world *w, const struct muster_entry *e, bool begins)
+{
+    for (uint32_t m = 0; m < w->scenario->store.masters; m++)
+        if (e->clock.master == 0 || e->clock.master == m + 1)
+            change(w, MUSTER_NOBODY, m, e, begins);
 }
 
 static bool begin_clock(struct muster_world *w, const struct muster_entry *e,
@@ -103,13 +139,13 @@ static bool begin_clock(struct muster_world *w, const struct muster_entry *e,
 {
     if (e->clock.which != MUSTER_CLOCK_STORE)
         return act_on_processes(w, e, state);
-    change(w, MUSTER_NOBODY, e, true);
+    change_store(w, e, true);
     return true;
 }
 
 static uint32_t change_clock(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
-    change(w, p, e, true);
+    change(w, p, 0, e, true);
     return p;
 }
 
@@ -117,14 +153,15 @@ static void end_clock(struct muster_world *w, const struct muster_entry *e,
                       struct entry_state *state)
 {
     if (e->clock.which == MUSTER_CLOCK_STORE)
-        change(w, MUSTER_NOBODY, e, false);
+        change_store(w, e, false);
     for (uint32_t i = 0; i < state->count; i++)
-        change(w, state->found[i], e, false);
+        change(w, state->found[i], 0, e, false);
 }
 
 const struct muster_timeline_verb muster_verb_clock = {
-    .field = FIELD("clock", WHO,
-                   "its clock, or that of the `store`, is off; `for` undoes all but a lease step"),
+    .field = FIELD(
+        "clock", WHO,
+        "its clock, or that of `store` or `master.N`, is off; `for` undoes all but a lease step"),
     .fields = clock_fields,
     .read = read_clock,
     .fault_of = clock_fault,

@@ -24,7 +24,7 @@ struct connection {
     uint32_t late;       /* requests that have timed out and may still be answered */
     muster_dur patience; /* how long a step or a late answer may take */
     muster_time due;     /* on the lease clock: the end of that time; MUSTER_NEVER: none runs */
-    struct event_list waiting;              /* commands to send when it is READY */
+    struct event_list waiting;              /* commands until it is READY, or behind WAIT */
     muster_time sent_until, received_until; /* keep the order within the stream */
     muster_time arrives;      /* everything sent over earlier connections has arrived by then */
     muster_time queued_until; /* a slow Redis has its commands queued until then */

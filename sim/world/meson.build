@@ -34,6 +34,7 @@ sim_sources += files(
   'steering.c',
   'store_backend.c',
   'store_client.c',
+  'store_durability.c',
   'store_effects.c',
   'store_link.c',
   'targets.c',

@@ -190,7 +190,8 @@ struct muster_outside_store muster_outside_store(const struct muster_world *w, u
         .up = st->at[instance].up,
         .follows = muster_world_follows(w, instance),
         .master = st->master,
-        .clock = (int64_t)muster_clock_read(&st->clock, w->now) - WALL_AT_START,
+        .clock = (int64_t)muster_clock_read(&st->clock[store_master_of(w, instance)], w->now) -
+                 WALL_AT_START,
     };
 }
 

@@ -210,7 +210,7 @@ bool muster_world_stored(const struct muster_world *w, uint32_t instance, const 
 {
     assert(instance < w->store.count);
     const struct muster_keyspace *k = muster_redis_keyspace(w->store.at[instance].redis);
-    uint64_t now = store_wall_ms(w);
+    uint64_t now = store_wall_ms(w, instance);
     uint32_t n =
         muster_keyspace_find(k, 0,
                              (struct muster_bytes){(const uint8_t *)key, (uint32_t)strlen(key)});
@@ -231,8 +231,8 @@ bool muster_world_follows(const struct muster_world *w, uint32_t instance)
 void muster_world_keys(const struct muster_world *w,
                        void (*see)(void *cookie, const struct muster_world_key *key), void *cookie)
 {
-    uint64_t now = store_wall_ms(w);
     for (uint32_t i = 0; i < w->store.count; i++) {
+        const uint64_t now = store_wall_ms(w, i);
         const struct muster_keyspace *k = muster_redis_keyspace(w->store.at[i].redis);
         for (uint32_t n = 1; n <= muster_keyspace_last(k); n++) {
             const struct muster_keyspace_entry *e = muster_keyspace_entry(k, n);

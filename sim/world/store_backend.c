@@ -5,6 +5,7 @@
 #include "sim/redis/keyspace.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/store_client.h"
+#include "sim/world/store_durability.h"
 #include "sim/world/store_effects.h"
 
 #include <stdio.h>
@@ -29,9 +30,9 @@ static struct muster_redis *primary_of(const struct injection *x)
     return x->at[x->group->primary].redis;
 }
 
-static uint32_t count_keys(const struct muster_world *w, const struct muster_keyspace *k)
+static uint32_t count_keys(const struct injection *x, const struct muster_keyspace *k)
 {
-    uint64_t now = store_wall_ms(w);
+    uint64_t now = store_wall_ms(x->w, x->master);
     uint32_t count = 0;
     for (uint32_t n = 1; k && n <= muster_keyspace_last(k); n++) {
         const struct muster_keyspace_entry *e = muster_keyspace_entry(k, n);
@@ -71,6 +72,7 @@ static bool defer_resync(const struct injection *x, uint32_t i)
     struct muster_world *w = x->w;
     if (!w->blocked[way(w, endpoint_of_store(w, x->group->primary), endpoint_of_store(w, i))])
         return false;
+    x->at[i].needs_resync = true;
     const uint32_t slot = world_event(w, EV_REPLICATE, MUSTER_NOBODY);
     struct event *e = world_at(w, slot);
     e->other = (uint16_t)i;
@@ -85,9 +87,11 @@ static void resync(const struct injection *x)
 {
     const struct muster_keyspace *keys = muster_redis_keyspace(primary_of(x));
     drop_streams(&x->w->store);
+    store_resynced(x->w, x->group->primary);
     for (uint32_t i = 0; i < x->group->instances; i++) {
         if (!store_follows(x->group, i) || !x->at[i].up || defer_resync(x, i))
             continue;
+        store_resynced(x->w, i);
         if (has_clients(x->w, i))
             muster_redis_resync(x->at[i].redis, keys);
         else
@@ -159,8 +163,8 @@ static struct muster_bytes command(void *self, const struct muster_bytes *argv, 
         world_full(w, MUSTER_FULL_DATA, MUSTER_NOBODY, EIGHTH);
         return (struct muster_bytes){0};
     }
-    muster_redis_execute(primary_of(x), store_wall_ms(w), OPERATOR(w), muster_flat_written(&flat),
-                         &out);
+    muster_redis_execute(primary_of(x), store_wall_ms(w, x->master), OPERATOR(w),
+                         muster_flat_written(&flat), &out);
     if (out.stream.used > 0)
         store_stream(w, x->master + x->group->primary, muster_flat_written(&out.stream),
                      w->numbers);
@@ -180,7 +184,7 @@ static void stop(void *self, uint32_t i)
     if (i == x->group->primary) {
         drop_streams(&w->store);
         if (w->scenario->store.persistence != MUSTER_PERSIST_ALWAYS &&
-            count_keys(w, muster_redis_keyspace(primary_of(x))) > 0)
+            count_keys(x, muster_redis_keyspace(primary_of(x))) > 0)
             store_changed(w, x->master, entry_number(w, x->e));
     }
     reset_instance(x, i, NULL);
@@ -195,8 +199,10 @@ static void start(void *self, uint32_t i, bool from_dump)
         entry_acted(x->w, st->dump_by[x->master]);
     st->generation[x->master + i]++;
     if (store_follows(x->group, i) && store_is_up(x->group, x->group->primary) &&
-        !defer_resync(x, i))
+        !defer_resync(x, i)) {
         keys = muster_redis_keyspace(primary_of(x));
+        store_resynced(x->w, i);
+    }
     muster_redis_restart(x->at[i].redis, keys);
     if (i == x->group->primary)
         resync(x);
@@ -293,7 +299,7 @@ static void record_fault(const struct injection *x, const struct store_fault *f)
     snprintf(text, sizeof text, "%s%s%s", names[fault], answers ? " " : "",
              answers ? x->e->store.word : "");
     world_say(x->w, MUSTER_EVENT_STORE, MUSTER_NOBODY, fault, x->master + victim,
-              count_keys(x->w, left), counted, text);
+              count_keys(x, left), counted, text);
 }
 
 /* Whether an entry affects only the processes that `on` selects now. Otherwise it also affects

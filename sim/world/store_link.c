@@ -5,6 +5,7 @@
 #include "sim/world/mistakes.h"
 #include "sim/world/network.h"
 #include "sim/world/store_client.h"
+#include "sim/world/store_durability.h"
 #include "sim/world/store_effects.h"
 
 #define LUA_MEMORY     (80 * 1024)  /* 22 KiB for the state, the rest for scripts and garbage */
@@ -15,6 +16,7 @@
 #define SWEEP_MOST     20
 #define IMAGE          STORES_MAX /* in place of an instance: the keys in the AOF */
 #define STREAM_ROOM    (8 << 20)  /* for the changes of one command */
+#define WAIT_POLL      MUSTER_MILLISECOND
 #define THIRD          (SCRATCH / 3)
 
 static bool has_work(const struct muster_scenario *s)
@@ -97,7 +99,8 @@ bool store_create(struct muster_world *w)
     struct muster_redis_limits l = limits_of(w);
     st->count = s->store.masters + s->store.replicas;
     int64_t wall = INT64_C(1767225600000000000) + s->store.clock_offset;
-    st->clock = (struct muster_clock){0, (uint64_t)wall, s->store.drift_ppm};
+    for (uint32_t m = 0; m < s->store.masters; m++)
+        st->clock[m] = (struct muster_clock){0, (uint64_t)wall, s->store.drift_ppm};
     st->lua = muster_lua_create(w->arena, LUA_MEMORY + (has_work(s) ? LUA_WORK : 0));
     st->stream = muster_arena_reserve(w->arena, STREAM_ROOM);
     if (!st->lua || !st->stream)
@@ -106,18 +109,22 @@ bool store_create(struct muster_world *w)
         st->at[i].redis = muster_redis_create(w->arena, &l, st->lua);
         if (!st->at[i].redis)
             return false;
+        muster_redis_set_durability(st->at[i].redis,
+                                    (struct muster_durability_source){store_durability, w});
     }
     if (!copies_create(w, &l) || !groups_create(w))
         return false;
     /* The stream is read by replicas, by the AOF, and by store_record_expired. */
-    if (st->count == 1 && !st->image && !w->host->records_expiry)
+    if (st->count == 1 && s->store.persistence != MUSTER_PERSIST_EVERYSEC &&
+        !w->host->records_expiry)
         muster_redis_omit_stream(st->at[0].redis);
     return true;
 }
 
-uint64_t store_wall_ms(const struct muster_world *w)
+uint64_t store_wall_ms(const struct muster_world *w, uint32_t instance)
 {
-    return muster_clock_read(&w->store.clock, w->now) / MUSTER_MILLISECOND;
+    return muster_clock_read(&w->store.clock[store_master_of(w, instance)], w->now) /
+           MUSTER_MILLISECOND;
 }
 
 void store_forget(struct muster_world *w, uint32_t p, uint32_t connection)
@@ -136,6 +143,7 @@ static void replicate_to(struct muster_world *w, uint32_t from, uint32_t to,
     struct event *e = world_at(w, slot);
     e->other = (uint16_t)to;
     e->arg[0] = from;
+    e->arg[1] = muster_redis_offset(st->at[from].redis);
     e->generation = st->generation[to];
     e->cause = cause;
     world_data(w, e, entry);
@@ -154,6 +162,8 @@ void store_stream(struct muster_world *w, uint32_t from, struct muster_bytes str
     for (uint32_t i = 0; i < st->count; i++)
         if (i != from && !st->at[i].detached && st->at[i].up)
             replicate_to(w, from, i, stream, cause);
+    if (w->scenario->store.persistence == MUSTER_PERSIST_EVERYSEC)
+        store_received(w, from, muster_redis_offset(st->at[from].redis));
     if (st->image && from == st->master)
         replicate_to(w, from, IMAGE, stream, cause);
 }
@@ -189,8 +199,11 @@ void store_replicate(struct muster_world *w, uint32_t slot)
     struct store *st = &w->store;
     uint32_t from = (uint32_t)e->arg[0], to = e->other;
     if (to == IMAGE) {
-        if (e->generation == st->generation[to])
-            apply_stream(st->image, store_wall_ms(w), (struct muster_bytes){e->data, e->size});
+        if (e->generation == st->generation[to]) {
+            apply_stream(st->image, store_wall_ms(w, from),
+                         (struct muster_bytes){e->data, e->size});
+            st->image_offset = e->arg[1];
+        }
     } else {
         uint32_t a = endpoint_of_store(w, from), b = endpoint_of_store(w, to);
         if (network_holds(w, a, b, slot))
@@ -199,11 +212,13 @@ void store_replicate(struct muster_world *w, uint32_t slot)
         const bool is_current = e->generation == st->generation[to] && st->at[to].up &&
                                 from == st->master && !st->at[to].detached;
         if (is_current && e->size > 0) {
-            apply_stream(st->at[to].redis, store_wall_ms(w),
+            apply_stream(st->at[to].redis, store_wall_ms(w, to),
                          (struct muster_bytes){e->data, e->size});
+            store_received(w, to, e->arg[1]);
         } else if (is_current) { /* a full resynchronization, which a partition has delayed */
             muster_redis_resync(st->at[to].redis, muster_redis_keyspace(st->at[from].redis));
             st->generation[to]++;
+            store_resynced(w, to);
         }
     }
     world_release(w, slot);
@@ -289,10 +304,11 @@ static void execute(struct muster_world *w, const struct event *e, struct muster
     out->reply = muster_flat_writer_in(w->scratch, THIRD);
     out->stream = muster_flat_writer_in(w->store.stream, STREAM_ROOM);
     out->pushes = muster_flat_writer_in(w->scratch + THIRD + THIRD, THIRD);
-    uint64_t now_ms = store_wall_ms(w);
+    const uint64_t now_ms = store_wall_ms(w, e->other);
+    const uint64_t first_ms = e->other == 0 ? now_ms : store_wall_ms(w, 0);
     struct muster_redis *redis = w->store.at[e->other].redis;
-    if (now_ms >= w->store.next_sweep) {
-        w->store.next_sweep = now_ms + SWEEP_EVERY_MS;
+    if (first_ms >= w->store.next_sweep) {
+        w->store.next_sweep = first_ms + SWEEP_EVERY_MS;
         if (muster_redis_get_mode(redis) == MUSTER_REDIS_MASTER)
             muster_redis_sweep(redis, now_ms, SWEEP_MOST, &out->stream);
     }
@@ -349,24 +365,19 @@ static muster_time queue_command(struct muster_world *w, const struct event *e,
     return at;
 }
 
-void store_command(struct muster_world *w, uint32_t slot)
+/* Execute a command. The event of one that blocks comes again, with arg[3] set. */
+static void run_command(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
     struct process *x = &w->process[e->process];
     struct store *st = &w->store;
     struct connection *c = &x->to[e->to];
-    uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_store(w, e->other);
-    if (network_holds(w, from, to, slot))
-        return;
-    if (!st->at[e->other].up || (e->arg[2] && e->connection != c->number)) {
-        world_release(w, slot);
-        return;
-    }
-    muster_time turn = e->late ? w->now : queue_command(w, e, c);
-    if (turn > w->now) {
-        e->late = true;
-        w->calm_since = muster_time_max(w->calm_since, turn);
-        world_push(w, turn, MUSTER_CLASS_DELIVERY, slot);
+    struct muster_durability_wait *wait =
+        muster_durability_wait_of(st->at[e->other].redis, e->process);
+    const struct muster_durability_wait earlier = *wait;
+    const bool may_block = e->connection == c->number && !e->arg[2];
+    if (may_block && wait->is_pending) { /* Redis does not read from a blocked client */
+        list_add(w, &c->waiting, slot);
         return;
     }
     struct muster_redis_out out;
@@ -376,6 +387,9 @@ void store_command(struct muster_world *w, uint32_t slot)
         execute_with_faults(w, e, &out);
     else
         execute(w, e, &out);
+    if (!may_block) /* a closed connection shares its client number with its successor */
+        *wait = earlier;
+    const bool blocks = may_block && wait->is_pending;
     const struct muster_bytes reply = {out.reply.at, out.reply.used};
     const bool is_error = reply.size > 0 && reply.at[0] == MUSTER_FLAT_ERROR;
     if (is_error) {
@@ -393,12 +407,68 @@ void store_command(struct muster_world *w, uint32_t slot)
     if (e->arg[2] && !is_error) {
         x->subscription = (uint32_t)e->arg[0];
         x->subscription_generation = (uint32_t)e->arg[1];
-    } else {
+    } else if (!blocks) {
         deliver_reply(w, e, x, c, reply, number);
     }
     if (out.stream.used > 0 && !st->at[e->other].detached)
         store_stream(w, e->other, muster_flat_written(&out.stream), number);
     if (out.pushes.used > 0)
         deliver_pushes(w, e->other, muster_flat_written(&out.pushes), number);
+    if (!blocks) {
+        world_release(w, slot);
+        return;
+    }
+    e->arg[3] = true;
+    e->cause = number;
+    world_push(w, w->now + WAIT_POLL, MUSTER_CLASS_DELIVERY, slot);
+}
+
+/* If a WAIT or WAITAOF is over, reply and run the commands that have arrived meanwhile. Polling
+ * notices every cause alike: replication, fsync, a healed link, a new role, a clock step. */
+static void poll_blocked(struct muster_world *w, uint32_t slot)
+{
+    const struct event *e = world_at(w, slot);
+    struct process *x = &w->process[e->process];
+    struct connection *c = &x->to[e->to];
+    struct muster_redis *redis = w->store.at[e->other].redis;
+    struct muster_flat_writer reply = muster_flat_writer_in(w->scratch, THIRD);
+    if (e->connection == c->number &&
+        !muster_durability_poll(redis, store_wall_ms(w, e->other), e->process, &reply)) {
+        world_push(w, w->now + WAIT_POLL, MUSTER_CLASS_DELIVERY, slot);
+        return;
+    }
+    if (reply.used > 0)
+        store_observe(w, store_master_of(w, e->other));
+    deliver_reply(w, e, x, c, muster_flat_written(&reply), e->cause);
+    while (e->connection == c->number && c->waiting.first != NO_SLOT &&
+           !muster_durability_wait_of(redis, e->process)->is_pending)
+        run_command(w, list_take(w, &c->waiting));
     world_release(w, slot);
+}
+
+void store_command(struct muster_world *w, uint32_t slot)
+{
+    struct event *e = world_at(w, slot);
+    struct process *x = &w->process[e->process];
+    struct store *st = &w->store;
+    struct connection *c = &x->to[e->to];
+    uint32_t from = endpoint_of_process(w, e->process), to = endpoint_of_store(w, e->other);
+    if (e->arg[3]) {
+        poll_blocked(w, slot);
+        return;
+    }
+    if (network_holds(w, from, to, slot))
+        return;
+    if (!st->at[e->other].up || (e->arg[2] && e->connection != c->number)) {
+        world_release(w, slot);
+        return;
+    }
+    muster_time turn = e->late ? w->now : queue_command(w, e, c);
+    if (turn > w->now) {
+        e->late = true;
+        w->calm_since = muster_time_max(w->calm_since, turn);
+        world_push(w, turn, MUSTER_CLASS_DELIVERY, slot);
+        return;
+    }
+    run_command(w, slot);
 }

@@ -275,7 +275,7 @@ struct muster_world {
     muster_time held_until;          /* the latest `opens` in `held` */
     struct store store;
     struct target *target;
-    struct layer *store_clock_layers;
+    struct layer *store_clock_layers[MUSTER_MASTERS_MAX];
     uint32_t target_count; /* the scenario's targets and the default one */
     struct item *item;     /* hash table by intent, for all targets; null: no work */
     uint32_t item_mask;
@@ -383,7 +383,7 @@ bool process_puts_off(struct muster_world *w, uint32_t slot);
 
 /* store_link.c */
 bool store_create(struct muster_world *w);
-uint64_t store_wall_ms(const struct muster_world *w);
+uint64_t store_wall_ms(const struct muster_world *w, uint32_t instance);
 void store_command(struct muster_world *w, uint32_t slot);
 void store_replicate(struct muster_world *w, uint32_t slot);
 /* Forget what a connection of a process has left at its server, such as a subscription. */

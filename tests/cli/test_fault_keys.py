@@ -85,8 +85,9 @@ class Keys(Case):
 
     def test_each_supported_key_has_an_effect(self):
         pairs = []
-        for name, entry, keys, not_lua in self.rows():
+        for name, usual, keys, not_lua in self.rows():
             for key in sorted(set(keys) - NOT_COMPARED):
+                entry = {**usual, "clock": "store"} if (name, key) == ("clock", "master") else usual
                 file = f"{next(iter(entry))}-{name}-{key}"
                 cluster = MUSTERD if not_lua and name != "target" else LUA
                 context = [CONTEXT[word] for word in (name, key) if word in CONTEXT]

@@ -108,6 +108,15 @@ for case in CASES:
     setattr(Conformance, "test_" + case, lambda self, name=case: self.check(name))
 
 
+class Durability(RealCase):
+    def test_wait_counts_the_replicas_that_have_the_write(self):
+        for lag, timeout, wanted in ("200ms", 0, "1"), ("50s", 200, "0"):
+            self.write(f"sleep 0.2; printf 'SET k 1\\nWAIT 1 {timeout}\\n' | ask; exit 9",
+                       {"redis": "fake"}, store={"replicas": 2, "lag": lag},
+                       timeline=[{"at": "0s", **fault("crash", replica=2)}])
+            self.assertEqual(self.play_to_exit(), ["OK", wanted])
+
+
 class Effectiveness(RealCase):
     def idle(self, member, faults, **keys):
         """The number of warnings about faults without effect."""

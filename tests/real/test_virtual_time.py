@@ -320,3 +320,16 @@ class Events(VirtualCase):
         for word, code in (("hello", 0), ("other", 1)):
             self.write(f"echo {word}; idle", {"check": ["grep", "-q", '"hel[l]o"']})
             self.play(code)
+
+
+class Durability(VirtualCase):
+    def test_wait_ends_with_the_lag_or_the_timeout(self):
+        member = "connect; ask SET k 1; for ms in 1000 0; do ask WAIT 1 $ms; echo $reply; done"
+        self.assertEqual(self.lines(member, store={"replicas": 1, "lag": "3s"}),
+                         [(1, ":0"), (3, ":1")])
+
+    def test_the_clock_of_one_master_jumps(self):
+        member = """each() { for m in 1 2; do connect master.$m; ask "$@"; echo $reply; done; }
+each SET k 1 EX 9 >/dev/null; sleep 2; each EXISTS k"""
+        self.assertEqual(self.lines(member, {"at": "1s", "clock": "master.2", "step": "+9s"},
+                                    store={"masters": 2}), [(2, ":1"), (2, ":0")])

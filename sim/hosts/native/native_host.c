@@ -144,6 +144,7 @@ static void run_until(void *self, muster_time until)
     struct muster_world *w = run->world;
     while (muster_outside_run(w, muster_time_min(native_now(), until)) && native_now() < until) {
         native_faults_settle(run);
+        native_redis_acknowledge(run);
         const muster_time next = muster_time_min(until, muster_outside_next(w));
         if (run->due <= native_now())
             tick(run);

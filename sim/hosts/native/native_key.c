@@ -16,7 +16,7 @@ static struct muster_bytes read_key(const struct muster_world *w, const char *ke
     const uint32_t found = muster_keyspace_find(k, muster_database(0), muster_text_bytes(key));
     const struct muster_keyspace_entry *e = found ? muster_keyspace_entry(k, found) : NULL;
     if (!primary->up || !e || e->type != MUSTER_ENTRY_STRING ||
-        (e->expires && e->expires < store_wall_ms(w)))
+        (e->expires && e->expires < store_wall_ms(w, w->store.master)))
         return (struct muster_bytes){0};
     return muster_keyspace_value(k, found);
 }

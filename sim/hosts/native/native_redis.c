@@ -172,7 +172,7 @@ static void serve_blocked(struct native_redis *s, uint32_t instance)
     struct muster_redis *redis = s->w->store.at[instance].redis;
     uint32_t number;
     while (muster_redis_has_waiting(redis) &&
-           muster_redis_serve(redis, store_wall_ms(s->w), &number, clear_output(s))) {
+           muster_redis_serve(redis, store_wall_ms(s->w, instance), &number, clear_output(s))) {
         struct client *c = s->client[number - s->witness - 1];
         propagate(s, instance, c->cause);
         send_reply(c);
@@ -210,7 +210,7 @@ static void execute(struct client *c)
     record_command(c, traffic_command(c->reader.argv, c->reader.count, room));
     c->subscribes |= traffic_is_subscription(c->reader.argv[0]);
     muster_redis_set_mode(c->redis, mode);
-    muster_redis_execute_argv(c->redis, store_wall_ms(s->w), c->number, c->reader.argv,
+    muster_redis_execute_argv(c->redis, store_wall_ms(s->w, c->instance), c->number, c->reader.argv,
                               c->reader.count, clear_output(s));
     if (muster_redis_get_mode(c->redis) != mode)
         store_script_killed(g, index, p);
@@ -320,7 +320,7 @@ static void *on_opened(void *cookie, struct muster_supervisor_connection *connec
     (void)snprintf(addresses, sizeof addresses,
                    MUSTER_SUPERVISOR_SUBNET "%u:%u " MUSTER_SUPERVISOR_SUBNET "%u:%d", p + 1,
                    32768 + slot, s->run->scenario->members + l->master + 1, NATIVE_REDIS_PORT);
-    muster_redis_connect(c->redis, c->number, store_wall_ms(s->w), addresses);
+    muster_redis_connect(c->redis, c->number, store_wall_ms(s->w, instance), addresses);
     native_wake_at(s->run, s->next_tick);
     return c;
 }
@@ -401,9 +401,9 @@ void native_redis_follow(struct native_run *run)
         struct muster_redis *redis = s->w->store.at[i].redis;
         if (muster_redis_protocol(redis, s->witness) != 0)
             continue;
-        muster_redis_connect(redis, s->witness, store_wall_ms(s->w), "/:0 /:0");
+        muster_redis_connect(redis, s->witness, store_wall_ms(s->w, i), "/:0 /:0");
         muster_redis_set_run_id(redis, muster_random_next(&s->random));
-        muster_redis_reset_uptime(redis, store_wall_ms(s->w));
+        muster_redis_reset_uptime(redis, store_wall_ms(s->w, i));
     }
     for (uint32_t m = 0; m < run->scenario->store.masters; m++)
         follow_listener(&s->listener[m]);
@@ -413,6 +413,13 @@ void native_redis_follow(struct native_run *run)
 
 /* ---- the server ---- */
 
+void native_redis_acknowledge(struct native_run *run)
+{
+    const struct store *st = &run->world->store;
+    if (muster_redis_awaits_durability(st->at[st->master].redis))
+        serve_blocked(run->redis, st->master);
+}
+
 void native_redis_tick(struct native_run *run)
 {
     struct native_redis *s = run->redis;
@@ -421,7 +428,7 @@ void native_redis_tick(struct native_run *run)
         for (uint32_t i = 0; i < s->w->store.count; i++) {
             const struct store_instance *at = &s->w->store.at[i];
             if (at->up && !muster_redis_is_replica(at->redis)) {
-                muster_redis_sweep_some(at->redis, store_wall_ms(s->w), SWEEP_ENTRIES,
+                muster_redis_sweep_some(at->redis, store_wall_ms(s->w, i), SWEEP_ENTRIES,
                                         &clear_output(s)->stream);
                 propagate(s, i, 0);
             }

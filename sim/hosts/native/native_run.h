@@ -142,6 +142,8 @@ void native_read_assertion(struct native_node *n, const char *line);
 void native_redis_open(struct native_run *run);
 void native_redis_close(struct native_run *run); /* after the supervisor */
 void native_redis_tick(struct native_run *run);
+/* Answer each WAIT and WAITAOF that the events of the world have satisfied. */
+void native_redis_acknowledge(struct native_run *run);
 /* Apply to the connections what run->entry has done to the servers. Adds no records. */
 void native_redis_follow(struct native_run *run);
 /* Reset a node's connections as run->entry says. Returns whether there were any. */

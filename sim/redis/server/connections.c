@@ -105,6 +105,7 @@ void client_demote(struct client *c)
     if (!c->waits)
         return;
     muster_buffer_append(client_output(c), unblocked, sizeof unblocked - 1);
+    muster_redis_forget(c->server->store.redis, c->number); /* no second reply may follow */
     c->ends = true;
 }
 

@@ -11,7 +11,7 @@
 #define FIXED_ROOM (UINT64_C(8) << 30) /* address space for what is no key */
 
 struct entries {
-    uint64_t due_ms, size;
+    uint64_t due_ms, size, offset;
 };
 
 static int create(struct muster_follower *f, const struct muster_redis_limits *limits)
@@ -28,12 +28,13 @@ static int create(struct muster_follower *f, const struct muster_redis_limits *l
 }
 
 int muster_follower_copy(struct muster_follower *f, const struct muster_redis_limits *limits,
-                         const struct muster_keyspace *keys)
+                         struct muster_redis *primary)
 {
     if (!f->redis && create(f, limits))
         return -1;
     f->exists = true;
-    muster_redis_restart(f->redis, keys);
+    muster_redis_restart(f->redis, muster_redis_keyspace(primary));
+    f->progress = (struct muster_copy_progress){.received = muster_redis_offset(primary)};
     f->queue.used = f->applied = 0;
     return 0;
 }
@@ -59,6 +60,7 @@ static void apply_due(struct muster_follower *f, uint64_t now_ms)
         if (e.due_ms > now_ms)
             break;
         apply(f, now_ms, (struct muster_bytes){at + sizeof e, (size_t)e.size});
+        muster_copy_advance(&f->progress, e.offset, e.due_ms);
         f->applied += sizeof e + (size_t)e.size;
     }
     if (2 * f->applied < f->queue.used)
@@ -69,9 +71,10 @@ static void apply_due(struct muster_follower *f, uint64_t now_ms)
     f->applied = 0;
 }
 
-void muster_follower_feed(struct muster_follower *f, uint64_t now_ms, struct muster_bytes stream)
+void muster_follower_feed(struct muster_follower *f, uint64_t now_ms, struct muster_bytes stream,
+                          uint64_t offset)
 {
-    struct entries e = {now_ms + f->lag_ms, stream.size};
+    struct entries e = {now_ms + f->lag_ms, stream.size, offset};
     if (!f->exists || f->pace == MUSTER_STAYS || stream.size == 0)
         return;
     if (f->pace == MUSTER_FOLLOWS_EACH_SECOND)
@@ -85,6 +88,13 @@ const struct muster_keyspace *muster_follower_keys(struct muster_follower *f, ui
 {
     apply_due(f, now_ms);
     return muster_redis_keyspace(f->redis);
+}
+
+const struct muster_copy_progress *muster_follower_progress(struct muster_follower *f,
+                                                            uint64_t now_ms)
+{
+    apply_due(f, now_ms);
+    return &f->progress;
 }
 
 void muster_follower_cut(struct muster_follower *f, uint64_t now_ms)

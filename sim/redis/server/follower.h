@@ -4,7 +4,7 @@
 #ifndef MUSTER_SERVE_FOLLOWER_H
 #define MUSTER_SERVE_FOLLOWER_H
 
-#include "sim/redis/redis.h"
+#include "sim/redis/durability.h"
 #include "sim/redis/server/resp.h"
 
 enum muster_follower_pace {
@@ -21,13 +21,18 @@ struct muster_follower {
     struct muster_redis *redis; /* null until it is first used */
     struct muster_buffer queue; /* when, how many bytes, the entries of a replication stream */
     size_t applied;             /* bytes of the queue */
+    struct muster_copy_progress progress;
 };
 
 /* Copy all keys as they are now. Returns 0, or -1 when the system gives no address space. */
 int muster_follower_copy(struct muster_follower *f, const struct muster_redis_limits *limits,
-                         const struct muster_keyspace *keys);
-/* Give it the entries that a command has left. */
-void muster_follower_feed(struct muster_follower *f, uint64_t now_ms, struct muster_bytes stream);
+                         struct muster_redis *primary);
+/* Give it the entries that a command has left; the last one has this offset. */
+void muster_follower_feed(struct muster_follower *f, uint64_t now_ms, struct muster_bytes stream,
+                          uint64_t offset);
+/* How far it has come at this time. */
+const struct muster_copy_progress *muster_follower_progress(struct muster_follower *f,
+                                                            uint64_t now_ms);
 /* Its keys at this time. */
 const struct muster_keyspace *muster_follower_keys(struct muster_follower *f, uint64_t now_ms);
 /* Drop the entries that have not reached it by this time. */

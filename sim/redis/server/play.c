@@ -19,7 +19,7 @@ static const char *why_not(const struct muster_entry *e)
         return "it waits for an event of members";
     if (clock && e->clock.has_drift)
         return "the clock does not drift";
-    if (e->verb == MUSTER_DO_STORE && e->store.master != MUSTER_ANY && e->store.master != 0)
+    if (clock ? e->clock.master > 1 : e->store.master != MUSTER_ANY && e->store.master != 0)
         return "it is about another master";
     return NULL;
 }

@@ -138,12 +138,38 @@ struct store_target server_target(struct server *s)
     return (struct store_target){&s->faults.group, &served, s};
 }
 
+/* A copy that does not exist is up to date: a fault would keep the keys as they are. */
+static struct muster_durability durability(void *self, const struct muster_redis *r,
+                                           uint64_t offset)
+{
+    struct server *s = self;
+    const struct store_group *g = &s->faults.group;
+    struct muster_follower *replica = &s->store.copy[MUSTER_COPY_OF_REPLICA];
+    struct muster_follower *disk = &s->store.copy[MUSTER_COPY_ON_DISK];
+    const uint64_t now = muster_served_now(&s->store);
+    const struct muster_copy_progress current = {.received = muster_redis_offset(r)};
+    const struct muster_copy_progress *remote =
+        replica->exists ? muster_follower_progress(replica, now) : &current;
+    const struct muster_copy_progress *local =
+        disk->exists ? muster_follower_progress(disk, now) : &current;
+    struct muster_durability d = {.has_aof = !s->faults.forgets};
+    for (uint32_t i = 0; i < g->instances && d.connected < s->faults.replicas; i++)
+        d.connected += store_follows(g, i) && store_is_up(g, i);
+    d.acknowledged = remote->received >= offset ? d.connected : 0;
+    d.is_synced = d.has_aof && local->received >= offset;
+    if (d.is_synced && (!disk->exists || muster_copy_synced(remote, now) >= offset))
+        d.synced = d.acknowledged;
+    return d;
+}
+
 void server_open_faults(struct server *s, const struct muster_scenario *x)
 {
     struct muster_faults *f = &s->faults;
     struct store_group *g = &f->group;
     f->entries = x ? x->entry_count : 0;
     f->forgets = x && x->store.persistence == MUSTER_PERSIST_NONE;
+    f->replicas = x ? x->store.replicas : 1;
+    muster_redis_set_durability(s->store.redis, (struct muster_durability_source){durability, s});
     f->until = muster_memory_take(&f->memory,
                                   server_order_id(s, MUSTER_STORE_FAULT_COUNT) * sizeof *f->until);
     g->instances = 1 + (x && x->store.replicas > 0 ? x->store.replicas : MUSTER_REPLICAS_MAX);

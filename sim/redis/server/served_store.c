@@ -129,7 +129,8 @@ static void feed(struct muster_served_store *s)
     for (int i = 0; i < MUSTER_COPIES; i++)
         if (s->copy[i].exists)
             muster_follower_feed(&s->copy[i], muster_served_now(s),
-                                 muster_flat_written(&s->out.stream));
+                                 muster_flat_written(&s->out.stream),
+                                 muster_redis_offset(s->redis));
 }
 
 bool muster_served_next(struct muster_served_store *s, uint32_t *client)
@@ -166,7 +167,7 @@ int muster_served_copy(struct muster_served_store *s, enum muster_served_copy wh
     struct muster_follower *f = &s->copy[which];
     f->pace = pace;
     f->lag_ms = lag_ms;
-    return muster_follower_copy(f, &s->limits, muster_redis_keyspace(s->redis));
+    return muster_follower_copy(f, &s->limits, s->redis);
 }
 
 void muster_served_replace(struct muster_served_store *s, enum muster_served_copy which)
@@ -180,7 +181,7 @@ void muster_served_replace(struct muster_served_store *s, enum muster_served_cop
     for (int i = 0; i < MUSTER_COPIES; i++) {
         struct muster_follower *f = &s->copy[i];
         if (f->exists && f->pace != MUSTER_STAYS)
-            (void)muster_follower_copy(f, &s->limits, muster_redis_keyspace(s->redis));
+            (void)muster_follower_copy(f, &s->limits, s->redis);
     }
 }
 

@@ -42,6 +42,7 @@ struct muster_faults {
     uint32_t entries;         /* of the scenario; their ids come before those of orders */
     uint64_t *until;          /* by id: ms of the loop; 0: no end is set */
     bool forgets;             /* a restart loses all keys */
+    uint32_t replicas;        /* that clients see while no fault is active */
     struct client *by;        /* is injecting a fault, and keeps its connection; may be null */
     struct client *downed_by; /* MUSTER.CRASH ends with this connection */
     bool down;                /* derived: it does not listen */
