@@ -6,6 +6,7 @@
  * begins with '=' is the bytes of an argument vector as they stand, one with '@' does something to
  * the server: @m4 its mode, @t250 time passes, @f1 forget a client, @s sweep, @r restart. */
 #include "core/base/text.h"
+#include "sim/redis/durability.h"
 #include "sim/redis/keyspace_tree.h"
 #include "sim/redis/redis.h"
 #include "sim/redis/redis_digest.h"
@@ -73,6 +74,11 @@ static void execute(struct trial *t, uint32_t client, struct muster_bytes argv)
     out.stream = muster_flat_writer_in(t->stream, sizeof t->stream);
     out.pushes = muster_flat_writer_in(t->pushes, sizeof t->pushes);
     muster_redis_execute(t->redis, t->now, client, argv, &out);
+    struct muster_durability_wait *wait = muster_durability_wait_of(t->redis, client);
+    if (wait->is_pending) { /* a WAIT replies when it times out */
+        wait->until_ms = t->now;
+        (void)muster_durability_poll(t->redis, t->now + 1, client, &out.reply);
+    }
     assert(!out.reply.full);
     struct muster_flat_reader r = muster_flat_reader_of(muster_flat_written(&out.reply));
     int error = muster_flat_skip(&r);
