@@ -20,7 +20,7 @@ static uint32_t draw_kind(uint64_t among, struct muster_random *r)
     };
     uint64_t present = 0;
     for (uint32_t i = 0; i < sizeof families / sizeof *families; i++)
-        present |= families[i] & among ? UINT64_C(1) << i : 0;
+        present |= (families[i] & among) ? UINT64_C(1) << i : 0;
     const uint64_t family = families[draw_bit(r, present)];
     return draw_bit(r, family & among);
 }

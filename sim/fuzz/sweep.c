@@ -60,9 +60,9 @@ static struct muster_member_set other_kinds(const struct muster_plan_frame *f, u
 
 static void add_moves(struct steps *s, const struct muster_plan *p, uint32_t node, enum move first)
 {
-    for (uint8_t move = (uint8_t)first; move < OTHER; move++)
+    for (enum move move = first; move < OTHER; move++)
         if (p->allowed >> fault_of[move] & 1)
-            s->at[s->count++] = (struct step){move, fault_of[move], (uint16_t)node};
+            s->at[s->count++] = (struct step){(uint8_t)move, fault_of[move], (uint16_t)node};
 }
 
 static void list_steps(struct steps *s, const struct muster_plan *p,

@@ -102,8 +102,8 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
             muster_doc_expect(one, MUSTER_NODE_SCALAR, "the text of a module", l->d);
     if (!has_script || !find_text(l, cluster, &text))
         return;
-    text.modules =
-        muster_script_modules(text.text, text.file->path, modules, l->sources, &l->memory);
+    const char *path = text.file ? text.file->path : "";
+    text.modules = muster_script_modules(text.text, path, modules, l->sources, &l->memory);
     size_t largest = text.size;
     for (const struct muster_script_module *one = text.modules; one; one = one->next)
         largest = one->size > largest ? one->size : largest;
