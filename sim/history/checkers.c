@@ -51,12 +51,32 @@ static void check_key(struct key_check *c, enum muster_history_rule rule)
     muster_memory_free(&c->memory);
 }
 
+/* Why even a broken system would have passed, or null. */
+static const char *find_gap(const struct muster_op_history *h, enum muster_model_kind model)
+{
+    bool succeeded = false, observed = false, has_value = false;
+    for (const struct muster_op *op = h->op; op && op < h->op + h->count; op++) {
+        if (op->type != MUSTER_OP_OK)
+            continue;
+        succeeded = true;
+        observed |= op->function == MUSTER_F_READ || op->function == MUSTER_F_CAS;
+        has_value |= op->function != MUSTER_F_READ || strcmp(op->result, "null") != 0;
+    }
+    if (!succeeded)
+        return "no operation succeeded";
+    if (model != MUSTER_MODEL_REGISTER && model != MUSTER_MODEL_KV)
+        return NULL;
+    return !observed ? "no read succeeded" : !has_value ? "no write succeeded" : NULL;
+}
+
 struct muster_history_result muster_history_check(const struct muster_op_history *h,
                                                   const struct muster_model *model,
                                                   enum muster_history_rule rule)
 {
     assert(muster_model_has_rule(model->kind, rule));
-    struct muster_history_result result = {MUSTER_HISTORY_UNEXERCISED, "no operation succeeded"};
+    const char *gap = find_gap(h, model->kind);
+    struct muster_history_result result = {gap ? MUSTER_HISTORY_UNEXERCISED : MUSTER_HISTORY_VALID};
+    (void)snprintf(result.text, sizeof result.text, "%s", gap ? gap : "");
     struct muster_memory memory = {0};
     struct muster_trie keys = {0};
     uint32_t *next = muster_memory_take(&memory, (h->count + 1) * sizeof *next); /* of its key */
@@ -69,8 +89,6 @@ struct muster_history_result muster_history_check(const struct muster_op_history
         if (follows[i])
             next[*last - 1] = i;
         *last = i + 1;
-        if (h->op[i].type == MUSTER_OP_OK)
-            result.verdict = MUSTER_HISTORY_VALID;
     }
     for (uint32_t i = 0; i < h->count && result.verdict < MUSTER_HISTORY_VIOLATED; i++) {
         if (follows[i])

@@ -64,7 +64,9 @@ static const char *invoke(struct parser *p, uint32_t client, const struct muster
                              .paired = !p->n.field[MUSTER_OP_KEY]};
     h->marks_final |= op->final;
     p->clients.node[client].value = h->count;
-    return muster_op_validate(op, p->model);
+    const char *error = muster_op_validate(op, p->model);
+    return op->function == MUSTER_F_WRITE && !p->n.field[MUSTER_OP_VALUE] ? "a write needs 'value'"
+                                                                          : error;
 }
 
 static const char *complete(struct parser *p, struct muster_op *op, enum muster_op_type type)
@@ -119,18 +121,31 @@ static const char *read_maps(struct parser *p, const char *counted)
     return muster_notation_peek(&p->n) < 0 ? NULL : "unexpected text after the list of events";
 }
 
-/* An event is a process number and a keyword, at the start of a line or after the logger's prefix.
- * Returns null for other log messages. */
+static bool is_type(struct muster_bytes word)
+{
+    const size_t colon = word.at[0] == ':';
+    for (size_t i = 0; i < MUSTER_OP_TYPES; i++)
+        if (muster_text_equal((struct muster_bytes){word.at + colon, word.size - colon},
+                              muster_op_type_names[i]))
+            return true;
+    return false;
+}
+
+/* An event is a process number and a type keyword, at the start of a line or after the logger's
+ * prefix. One deviation from that form still counts, so that no event passes for a log message.
+ * Returns null for other lines. */
 static const char *find_columns(struct muster_bytes line)
 {
     uint64_t number;
     bool may_start = true;
     for (struct muster_bytes word = muster_text_token(&line); word.size > 0;) {
         const struct muster_bytes next = muster_text_token(&line);
-        if (may_start && next.size > 0 && next.at[0] == ':' &&
-            muster_text_parse_u64(word, &number) == 0)
+        if (word.at[0] == '{' || muster_text_equal(word, ":nemesis"))
+            break;
+        if (may_start && next.size > 0 &&
+            (muster_text_parse_u64(word, &number) == 0) + (next.at[0] == ':') + is_type(next) >= 2)
             return (const char *)word.at;
-        if (word.at[0] == ':' || word.at[0] == '{')
+        if (word.at[0] == ':')
             break;
         may_start = muster_text_equal(word, "-") || memmem(word.at, word.size, "jepsen.", 7);
         word = next;
@@ -158,8 +173,6 @@ const char *muster_history_parse(struct muster_bytes text, enum muster_model_kin
                                  struct muster_memory *memory, struct muster_op_history *ret,
                                  uint32_t *reterr_line)
 {
-    if (text.size >= 3 && memcmp(text.at, "\xef\xbb\xbf", 3) == 0)
-        text = (struct muster_bytes){text.at + 3, text.size - 3};
     struct parser p = {muster_notation_open(text), model, memory, ret, .line = 1};
     const char *start = p.n.at;
     const int first = muster_notation_peek(&p.n);

@@ -3,6 +3,7 @@
 #include "sim/history/history_properties.h"
 
 #include "sim/history/recorder_inside.h"
+#include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
 
 static void add_time(struct muster_text *t, const char *before, muster_time at)
@@ -31,6 +32,50 @@ static void emit_conflict(struct muster_world *w, const struct muster_history_re
     w->judging = judging; /* other properties have seen the records */
 }
 
+/* A function that always fails, or a node that never answers, leaves the history valid. */
+static void declare_goals(struct muster_world *w)
+{
+    const struct recorder *r = w->recorder;
+    bool has_succeeded[MUSTER_F_COUNT + 1] = {0}, has_answered[MUSTER_MEMBERS_MAX] = {0};
+    char text[160];
+    for (uint32_t i = 0; i < r->history.count; i++) {
+        const struct muster_op *op = &r->history.op[i];
+        const struct history_client *c = &r->client[op->client];
+        const bool ok = op->type == MUSTER_OP_OK;
+        if (c->process)
+            continue;
+        if (!has_succeeded[op->function]) {
+            snprintf(text, sizeof text, "a '%s' operation succeeds", op->f);
+            muster_goal(w, text, ok);
+            has_succeeded[op->function] = ok && op->function != MUSTER_F_COUNT;
+        }
+        if (!has_answered[c->node]) {
+            /* A follower may reject everything, but early failures can mean "not ready". */
+            has_answered[c->node] = ok || (op->type == MUSTER_OP_FAIL && i > r->history.count / 2);
+            snprintf(text, sizeof text, "%s answers operations within `timeout`", op->who);
+            muster_goal(w, text, has_answered[c->node]);
+        }
+    }
+}
+
+/* A final read by a client that answered none of them, or null. */
+static const struct muster_op *find_unanswered_final(const struct recorder *r)
+{
+    for (uint32_t client = 0; client < r->clients && !r->client[client].process; client++) {
+        const struct muster_op *final = NULL;
+        bool answered = false;
+        for (uint32_t i = r->history.count; i-- > 0 && r->history.op[i].final && !answered;) {
+            if (r->history.op[i].client != client)
+                continue;
+            final = &r->history.op[i];
+            answered = final->type == MUSTER_OP_OK || final->type == MUSTER_OP_FAIL;
+        }
+        if (final && !answered)
+            return final;
+    }
+    return NULL;
+}
+
 static void check_history(void *self, struct muster_world *w)
 {
     const enum muster_history_rule rule = muster_world_judging(w) - muster_history_properties;
@@ -38,9 +83,16 @@ static void check_history(void *self, struct muster_world *w)
     if (!w->recorder || !muster_model_has_rule(w->scenario->workload->model.kind, rule))
         return;
     w->recorder->checking = true;
-    const struct muster_history_result result =
+    struct muster_history_result result =
         muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
     w->recorder->checking = false;
+    declare_goals(w);
+    const struct muster_op *unanswered = find_unanswered_final(w->recorder);
+    if (unanswered && rule == MUSTER_RULE_NO_LOST && result.verdict == MUSTER_HISTORY_VALID) {
+        result.verdict = MUSTER_HISTORY_UNEXERCISED;
+        snprintf(result.text, sizeof result.text, "no final read was answered by %s",
+                 unanswered->who);
+    }
     switch (result.verdict) {
     case MUSTER_HISTORY_VALID:
         muster_judged(w);
@@ -83,19 +135,25 @@ const char *muster_history_unexercised(const struct muster_world *w,
 
 static void check_progress(void *self, struct muster_world *w)
 {
-    const muster_time calm = muster_world_calm_since(w);
     uint32_t tried = 0;
     bool succeeded = false;
     (void)self;
-    for (uint32_t i = 0; w->recorder && i < w->recorder->history.count; i++) {
+    if (!w->recorder || w->recorder->clients == 0)
+        return;
+    /* Generated operations go on until `until`, so early successes must not excuse a hang. */
+    const muster_time calm = muster_world_calm_since(w), until = w->scenario->workload->until;
+    const bool is_generated = !w->recorder->client[0].process;
+    const muster_time from = is_generated && calm < until ? calm + (until - calm) / 2 : calm;
+    for (uint32_t i = 0; i < w->recorder->history.count; i++) {
         const struct muster_op *op = &w->recorder->history.op[i];
-        tried += op->began >= calm && op->type != MUSTER_OP_INVOKE;
-        succeeded |= op->began >= calm && op->type == MUSTER_OP_OK;
+        tried += op->began >= from && op->type != MUSTER_OP_INVOKE;
+        succeeded |= op->began >= from && op->type == MUSTER_OP_OK;
     }
     if (tried > 0)
         muster_judged(w);
     if (tried > 0 && !succeeded)
-        muster_violated(w, "none of %" PRIu32 " operations succeeded after the last fault", tried);
+        muster_violated(w, "none of the last %" PRIu32 " operations succeeded after the last fault",
+                        tried);
 }
 
 static const uint16_t no_events[] = {0};
@@ -143,9 +201,10 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
 const struct muster_property muster_clients_progress = {
     .name = "clients_progress",
     .rule = "a client operation succeeds after the last fault",
-    .explain = "A system that rejects everything has a valid history. Of the operations invoked "
-               "after the last fault, at least one must succeed. Needs a `workload` whose "
-               "operations go on for long enough after that fault for the system to recover.",
+    .explain =
+        "A system that rejects everything has a valid history. Of the operations invoked "
+        "after the last fault, at least one must succeed. If the `workload` generates them, "
+        "only those count that begin at least halfway from that fault to `until`. Leave the system time to recover.",
     .class = MUSTER_LIVENESS,
     .kinds = no_events,
     .end = check_progress,

@@ -105,6 +105,9 @@ const char *recorder_invoke(struct muster_world *w, uint32_t client, struct must
         return "an invocation needs 'f'";
     if (r->client[client].open > 0)
         return "its previous operation is still open; give concurrent clients a 'process' each";
+    if (!op.value &&
+        muster_model_function(w->scenario->workload->model.kind, op.f) == MUSTER_F_WRITE)
+        return "a write needs 'value'";
     op.value = op.value ? op.value : "null";
     const char *error = muster_op_validate(&op, w->scenario->workload->model.kind);
     if (error)
@@ -225,6 +228,8 @@ static const char *report(struct muster_world *w, uint32_t node, struct muster_n
     uint64_t id;
     if (!r)
         return "the scenario has no `workload` that names a model";
+    if (muster_notation_peek(n) != '{')
+        return "print each report on a line of its own";
     if (!muster_notation_map(n))
         return n->error;
     if (muster_notation_peek(n) >= 0)
@@ -258,24 +263,41 @@ void muster_history_report(struct muster_world *w, uint32_t process, struct must
         muster_history_orphan(w, process);
 }
 
-bool muster_history_is_report(const struct muster_world *w, struct muster_bytes line)
+/* Whether a line has `"type": "ok"` or the like, in any case. In text that may be a log message,
+ * "info" is more likely a log level, and missing that outcome loses nothing. */
+static bool mentions_type(const char *line)
 {
-    struct muster_notation n = muster_notation_open(line);
-    if (!w->recorder || muster_notation_peek(&n) != '{')
-        return false;
-    bool found = false;
-    if (muster_notation_map(&n)) {
-        found = muster_op_type_named(n.field[MUSTER_OP_TYPE]) != MUSTER_OP_TYPES;
-    } else if (memmem(line.at, line.size, "\"type\"", strlen("\"type\""))) {
-        /* A damaged report must not pass for ordinary output. */
-        for (size_t i = 0; i < MUSTER_OP_TYPES && !found; i++) {
-            char name[16];
-            snprintf(name, sizeof name, "\"%s\"", muster_op_type_names[i]);
-            found = memmem(line.at, line.size, name, strlen(name));
+    for (const char *at = line; (at = strcasestr(at, "\"type\""));) {
+        at += strlen("\"type\"");
+        at += strspn(at, ": \t\"");
+        for (size_t i = 0; i < MUSTER_OP_INFO; i++) {
+            const size_t size = strlen(muster_op_type_names[i]);
+            if (strncasecmp(at, muster_op_type_names[i], size) == 0 && at[size] == '"')
+                return true;
         }
     }
+    return false;
+}
+
+static bool has_open_operation(const struct recorder *r, uint32_t node)
+{
+    for (uint32_t i = 0; i < r->clients; i++)
+        if (r->client[i].node == node && r->client[i].open > 0)
+            return true;
+    return false;
+}
+
+bool muster_history_is_report(const struct muster_world *w, uint32_t process, const char *line)
+{
+    if (!w->recorder)
+        return false;
+    struct muster_notation n = muster_notation_open(muster_text_bytes(line));
+    const bool opens = muster_notation_peek(&n) == '{', is_map = opens && muster_notation_map(&n);
+    const bool is_exact = is_map && muster_op_type_named(n.field[MUSTER_OP_TYPE]) < MUSTER_OP_TYPES;
+    const bool is_suspect = is_map ? n.field[MUSTER_OP_TYPE] != NULL
+                                   : opens || has_open_operation(w->recorder, process);
     muster_notation_close(&n);
-    return found;
+    return is_exact || (is_suspect && mentions_type(line));
 }
 
 /* ---- the world ---- */

@@ -21,8 +21,8 @@
 #include "sim/world.h"
 
 /* Whether a line of a program's output is meant as a report: the scenario has a workload, and the
- * line is a JSON object whose "type" is invoke, ok, fail or info. */
-bool muster_history_is_report(const struct muster_world *w, struct muster_bytes line);
+ * line is a JSON object whose "type" is invoke, ok, fail or info, or a damaged one. */
+bool muster_history_is_report(const struct muster_world *w, uint32_t process, const char *line);
 
 /* Record a node's report. An invalid one fails the run with a message that quotes it.
  * cause: the number of the record that carried the line, or 0. */

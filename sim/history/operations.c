@@ -70,6 +70,9 @@ const char *muster_op_validate(struct muster_op *op, enum muster_model_kind mode
         return "the item is missing from 'value'";
     if (!op->result || strcmp(op->result, "null") == 0)
         return NULL;
+    if (f != MUSTER_F_READ && f != MUSTER_F_DEQUEUE && f != MUSTER_F_DELETE &&
+        strcmp(op->result, "false") == 0 && strcmp(op->value, "false") != 0)
+        return "'ok' means that it took effect; report 'fail' instead of the value false";
     if (f == MUSTER_F_ACQUIRE && strcmp(op->result, op->value) != 0 &&
         muster_text_parse_u64(muster_text_bytes(op->result), &token) != 0)
         return "a fencing token must be a non-negative integer";

@@ -18,7 +18,8 @@ local function numbers(list)
 end
 local function serve(op)
   local f, key, v = op.f, op.key or "k", op.value
-  if bug == "rejects" and now() > 1000 or bug == "dead" then return false end
+  if bug == "rejects" and now() > 1000 or bug == "dead" or bug == f then return false end
+  if me == "n2" and (bug == "mute" or bug == "tires" and now() > 2000) then sleep(1e6) end
   if f == "add" or f == "enqueue" then
     if not (bug == "loses" and v % 7 == 0) then redis("RPUSH", key, v) end
     if bug == "retries" then redis("RPUSH", key, v) end
@@ -114,6 +115,15 @@ class Workloads(Case):
         self.assertIn("linearizability is unknown",
                       self.play("register", keys=", clients: all, steps: 5", code=2))
 
+    def test_what_was_never_checked_is_reported(self):
+        keys = ", clients: all, operations: {read: 1, write: 1}"
+        for f in "read", "write":
+            self.assertIn(f"no {f} succeeded", self.play("register", f, keys, code=2))
+        self.assertIn("no final read was answered by n2", self.play("set", "tires", code=2))
+        for bug, goal in ("cas", "a 'cas' operation succeeds"), ("mute", "n2 answers operations"):
+            self.assertIn(goal, self.play("register", bug))
+            self.run_("run", "s.yaml", "--strict", code=2)
+
     def test_final_reads_wait_for_the_last_fault(self):
         self.play("set", more="timeline: [{at: 3s, pause: n1, for: 800ms}]")
         self.assertEqual(self.export().count(":final? true"), 6)
@@ -125,6 +135,7 @@ class Workloads(Case):
         more = "timeline: [{at: 1s, pause: n1, for: 1s}]\neventually: [clients_progress]"
         self.play("register", more=more)
         self.assertIn("after the last fault", self.play("register", "rejects", more=more, code=2))
+        self.play("register", "rejects", more="eventually: [clients_progress]", code=2)
 
     def test_a_script_records_its_own_operations(self):
         script = ('workload.invoke("write", {b = 2^53, a = "é"}) sleep(1)\n'
@@ -196,6 +207,18 @@ class Check(Case):
                           ("ok", "read", seen))
                 self.check("register", "".join(form % event for event in events), code=code)
 
+    def test_no_event_is_dropped(self):
+        stale = log(("write", 1, "ok", 1), ("read", "nil", "ok", 1), ("read", "nil", "ok", 7))
+        for text in stale.replace("2 :", "c2 :"), stale.replace("2 :ok", "2 ok"):
+            self.check("register", text, code=1)
+        for data in stale.encode("utf-16"), stale.replace("\n", "\r").encode("utf-8-sig"):
+            with open(self.path("h.log"), "wb") as file:
+                file.write(data)
+            self.assertIn("> line 5 to 6",
+                          self.run_("check", "--model", "register", "h.log", code=1).stdout)
+        self.assertIn("report 'fail'",
+                      self.check("register", log(("cas", [1, 2], "ok", "false")), code=65))
+
     def test_a_stale_read_is_explained_by_three_operations(self):
         writes = [("write", i, "ok", i) for i in range(50)]
         said = self.check("register", log(*writes, ("read", "nil", "ok", 7), *writes), code=1)
@@ -243,6 +266,7 @@ class Check(Case):
         for second, text in ((first, "previous operation"), (first[:-2], "incomplete"),
                              ('{"process":1,"type":"ok"}', "no open operation"),
                              ('{"process":0,"type":"okay"}', "'type' must be"),
+                             ('{"process":1,"type":"invoke","f":"write","val":1}', "needs 'value'"),
                              ('{"value":' + "[" * 999, "nested too deeply")):
             self.assertRegex(self.check("register", first + second, code=65), "-:2: error.*" + text)
         self.check("register", "hello", code=65)

@@ -40,6 +40,12 @@ class Histories(VirtualCase):
             self.play(code)
             self.assertEqual(len(self.records("op_ok")), 2)
 
+    def test_a_damaged_report_is_not_ordinary_output(self):
+        for line in '{"type":"OK"}', 'retrying...{"type": "ok"}', '{"type":"ok"':
+            self.write(f"""echo '{{"type":"invoke","f":"read"}}'; echo '{line}'; idle""",
+                       workload={"model": "register"})
+            self.assertIn("invalid operation", self.play(2))
+
     def test_real_time_is_refused(self):
         self.write("idle", {"time": "real"}, workload={"model": "register"})
         self.assertIn("needs `time: virtual`", self.play(None))
@@ -65,8 +71,8 @@ class Maelstrom(VirtualCase):
     def test_only_a_definite_error_promises_that_nothing_happened(self):
         hook = '$r = q("error","code":%d) if $m{type} eq "write"'
         self.assertIn("linearizable violated", self.store(1, hook % 14))
-        self.store(0, hook % 13)
-        self.store(0, hook % 1000)
+        for code in 13, 1000:
+            self.store(0, hook % code + " && $n++")
 
     def test_protocol_errors_name_their_cause(self):
         for hook, message in [('print "hello\n"', "write logs to standard error: hello"),
@@ -74,6 +80,7 @@ class Maelstrom(VirtualCase):
                               ('$m{src} = "c99"', "no client"),
                               ("$r =~ s/write_ok/read_ok/", "the type of a reply"),
                               ("$r =~ s/value/v/", "read_ok needs 'value'"),
+                              ('$m{msg_id}++ if $m{type} eq "read"', "'in_reply_to'"),
                               ("next", "did not answer")]:
             self.assertIn(message, self.store(1, hook))
         self.assertIn("model: kv", self.store(None, "", workload={"model": "queue"}))

@@ -124,6 +124,16 @@ static void generate(struct sample *h, uint64_t seed, enum muster_function first
     }
 }
 
+static bool is_exercised(const struct sample *h, enum muster_model_kind model)
+{
+    if (model != MUSTER_MODEL_REGISTER && model != MUSTER_MODEL_KV)
+        return strstr(h->room, ":ok");
+    for (const struct call *c = h->call; c < h->call + h->count; c++)
+        if (c->type == MUSTER_OP_OK && (c->f != MUSTER_F_READ || c->a > 0))
+            return strstr(h->room, ":ok :f :read") || strstr(h->room, ":ok :f :cas");
+    return false;
+}
+
 static void compare(struct muster_model model, enum muster_function first, int functions, int seeds)
 {
     int violations = 0;
@@ -137,10 +147,10 @@ static void compare(struct muster_model model, enum muster_function first, int f
         generate(&sample, (uint64_t)seed, first, functions);
         assert_null(muster_history_parse(muster_text_written(&sample.text), model.kind, &memory, &h,
                                          &line));
-        enum muster_history_verdict expected = MUSTER_HISTORY_UNEXERCISED;
-        if (strstr(sample.room, ":ok"))
-            expected = has_order(&sample, 0, (struct state){0}) ? MUSTER_HISTORY_VALID
-                                                                : MUSTER_HISTORY_VIOLATED;
+        enum muster_history_verdict expected =
+            is_exercised(&sample, model.kind) ? MUSTER_HISTORY_VALID : MUSTER_HISTORY_UNEXERCISED;
+        if (!has_order(&sample, 0, (struct state){0}))
+            expected = MUSTER_HISTORY_VIOLATED;
         if (muster_history_check(&h, &model, MUSTER_RULE_LINEARIZABLE).verdict != expected)
             fail_msg("seed %d: expected verdict %d for\n%s", seed, expected, sample.room);
         violations += expected == MUSTER_HISTORY_VIOLATED;

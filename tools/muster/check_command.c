@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster check` checks stored histories against a model. */
 #include "config/yaml/path_beside.h"
+#include "config/yaml/saved_text.h"
 #include "reports/report.h"
 #include "sim/history/history_properties.h"
 #include "sim/history/notation.h"
@@ -45,11 +46,14 @@ static char *read_file(const char *path, size_t *ret_size)
     if (in && in != stdin)
         (void)fclose(in);
     *ret_size = size;
-    if (error == 0)
+    const struct muster_bytes saved = {(const uint8_t *)text, size};
+    if (error != 0)
+        muster_options_say("cannot read '%s': %s", path, strerror(error));
+    else if (muster_saved_text_is_plain(saved))
         return text;
-    muster_options_say("cannot read '%s': %s", path, strerror(error));
+    char *plain = error == 0 ? muster_saved_text_copy(saved, ret_size) : NULL;
     free(text);
-    return NULL;
+    return plain;
 }
 
 static void print_conflict(const struct muster_history_result *result)

@@ -138,7 +138,7 @@ static const char *on_setup_reply(struct native_node *n, const char *type, const
 {
     const bool is_init = strcmp(type, "init_ok") == 0;
     if (!is_init && strcmp(type, "topology_ok") != 0)
-        return "expected init_ok or topology_ok";
+        return "c0 expects only init_ok and topology_ok; reply to the 'src' of each request";
     if (!is_number(json_object_get(body, "in_reply_to"), is_init ? INIT_ID : TOPOLOGY_ID))
         return "'in_reply_to' is not the request's msg_id";
     if (is_init && is_broadcast(n->run->scenario)) {
@@ -172,8 +172,11 @@ static const char *on_reply(struct native_run *run, uint64_t id, const char *typ
     if (id >= run->requests.used / sizeof *all || !all[id].type)
         return "'dest' is no client that has sent a request";
     /* Like Maelstrom's clients, wait for the first reply and ignore other messages. */
-    if (all[id].is_answered || !is_number(json_object_get(body, "in_reply_to"), id))
+    const json_t *answers = json_object_get(body, "in_reply_to");
+    if (all[id].is_answered || (!answers && !strstr(type, "_ok")))
         return NULL;
+    if (!is_number(answers, id))
+        return "'in_reply_to' is not the request's msg_id";
     const bool reads = strcmp(all[id].type, "read") == 0, broadcast = is_broadcast(run->scenario);
     const char *outcome = "ok";
     json_t *value = NULL, *error = NULL;

@@ -152,7 +152,8 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         native_read_assertion(n, line);
         return;
     }
-    if (muster_history_is_report(n->run->world, muster_text_bytes(line)))
+    if (n->config->protocol != MUSTER_SERVICE_MAELSTROM &&
+        muster_history_is_report(n->run->world, n->index, line))
         native_report(n, line);
     if (size > 0)
         (void)snprintf(n->now.last_line, sizeof n->now.last_line, "%s",

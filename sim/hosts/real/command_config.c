@@ -216,6 +216,10 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     load_leads(muster_field_value(mapping, "leads"), c, d);
     if (acts && acts->kind == MUSTER_NODE_MAPPING)
         c->acts = load_pattern(acts, "output", d);
+    if (acts && c->acts && count_captures(c->acts) == 0)
+        muster_complain(d, MUSTER_SEVERITY_NOTE, acts->mark,
+                        "no_job_twice is not checked: 'acts' has no capture group that names the "
+                        "job, as in 'job (\\d+) done'");
     if (ready && c->protocol == MUSTER_SERVICE_MAELSTROM)
         muster_refuse(d, ready->key_mark,
                       "a Maelstrom node is ready after init_ok; remove 'ready'");
