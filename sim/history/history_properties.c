@@ -201,10 +201,10 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
 const struct muster_property muster_clients_progress = {
     .name = "clients_progress",
     .rule = "a client operation succeeds after the last fault",
-    .explain =
-        "A system that rejects everything has a valid history. Of the operations invoked "
-        "after the last fault, at least one must succeed. If the `workload` generates them, "
-        "only those count that begin at least halfway from that fault to `until`. Leave the system time to recover.",
+    .explain = "A system that rejects everything has a valid history. Of the operations invoked "
+               "after the last fault, at least one must succeed. If the `workload` generates them, "
+               "only those count that begin at least halfway from that fault to `until`. Leave "
+               "the system time to recover.",
     .class = MUSTER_LIVENESS,
     .kinds = no_events,
     .end = check_progress,

@@ -18,6 +18,9 @@ class Traces(Case):
         self.assertIn(old, text)
         self.write(name, text.replace(old, new, count))
 
+    def test_a_table_that_version_0_2_0_printed_replays(self):
+        self.run_("replay", os.path.abspath(__file__ + "/../traces/printed-table-0.2.0.jsonl"))
+
     def test_traces_replay(self):
         names = [f"t/{name}-{seed}.jsonl" for name in ("calm", "documented") for seed in (1, 2, 3)]
         os.remove(self.path("calm.yaml"))
