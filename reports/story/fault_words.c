@@ -2,6 +2,8 @@
 /* Entries of a timeline in words: "n1 is cut off from n2 and n3". */
 #include "reports/story/teller.h"
 
+#include "sim/verb.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -42,6 +44,14 @@ void read_entry(struct teller *t, struct fault *f, struct muster_bytes text)
                                          "optional", "as",    "count", "every"};
     f->verb = "";
     f->entry = read_mapping(t, text);
+    for (size_t i = 0; f->entry && muster_verbs[i]; i++) { /* in the loader's order */
+        f->value = muster_doc_get(f->entry, muster_verbs[i]->field.key);
+        if (f->value) {
+            f->verb = f->value->key;
+            return;
+        }
+    }
+    /* Steps of `luck` have verbs of their own. */
     for (const struct muster_doc *v = f->entry ? f->entry->first : NULL; v; v = v->next) {
         bool is_common = false;
         for (size_t i = 0; i < sizeof common / sizeof *common; i++)

@@ -10,6 +10,13 @@ from common import PROGRAMS, SCENARIO, Case
 
 
 class Run(Case):
+    def test_the_order_of_keys_does_not_change_how_a_fault_is_described(self):
+        self.write("order.yaml", "version: 1\nduration: 5s\ncluster: {nodes: 3}\ntimeline:\n"
+                   "  - {at: 1s, step: +1m, which: wall, clock: n1}\n"
+                   "  - {at: 2s, disk: cached, crash: n2}\n")
+        self.assertRegex(self.run_("run", "order.yaml", "-v").stdout,
+                         "(?s)the clock of n1 jumps by.*n2 (crashes|is killed)")
+
     def test_a_line_for_each_scenario(self):
         done = self.run_("run", "calm.yaml", "documented.yaml")
         lines = done.stdout.splitlines()
