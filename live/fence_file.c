@@ -105,7 +105,7 @@ int muster_fence_load(struct muster_fence *f, const char *file, bool *ret_is_new
     muster_text_add(error, "'");
     muster_text_add(error, file);
     muster_text_add(error,
-                    "' is damaged, or of another version; to mend it, with an EPOCH above the "
+                    "' is damaged, or of another version; to fix it, with an EPOCH above the "
                     "cluster's: muster-fence --state '");
     muster_text_add(error, file);
     muster_text_add(error, ".new' --seal EPOCH && mv '");

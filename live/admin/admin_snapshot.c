@@ -28,7 +28,7 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
     if (s->forming)
         return "this new voter has no vote yet; it waits for the other members";
     if (s->unfit)
-        return "this voter has no valid state on its disk; mend the disk, or use voter-init";
+        return "this voter has no valid state on its disk; fix the disk, or use voter-init";
     if (r->members[r->index].needs_election)
         return "this voter can back only a leader with a higher epoch; run musterctl switchover";
     if (r->members[r->index].owes_promise)

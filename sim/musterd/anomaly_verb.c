@@ -105,9 +105,9 @@ static void warn_of_anomaly(const struct muster_scenario *s, uint32_t entry,
         return; /* conditions speak of it */
     const char *near = muster_suggest(e->order.type, known);
     if (near)
-        WARN(d, e->mark, "no policy speaks of '%.31s', did you mean '%s'?", e->order.type, near);
+        WARN(d, e->mark, "no policy mentions '%.31s', did you mean '%s'?", e->order.type, near);
     else if (!others)
-        WARN(d, e->mark, "no policy speaks of '%.31s': nothing will be done", e->order.type);
+        WARN(d, e->mark, "no policy mentions '%.31s': nothing will be done", e->order.type);
 }
 
 const struct muster_timeline_verb muster_verb_anomaly = {

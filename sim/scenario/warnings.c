@@ -141,7 +141,7 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
         const struct muster_entry *e = &s->timeline[i];
         lint_entry(s, i, d);
         if (e->binding != MUSTER_ANY && !is_spoken_of(s, e->binding))
-            WARN(d, e->mark, "nothing speaks of '%s', which is bound here",
+            WARN(d, e->mark, "nothing refers to '%s', which is bound here",
                  s->bindings[e->binding]);
     }
     for (uint32_t i = 0; i < s->link_count; i++)

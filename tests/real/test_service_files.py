@@ -28,7 +28,7 @@ class Mistakes(RealCase):
 
     def test_what_cannot_be_played_is_refused(self):
         self.write("", timeline=[{"at": "1s", "slow": "n1", "by": "1s"}])
-        self.assertIn("x.yaml cannot be played: the inputs of a real process", self.play(65))
+        self.assertIn("x.yaml cannot be run: the inputs of a real process", self.play(65))
         self.write("", {"leads": {"key": "k"}}, always=["one_leader"])
         self.assertIn("`one_leader` could not fail", self.play(65))
 

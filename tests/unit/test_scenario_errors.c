@@ -156,7 +156,7 @@ TEST(lint_warns_of_what_does_nothing)
         "datagrams\n  - {at: 6s, link: n1-store, loss: 10%}\n    ^\n"
         "s.yml:8:5: warning: this entry can never fire: it is armed when the scenario ends\n"
         "  - {after: 60s, when: crash, restart: n1}\n    ^\n"
-        "s.yml:9:5: warning: nothing speaks of 'gone', which is bound here\n"
+        "s.yml:9:5: warning: nothing refers to 'gone', which is bound here\n"
         "  - {at: 7s, crash: n1, as: gone}\n    ^\n"
         "s.yml:10:5: warning: 'resume' with no pause before it\n  - {at: 8s, resume: n1}\n    ^\n");
 }

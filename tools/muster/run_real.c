@@ -30,7 +30,7 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
     const bool lacks = !(muster_host_of(s)->capabilities & needed);
     char why[WHY_ROOM];
     if (!lacks && muster_runs_daemons(s) && !runner->can_play(s, why, sizeof why)) {
-        muster_options_say("%s cannot be played: %s", s->path, why);
+        muster_options_say("%s cannot be run: %s", s->path, why);
         return true;
     }
     if (lacks && needed == MUSTER_HOST_SNAPSHOTS)
@@ -100,7 +100,7 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
     } else if (can_play || (is_service && !e->change) || (has_daemons && !request->real)) {
         /* It was written for real processes. */
         s->broken = can_play ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
-        muster_options_say("%s cannot be played: %s", e->path, why);
+        muster_options_say("%s cannot be run: %s", e->path, why);
         s->problem = keep(x, why);
     } else {
         s->not_played = keep(x, why);
