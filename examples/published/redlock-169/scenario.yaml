@@ -1,0 +1,18 @@
+# Once faults are over, jobs keep their lock until they finish.
+version: 1
+duration: 60s
+cluster:
+  process: command
+  nodes: 2
+  config:
+    time: virtual
+    run: [node, redlock_worker.js]
+    restart_after: 1s
+  script: |
+    local last, line = 0, ""
+    eventually("jobs_keep_lock", function(e)
+      if e.event == "printed" and e.data:find("^aborted") then last, line = e.at, e.data end
+      return e.event == "end" and e.at - last > 10000, "jobs are still " .. line
+    end)
+store: {masters: 3}
+eventually: [jobs_keep_lock]

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Installs versions of third-party software side by side, outside the source tree.
+
+A spec is "npm:a@1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". Debian packages are unpacked
+without their dependencies."""
+import fcntl
+import hashlib
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Sequence
+from pathlib import Path
+
+CACHE = Path(os.environ.get('MUSTER_BENCH_CACHE') or Path.home() / '.cache/muster-bench').resolve()
+REGISTRIES = ('npm', 'conda-forge', 'Debian')
+KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
+SEARCH_PATHS = {
+    'PATH': ('conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
+    'NODE_PATH': ('npm/node_modules',),
+    'PYTHONPATH': ('conda-forge/site-packages', 'conda-forge/lib/python*/site-packages',
+                   'Debian/usr/lib/python3/dist-packages'),
+    'RUBYLIB': ('Debian/usr/lib/ruby/vendor_ruby',
+                'Debian/usr/share/rubygems-integration/all/gems/*/lib'),
+    'CLASSPATH': ('Debian/usr/share/java/*.jar',),
+    'LD_LIBRARY_PATH': ('Debian/usr/lib/x86_64-linux-gnu',),
+}
+
+
+class BenchError(Exception):
+    """Something prevents a measurement. The message is for the user."""
+
+
+def call(*command: str | Path, directory: Path | None = None) -> str:
+    """Returns the output of a command that must succeed."""
+    if not shutil.which(command[0]):
+        raise BenchError(f'{command[0]} is not in PATH; install it first')
+    done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
+    if done.returncode != 0:
+        raise BenchError(f'{" ".join(map(str, command))} failed:\n{done.stdout}{done.stderr}')
+    return done.stdout
+
+
+def require(names: Sequence[str]) -> None:
+    """Installs Debian packages system-wide, unless they are there or name a program in PATH."""
+    missing = [name for name in names if not shutil.which(name) and subprocess.run(
+        ['dpkg-query', '-Wf', '${db:Status-Status}', name],
+        capture_output=True).stdout != b'installed']
+    if missing:
+        apt = ('apt-get',) if os.geteuid() == 0 else ('sudo', 'apt-get')
+        call(*apt, 'update')
+        call(*apt, 'install', '-y', '--no-install-recommends', *missing)
+
+
+def apt_options(suite: str) -> list[str]:
+    """Makes apt use one suite of the system's mirror, with private package lists."""
+    state = CACHE / 'apt' / suite
+    (state / 'lists/partial').mkdir(parents=True, exist_ok=True)
+    mirrors = call('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian').split()
+    if not mirrors:
+        raise BenchError('apt knows no Debian mirror; run apt-get update')
+    (state / 'sources.list').write_text(f'deb [signed-by={KEYRING}] {mirrors[0]} {suite} main\n')
+    options = [f'-oDir::Etc::SourceList={state}/sources.list', '-oDir::Etc::SourceParts=-',
+               f'-oDir::State::Lists={state}/lists', f'-oDir::Cache={state}',
+               '-oDir::Cache::pkgcache=packages.bin']
+    call('apt-get', *options, 'update')
+    return options
+
+
+def unpack_debian(names: Sequence[str], prefix: Path) -> None:
+    prefix.mkdir()
+    for suite in {name.partition('/')[2] for name in names}:
+        call('apt-get', *(apt_options(suite) if suite else ()), 'download',
+             *(name for name in names if name.partition('/')[2] == suite), directory=prefix)
+    for archive in prefix.glob('*.deb'):
+        call('dpkg', '-x', archive, prefix)
+
+
+def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
+    for registry in {spec.partition(':')[0] for spec in specs}:
+        names = [spec.partition(':')[2] for spec in specs if spec.startswith(f'{registry}:')]
+        if registry == 'npm':
+            call('npm', 'install', '--prefix', root / registry, '--ignore-scripts', '--no-audit',
+                 '--no-fund', '--save-exact', *names)
+        elif registry == 'conda-forge':
+            call('micromamba', 'create', '-y', '-p', root / registry, '--override-channels', '-c',
+                 registry, *(['--no-deps'] if no_deps else []), *names)
+        elif registry == 'Debian':
+            unpack_debian(names, root / registry)
+        else:
+            raise BenchError(f'unknown registry {registry}; use one of {", ".join(REGISTRIES)}')
+
+
+def install(specs: Sequence[str], no_deps: bool = False) -> dict[str, str]:
+    """Installs the packages once, and returns the environment variables that select them.
+
+    no_deps leaves out the dependencies of conda-forge packages."""
+    digest = hashlib.sha256(repr((list(specs), no_deps)).encode()).hexdigest()[:8]
+    root = CACHE / 'packages' / re.sub(r'[^\w.]+', '-', f'{specs[0]}-{digest}')
+    root.parent.mkdir(parents=True, exist_ok=True)
+    with open(f'{root}.lock', 'w') as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (root / 'complete').exists():
+            shutil.rmtree(root, ignore_errors=True)
+            root.mkdir()
+            download(specs, root, no_deps)
+            for modules in root.glob('Debian/usr/lib/python3/dist-packages'):
+                call('/usr/bin/python3', '-m', 'compileall', '-q', modules)  # as dpkg would
+            (root / 'complete').touch()
+    found = {name: [str(path) for pattern in patterns for path in sorted(root.glob(pattern))]
+             for name, patterns in SEARCH_PATHS.items()}
+    found['PATH'] += ['/usr/bin', '/usr/sbin', '/usr/local/bin']
+    return {name: ':'.join(paths) for name, paths in found.items() if paths}

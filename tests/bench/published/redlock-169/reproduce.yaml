@@ -1,0 +1,1 @@
+# Contention is enough; the bug needs no fault.
