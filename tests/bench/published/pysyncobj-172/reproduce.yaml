@@ -1,0 +1,2 @@
+timeline:
+  - {at: 10s, reset: all, silent: true}

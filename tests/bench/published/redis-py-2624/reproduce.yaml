@@ -1,0 +1,2 @@
+timeline:
+  - {at: 3s, pause: redis, for: 800ms}

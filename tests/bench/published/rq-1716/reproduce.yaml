@@ -1,0 +1,2 @@
+timeline:
+  - {at: 5s, crash: worker, for: 2s}
