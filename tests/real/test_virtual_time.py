@@ -193,6 +193,15 @@ class Nodes(VirtualCase):
                 ({"at": "3s", "link": "n1-db2", "latency": "300ms"}, [(5, "hello")])):
             self.assertEqual(self.lines(script, {"at": "9s", **fault}, cluster=groups), lines)
 
+    def test_a_slow_link_delivers_evenly(self):
+        script = """connect; for _ in {1..40}; do echo PING >&3; sleep 0.3; done &
+                    while receive; do echo pong; done"""
+        for start, skipped in (("0s", 0), ("1s", 25)):  # a sudden change causes timeouts at first
+            self.lines(script, {"at": start, "link": "n1-store", "latency": "800ms"})
+            times = [r["t"] / SECOND for r in self.records("printed")][skipped:]
+            self.assertEqual([round(b - a, 2) for a, b in zip(times, times[1:])],
+                             [0.3] * (39 - skipped))
+
 
 class Redis(VirtualCase):
     def test_faults(self):

@@ -66,9 +66,12 @@ static void transmit(struct sv_socket *s, unsigned flags, size_t size)
         .sequence = c->sent,
         .acknowledged = c->received,
         .limit = window_end(s),
+        .sent_at = sv_now(),
+        .echo = c->echo,
     };
     const char *data = size ? c->output.at + c->output.start + (c->sent - c->acknowledged) : NULL;
     c->advertised = p.limit;
+    c->echo = 0;
     c->sent += size + ((flags & FIN) != 0);
     if (!c->is_silenced)
         c->last_arrival = sv_ip_send(&p, data, c->last_arrival);
@@ -112,9 +115,20 @@ static int64_t user_time_left(const struct sv_socket *s, int64_t since)
     return timeout ? since + timeout - local_time(s) : INT64_MAX;
 }
 
+/* The estimator of RFC 6298. */
+static void sample_round_trip(struct sv_tcp *c, int64_t sample)
+{
+    const int64_t error = sample - c->round_trip;
+    c->variation += c->round_trip ? (MAX(error, -error) - c->variation) / 4 : sample / 2;
+    c->round_trip += c->round_trip ? error / 8 : sample;
+}
+
 static void arm_retransmission(struct sv_socket *s)
 {
-    const int64_t timeout = (is_opening(s) ? SYN_TIMEOUT : DATA_TIMEOUT) << MIN(s->tcp.backoff, 10);
+    const struct sv_tcp *c = &s->tcp;
+    const int64_t estimate = MIN(c->round_trip + MAX(4 * c->variation, MILLISECOND), TIMEOUT_MAX);
+    const int64_t base = is_opening(s) ? SYN_TIMEOUT : MAX(estimate, DATA_TIMEOUT);
+    const int64_t timeout = base << MIN(c->backoff, 10);
     const int64_t left = user_time_left(s, s->tcp.waiting_since);
     sv_event_after(&s->tcp.retransmission, s->file.node, MIN(MIN(timeout, TIMEOUT_MAX), left));
 }
@@ -199,12 +213,15 @@ static void on_unknown_connection(const struct sv_packet *p)
     const struct sv_route back = sv_ip_reverse(&p->route);
     struct sv_socket *listener =
         p->flags == (SYN | FROM_CLIENT) ? sv_ip_receiver(&p->route, &sv_tcp) : NULL;
-    if (listener && listener->waiting < listener->backlog)
-        begin(sv_socket_spawn(listener), &back, p->connection);
-    else if (!listener && (p->size || (p->flags & (SYN | FIN | PROBE))))
+    if (listener && listener->waiting < listener->backlog) {
+        struct sv_socket *s = sv_socket_spawn(listener);
+        s->tcp.echo = p->sent_at;
+        begin(s, &back, p->connection);
+    } else if (!listener && (p->size || (p->flags & (SYN | FIN | PROBE)))) {
         sv_ip_send(&(struct sv_packet){back, on_packet, .flags = RST | (~p->flags & FROM_CLIENT),
                                        .connection = p->connection},
                    NULL, 0);
+    }
 }
 
 static void on_reset(struct sv_socket *s)
@@ -222,6 +239,8 @@ static void take_acknowledgment(struct sv_socket *s, const struct sv_packet *p)
     const bool was_closed = c->limit <= c->acknowledged; /* the window; also before the handshake */
     c->heard_at = local_time(s);
     c->probes = 0;
+    if (p->echo)
+        sample_round_trip(c, sv_now() - p->echo);
     if (was_closed) /* a peer that answers may keep it closed for any time */
         c->retries = 0;
     if (p->acknowledged > c->acknowledged || (was_closed && p->limit > c->limit)) {
@@ -260,8 +279,10 @@ static void on_segment(struct sv_socket *s, const struct sv_packet *p, const cha
         sv_socket_establish(s);
     take_acknowledgment(s, p);
     take_data(s, p, data);
-    if (p->size || (p->flags & (SYN | FIN | PROBE)))
+    if (p->size || (p->flags & (SYN | FIN | PROBE))) {
+        s->tcp.echo = p->sent_at;
         transmit(s, 0, 0);
+    }
     flush(s);
     sv_tcp_update_keepalive(s);
     if (s->tcp.has_fin && s->output_ended && !is_outstanding(s))

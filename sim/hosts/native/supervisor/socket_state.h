@@ -62,6 +62,8 @@ struct sv_tcp {
     int retries, backoff, probes;
     int64_t last_arrival;            /* of the packets that it has sent */
     int64_t heard_at, waiting_since; /* by the node's monotonic clock */
+    int64_t round_trip, variation;   /* smoothed; 0 before the first sample */
+    int64_t echo;                    /* for the next packet */
     struct sv_event retransmission, keepalive;
 };
 
@@ -163,8 +165,9 @@ struct sv_packet {
     struct sv_route route;
     void (*arrive)(const struct sv_packet *p, const char *data);
     size_t size;
-    unsigned flags; /* this and the next line: TCP's */
+    unsigned flags; /* this and the next two lines: TCP's */
     uint64_t connection, sequence, acknowledged, limit;
+    int64_t sent_at, echo; /* `echo`: `sent_at` of the packet that this answers, or 0 */
     struct sv_event arrival;
 };
 /* Returns when the packet arrives, at least `not_before`; just that if it is lost. */
