@@ -1,0 +1,2 @@
+timeline:
+  - {at: 10s, store: crash, for: 1s}

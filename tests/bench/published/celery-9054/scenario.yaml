@@ -1,0 +1,16 @@
+version: 1
+duration: 60s
+cluster:
+  process: command
+  nodes: [worker]
+  config:
+    time: virtual
+    run: [python3, celery_worker.py]
+    restart_after: 1s
+    events: {done: task done}
+  script: |
+    local last = 0
+    eventually("tasks_resume", function(e)
+      if e.event == "done" then last = e.at end
+      return e.event == "end" and e.at - last < 10000, "no task ran in the last 10 s"
+    end)
