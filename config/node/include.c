@@ -65,23 +65,24 @@ struct open_file {
 static const struct muster_doc *read_file(struct muster_reading *r, const char *path,
                                           struct muster_mark from, const struct open_file *outer);
 
-static const struct muster_doc *add_file(struct muster_reading *r, const struct muster_doc *name,
-                                         const struct muster_doc *so_far,
-                                         const struct open_file *file)
+/* Merge the named file into `*base`. Returns false if it could not be read. */
+static bool add_file(struct muster_reading *r, const struct muster_doc *name,
+                     const struct muster_doc **base, const struct open_file *file)
 {
     if (muster_doc_expect(name, MUSTER_NODE_SCALAR, "the name of a file", r->d) != 0)
-        return so_far;
+        return false;
     size_t size = strlen(name->text), suffix = r->suffix ? strlen(r->suffix) : 0;
     if (size < suffix || (suffix > 0 && strcmp(name->text + size - suffix, r->suffix) != 0)) {
-        muster_refuse(r->d, name->mark, "'%.60s' is no fragment; included files are named *%s",
+        muster_refuse(r->d, name->mark,
+                      "cannot include '%.60s'; move the shared keys to a file named *%s",
                       name->text, r->suffix);
-        return so_far;
+        return false;
     }
     const struct muster_doc *more =
         read_file(r, muster_path_beside(r->memory, file->path, name->text), name->mark, file);
-    return so_far && more ? muster_doc_merge(so_far, more, r->appended, r->memory, r->d)
-           : more         ? more
-                          : so_far;
+    if (more)
+        *base = *base ? muster_doc_merge(*base, more, r->appended, r->memory, r->d) : more;
+    return more != NULL;
 }
 
 /* Merge a mapping with the files that it includes. Its own keys win. */
@@ -89,12 +90,16 @@ static const struct muster_doc *add_files(struct muster_reading *r, const struct
                                           const struct open_file *file)
 {
     const struct muster_doc *include = muster_field_value(root, "include"), *base = NULL;
+    bool is_whole = true;
     if (include && include->kind == MUSTER_NODE_SCALAR)
-        base = add_file(r, include, NULL, file);
+        is_whole = add_file(r, include, &base, file);
     else if (include &&
              muster_doc_expect(include, MUSTER_NODE_SEQUENCE, "a list of files", r->d) == 0)
         for (const struct muster_doc *name = include->first; name; name = name->next)
-            base = add_file(r, name, base, file);
+            is_whole &= add_file(r, name, &base, file);
+    /* Checking part of a scenario would bury the cause under unknown nodes and missing keys. */
+    if (!is_whole && r->suffix && !r->raw)
+        return NULL;
     return base ? muster_doc_merge(base, root, r->appended, r->memory, r->d) : root;
 }
 
