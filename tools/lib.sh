@@ -14,7 +14,7 @@ esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev dpkg-dev"
 # shellcheck disable=SC2034
 TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark libraft-dev \
 openssl systemd logrotate strace g++ cmake mandoc doxygen \
-python3-yaml python3-jsonschema python3-redis libfaketime"
+python3-yaml python3-jsonschema python3-pytest python3-redis libfaketime"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034

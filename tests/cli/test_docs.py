@@ -9,7 +9,7 @@ import subprocess
 import tempfile
 import unittest
 
-from common import PROGRAMS
+from common import PROGRAMS, Case
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
@@ -101,6 +101,31 @@ class Transcripts(unittest.TestCase):
     def test_lua_guide_shows_the_example_files(self):
         for name in ("lock.lua", "lock.yaml"):
             self.assertIn(read("examples/lock", name), read("docs/testing/lua-models.md"))
+
+
+class OtherTestRunners(Case):
+    def follow(self, language, name, *command):
+        """The recipe passes, and then fails with muster's report once a scenario does."""
+        page = read("docs/testing/ci.md")
+        self.write(name, re.search(rf"^```{language}\n(.*?)^```", page, re.M | re.S)[1])
+        self.write("scenarios/base.inc.yaml", "duration: 30s\n")
+        path = os.path.dirname(PROGRAMS["muster"]) + os.pathsep + os.environ["PATH"]
+        for leader, fails in (("any", False), ("none", True)):
+            self.write(f"scenarios/{leader}.yaml", "version: 1\ninclude: base.inc.yaml\n"
+                       f"expect: [{{at: 29s, leader: {leader}}}]\n")
+            done = subprocess.run(command, cwd=self.dir, env={**os.environ, "PATH": path},
+                                  capture_output=True, text=True, timeout=120, check=False)
+            self.assertEqual(done.returncode != 0, fails, done.stdout + done.stderr)
+            self.assertIn("1 passed", done.stdout)
+            self.assertEqual("FAILED  none" in done.stdout, fails)
+
+    @unittest.skipUnless(shutil.which("pytest-3"), "needs python3-pytest")
+    def test_pytest(self):
+        self.follow("python", "test_scenarios.py", "pytest-3")
+
+    @unittest.skipUnless(shutil.which("npm"), "needs npm")
+    def test_npm(self):
+        self.follow("json", "package.json", "npm", "test", "--no-update-notifier")
 
 
 def source_files():
