@@ -60,19 +60,41 @@ static void add_events(const char **names, const struct muster_doc *events,
     }
 }
 
-/* A group can wait only for earlier ones, which rules out cycles. */
+/* The index of the group with this name, or group_count. */
+static uint32_t group_named(const struct muster_scenario *s, const struct muster_doc *name)
+{
+    uint32_t g = 0;
+    while (g < s->group_count && (!name->text || strcmp(s->groups[g].name, name->text) != 0))
+        g++;
+    return g;
+}
+
+/* Mark group `g` and all that it waits for, directly or not. */
+static void mark_awaited(const struct muster_scenario *s, uint32_t g, bool *awaited)
+{
+    if (g == s->group_count || awaited[g])
+        return;
+    awaited[g] = true;
+    const struct muster_doc *after = muster_service_config_at(s, s->config_count + g)->after;
+    for (const struct muster_doc *name = after ? after->first : NULL; name; name = name->next)
+        mark_awaited(s, group_named(s, name), awaited);
+}
+
+/* `own` is the group that waits, or group_count for a config. */
 static void check_after(const struct muster_scenario *s, const struct muster_doc *after,
-                        uint32_t groups, struct muster_diagnostics *d)
+                        uint32_t own, struct muster_memory *memory, struct muster_diagnostics *d)
 {
     for (const struct muster_doc *name = after ? after->first : NULL; name; name = name->next) {
-        uint32_t g = 0;
         if (muster_doc_expect(name, MUSTER_NODE_SCALAR, "the name of a group", d) != 0)
             continue;
-        while (g < groups && strcmp(s->groups[g].name, name->text) != 0)
-            g++;
-        if (g == groups)
-            muster_refuse(d, name->mark, "'%.60s' is not %s group", name->text,
-                          groups < s->group_count ? "an earlier" : "a");
+        bool *awaited = muster_memory_take(memory, (s->group_count + 1) * sizeof *awaited);
+        const uint32_t g = group_named(s, name);
+        mark_awaited(s, g, awaited);
+        if (g == s->group_count)
+            muster_refuse(d, name->mark, "'%.60s' is not a group", name->text);
+        else if (awaited[own])
+            muster_refuse(d, name->mark, "'after' forms a cycle: group '%s' would wait for itself",
+                          s->groups[own].name);
     }
 }
 
@@ -113,7 +135,7 @@ void muster_service_configure(struct muster_scenario *s, const struct muster_doc
         const struct muster_service_config *c = muster_service_config_at(s, i);
         const bool is_group = i >= s->config_count;
         add_events(names, c->events, d);
-        check_after(s, c->after, is_group ? i - s->config_count : s->group_count, d);
+        check_after(s, c->after, is_group ? i - s->config_count : s->group_count, memory, d);
         with_term += c->leads.term > 0;
         without_term += c->leads.term == 0 && muster_service_can_lead(c);
         if (is_group || !config || d->errors > 0)
