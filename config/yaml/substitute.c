@@ -23,7 +23,9 @@ static const char *look_up(const char *name, size_t size, const char *fallback,
     const struct muster_doc *value = env ? muster_doc_get(env, key) : NULL;
     if (value && value->kind == MUSTER_NODE_SCALAR)
         return value->text;
-    if (!fallback)
+    if (!fallback && strpbrk(key, "#%/[@*!^,"))
+        muster_refuse(d, mark, "variable '%s' has no value; write $${ to leave it to a shell", key);
+    else if (!fallback)
         muster_refuse(d, mark, "variable '%s' has no value; set it or write ${%s:default}", key,
                       key);
     return fallback;
