@@ -142,13 +142,28 @@ class Commands(VirtualCase):
                 ("built-in event", {"config": {"events": {"crash": "x"}}}),
                 ("capture group", {"config": {"leads": {"output": "x", "term": 1}}}),
                 ("already a node", {"cluster": {"groups": {"n": {**group, "nodes": 1}}}}),
-                ("an earlier group", {"cluster": {"groups": {"a": {**group, "after": ["a"]}}}}),
+                ("a cycle", {"cluster": {"groups": {"a": {**group, "after": ["a"]}}}}),
+                ("a cycle", {"cluster": {"groups": {"a": {**group, "after": ["b"]},
+                                                    "b": {**group, "after": ["a"]}}}}),
+                ("not a group", {"cluster": {"groups": {"a": {**group, "after": ["b"]}}}}),
+                ("write $${ ", {"config": {"run": ["sh", "-c", "echo ${MUSTER_NODE#n}"]}}),
                 ("needs 'run'", {"cluster": {"groups": {"a": {}}}})):
             self.write("idle", **keys)
             self.assertIn(message, self.play(65))
 
 
 class Nodes(VirtualCase):
+    def test_a_group_can_wait_for_a_later_one(self):
+        group = {"run": ["bash", "member.sh"], "ready": {"output": "."}}
+        self.assertEqual(
+            self.lines('sleep 1; echo "$MUSTER_NODE"',
+                       cluster={"groups": {"a": {**group, "after": ["b"]}, "b": group}}),
+            [(1, "b"), (2, "a"), (3, "n1")])
+
+    def test_the_warning_about_an_unsupported_option_is_whole(self):
+        self.write("perl -e 'socket S, 2, 1, 0; getsockopt S, 6, 999'; idle")
+        self.assertIn("option 999 is not supported in virtual time; `muster run -v`", self.play(0))
+
     def test_state_survives_unless_the_disk_is_lost(self):
         self.assertEqual(
             self.lines('printf x >>"$MUSTER_STATE/f"; echo "$(<"$MUSTER_STATE/f")"',

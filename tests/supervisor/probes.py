@@ -96,6 +96,17 @@ def probe_tcp():
     show(never_accepted.recv, 1)
 
 
+def probe_tcp_info():
+    a, b = connection()
+    show(a.getsockopt, socket.SOL_TCP, socket.TCP_INFO, 1)
+    a.shutdown(socket.SHUT_WR)
+    b.recv(1)
+    b.send(b'acknowledges the FIN')
+    a.recv(99)
+    for each in (a, b, socket.socket(), socket.create_server(('127.0.0.1', 0))):
+        show(each.getsockopt, socket.SOL_TCP, socket.TCP_INFO, 1)
+
+
 def probe_socket_options():
     a, _ = connection()
     for option in (socket.SO_TYPE, socket.SO_DOMAIN, socket.SO_PROTOCOL, socket.SO_KEEPALIVE):
@@ -282,6 +293,19 @@ def probe_signals():
     signal.raise_signal(usr1)
     print(sorted(signal.pthread_sigmask(signal.SIG_SETMASK, ())))
     print(status(child(os.abort)) & 127, status(child(lambda: ctypes.string_at(8))) & 127)
+
+
+def probe_process_files():
+    before = time.clock_gettime(time.CLOCK_BOOTTIME)
+    pid = child(signal.pause)
+    started = int(open(f'/proc/{pid}/stat').read().split()[21]) / os.sysconf('SC_CLK_TCK')
+    print(before - 0.02 <= started <= time.clock_gettime(time.CLOCK_BOOTTIME))
+    print(open(f'/proc/{pid}/cmdline').read() == open('/proc/self/cmdline').read())
+    os.kill(pid, signal.SIGKILL)
+    os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT)
+    show(open(f'/proc/{pid}/cmdline').read)
+    status(pid)
+    show(os.stat, f'/proc/{pid}')
 
 
 def probe_processes():

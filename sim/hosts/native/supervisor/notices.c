@@ -34,7 +34,7 @@ static const char *call_name(const struct sv_thread *t)
 long sv_unsupported(const struct sv_thread *t, const char *feature, int error)
 {
     sv_warn(t->node,
-            sv_format("system call %s%s%s is not supported in virtual time and failed with '%s'; "
+            sv_format("system call %s%s%s is not supported in virtual time; it failed with '%s'; "
                       "if the program needs it, turn that feature off or use 'time: real'",
                       call_name(t), feature ? " with " : "", feature ? feature : "",
                       strerror(error)));

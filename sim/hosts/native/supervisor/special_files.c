@@ -158,8 +158,10 @@ static void write_stat_of(FILE *out, const struct sv_process *p)
             : p->is_stopped ? 'T'
                             : 'R',
             sv_parent_id(p), p->group, p->session);
-    for (int field = 7; field <= 52; field++)
-        fputs(field == 24 ? " 4096" : " 0", out); /* resident pages */
+    /* The start time in clock ticks, and the resident pages. */
+    const int64_t fields[53] = {[22] = p->started_at / (10 * MILLISECOND), [24] = 4096};
+    for (size_t i = 7; i < COUNT(fields); i++)
+        fprintf(out, " %ld", fields[i]);
     fputc('\n', out);
 }
 
@@ -175,28 +177,57 @@ static void write_auxiliary_vector(FILE *out, struct sv_thread *t)
         fwrite(entry, sizeof entry, 1, out);
 }
 
+static bool copy_file(FILE *out, const char *path)
+{
+    char block[PAGE_BYTES];
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+    for (ssize_t size; (size = read(fd, block, sizeof block)) > 0;)
+        fwrite(block, 1, size, out);
+    close(fd);
+    return true;
+}
+
+static void write_command_line_of(FILE *out, const struct sv_process *p)
+{
+    if (!p->has_ended)
+        copy_file(out, sv_format("/proc/%d/cmdline", p->real_pid));
+}
+
 static int remove_entry(const char *path, const struct stat *real, int kind, struct FTW *place)
 {
     (void)kind;
-    if (place->level == 0) /* a program may have it open */
+    if (path[place->base] == '.') /* the top directory, which a program may have open */
         return 0;
     sv_inode_forget(real);
     return remove(path);
 }
 
-const char *sv_process_directory(const struct sv_thread *t)
+static void save_process_file(const struct sv_thread *t, const char *path,
+                              void (*write)(FILE *, const struct sv_process *),
+                              const struct sv_process *p)
+{
+    FILE *out = fopen(path, "we");
+    if (out)
+        write(out, p);
+    if (!out || fclose(out) != 0)
+        sv_fail(t, sv_format("cannot write '%s': %s", path, strerror(errno)));
+}
+
+const char *sv_process_directory(const struct sv_thread *t, pid_t id)
 {
     const char *directory = sv_format("%s/.proc-%d", sv.directory, t->node->index);
     const struct sv_process *p;
     mkdir(directory, 0700);
-    nftw(directory, remove_entry, 2, FTW_DEPTH | FTW_PHYS);
+    nftw(id ? sv_format("%s/%d", directory, id) : directory, remove_entry, 2, FTW_DEPTH | FTW_PHYS);
     TAILQ_FOREACH (p, &t->node->processes, in_node) {
-        mkdir(sv_format("%s/%d", directory, p->id), 0700);
-        FILE *out = fopen(sv_format("%s/%d/stat", directory, p->id), "we");
-        if (out)
-            write_stat_of(out, p);
-        if (!out || fclose(out) != 0)
-            sv_fail(t, sv_format("cannot write in '%s': %s", directory, strerror(errno)));
+        if (id && p->id != id)
+            continue;
+        const char *own = sv_format("%s/%d", directory, p->id);
+        mkdir(own, 0700);
+        save_process_file(t, sv_format("%s/stat", own), write_stat_of, p);
+        save_process_file(t, sv_format("%s/cmdline", own), write_command_line_of, p);
     }
     return directory;
 }
@@ -228,14 +259,8 @@ static void write_ipv6_addresses(FILE *out, struct sv_thread *t)
 static void write_padded_cache(FILE *out, struct sv_thread *t)
 {
     (void)t;
-    char block[PAGE_BYTES];
-    const int fd = open("/etc/ld.so.cache", O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return;
-    for (ssize_t size; (size = read(fd, block, sizeof block)) > 0;)
-        fwrite(block, 1, size, out);
-    close(fd);
-    if (fseek(out, ftell(out) | (CACHE_PADDING - 1), SEEK_SET) == 0)
+    if (copy_file(out, "/etc/ld.so.cache") &&
+        fseek(out, ftell(out) | (CACHE_PADDING - 1), SEEK_SET) == 0)
         putc(0, out);
 }
 
@@ -301,7 +326,7 @@ long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags)
     const int fd = sv_descriptor_named(path);
     struct sv_file *f = sv_file_of(t, fd);
     if (strcmp(path, "/proc") == 0 || strcmp(path, "/proc/") == 0)
-        return KERNEL(t, open, sv_share_path(0, sv_process_directory(t)), flags);
+        return KERNEL(t, open, sv_share_path(0, sv_process_directory(t, 0)), flags);
     if (f && f->type == &sv_pipe_type)
         return sv_pipe_reopen(t, f, flags);
     if (f)

@@ -97,6 +97,7 @@ struct sv_process {
     bool has_stubs;  /* STUBS_ADDRESS is mapped */
     bool has_status; /* for wait() */
     int status, parent_death_signal;
+    int64_t started_at;        /* by the node's monotonic clock */
     uint64_t auxiliary_vector; /* its address */
     struct sv_thread *vforked_by;
     struct {
@@ -423,8 +424,9 @@ void sv_file_changed(struct sv_file *f, unsigned events);
 void sv_file_unwatch(struct sv_file *f);
 struct sv_file *sv_output_new(const struct sv_process *p, enum muster_supervisor_stream stream);
 bool sv_is_channel(const struct sv_file *f); /* accepts null */
-/* Update a directory with PID/stat for each process of the node, and return its path. */
-const char *sv_process_directory(const struct sv_thread *t);
+/* Update PID/stat and PID/cmdline in the node's stand-in for /proc, and return its path. `id` is
+ * the process to update, or 0 for all. */
+const char *sv_process_directory(const struct sv_thread *t, pid_t id);
 /* Open a path that the supervisor makes up or hides. NATIVE for any other. */
 long sv_open_special(struct sv_thread *t, const char *path, uint64_t flags);
 

@@ -46,7 +46,7 @@ static const char *redirect(const struct sv_thread *t, const char *path)
     if (below(path, "/proc") && (rest = below(path, sv_format("/proc/%d", t->process->id))))
         return sv_format("/proc/self%s", rest[0] ? rest : "/");
     if ((rest = below(path, "/proc")) && rest[0] && isdigit((unsigned char)rest[1]))
-        return sv_format("%s%s", sv_process_directory(t), rest);
+        return sv_format("%s%s", sv_process_directory(t, (pid_t)strtol(rest + 1, NULL, 10)), rest);
     if (strcmp(path, MUSTER_SUPERVISOR_CHANNEL) == 0) {
         mknod(sv.channel, S_IFREG | 0600, 0);
         return sv.channel;

@@ -72,6 +72,7 @@ struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, p
     p->parent = parent;
     p->real_pid = p->real_group = real_pid;
     p->id = p->group = p->session = n->next_id;
+    p->started_at = sv_read_clock(n, CLOCK_MONOTONIC);
     TAILQ_INIT(&p->signals);
     TAILQ_INSERT_TAIL(&n->processes, p, in_node);
     if (parent) {

@@ -111,7 +111,22 @@ static int int_option(const struct sv_thread *t, struct sv_socket *s, int name)
 
 static long reply(const struct sv_thread *t, const void *value, socklen_t size)
 {
-    return sv_poke_sized(t, t->arg[3], t->arg[4], value, size);
+    socklen_t room; /* unlike an address, a truncated option reports the truncated size */
+    PEEK(t, t->arg[4], room);
+    return sv_poke_sized(t, t->arg[3], t->arg[4], value, MIN(size, room));
+}
+
+static uint8_t tcp_state(const struct sv_socket *s)
+{
+    if (s->state != CONNECTED)
+        return s->state == LISTENING    ? TCP_LISTEN
+               : s->state == CONNECTING ? TCP_SYN_SENT
+                                        : TCP_CLOSE;
+    if (!s->output_ended)
+        return s->input_ended ? TCP_CLOSE_WAIT : TCP_ESTABLISHED;
+    if (s->tcp.acknowledged < s->tcp.end)
+        return s->input_ended ? TCP_LAST_ACK : TCP_FIN_WAIT1;
+    return s->input_ended ? TCP_CLOSE : TCP_FIN_WAIT2;
 }
 
 static long call_getsockopt(struct sv_thread *t)
@@ -126,6 +141,11 @@ static long call_getsockopt(struct sv_thread *t)
         return reply(t, &s->options.linger, sizeof s->options.linger);
     if (name == SO_PEERCRED)
         return reply(t, &(struct ucred){s->peer_creator, sv.uid, sv.gid}, sizeof(struct ucred));
+    if ((int)t->arg[1] == SOL_TCP && (int)t->arg[2] == TCP_INFO && s->protocol == &sv_tcp) {
+        /* The state is the first field. The statistics are not modeled. */
+        const uint8_t info[sizeof(struct tcp_info)] = {tcp_state(s)};
+        return reply(t, info, sizeof info);
+    }
     return reply(t, &(int){int_option(t, s, name)}, sizeof(int));
 }
 
