@@ -17,8 +17,8 @@
  *                                       it is demoted it answers READONLY
  *   BUSY UNKILLABLE              no     the primary runs a script
  *   NOAUTH WRONGPASS NOPERM      no     the config or the ACL is wrong, for every server
- *   MOVED ASK CROSSSLOT          no     a Redis Cluster: the address itself is wrong
- *   CLUSTERDOWN TRYAGAIN         no     likewise
+ *   MOVED ASK TRYAGAIN           no     a Redis Cluster: live/store_cluster.h follows redirects,
+ *   CLUSTERDOWN                         retries and changes nodes by itself
  *   every other                  no     the command is at fault
  *
  * The second try may begin at once. Each later one begins at most 100, 200, 400, 800 ms, then 1 s

@@ -23,6 +23,8 @@ static size_t offset_of(struct muster_bytes in, const char *text)
 
 static const struct known_error *find_error(struct muster_bytes error)
 {
+    static const char redirect_advice[] =
+        "connect to Redis Cluster by TCP, without Sentinel, and let its nodes announce addresses";
     static const struct known_error known[] = {
         {"NOSCRIPT", MUSTER_REACTION_LOAD_SCRIPT, false, ""},
         {"LOADING", MUSTER_REACTION_RETRY, true, "wait until Redis has read its data"},
@@ -48,11 +50,10 @@ static const struct known_error *find_error(struct muster_bytes error)
         {"WRONGTYPE", MUSTER_REACTION_OPERATOR, false,
          "find the program that writes to muster's keys"},
         {"CLUSTERDOWN", MUSTER_REACTION_RETRY, true, "mend the Redis Cluster"},
-        {"MOVED", MUSTER_REACTION_OPERATOR, false,
-         "name the node of the Redis Cluster that has muster's keys"},
-        {"ASK", MUSTER_REACTION_OPERATOR, false,
-         "name the node of the Redis Cluster that has muster's keys"},
-        {"CROSSSLOT", MUSTER_REACTION_OPERATOR, false, "use a Redis that is no Redis Cluster"},
+        {"MOVED", MUSTER_REACTION_OPERATOR, false, redirect_advice},
+        {"ASK", MUSTER_REACTION_OPERATOR, false, redirect_advice},
+        {"CROSSSLOT", MUSTER_REACTION_OPERATOR, false,
+         "Redis Cluster needs all keys in one slot: use the native protocol"},
     };
     struct muster_bytes rest = muster_reply_error_cause(error);
     struct muster_bytes word = muster_text_token(&rest);

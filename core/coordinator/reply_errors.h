@@ -8,7 +8,8 @@
  *   MISCONF OOM                           Redis takes no writes until somebody repairs it
  *   NOAUTH WRONGPASS NOPERM               the config or the ACL is wrong
  *   WRONGTYPE                             another program writes to our keys
- *   MOVED ASK CROSSSLOT                   this is a Redis Cluster: the config names the wrong node
+ *   MOVED ASK                             a redirect that live/store_cluster.h could not follow
+ *   CROSSSLOT                             a Redis Cluster, with keys that share no hash tag
  *   every other                           retry at the usual pace
  *
  * Redis did not execute a command that it answers with an error. That is also true of our scripts,
