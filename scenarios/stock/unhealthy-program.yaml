@@ -9,7 +9,6 @@ cluster:
   process: muster
   nodes: ${NODES:3}
   config:
-    authority: store
     lease_ttl: 4s
     heartbeat_every: 800ms
     vote_ttl: 4800ms
@@ -26,4 +25,5 @@ fuzz:
   length: 100ms..20s
   faults: [health, program, crash, stop, pause, partition, clock_drift, store_flushall, store_lose_reply, disk_read_only, step_down, switchover]
   often: [health]
+  config: {authority: [voters, store]}
 eventually: [leader_returns, members_listed, leadership_stable]

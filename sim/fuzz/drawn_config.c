@@ -48,6 +48,22 @@ static void replace_cluster(struct muster_plan *p, const struct muster_doc *clus
         memcpy(p->head, head, t.length + 1);
 }
 
+/* The config decides which assumptions a plan drops, and which faults it must not have. */
+static void follow_config(struct muster_plan *p, const struct muster_plan_frame *f,
+                          const struct muster_scenario *sampled)
+{
+    const struct muster_fuzz_profile profile = plan_profile(sampled);
+    const uint64_t was_allowed = p->allowed;
+    p->assumptions |= p->dropped & sampled->assumptions & ~muster_scenario_breaks(sampled);
+    p->dropped = profile.dropped;
+    p->assumptions &= ~p->dropped | p->upheld;
+    plan_limit_faults(p, f, &profile);
+    const uint64_t banned = plan_excluded(&profile) | (was_allowed & ~p->allowed);
+    for (uint32_t i = p->count; i-- > 0;)
+        if (!p->entry[i].pinned && (banned >> p->entry[i].fault & 1))
+            plan_remove_entries(p, i, i + 1);
+}
+
 void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r)
 {
     struct muster_memory m = {0};
@@ -66,5 +82,7 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
     } else {
         replace_cluster(p, cluster);
     }
+    if (f->system->fuzz_profile)
+        follow_config(p, f, muster_scenario_chosen(f->scenario, value, &m));
     muster_memory_free(&m);
 }

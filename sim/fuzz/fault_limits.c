@@ -2,6 +2,8 @@
 /* Which faults make sense in a cluster, and how long it must stay quiet after the last one. */
 #include "sim/fuzz/plan_inside.h"
 
+#include "sim/scenario/config_choices.h"
+
 uint64_t plan_breaking(uint32_t assumptions)
 {
     uint64_t set = 0;
@@ -52,6 +54,33 @@ struct muster_fuzz_profile plan_profile(const struct muster_scenario *s)
     return profile;
 }
 
+void plan_limit_faults(struct muster_plan *p, const struct muster_plan_frame *f,
+                       const struct muster_fuzz_profile *sampled)
+{
+    const struct muster_fuzz_profile base = plan_profile(f->scenario);
+    const uint64_t regained = plan_excluded(&base) & f->bounds.faults & sampled->faults;
+    const uint32_t kept = plan_has_own_surroundings(f) ? p->assumptions : f->scenario->assumptions;
+    p->possible = (f->base->possible | regained) & ~plan_excluded(sampled);
+    p->allowed = p->possible & ~plan_breaking(kept);
+}
+
+/* Add what the system excludes for some of the values under `fuzz: {config: …}`. */
+static void add_sampled_exclusions(const struct muster_scenario *s,
+                                   struct muster_excluded_faults *excluded)
+{
+    bool more = s->fuzz.choice_count > 0 && muster_system_of(s)->fuzz_profile;
+    for (uint64_t round = 0; more; round++) {
+        struct muster_memory m = {0};
+        uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
+        more = muster_config_round(&s->fuzz, round, value);
+        const struct muster_fuzz_profile one = plan_profile(muster_scenario_chosen(s, value, &m));
+        for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
+            if (excluded[i].faults == 0)
+                excluded[i] = one.excluded[i];
+        muster_memory_free(&m);
+    }
+}
+
 void muster_plan_left_out(const struct muster_scenario *s,
                           struct muster_excluded_faults ret[MUSTER_PLAN_REASONS])
 {
@@ -59,6 +88,7 @@ void muster_plan_left_out(const struct muster_scenario *s,
     const uint64_t drawable = MUSTER_FAULTS_ALL & ~plan_senseless(1, true);
     const uint64_t breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
     memcpy(ret, profile.excluded, sizeof profile.excluded);
+    add_sampled_exclusions(s, ret);
     ret += MUSTER_PLAN_EXCLUDED_MAX;
     ret[0] = (struct muster_excluded_faults){
         profile.faults & s->fuzz.faults & breaking,

@@ -211,6 +211,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->targets = s->target_count;
     p->assumptions = s->assumptions;
     p->upheld = read_upheld(s);
+    p->dropped = profile.dropped;
     p->drift_ppm = f->system->max_drift_ppm ? f->system->max_drift_ppm(s->config) : 500;
     p->pace = profile.pace;
     p->deadline = profile.deadline;
@@ -218,6 +219,8 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
     if (!plan_has_own_surroundings(f))
         p->allowed = f->base->allowed;
+    if (f->base && f->bounds.choice_count > 0)
+        plan_limit_faults(p, f, &profile);
     p->notes = (f->adapts ? f->scenario : s)->process->note_names;
     if (f->adapts && !p->notes)
         p->notes = no_notes;

@@ -76,6 +76,7 @@ struct muster_plan {
     uint32_t voters, replicas, targets;
     uint32_t assumptions;     /* the assumptions (MUSTER_ASSUME_*) that hold … */
     uint32_t upheld;          /* … and those that the scenario declares as true */
+    uint32_t dropped;         /* those that the fuzz profile drops for this config */
     uint32_t drift_ppm;       /* the largest drift that the assumption allows */
     muster_dur pace;          /* renew_every, or a 30th of the duration: the scale of all times */
     muster_dur deadline;      /* renew_deadline */

@@ -184,6 +184,9 @@ uint64_t plan_breaking(uint32_t assumptions);
 struct muster_fuzz_profile plan_profile(const struct muster_scenario *s);
 /* All faults that a profile excludes with a reason. */
 uint64_t plan_excluded(const struct muster_fuzz_profile *profile);
+/* Set p->possible and p->allowed by the profile of the plan's sampled config. */
+void plan_limit_faults(struct muster_plan *p, const struct muster_plan_frame *f,
+                       const struct muster_fuzz_profile *sampled);
 
 /* ---- registered in sim/builtin ---- */
 

@@ -46,6 +46,39 @@ const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b
     return given ? muster_doc_merge(given, drawn, NULL, m, unheard) : drawn;
 }
 
+bool muster_config_round(const struct muster_fuzz_bounds *b, uint64_t round, uint64_t *value)
+{
+    bool more = false;
+    for (uint32_t i = 0; i < b->choice_count; i++) {
+        const struct muster_fuzz_choice *c = &b->choices[i];
+        const bool is_list = c->node->kind == MUSTER_NODE_SEQUENCE;
+        value[i] = round == 0 ? c->low : is_list && round < c->high ? round : c->high;
+        more = more || value[i] < c->high;
+    }
+    return more;
+}
+
+const struct muster_scenario *muster_scenario_chosen(const struct muster_scenario *s,
+                                                     const uint64_t *value, struct muster_memory *m)
+{
+    const struct muster_doc *cluster = muster_doc_get(s->root, "cluster");
+    const struct muster_doc *first = muster_config_chosen(&s->fuzz, cluster, value, m);
+    const struct muster_doc *others = muster_field_value(cluster, "configs");
+    struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
+    struct muster_scenario *copy = muster_memory_take(m, sizeof *copy);
+    *copy = *s;
+    for (uint32_t i = 0; i < s->config_count; i++) {
+        const struct muster_doc *over = i ? muster_field_value(others, s->config_names[i]) : NULL;
+        const struct muster_doc *doc =
+            over ? muster_doc_merge(first, over, NULL, m, unheard) : first;
+        void *config = muster_memory_take(m, s->process->config_size + 1);
+        if (s->process->config_load(config, doc, unheard) == 0)
+            copy->configs[i] = config;
+    }
+    copy->config = copy->configs[0];
+    return copy;
+}
+
 /* ---- reading ---- */
 
 static void load_range(struct loader *l, const struct muster_doc *node,
@@ -86,21 +119,14 @@ static void find_choices(struct loader *l, const struct muster_doc *mapping,
     }
 }
 
-/* Let the process load the config with the first value of every choice, then with the second, and
- * so on. A range has two: its ends. False if there is no further round. */
+/* Let the process load the config of a round. False if there is no further round. */
 static bool try_round(struct loader *l, const struct muster_doc *cluster, uint64_t round)
 {
     const struct muster_fuzz_bounds *b = &l->s->fuzz;
     const struct muster_process *process = l->s->process;
     const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
     uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
-    bool more = false;
-    for (uint32_t i = 0; i < b->choice_count; i++) {
-        const struct muster_fuzz_choice *c = &b->choices[i];
-        const bool is_list = c->node->kind == MUSTER_NODE_SEQUENCE;
-        value[i] = round == 0 ? c->low : is_list && round < c->high ? round : c->high;
-        more = more || value[i] < c->high;
-    }
+    const bool more = muster_config_round(b, round, value);
     const struct muster_doc *config = muster_config_chosen(b, cluster, value, &l->memory);
     if (muster_system_of(l->s)->config_includes)
         config = muster_config_include(config, &reading);

@@ -21,4 +21,14 @@ const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b
                                               const struct muster_doc *cluster,
                                               const uint64_t *value, struct muster_memory *m);
 
+/* A shallow copy of a scenario, whose configs have the drawn keys. A config that the process
+ * refuses stays as it was; running the input reports that. The result lives in *m. */
+const struct muster_scenario *muster_scenario_chosen(const struct muster_scenario *s,
+                                                     const uint64_t *value,
+                                                     struct muster_memory *m);
+
+/* Fill `value` with the first value of every choice in round 0, the second in round 1, and so on. A
+ * range has two: its ends. False if there is no further round. */
+bool muster_config_round(const struct muster_fuzz_bounds *b, uint64_t round, uint64_t *value);
+
 #endif

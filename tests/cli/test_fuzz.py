@@ -53,6 +53,23 @@ class Fuzz(Case):
         self.assertRegex(said, r"two leaves out .*twin.* \(they break an assumption")
         self.assertNotIn("store_evict", said)
 
+    def test_assumptions_and_faults_follow_the_sampled_config(self):
+        for base in "voters", "store":
+            self.write("both.yaml", f"""version: 1
+name: both
+duration: 60s
+cluster: {{nodes: 3, config: {{authority: {base}, lease_ttl: 6s, heartbeat_every: 1s}}}}
+fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters, store]}}}}
+""")
+            for seeds in "1..150", "151..300":  # the second campaign mutates stored inputs
+                said = self.run_("fuzz", "both.yaml", "--seeds", seeds, "--corpus", base,
+                                 program="muster").stdout
+                self.assertRegex(said, r"leaves out .*store_restore.* \(under authority: store")
+            kinds = {("authority: store" in text, "consistent_store: false" in text,
+                      "store: dump" in text) for text in self.contents(base).values()}
+            self.assertEqual(kinds - {(False, False, False)},
+                             {(True, True, False), (False, False, True)})
+
     def test_a_stock_config_that_needs_more_nodes_is_refused(self):
         done = self.run_("fuzz", "--nodes", "2", "--stock", "lowered-lease", program="muster",
                          code=65)
