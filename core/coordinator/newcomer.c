@@ -71,7 +71,7 @@ void newcomer_check(struct muster_redis_coordinator *c, muster_time now, struct 
     }
     bool founds = c->cfg->bootstrap == MUSTER_BOOTSTRAP_ALL || c->lease.known > 0;
     if (l.with_this_disk >= votes_needed(c) && founds) {
-        muster_lease_form(&c->lease, c->lease.known);
+        muster_lease_form_first(&c->lease, c->settings.memory.known.leases);
         c->new_state = MUSTER_NEW_STATE_ADMITTED;
         return;
     }

@@ -44,7 +44,7 @@ static void try_bootstrap(struct muster_redis_coordinator *c, const struct muste
     assert(!v->has_leader || v->leader.pair.epoch == 0);
     if (!majority_is_present(c, v))
         return;
-    muster_lease_form(&c->lease, 0);
+    muster_lease_form_first(&c->lease, c->settings.memory.known.leases);
     c->new_state = MUSTER_NEW_STATE_FIRST;
 }
 

@@ -69,6 +69,24 @@ static void voter_state_found(struct muster_redis_coordinator *c,
                        c->found.cluster == c->replication.cluster;
 }
 
+/* Where the store is the authority, a member campaigns even if its files cannot be synced. Epochs
+ * and lease lengths only make it more careful, so they count as soon as they are read (R1, R2). */
+static void recall_leases(struct muster_redis_coordinator *c, muster_time now,
+                          struct muster_effects *out)
+{
+    struct muster_lease *l = &c->lease;
+    const struct muster_cluster_memory *memory = &c->settings.memory.known;
+    if (!l->trusts_store || !l->since_0_3)
+        return;
+    muster_lease_heard(l, now, c->replication.writing.epoch, out);
+    if (c->found_is_ours) {
+        muster_lease_heard(l, now, c->found.known, out);
+        muster_lease_presume_record(l, c->found.length);
+    }
+    if (memory->disk != 0) /* this is not the first start */
+        muster_lease_presume_record(l, memory->leases);
+}
+
 /* All files are durable: use the voter state. A state of another cluster or electorate is not this
  * voter's (R7, R8). A damaged state means that the voter has lost its promises, not that it is
  * new. */
@@ -103,6 +121,7 @@ static void restore(struct muster_redis_coordinator *c, muster_time now, struct 
 /* The disk cannot be read: go on without a vote. */
 static void go_on_without_disk(struct muster_redis_coordinator *c, struct muster_effects *out)
 {
+    muster_lease_presume_record(&c->lease, 0);
     if (c->lease.trusts_store)
         muster_lease_begin(&c->lease, NULL);
     else if (c->place->index < c->place->voters)
@@ -190,6 +209,8 @@ void redis_disk_ended(struct muster_redis_coordinator *c, const struct muster_in
         muster_durable_owns(&c->voter_file, in->tag)             ? voter_file_ended(c, in, out)
         : muster_durable_owns(&c->settings.memory.file, in->tag) ? memory_ended(c, in, out)
                                                                  : ledger_ended(c, in, out);
+    if (event == MUSTER_DURABLE_FOUND)
+        recall_leases(c, in->now, out);
     bool loading = c->life == MUSTER_LIFE_LOADING;
     if (event == MUSTER_DURABLE_SURE && muster_redis_is_sure(c))
         restore(c, in->now, out);

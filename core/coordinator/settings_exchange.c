@@ -207,11 +207,14 @@ static bool lacks_holders(const struct muster_redis_coordinator *c)
 }
 
 /* Remember the longest lease_ttl. A voter that loses its disk asks the others which lease it may
- * have backed, because the store may have forgotten it. */
+ * have backed, because the store may have forgotten it. Under the store's authority no promise
+ * records a length, so a raised lease_ttl is remembered, too: a restart may lower the own one. */
 static void remember_lease(struct muster_redis_coordinator *c, uint32_t i)
 {
     muster_dur *longest = &c->settings.memory.known.leases, its = c->settings.of[i].lease_ttl;
-    if (c->settings.known[i] && its > c->cfg->lease_ttl)
+    const bool is_raised =
+        muster_lease_guards_record(&c->lease) && c->found_is_ours && its > c->found.length;
+    if (c->settings.known[i] && (its > c->cfg->lease_ttl || is_raised))
         *longest = muster_time_max(*longest, its);
 }
 

@@ -148,7 +148,7 @@ static void put_acquire(struct muster_redis_coordinator *c, struct muster_flat_w
     put_text(w, "2");
     put_key(c, w, "leader", NULL);
     put_key(c, w, "epoch", NULL);
-    put_number(w, c->lease.known);
+    put_number(w, muster_lease_epoch_floor(&c->lease));
     struct muster_text t = muster_text_in(room, sizeof room);
     muster_text_add_hex(&t, c->lease.pair.attempt, 1);
     put_text(w, room);

@@ -42,6 +42,9 @@ void muster_lease_begin(struct muster_lease *l, const struct muster_voter_state 
 /* Have a first or new state written, which promises nothing up to `floor`. It counts once it is
  * durable and restored. Only of a voter that is not fit and writes nothing. */
 void muster_lease_form(struct muster_lease *l, uint64_t floor);
+/* The same for a voter that has never had a vote, with the known epoch as the floor. stated: the
+ * longest lease_ttl that another voter has published; may be 0. */
+void muster_lease_form_first(struct muster_lease *l, muster_dur stated);
 /* Have the state of the electorate before (MUSTER_VOTER_STATE_BEFORE) written as one of this
  * electorate, with the promise in it. It counts once it is durable and restored. */
 void muster_lease_adopt(struct muster_lease *l, const struct muster_voter_state *before);
@@ -100,6 +103,11 @@ static inline bool muster_lease_guards_record(const struct muster_lease *l)
 {
     return l->trusts_store && l->since_0_3 && l->place->voters > 1;
 }
+/* A former incarnation may have read a record with a lease of this length. If the store shows no
+ * record, wait that long, and at least the own lease_ttl. Ignored unless records are guarded. */
+void muster_lease_presume_record(struct muster_lease *l, muster_dur length);
+/* The epoch that an acquire must exceed: the known one, or the first if a record is presumed. */
+uint64_t muster_lease_epoch_floor(const struct muster_lease *l);
 /* How long the store is to keep a leader record or tombstone of this member. */
 muster_dur muster_lease_record_ttl(const struct muster_lease *l);
 /* When a guarded record counts as dead unless it is renewed; MUSTER_NEVER: no live one is known. */

@@ -67,7 +67,7 @@ struct lease_seen {
     bool is_present;           /* the last poll showed a record or a tombstone, … */
     uint64_t counter, known;   /* … this epoch counter, and this was the highest known epoch */
     muster_time missing_since; /* all polls since then showed no record, and those two numbers */
-    muster_dur length;         /* of the last record read; 0: it was released or our own */
+    muster_dur length;         /* of the last record read or presumed; 0: released, or our own */
     uint64_t released;         /* epoch of the last tombstone that was read */
     muster_time asked;         /* when the last poll was sent, … */
     muster_time written_after; /* … and the last one that showed another record; 0: none did */

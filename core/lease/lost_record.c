@@ -6,7 +6,10 @@
  * therefore outlive their lease by far, and a dead one is recognized by standing still.
  *
  * A lease can also be granted and lost between two polls, or between a poll and an acquire. The
- * epoch counter shows that: a change restarts the wait, and makes the acquire script refuse. */
+ * epoch counter shows that: a change restarts the wait, and makes the acquire script refuse.
+ *
+ * A restart may have erased what this member had read, if the disk did not take it in time. So only
+ * a member with a new, working disk takes an empty store for a new cluster. */
 #include "core/lease/lease_parts.h"
 
 #define RECORD_KEPT (86400 * MUSTER_SECOND) /* beyond its lease */
@@ -28,6 +31,18 @@ bool muster_lease_record_may_be_stale(const struct muster_lease *l)
     return l->seen.may_be_stale;
 }
 
+void muster_lease_presume_record(struct muster_lease *l, muster_dur length)
+{
+    if (muster_lease_guards_record(l) && !l->seen.is_present)
+        l->seen.length =
+            muster_time_max(l->seen.length, muster_time_max(length, l->cfg->lease_ttl));
+}
+
+uint64_t muster_lease_epoch_floor(const struct muster_lease *l)
+{
+    return l->known == 0 && l->seen.length > 0 ? 1 : l->known;
+}
+
 void lease_watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v)
 {
     struct lease_seen *s = &l->seen;
@@ -35,9 +50,9 @@ void lease_watch_loss(struct muster_lease *l, muster_time now, const struct must
         return;
     if (s->since == now) /* the record has changed */
         s->written_after = s->asked;
-    s->asked = v->asked;
-    if (s->is_present || s->counter != v->epoch || s->known != l->known)
+    if (s->asked == 0 || s->is_present || s->counter != v->epoch || s->known != l->known)
         s->missing_since = now;
+    s->asked = v->asked;
     s->is_present = v->has_leader;
     s->counter = v->epoch;
     s->known = l->known;

@@ -77,6 +77,15 @@ void muster_lease_form(struct muster_lease *l, uint64_t floor)
     l->voter.next.pause = l->pause;
 }
 
+/* others.longest includes guesses about members whose settings were missing for a moment. A voter
+ * that lost its promises must honor those. A new one has backed no lease. */
+void muster_lease_form_first(struct muster_lease *l, muster_dur stated)
+{
+    muster_lease_form(l, l->known);
+    if (l->since_0_3)
+        l->voter.next.length = muster_time_max(l->cfg->lease_ttl, stated);
+}
+
 void muster_lease_adopt(struct muster_lease *l, const struct muster_voter_state *before)
 {
     assert(!l->voter.fit && !l->voter.writes);
