@@ -8,7 +8,7 @@ seeds: 1..10
 duration: 40s
 cluster:
   nodes: 3
-  config: {lease_ttl: 3s, heartbeat_every: 600ms}
+  config: {lease_ttl: 3s, old_lease_ttl: 3s, heartbeat_every: 600ms}  # the default of 15s would hide the bug
   configs: {longer: {lease_ttl: 20s, poll_every: 1500ms}}
 assumptions: {durable_voters: true}
 timeline:
