@@ -155,7 +155,7 @@ void load_config_choices(struct loader *l, const struct muster_doc *root,
         COMPLAIN(l, config->mark, "process '%s' has no config", l->s->process->name);
     if (!muster_field_value(root, "cluster"))
         COMPLAIN(l, config->mark, "whose config? give the scenario 'cluster: {nodes: 3}'");
-    bool more = true;
+    bool more = l->s->process->config_load != NULL;
     for (uint64_t round = 0; more && l->d->errors == 0; round++)
         more = try_round(l, muster_doc_get(root, "cluster"), round);
 }
