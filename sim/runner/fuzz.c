@@ -193,8 +193,8 @@ static void add_failure(struct muster_fuzz *x, uint32_t i)
     memcpy(f->signature, signature, sizeof signature);
     memcpy(f->difference, result->difference, sizeof f->difference);
     snprintf(f->property, sizeof f->property, "%s", result->property);
-    if (f->tried)
-        x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, f));
+    const int error = f->tried ? muster_fuzz_save_draft(x, f) : muster_fuzz_set_aside(x, f);
+    x->code = muster_report_graver(x->code, error);
 }
 
 /* Shrink the findings of the round, in the order of the inputs. */
@@ -207,7 +207,7 @@ static void shrink_findings(struct muster_fuzz *x)
             x->progress(x, f);
         if (f->tried)
             x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
-        else
+        else if (f->path[0])
             x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
         if (f->same) {
             x->findings[f->same - 1].count += f->count;

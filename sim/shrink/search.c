@@ -162,7 +162,10 @@ static bool fails_without_faults(struct search *s, const struct candidate *c)
     struct muster_shrink_try try = c->try;
     try.text = muster_document_write(root, &style, &m, &try.size);
     bool fails =
+        hash_of(&try) != s->passed_without_faults &&
         ops->run(ops->cookie, &try, 1, is_same_property, &s->goal, &o, &s->stats.runs) == 0;
+    if (!fails)
+        s->passed_without_faults = hash_of(&try);
     muster_memory_free(&m);
     return fails;
 }

@@ -47,6 +47,7 @@ struct search {
     uint32_t count; /* tries in the batch */
     struct muster_shrink_stats stats;
     bool over;
+    uint64_t passed_without_faults;        /* hash of the latest such try */
     uint64_t failed_try[FAILED_TRIES_MAX]; /* their hashes; 0: unused */
 };
 

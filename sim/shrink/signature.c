@@ -2,6 +2,9 @@
 /* Signatures of failures: see signature.h. */
 #include "sim/shrink/signature.h"
 
+#include "core/base/text.h"
+#include "sim/hosts.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -130,17 +133,35 @@ static const char *name_of(uint16_t kind, const struct muster_scenario *scenario
     return muster_event_type(kind)->name;
 }
 
+static void append_faults(const struct muster_scenario *scenario, char *line, size_t used)
+{
+    struct muster_text t = muster_text_in(line + used, MUSTER_SIGNATURE_SIZE - used);
+    uint64_t faults = 0;
+    for (uint32_t i = 0; i < scenario->entry_count; i++)
+        faults |= UINT64_C(1) << muster_fault_of(&scenario->timeline[i]);
+    for (; faults != 0; faults &= faults - 1) {
+        muster_text_add(&t, " ");
+        muster_text_add(&t, muster_fault_names[__builtin_ctzll(faults)]);
+    }
+}
+
 void muster_signature_write(const struct muster_signature *s,
                             const struct muster_scenario *scenario, const char *property,
                             const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
     char plain[MUSTER_SIGNATURE_SIZE / 2] = "";
     const char *name[MUSTER_SIGNATURE_KINDS];
-    bool told = strcmp(property, "expect") == 0 || strcmp(property, "script_runs") == 0;
+    const bool is_program = !(muster_host_of(scenario)->capabilities & MUSTER_HOST_SNAPSHOTS);
+    bool told =
+        is_program || strcmp(property, "expect") == 0 || strcmp(property, "script_runs") == 0;
     if (told)
         muster_signature_plain(text, scenario->names, plain, sizeof plain);
     size_t used = (size_t)snprintf(line, MUSTER_SIGNATURE_SIZE, "%.60s%s%s:", property,
                                    told ? " " : "", plain);
+    if (is_program) {
+        append_faults(scenario, line, used);
+        return;
+    }
     for (uint32_t i = 0; i < s->count; i++) {
         uint32_t at = i;
         for (; at > 0 && strcmp(name[at - 1], name_of(s->kind[i], scenario)) > 0; at--)

@@ -12,6 +12,9 @@
  * that matter, in alphabetical order: faults, and notes other than routine ones. It contains no
  * times, seeds, names or order, so that a bug mostly has the same signature with different seeds.
  *
+ * The last records of a real program are mostly output, whatever the cause. So its signature has
+ * the text of the verdict and the kinds of faults in the timeline.
+ *
  * Two bugs may have the same signature, and one bug may have several, so a signature only suggests
  * what to look at first. Signatures are most useful for shrunk scenarios, which have few records
  * before the failure.

@@ -83,7 +83,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
 
     def test_a_finding_is_a_scenario_that_fails_alike(self):
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
-        self.assertRegex(done.stdout, r"silence +\d+ times  .+ run found/silence-\d+\.yaml\n")
+        self.assertRegex(done.stdout, r"silence +\d+ times? +.+ run found/silence-\d+\.yaml\n")
         self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed in \d+ ways?\n")
         self.assertEqual(done.stderr, "")
         name = self.listed("found")[0]
@@ -279,7 +279,7 @@ always: [blast_radius_kept, voter_waits]
         self.write("slow.yaml", calm.replace("always: [silence]\n", ""))
         words = ("fuzz", "slow.yaml", "--corpus", "c", "-o", "found", "--jobs", "1")
         done = self.run_(*words, "--time", "300ms")
-        runs = int(done.stdout.splitlines()[-1].split(" runs, ")[0])
+        runs = int(done.stdout.splitlines()[-1].split(" run")[0])
         self.assertLess(runs, 256)
         self.assertEqual(int(self.read("c/next")), runs + 1)
 

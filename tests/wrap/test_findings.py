@@ -43,7 +43,7 @@ class TheCommandFails(Stranger):
         self.scenario("remembers", "always: [sane]\n" + FAULTS)
         said = self.call("fuzz", "s.yaml", "--seeds", "2..20", "-j", "1", code=1)
         self.assertEqual(self.commands(said), [])
-        self.assertRegex(said, r"sane +\d+ times  not repeatable: findings/sane-\d+\.yaml\n")
+        self.assertRegex(said, r"sane +\d+ times? +not repeatable: findings/sane-\d+\.yaml\n")
         self.assertIn("state outside of its block", said)
 
 
@@ -115,7 +115,7 @@ class First(Stranger):
                              "--corpus", "c" + jobs, code=1)
             name, = self.files(jobs + "/*.yaml")
             number = int(name[len("1/sane-"):-len(".yaml")])
-            self.assertRegex(said, rf"\n{number} runs, .*: 1 failed in 1 way\n")
+            self.assertRegex(said, rf"\n{number} runs?, .*: 1 failed in 1 way\n")
             self.assertEqual(self.read(f"c{jobs}/next"), f"{number + 1}\n")
         self.assertEqual(self.files("3/*.yaml"), [f"3/sane-{number}.yaml"])
         self.assertEqual(self.files("1/*.yaml"), [f"1/sane-{number}.yaml"])

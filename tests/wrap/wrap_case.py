@@ -46,7 +46,7 @@ class Case(unittest.TestCase):
 
     def commands(self, output):
         """The property and the command of each finding that `fuzz` has printed."""
-        return re.findall(r"^(\w+) +\d+ times  (.+ run .*)$", output, re.M)
+        return re.findall(r"^(\w+) +\d+ times? +(.+ run .*)$", output, re.M)
 
     def type_in(self, command, code, **env):
         return self.execute(["sh", "-c", command], code, **env)

@@ -82,7 +82,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
 {
     char label[sizeof f->property + 32];
     snprintf(label, sizeof label, "%s%s", f->property, muster_failure_kind_note(f->kind));
-    printf("%-24s  %6" PRIu64 " times  ", label, f->count);
+    printf("%-24s  %6" PRIu64 " %-5s  ", label, f->count, f->count == 1 ? "time" : "times");
     if (f->unrepeatable) {
         printf("not repeatable: %s\n    it fails like this only after other runs in the same "
                "process: the code under test\n    keeps state outside of its block, such as a "
@@ -163,11 +163,10 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         return;
     if (x->failed == 0)
         muster_fuzz_print_untried(c);
-    printf("%s%" PRIu64 " runs, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64
-           " failed in %u %s\n",
-           end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs, simulated, wall,
-           (unsigned)x->cells, x->kept_count, x->failed, (unsigned)x->ways,
-           x->ways == 1 ? "way" : "ways");
+    printf("%s%" PRIu64 " %s, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64 " failed in %u %s\n",
+           end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs,
+           x->runs == 1 ? "run" : "runs", simulated, wall, (unsigned)x->cells, x->kept_count,
+           x->failed, (unsigned)x->ways, x->ways == 1 ? "way" : "ways");
     if (x->invalid > 0)
         printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
 }
