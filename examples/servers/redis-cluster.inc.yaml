@@ -32,4 +32,5 @@ cluster:
             --cluster-enabled yes --cluster-node-timeout "$NODE_TIMEOUT_MS" \
             --repl-diskless-sync-delay 0 --repl-ping-replica-period 1
       ready: {output: 'Cluster state changed: ok'}
+      stop_timeout: 15s  # a primary waits up to 10 s for lagging replicas
       events: {replica_promoted: Failover election won}

@@ -21,6 +21,7 @@ cluster:
           [ "$MUSTER_NODE" = redis1 ] || echo 'replicaof redis1 6379'
       run: [sh, -c, 'cd "$MUSTER_STATE" && exec redis-server redis.conf']
       ready: {output: 'Synchronization with replica .* succeeded|sync: Finished with success'}
+      stop_timeout: 15s  # a primary waits up to 10 s for lagging replicas
     sentinel:
       nodes: 3
       after: [redis]
