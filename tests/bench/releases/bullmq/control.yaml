@@ -1,0 +1,6 @@
+# Wrong on purpose: Redis forgets the jobs when it restarts.
+version: 1
+include: system.inc.yaml
+cluster:
+  groups:
+    redis: {env: {APPENDONLY: "no"}}
