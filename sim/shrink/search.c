@@ -298,9 +298,11 @@ static bool round_of_steps(struct search *s)
     return took;
 }
 
-/* For real programs: the steps that gain the most per run, once each. */
-static void few_steps(struct search *s)
+/* For real programs: the steps that gain the most per run, once each. True if another pass is
+ * worth its cost: simpler values often make more entries unnecessary. */
+static bool few_steps(struct search *s)
 {
+    const uint64_t accepted = s->stats.accepted;
     shrink_less_time(s);
     shrink_fewer_entries(s);
     shrink_at_for_when(s);
@@ -316,6 +318,7 @@ static void few_steps(struct search *s)
     shrink_fewer_entries(s);
     shrink_in_order(s);
     shrink_less_time(s);
+    return s->stats.accepted > accepted && shrink_items(s) > 2;
 }
 
 /* Take the goal from the first run. False if it does not fail as requested. */
@@ -399,12 +402,9 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
         bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
         s->goal.needs_fault = (s->goal.expectation || s->goal.script_error || s->goal.at_end) &&
                               more && !fails_without_faults(s, &s->best);
-        if (more && shrink_runs_programs(muster_doc_get(s->best.root, "cluster"))) {
-            few_steps(s);
-            more = false;
-        }
+        const bool is_slow = shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
-            more = round_of_steps(s);
+            more = is_slow ? few_steps(s) : round_of_steps(s);
         s->stats.complete = !s->over;
         shrink_finish(s, memory, ret);
     }
