@@ -37,5 +37,7 @@ cluster:
       return #published > 0, "nothing was published"
     end)
 workload:
-  {model: set, clients: [client], operations: {add: 1}, every: 200ms..800ms, timeout: 4s, until: 40s, settle: 20s}
-fuzz: {nodes: [nats1, nats2, nats3], until: 35s}
+  {model: set, clients: [client], operations: {add: 1}, every: 200ms..800ms, timeout: 4s, until: 50s, settle: 10s}
+eventually: [clients_progress]
+# Creating the stream takes some seconds, and needs all three servers.
+fuzz: {nodes: [nats1, nats2, nats3], from: 10s, until: 35s}

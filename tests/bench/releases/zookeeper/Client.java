@@ -37,8 +37,7 @@ public class Client implements LeaderLatchListener
         var stat = new Stat();
         var seen = new String(zk.getData("/", false, stat));
         if (f.equals("read")) {
-            if (System.getenv("PLAIN_READS") == null)
-                zk.setData("/", seen.getBytes(), stat.getVersion());
+            zk.setData("/", seen.getBytes(), stat.getVersion());
             return "\"ok\", \"value\": " + (seen.isEmpty() ? "null" : seen);
         }
         if (!seen.equals(values[0]))
@@ -67,6 +66,8 @@ public class Client implements LeaderLatchListener
                 outcome = "\"fail\"";
             } catch (KeeperException error) {
                 outcome = "\"info\", \"error\": \"" + error.code() + '"';
+                if (System.getenv("IGNORE_WRITE_ERRORS") != null && !field(op, "f").equals("read"))
+                    outcome = "\"ok\"";
             }
             System.out.println("{\"id\": " + field(op, "id") + ", \"type\": " + outcome + "}");
         }

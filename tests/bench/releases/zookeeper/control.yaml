@@ -1,5 +1,5 @@
-# Wrong on purpose: clients trust a plain read, which a follower answers from its own state.
+# Wrong on purpose: clients report an update as done although the connection was lost.
 version: 1
 include: system.inc.yaml
 cluster:
-  config: {env: {PLAIN_READS: 1}}
+  config: {env: {IGNORE_WRITE_ERRORS: 1}}
