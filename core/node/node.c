@@ -52,6 +52,7 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                      .holds = waits,
                                      .lacks_holders = n->since_0_3 && s.lacks_holders,
                                      .as_0_2 = !n->since_0_3,
+                                     .as_0_1 = n->as_0_1,
                                      .held = s.ledger_stored,
                                      .epoch = s.epoch,
                                      .not_after = s.until};
@@ -200,6 +201,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
     n->started = true;
     n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
     n->since_0_3 = (in->start.flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
+    n->as_0_1 = !(in->start.flags & MUSTER_START_SETTINGS);
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
     /* Intents are unique across members and incarnations: 44 random bits, and 256 intents for

@@ -142,6 +142,8 @@ static bool is_free(struct muster_basic_recovery *r, const struct muster_turn *t
 void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const struct muster_turn *t)
 {
     bool any = false;
+    if (t->authority->as_0_1) /* it waited for the next poll, and its recordings must replay */
+        return;
     /* A new leader has its epoch, and the ledger, while it still seals its targets. */
     const bool leads = t->authority->leads || (t->authority->epoch > 0 && !t->authority->as_0_2);
     r->again_at = muster_intents_tell_free(&r->intents, t->now, leads);

@@ -38,6 +38,12 @@ class Traces(Case):
         self.assertIn("leads", self.read("old.mmd"))
         self.assertIn("identical", self.run_("replay", "old.jsonl", program="muster").stdout)
 
+    def test_a_recording_of_version_0_1_0_with_a_blocked_action_replays(self):
+        packed = os.path.abspath(__file__ + "/../traces/blocked-action-0.1.0.jsonl.gz")
+        with gzip.open(packed, "rt") as file:
+            self.write("old.jsonl", file.read())
+        self.assertIn("identical", self.run_("replay", "old.jsonl", program="muster").stdout)
+
     def test_traces_are_the_same_each_time(self):
         before = self.read("t/calm-2.jsonl")
         self.run_("run", "calm.yaml", "--trace-dir", "t", "--jobs", "3")
