@@ -35,4 +35,3 @@ cluster:
             "failover-timeout mymaster $FAILOVER_TIMEOUT_MS" >"$MUSTER_STATE/sentinel.conf"
       run: [sh, -c, 'cd "$MUSTER_STATE" && exec redis-server sentinel.conf --sentinel']
       ready: {output: '\+sentinel sentinel'}
-      events: {switch_master: '\+switch-master mymaster \S+ \d+ (\S+)'}

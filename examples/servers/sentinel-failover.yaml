@@ -14,6 +14,9 @@ cluster:
           echo "job $(redis-cli -h "$1" incr jobs) done"
         done
     acts: {output: 'job (\d+) done'}
+  groups:
+    sentinel:
+      events: {switch_master: '\+switch-master mymaster \S+ \d+ (\S+)'}
 timeline:
   - {after: 6s, when: job_done, then: 1s, crash: redis1, disk: cached}
 expect:
