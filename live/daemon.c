@@ -5,6 +5,7 @@
 #include "core/anomalies/enhanced_state.h"
 #include "live/admin/admin_api.h"
 #include "live/duty_port.h"
+#include "live/health_probe.h"
 #include "live/history_notes.h"
 #include "live/host.h"
 #include "live/lead_result.h"
@@ -168,7 +169,8 @@ static bool open_all(struct daemon *d)
         say(d, MUSTER_LIVE_ERROR, "store_secret_unusable", text);
         return false;
     }
-    if (!muster_live_duty_can_run(&c->duty, text, sizeof text)) {
+    if (!muster_live_duty_can_run(&c->duty, text, sizeof text) ||
+        !muster_health_probe_can_run(&c->health_options, text, sizeof text)) {
         say(d, MUSTER_LIVE_ERROR, "program_unusable", text);
         return false;
     }

@@ -5,7 +5,7 @@
  * descriptor MUSTER_GUARD_FD, in which the first limits wait already. Each packet is one of the
  * structs below. After an upgrade a running member starts the new guard, so they never change.
  *
- * For an action or a hook, an option takes the place of LOCK. */
+ * For an action, a hook or a probe, an option takes the place of LOCK. */
 #ifndef MUSTER_LIVE_GUARD_PROTOCOL_H
 #define MUSTER_LIVE_GUARD_PROTOCOL_H
 
@@ -16,6 +16,7 @@
 
 #define MUSTER_GUARD_ACTION_OPTION "--action"
 #define MUSTER_GUARD_HOOK_OPTION   "--hook"
+#define MUSTER_GUARD_PROBE_OPTION  "--probe"
 #define MUSTER_GUARD_RESULT_FD     4 /* the guard passes it to an action as descriptor 3 */
 
 /* At its limits a command is stopped with all its descendants. The kinds differ in what happens
@@ -23,8 +24,14 @@
  *            when the first process exits in time      when the member dies
  *   PROGRAM  all descendants are stopped               it is stopped
  *   ACTION   the process group is stopped after 0.2 s  it runs on, up to its limits
+ *   PROBE    all descendants are stopped               it runs on, up to its limits
  *   HOOK     nothing is stopped                        it runs on, up to its limits */
-enum muster_guard_kind { MUSTER_GUARD_PROGRAM, MUSTER_GUARD_ACTION, MUSTER_GUARD_HOOK };
+enum muster_guard_kind {
+    MUSTER_GUARD_PROGRAM,
+    MUSTER_GUARD_ACTION,
+    MUSTER_GUARD_HOOK,
+    MUSTER_GUARD_PROBE
+};
 
 /* Exit codes as in a shell. */
 #define MUSTER_CODE_CANNOT_RUN 126

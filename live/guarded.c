@@ -115,9 +115,10 @@ static const char **guard_arguments(const struct muster_guarded_options *o)
         count++;
     const char **argument = live_alloc((2 + count + 1) * sizeof *argument);
     argument[0] = o->guard;
-    argument[1] = o->kind == MUSTER_GUARD_ACTION ? MUSTER_GUARD_ACTION_OPTION
-                  : o->kind == MUSTER_GUARD_HOOK ? MUSTER_GUARD_HOOK_OPTION
-                                                 : o->lock;
+    argument[1] = o->kind == MUSTER_GUARD_ACTION  ? MUSTER_GUARD_ACTION_OPTION
+                  : o->kind == MUSTER_GUARD_HOOK  ? MUSTER_GUARD_HOOK_OPTION
+                  : o->kind == MUSTER_GUARD_PROBE ? MUSTER_GUARD_PROBE_OPTION
+                                                  : o->lock;
     memcpy(argument + 2, o->argument, count * sizeof *argument);
     return argument;
 }

@@ -3,6 +3,7 @@
 #include "live/health_json.h"
 
 #include "config/diagnostics.h"
+#include "config/yaml/saved_text.h"
 #include "live/saved_json.h"
 
 #include <stdio.h>
@@ -501,4 +502,35 @@ int muster_health_text(struct muster_bytes json, struct muster_text *out,
         cut_back(out, length);
     json_decref(root);
     return error;
+}
+
+static bool begins_like_object(struct muster_bytes body)
+{
+    size_t length;
+    char *text = muster_saved_text_copy(body, &length);
+    muster_saved_text_blank_json_extras(text, length);
+    const bool begins = text[strspn(text, " \t\n")] == '{';
+    free(text);
+    return begins;
+}
+
+const char *muster_health_body_status(struct muster_bytes body, char *why, size_t size)
+{
+    struct translation t = {.why = why, .size = size};
+    why[0] = 0;
+    if (body.size == 0 || !begins_like_object(body))
+        return UNKNOWN;
+    if (body.size > MUSTER_HEALTH_FILE_MAX) {
+        (void)snprintf(why, size, "larger than %d bytes", MUSTER_HEALTH_FILE_MAX);
+        return NULL;
+    }
+    json_t *root = muster_saved_json_parse(body, why, size);
+    if (!root)
+        return NULL;
+    const json_t *status = find(root, "status");
+    const char *word = status ? read_word(status, system_words) : UNKNOWN;
+    if (!word)
+        complain_of_value(&t, NULL, "status", status, "UP, WARN or DOWN: it is ignored");
+    json_decref(root);
+    return word ? word : UNKNOWN;
 }

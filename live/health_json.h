@@ -28,4 +28,9 @@
 int muster_health_text(struct muster_bytes json, struct muster_text *out,
                        struct muster_live_anomalies *anomalies, char *why, size_t size);
 
+/* The top-level `status` of an HTTP body, whatever its other keys are: "HEALTHY", "DEGRADED",
+ * "FAILED" or "UNKNOWN". `why` names a status that is not understood. Returns null, with the reason
+ * in `why`, if the body begins like a JSON object but cannot be read. size: at least 1. */
+const char *muster_health_body_status(struct muster_bytes body, char *why, size_t size);
+
 #endif

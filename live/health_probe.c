@@ -5,14 +5,15 @@
 #include "live/guarded.h"
 #include "live/health_request.h"
 #include "live/memory_or_exit.h"
+#include "live/program_path.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #define GRACE (500 * MUSTER_MILLISECOND) /* for a probe to end after its timeout */
+
+/* The longest interval until a program first passes, so that it can within its start period. */
+#define START_INTERVAL MUSTER_SECOND
 
 struct muster_health_probe {
     struct muster_live_health_config config;
@@ -22,6 +23,7 @@ struct muster_health_probe {
     char guard[PATH_MAX];
     struct muster_health_sample sample;
     bool awaits_first;
+    bool is_starting; /* the program has not passed yet */
 
     /* The probe under way. */
     bool is_busy;
@@ -39,14 +41,20 @@ static void on_timer(uv_timer_t *timer);
 
 static void schedule(struct muster_health_probe *p)
 {
+    const muster_dur interval =
+        p->is_starting ? muster_time_min(p->config.interval, START_INTERVAL) : p->config.interval;
     p->is_next_due = false;
-    uv_timer_start(&p->timer, on_timer, 0, p->config.interval / MUSTER_MILLISECOND);
+    uv_timer_start(&p->timer, on_timer, 0, interval / MUSTER_MILLISECOND);
 }
 
 static void count_result(struct muster_health_probe *p, const char *error, struct muster_bytes body)
 {
     p->is_wanted = p->awaits_first = false;
     muster_health_sample_add(&p->sample, error, body, p->config.failure_threshold);
+    if (p->is_starting && p->sample.failures == 0) {
+        p->is_starting = false;
+        uv_timer_set_repeat(&p->timer, p->config.interval / MUSTER_MILLISECOND);
+    }
     p->probed(p->owner);
 }
 
@@ -71,6 +79,16 @@ static void on_result(void *owner, const char *error, struct muster_bytes body)
 }
 
 /* ---- commands ---- */
+
+bool muster_health_probe_can_run(const struct muster_live_health_config *config, char *why,
+                                 size_t size)
+{
+    const char *problem = config->command ? muster_live_program_problem(config->command[0]) : NULL;
+    if (problem)
+        (void)snprintf(why, size, "health: '%.150s' cannot be run: %s", config->command[0],
+                       problem);
+    return !problem;
+}
 
 static void on_command_closed(void *owner)
 {
@@ -100,18 +118,14 @@ static void close_command(void *owner)
 static void start_command(struct muster_health_probe *p)
 {
     const muster_time end = muster_time_add(muster_live_clock(), p->config.timeout);
-    const int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    const struct muster_guarded_options options = {.kind = MUSTER_GUARD_ACTION,
+    const struct muster_guarded_options options = {.kind = MUSTER_GUARD_PROBE,
                                                    .guard = p->guard,
                                                    .argument = p->config.command,
                                                    .stdio = {-1, -1, -1},
-                                                   .result_fd = null,
+                                                   .result_fd = -1,
                                                    .limits = {end, end, 0}};
     p->command = (struct muster_guarded){.owner = p, .ended = close_command};
-    const int error = null < 0 ? uv_translate_sys_error(errno)
-                               : muster_guarded_start(&p->command, p->timer.loop, &options);
-    if (null >= 0)
-        (void)close(null);
+    const int error = muster_guarded_start(&p->command, p->timer.loop, &options);
     p->command.end.start_error = error;
     if (error != 0)
         close_command(p);
@@ -161,6 +175,7 @@ void muster_health_probe_run(struct muster_health_probe *p, bool runs)
     memset(&p->sample, 0, sizeof p->sample);
     p->is_wanted = p->is_next_due = false;
     p->awaits_first = runs;
+    p->is_starting = runs && p->config.follows_program;
     if (p->request)
         muster_health_request_cancel(p->request);
     muster_guarded_limit(&p->command, &(struct muster_guard_limits){1, 1, 0});

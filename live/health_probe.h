@@ -22,4 +22,8 @@ const struct muster_health_sample *muster_health_probe_sample(const struct muste
 /* The loop calls `closed` when the probe under way has been cancelled and *p freed. */
 void muster_health_probe_close(struct muster_health_probe *p, void (*closed)(void *owner));
 
+/* False, with a sentence in `why`, if the probe is a command that cannot be run. */
+bool muster_health_probe_can_run(const struct muster_live_health_config *config, char *why,
+                                 size_t size);
+
 #endif

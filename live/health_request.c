@@ -32,15 +32,16 @@ struct muster_health_request {
 static size_t on_data(char *data, size_t size, size_t count, void *cookie)
 {
     struct muster_health_request *r = cookie;
-    const size_t more = size * count;
+    const size_t room = MUSTER_HEALTH_FILE_MAX + 1 - r->size;
+    const size_t more = size * count < room ? size * count : room;
     r->is_too_large = r->size + more > MUSTER_HEALTH_FILE_MAX;
-    uint8_t *body = r->is_too_large ? NULL : realloc(r->body, r->size + more + 1);
+    uint8_t *body = realloc(r->body, r->size + more + 1);
     if (!body)
         return 0;
     memcpy(body + r->size, data, more);
     r->body = body;
     r->size += more;
-    return more;
+    return r->is_too_large ? 0 : more;
 }
 
 static int on_progress(void *cookie, curl_off_t to_get, curl_off_t got, curl_off_t to_send,
@@ -76,7 +77,7 @@ static void perform(struct muster_health_request *r, CURL *curl)
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, r);
     const CURLcode code = curl_easy_perform(curl);
     curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
-    if (code != CURLE_OK)
+    if (code != CURLE_OK && !r->is_too_large)
         r->size = 0;
     if (code != CURLE_OK && !r->is_too_large)
         (void)snprintf(r->error, sizeof r->error, "%s",

@@ -8,8 +8,8 @@
 
 struct muster_health_request;
 
-/* error: empty if the probe has passed. body: empty if it is incomplete or too large. Both are
- * valid during the call. */
+/* error: empty if the probe has passed. body: empty if it is incomplete; cut one byte after
+ * MUSTER_HEALTH_FILE_MAX. Both are valid during the call. */
 typedef void muster_health_request_done(void *owner, const char *error, struct muster_bytes body);
 
 /* Copies the config. The loop calls `done` exactly once, and then frees the request. Never null. */

@@ -34,13 +34,40 @@ static void degrade(char *text)
     memcpy(text, DEGRADED, sizeof DEGRADED - 1);
 }
 
+/* The worse of `system` and the top-level `status` counts. Sets s->error if the body fails. */
+static enum muster_system_status judge_body(struct muster_health_sample *s,
+                                            struct muster_bytes body)
+{
+    char why[200];
+    const char *status = muster_health_body_status(body, why, sizeof why);
+    if (!status) {
+        (void)snprintf(s->error, sizeof s->error, "the body cannot be read: %s", why);
+        return MUSTER_SYSTEM_FAILED;
+    }
+    const enum muster_system_status system = read_body(s, body);
+    enum muster_system_status worse = system;
+    if (system == MUSTER_SYSTEM_FAILED || strcmp(status, "FAILED") == 0) {
+        worse = MUSTER_SYSTEM_FAILED;
+        (void)snprintf(s->error, sizeof s->error, "the body reports a failure");
+    } else if (strcmp(status, "DEGRADED") == 0) {
+        worse = MUSTER_SYSTEM_DEGRADED;
+    }
+    if (worse != system && worse == MUSTER_SYSTEM_DEGRADED)
+        degrade(s->text);
+    else if (worse != system)
+        s->text[0] = 0;
+    if (!s->why[0])
+        (void)snprintf(s->why, sizeof s->why, "%s", why);
+    return worse;
+}
+
 void muster_health_sample_add(struct muster_health_sample *s, const char *error,
                               struct muster_bytes body, uint32_t threshold)
 {
     struct muster_health_sample next = {0};
-    const enum muster_system_status said = read_body(&next, body);
-    if (!error[0] && said == MUSTER_SYSTEM_FAILED)
-        error = "the body reports a failure";
+    const enum muster_system_status said = judge_body(&next, body);
+    if (!error[0])
+        error = next.error;
     const uint32_t failures = error[0] ? s->failures + (s->failures < UINT32_MAX) : 0;
     if (!next.text[0] || (error[0] && said != MUSTER_SYSTEM_FAILED))
         (void)snprintf(next.text, sizeof next.text, "%s",

@@ -14,8 +14,9 @@ struct muster_health_sample {
     uint32_t failures; /* in a row */
 };
 
-/* Add a result. error: empty if the probe has passed; a body that says FAILED fails it all the
- * same. Fewer failures than `threshold` only turn a HEALTHY system into a DEGRADED one. */
+/* Add a result. error: empty if the probe has passed; a body that says FAILED or is broken JSON
+ * fails it all the same. Fewer failures than `threshold` only turn a HEALTHY system into a DEGRADED
+ * one. */
 void muster_health_sample_add(struct muster_health_sample *s, const char *error,
                               struct muster_bytes body, uint32_t threshold);
 

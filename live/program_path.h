@@ -7,5 +7,8 @@
 
 /* name: a path, or a name to look up in PATH. */
 bool muster_live_is_program(const char *name);
+/* A stricter test, which also reads a script's #! line. Returns why the program cannot be run, as a
+ * static text, or null. */
+const char *muster_live_program_problem(const char *name);
 
 #endif

@@ -8,6 +8,7 @@
 #include "core/node/node_report.h"
 #include "core/node/reconfigure.h"
 #include "live/duty_port.h"
+#include "live/health_probe.h"
 #include "live/login_probe.h"
 #include "live/memory_or_exit.h"
 #include "live/program_path.h"
@@ -132,6 +133,9 @@ static void check_programs(const struct muster_live_config *next,
                           command->name, program);
     }
     char text[MUSTER_RELOAD_TEXT_MAX];
+    if (has_changed(next, last, "health") &&
+        !muster_health_probe_can_run(&next->health_options, text, sizeof text))
+        muster_refuse(d, nowhere, "%.250s", text);
     if ((has_changed(next, last, "while_leading") || has_changed(next, last, "on_change")) &&
         !muster_live_duty_can_run(&next->duty, text, sizeof text))
         muster_refuse(d, nowhere, "%.250s", text);

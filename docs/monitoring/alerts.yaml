@@ -74,6 +74,15 @@ groups:
         annotations:
           summary: "The program of {{ $labels.job }} keeps exiting"
           runbook_url: docs/monitoring.md#musterprogramfailing
+      - alert: MusterUnhealthy
+        expr: >-
+          muster_health_score <= 0.6
+          unless (muster_health_score == 0.5 and muster_program_running == 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is unhealthy"
+          runbook_url: docs/monitoring.md#musterunhealthy
       - alert: MusterDiskFailing
         expr: increase(muster_disk_failures_total[10m]) > 0
         labels: {severity: warning}

@@ -215,3 +215,17 @@ tests:
             exp_annotations:
               summary: n1 is receiving unauthenticated requests
               runbook_url: docs/monitoring.md#musterwrongtokens
+  - interval: 1m
+    input_series:
+      - {series: 'muster_health_score{job="muster", instance="n1"}', values: 1x9 0.3x30}
+      - {series: 'muster_health_score{job="muster", instance="n2"}', values: 0.5x40}
+      - {series: 'muster_program_running{job="muster", instance="n2"}', values: 0x40}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MusterUnhealthy, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MusterUnhealthy
+        exp_alerts:
+          - exp_labels: {job: muster, instance: n1, severity: warning}
+            exp_annotations:
+              summary: n1 is unhealthy
+              runbook_url: docs/monitoring.md#musterunhealthy

@@ -222,7 +222,7 @@ static bool has_finished(struct guard *g)
         return true;
     if (g->tree.kind == MUSTER_GUARD_PROGRAM || !g->tree.has_ended)
         return false;
-    if (g->end != MUSTER_END_EXITED || g->tree.is_group_only)
+    if (g->end != MUSTER_END_EXITED || g->tree.is_group_only || g->tree.kind == MUSTER_GUARD_PROBE)
         return g->empty_kills >= EMPTY_KILLS;
     g->detach_by = muster_live_clock() + DETACH_TIME;
     g->tree.is_group_only = true;
@@ -285,9 +285,10 @@ static int run(struct guard *g, char *const *argument)
 static struct guard *open_guard(const char *option)
 {
     const enum muster_guard_kind kind =
-        strcmp(option, MUSTER_GUARD_ACTION_OPTION) == 0 ? MUSTER_GUARD_ACTION
-        : strcmp(option, MUSTER_GUARD_HOOK_OPTION) == 0 ? MUSTER_GUARD_HOOK
-                                                        : MUSTER_GUARD_PROGRAM;
+        strcmp(option, MUSTER_GUARD_ACTION_OPTION) == 0  ? MUSTER_GUARD_ACTION
+        : strcmp(option, MUSTER_GUARD_HOOK_OPTION) == 0  ? MUSTER_GUARD_HOOK
+        : strcmp(option, MUSTER_GUARD_PROBE_OPTION) == 0 ? MUSTER_GUARD_PROBE
+                                                         : MUSTER_GUARD_PROGRAM;
     struct guard *g =
         mmap(NULL, sizeof *g, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (g == MAP_FAILED || !process_tree_open(&g->tree, kind))
