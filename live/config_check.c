@@ -8,11 +8,17 @@
 #include "live/duty_port.h"
 #include "live/health_file.h"
 #include "live/program_path.h"
+#include "live/segments.h"
 #include "live/store_check.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define TAG      1
@@ -22,6 +28,7 @@ struct check {
     FILE *out;
     uv_loop_t loop;
     bool good, answered, probe_fails;
+    bool daemon_runs; /* on the same state folder */
     char text[2048]; /* the last message or answer of a port */
 };
 
@@ -67,13 +74,42 @@ static void on_closed(void *cookie)
     uv_stop(&c->loop);
 }
 
+static bool is_locked(const char *state)
+{
+    char path[MUSTER_LIVE_PATH_MAX + sizeof "/lock"];
+    (void)snprintf(path, sizeof path, "%s/lock", state);
+    const int fd = open(path, O_RDWR | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+    const bool locked = flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    (void)close(fd);
+    return locked;
+}
+
+/* Prints a line only if it cannot be run. */
+static bool check_command(struct check *c, const char *what, const char *program)
+{
+    char text[128];
+    const char *problem = muster_live_program_problem(program);
+    if (problem) {
+        (void)snprintf(text, sizeof text, "cannot be run: %s", problem);
+        print_result(c, false, what, program, text);
+    }
+    return !problem;
+}
+
 static void check_state(struct check *c, const struct muster_live_config *config)
 {
     const struct muster_live_sink sink = {c, on_answer, on_say};
     char text[512] = "";
     struct muster_live_disk *disk =
         muster_live_disk_open(&c->loop, config->state, NULL, &sink, text, sizeof text);
-    print_result(c, disk != NULL, "state", config->state, text);
+    c->daemon_runs = !disk && is_locked(config->state);
+    if (c->daemon_runs)
+        print_line(c, "warn", "state", config->state,
+                   "in use by another process, so not checked; two daemons cannot share it");
+    else
+        print_result(c, disk != NULL, "state", config->state, text);
     if (disk)
         muster_live_disk_close(disk);
 }
@@ -81,6 +117,9 @@ static void check_state(struct check *c, const struct muster_live_config *config
 static void check_health(struct check *c, const struct muster_live_config *config)
 {
     const struct muster_live_sink sink = {c, on_answer, on_say};
+    if (config->health_options.command &&
+        !check_command(c, "health", config->health_options.command[0]))
+        return;
     c->text[0] = 0;
     struct muster_live_health *health = muster_live_health_new(&c->loop, config->health, &sink);
     struct muster_live_health_config once = config->health_options;
@@ -123,7 +162,8 @@ static void check_actions(struct check *c, const struct muster_live_config *conf
         if (!command)
             print_result(c, !r->enabled || !r->action[i].enabled, "action", r->action[i].name,
                          "no command under 'actions', and no 'default'");
-        else
+        else if (!muster_live_is_program(command->argument[0]) ||
+                 check_command(c, "action", command->argument[0]))
             print_result(c, muster_live_is_program(command->argument[0]), "action",
                          r->action[i].name, command->argument[0]);
     }
@@ -134,14 +174,79 @@ static void check_duty(struct check *c, const struct muster_live_duty_config *du
     char text[512] = "";
     char *const *command = duty->program ? duty->program : duty->on_change;
     const bool can_run = muster_live_duty_can_run(duty, text, sizeof text);
-    if (command || !can_run)
+    if (can_run && duty->program && duty->on_change)
+        (void)check_command(c, "program", duty->on_change[0]);
+    if (!can_run || (command && check_command(c, "program", command[0])))
         print_result(c, can_run, "program", command ? command[0] : "muster-guard", text);
+}
+
+enum output { OUTPUT_APPENDED, OUTPUT_REPLACED, OUTPUT_SOCKET };
+
+/* The errno that the daemon would get, or 0. Creates nothing. */
+static int output_error(const char *path, enum output kind)
+{
+    char copy[MUSTER_LIVE_PATH_MAX + 1];
+    struct stat s;
+    const bool exists = stat(path, &s) == 0;
+    if (!exists && errno != ENOENT)
+        return errno;
+    if ((exists && S_ISDIR(s.st_mode)) || path[strlen(path) - 1] == '/')
+        return EISDIR;
+    if (exists && kind == OUTPUT_SOCKET && !S_ISSOCK(s.st_mode))
+        return ENOTSOCK;
+    if (exists && kind == OUTPUT_APPENDED)
+        return access(path, W_OK) == 0 ? 0 : errno;
+    (void)snprintf(copy, sizeof copy, "%s", path);
+    return access(dirname(copy), W_OK | X_OK) == 0 ? 0 : errno;
+}
+
+static void check_output(struct check *c, const char *what, const char *path, enum output kind)
+{
+    const int error = path[0] ? output_error(path, kind) : 0;
+    if (error != 0)
+        print_result(c, false, what, path, strerror(error));
+}
+
+/* Binding without listening disturbs neither a client nor a daemon that starts meanwhile. */
+static void check_listen(struct check *c, const union muster_admin_address *a)
+{
+    char where[MUSTER_ADMIN_ADDRESS_ROOM];
+    const int on = 1;
+    muster_admin_address_text(a, where);
+    const int fd = socket(a->any.sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const bool binds =
+        fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
+        bind(fd, &a->any, a->any.sa_family == AF_INET ? sizeof a->v4 : sizeof a->v6) == 0;
+    if (!binds && errno == EADDRINUSE && c->daemon_runs)
+        print_line(c, "warn", "api", where, "in use, probably by the running daemon");
+    else if (!binds)
+        print_result(c, false, "api", where, strerror(errno));
+    if (fd >= 0)
+        (void)close(fd);
+}
+
+/* The mark is not removed, because Redis may have been given the same bytes. */
+static void check_byte_order_mark(const struct check *c, const char *password_file)
+{
+    char start[3];
+    const int fd = open(password_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    if (fd < 0)
+        return;
+    if (pread(fd, start, sizeof start, 0) == sizeof start &&
+        memcmp(start, "\xef\xbb\xbf", sizeof start) == 0)
+        print_line(c, "warn", "store", password_file,
+                   "its byte-order mark counts as part of the password; save it without one");
+    (void)close(fd);
 }
 
 static void check_api(struct check *c, const struct muster_admin_config *api)
 {
     char text[MUSTER_ADMIN_PATH_MAX + 128] = "";
     struct muster_token token;
+    if (api->is_enabled)
+        check_output(c, "api", api->socket, OUTPUT_SOCKET);
+    if (api->is_enabled && api->listen.any.sa_family != AF_UNSPEC)
+        check_listen(c, &api->listen);
     if (api->is_enabled && api->token_file[0])
         print_result(c, muster_token_read(&token, api->token_file, text, sizeof text), "token",
                      api->token_file, text);
@@ -161,6 +266,14 @@ int muster_daemon_check(const struct muster_live_config *config, FILE *out)
         check_actions(&c, config);
     check_duty(&c, &config->duty);
     check_api(&c, &config->api);
+    check_output(&c, "log", config->log_file, OUTPUT_APPENDED);
+    check_output(&c, "record", config->recording,
+                 muster_segments_is_stream(config->recording) ? OUTPUT_APPENDED : OUTPUT_REPLACED);
+    check_byte_order_mark(&c, config->store.password_file);
+    check_byte_order_mark(&c, config->store.sentinel.password_file);
+    if (!config->core.local && config->core.request_timeout < MUSTER_MILLISECOND)
+        print_result(&c, false, "store", "request_timeout",
+                     "below 1ms, requests time out; raise it");
     if (!muster_live_store_check_files(&config->store, c.text, sizeof c.text))
         print_result(&c, false, "store", c.text, "");
     else if (!config->core.local)

@@ -21,6 +21,8 @@
 #define TEXTS_MAX 32      /* different errors to remember; further ones may be reported twice */
 #define ERROR_MAX 640     /* bytes of an error; a longer one is cut */
 
+#define NO_MGET "unknown command 'MGET'"
+
 enum { TAG_COMMAND = 1, TAG_SUBSCRIBE = 2 };
 
 struct store_check {
@@ -127,6 +129,12 @@ static void on_store_input(void *cookie, const struct muster_input *in)
     if (in->tag == TAG_COMMAND && may_be_stale && c->retries > 0) {
         c->retries--;
         c->answered = c->repeats = true;
+        return;
+    }
+    if (is_error && memmem(v.bytes.at, v.bytes.size, NO_MGET, sizeof NO_MGET - 1)) {
+        c->tell(c->cookie, MUSTER_CHECK_WRONG, c->place,
+                "does not know MGET; if it is a Sentinel, list it under 'sentinel'");
+        c->answered = c->lost = c->failed = true;
         return;
     }
     if (is_error)

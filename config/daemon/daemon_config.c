@@ -16,6 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 struct loader {
     struct muster_live_config *c;
@@ -205,6 +206,25 @@ static void load_duty(struct loader *l, const struct muster_doc *root)
         c->core.seal_targets = false; /* there are no targets, and each seal would log an error */
 }
 
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat first, second;
+    return stat(a, &first) == 0 && stat(b, &second) == 0 && S_ISREG(first.st_mode) &&
+           first.st_dev == second.st_dev && first.st_ino == second.st_ino;
+}
+
+/* Refuse an output that would damage a file which the daemon reads. node: may be null. */
+static void protect_inputs(struct loader *l, const struct muster_doc *node, const char *output)
+{
+    const struct muster_live_config *c = l->c;
+    const char *const inputs[] = {c->path, c->api.token_file, c->store.password_file,
+                                  c->store.sentinel.password_file, c->store.tls.key_file};
+    for (size_t i = 0; node && i < sizeof inputs / sizeof *inputs; i++)
+        if (is_same_file(output, inputs[i]))
+            muster_refuse(l->d, node->mark, "'%s' would overwrite '%.150s'; name another file",
+                          node->key, inputs[i]);
+}
+
 static void load_log(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *log = muster_field_part(muster_daemon_fields, root, "log", l->d);
@@ -321,6 +341,8 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
             "/var/lib/muster/n1");
     load_path(l, node, c->state);
     load_recording(l, root);
+    protect_inputs(l, muster_field_value(root, "recording"), c->recording);
+    protect_inputs(l, muster_field_value(root, "log"), c->log_file);
     keep_keys(c, root);
     c->actions.node = c->place.index < c->place.count ? c->names[c->place.index] : "";
     load_duty(l, root);

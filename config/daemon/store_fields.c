@@ -75,6 +75,10 @@ static void load_login(struct login to, const struct muster_doc *mapping, const 
 {
     const struct muster_doc *user = given(mapping, "user"), *password = given(mapping, "password");
     const struct muster_doc *file = given(mapping, "password_file");
+    const struct muster_doc *written = muster_doc_get(mapping, "password");
+    if (written && muster_doc_is_null(written) && !file && !to.password[0])
+        muster_complain(d, MUSTER_SEVERITY_WARNING, written->key_mark,
+                        "the password is empty, so none is sent; quote one that begins with #");
     if (user)
         muster_doc_text(user, to.user, MUSTER_STORE_TEXT_MAX + 1, d);
     if (password)

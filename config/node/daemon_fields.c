@@ -45,8 +45,8 @@ const struct muster_field muster_redis_fields[] = {
     FIELD("password_file", TEXT, "file containing the password; read for each new connection"),
     FIELD("tls", BOOLEAN, "use TLS, and verify the server against the system CAs",
           .otherwise = "`false`"),
-    FIELD("tls", MAPPING, "the same, with custom certificates", .fields = muster_tls_fields,
-          .example = "{ca_file: ca.pem}"),
+    FIELD("tls", MAPPING, "the same, with custom certificates: the keys of `store.sentinel.tls`",
+          .fields = muster_tls_fields, .example = "{ca_file: ca.pem}"),
     FIELD("database", NUMBER, "Redis database number", .most = UINT16_MAX, .otherwise = "0"),
     {0},
 };

@@ -90,7 +90,7 @@ static struct muster_secret secret_from(struct muster_mark mark, struct muster_b
     return secret;
 }
 
-static bool is_in_secret(struct muster_mark mark)
+bool muster_mark_is_in_secret(struct muster_mark mark)
 {
     if (!mark.source || mark.line == 0)
         return false;
@@ -112,7 +112,7 @@ static struct muster_diagnostic *add(struct muster_diagnostics *d, enum muster_s
     *one = (struct muster_diagnostic){.severity = severity, .mark = mark};
     char text[sizeof one->text];
     vsnprintf(text, sizeof text, format, args);
-    muster_secrets_mask(text, is_in_secret(mark), one->text, sizeof one->text);
+    muster_secrets_mask(text, muster_mark_is_in_secret(mark), one->text, sizeof one->text);
     make_plain(one->text);
     return one;
 }

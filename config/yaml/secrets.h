@@ -20,4 +20,8 @@ struct muster_secret muster_secret_find(const char *at, const char *end);
 /* Copy a message, masking secrets in its 'quoted' parts; with `masks_all`, those parts entirely. */
 void muster_secrets_mask(const char *message, bool masks_all, char *to, size_t size);
 
+struct muster_mark;
+/* True if this position of a source is within a secret. */
+bool muster_mark_is_in_secret(struct muster_mark mark);
+
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ${NAME} and ${NAME:default}, from a mapping that the file brings, never the environment. */
 #include "config/yaml/document_inside.h"
+#include "config/yaml/secrets.h"
 
 #include <string.h>
 
@@ -23,7 +24,11 @@ static const char *look_up(const char *name, size_t size, const char *fallback,
     const struct muster_doc *value = env ? muster_doc_get(env, key) : NULL;
     if (value && value->kind == MUSTER_NODE_SCALAR)
         return value->text;
-    if (!fallback && strpbrk(key, "#%/[@*!^,"))
+    if (!fallback && muster_mark_is_in_secret(mark))
+        muster_refuse(
+            d, mark,
+            "a variable in this secret has no value; set it, or write $${ for a literal ${");
+    else if (!fallback && strpbrk(key, "#%/[@*!^,"))
         muster_refuse(d, mark, "variable '%s' has no value; write $${ to leave it to a shell", key);
     else if (!fallback)
         muster_refuse(d, mark, "variable '%s' has no value; set it or write ${%s:default}", key,

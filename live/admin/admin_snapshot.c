@@ -26,7 +26,8 @@ const char *admin_why_not_ready(const struct muster_node_report *r)
     if (r->store_refuses)
         return "Redis answers, but does not take this member's heartbeats; the log says why";
     if (s->forming)
-        return "this new voter has no vote yet; it waits for the other members";
+        return "this new voter has no vote yet; it waits for the other members, and a new "
+               "cluster needs 'bootstrap' in the config";
     if (s->unfit)
         return "this voter has no valid state on its disk; fix the disk, or use voter-init";
     if (r->members[r->index].needs_election)

@@ -13,13 +13,17 @@ bool muster_token_read(struct muster_token *t, const char *path, char *why, size
     char text[2 * MUSTER_TOKEN_MOST] = "";
     memset(t, 0, sizeof *t);
     const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-    const ssize_t got = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
+    ssize_t got = fd < 0 ? -1 : read(fd, text, sizeof text - 1);
     if (got < 0)
         (void)snprintf(why, size, "cannot read the token in %s: %s", path, strerror(errno));
     if (fd >= 0)
         (void)close(fd);
     if (got < 0)
         return false;
+    if (strncmp(text, "\xef\xbb\xbf", 3) == 0) { /* a byte-order mark */
+        got -= 3;
+        memmove(text, text + 3, (size_t)got + 1);
+    }
     size_t length = 0;
     while (text[length] > ' ' && text[length] <= '~')
         length++;
