@@ -206,7 +206,7 @@ paths:
   /claim:
     post:
       operationId: claim
-      summary: Claim an ID through a work item that does nothing; done for the first caller only
+      summary: Claim an ID through a work item; done only for the first caller that still waits
       parameters: [{$ref: "#/components/parameters/Wait"}]
       requestBody:
         required: true
@@ -356,6 +356,7 @@ components:
         message: {type: string}
         intent: {type: [integer, "null"], description: "The triggered action's ID in the history, or a claim's in the log"}
         taken: {const: true, description: "Returned by /claim if another caller was first"}
+        misconfigured: {const: true, description: "Returned by /claim if the config does not allow the claim"}
     Probe:
       type: object
       required: [ok, member, reason]

@@ -5,6 +5,7 @@
 #include "config/yaml/memory.h"
 #include "core/base/text.h"
 #include "core/flat.h"
+#include "core/work/work_claim.h"
 #include "live/action_environment.h"
 #include "live/action_job.h"
 #include "live/action_seal.h"
@@ -44,6 +45,8 @@ struct muster_live_executor {
     char guard[PATH_MAX];
     struct run *runs;
     uint32_t running; /* number of running commands */
+    bool (*grant)(void *cookie, uint64_t intent);
+    void *grant_cookie;
     bool closing;
     void (*closed)(void *cookie);
     void *cookie;
@@ -273,6 +276,13 @@ static void end_run(void *owner)
 
 /* ---- starting ---- */
 
+void muster_live_executor_on_claim(struct muster_live_executor *x,
+                                   bool (*grant)(void *cookie, uint64_t intent), void *cookie)
+{
+    x->grant = grant;
+    x->grant_cookie = cookie;
+}
+
 void muster_live_executor_configure(struct muster_live_executor *x,
                                     const struct muster_live_executor_config *config)
 {
@@ -346,8 +356,9 @@ static void on_start(uv_timer_t *timer)
         report_result(run, run->given_up);
         return;
     }
-    if (strcmp(run->action, MUSTER_LIVE_CLAIM) == 0) {
-        report_result(run, MUSTER_RESULT_SUCCESS);
+    if (strcmp(run->action, MUSTER_WORK_CLAIM) == 0) {
+        const bool granted = x->grant && x->grant(x->grant_cookie, run->effect.tag);
+        report_result(run, granted ? MUSTER_RESULT_SUCCESS : MUSTER_RESULT_FAILED);
         return;
     }
     const struct muster_live_command *command = muster_live_command_for(&x->config, run->action);

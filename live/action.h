@@ -38,8 +38,6 @@
 
 #define MUSTER_LIVE_RUNNING_MAX   24 /* 8 actions, 8 work items and 8 seals */
 #define MUSTER_LIVE_EXIT_FENCED   76
-/* The action of POST /claim, which succeeds without a command. No configured action has a dot. */
-#define MUSTER_LIVE_CLAIM "muster.claim"
 
 /* The command that runs an action: its own, or "default". Null if there is neither. */
 const struct muster_live_command *muster_live_command_for(
@@ -54,6 +52,10 @@ struct muster_live_executor *muster_live_executor_new(
 /* Use these commands for the actions that start from now on. Copies as above. */
 void muster_live_executor_configure(struct muster_live_executor *x,
                                     const struct muster_live_executor_config *config);
+/* A claim (core/work/work_claim.h) runs `grant` instead of a command, and succeeds if that has told
+ * a caller to start its job. While `grant` is null, claims fail. */
+void muster_live_executor_on_claim(struct muster_live_executor *x,
+                                   bool (*grant)(void *cookie, uint64_t intent), void *cookie);
 /* Start an action. e: an ACTION effect, whose data is a flat array of action, subject, reason and,
  * optionally, parameters and metadata. */
 void muster_live_executor_begin(struct muster_live_executor *x, const struct muster_effect *e);

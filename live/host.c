@@ -269,6 +269,13 @@ void muster_live_host_start(struct muster_live_host *h)
     deliver(h, &in);
 }
 
+void muster_live_host_on_claim(struct muster_live_host *h,
+                               bool (*grant)(void *cookie, uint64_t intent), void *cookie)
+{
+    if (h->executor)
+        muster_live_executor_on_claim(h->executor, grant, cookie);
+}
+
 void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const char *text)
 {
     struct muster_input in = {.kind = MUSTER_IN_COMMAND,

@@ -51,6 +51,9 @@ struct muster_live_host *muster_live_host_new(uv_loop_t *loop,
                                               char *text, size_t size);
 /* Start the process with a random incarnation and seed. Call it once. */
 void muster_live_host_start(struct muster_live_host *h);
+/* See muster_live_executor_on_claim. */
+void muster_live_host_on_claim(struct muster_live_host *h,
+                               bool (*grant)(void *cookie, uint64_t intent), void *cookie);
 /* Give the process an operator's command. verb: enum muster_verb. */
 void muster_live_host_command(struct muster_live_host *h, uint64_t verb, const char *text);
 

@@ -3,6 +3,7 @@
 #include "core/work/work_assignment.h"
 
 #include "core/flat.h"
+#include "core/work/work_claim.h"
 
 #include <assert.h>
 
@@ -206,14 +207,23 @@ bool work_has_taker(const struct muster_work *w, const struct muster_work_turn *
     return false;
 }
 
-/* Whether this life of a member may still be given work. */
-static bool may_keep(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i,
-                     uint64_t life)
+static bool may_take(const struct muster_work *w, const struct muster_work_record *r, uint32_t i,
+                     struct muster_member_view m)
 {
+    if (work_is_claim(r))
+        return m.live && strcmp(w->place->names[i], r->submitter) == 0;
+    return is_eligible(m);
+}
+
+/* Whether this life of the assignee may still be given the item. */
+static bool may_keep(const struct muster_work *w, const struct muster_work_turn *t,
+                     const struct muster_work_record *r)
+{
+    const uint32_t i = work_member(w, r->assignee);
     if (i == w->place->count)
         return false;
     const struct muster_member_view m = leader_view(w, t, i);
-    return is_eligible(m) && m.life == life;
+    return may_take(w, r, i, m) && m.life == r->life;
 }
 
 /* Whether the life of a member that was given an item is over, so that its run is interrupted. */
@@ -237,7 +247,7 @@ static bool assign_to_best(struct muster_work *w, const struct muster_work_turn 
     uint64_t life[MUSTER_MEMBERS_MAX];
     for (uint32_t i = 0; i < w->place->count; i++) {
         const struct muster_member_view m = leader_view(w, t, i);
-        if (!is_eligible(m))
+        if (!may_take(w, r, i, m))
             continue;
         index[count] = i;
         life[count] = m.life;
@@ -245,7 +255,7 @@ static bool assign_to_best(struct muster_work *w, const struct muster_work_turn 
     }
     if (count == 0)
         return false;
-    uint32_t at = w->strategy->choose(r->id, candidate, count);
+    uint32_t at = work_is_claim(r) ? 0 : w->strategy->choose(r->id, candidate, count);
     assert(at < count);
     const char *name = candidate[at].name;
     muster_work_record_copy(ret_next, r);
@@ -268,7 +278,7 @@ bool work_assign(struct muster_work *w, struct muster_work_turn *t,
     case MUSTER_WORK_OFFERED:
         return assign_to_best(w, t, r, ret_next);
     case MUSTER_WORK_ASSIGNED:
-        if (may_keep(w, t, work_member(w, r->assignee), r->life))
+        if (may_keep(w, t, r))
             return false;
         return assign_to_best(w, t, r, ret_next);
     case MUSTER_WORK_RUNNING:
@@ -286,7 +296,8 @@ bool work_assign(struct muster_work *w, struct muster_work_turn *t,
 bool work_is_abandoned(const struct muster_work *w, const struct muster_work_turn *t,
                        const struct muster_work_record *r)
 {
-    if (r->state != MUSTER_WORK_OFFERED && r->state != MUSTER_WORK_ASSIGNED)
+    if (r->state != MUSTER_WORK_OFFERED && r->state != MUSTER_WORK_ASSIGNED &&
+        !work_is_unused_claim(r))
         return false;
     uint32_t i = work_member(w, r->submitter);
     return i == w->place->count || (i != w->place->index && work_view(t, i).gone);

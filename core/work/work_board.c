@@ -8,6 +8,7 @@
 #include "core/member_set.h"
 #include "core/records/records.h"
 #include "core/work/work_assignment.h"
+#include "core/work/work_claim.h"
 #include "core/work/work_glance.h"
 #include "core/work/work_message.h"
 #include "core/work/work_submitter.h"
@@ -216,6 +217,17 @@ static void read_row(struct muster_work *w, struct muster_work_turn *t, struct c
     }
     if (change == WORK_KEEP || !has_room(c))
         return;
+    if (change == WORK_REMOVE && work_is_unused_claim(shown)) {
+        /* The script remembers the id of a DONE record that it removes, so take that state back.
+         * The next reading removes the record. */
+        muster_work_record_copy(&next, shown);
+        next.state = MUSTER_WORK_OFFERED;
+        next.number++;
+        next.epoch = next.life = next.grant = 0;
+        next.result = MUSTER_RESULT_SUCCESS;
+        next.assignee[0] = 0;
+        change = WORK_PUT;
+    }
     if (change == WORK_PUT)
         put_record(w, t, c, &next, head_of(row));
     else
@@ -259,7 +271,7 @@ static void collect_ids(struct board *board)
 }
 
 /* Whether the board has a record with this id. Searches it only when the id's bit is set. */
-static bool has_id(struct board *board, const char *id)
+static bool has_id(struct board *board, const char *id, struct muster_bytes *ret_record)
 {
     const uint32_t bit = id_bit(muster_text_bytes(id));
     if (!board->has_ids)
@@ -268,11 +280,33 @@ static bool has_id(struct board *board, const char *id)
         return false;
     const uint8_t *at = board->at;
     for (uint32_t i = 0; i < board->rows; i++) {
-        if (muster_text_equal(take_value(&at), id))
+        const struct muster_bytes key = take_value(&at);
+        *ret_record = take_value(&at);
+        if (muster_text_equal(key, id))
             return true;
-        (void)take_value(&at);
     }
     return false;
+}
+
+static bool has_begun(struct muster_work *w, uint64_t intent)
+{
+    for (uint32_t i = 0; i < MUSTER_WORK_RAN_MAX; i++)
+        if (w->ran[i].intent == intent)
+            return true;
+    return work_find_run(w, intent) != NULL;
+}
+
+/* The board shows another record under the id of a claim that was never assigned. */
+static void follow_rival(struct muster_work *w, struct muster_work_entry *e,
+                         struct muster_bytes text)
+{
+    struct muster_work_record rival;
+    if (muster_work_record_parse(&rival, text) != 0 || rival.state != MUSTER_WORK_DONE ||
+        work_is_unused_claim(&rival))
+        return;
+    work_end_replaced(w, e);
+    if (rival.result != MUSTER_RESULT_SUCCESS)
+        e->record.result = MUSTER_RESULT_UNKNOWN;
 }
 
 /* An entry that the board does not show. */
@@ -281,7 +315,12 @@ static void put_missing(struct muster_work *w, struct muster_work_turn *t, struc
 {
     if (e->state == MUSTER_WORK_ENTRY_FREE || work_compare(w, t, e, NULL) != WORK_PUT)
         return;
-    if (has_id(board, e->record.id)) {
+    struct muster_bytes rival;
+    const bool has_rival = has_id(board, e->record.id, &rival);
+    const bool is_claim = work_is_claim(&e->record), is_new = e->record.number == 0;
+    if (has_rival && is_claim && is_new) {
+        follow_rival(w, e, rival);
+    } else if (has_rival || (is_claim && !is_new && !has_begun(w, e->record.intent))) {
         work_end_replaced(w, e);
     } else if (*records < MUSTER_WORK_BOARD_MAX && has_room(c)) {
         (*records)++;

@@ -3,6 +3,7 @@
 #include "core/work/work_submitter.h"
 
 #include "core/work/work_assignment.h"
+#include "core/work/work_claim.h"
 
 #include <assert.h>
 
@@ -82,7 +83,7 @@ void muster_work_submit(struct muster_work *w, struct muster_work_turn *t, struc
     struct muster_work_entry *e = free_entry(w);
     if (muster_work_record_submit(&r, text) != 0) {
         muster_work_refuse(t->out, MUSTER_WORK_REFUSED_MALFORMED, r.id);
-    } else if (is_closed(w, t)) {
+    } else if (is_closed(w, t) || (w->draining && work_is_claim(&r))) {
         muster_work_refuse(t->out, MUSTER_WORK_REFUSED_DRAINING, r.id);
     } else if (!work_is_loaded(w)) {
         muster_work_refuse(t->out, MUSTER_WORK_REFUSED_NOT_READY, r.id);
@@ -331,7 +332,7 @@ void muster_work_disk(struct muster_work *w, struct muster_work_turn *t,
 /* Whether an item must run, or run again, after this end. */
 static bool must_run_again(const struct muster_work_record *r)
 {
-    if (r->number >= MUSTER_WORK_NUMBERS_MAX)
+    if (r->number >= MUSTER_WORK_NUMBERS_MAX || work_is_claim(r))
         return false;
     if (r->result == MUSTER_RESULT_FENCED || r->result == MUSTER_RESULT_CANCELLED)
         return true; /* surely it did not run */

@@ -12,6 +12,7 @@
 #include "live/admin/token_file.h"
 #include "live/memory_or_exit.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -140,7 +141,27 @@ static bool check_claim(const struct muster_config *config, struct admin_command
                           "this claim needs 'work_items', and 'work_remembered' above %llus "
                           "(the period plus the wait), on every member",
                           (unsigned long long)seconds);
-    return c->request->status == 0;
+    else
+        return true;
+    (void)json_object_set_new(c->request->answer, "misconfigured", json_true());
+    return false;
+}
+
+/* Tell the caller of a claim to start its job, if it still waits. */
+static bool grant_claim(void *cookie, uint64_t intent)
+{
+    struct muster_admin *a = cookie;
+    for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++) {
+        const struct admin_request *r = c->request;
+        if (!r || r->route != ADMIN_CLAIM || r->status != 0 || c->intent != intent)
+            continue;
+        if (poll(&(struct pollfd){.fd = r->fd, .events = POLLRDHUP}, 1, 0) > 0)
+            return false;
+        admin_command_end(c, ADMIN_DONE, "this caller has claimed %s", r->subject);
+        (void)uv_async_send(&a->wake);
+        return true;
+    }
+    return false;
 }
 
 static void log_command(const struct muster_admin *a, const struct admin_request *r)
@@ -286,6 +307,7 @@ void muster_admin_close(struct muster_admin *a)
     if (!a)
         return;
     a->is_closing = true;
+    muster_live_host_on_claim(a->parts.host, NULL, NULL);
     if (a->socket[0])
         (void)unlink(a->socket);
     for (struct admin_command *c = a->commands; c < a->commands + COMMANDS_MAX; c++) {
@@ -379,6 +401,7 @@ bool muster_admin_open(uv_loop_t *loop, const struct muster_admin_parts *parts,
         muster_admin_close(a);
         return false;
     }
+    muster_live_host_on_claim(parts->host, grant_claim, a);
     *ret_admin = a;
     return true;
 }

@@ -69,6 +69,7 @@ struct MHD_Connection;
 struct admin_request {
     struct admin_request *next;
     struct MHD_Connection *connection;
+    int fd;          /* of a command: its socket, which stays open until the answer */
     char client[64]; /* for the log */
     enum admin_route route;
     size_t body_size; /* may be more than `body` has room for */

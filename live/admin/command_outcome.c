@@ -116,17 +116,15 @@ static void refuse_as_taken(struct admin_command *c)
     (void)json_object_set_new(c->request->answer, "taken", json_true());
 }
 
-/* Of all work items with one ID, the first on the board succeeds and the others are cancelled. */
+/* The winner is answered when its claim runs (admin_api.c), so a claim that ends here has lost. */
 static void follow_claim(struct admin_command *c, const struct note *n)
 {
     const struct muster_record *r = n->record;
     const char *id = c->request->subject;
-    if (n->kind == MUSTER_NOTE_WORK_REFUSED && n->is_direct &&
-        r->work_refused.reason == MUSTER_WORK_REFUSED_DUPLICATE) {
-        refuse_as_taken(c);
-    } else if (c->intent == 0 && n->kind == MUSTER_NOTE_WORK_ACCEPTED && strcmp(n->text, id) == 0) {
+    if (c->intent == 0 && n->kind == MUSTER_NOTE_WORK_ACCEPTED && strcmp(n->text, id) == 0) {
         c->intent = r->work_accepted.intent;
-        c->awaited = "the claim is undecided; it needs Redis, a leader and a healthy member";
+        c->awaited = "the claim is undecided; it waits for Redis, a leader, or the result of "
+                     "another host's claim";
     } else if (c->intent == 0) {
         follow_work(c, n);
     } else if (n->kind == MUSTER_NOTE_WORK_ENDED && r->work_ended.intent == c->intent) {
@@ -134,8 +132,8 @@ static void follow_claim(struct admin_command *c, const struct note *n)
         if (result == MUSTER_RESULT_CANCELLED && r->work_ended.number == 0)
             refuse_as_taken(c);
         else
-            admin_command_end(c, result == MUSTER_RESULT_SUCCESS ? ADMIN_DONE : ADMIN_FAILED,
-                              "the claim of %s has ended: %s", id, muster_result_text(result));
+            admin_command_end(c, ADMIN_FAILED, "a claim of %s was interrupted, with the result %s",
+                              id, muster_result_text(result));
     }
 }
 

@@ -4,7 +4,7 @@
 
 #include "config/diagnostics.h"
 #include "core/base/text.h"
-#include "live/action.h"
+#include "core/work/work_claim.h"
 
 #include <stdio.h>
 
@@ -44,7 +44,7 @@ static const struct field fields[ADMIN_ROUTE_COUNT][FIELDS_MAX + 1] = {
                     {"action", A_NAME, true, "action="},
                     {"idempotent", A_YES_NO, false, "idempotent=", "no"},
                     {"parameters", A_TEXT, false, ""}},
-    [ADMIN_CLAIM] = {{"id", A_NAME, true, "action=" MUSTER_LIVE_CLAIM " idempotent=yes id="},
+    [ADMIN_CLAIM] = {{"id", A_NAME, true, "action=" MUSTER_WORK_CLAIM " idempotent=no id="},
                      {"seconds", A_COUNT, true, "seconds="}},
     [ADMIN_PAUSE] = {{"reason", A_TEXT, false, ""}},
     [ADMIN_SWITCHOVER] = {{"to", A_NODE, false, ""}},

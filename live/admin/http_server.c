@@ -113,6 +113,7 @@ static void name_client(const struct listener *l, struct admin_request *r)
     union muster_admin_address address = {0};
     struct ucred peer;
     socklen_t size = l->access.is_tcp ? sizeof address : sizeof peer;
+    r->fd = info->connect_fd;
     if (l->access.is_tcp && getpeername(info->connect_fd, &address.any, &size) == 0)
         muster_admin_address_text(&address, r->client);
     else if (!l->access.is_tcp &&

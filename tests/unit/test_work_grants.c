@@ -102,6 +102,45 @@ TEST_IN(timed_bench, own_item_does_not_run_before_the_board_shows_its_grant)
     assert_int_equal(b->actions, 1);
 }
 
+/* ---- claims ---- */
+
+#define CLAIM "id=a action=muster.claim"
+
+TEST_IN(timed_bench, claim_that_was_removed_before_its_run_is_not_put_back)
+{
+    offer(CLAIM);
+    b->store = STORE_READONLY;
+    show("A 1 5 100 n1 1 0");
+    assert_int_equal(notes(NOTE(GRANTED)), 1);
+    take_away("a");
+    b->store = STORE_WELL;
+    wait_for(2 * POLL_EVERY);
+    assert_int_equal(b->actions, 0);
+    assert_ended(MUSTER_RESULT_UNKNOWN);
+}
+
+TEST_IN(timed_bench, claim_that_was_lost_after_its_run_began_is_put_back)
+{
+    offer(CLAIM);
+    show("A 1 5 100 n1 1 0");
+    take_away("a");
+    wait_for(2 * POLL_EVERY);
+    assert_shown("a", "R 1 5 100 n1 ");
+    assert_int_equal(b->actions, 1);
+}
+
+TEST_IN(timed_bench, claim_waits_for_its_rival_and_shares_an_unknown_result)
+{
+    char head[32];
+    put("a", text_with_intent(FIRST, MUSTER_WORK_INTENTS | 1, "n2 n a muster.claim"));
+    submit(CLAIM);
+    wait_for(2 * POLL_EVERY);
+    assert_int_equal(notes(NOTE(ENDED)), 0);
+    (void)snprintf(head, sizeof head, "D 1 5 101 n2 1 %d", MUSTER_RESULT_UNKNOWN);
+    show(head);
+    assert_ended(MUSTER_RESULT_UNKNOWN);
+}
+
 /* ---- an old board comes back ---- */
 
 TEST_IN(timed_bench, own_item_does_not_run_on_a_grant_that_the_journal_has_replaced)

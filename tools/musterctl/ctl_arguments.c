@@ -22,6 +22,10 @@ const char *ctl_option_name(enum ctl_option option)
 bool ctl_read_arguments(struct ctl_arguments *a, int argc, char **argv)
 {
     *a = (struct ctl_arguments){0};
+    int literal = 0; /* words after the first "--" */
+    for (int i = argc - 1; i > 0; i--)
+        if (strcmp(argv[i], "--") == 0)
+            literal = argc - 1 - i;
     opterr = 0;
     for (int found; (found = getopt_long(argc, argv, ":h", options, NULL)) != -1;) {
         if (found == '?' || found == ':') {
@@ -42,6 +46,10 @@ bool ctl_read_arguments(struct ctl_arguments *a, int argc, char **argv)
         a->command = argv[optind];
         a->operands = argv + optind + 1;
         a->operand_count = argc - optind - 1;
+    }
+    if (a->command && strcmp(a->command, "once") == 0 && a->operand_count - literal > 2) {
+        ctl_complain("put '--' before the command: musterctl once JOB PERIOD -- COMMAND…");
+        return false;
     }
     return true;
 }

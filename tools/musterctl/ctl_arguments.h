@@ -13,6 +13,7 @@ enum ctl_exit {
     CTL_UNREACHABLE = 69,
     CTL_UNDECIDED = 75, /* once: no caller is known to have the period */
     CTL_FORBIDDEN = 77,
+    CTL_CONFIG = 78,          /* once: the config of the member does not allow the claim */
     CTL_NOT_EXECUTABLE = 126, /* once: as in a shell */
     CTL_NOT_FOUND = 127,
 };

@@ -52,7 +52,7 @@ static const char usage[] =
     "  --version               print the version\n\n"
     "exit: 0 done, 1 refused or failed, 2 taken but not done yet, 64 usage,\n"
     "      69 no answer, 74 output lost, 77 not allowed; once: the status of\n"
-    "      COMMAND, 0 if another caller has the period, 75 undecided\n";
+    "      COMMAND, 0 if another caller has the period, 75 undecided, 78 config\n";
 
 static const struct {
     const char *name;

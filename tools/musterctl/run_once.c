@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define JOB_MAX     (MUSTER_NAME_MAX - 11) /* an ID also has a colon and a Unix time */
+#define JOB_MAX     (MUSTER_NAME_MAX - 11) /* an ID also has two colons and up to 9 hex digits */
 #define JOB_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 #define DAY_S       86400L
 #define DAYS_MAX    100 /* `work_remembered` has at most 104 */
@@ -47,31 +47,60 @@ static char *make_claim(const char *job, const char *period)
         return NULL;
     struct timespec now;
     (void)clock_gettime(CLOCK_REALTIME, &now); /* time() may lag behind the clock of cron */
-    json_t *id = json_sprintf("%s:%lld", job, (long long)(now.tv_sec - now.tv_sec % seconds));
+    json_t *id = json_sprintf("%s:%lx:%llx", job, (unsigned long)seconds,
+                              (unsigned long long)(now.tv_sec / seconds));
     json_t *body = json_pack("{so sI}", "id", id, "seconds", (json_int_t)seconds);
     char *text = live_need(json_dumps(body, 0));
     json_decref(body);
     return text;
 }
 
+static bool has_flag(const struct ctl_exchange *x, const char *name)
+{
+    return json_is_true(json_object_get(x->answer, name));
+}
+
+static long monotonic_s(void)
+{
+    struct timespec now;
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return now.tv_sec;
+}
+
+/* Retries while the member cannot accept the claim, as when an earlier one is still open there. */
+static struct ctl_exchange send_claim(const struct ctl_survey *s, const char *body, long wait_s)
+{
+    const long deadline = monotonic_s() + wait_s;
+    for (;;) {
+        char path[64];
+        struct ctl_exchange x = *s->chosen;
+        (void)snprintf(path, sizeof path, "/claim?wait=%ld", wait_s);
+        ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, &x, 1);
+        if (x.status != 409 || has_flag(&x, "taken") || has_flag(&x, "misconfigured"))
+            return x;
+        (void)sleep(1);
+        wait_s = deadline - monotonic_s();
+        if (wait_s <= 0)
+            return x;
+        json_decref(x.answer);
+    }
+}
+
 static enum ctl_exit claim(struct ctl_survey *s, const char *body, long wait_s, bool *ret_won)
 {
-    char path[64];
     ctl_survey_run(s, CTL_TIMEOUT_S);
     enum ctl_exit code = ctl_survey_check(s);
     if (code != CTL_OK)
         return code;
-    struct ctl_exchange x = *s->chosen;
-    (void)snprintf(path, sizeof path, "/claim?wait=%ld", wait_s);
-    ctl_send(&(struct ctl_request){path, body, s->token.text, wait_s + CTL_TIMEOUT_S}, &x, 1);
+    struct ctl_exchange x = send_claim(s, body, wait_s);
     code = ctl_report_trouble(&x);
     if (code == CTL_OK && s->arguments->options[OPTION_JSON])
         ctl_print_json(x.answer);
     *ret_won = code == CTL_OK && x.status == 200;
-    if (code == CTL_OK && !*ret_won && !json_is_true(json_object_get(x.answer, "taken"))) {
+    if (code == CTL_OK && !*ret_won && !has_flag(&x, "taken")) {
         ctl_complain("%s was not started: %s: %s", s->arguments->operands[0],
                      ctl_text(x.answer, "member"), ctl_text(x.answer, "message"));
-        code = CTL_UNDECIDED;
+        code = has_flag(&x, "misconfigured") ? CTL_CONFIG : CTL_UNDECIDED;
     }
     json_decref(x.answer);
     return code;
