@@ -205,6 +205,12 @@ class Nodes(VirtualCase):
         self.assertEqual(self.lines("echo up; exit", config={"restart_after": "15s"}),
                          [(0, "up"), (15, "up")])
 
+    def test_restart_after_does_not_hide_a_crash_loop(self):
+        self.write("echo no such module; exit 1", {"restart_after": "1s"})
+        self.assertRegex(self.play(1), "crash loop.*no such module")
+        self.write("exit 1", {"restart_after": "1s"}, timeline=[{"at": "0s", "store": "crash"}])
+        self.play(0)
+
     def test_faults_between_groups(self):
         groups = {"groups": {"db": {"nodes": 2, "run": SERVER, "ready": {"port": 6379}}}}
         script = 'sleep 2; connect db2; receive; echo "$reply"; receive; echo end'

@@ -87,6 +87,6 @@ void script_push_event(lua_State *l, const struct muster_world *w, const struct 
         script_arguments_split(l, r->data);
     else if (r->kind >= FIRST_DECLARED)
         script_arguments_read(l, r->data);
-    else if (r->data.size > 0)
+    else if (r->data.size > 0 || r->kind >= MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
         add_data(l, r);
 }

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/wait.h>
 
+#define CRASH_LOOP     3
 #define NOT_EXECUTED   W_EXITCODE(127, 0) /* no restart will help */
 #define WAKING_MAX     (250 * MUSTER_MILLISECOND) /* for a node that never waits */
 #define WAKING_POLL    (50 * MUSTER_MICROSECOND)
@@ -221,6 +222,10 @@ void native_ended(void *self, int node, int program, int status)
     } else if (sets_up && status == 0) {
         n->is_set_up = true;
         launch(n);
+    } else if (status != 0 && !n->run->saw_fault && ++n->early_failures == CRASH_LOOP) {
+        native_fail(n, "%s is in a crash loop: it %s, its third failure without a fault%s%s",
+                    n->name, child_end(status, how), n->now.last_line[0] ? "; its last line: " : "",
+                    n->now.last_line);
     } else if (!sets_up && n->config->restart_after > 0 && status != NOT_EXECUTED) {
         muster_outside_advance(n->run->world, native_now());
         muster_outside_died(n->run->world, n->index);

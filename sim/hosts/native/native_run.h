@@ -48,6 +48,7 @@ struct native_node {
     const struct muster_service_config *config;
     struct service_matcher matcher;
     bool is_set_up, was_ready;
+    uint32_t early_failures; /* exits with an error before the first fault */
     int32_t drift_ppm;
     struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     struct native_incarnation now;
@@ -66,7 +67,7 @@ struct native_run {
     struct muster_buffer requests;    /* see native_maelstrom.c */
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
     muster_time due;                  /* of the earliest timer */
-    bool saw_leader, saw_job;
+    bool saw_leader, saw_job, saw_fault;
     bool saw_note[MUSTER_SERVICE_NOTES_MAX]; /* from MUSTER_NOTE_CUSTOM on */
 };
 
