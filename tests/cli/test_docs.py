@@ -111,7 +111,8 @@ class OtherTestRunners(Case):
         self.write("scenarios/base.inc.yaml", "duration: 30s\n")
         path = os.path.dirname(PROGRAMS["muster"]) + os.pathsep + os.environ["PATH"]
         for leader, fails in (("any", False), ("none", True)):
-            self.write(f"scenarios/{leader}.yaml", "version: 1\ninclude: base.inc.yaml\n"
+            self.write(f"scenarios/{leader}.{'yml' if fails else 'yaml'}",
+                       "version: 1\ninclude: base.inc.yaml\n"
                        f"expect: [{{at: 29s, leader: {leader}}}]\n")
             done = subprocess.run(command, cwd=self.dir, env={**os.environ, "PATH": path},
                                   capture_output=True, text=True, timeout=120, check=False)
