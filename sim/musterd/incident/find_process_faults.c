@@ -225,8 +225,13 @@ static const char *explain_end(struct history *h, const struct incarnation *one,
         return evidence_text(e, "%s is asked to shut down, and has done so at %s", h->name, end);
     if (one->last && one->last->end == one->end)
         return evidence_text(e, "The recording of %s breaks off at %s", h->name, end);
-    return evidence_text(e, "%s is not recorded. The others read its last heartbeat at %s%s",
-                         h->name, end, in_order ? ", and that it gave up the lead" : "");
+    /* A kill loses the records that were not yet written. */
+    const char *missing = one->last
+                              ? evidence_text(e, "The recording of %s breaks off at %s", h->name,
+                                              evidence_time(e, one->last->end, false))
+                              : evidence_text(e, "%s is not recorded", h->name);
+    return evidence_text(e, "%s. The others read its last heartbeat at %s%s", missing, end,
+                         in_order ? ", and that it gave up the lead" : "");
 }
 
 /* next: null if the member never comes back. */
