@@ -1,4 +1,4 @@
-# A paused leader can overlap with its successor, but two leaders must not persist.
+# A paused leader can overlap with its successor, but exactly one must remain.
 version: 1
 duration: 45s
 cluster:
@@ -22,6 +22,6 @@ cluster:
       for _, at in pairs(last) do
         if e.at - at < 2000 then count = count + 1 end
       end
-      return e.event == "end" and count <= 1, count .. " nodes are still leading"
+      return e.event == "end" and count == 1, count .. " nodes are leading"
     end)
 eventually: [one_leader_remains]

@@ -1,4 +1,4 @@
-# Two schedulers must not persist on one queue. The lock lasts for about a minute.
+# Exactly one scheduler must remain on a queue. The lock lasts for about a minute.
 version: 1
 duration: 300s
 cluster:
@@ -17,6 +17,6 @@ cluster:
       for _, at in pairs(last) do
         if e.at - at < 10000 then count = count + 1 end
       end
-      return e.event == "end" and count <= 1, count .. " nodes are still scheduling"
+      return e.event == "end" and count == 1, count .. " nodes are scheduling"
     end)
 eventually: [one_scheduler_remains]
