@@ -342,6 +342,13 @@ static struct muster_step *add_record_step(struct teller *t, size_t record)
     return add_step(t, record, tell(t, "%s", told.words), "");
 }
 
+/* The last record of a run of programs, which only holds a hash. */
+static bool is_call_hash(const struct teller *t, size_t record)
+{
+    const char *name = muster_line_note(t->trace->notes, muster_trace_at(t->trace, record)->kind);
+    return name && strcmp(name, "system_calls") == 0 && strcmp(t->trace->process, "command") == 0;
+}
+
 /* Add the record at which the run failed. Where there are no leaders, as a user's own processes
  * may have none, add the notable records before it. */
 static void add_last_records(struct teller *t)
@@ -349,6 +356,8 @@ static void add_last_records(struct teller *t)
     const size_t failed = t->trace->complete ? t->trace->failed_record : t->trace->count;
     const size_t few = t->lead_count > 0 || (t->fault_count > 0 && !t->trace->notes) ? 0 : 5;
     const struct muster_kinds notable = muster_story_kinds(MUSTER_NOTABLE);
+    if (failed > 0 && is_call_hash(t, failed - 1))
+        add_step(t, failed - 1, "the run ends", "");
     for (size_t i = failed;
          t->story->step_count < few &&
          (i = muster_trace_find_back(t->trace, &notable, i)) != MUSTER_NO_RECORD;)

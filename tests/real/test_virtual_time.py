@@ -80,6 +80,25 @@ class Commands(VirtualCase):
                  for path in self.folder.glob("findings/*.yaml")]
         self.assertCountEqual(found, ["crash", "reset"])
 
+    def test_a_failure_at_the_end_is_not_blamed_on_bookkeeping(self):
+        self.write("idle", cluster={"script": 'eventually("p", function() return false end)'})
+        output = self.play(2)
+        self.assertIn("20.000 s  the run ends", output)
+        self.assertNotIn("system_calls", output)
+
+    def test_shrink_goes_on_after_a_simpler_value_helps(self):
+        script = """local seen = {n1 = 0, n2 = 0}
+        always("p", function(e)
+          if e.event ~= "crash" then return true end
+          if e.member ~= "n3" then seen[e.member] = seen[e.member] + 1; return true end
+          return seen.n2 == 0 or seen.n1 < (e.at % 1000 == 0 and 1 or 3), "too many"
+        end)"""
+        self.write("idle", nodes=3, cluster={"script": script}, timeline=[
+            {"at": "1s", "crash": "n1", "for": "1s", "every": "2s", "count": 3},
+            {"at": "8s", "crash": "n2"}, {"at": "10123ms", "crash": "n3"}])
+        self.muster(0, "shrink", "x.yaml", "--jobs", 1)
+        self.assertNotIn("every", (self.folder / "x-shrunk.yaml").read_text())
+
     def test_shrink_rejects_a_failure_that_does_not_repeat(self):
         self.write("echo x >>outside; cat outside; exit 1")
         self.assertIn("does not repeat", self.muster(3, "shrink", "x.yaml", "--jobs", 1,
@@ -200,6 +219,9 @@ class Nodes(VirtualCase):
         self.assertIn("No such file", self.play(1))
         self.write("idle", {"ready": {"port": 80}})
         self.assertIn("n1 never became ready", self.play(1))
+        self.write("sleep 2; echo up; idle", {"ready": {"output": "up"}},
+                   timeline=[{"at": "1s", "crash": "n1", "for": "18s"}])
+        self.assertIn("if faults delayed it", self.play(1))
 
     def test_restart_after(self):
         self.assertEqual(self.lines("echo up; exit", config={"restart_after": "15s"}),

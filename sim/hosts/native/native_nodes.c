@@ -302,9 +302,10 @@ void native_node_finish(struct native_node *n)
         native_fail(n, "%s did not answer `init` or `topology`; does it flush its output?",
                     n->name);
     } else if (!blocker) {
-        native_fail(n, "%s never became ready: %s", n->name,
+        native_fail(n, "%s never became ready: %s%s", n->name,
                     n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
-                                                   : "its setup did not finish");
+                                                   : "its setup did not finish",
+                    n->run->saw_fault ? "; if faults delayed it, raise `duration`" : "");
     } else if (blocker->now.phase == NATIVE_DOWN) {
         (void)snprintf(text, sizeof text,
                        "%s never started, because %s went down before it was ready", n->name,
