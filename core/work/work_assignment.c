@@ -226,6 +226,13 @@ static bool may_keep(const struct muster_work *w, const struct muster_work_turn 
     return may_take(w, r, i, m) && m.life == r->life;
 }
 
+/* Whether a member has been silent since before this one started. It never counts as `gone`. */
+static bool is_never_seen(const struct muster_work *w, const struct muster_work_turn *t,
+                          struct muster_member_view m)
+{
+    return !m.seen && muster_time_since(t->now, w->started) > w->cfg->vote_ttl;
+}
+
 /* Whether the life of a member that was given an item is over, so that its run is interrupted. */
 static bool is_gone(const struct muster_work *w, const struct muster_work_turn *t, uint32_t i,
                     uint64_t life)
@@ -235,8 +242,7 @@ static bool is_gone(const struct muster_work *w, const struct muster_work_turn *
     if (i == w->place->index)
         return life != w->life;
     const struct muster_member_view m = work_view(t, i);
-    bool never_seen = !m.seen && muster_time_since(t->now, w->started) > w->cfg->vote_ttl;
-    return m.gone || never_seen || (m.fresh && m.life != life);
+    return m.gone || is_never_seen(w, t, m) || (m.fresh && m.life != life);
 }
 
 static bool assign_to_best(struct muster_work *w, const struct muster_work_turn *t,
@@ -300,5 +306,8 @@ bool work_is_abandoned(const struct muster_work *w, const struct muster_work_tur
         !work_is_unused_claim(r))
         return false;
     uint32_t i = work_member(w, r->submitter);
-    return i == w->place->count || (i != w->place->index && work_view(t, i).gone);
+    if (i == w->place->count || i == w->place->index)
+        return i == w->place->count;
+    const struct muster_member_view m = work_view(t, i);
+    return m.gone || (work_is_claim(r) && is_never_seen(w, t, m)); /* rivals wait for a claim */
 }
