@@ -183,7 +183,7 @@ static bool is_of_the_dead(const struct process *leader, const struct process *r
 {
     const struct state *s = muster_shared(w);
     muster_dur late = muster_world_scenario(w)->store.lag + RECORD_SLACK;
-    return leader->led == epoch && s->moved < reader->started &&
+    return leader->led == epoch && s->moved < reader->started && s->back <= reader->started &&
            leader->renewed + late < reader->started;
 }
 
