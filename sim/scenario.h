@@ -313,6 +313,7 @@ struct muster_entry {
             const char *id, *action,
                 *params; /* with `count`, ".1", ".2", … are appended to the id */
             bool idempotent;
+            muster_dur wait; /* of a claim's caller; 0: no limit */
         } work;
     };
 };

@@ -82,6 +82,11 @@ struct muster_system {
     size_t cache_size;     /* bytes of muster_world_cache for each process */
     /* Append the reason why no leader has been elected yet, in at most 88 bytes. */
     void (*explain_no_leader)(const void *config, muster_time now, struct muster_text *t);
+    /* Whether an action (the effect's data) only answers a caller on the process's own machine. It
+     * then takes no time and is never fenced. It fails from the true time *ret_leaves on; before
+     * that it succeeds, and counts as accepted by its target. */
+    bool (*answers_caller)(const struct muster_world *w, uint32_t process,
+                           struct muster_bytes action, muster_time *ret_leaves);
 
     /* ---- Fuzzing, shrinking and model checking ---- */
 

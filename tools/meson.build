@@ -1,6 +1,7 @@
 # The command line as a library, for programs with processes of their own, and ours.
 stock_names = ['absent-voter', 'astra', 'at-once', 'blank-disks', 'bridges', 'changed-authority',
-  'changing-leaders', 'detector', 'electorate', 'far-candidate', 'far-store', 'forgetful-store',
+  'changing-leaders', 'claims', 'detector', 'electorate', 'far-candidate', 'far-store',
+  'forgetful-store',
   'forgotten-lease', 'founding', 'handover', 'hour-and-a-half', 'joining-voter', 'lasting-faults',
   'lasting-storm', 'leaving-voter', 'legacy-twins', 'limits', 'lone-member', 'long-actions',
   'long-attempts', 'lost-disk', 'lost-journal', 'lowered-lease', 'migration', 'mixed-leases',

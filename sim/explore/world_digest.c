@@ -205,6 +205,8 @@ static void digest_requests(struct muster_digest *d, const struct process *x, mu
         const struct run *r = &x->run[__builtin_ctz(left)];
         DIGEST_WORDS(d, r->state, r->target, r->intent, r->attempt, r->epoch,
                      from_now(clock, r->not_after), from_now(clock, r->due), r->timeout);
+        if (r->caller_leaves > 0)
+            DIGEST_WORDS(d, from_now(d->now, r->caller_leaves));
     }
 }
 

@@ -3,6 +3,7 @@
 sim_sources += files(
   'anomaly_verb.c',
   'changed_settings.c',
+  'claims.c',
   'fuzz_profile.c',
   'musterd_system.c',
   'order_verbs.c',

@@ -6,6 +6,7 @@
 #include "core/base/layout.h"
 #include "core/node/node_state.h"
 #include "sim/musterd/check/parsed_records.h"
+#include "sim/musterd/claims.h"
 #include "sim/musterd/musterd.h"
 
 const struct muster_config *own_config(const struct muster_scenario *s)
@@ -124,6 +125,7 @@ const struct muster_system musterd_system = {
     .bounded_liveness = true,
     .cache_size = sizeof(struct muster_parsers),
     .explain_no_leader = explain_no_leader,
+    .answers_caller = musterd_answers_caller,
     .fuzz_profile = musterd_fuzz_profile,
     .shrink_constraints = shrink_constraints,
     .mark_state = mark_state,

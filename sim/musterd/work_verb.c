@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* work: items are submitted. */
+#include "sim/musterd/claims.h"
 #include "sim/musterd/musterd.h"
 #include "sim/verbs/verb_helpers.h"
 
@@ -13,6 +14,11 @@ static const struct muster_field item_fields[] = {
     FIELD("idempotent", BOOLEAN, "may be rerun if its outcome is unknown",
           INTO(muster_entry, work.idempotent)),
     FIELD("params", TEXT, "handed to the action"),
+    FIELD("wait", TIME,
+          "with `action: " MUSTER_WORK_CLAIM "` (a call of `musterctl once`, whose id is the same "
+          "on every node): the caller leaves after this long",
+          INTO(muster_entry, work.wait), .least = MUSTER_MICROSECOND, .most = 300 * MUSTER_SECOND,
+          .otherwise = "no limit"),
     {0},
 };
 
@@ -36,9 +42,19 @@ static uint32_t read_work(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, id->mark, "'%.40s' is no id of an item: letters, digits, '_', '-', '.', ':'",
                  e->work.id);
     else if (action)
-        check_action(l, action, NULL);
+        check_action(l, action, MUSTER_WORK_CLAIM);
+    if (musterd_submits_claim(e) && (e->work.idempotent || e->work.params))
+        COMPLAIN(l, value->mark, "a claim takes neither 'idempotent' nor 'params'");
+    else if (!musterd_submits_claim(e) && e->work.wait > 0)
+        COMPLAIN(l, value->mark, "'wait' needs 'action: " MUSTER_WORK_CLAIM "'");
     take_subjects(l, node, "on", MUSTER_SELECT_LEADER, &e->who);
     return 1;
+}
+
+/* The daemon's API refuses such a claim before the core sees it. */
+static bool is_refused_claim(const struct muster_config *c, const struct muster_entry *e)
+{
+    return musterd_submits_claim(e) && (c->local || c->work_remembered <= e->work.wait);
 }
 
 static void warn_of_work(const struct muster_scenario *s, uint32_t entry,
@@ -47,19 +63,26 @@ static void warn_of_work(const struct muster_scenario *s, uint32_t entry,
     if (own_config(s) && own_config(s)->work_items == 0)
         WARN(d, s->timeline[entry].mark,
              "the nodes take no work; give them config: {work_items: 64}");
+    else if (own_config(s) && is_refused_claim(own_config(s), &s->timeline[entry]))
+        WARN(d, s->timeline[entry].mark,
+             "the nodes refuse this claim; it needs Redis, and 'work_remembered' above its 'wait'");
 }
 
-/* Ids are told apart by the round, and by the node where one entry is for several. */
+/* Ids are told apart by the round, and by the node where one entry is for several. Claims
+ * compete for one id. */
 static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_entry *e)
 {
     const struct entry_state *state = &w->entry[e - w->scenario->timeline];
+    const bool is_claim = musterd_submits_claim(e);
+    if (own_config(w->scenario) && is_refused_claim(muster_world_config_of(w, p), e))
+        return p;
     char text[512];
     struct muster_text t = muster_text_in(text, sizeof text);
     muster_text_add(&t, "id=");
     muster_text_add(&t, e->work.id);
     if (e->count > 1)
         muster_text_add_number(&t, ".", state->rounds);
-    if (state->count > 1) {
+    if (state->count > 1 && !is_claim) {
         muster_text_add(&t, ".");
         if (t.length - strlen("id=") + strlen(w->process[p].name) <= MUSTER_NAME_MAX)
             muster_text_add(&t, w->process[p].name);
@@ -69,6 +92,8 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
     muster_text_add(&t, " action=");
     muster_text_add(&t, e->work.action);
     muster_text_add(&t, e->work.idempotent ? " idempotent=yes" : " idempotent=no");
+    if (is_claim)
+        musterd_write_caller(w, p, e->work.wait, &t);
     tell_process(w, p, MUSTER_VERB_WORK, text, e->work.params);
     return p;
 }

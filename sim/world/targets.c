@@ -11,6 +11,7 @@
  */
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
+#include "sim/system.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
@@ -151,7 +152,9 @@ void action_begin(struct muster_world *w, uint32_t p, const struct muster_effect
                         .timeout = e->action.timeout,
                         .end_slot = NO_SLOT};
     run->target = (uint16_t)find_target(w, e->data);
-    if (run->target > 0 && run->target == w->target_count - 1)
+    if (w->system->answers_caller && w->system->answers_caller(w, p, e->data, &run->caller_leaves))
+        run->caller_leaves = muster_time_max(run->caller_leaves, 1);
+    else if (run->target > 0 && run->target == w->target_count - 1)
         mistake_in_action(w, p, e); /* the scenario has targets, but none for it */
     x->run_mask |= UINT32_C(1) << i;
     uint32_t slot = world_event(w, EV_EXECUTE, (uint16_t)p);
@@ -187,6 +190,25 @@ static void send_to_target(struct muster_world *w, uint32_t p, uint32_t i, uint6
     world_push(w, w->now + d, MUSTER_CLASS_DELIVERY, slot);
 }
 
+static void answer_caller(struct muster_world *w, uint32_t p, uint32_t i, uint64_t cause)
+{
+    const struct run *run = &w->process[p].run[i];
+    if (w->now >= run->caller_leaves) {
+        report_result(w, p, i, w->now, MUSTER_RESULT_FAILED, 0, cause);
+        return;
+    }
+    struct muster_record r = {.kind = MUSTER_EVENT_TARGET_STARTED,
+                              .process = (uint16_t)p,
+                              .message = run->message,
+                              .cause = cause,
+                              .arg = {run->intent, 0, run->attempt, run->target}};
+    w->target[run->target].accepted++;
+    r.cause = world_emit(w, &r);
+    r.kind = MUSTER_EVENT_TARGET_ENDED;
+    r.target_ended.result = MUSTER_RESULT_SUCCESS;
+    report_result(w, p, i, w->now, MUSTER_RESULT_SUCCESS, 0, world_emit(w, &r));
+}
+
 void action_execute(struct muster_world *w, uint32_t slot)
 {
     struct event *e = world_at(w, slot);
@@ -203,6 +225,10 @@ void action_execute(struct muster_world *w, uint32_t slot)
     if (!current)
         return;
     struct run *run = &x->run[i];
+    if (run->caller_leaves > 0) {
+        answer_caller(w, p, i, cause);
+        return;
+    }
     muster_time clock = muster_time_max(muster_clock_read(&x->lease, w->now), x->last_now);
     bool late = run->epoch != 0 && clock > run->not_after;
     struct muster_record r = {.process = (uint16_t)p,

@@ -121,6 +121,7 @@ struct run {
     uint32_t end_slot; /* QUEUED, RUNNING: its event at the target */
     uint64_t intent, attempt, epoch, message;
     muster_time not_after, due; /* lease clock */
+    muster_time caller_leaves;  /* true time, with `answers_caller` (sim/system.h); else 0 */
     muster_dur timeout;
 };
 

@@ -169,9 +169,9 @@ TEST(refused_items_stay_refused)
     say(S(4), told, MUSTER_VERB_WORK, "id=w2 action=cache_purge"); /* another item */
     say(S(5), NOTE(WORK_ACCEPTED), ITEM, "w2");
     holds();
-    say(S(6), NOTE(WORK_REFUSED), MUSTER_WORK_REFUSED_DISK, "w3: the disk");
-    say(S(7), NOTE(WORK_ACCEPTED), ITEM, "w3");
-    fires("n1 has taken up item w3 (1800000000000a), which it had refused: whoever submitted "
+    say(S(6), NOTE(WORK_REFUSED), MUSTER_WORK_REFUSED_DISK, "w3:1: the disk");
+    say(S(7), NOTE(WORK_ACCEPTED), ITEM, "w3:1");
+    fires("n1 has taken up item w3:1 (1800000000000a), which it had refused: whoever submitted "
           "it may have had it done elsewhere");
 }
 

@@ -129,6 +129,24 @@ TEST(a_work_item_needs_an_id_and_an_action_that_is_known)
                 "                          ^\n");
 }
 
+TEST(a_claim_has_its_own_keys_and_needs_remembered_ids)
+{
+    static const char *const cases[][2] = {
+        {"muster.claim, idempotent: true", "error: a claim takes neither"},
+        {"muster.claim, params: x", "error: a claim takes neither"},
+        {"safe_mode, wait: 1s", "error: 'wait' needs 'action: muster.claim'"},
+        {"muster.claim, wait: 0s", "error: "},
+        {"muster.claim, wait: 60s", "warning: the nodes refuse this claim"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[128];
+        snprintf(text, sizeof text, "timeline: [{at: 1s, work: {id: a, action: %s}}]", cases[i][0]);
+        char *said = complaints_of("muster, config: {work_items: 8, work_remembered: 60s}", text);
+        assert_non_null(strstr(said, cases[i][1]));
+        free(said);
+    }
+}
+
 TEST(several_work_items_need_a_pace)
 {
     expect_said(WORKING, "timeline: [{at: 1s, work: {id: a, action: safe_mode}, count: 5}]\n",

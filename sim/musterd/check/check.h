@@ -123,7 +123,7 @@ struct muster_check_item {
     muster_time grant_assigned; /* the same, of the number that was granted last; 0: unknown */
     uint16_t submitter, assignee;
     uint8_t result;
-    bool idempotent, ended;
+    bool idempotent, ended, is_claim;
     bool is_for_the_dead;         /* that number was assigned only to members that were dead … */
     bool was_granted_to_the_dead; /* … and the last grant was of such a number */
 };
@@ -138,6 +138,11 @@ void muster_check_items_init(void *self, const struct muster_world *w);
 /* The item, or a new one; null when there is no room. */
 struct muster_check_item *muster_check_items_take(struct muster_check_items *items,
                                                   uint64_t intent);
+/* The shortest work_remembered that a member may be started with; 0 if the clock of Redis runs
+ * faster than the config allows. */
+muster_dur muster_check_ids_remembered(const struct muster_world *w);
+/* The id in a note WORK_REFUSED. */
+struct muster_bytes muster_check_refused_id(const struct muster_record *r);
 
 /* ---- the shipped properties, in the order in which they are judged ---- */
 
@@ -166,7 +171,7 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
     X(subscription_watched) X(past_votes_ignored) \
-    X(twin_leaves_lock) X(health_failover_kept)
+    X(twin_leaves_lock) X(health_failover_kept) X(claim_once)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

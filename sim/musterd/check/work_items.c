@@ -51,3 +51,22 @@ struct muster_check_item *muster_check_items_take(struct muster_check_items *ite
     }
     return NULL;
 }
+
+muster_dur muster_check_ids_remembered(const struct muster_world *w)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    if (s->store.drift_ppm > (int64_t)muster_check_config(w)->max_clock_drift_ppm)
+        return 0;
+    muster_dur length = MUSTER_NEVER;
+    for (uint32_t i = 0; i < s->config_count; i++)
+        length =
+            muster_time_min(length, ((const struct muster_config *)s->configs[i])->work_remembered);
+    return length;
+}
+
+struct muster_bytes muster_check_refused_id(const struct muster_record *r)
+{
+    struct muster_bytes text = r->data, id = muster_text_token(&text);
+    id.size -= id.size > 0; /* its colon; the id may contain others */
+    return id;
+}

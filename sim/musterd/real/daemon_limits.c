@@ -2,6 +2,7 @@
 /* The scenarios and properties that need simulated members instead of a real musterd. */
 #include "sim/hosts/real/playable.h"
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/claims.h"
 #include "sim/musterd/real/daemons.h"
 #include "sim/scenario/time_option.h"
 
@@ -45,6 +46,8 @@ const char *why_not_daemons(const struct muster_scenario *s)
         if (c->duty.has_program || c->duty.has_on_change)
             return "the programs of `while_leading` and `on_change` need `--time virtual`";
     }
+    if (musterd_has_claims(s))
+        return "the callers of its claims need simulated members";
     if (muster_doc_get(s->root, "disk"))
         return "a real disk has its own speed";
     for (uint32_t i = 0; i < s->members; i++)

@@ -16,6 +16,7 @@ enum story_needs {
     ACTIONS,     /* a target, and two or more members, all of which faults may hit */
     AN_ORDER,    /* as ACTIONS, and one of the ORDERS is allowed */
     WORK_ITEMS,  /* as ACTIONS, and the scenario submits work items */
+    CLAIMS,      /* as ALL_MEMBERS, of which there are several, and they remember ids */
 };
 
 struct story {
@@ -118,6 +119,8 @@ static const struct story on_request[] = {
     {story_late_run, 1, ALL_MEMBERS, FAULT(WORK) | FAULT(PARTITION),
      FAULT(CRASH) | FAULT(SWITCHOVER)},
     {story_absent_submitter, 1, ROOM, FAULT(PAUSE) | FAULT(STORE_FLUSHALL), FAULT(SWITCHOVER)},
+    {story_overtaken_claim, 4, CLAIMS, FAULT(WORK) | FAULT(PAUSE),
+     FAULT(CRASH) | FAULT(STOP) | FAULT(PARTITION)},
     {0},
 };
 
@@ -163,6 +166,9 @@ static bool is_possible(const struct story *s, const struct muster_plan *p,
         return acts && (p->allowed & ORDERS) != 0;
     case WORK_ITEMS:
         return acts && f->items > 0;
+    case CLAIMS:
+        return has_room(p, faults, STORY_ENTRIES_MAX) && is_everybody(f) && f->members > 1 &&
+               muster_doc_get(muster_doc_get(f->cluster, "config"), "work_remembered");
     }
     return true;
 }

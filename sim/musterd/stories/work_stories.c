@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Stories after which members disagree on whether a work item has run. */
+#include "core/work/work_claim.h"
 #include "sim/musterd/stories/story_parts.h"
 
 #define ITEMS 6 /* submitted at once, so that most members get one */
@@ -155,4 +156,29 @@ void story_reassigned_items(struct muster_plan *p, const struct muster_plan_fram
     set_moment(add_entry(p, MUSTER_FAULT_PAUSE, PLAN_FIRST,
                          draw_stay(f, 4 * p->pace, 10 * p->pace, r), "pause: %s", who),
                NOTE(WORK_STARTED), paused);
+}
+
+/* A member is lost at some step of its claim, often for so long that a rival comes and goes. */
+void story_overtaken_claim(struct muster_plan *p, const struct muster_plan_frame *f,
+                           struct muster_random *r)
+{
+    static const uint16_t steps[] = {NOTE(WORK_ACCEPTED), NOTE(WORK_GRANTED), NOTE(WORK_STARTED),
+                                     NOTE(WORK_RAN), NOTE(WORK_ENDED)};
+    static const enum muster_fault faults[] = {MUSTER_FAULT_PAUSE, MUSTER_FAULT_CRASH,
+                                               MUSTER_FAULT_STOP, MUSTER_FAULT_PARTITION};
+    const uint32_t first = draw_index(f, r);
+    const char *who = f->names[first];
+    const unsigned id = (unsigned)muster_random_below(r, 1000);
+    const muster_dur stay = draw_stay(f, p->pace, 16 * p->pace, r);
+    const muster_time at = draw_led_start(p, stay + p->pace, r);
+    add_entry(p, MUSTER_FAULT_WORK, at, 0, "work: {id: c%u, action: %s%s}, on: %s", id,
+              MUSTER_WORK_CLAIM, one_in(r, 3) ? ", wait: 1ms" : "", who);
+    add_entry(p, MUSTER_FAULT_WORK, at + p->pace, 0, "work: {id: c%u, action: %s}, on: %s", id,
+              MUSTER_WORK_CLAIM, f->names[(first + 1) % f->members]);
+    const enum muster_fault kind = faults[muster_random_below(r, sizeof faults / sizeof *faults)];
+    struct muster_plan_entry *lost =
+        kind == MUSTER_FAULT_PARTITION
+            ? add_entry(p, kind, at, stay, "partition: [[%s], [store]]", who)
+            : add_entry(p, kind, at, stay, "%s: %s", muster_fault_names[kind], who);
+    set_moment(lost, steps[muster_random_below(r, sizeof steps / sizeof *steps)], 0);
 }

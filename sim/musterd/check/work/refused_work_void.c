@@ -35,9 +35,8 @@ HANDLER(on_command, struct process, p)
 
 HANDLER(on_refused, struct process, p)
 {
-    struct muster_bytes text = r->data, id;
-    if (r->work_refused.reason == MUSTER_WORK_REFUSED_DISK && muster_text_split(&text, ':', &id))
-        *RING_ADD(&p->refused) = hash_of(id);
+    if (r->work_refused.reason == MUSTER_WORK_REFUSED_DISK)
+        *RING_ADD(&p->refused) = hash_of(muster_check_refused_id(r));
 }
 
 HANDLER_DOES(on_accepted, void, own,

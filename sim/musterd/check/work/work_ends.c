@@ -2,6 +2,8 @@
 /* Property: every accepted work item gets its terminal record. */
 #include "core/work/work_record.h"
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/claims.h"
+#include "sim/world.h"
 
 struct process {
     bool unfit;     /* it has no vote: here, with a state that version 0.1.0 cannot read */
@@ -48,6 +50,7 @@ HANDLER(on_accepted, void, own)
     if (item && item->accepted == 0) {
         item->accepted = r->time;
         item->submitter = r->process;
+        item->is_claim = musterd_is_claim_id(muster_world_scenario(w), r->data);
     }
 }
 
@@ -71,10 +74,12 @@ static muster_dur time_to_end(const struct muster_config *c)
     return muster_check_failover_bound(c) + muster_check_with_drift(c, noticed + 2 * run);
 }
 
-/* Since when an item can be given to somebody; MUSTER_NEVER: it cannot. */
-static muster_time assignable_since(const struct muster_world *w, const struct muster_config *c)
+/* Since when an item can be given to somebody; MUSTER_NEVER: it cannot. A claim needs no healthy
+ * member. */
+static muster_time assignable_since(const struct muster_world *w, const struct muster_config *c,
+                                    bool is_claim)
 {
-    muster_time fit = MUSTER_NEVER, from = 0;
+    muster_time fit = is_claim ? 0 : MUSTER_NEVER, from = 0;
     uint32_t voters = muster_world_voters(w), up = 0;
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
@@ -99,8 +104,8 @@ static void end(void *self, struct muster_world *w)
     const struct muster_config *c = muster_check_config(w);
     if (!c)
         return;
-    muster_time now = muster_world_now(w), well = assignable_since(w, c);
-    well = muster_time_max(well, muster_world_calm_since(w));
+    const muster_time now = muster_world_now(w), calm = muster_world_calm_since(w);
+    const muster_time assignable[] = {assignable_since(w, c, false), assignable_since(w, c, true)};
     for (uint32_t i = 0; i <= items->mask; i++) {
         if (items->index[i] == 0)
             continue;
@@ -110,7 +115,7 @@ static void end(void *self, struct muster_world *w)
             !muster_is_up(w, p) || muster_world_observed(w, p)->refuses)
             continue;
         muster_time from = muster_time_max(item->accepted, muster_world_observed(w, p)->up_since);
-        from = muster_time_max(from, well);
+        from = muster_time_max(from, muster_time_max(calm, assignable[item->is_claim]));
         if (muster_time_since(now, from) <= time_to_end(muster_check_slowest_config(w)))
             continue;
         muster_judged(w);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: a leader gives no work to a member that has failed or is gone. */
 #include "sim/musterd/check/check.h"
+#include "sim/musterd/claims.h"
+#include "sim/world.h"
 
 struct process {
     muster_time unfit; /* 1 + the true time since which it can do nothing; 0: it is well */
@@ -22,6 +24,8 @@ HANDLER(on_assigned, void, own)
     if (r->work_assigned.member >= muster_world_members(w))
         return;
     const struct process *to = muster_state_of(w, member);
+    if (to->unfit > 0 && !to->down && musterd_is_claim_id(muster_world_scenario(w), r->data))
+        return;
     /* Until then a vote from before may still count. */
     muster_dur known =
         muster_check_with_drift(c, c->vote_ttl + 2 * c->poll_every + c->request_timeout);
@@ -48,7 +52,7 @@ const struct muster_property muster_check_work_for_the_healthy = {
         "leader reads liveness and health from the votes, and skips FAILED members. Checked "
         "against the member's own health and liveness, once unchanged for a vote_ttl with no "
         "fault delaying updates. A violation means that the leader picks an ineligible member or "
-        "uses an expired vote.",
+        "uses an expired vote. A claim goes to its submitter, whatever its health.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = muster_to_members,

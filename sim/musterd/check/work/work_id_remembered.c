@@ -19,22 +19,9 @@ struct cluster {
     RING(struct item, ITEMS_KEPT) items;
 };
 
-/* The shortest work_remembered that a member may be started with. */
-static muster_dur remembered_for(const struct muster_world *w)
-{
-    const struct muster_scenario *s = muster_world_scenario(w);
-    muster_dur length = MUSTER_NEVER;
-    for (uint32_t i = 0; i < s->config_count; i++)
-        length =
-            muster_time_min(length, ((const struct muster_config *)s->configs[i])->work_remembered);
-    return length;
-}
-
 static bool remembers(const struct muster_world *w, uint32_t process)
 {
-    return muster_to_native_wire(w, process) && remembered_for(w) > 0 &&
-           muster_world_scenario(w)->store.drift_ppm <=
-               (int64_t)muster_check_config(w)->max_clock_drift_ppm;
+    return muster_to_native_wire(w, process) && muster_check_ids_remembered(w) > 0;
 }
 
 static size_t size(const struct muster_world *w)
@@ -77,7 +64,7 @@ HANDLER(on_started, struct cluster, x)
         if (other == item || other->id != item->id || other->started == 0 || other->succeeded == 0)
             continue;
         const muster_dur age = r->time - other->started;
-        JUDGE(w, r, muster_check_with_drift(config_of(w, r), age) >= remembered_for(w),
+        JUDGE(w, r, muster_check_with_drift(config_of(w, r), age) >= muster_check_ids_remembered(w),
               "runs item " X64 " " SECONDS " after item " X64 " with the same id", item->intent,
               SECONDS_OF(age), other->intent);
     }

@@ -2,6 +2,8 @@
 /* Property: a member refuses a work item for its shutdown only if it cannot see the item end. */
 #include "core/work/work_submitter.h"
 #include "sim/musterd/check/disturbances.h"
+#include "sim/musterd/claims.h"
+#include "sim/world.h"
 
 /* Times are true time; 0: it is not so. */
 struct process {
@@ -53,7 +55,7 @@ HANDLER(on_refused, const struct process, p)
         muster_world_observed(w, r->process)->refuses)
         return;
     JUDGE(w, r, p->drains > 0, "refuses an item because it shuts down, and it was not told to");
-    if (p->drains > 0)
+    if (p->drains > 0 && !musterd_is_claim_id(muster_world_scenario(w), muster_check_refused_id(r)))
         judge_draining(p, w, r);
 }
 
@@ -87,7 +89,8 @@ const struct muster_property muster_check_work_taken = {
         "for two more poll_every, has another member run them, and waits for their end. The other "
         "member must have been up and healthy for three heartbeats, and no fault may have "
         "affected the network, the store or a disk. A violation means that a rolling restart "
-        "refuses work that the cluster could do.",
+        "refuses work that the cluster could do. A claim is refused at once, since no other "
+        "member can run it.",
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
     .by_default = true,
     .applies = takes_work,
