@@ -282,20 +282,26 @@ static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuz
     free(text);
 }
 
-int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+/* Write the input of a finding as it is, under a heading. */
+static int write_input(struct muster_fuzz *x, uint32_t input, const char *path)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
     char comment[1024 + MUSTER_DIFFERENCE_SIZE] = "";
+    const char *text = muster_fuzz_text_of(x, input, room);
+    if (text[0] != '#') /* else the input is an earlier finding with a heading */
+        write_comment(comment, sizeof comment, &x->results[input]);
+    return write_file(x, path, comment, text);
+}
+
+int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
     if (!x->request.out)
         return 0;
-    const char *text = muster_fuzz_text_of(x, f->input, room);
-    if (text[0] != '#') /* else the input is an earlier finding with a heading */
-        write_comment(comment, sizeof comment, &x->results[f->input]);
     uint32_t n = 1;
     do
         name_finding(x, f, n++, f->path);
     while (access(f->path, F_OK) == 0);
-    int error = write_file(x, f->path, comment, text);
+    int error = write_input(x, f->input, f->path);
     if (error)
         f->path[0] = 0;
     return error;
@@ -319,7 +325,7 @@ int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f)
     (void)mkdir(path, 0777); /* if this fails, so does the write */
     snprintf(path + size, sizeof path - (size_t)size, "/%.32s-%016" PRIx64 ".yaml", f->property,
              hash_of(text));
-    error = write_file(x, path, "", text);
+    error = write_input(x, f->input, path); /* the draft's relative paths do not work there */
     f->is_set_aside = error == 0;
     if (f->is_set_aside)
         muster_fuzz_drop_draft(f);

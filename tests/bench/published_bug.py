@@ -81,6 +81,13 @@ class Version:
     def verdict(self, scenario: Path) -> str:
         return self.judge(self.trace(scenario))
 
+    def recheck(self, finding: Path, name: str) -> str:
+        """The verdict of a finding, which must fail the named property again."""
+        trace = self.trace(finding)
+        if trace[-1].get('property') != name:
+            raise BenchError(f'{finding} does not fail {name} again: {trace[-1]}')
+        return self.judge(trace)
+
     def judge(self, trace: list[dict[str, str]]) -> str:
         """PASSES, SAME_BUG, or which property fails in another way."""
         *records, end = trace
@@ -109,7 +116,7 @@ class Version:
             name, message = re.findall(r'# Found by muster fuzz: (.*)\n# ?(.*)', text)[0]
             if re.search(self.bug.signature, f'{name}: {message}'):
                 copy.write_text(text)
-                if not self.bug.output or self.verdict(copy) == SAME_BUG:
+                if not self.bug.output or self.recheck(copy, name) == SAME_BUG:
                     result.finding, result.runs = str(copy), number % RANGE_SIZE
                     return True
             result.others.append(name)

@@ -80,6 +80,17 @@ class Commands(VirtualCase):
                  for path in self.folder.glob("findings/*.yaml")]
         self.assertCountEqual(found, ["crash", "reset"])
 
+    def test_every_file_of_a_campaign_runs_where_it_is(self):
+        script = 'always("p", function(e) return e.event ~= "fired" or "a fault" end)'
+        self.write("connect; ask PING; idle", cluster={"script": script})
+        options = ("--shrink-time", 0, "--jobs", 1)
+        self.muster(1, "fuzz", "x.yaml", "--runs", 12, *options)
+        self.muster(1, "fuzz", "x.yaml", "--runs", 0, "--corpus", "findings/unshrunk",
+                    "-o", "again", *options)
+        for name in ("findings", "findings/unshrunk", "again"):
+            finding = min(self.folder.glob(name + "/*.yaml"))
+            self.assertIn("p violated", self.muster(1, "run", finding))
+
     def test_a_failure_at_the_end_is_not_blamed_on_bookkeeping(self):
         self.write("idle", cluster={"script": 'eventually("p", function() return false end)'})
         output = self.play(2)
