@@ -14,6 +14,7 @@ static void fit_times(struct muster_plan_entry *e, muster_time first, muster_tim
         room -= e->then;
     }
     if (e->lasts > 0 && e->lasts > room) {
+        room -= e->event != 0 ? room / 4 : 0; /* time for the event to occur */
         e->lasts = room / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
         if (e->lasts == 0) { /* move it, because there is no room at all */
             e->at = calm - MUSTER_MILLISECOND;

@@ -54,6 +54,13 @@ class Adapts(ScriptCase):
             self.model(STREAM % assumption, "fuzz: {faults: [link]}")
             self.find(100)
 
+    def test_a_long_fault_leaves_time_for_its_trigger(self):
+        self.model(PINGS, "fuzz: {faults: [pause, crash], from: 0s, until: 4s, length: 5s..6s}")
+        self.find(100, "--corpus c", 0)
+        windows = re.findall(r"after: (\S+), until: (\S+), when:", "".join(self.texts("c")))
+        self.assertGreater(len(windows), 5)
+        self.assertEqual([w for w in windows if w[0] == w[1] != "3.999s"], [])
+
     def test_unguided_inputs_do_not_vary_the_network(self):
         self.model(PINGS)
         for folder, option in ("guided", ""), ("unguided", "--unguided"):
