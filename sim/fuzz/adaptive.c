@@ -262,25 +262,3 @@ void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f
     }
     plan_repair(p);
 }
-
-void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f,
-                        const struct muster_plan *from, muster_time at, uint64_t seed)
-{
-    struct muster_random random = plan_generator(seed), *r = &random;
-    inherit(p, from, seed);
-    if (one_in(r, 2)) { /* the outcome may have been decided a little earlier */
-        const muster_dur timeout = draw_timeout(f, r);
-        at = muster_time_since(at, draw_length(r, plan_round_trip(f) / 2, timeout));
-    }
-    at = (at / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
-    while (p->change_count == MUSTER_PLAN_CHANGES_MAX ||
-           (p->change_count > 0 && p->change[p->change_count - 1].at >= at))
-        p->change_count--;
-    p->change[p->change_count++] = (struct muster_luck_change){at, seed};
-    if (p->count < f->base->count + f->bounds.high && one_in(r, 2)) {
-        const struct muster_sampled_event event = {at, 0, (uint16_t)draw_index(f, r),
-                                                   MUSTER_NOBODY};
-        (void)add_after(p, f, draw_kind(plan_relevant(p, f), r), event, r);
-    }
-    plan_repair(p);
-}

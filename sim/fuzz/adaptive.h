@@ -16,10 +16,6 @@ void muster_plan_adapt(struct muster_plan *p, const struct muster_plan_frame *f,
 void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f,
                         const struct muster_plan *from, const struct muster_event_sample *events,
                         uint64_t seed);
-/* Repeat the run of *from until about `at`, and continue with another seed. Not for real programs,
- * or for a scenario with spans of `luck`. */
-void muster_plan_branch(struct muster_plan *p, const struct muster_plan_frame *f,
-                        const struct muster_plan *from, muster_time at, uint64_t seed);
 /* Add faults of a few kinds at events like those of the baseline. */
 void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t count,
                     struct muster_random *r);

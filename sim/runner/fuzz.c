@@ -16,7 +16,7 @@
 #define SWEPT_FIRST 64  /* the same for a frame with a baseline, which starts with a sweep */
 #define SLOW_ROUND  32  /* inputs in a round with real programs */
 
-/* Shares of the later inputs of a frame with a baseline. The rest are near misses or new. */
+/* Shares of the later inputs of a frame with a baseline. The rest are new. */
 #define SWEPT_PERCENT    2
 #define BLIND_PERCENT    10
 #define EXTENDED_PERCENT 15
@@ -78,7 +78,7 @@ static bool make_adaptive(struct muster_fuzz *x, uint32_t i, uint64_t seed, stru
         return false;
     } else if (from) {
         muster_plan_extend(p, f, from->plan, from->events, seed);
-    } else if (muster_random_below(r, 2) == 0 || !muster_fuzz_continue_near_miss(x, i, seed)) {
+    } else {
         muster_plan_adapt(p, f, seed);
     }
     return true;
@@ -275,10 +275,8 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         fresh += muster_coverage_add(&x->coverage, told->fresh[k]);
     x->cells += fresh;
     x->coverage.tried |= told->tried;
-    if (x->plans[i].scenario && x->results[i].code == MUSTER_REPORT_PASSED) {
+    if (x->plans[i].scenario && x->results[i].code == MUSTER_REPORT_PASSED)
         fresh += muster_features_merge(&x->features, &told->features);
-        muster_fuzz_keep_near_misses(x, i);
-    }
     muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
@@ -401,8 +399,6 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     }
     for (uint32_t i = 0; i < x->frame_count; i++)
         x->frames[i].baseline = NULL;
-    for (uint32_t i = 0; i < MUSTER_ROLLBACK_KINDS; i++)
-        free(x->near_misses[i].plan);
     free(x->baselines);
     clear_round(x);
     muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);

@@ -11,7 +11,6 @@
 #include "core/base/crc32c.h"
 #include "sim/coverage/coverage.h"
 #include "sim/coverage/event_order.h"
-#include "sim/coverage/rollbacks.h"
 #include "sim/fuzz/baseline.h"
 #include "sim/fuzz/plan.h"
 #include "sim/fuzz/turns.h"
@@ -60,7 +59,6 @@ struct muster_fuzz_told {
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     /* Only if the frame adapts: */
     struct muster_features features;
-    struct muster_rollbacks rollbacks;
     struct muster_baseline observed; /* only `events`, unless the run is the baseline */
 };
 
@@ -68,14 +66,6 @@ struct muster_fuzz_kept {
     struct muster_plan *plan;
     struct muster_event_sample *events; /* of its run, if the frame has a baseline */
     uint32_t frame;
-};
-
-/* The latest run with one kind of rollback. */
-struct muster_fuzz_near_miss {
-    struct muster_plan *plan; /* null: there was none */
-    muster_time at;
-    uint64_t runs; /* that had this kind */
-    uint32_t frame, tries_left;
 };
 
 struct muster_fuzz_baseline {
@@ -130,7 +120,6 @@ struct muster_fuzz {
     struct muster_coverage coverage;
     uint32_t cells;
     struct muster_features features;
-    struct muster_fuzz_near_miss near_misses[MUSTER_ROLLBACK_KINDS];
     struct muster_fuzz_baseline *baselines; /* of each frame */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
@@ -166,11 +155,6 @@ enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
 void muster_fuzz_merge(struct muster_fuzz *x);
 /* True if time is up, or if the one failure that was asked for is found. */
 bool muster_fuzz_is_over(const struct muster_fuzz *x);
-
-/* fuzz_near_misses.c: remember the rollbacks of an input of the round that passed. */
-void muster_fuzz_keep_near_misses(struct muster_fuzz *x, uint32_t input);
-/* Make an input of the round, whose frame is set, from a rare one. False if none is left. */
-bool muster_fuzz_continue_near_miss(struct muster_fuzz *x, uint32_t input, uint64_t seed);
 
 /* fuzz_files.c. Errors go to `say`; functions that return int return an exit code.
  * Write a plan into the corpus folder, unless it is there already. */

@@ -23,7 +23,6 @@ struct watch {
     bool *notes;
     struct muster_event_sample *events;
     struct muster_order_watch order;
-    struct muster_rollback_watch rollbacks;
     struct muster_baseline_watch baseline;
 };
 
@@ -39,8 +38,6 @@ static void observe(struct watch *x, const struct muster_world *w, const struct 
     if (class == 0)
         return;
     muster_order_record(&x->order, r, class);
-    if (!x->baseline.real_programs && p->scenario->luck_count == 0) /* else runs cannot branch */
-        muster_rollback_record(&x->rollbacks, r, class);
     if (r->time >= p->first && r->time < p->calm && muster_plan_can_wait_for(p, r->kind))
         muster_sample_add(x->events, r, class);
 }
@@ -54,13 +51,11 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
         return;
     memset(&told->features, 0, sizeof told->features);
     memset(&told->observed, 0, sizeof told->observed);
-    memset(&told->rollbacks, 0, sizeof told->rollbacks);
     watch->plan = &x->plans[input];
     watch->events = &told->observed.events;
     watch->events->random.state = watch->plan->seed;
     watch->order.features = &told->features;
-    watch->rollbacks.result = &told->rollbacks;
-    watch->order.salt = watch->rollbacks.salt = x->frame_of[input];
+    watch->order.salt = x->frame_of[input];
     watch->order.reads_text = x->frames[x->frame_of[input]].real_programs;
     watch->baseline.result = x->learns ? &told->observed : NULL;
     watch->baseline.until = watch->plan->calm;

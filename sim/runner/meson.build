@@ -8,7 +8,6 @@ runner_sources = files(
   'fuzz.c',
   'fuzz_confirm.c',
   'fuzz_files.c',
-  'fuzz_near_misses.c',
   'fuzz_run.c',
   'fuzz_shrink.c',
   'guards.c',

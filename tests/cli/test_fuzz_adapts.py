@@ -131,19 +131,3 @@ class Adapts(ScriptCase):
         untried = self.said("run x.yaml --coverage c.json").split("never tried:")[1].split()
         self.assertEqual({"crash", "switchover"} & set(untried), {"crash"})
         self.assertEqual(json.loads(self.read("c.json"))["tried"], ["pause"])
-
-    def test_a_run_in_which_a_number_goes_backwards_is_continued(self):
-        # Plain sampling would need 300 * 12 runs on average.
-        self.model("""
-local late = event "late"
-always("p", function(e) return e.event ~= "late" or "late" end)
-if me == "n1" then
-  local slips = math.random(300) == 1
-  send("n2", {type = "vote", term = 5}) sleep(50)
-  send("n2", {type = "vote", term = slips and 4 or 6}) sleep(50)
-  local sent = now()
-  send("n1", "echo") receive()
-  if slips and now() - sent >= 110 and now() - sent < 120 then late() end
-end""", "network: {latency: 0ms..120ms}", "fuzz: {faults: [clock_wall], count: 1}")
-        self.find(2000)
-        self.assertIn("\nluck:", self.texts("findings")[0])
