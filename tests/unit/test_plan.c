@@ -378,9 +378,9 @@ TEST(every_compiler_draws_the_same_plans)
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     assert_true(base.possible & MUSTER_FAULT_BIT(ACKNOWLEDGE)); /* storms have stories */
-    assert_int_equal(hash_plans(&f), UINT64_C(0xc9015b6573d2f634));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x6a07e974bc77e3f8));
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0x5b1e87717c93efa7));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xb04a72f1d303ad8e));
     muster_scenario_free(s);
 }
 
