@@ -187,7 +187,7 @@ static void put_lines(struct out *o, const char *text, uint32_t by)
 {
     const char *at = escaped(o, text);
     put(o, "|");
-    put(o, at[0] == ' ' ? "2" : ""); /* else its blanks would be taken for the indentation */
+    put(o, at[0] == ' ' || at[0] == '\t' ? "2" : ""); /* else that is taken for indentation */
     put(o, at[strlen(at) - 1] == '\n' ? "" : "-");
     while (*at) {
         size_t size = strcspn(at, "\n");

@@ -222,6 +222,7 @@ TEST(lines_stand_as_they_are)
                    "a:\n  b: |\n    if x then\n      y()\n    end\n");
     assert_written("a: \"x\\n\\ny\"\n", "a: |-\n  x\n\n  y\n");
     assert_written("a: \" x\\ny\\n\"\n", "a: |2\n   x\n  y\n");
+    assert_written("a: \"\\tx\\ny\\n\"\n", "a: |2\n  \tx\n  y\n");
     assert_written("- \"x\\n\\ty # z\\n\"\n- 2\n", "- |\n  x\n  \ty # z\n- 2\n");
     assert_written("a: \"x\\n\\n\"\n", NULL);
     assert_written("a: \"\\nx\"\n", NULL);

@@ -204,6 +204,12 @@ static int find_seed(struct run_search *x, const struct muster_shrink_ops *ops)
             x->seed = first + found;
             return 0;
         }
+        if (!ops->over(ops->cookie) && !x->pool.outcomes[0].loaded) {
+            muster_options_say("cannot shrink '%s': it no longer loads once its files are merged "
+                               "into one; please report this",
+                               x->path);
+            return MUSTER_EXIT_INTERNAL;
+        }
         keep_other_failure(x, first, n);
         if (ops->over(ops->cookie) || x->seed_last - first < MUSTER_SHRINK_BATCH_MAX)
             return explain_no_failure(x, &x->other, x->other_seed);
