@@ -101,8 +101,8 @@ class Member:
 
     def said(self, event):
         with open(self.log, encoding='utf-8') as file:
-            return [json.loads(line) for line in file
-                    if f'"event":"{event}"' in line and line.endswith('\n')]
+            return [json.loads(line) for line in file.read().split('\n')[:-1]
+                    if f'"event":"{event}"' in line]
 
     def errors(self):
         with open(self.log + '.errors', encoding='utf-8', errors='replace') as file:

@@ -326,7 +326,7 @@ class Cluster:
         """(epoch, intent, attempt) of everything the target has begun, in its order."""
         try:
             with open(os.path.join(self.folder, 'target.log'), encoding='utf-8') as file:
-                rows = [line.split() for line in file]
+                rows = [line.split() for line in file.read().split('\n')[:-1]]
         except FileNotFoundError:
             return []
         return [(int(r[4]), int(r[2]), int(r[3])) for r in rows]

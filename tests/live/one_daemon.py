@@ -67,7 +67,7 @@ class Daemon:
     def lines(self):
         # Not through self.log: to seek there would move the daemon's place in the file, too.
         with open(self.log.name, encoding='utf-8') as file:
-            return [json.loads(line) for line in file if line.endswith('\n')]
+            return [json.loads(line) for line in file.read().split('\n')[:-1]]
 
     def said(self, event, text=''):
         return any(e['event'] == event and text in e.get('text', '') for e in self.lines())
