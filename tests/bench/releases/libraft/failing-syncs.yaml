@@ -2,5 +2,5 @@
 version: 2
 include: system.inc.yaml
 timeline:
-  - {at: 1s, for: 2s, disk: error, on: n1, fails: syncs, files: state}
+  - {when: file.created, of: n1, path: open-3, for: 10ms, disk: error, on: n1, fails: syncs, files: state}
 expect_failure: replicas_progress
