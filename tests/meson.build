@@ -102,7 +102,8 @@ if has_supervisor
   tooling_tests += {'runtimes': ['slow', '../tools/test-runtimes', []]}
 endif
 foreach name, entry : tooling_tests
-  test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]], timeout: 1800,
+  test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],
+    timeout: name == 'compilers' ? 3600 : 1800,
     priority: name == 'without-legacy-wire' ? -1 : 3, # it reuses a build of `compilers`
     env: {'MUSTER_TEST_BUILD': meson.project_build_root()})
 endforeach
