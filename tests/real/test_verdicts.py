@@ -189,6 +189,21 @@ class Patterns(VerdictCase):
             self.write("idle", include="db.inc.yaml", **keys)
             self.warns("never matched")
 
+    def test_a_warning_points_at_the_pattern_that_never_matched(self):
+        (self.folder / "app.inc.yaml").write_text("""cluster:
+  config:
+    leads: {output: won}
+    events:
+      saved: synced
+  groups:
+    old:
+      run: [sleep, "99"]
+      acts: {output: 'job (.)'}
+""")
+        self.write("idle", include="app.inc.yaml", expect=[{"event": "saved", "count": 0}])
+        places = re.findall(r"app.inc.yaml:(\d+):\d+: warning: `(\S+)`", self.play(0))
+        self.assertEqual(sorted(places), [("3", "leads"), ("5", "events.saved"), ("9", "acts")])
+
     def test_a_file_name_is_not_a_script(self):
         self.write("idle", cluster={"script": "checks.lua"})
         self.assertIn("write: require 'checks'", self.play(65))

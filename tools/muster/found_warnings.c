@@ -126,7 +126,7 @@ static void find_missed_goals(struct muster_suite_entry *e, const struct muster_
         if (has_failed && !is_pattern(g))
             continue;
         snprintf(text, sizeof text, is_pattern(g) ? UNMATCHED : MISSED_GOAL, g->text);
-        muster_warnings_put(&e->warnings, e->scenario->root->mark, text,
+        muster_warnings_put(&e->warnings, service_matches_locate(e->scenario, g->text), text,
                             "check the condition, or add seeds or faults");
     }
     if (all->overflowed)

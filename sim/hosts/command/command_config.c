@@ -363,6 +363,7 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     muster_service_command_load(muster_field_value(mapping, "setup"), &c->setup, d);
     load_env(muster_field_value(mapping, "env"), c, d);
     muster_service_root_load(&c->root, mapping, d);
+    c->keys = mapping;
     muster_service_image_load(c, mapping, d);
     load_leads(muster_field_value(mapping, "leads"), c, d);
     if (acts && acts->kind == MUSTER_NODE_MAPPING)

@@ -25,7 +25,6 @@ void muster_service_image_load(struct muster_service_config *c, const struct mus
     if (!name)
         return;
     c->image.name = name;
-    c->image.keys = mapping;
     c->image.id = load_scalar(mapping, "image_id", "a digest", d);
     c->image.user = load_scalar(mapping, "user", "USER or USER:GROUP", d);
     c->image.workdir = load_scalar(mapping, "workdir", "a path", d);

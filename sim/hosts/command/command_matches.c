@@ -9,6 +9,8 @@
 #include <ctype.h>
 #include <stdio.h>
 
+#define GOAL_SIZE sizeof((struct muster_goal *)0)->text
+
 void service_matches_see(struct service_matches *m, const struct muster_world *w, uint32_t node,
                          uint16_t kind)
 {
@@ -45,11 +47,10 @@ static bool was_due(const struct muster_world *w, const char *key, const char *n
                         strcmp(w->verdict.property, "timeline") == 0);
 }
 
-static void declare(struct muster_world *w, uint32_t config, const char *key, const char *name,
-                    bool has_matched)
+static void describe(const struct muster_scenario *s, uint32_t config, const char *key,
+                     const char *name, char goal[GOAL_SIZE])
 {
-    const struct muster_scenario *s = w->scenario;
-    char owner[64] = "", goal[sizeof((struct muster_goal *)0)->text];
+    char owner[64] = "";
     const struct muster_service_config *c = muster_service_config_at(s, config);
     if (c->variant > 0)
         (void)snprintf(owner, sizeof owner, " of config '%.20s' of '%.20s'",
@@ -59,7 +60,14 @@ static void declare(struct muster_world *w, uint32_t config, const char *key, co
                        s->groups[config - s->config_count].name);
     else if (config > 0)
         (void)snprintf(owner, sizeof owner, " of config '%.48s'", s->config_names[config]);
-    (void)snprintf(goal, sizeof goal, "`%.7s%.64s`%s" SERVICE_UNMATCHED, key, name, owner);
+    (void)snprintf(goal, GOAL_SIZE, "`%.7s%.64s`%s" SERVICE_UNMATCHED, key, name, owner);
+}
+
+static void declare(struct muster_world *w, uint32_t config, const char *key, const char *name,
+                    bool has_matched)
+{
+    char goal[GOAL_SIZE];
+    describe(w->scenario, config, key, name, goal);
     if (has_matched || was_due(w, key, name))
         muster_goal(w, goal, has_matched);
 }
@@ -102,4 +110,30 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
                 declare(w, i, "events.", names[note], has_note(seen, note));
         }
     }
+}
+
+static const struct muster_doc *find_key(const struct muster_scenario *s, uint32_t config,
+                                         const char *prefix, const struct muster_doc *mapping,
+                                         const char *goal)
+{
+    for (const struct muster_doc *one = mapping ? mapping->first : NULL; one; one = one->next) {
+        char text[GOAL_SIZE];
+        describe(s, config, prefix, one->key, text);
+        if (strcmp(text, goal) == 0)
+            return one;
+    }
+    return NULL;
+}
+
+struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal)
+{
+    const bool is_pattern =
+        strstr(goal, SERVICE_UNMATCHED) && strcmp(s->process->name, "command") == 0;
+    const struct muster_service_config *c;
+    for (uint32_t i = 0; is_pattern && (c = muster_service_config_at(s, i)); i++) {
+        const struct muster_doc *found = find_key(s, i, "", c->keys, goal);
+        if (found || (found = find_key(s, i, "events.", c->events, goal)))
+            return found->key_mark;
+    }
+    return s->root->mark;
 }

@@ -22,5 +22,7 @@ void service_matches_see(struct service_matches *m, const struct muster_world *w
 /* At the end, make a goal of each pattern that was in use. A run that a failure has cut short
  * only reports those that matched, and one whose match it was waiting for. */
 void service_matches_declare(const struct service_matches *m, struct muster_world *w);
+/* Where the pattern of such a goal is written. For any other goal, the start of the scenario. */
+struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal);
 
 #endif

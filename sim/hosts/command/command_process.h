@@ -38,6 +38,7 @@ struct muster_service_config {
         lua; /* of `cluster.script`; first, where its properties expect it */
     uint32_t version; /* of the scenario; set before any key is read */
     struct muster_service_command run, setup, check;
+    const struct muster_doc *keys; /* the whole config */
     const struct muster_doc *directory, *events, *after;
     struct {
         bool is_given;
@@ -70,7 +71,6 @@ struct muster_service_config {
     struct muster_service_root root;
     struct {
         const struct muster_doc *name, *id, *user, *workdir;
-        const struct muster_doc *keys; /* the whole config */
         struct muster_service_command args;
         bool has_durable_start;
         /* Set before the first run, when the image also completes `run`, `ready` and `root`. */

@@ -26,7 +26,7 @@ static bool append_words(struct muster_service_command *to, const char *const *w
 
 static bool infer_readiness(struct muster_service_config *c, const struct muster_image *image)
 {
-    if (muster_field_value(c->image.keys, "ready") || c->protocol == MUSTER_SERVICE_MAELSTROM)
+    if (muster_field_value(c->keys, "ready") || c->protocol == MUSTER_SERVICE_MAELSTROM)
         return true;
     c->ready.is_given = image->health_check[0] || image->exposes_port;
     c->ready.listens = !image->health_check[0] && image->exposes_port;
@@ -51,7 +51,7 @@ static const char *complete(struct muster_service_config *config, struct muster_
         muster_image_get(c.image.name->text, muster_service_directory(&c, &c.run, m), &error);
     if (!image)
         return error;
-    c.image.has_own_command = c.run.word[0] || muster_field_value(c.image.keys, "args");
+    c.image.has_own_command = c.run.word[0] || muster_field_value(c.keys, "args");
     if ((!c.run.word[0] && !append_words(&c.run, image->entrypoint)) ||
         !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command) ||
         !infer_readiness(&c, image))
@@ -61,7 +61,7 @@ static const char *complete(struct muster_service_config *config, struct muster_
     if (!muster_image_user(image, user_of(&c, image), &user, m))
         return muster_tool_format(m, "'%.60s' is not in its /etc/passwd or /etc/group; set 'user'",
                                   user_of(&c, image));
-    if (image->stop_signal[0] && !muster_field_value(c.image.keys, "stop_signal") &&
+    if (image->stop_signal[0] && !muster_field_value(c.keys, "stop_signal") &&
         !muster_service_set_stop_signal(&c, image->stop_signal))
         return muster_tool_format(m, "muster cannot send its stop signal, %.20s; set 'stop_signal'",
                                   image->stop_signal);

@@ -40,7 +40,7 @@ static const char *address(struct service_environment *e, uint32_t node)
 static void set_redis(struct service_environment *e, const struct native_node *n, const char *name,
                       const char *value)
 {
-    if (!n->image || service_mentions_variable(n->config->image.keys, name))
+    if (!n->image || service_mentions_variable(n->config->keys, name))
         set(e, name, value);
 }
 
