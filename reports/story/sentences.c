@@ -11,8 +11,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DATA_SHOWN  90 /* bytes of a record's text that are shown */
-#define VALUE_SHOWN 32 /* bytes of one value of a command or a reply */
+#define DATA_SHOWN  90  /* bytes of a record's text that are shown */
+#define CAUSE_SHOWN 400 /* the same for {cause}, an explanation that ends with its result */
+#define VALUE_SHOWN 32  /* bytes of one value of a command or a reply */
 
 /* In a sentence {p} is the process, {data} the record's text, {message} a datagram, {call} a client
  * operation, and any other name in braces is that integer of the record, as a word if it has
@@ -165,8 +166,8 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     WORLD(EXEC_SUCCEEDED) = {MUSTER_NOTABLE, "{data} succeeds on {p}"},
     WORLD(EXEC_FAILED) = {MUSTER_HEADLINE, "{data}"},
     WORLD(DISK_REFUSED) = {MUSTER_NOTABLE, "the disk of {p} refuses a call: {data}"},
-    WORLD(DISK_DAMAGED) = {MUSTER_NOTABLE, "on {p}, {data}"},
-    WORLD(OBSTACLE) = {MUSTER_DETAIL, "earlier on {p}: {data}"},
+    WORLD(DISK_DAMAGED) = {MUSTER_NOTABLE, "on {p}, {cause}"},
+    WORLD(OBSTACLE) = {MUSTER_DETAIL, "earlier on {p}: {cause}"},
     WORLD(PROGRAM_UP) = {MUSTER_HEADLINE, "the program runs on {p}"},
     WORLD(PROGRAM_TERM) = {MUSTER_NOTABLE, "the program on {p} gets TERM"},
     WORLD(PROGRAM_DOWN) = {MUSTER_HEADLINE, "the program on {p} is gone: {how}"},
@@ -429,6 +430,8 @@ static void append_sentence(struct teller *t, struct muster_text *text,
                             r->process == MUSTER_NOBODY ? "the store" : member_name(t, r->process));
         else if (length == 4 && strncmp(sentence, "data", length) == 0)
             append(text, (const char *)r->data.at, r->data.size, DATA_SHOWN);
+        else if (strncmp(sentence, "cause}", length + 1) == 0)
+            append(text, (const char *)r->data.at, r->data.size, CAUSE_SHOWN);
         else if (strncmp(sentence, "message}", length + 1) == 0)
             append_message(t, text, r);
         else if (strncmp(sentence, "call}", length + 1) == 0)

@@ -73,6 +73,13 @@ class Logs(Case):
         self.assertRegex("\n".join(self.logs("x.yaml", "--network", "--files")),
                          r"(?s)n2 sends EXISTS done.*n2 creates \S*receipt.*no_job_twice failed")
 
+    def test_a_loss_on_disk_is_described_to_its_end(self):
+        name = "journal-of-the-orders-that-were-accepted"
+        self.write(f"cd; : >{name}; sync; echo a >>{name}; idle", version=2,
+                   timeline=[{"at": "1s", "crash": "n1"}])
+        self.assertRegex(self.muster(0, "logs", "x.yaml", "--files"),
+                         name + ".*never synced; it is empty")
+
     def test_dns_lookups_are_traffic(self):
         self.write("getent ahostsv4 n2; idle", {"resolver": "dns"}, 2)
         self.assertRegex(self.muster(0, "logs", "x.yaml", "--network"), "n1 looks up n2.* 10.0.0.2")
