@@ -24,7 +24,7 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 # shellcheck disable=SC2034
 LINT_PACKAGES="flake8 mypy shellcheck python3-redis python3-typeshed"
 # shellcheck disable=SC2034
-IMAGE_PACKAGES="musl-tools skopeo umoci"
+SLOW_TEST_PACKAGES="musl-tools skopeo umoci default-jdk-headless"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
@@ -88,14 +88,14 @@ packages_need() {
     rm -f "$log"
 }
 
-# Install the servers of examples/servers. Debian would start them as system services, now and at
-# every boot; this prevents both. Services that were installed before are left alone.
+# Install the servers that the slow tests run. Debian would start them as system services, now and
+# at every boot; this prevents both. Services that were installed before are left alone.
 servers_need() (
-    set -- etcd-server postgresql redis-server
+    set -- etcd-server haproxy postgresql redis-server
     command -v dpkg-query >/dev/null 2>&1 && [ -n "$(packages_missing "$@")" ] || exit 0
     flock 9 # tests that run at the same time share the policy file
     new=
-    for service in etcd postgresql redis-server; do
+    for service in etcd haproxy postgresql redis-server; do
         [ -e "/etc/init.d/$service" ] || new="$new $service"
     done
     policy=/usr/sbin/policy-rc.d
