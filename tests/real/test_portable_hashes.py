@@ -59,8 +59,7 @@ class PortableHashes(unittest.TestCase):
     def check(self, run, server=None):
         path = "/usr/local/bin:/usr/bin:/bin"
         if not shutil.which(run[0], path=path):
-            print(f"skipped: {run[0]} is not installed")
-            self.skipTest(run[0])
+            self.skipTest(f"{run[0]} is not installed")
         config = {"run": run, "events": {"done": "done"}}
         scenario = {"version": 2, "duration": "8s", "expect": [{"event": "done", "at_least": 1}],
                     "cluster": {"process": "command", "nodes": 1, "config": config}}
