@@ -120,7 +120,7 @@ static void put_granted(uint32_t n, const char *submitter, uint32_t grant)
 
 static bool runs(uint32_t n)
 {
-    for (uint32_t i = 0; i < MUSTER_WORK_RUNS_MAX; i++)
+    for (uint32_t i = 0; i < MUSTER_WORK_PLACES; i++)
         if (b->work->run[i].intent == (MUSTER_WORK_INTENTS | (100 + n)))
             return true;
     return false;
@@ -139,6 +139,53 @@ TEST_IN(open_bench, oldest_grants_of_a_submitter_run_first)
     push("I 1 -");
     for (uint32_t i = 0; i < sizeof items / sizeof items[0]; i++)
         assert_int_equal(runs(i), items[i].runs);
+}
+
+/* Items of n2, whose numbers are also their grants. */
+enum { OLDER = 40, CLAIM = 50, NEWER = 60 };
+
+static void start_runs(uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        put_granted(i, "n3", i + 1);
+        push("I 1 -");
+    }
+    assert_int_equal(b->actions, count);
+}
+
+static void grant_claim_and_older_item(void)
+{
+    put("c", text_with_intent("R 1 5 100 n1 50 0", MUSTER_WORK_INTENTS | (100 + CLAIM),
+                              "n2 n c muster.claim"));
+    put_granted(OLDER, "n2", OLDER);
+    push("I 1 -");
+}
+
+TEST_IN(open_bench, older_item_does_not_take_the_place_reserved_for_claims)
+{
+    start_runs(MUSTER_WORK_RUNS_MAX);
+    grant_claim_and_older_item();
+    assert_true(runs(CLAIM));
+    assert_false(runs(OLDER));
+}
+
+TEST_IN(open_bench, older_item_takes_the_last_ordinary_place_before_a_claim)
+{
+    start_runs(MUSTER_WORK_RUNS_MAX - 1);
+    grant_claim_and_older_item();
+    assert_true(runs(OLDER));
+    wait_for(b->config.poll_every);
+    assert_true(runs(CLAIM));
+}
+
+TEST_IN(open_bench, oldest_grant_runs_first_beside_a_claim)
+{
+    start_runs(MUSTER_WORK_RUNS_MAX - 1);
+    put_granted(NEWER, "n2", NEWER);
+    grant_claim_and_older_item();
+    assert_true(runs(OLDER));
+    assert_true(runs(CLAIM));
+    assert_false(runs(NEWER));
 }
 
 TEST_IN(open_bench, item_that_is_on_the_board_twice_runs_once)

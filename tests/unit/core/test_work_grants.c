@@ -129,6 +129,17 @@ TEST_IN(timed_bench, claim_that_was_lost_after_its_run_began_is_put_back)
     assert_int_equal(b->actions, 1);
 }
 
+TEST_IN(timed_bench, claim_that_was_lost_after_its_run_ended_keeps_its_result)
+{
+    offer(CLAIM);
+    show("A 1 5 100 n1 1 0");
+    take_away("a");
+    end_action(MUSTER_RESULT_SUCCESS);
+    wait_for(2 * POLL_EVERY);
+    assert_ended(MUSTER_RESULT_SUCCESS);
+    assert_int_equal(b->actions, 1);
+}
+
 TEST_IN(timed_bench, claim_waits_for_its_rival_and_shares_an_unknown_result)
 {
     char head[32];
