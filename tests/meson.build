@@ -39,7 +39,7 @@ if serve_dep.found()
 endif
 
 if real_dep.found()
-  subdir('real')
+  subdir('programs')
 endif
 
 if live_dep.found()

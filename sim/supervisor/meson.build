@@ -67,7 +67,7 @@ if has_supervisor
     'snapshot.c',
     'stalls.c',
     'syscall_table.c',
-    'tracee/code_patches.c',
+    'tracee/x86_64/code_patches.c',
     'tracee/deferred_calls.c',
     'tracee/detach.c',
     'tracee/elf_summary.c',
@@ -82,7 +82,7 @@ if has_supervisor
     'tracee/thread_watchdog.c',
     'tracee/tracee.c',
     'tracee/tracee_start.c',
-    'tracee/tsc_trap.c',
+    'tracee/x86_64/tsc_trap.c',
   )
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
     depend_files: files('tracee/clock_page.h', 'tracee/fast_path_state.h', 'tracee/vdso.c',

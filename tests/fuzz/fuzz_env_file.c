@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Any bytes as the .env file of a Compose project. */
 #include "tests/fuzz/fuzz_target.h"
-#include "tools/muster/compose.h"
+#include "tools/muster/new/compose.h"
 
 #include <assert.h>
 

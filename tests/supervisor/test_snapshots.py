@@ -45,7 +45,7 @@ class Quick(SnapshotCase):
         self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
 
     def test_a_pending_aio_request(self):
-        shutil.copy(HERE.parent / 'real/disk/kernel_aio.py', self.work)
+        shutil.copy(HERE.parent / 'programs/disk/kernel_aio.py', self.work)
         code = """from kernel_aio import *
 c, f = setup(), create('/var/f', os.O_DSYNC)
 while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.pread(f, 99, 0))"""

@@ -10,13 +10,13 @@
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/system.h"
-#include "tools/muster/crash_points.h"
+#include "sim/runner/crash_points.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/found_warnings.h"
 #include "tools/muster/paths.h"
-#include "tools/muster/run_real.h"
+#include "tools/muster/run/run_real.h"
 #include "tools/muster/standard_input.h"
 
 #include <errno.h>

@@ -4,7 +4,7 @@
 #include "reports/logs/log_lines.h"
 #include "tools/muster/baseline_run.h"
 #include "tools/muster/repeat_run.h"
-#include "tools/muster/run_real.h"
+#include "tools/muster/run/run_real.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
 #include "tools/muster/trace_file.h"

@@ -3,7 +3,7 @@
 #include "sim/hosts/native/native.h"
 #include "sim/musterd/real/virtual_daemons.h"
 #include "tools/muster/options.h"
-#include "tools/muster/run_real.h"
+#include "tools/muster/run/run_real.h"
 
 #include <stddef.h>
 #include <string.h>

@@ -11,7 +11,7 @@
 #include "tools/muster/baseline_run.h"
 #include "tools/muster/disk_damage.h"
 #include "tools/muster/options.h"
-#include "tools/muster/replay_inspect.h"
+#include "tools/muster/replay/replay_inspect.h"
 #include "tools/muster/trace_file.h"
 
 #include <stdlib.h>

@@ -15,7 +15,7 @@
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/repeat_run.h"
-#include "tools/muster/run_real.h"
+#include "tools/muster/run/run_real.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/search_progress.h"
 #include "tools/muster/standard_input.h"

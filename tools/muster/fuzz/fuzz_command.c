@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster fuzz`: prepares a campaign (sim/runner/fuzz.h), and prints its progress and results. */
+#include "tools/muster/fuzz/fuzz_command.h"
+
+#include "config/yaml/inert_text.h"
+#include "reports/coverage_report.h"
+#include "sim/runner/outside_state.h"
+#include "sim/shrink/failure_rate.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
+#include "tools/muster/repeat_run.h"
+#include "tools/muster/search_progress.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* Write the trace of a finding beside it. */
+static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                        const char *text)
+{
+    static struct muster_diagnostics d;
+    char trace[PATH_MAX];
+    muster_fuzz_trace_path(f, trace, sizeof trace);
+    memset(&d, 0, sizeof d);
+    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &d);
+    if (s)
+        free(muster_repeat_run(s, f->seed, trace, false, NULL));
+    muster_scenario_free(s);
+}
+
+static bool is_only_counted(const struct muster_fuzz_finding *f)
+{
+    return !f->same && !f->known && !f->path[0];
+}
+
+/* Print one line for all findings of a property that were not shrunk, at the first of them. */
+static void print_counted(const struct muster_fuzz *x, uint32_t first)
+{
+    const char *property = x->findings[first].property;
+    uint32_t ways = 0, kept = 0;
+    for (uint32_t i = 0; i < x->finding_count; i++) {
+        if (!is_only_counted(&x->findings[i]) || strcmp(x->findings[i].property, property) != 0)
+            continue;
+        if (i < first)
+            return;
+        ways++;
+        kept += x->findings[i].aside[0] != 0;
+    }
+    printf("%u more %s of %s, ", (unsigned)ways, ways == 1 ? "way" : "ways", property);
+    if (kept == ways)
+        muster_inert_printf(stdout, "in %s/unshrunk\n", x->request.out);
+    else
+        puts("not written");
+}
+
+static void print_indented(const char *text)
+{
+    for (const char *line = text; *line;) {
+        const size_t length = strcspn(line, "\n");
+        muster_inert_printf(stdout, "    %.*s\n", (int)length, line);
+        line += length + (line[length] != 0);
+    }
+}
+
+static void print_count(const char *label, uint64_t count)
+{
+    muster_inert_printf(stdout, "%-24s  %6" PRIu64 " %-5s  ", label, count,
+                        count == 1 ? "time" : "times");
+}
+
+static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    char label[sizeof f->property + 32], rate[MUSTER_RATE_TEXT_SIZE];
+    snprintf(label, sizeof label, "%s%s", f->property, muster_failure_kind_note(f->kind));
+    print_count(label, f->count);
+    if (f->unrepeatable) {
+        printf(
+            "not repeatable: %s\n    it fails like this only after other runs in the same "
+            "process: the code under test\n    keeps state outside of its block, such as a "
+            "static variable; or, for a real program,\n    files of the host changed meanwhile\n",
+            f->path);
+        print_indented(f->message);
+        return;
+    }
+    muster_failure_print_run(stdout, x->program, f->path);
+    puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
+    muster_rate_describe(&f->rate, rate);
+    print_indented(f->message);
+    print_indented(f->difference);
+    print_indented(rate);
+}
+
+static void print_findings(const struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (x->findings[i].path[0])
+            print_finding(x, &x->findings[i]);
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        if (is_only_counted(&x->findings[i]))
+            print_counted(x, i);
+}
+
+static void print_known(const struct muster_fuzz *x)
+{
+    for (uint32_t i = 0; i < x->known_count; i++) {
+        print_count(x->known[i].key.property, x->known[i].count);
+        muster_inert_printf(stdout, "known: %s\n", x->known[i].path);
+    }
+}
+
+/* Print the properties that a scenario names and no run has checked: they could not fail. */
+static void print_unjudged(struct muster_fuzz_command *c)
+{
+    for (uint32_t i = 0; i < c->suite.count; i++) {
+        const struct muster_scenario *s = c->suite.at[i].scenario;
+        for (uint32_t k = 0; s && !s->expect_failure && k < s->property_count; k++) {
+            const struct muster_property *p = s->properties[k].property;
+            const uint32_t key = muster_fuzz_property_key(p);
+            if (s->properties[k].named && muster_fuzz_add_judged(&c->campaign, key)) /* only once */
+                printf("%s was never exercised\n", p->name);
+        }
+    }
+}
+
+/* A campaign does not pass if the runs of one of its scenarios could not have failed. */
+static void check_exercised(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    if (x->invalid >= x->runs)
+        x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
+    for (uint32_t i = 0; c->suite.count > 0 && i < x->frame_count; i++) {
+        if (x->turns[i].runs == 0) {
+            printf("%s got no run; raise '--runs' or '--time'\n", x->frames[i].name);
+        } else if (!x->turns[i].exercised) {
+            printf("FAILED  %s%s: no run checked a property under `always` or `eventually`\n",
+                   x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
+            x->code = muster_report_graver(x->code, MUSTER_REPORT_UNMET);
+        }
+    }
+}
+
+static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end end)
+{
+    struct muster_fuzz *x = &c->campaign;
+    char wall[32], simulated[32];
+    muster_dur took = muster_runner_now() - x->started;
+    muster_report_duration(took, wall, sizeof wall);
+    muster_report_duration(x->simulated, simulated, sizeof simulated);
+    muster_search_progress_clear();
+    muster_mistakes_print(&x->mistakes);
+    if (x->runner.goals && !(x->request.stops_at_first && x->failed > 0))
+        muster_goals_print(x->runner.goals);
+    print_findings(x);
+    if (!c->quiet)
+        print_known(x);
+    if (x->runs > 0 && !(x->request.stops_at_first && x->failed > 0))
+        print_unjudged(c);
+    if (x->runs > 0 && x->failed == 0 && end == MUSTER_JOBS_DONE)
+        check_exercised(c);
+    if (x->runs > 0 && !c->quiet)
+        muster_fuzz_print_excluded(c);
+    if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
+        return;
+    if (x->failed == 0)
+        muster_fuzz_print_untried(c);
+    printf("%s%" PRIu64 " %s, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64 " failed in %u %s\n",
+           end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs,
+           x->runs == 1 ? "run" : "runs", simulated, wall, (unsigned)x->cells, x->kept_count,
+           x->failed, (unsigned)x->ways, x->ways == 1 ? "way" : "ways");
+    if (x->invalid > 0)
+        printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
+}
+
+/* ---- before and after ---- */
+
+/* Create a folder and its parents where they are missing, and check that it is writable. */
+static int make_folder(const char *path)
+{
+    struct stat st;
+    char part[PATH_MAX];
+    for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+        snprintf(part, sizeof part, "%.*s", (int)(slash - path), path);
+        (void)mkdir(part, 0777);
+    }
+    errno = 0;
+    if (mkdir(path, 0777) != 0 && (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))) {
+        muster_options_say("cannot create directory '%s': %s", path, strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    if (access(path, W_OK | X_OK) == 0)
+        return 0;
+    muster_options_say("cannot write into directory '%s': %s", path, strerror(errno));
+    return MUSTER_EXIT_IO;
+}
+
+/* Check before hours of work that all outputs can be written. */
+static int prepare_outputs(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    int code = 0;
+    if (x->request.corpus)
+        code = make_folder(x->request.corpus);
+    if (x->request.out)
+        code = muster_report_graver(code, make_folder(x->request.out));
+    if (c->coverage) {
+        struct muster_coverage *none = calloc(1, sizeof *none);
+        code = muster_report_graver(code, none ? muster_coverage_save(c->coverage, none)
+                                               : MUSTER_EXIT_INTERNAL);
+        free(none);
+    }
+    for (uint32_t i = 0; i < MUSTER_FUZZ_REPORTS; i++) {
+        if (!c->report[i] || strcmp(c->report[i], "-") == 0)
+            continue;
+        FILE *out = muster_output_open(c->report[i]);
+        code = muster_report_graver(code,
+                                    out ? muster_output_close(out, c->report[i]) : MUSTER_EXIT_IO);
+    }
+    return code;
+}
+
+static int load_known(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    if (c->known.paths.count == 0)
+        return 0;
+    muster_suite_load(&c->known,
+                      &(struct muster_suite_request){.registry = x->registry, .only_reads = true});
+    x->known = muster_memory_need((c->known.count + 1) * sizeof *x->known);
+    for (uint32_t i = 0; c->known.code == 0 && i < c->known.count; i++) {
+        const struct muster_scenario *s = c->known.at[i].scenario;
+        struct muster_known_finding *known = &x->known[x->known_count++];
+        *known = (struct muster_known_finding){.path = c->known.at[i].path, .name = s->name};
+        if (muster_failure_key_read(s, s->sources.first->text, &known->key))
+            continue;
+        muster_options_say("'%s' is not a finding: '--known' needs the opening comment that "
+                           "'muster fuzz' or 'muster shrink' wrote",
+                           known->path);
+        return MUSTER_EXIT_INVALID;
+    }
+    return c->known.code;
+}
+
+/* Findings may not be repeatable with such state, so say it before the work. One scenario is
+ * enough: a program wraps one library. */
+static void look_for_outside_state(const struct muster_fuzz_command *c)
+{
+    struct muster_outside_state found;
+    if (c->suite.count == 0)
+        return;
+    muster_outside_state_find(c->suite.at[0].scenario, &found);
+    if (found.statics[0])
+        muster_options_say("warning: %s", found.statics);
+    if (found.heap[0])
+        muster_options_say("warning: %s", found.heap);
+}
+
+static int prepare(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    const struct muster_suite_request request = {.registry = x->registry, .time = c->time};
+    if (c->suite.paths.count > 0)
+        muster_suite_load(&c->suite, &request);
+    c->campaign.runner.goals = muster_subprocess_share(sizeof(struct muster_goals));
+    int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
+    if (code == 0)
+        code = load_known(c);
+    return code ? code : prepare_outputs(c);
+}
+
+static int run_campaign(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    look_for_outside_state(c);
+    x->progress = c->quiet ? NULL : muster_search_progress_fuzz;
+    muster_catch_interrupts();
+    enum muster_jobs_end end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
+    if (c->coverage) /* before the summary, whose reader may have gone */
+        x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
+    print_summary(c, end);
+    if (end == MUSTER_JOBS_FAILED)
+        x->code = MUSTER_EXIT_INTERNAL;
+    return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
+}
+
+/* If a report takes standard output, the text for people goes to standard error. */
+static int run_and_report(struct muster_fuzz_command *c)
+{
+    const int saved = c->reports_to_stdout ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : -1;
+    if (saved >= 0)
+        dup2(STDERR_FILENO, STDOUT_FILENO);
+    const int problem = prepare(c);
+    const int code = problem ? problem : run_campaign(c);
+    if (saved >= 0) {
+        fflush(stdout);
+        dup2(saved, STDOUT_FILENO);
+        close(saved);
+    }
+    const int error = problem ? 0 : muster_fuzz_write_reports(c, code);
+    return error ? muster_report_graver(code, error) : code;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct muster_fuzz_command *c = calloc(1, sizeof *c);
+    if (!c)
+        muster_memory_short();
+    c->campaign.registry = registry;
+    c->campaign.program = o->argv[0];
+    c->campaign.say = muster_options_say;
+    c->campaign.found = write_trace;
+    int code = muster_fuzz_read(o, c);
+    if (code == 0)
+        code = run_and_report(c);
+    muster_subprocess_unshare(c->campaign.runner.goals, sizeof(struct muster_goals));
+    muster_fuzz_free_frames(c);
+    muster_paths_free(&c->merge);
+    muster_suite_free(&c->suite);
+    muster_suite_free(&c->known);
+    free(c->campaign.known);
+    free(c);
+    return code;
+}
+
+const struct muster_command muster_command_fuzz = {
+    .name = "fuzz",
+    .operands = "[SCENARIO…]",
+    .summary = "search for failures with random scenarios, guided by coverage",
+    .options = muster_fuzz_options,
+    .run = run,
+};

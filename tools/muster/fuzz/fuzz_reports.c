@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the results of a campaign as JSON, JUnit XML and HTML. For the last two, it becomes
+ * a suite: a scenario with one run for each finding, and for each fuzzed scenario without any. */
+#include "tools/muster/fuzz/fuzz_command.h"
+
+#include "reports/json_text.h"
+#include "reports/report_file.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/trace_file.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define HTML_SIZE (24U << 20) /* no more traces are added to a report of this size */
+#define NAME_SIZE 256
+
+void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, size_t size)
+{
+    snprintf(path, size, "%.*s.jsonl", (int)(strlen(f->path) - strlen(".yaml")), f->path);
+}
+
+static bool is_distinct(const struct muster_fuzz_finding *f)
+{
+    return !f->same && !f->known;
+}
+
+static struct muster_report_failure *make_failure(const struct muster_fuzz *x, const char *path,
+                                                  const struct muster_run_result *result)
+{
+    const struct muster_failure_request request = {.path = path, .program = x->program};
+    struct muster_report_failure *failure = muster_failure_make(result, &request);
+    if (!failure)
+        muster_memory_short();
+    return failure;
+}
+
+static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
+                                                const struct muster_fuzz_finding *f)
+{
+    struct muster_run_result result = {.seed = f->seed};
+    muster_run_result_fail(&result, f->code, f->property, f->message);
+    result.kind = f->kind;
+    memcpy(result.difference, f->difference, sizeof result.difference);
+    if (f->path[0])
+        muster_fuzz_trace_path(f, result.trace, sizeof result.trace);
+    if (access(result.trace, R_OK) != 0)
+        result.trace[0] = 0;
+    return make_failure(x, f->path[0] ? f->path : f->aside, &result);
+}
+
+/* ---- JSON ---- */
+
+static void put_text(FILE *out, const char *key, const char *text)
+{
+    if (!text || !text[0])
+        return;
+    fprintf(out, ", \"%s\": ", key);
+    muster_json_text(out, text);
+}
+
+static void put_finding(FILE *out, const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    struct muster_report_failure *failure = failure_of(x, f);
+    const char *outcome = muster_failure_kind_name(f->kind);
+    const char *path = f->path[0] ? f->path : f->aside;
+    fprintf(out, "{\"count\": %" PRIu64 ", \"seed\": %" PRIu64 ", \"shrunk\": %s", f->count,
+            f->seed, f->shrunk[0] ? "true" : "false");
+    put_text(out, "property", f->property);
+    put_text(out, "outcome", outcome ? outcome : muster_report_verdict(f->code));
+    put_text(out, "text", f->message);
+    put_text(out, "path", path);
+    put_text(out, "trace", failure->trace);
+    put_text(out, "reproduce", path[0] && !f->unrepeatable ? failure->command : NULL);
+    if (f->rate.runs > 0)
+        fprintf(out, ", \"rate\": {\"failed\": %u, \"runs\": %u, \"seeds\": %u, \"percent\": %u}",
+                (unsigned)f->rate.failed, (unsigned)f->rate.runs, (unsigned)f->rate.seeds,
+                (unsigned)f->rate.percent);
+    fputc('}', out);
+    muster_failure_free(failure);
+}
+
+static int write_json(const struct muster_fuzz *x, const char *path, int code)
+{
+    FILE *out = muster_output_open(path);
+    if (!out)
+        return MUSTER_EXIT_IO;
+    fprintf(out,
+            "{\"exit_code\": %d, \"runs\": %" PRIu64 ", \"failed\": %" PRIu64
+            ", \"invalid\": %" PRIu64 ", \"coverage_points\": %u, \"corpus\": %" PRIu64
+            ",\n \"simulated_ns\": %" PRIu64 ", \"wall_ns\": %" PRIu64 ", \"cpu_ns\": %" PRIu64
+            ",\n \"findings\": [",
+            code, x->runs, x->failed, x->invalid, (unsigned)x->cells, x->kept_count, x->simulated,
+            muster_runner_now() - x->started, muster_jobs_cpu() - x->cpu_before);
+    for (uint32_t i = 0, written = 0; i < x->finding_count; i++) {
+        if (!is_distinct(&x->findings[i]))
+            continue;
+        fputs(written++ > 0 ? ",\n  " : "\n  ", out);
+        put_finding(out, x, &x->findings[i]);
+    }
+    fputs("],\n \"known\": [", out);
+    for (uint32_t i = 0; i < x->known_count; i++) {
+        fprintf(out, "%s\n  {\"count\": %" PRIu64, i > 0 ? "," : "", x->known[i].count);
+        put_text(out, "property", x->known[i].key.property);
+        put_text(out, "path", x->known[i].path);
+        fputc('}', out);
+    }
+    fputs("]}\n", out);
+    return muster_output_close(out, path);
+}
+
+/* ---- as a suite ---- */
+
+struct rows {
+    struct muster_memory memory;
+    struct muster_report_scenario *at;
+    uint32_t count;
+};
+
+/* `run` stands for `count` runs of the campaign. */
+static void add_row(struct rows *rows, const char *name, const char *what, const char *path,
+                    uint64_t count, struct muster_report_run run)
+{
+    char *runs = muster_memory_take(&rows->memory, NAME_SIZE);
+    char *label = muster_memory_take(&rows->memory, NAME_SIZE);
+    struct muster_report_scenario *s = &rows->at[rows->count++];
+    snprintf(label, NAME_SIZE, "%s: %s", name, what);
+    snprintf(runs, NAME_SIZE, "%" PRIu64 " %s", count, count == 1 ? "run" : "runs");
+    *s = (struct muster_report_scenario){.name = label,
+                                         .path = path,
+                                         .defends = runs,
+                                         .seed_first = run.seed,
+                                         .seed_last = run.seed,
+                                         .runs = muster_memory_take(&rows->memory, sizeof run)};
+    *s->runs = run;
+}
+
+/* The exit code also depends on things that are no findings, and a report must not pass then. */
+static void add_error(struct rows *rows, int code)
+{
+    rows->at[rows->count++] = (struct muster_report_scenario){
+        .name = "campaign",
+        .path = "",
+        .broken = code == MUSTER_EXIT_IO ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID,
+        .problem = code == MUSTER_EXIT_INTERRUPTED ? "the campaign was interrupted"
+                   : code == MUSTER_REPORT_UNMET   ? "the runs of a scenario exercised no property"
+                                                   : "the campaign had an error; see its output"};
+}
+
+static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
+{
+    const size_t most = (size_t)x->finding_count + x->known_count + x->frame_count + 1;
+    int explained = 0;
+    rows->at = muster_memory_take(&rows->memory, most * sizeof *rows->at);
+    for (uint32_t i = 0; i < x->finding_count; i++) {
+        const struct muster_fuzz_finding *f = &x->findings[i];
+        if (!is_distinct(f))
+            continue;
+        explained = muster_report_graver(explained, f->code);
+        add_row(rows, x->frames[f->frame].name, f->property, f->path[0] ? f->path : f->aside,
+                f->count, (struct muster_report_run){
+                    .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
+    }
+    for (uint32_t i = 0; i < x->known_count; i++)
+        if (x->known[i].count > 0)
+            add_row(rows, x->known[i].name, "known", x->known[i].path, x->known[i].count,
+                    (struct muster_report_run){.seed = x->request.first});
+    for (uint32_t i = 0; i < x->frame_count; i++) {
+        const struct muster_turns *t = &x->turns[i];
+        if (t->failed > 0)
+            continue;
+        const struct muster_report_run run = {.seed = x->request.first, .done = t->exercised};
+        add_row(rows, x->frames[i].name, "fuzzing", "", t->runs, run);
+    }
+    if (code != explained)
+        add_error(rows, code);
+}
+
+static int write_junit(const struct muster_report_suite *suite, const char *path)
+{
+    FILE *out = muster_output_open(path);
+    if (!out)
+        return MUSTER_EXIT_IO;
+    muster_report_junit(out, suite);
+    return muster_output_close(out, path);
+}
+
+static int write_html(const struct muster_fuzz *x, const struct muster_report_suite *suite,
+                      const char *path, struct muster_memory *m)
+{
+    struct muster_report_file *file = muster_report_file_create(path, x->registry, x->say);
+    const size_t room = ((size_t)suite->count + 1) * NAME_SIZE;
+    char *causes = muster_memory_take(m, room);
+    size_t used = 0;
+    if (!file)
+        return MUSTER_EXIT_IO;
+    muster_report_file_set_campaign(file, x->runs, x->simulated);
+    causes[used++] = '[';
+    for (uint32_t i = 0; i < suite->count && muster_report_file_size(file) < HTML_SIZE; i++) {
+        const struct muster_report_run *r = suite->scenarios[i].runs;
+        if (!r || !r->failure || !r->failure->trace[0])
+            continue;
+        struct muster_trace *t = muster_trace_file_verified(
+            r->failure->trace, muster_memory_take(m, sizeof(struct muster_diagnostics)));
+        if (t && t->count > 0) {
+            const uint32_t run = muster_report_file_add(file, t, r->failure->command, suite, i);
+            used += (size_t)snprintf(causes + used, room - used,
+                                     "%s{\"scenario\":%u,\"run\":%u,\"seeds\":[%" PRIu64 "]}",
+                                     used > 1 ? "," : "", (unsigned)i, (unsigned)run, r->seed);
+        }
+        muster_trace_free(t);
+    }
+    causes[used] = ']';
+    return muster_report_file_close(file, suite, causes);
+}
+
+int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
+{
+    const struct muster_fuzz *x = &c->campaign;
+    const char *json = c->report[MUSTER_FUZZ_JSON], *junit = c->report[MUSTER_FUZZ_JUNIT],
+               *html = c->report[MUSTER_FUZZ_HTML];
+    struct rows rows = {0};
+    int error = json ? write_json(x, json, code) : 0;
+    make_rows(x, code, &rows);
+    const struct muster_report_suite suite = {
+        .scenarios = rows.at, .count = rows.count, .wall = muster_runner_now() - x->started};
+    if (junit)
+        error = muster_report_graver(error, write_junit(&suite, junit));
+    if (html)
+        error = muster_report_graver(error, write_html(x, &suite, html, &rows.memory));
+    for (uint32_t i = 0; i < rows.count; i++)
+        muster_failure_free(rows.at[i].runs ? rows.at[i].runs->failure : NULL);
+    muster_memory_free(&rows.memory);
+    return error;
+}

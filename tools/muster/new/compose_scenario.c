@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the scenario around the converted services. */
+#include "tools/muster/new/compose.h"
+
+#include "config/yaml/document_write.h"
+#include "config/yaml/inert_text.h"
+
+#define FAULTS_UNTIL_S 35
+#define QUICK_START_S  10
+
+static const char head[] =
+    "# Converted from a Compose file. Each service is a group of nodes on one network.\n"
+    "#\n"
+    "#   muster run FILE -v    start the services without faults, and show what happened\n"
+    "#   muster fuzz FILE      search for faults that break them\n"
+    "version: 2\n"
+    "seeds: 1\n"
+    "duration: %lds\n"
+    "cluster:\n"
+    "  process: command\n"
+    "  config: {}\n"
+    "  groups:\n";
+
+static const char checks[] =
+    "    # A service without `restart_after` must not exit, unless it has `ready: {exits: true}`.\n"
+    "    # To check your own invariants, add patterns for its output to a group:\n"
+    "    #   leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
+    "    #   acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"
+    "# Or add a group of clients, and check their history (docs/testing/program-workloads.md):\n"
+    "#   workload: {model: kv, clients: client}\n"
+    "always: [no_fatal_signal]\n"
+    "eventually: [services_recover]  # health checks pass again, and nothing is in a crash loop\n"
+    "fuzz:\n"
+    "  from: 10s   # after start-up\n"
+    "  until: %lds  # services_recover needs 30s without faults\n";
+
+struct muster_doc *compose_scalar(struct compose *c, const char *text)
+{
+    struct muster_doc *node = muster_doc_scalar(text, false, &c->memory);
+    node->quoted = muster_doc_is_null(node);
+    return node;
+}
+
+void compose_put(struct compose *c, struct muster_doc *to, const char *key, const char *text)
+{
+    if (text && text[0])
+        muster_doc_append(to, key, compose_scalar(c, text), &c->memory);
+}
+
+void compose_put_all(struct compose *c, struct muster_doc *to, const char *key,
+                     const struct muster_doc *collection)
+{
+    if (collection->first)
+        muster_doc_append(to, key, collection, &c->memory);
+}
+
+bool compose_is_one_of(struct compose *c, const char *word, const char *list)
+{
+    return !strchr(word, ' ') && strcasestr(list, TEXT(c, " %s ", word));
+}
+
+/* YAML has line breaks beyond ASCII, too. */
+static void write_comment(struct compose *c, int indent, const char *text)
+{
+    fprintf(c->out, "%*s# ", indent, "");
+    for (; *text; text++)
+        fputc(*text >= ' ' && *text <= '~' ? *text : '?', c->out);
+    fputc('\n', c->out);
+}
+
+void compose_comment(struct compose_service *s, const char *text)
+{
+    write_comment(s->c, 4, text);
+}
+
+void compose_warn(struct compose_service *s, const char *text)
+{
+    muster_inert_printf(s->c->warnings, "%s: warning: service '%s': %s\n", s->c->file, s->name,
+                        text);
+    compose_comment(s, TEXT(s->c, "Warning: %s", text));
+}
+
+static void write_keys(struct compose *c, int indent, const struct muster_doc *mapping)
+{
+    size_t size;
+    const char *text = muster_document_write(mapping, &(struct muster_document_style){.raw = true},
+                                             &c->memory, &size);
+    for (const char *at = text; *at; at++)
+        fprintf(c->out, "%*s%c", *at != '\n' && (at == text || at[-1] == '\n') ? indent : 0, "",
+                *at);
+}
+
+static void write_service(struct compose *c, const char *name, json_t *keys)
+{
+    struct compose_service s = {.c = c, .name = name, .keys = keys};
+    if (compose_replicas(keys) < 1) {
+        compose_warn(&s, TEXT(c, "%s has no replicas, and is left out", name));
+        return;
+    }
+    s.rest = json_deep_copy(keys);
+    s.group = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    compose_service_convert(&s);
+    fprintf(c->out, "    %s:\n", compose_group_name(c, name));
+    write_keys(c, 6, s.group);
+    json_decref(s.rest);
+}
+
+static void write_secrets(struct compose *c)
+{
+    int count = 0;
+    for (const struct compose_secret *s = c->secrets; s; s = s->next) {
+        if (!s->is_used)
+            continue;
+        if (count++ == 0)
+            fputs("# Placeholders for secrets. Nodes reach only each other, so any value that they "
+                  "share will do.\n# Traces and findings contain what you write here.\nenv:\n",
+                  c->out);
+        fprintf(c->out, "  %s: PlaceholderForTheSecretNumber%03d\n", s->name, count);
+    }
+}
+
+static void write_dropped(struct compose *c)
+{
+    const char *key, *name;
+    json_t *value, *network;
+    json_object_foreach (c->project, key, value)
+        if (!compose_is_one_of(c, key, " name services networks volumes configs secrets ") &&
+            strncmp(key, "x-", 2) != 0)
+            write_comment(c, 0, TEXT(c, "Dropped the top-level key '%s'.", key));
+    json_object_foreach (json_object_get(c->project, "networks"), name, network)
+        json_object_foreach (network, key, value)
+            if (strcmp(key, "name") != 0 && (!json_is_object(value) || json_object_size(value)))
+                write_comment(c, 0, TEXT(c, "Dropped '%s' of network %s.", key, name));
+    if (strstr(c->source, "profiles:"))
+        write_comment(c, 0, "Services with 'profiles' are converted only if COMPOSE_PROFILES "
+                            "selects them.");
+}
+
+/* What the conversion of one service must know about all others. */
+static void survey(struct compose *c)
+{
+    const char *name, *key;
+    json_t *service, *value;
+    c->services = json_object_get(c->project, "services");
+    c->targets = muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
+    c->host_names = json_pack("{ss,ss}", "store", "muster's Redis", "localhost", "each node");
+    json_object_foreach (c->services, name, service) {
+        json_object_set_new(c->host_names, compose_group_name(c, name), json_string(name));
+        json_object_foreach (json_object_get(service, "environment"), key, value)
+            compose_consider(c,
+                             TEXT(c, "%s=%s", key, compose_unescape(c, json_string_value(value))));
+    }
+}
+
+/* A slow service needs this time at its first start, and again after the last fault. */
+static long extra_start_seconds(const struct compose *c)
+{
+    long longest = QUICK_START_S;
+    const char *name;
+    json_t *service;
+    json_object_foreach (c->services, name, service) {
+        const json_t *check = json_object_get(service, "healthcheck");
+        const long period = compose_milliseconds(compose_string(check, "start_period")) / 1000;
+        longest = period > longest ? period : longest;
+    }
+    return longest - QUICK_START_S;
+}
+
+char *compose_convert(struct compose *c)
+{
+    struct muster_doc *fuzz = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    char *text = NULL;
+    const char *name;
+    json_t *service;
+    size_t size;
+    c->out = open_memstream(&text, &size);
+    if (!c->out)
+        muster_memory_short();
+    survey(c);
+    const long until = FAULTS_UNTIL_S + extra_start_seconds(c);
+    fprintf(c->out, head, 2 * until);
+    json_object_foreach (c->services, name, service)
+        write_service(c, name, service);
+    fprintf(c->out, checks, until);
+    compose_put_all(c, fuzz, "nodes", c->targets);
+    if (c->has_one_shots && fuzz->first) {
+        write_comment(c, 2, "A restart would run a one-shot service again.");
+        write_keys(c, 2, fuzz);
+    }
+    write_secrets(c);
+    write_dropped(c);
+    json_decref(c->host_names);
+    if (fclose(c->out) != 0)
+        muster_memory_short();
+    return text;
+}

@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Converts one service to a group. */
+#include "tools/muster/new/compose.h"
+
+#include "config/node/member_names.h"
+#include "sim/hosts/command/command_process.h"
+
+/* Keys that mean nothing in a simulation. Dropping any other gets a warning. */
+static const char harmless[] =
+    " ports expose labels annotations logging init tty stdin_open platform pull_policy profiles "
+    "develop attach cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit shm_size "
+    "ulimits security_opt cap_drop read_only deploy.resources deploy.placement deploy.labels "
+    "deploy.mode deploy.update_config healthcheck.interval healthcheck.retries "
+    "healthcheck.start_interval volumes.read_only volumes.consistency volumes.bind.selinux "
+    "volumes.bind.propagation volumes.tmpfs.size volumes.tmpfs.mode ";
+
+/* Mappings whose keys are reported one by one. */
+static const char nested[] =
+    " deploy healthcheck volumes volumes.bind volumes.volume volumes.tmpfs ";
+
+static const char *take_text(struct compose_service *s, const char *key)
+{
+    return compose_unescape(s->c, json_string_value(compose_take(s, key)));
+}
+
+static json_t *take_inner(struct compose_service *s, const char *outer, const char *key)
+{
+    json_object_del(json_object_get(s->rest, outer), key);
+    return json_object_get(json_object_get(s->keys, outer), key);
+}
+
+static struct muster_doc *new_list(struct compose *c)
+{
+    return muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
+}
+
+static struct muster_doc *add_words(struct compose *c, struct muster_doc *list, const json_t *words,
+                                    size_t from)
+{
+    for (size_t i = from; i < json_array_size(words); i++) {
+        const char *word = compose_text(c, json_string_value(json_array_get(words, i)));
+        muster_doc_append(list, NULL, compose_scalar(c, word), &c->memory);
+    }
+    return list;
+}
+
+long compose_milliseconds(const char *at)
+{
+    double ms = 0;
+    for (char *unit; *at; at = unit + strcspn(unit, "0123456789")) {
+        const double number = strtod(at, &unit);
+        ms += number * (*unit == 'h'                  ? 3600e3
+                        : *unit == 's'                ? 1e3
+                        : strncmp(unit, "ms", 2) == 0 ? 1
+                        : *unit == 'm'                ? 60e3
+                                                      : 0);
+    }
+    return ms > 1e12 ? 1000000000000 : ms >= 1 ? (long)(ms + 0.5) : 1;
+}
+
+/* Scenarios take one unit. Null if there is no value. */
+static const char *duration_of(struct compose *c, const json_t *value)
+{
+    if (!json_is_string(value))
+        return NULL;
+    const long whole = compose_milliseconds(json_string_value(value));
+    return whole % 1000 ? TEXT(c, "%ldms", whole) : TEXT(c, "%lds", whole / 1000);
+}
+
+/* ---- the program ---- */
+
+static void convert_program(struct compose_service *s)
+{
+    struct compose *c = s->c;
+    const json_t *entrypoint = compose_take(s, "entrypoint"), *command = compose_take(s, "command");
+    const char *image = take_text(s, "image"), *name;
+    struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    json_t *variables = compose_take(s, "environment"), *value;
+    if (compose_take(s, "build")) {
+        image = image[0] ? image : TEXT(c, "%s-%s", compose_string(c->project, "name"), s->name);
+        compose_warn(s, TEXT(c, "'build': first run `docker compose %sbuild %s`",
+                             c->source[0] ? TEXT(c, "-f '%s' ", c->file) : "", s->name));
+    }
+    compose_put(c, s->group, "image", image);
+    if (json_is_array(entrypoint))
+        compose_put_all(c, s->group, "run",
+                        add_words(c, add_words(c, new_list(c), entrypoint, 0), command, 0));
+    else if (json_is_array(command))
+        muster_doc_append(s->group, "args", add_words(c, new_list(c), command, 0), &c->memory);
+    compose_put(c, s->group, "user", take_text(s, "user"));
+    compose_put(c, s->group, "workdir", take_text(s, "working_dir"));
+    json_object_foreach (variables, name, value) {
+        if (json_is_string(value))
+            muster_doc_append(env, name,
+                              compose_scalar(c, compose_text(c, json_string_value(value))),
+                              &c->memory);
+        else
+            compose_comment(s, TEXT(c, "%s has no value, and is left out.", name));
+    }
+    compose_put_all(c, s->group, "env", env);
+}
+
+/* ---- names ---- */
+
+const char *compose_group_name(struct compose *c, const char *service)
+{
+    return muster_member_names_reserved(service) ? TEXT(c, "service-%s", service) : service;
+}
+
+json_int_t compose_replicas(const json_t *service)
+{
+    const json_t *count = json_object_get(json_object_get(service, "deploy"), "replicas");
+    count = count ? count : json_object_get(service, "scale");
+    return json_is_integer(count) ? json_integer_value(count) : 1;
+}
+
+/* Returns whether the name is new. */
+static bool claim(struct compose_service *s, const char *key, const char *name)
+{
+    const char *owner = compose_string(s->c->host_names, name);
+    if (name[0] && !owner[0])
+        return json_object_set_new(s->c->host_names, name, json_string(s->name)) == 0;
+    if (name[0] && strcmp(owner, s->name) != 0)
+        compose_warn(s, TEXT(s->c, "'%s': the name '%s' leads only to %s", key, name, owner));
+    return false;
+}
+
+static bool has_network_alias(const json_t *service, const char *alias)
+{
+    const char *name;
+    json_t *network, *value;
+    size_t i;
+    json_object_foreach (json_object_get(service, "networks"), name, network)
+        json_array_foreach (json_object_get(network, "aliases"), i, value)
+            if (json_is_string(value) && strcmp(json_string_value(value), alias) == 0)
+                return true;
+    return false;
+}
+
+/* Whether several services have this network alias, and no node or group has the name. */
+static bool is_shared_alias(struct compose *c, const char *alias)
+{
+    const char *name;
+    json_t *service;
+    int count = 0;
+    json_object_foreach (c->services, name, service) {
+        if (strcmp(compose_string(service, "hostname"), alias) == 0)
+            return false;
+        count += has_network_alias(service, alias);
+    }
+    return count > 1 && !json_object_get(c->host_names, alias);
+}
+
+static void add_alias(struct compose_service *s, struct muster_doc *aliases, const char *key,
+                      const char *name)
+{
+    struct compose *c = s->c;
+    const bool is_shared = name && is_shared_alias(c, name);
+    if (!name || !claim(s, key, is_shared ? TEXT(c, "%s of %s", name, s->name) : name))
+        return;
+    if (is_shared || compose_replicas(s->keys) > 1) {
+        struct muster_doc *all = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+        compose_put(c, all, "all", name);
+        compose_put_all(c, aliases, NULL, all);
+    } else {
+        compose_put(c, aliases, NULL, name);
+    }
+}
+
+static void convert_networks(struct compose_service *s, struct muster_doc *aliases)
+{
+    struct compose *c = s->c;
+    json_t *networks = compose_take(s, "networks"), *entry, *value;
+    const char *name, *key, *prefix = TEXT(c, "%s:", s->name);
+    size_t i;
+    json_object_foreach (networks, name, entry) {
+        json_array_foreach (json_object_get(entry, "aliases"), i, value)
+            add_alias(s, aliases, "aliases", json_string_value(value));
+        json_object_foreach (entry, key, value)
+            if (strcmp(key, "aliases") != 0)
+                compose_warn(s, TEXT(c, "dropped '%s' of network '%s'; use host names", key, name));
+    }
+    compose_take(s, "links"); /* they become aliases of their targets */
+    json_object_foreach (c->services, name, entry) {
+        json_array_foreach (json_object_get(entry, "links"), i, value) {
+            const char *link = json_string_value(value);
+            if (link && strncmp(link, prefix, strlen(prefix)) == 0)
+                add_alias(s, aliases, "links", link + strlen(prefix));
+        }
+    }
+}
+
+static void convert_names(struct compose_service *s, bool is_one_shot)
+{
+    struct compose *c = s->c;
+    struct muster_doc *nodes = new_list(c), *aliases = new_list(c);
+    const char *hostname = take_text(s, "hostname");
+    const json_int_t replicas = compose_replicas(s->keys);
+    compose_take(s, "scale");
+    take_inner(s, "deploy", "replicas");
+    for (int i = 1; replicas > 1 && i <= replicas && i <= MUSTER_MEMBERS_MAX + 1; i++)
+        compose_put(c, nodes, NULL, TEXT(c, "%s-%d", s->name, i));
+    add_alias(s, replicas > 1 || muster_member_names_reserved(hostname) ? aliases : nodes,
+              "hostname", hostname);
+    add_alias(s, aliases, "services", s->name);
+    add_alias(s, aliases, "container_name", take_text(s, "container_name"));
+    convert_networks(s, aliases);
+    compose_put_all(c, s->group, "nodes", nodes);
+    compose_put_all(c, s->group, "aliases", aliases);
+    c->has_one_shots |= is_one_shot;
+    if (!nodes->first)
+        compose_put(c, nodes, NULL, compose_group_name(c, s->name));
+    for (const struct muster_doc *node = nodes->first; node && !is_one_shot; node = node->next)
+        compose_put(c, c->targets, NULL, node->text);
+}
+
+/* ---- starting and stopping ---- */
+
+static bool is_one_shot_service(struct compose_service *s)
+{
+    static const char *const hints[] = {"init", "setup", "migrat", "seed", "create", NULL};
+    const char *name;
+    json_t *other;
+    json_object_foreach (s->c->services, name, other) {
+        const json_t *need = json_object_get(json_object_get(other, "depends_on"), s->name);
+        if (strcmp(compose_string(need, "condition"), "service_completed_successfully") == 0)
+            return true;
+    }
+    if (json_object_get(s->keys, "healthcheck") || json_object_get(s->keys, "ports") ||
+        !json_object_get(s->keys, "depends_on") ||
+        compose_is_one_of(s->c, compose_string(s->keys, "restart"), " always unless-stopped "))
+        return false;
+    for (const char *const *hint = hints; *hint; hint++) {
+        if (strstr(s->name, *hint)) {
+            compose_comment(s, "Its name suggests that it exits; if not, remove `ready`.");
+            return true;
+        }
+    }
+    return false;
+}
+
+static void convert_health(struct compose_service *s, bool is_one_shot)
+{
+    struct compose *c = s->c;
+    struct muster_doc *ready = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    struct muster_doc *command = new_list(c);
+    const json_t *test = is_one_shot ? NULL : take_inner(s, "healthcheck", "test");
+    const char *kind = compose_unescape(c, json_string_value(json_array_get(test, 0)));
+    take_inner(s, "healthcheck", "start_period"); /* it lengthens the run */
+    if (json_is_true(take_inner(s, "healthcheck", "disable")) || strcmp(kind, "NONE") == 0 ||
+        is_one_shot) {
+        compose_put(c, ready, is_one_shot ? "exits" : "at_once", "true");
+    } else if (kind[0]) {
+        const char *timeout = duration_of(c, take_inner(s, "healthcheck", "timeout"));
+        if (strcmp(kind, "CMD-SHELL") == 0) {
+            compose_put(c, command, NULL, "/bin/sh");
+            compose_put(c, command, NULL, "-c");
+        }
+        compose_put_all(c, ready, "command", add_words(c, command, test, 1));
+        compose_put(c, ready, "timeout", timeout ? timeout : "30s");
+    }
+    compose_put_all(c, s->group, "ready", ready);
+}
+
+/* `after` waits for readiness, which members of one cluster may reach only together. */
+static void convert_dependencies(struct compose_service *s, bool is_one_shot)
+{
+    struct compose *c = s->c;
+    struct muster_doc *after = new_list(c);
+    json_t *needs = compose_take(s, "depends_on"), *need;
+    const char *name, *image = compose_string(s->keys, "image");
+    json_object_foreach (needs, name, need) {
+        const json_t *other = json_object_get(c->services, name);
+        if (json_is_true(json_object_get(need, "restart")))
+            compose_comment(s, TEXT(c, "Dropped 'restart' of its dependency on %s.", name));
+        if (json_is_false(json_object_get(need, "required")))
+            compose_comment(s, TEXT(c, "Dropped 'required' of its dependency on %s.", name));
+        if (!other || compose_replicas(other) < 1)
+            compose_warn(s, TEXT(c, "'depends_on': %s is not in the scenario", name));
+        else if (strcmp(compose_string(need, "condition"), "service_started") == 0 && image[0] &&
+                 !is_one_shot && strcmp(image, compose_string(other, "image")) == 0)
+            compose_comment(s, TEXT(c, "Starts together with %s, which may need it.", name));
+        else
+            compose_put(c, after, NULL, compose_group_name(c, name));
+    }
+    compose_put_all(c, s->group, "after", after);
+}
+
+static void convert_ending(struct compose_service *s, bool is_one_shot)
+{
+    struct compose *c = s->c;
+    struct muster_service_config config = {0};
+    const json_t *policy = take_inner(s, "deploy", "restart_policy");
+    const char *restart = take_text(s, "restart"), *signal = take_text(s, "stop_signal");
+    const char *delay = duration_of(c, json_object_get(policy, "delay"));
+    if (policy ? strcmp(compose_string(policy, "condition"), "none") != 0
+               : restart[0] && strcmp(restart, "no") != 0)
+        compose_put(c, s->group, "restart_after", delay ? delay : "1s");
+    if (strstr(policy ? compose_string(policy, "condition") : restart, "on-failure") &&
+        !is_one_shot)
+        compose_comment(s, "Unlike 'on-failure', `restart_after` also follows exit status 0.");
+    if (strchr(restart, ':') || json_object_get(policy, "max_attempts") ||
+        json_object_get(policy, "window"))
+        compose_comment(s, "Dropped the limit on restarts.");
+    if (muster_service_set_stop_signal(&config, signal))
+        compose_put(c, s->group, "stop_signal", muster_service_stop_signal_name(&config));
+    else if (signal[0])
+        compose_warn(s, TEXT(c, "dropped 'stop_signal'; muster cannot send %s", signal));
+    compose_put(c, s->group, "stop_timeout", duration_of(c, compose_take(s, "stop_grace_period")));
+}
+
+/* ---- the rest ---- */
+
+/* Warns of the keys that matter. Returns the others, each after ", ". */
+static const char *report_dropped(struct compose_service *s, json_t *rest, const char *prefix)
+{
+    struct compose *c = s->c;
+    const char *key, *list = "";
+    json_t *value;
+    json_object_foreach (rest, key, value) {
+        const char *path = TEXT(c, "%s%s", prefix, key);
+        if (json_is_null(value) || (json_is_object(value) && !json_object_size(value)))
+            continue;
+        if (compose_is_one_of(c, path, nested))
+            list = TEXT(c, "%s%s", list, report_dropped(s, value, TEXT(c, "%s.", path)));
+        else if (compose_is_one_of(c, path, harmless) || strncmp(key, "x-", 2) == 0)
+            list = TEXT(c, "%s, %s", list, path);
+        else
+            compose_warn(s, TEXT(c, "dropped the unsupported key '%s'%s", path,
+                                 strcmp(path, "network_mode") == 0
+                                     ? "; each node has its own address and localhost"
+                                     : ""));
+    }
+    return list;
+}
+
+void compose_service_convert(struct compose_service *s)
+{
+    const bool is_one_shot = is_one_shot_service(s);
+    convert_program(s);
+    convert_names(s, is_one_shot);
+    compose_mounts_convert(s);
+    convert_dependencies(s, is_one_shot);
+    convert_health(s, is_one_shot);
+    convert_ending(s, is_one_shot);
+    const char *dropped = report_dropped(s, s->rest, "");
+    if (dropped[0])
+        compose_comment(s, TEXT(s->c, "Dropped:%s", dropped + 1));
+}

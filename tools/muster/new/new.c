@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster new` writes a first scenario, which passes as it stands; or, from recordings, one that
+ * reproduces an incident. */
+#include "sim/musterd/incident/incident.h"
+#include "tools/muster/new/new_compose.h"
+#include "tools/muster/new/new_program.h"
+#include "tools/muster/options.h"
+#include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { OPT_COMPOSE, OPT_FROM, OPT_SINCE, OPT_UNTIL };
+
+static const struct muster_option options[] = {
+    [OPT_COMPOSE] = {"--compose", "FILE",
+                     "convert this Compose file, or the output of `docker compose config --format "
+                     "json`; - is standard input"},
+    [OPT_FROM] = {"--from", "FILE",
+                  "reproduce the incident in this recording of musterd; one for each member. Its "
+                  "older files, FILE.1, FILE.2, …, are read, too"},
+    [OPT_SINCE] = {"--since", "TIME",
+                   "start the --from incident at this UTC time (2026-03-01T14:05:00), or this "
+                   "long before the recordings end (10m) [their start]"},
+    [OPT_UNTIL] = {"--until", "TIME", "end the --from incident at this time [the recordings' end]"},
+    {NULL, NULL, NULL},
+};
+
+struct request {
+    const char *path, *compose;
+    char *const *command; /* after "--"; null: none */
+    const char **from;
+    size_t recordings;
+    struct muster_incident_limit since, until;
+};
+
+static const char *const lines[] = {
+    "# A scenario: a simulated cluster, the faults to inject, and what must hold.",
+    "#",
+    "#   muster lint FILE      check it without running it",
+    "#   muster run FILE       run every seed; --trace-dir D saves traces",
+    "#   muster list --events --properties    what `when`, `event` and `always` may name",
+    "#   muster schema scenario               for editors: every key there is",
+    "version: 2",
+    "defends: a follower takes over when the leader dies, and two never lead at once",
+    "tags: [starter]",
+    "seeds: 1..20                # each seed is a run with different random choices",
+    "duration: 90s               # of virtual time",
+    "",
+    "cluster:",
+    "  nodes: 3                  # n1, n2, n3; all of them vote",
+    "  config:                   # of every node; `muster schema config` has all the keys",
+    "    lease_ttl: 15s",
+    "    poll_interval: 5        # seconds between health polls",
+    "",
+    "network:",
+    "  latency: 1ms..5ms         # sampled for every packet",
+    "",
+    "health:                     # what each node's health source says, from when on",
+    "  n2:",
+    "    - {at: 50s, components: {radio: FAILED, power: FAILED}}",
+    "    - {at: 70s, healthy: true}",
+    "",
+    "targets:                    # what actions act on",
+    "  modes: {runs: safe_mode, takes: 500ms}",
+    "",
+    "timeline:                   # what happens, and to whom",
+    "  - {at: 30s, crash: leader, as: old}",
+    "  - {after: 30s, when: leader_elected, restart: old}   # the first time that one is elected",
+    "",
+    "expect:                     # what must be seen",
+    "  - {by: 56s, after: 31s, leader: {not: old}}",
+    "  - {event: action_started, at_least: 1}",
+    "",
+    "always: [one_leader_per_epoch, one_valid_lease]   # must hold and be exercised",
+    "eventually: [leader_returns]",
+};
+
+/* ---- the file ---- */
+
+/* text: null for the first scenario. */
+static void write_text(const char *text, FILE *out)
+{
+    for (size_t i = 0; !text && i < sizeof lines / sizeof *lines; i++)
+        fprintf(out, "%s\n", lines[i]);
+    fputs(text ? text : "", out);
+}
+
+/* Never overwrite an existing file. */
+static int write_file(const char *path, const char *text)
+{
+    if (strcmp(path, "-") == 0) {
+        write_text(text, stdout);
+        return 0;
+    }
+    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    FILE *out = fd < 0 ? NULL : fdopen(fd, "w");
+    if (!out && fd >= 0)
+        close(fd);
+    if (!out) {
+        muster_options_say("cannot create '%s': %s", path, strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    write_text(text, out);
+    bool bad = ferror(out) != 0;
+    if (fclose(out) != 0 || bad) {
+        muster_options_say("cannot write '%s': %s", path, strerror(errno));
+        return MUSTER_EXIT_IO;
+    }
+    printf("created %s; 'muster run %s' runs it\n", path, path);
+    return 0;
+}
+
+/* ---- from recordings ---- */
+
+/* Returns 0 or an exit code; errors are in *d. */
+static int read_file(struct muster_incident *incident, const char *path,
+                     struct muster_diagnostics *d)
+{
+    memset(d, 0, sizeof *d);
+    struct muster_trace *t = muster_trace_file_verified(path, d);
+    const bool good = t && muster_incident_add(incident, t, d) && muster_trace_verify(t, d);
+    if (good)
+        muster_trace_file_warn_of_cut(t, d);
+    muster_trace_free(t);
+    return good ? 0 : d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
+}
+
+/* Read the older segments of a ring (live/segments.h), as far as they belong to this cluster. */
+static void read_older_files(struct muster_incident *incident, const char *path,
+                             struct muster_diagnostics *d)
+{
+    bool more = !muster_input_is(path);
+    for (unsigned age = 1; more; age++) {
+        char *older;
+        if (asprintf(&older, "%s.%u", path, age) < 0)
+            muster_memory_short();
+        more = access(older, F_OK) == 0;
+        if (more && read_file(incident, older, d) != 0) {
+            muster_options_say("'%s' and older files are left out: %s", older, d->at[0].text);
+            more = false;
+        } else if (more) {
+            muster_diagnostics_print(d, stderr);
+        }
+        free(older);
+    }
+}
+
+static int read_recordings(struct muster_incident *incident, const struct request *r)
+{
+    struct muster_diagnostics *d = muster_memory_need(sizeof *d);
+    int code = 0;
+    for (size_t i = 0; i < r->recordings && code == 0; i++) {
+        code = read_file(incident, r->from[i], d);
+        muster_diagnostics_print(d, stderr);
+        if (code == 0)
+            read_older_files(incident, r->from[i], d);
+    }
+    free(d);
+    return code;
+}
+
+static int write_incident(const struct request *r, struct muster_incident *incident)
+{
+    const struct muster_incident_result result =
+        muster_incident_write(incident, r->since, r->until);
+    if (!result.text) {
+        muster_options_say("%s", result.summary);
+        return MUSTER_EXIT_INVALID;
+    }
+    fprintf(strcmp(r->path, "-") == 0 ? stderr : stdout, "%s\n", result.summary);
+    const int code = write_file(r->path, result.text);
+    return code == 0 && !result.is_reproduced ? MUSTER_RUN_UNMET : code;
+}
+
+static int reproduce_incident(const struct request *r, const struct muster_registry *registry)
+{
+    if (strcmp(r->path, "-") != 0 && access(r->path, F_OK) == 0) { /* before the long search */
+        muster_options_say("cannot create '%s': %s", r->path, strerror(EEXIST));
+        return MUSTER_EXIT_IO;
+    }
+    struct muster_incident *incident = muster_incident_new(registry);
+    int code = read_recordings(incident, r);
+    if (code == 0)
+        code = write_incident(r, incident);
+    muster_incident_free(incident);
+    return code;
+}
+
+/* ---- the command line ---- */
+
+/* "2026-03-01T14:05:00.250Z" as in the log, also with a blank, without seconds or zone; "10m". */
+static bool parse_limit(const char *word, struct muster_incident_limit *ret)
+{
+    static const char *const forms[] = {"%Y-%m-%dT%H:%M", "%Y-%m-%d %H:%M"};
+    *ret = (struct muster_incident_limit){.kind = MUSTER_INCIDENT_BEFORE_END};
+    if (muster_options_time(word, &ret->value))
+        return true;
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        struct tm parts = {0};
+        char seconds[16] = "0";
+        const char *rest = strptime(word, forms[i], &parts);
+        const size_t digits = rest && *rest == ':' ? strspn(++rest, "0123456789.") : 0;
+        if (!rest || digits >= sizeof seconds || parts.tm_year < 70 || parts.tm_year > 500 ||
+            (rest[digits] && strcmp(rest + digits, "Z") != 0))
+            continue;
+        memcpy(seconds, rest, digits);
+        ret->kind = MUSTER_INCIDENT_AT;
+        if (!muster_options_time(seconds, &ret->value) || ret->value > 60 * MUSTER_SECOND)
+            return false;
+        ret->value += (muster_time)timegm(&parts) * MUSTER_SECOND;
+        return true;
+    }
+    return false;
+}
+
+/* Whether the operand just read begins a command. A lone scenario name after "--" is the path. */
+static bool begins_command(const struct muster_options *o, const struct request *r,
+                           const char *word)
+{
+    const char *suffix = strrchr(word, '.');
+    const bool is_path =
+        word[0] == '-' || (suffix && (strcmp(suffix, ".yaml") == 0 || strcmp(suffix, ".yml") == 0));
+    return o->operands_only && r->recordings == 0 && (r->path || !is_path);
+}
+
+static int read_arguments(struct muster_options *o, struct request *r)
+{
+    const char *value;
+    for (int i; (i = muster_options_next(o, &value)) != MUSTER_OPTION_END;) {
+        if (i == MUSTER_OPTION_WRONG)
+            return MUSTER_EXIT_USAGE;
+        if (i == MUSTER_OPTION_OPERAND && begins_command(o, r, value)) {
+            r->command = o->argv + o->at - 1;
+            break;
+        }
+        if (i == MUSTER_OPTION_OPERAND && r->recordings > 0 && strstr(value, ".jsonl"))
+            return muster_options_usage(o,
+                                        "'%s' looks like a recording; write '--from' before each",
+                                        value);
+        if (i == MUSTER_OPTION_OPERAND && r->path)
+            return muster_options_usage(o, "one operand too many: '%s'", value);
+        if (i == MUSTER_OPTION_OPERAND)
+            r->path = value;
+        else if (i == OPT_COMPOSE && r->compose)
+            return muster_options_usage(o, "to merge files, pipe `docker compose -f A -f B config "
+                                           "--format json` into '--compose -'");
+        else if (i == OPT_COMPOSE)
+            r->compose = value;
+        else if (i == OPT_FROM)
+            r->from[r->recordings++] = value;
+        else if (!parse_limit(value, i == OPT_SINCE ? &r->since : &r->until))
+            return muster_options_invalid(
+                o, i, value, "expected a time in UTC, such as 2026-03-01T14:05:00, or a duration");
+    }
+    if (r->compose && (r->command || r->recordings > 0))
+        return muster_options_usage(o, "'--compose' takes neither a program nor '--from'");
+    if (r->recordings == 0 && (r->since.kind || r->until.kind))
+        return muster_options_usage(o, "'--since' and '--until' go with '--from'");
+    return 0;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct request r = {.from = muster_memory_need((size_t)o->argc * sizeof *r.from)};
+    int code = read_arguments(o, &r);
+    if (!r.path)
+        r.path = r.recordings > 0 ? "incident.yaml" : "scenario.yaml";
+    char *text = r.command ? muster_new_program(r.path, r.command) : NULL;
+    if (code == 0 && r.compose)
+        code = muster_new_compose(r.compose, r.path, &text);
+    if (code == 0)
+        code = r.recordings > 0 ? reproduce_incident(&r, registry) : write_file(r.path, text);
+    if (code == 0 && r.compose)
+        code = muster_new_compose_check(r.path, text, registry);
+    free(text);
+    free((void *)r.from);
+    return code;
+}
+
+const struct muster_command muster_command_new = {
+    .name = "new",
+    .operands = "[PATH] [-- PROGRAM ARGUMENT…]",
+    .summary = "write a starter scenario (scenario.yaml) or reproduce an incident "
+               "(incident.yaml); - is standard output",
+    .options = options,
+    .run = run,
+};

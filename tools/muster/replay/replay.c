@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster replay` executes traces again. */
+#include "config/yaml/inert_text.h"
+#include "reports/report.h"
+#include "sim/runner/subprocess.h"
+#include "sim/trace/trace.h"
+#include "tools/muster/options.h"
+#include "tools/muster/replay/replay_options.h"
+#include "tools/muster/replay/replay_rerun.h"
+#include "tools/muster/replay/replay_source.h"
+#include "tools/muster/standard_input.h"
+#include "tools/muster/trace_file.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <termios.h>
+#include <unistd.h>
+
+enum { OPT_UNTIL, OPT_FROM, OPT_NODE, OPT_AT, OPT_STATE, OPT_STEP };
+enum { OPT_EXEC = OPT_STEP + 1, OPT_GDB, OPT_SIGNAL, OPT_COPY, OPT_PID };
+
+static const struct muster_option options[] = {
+    [OPT_UNTIL] = {"--until", "TIME", "compare records up to this virtual time, such as 52.3s"},
+    [OPT_FROM] = {"--from", "TIME", "compare records from this virtual time on"},
+    [OPT_NODE] = {"--node", "NAME", "compare this process only, or inspect this node"},
+    [OPT_AT] = {"--at", "INSTANT", "stop at a time (12.5s), after a record (812) or at 'crash'"},
+    [OPT_STATE] = {"--state", "NAMES", "print the states of these (n1,n2); 'all' is all [all]"},
+    [OPT_STEP] = {"--step", NULL, "step through the records, back and forth; 'h' shows help"},
+    [OPT_EXEC] = {"--exec", "COMMAND", "stop a real program, and run this with its $PID"},
+    [OPT_GDB] = {"--gdb", NULL, "stop it, and attach gdb"},
+    [OPT_SIGNAL] = {"--signal", "NAME", "send it a signal (QUIT), and print a second of output"},
+    [OPT_COPY] = {"--copy", "DIR", "copy the files that its node has written to a new directory"},
+    [OPT_PID] = {"--pid", "N", "inspect this process of the node [the largest]"},
+    {NULL, NULL, NULL},
+};
+
+/* The result of a trace that has no record within --from, --until and --node. The command fails
+ * only if that is true of all its traces: the files of a recording each have a part of its time. */
+#define NOTHING_COMPARED 100
+
+struct replay_trace {
+    muster_time from, until;
+    const char *node;
+    const struct muster_registry *registry;
+    char **path; /* of the traces */
+    int name_width;
+    struct muster_replay_wish travel;
+    struct muster_inspect_options inspect;
+    bool inspects;
+    bool travels, compares; /* travels: show states; compares: compare records */
+};
+
+static int find_node(const struct muster_trace *t, const char *name, uint16_t *node)
+{
+    char problem[256];
+    *node = MUSTER_NOBODY;
+    if (!name || muster_replay_process(t, name, node, problem, sizeof problem))
+        return 0;
+    muster_options_say("%s", problem);
+    return MUSTER_EXIT_USAGE;
+}
+
+static void print_divergence(const struct muster_trace *t, const struct muster_divergence *d)
+{
+    muster_inert_printf(stdout, "DIVERGED   %s\n  %s\n", t->path, d->text);
+    if (!d->expected[0] && !d->actual[0])
+        return;
+    muster_inert_printf(stdout, "  trace:  %s\n", d->expected[0] ? d->expected : "(nothing)");
+    muster_inert_printf(stdout, "  replay: %s\n", d->actual[0] ? d->actual : "(nothing)");
+}
+
+static void say_nothing_compared(const struct replay_trace *x, const struct muster_trace *t)
+{
+    char first[32], last[32];
+    if (t->count == 0) {
+        muster_options_say("nothing to compare: %s has no records", t->path);
+        return;
+    }
+    muster_report_instant(muster_trace_at(t, 0)->time, first, sizeof first);
+    muster_report_instant(muster_trace_at(t, t->count - 1)->time, last, sizeof last);
+    muster_options_say("nothing to compare: %s has no input or effect%s%s%s; its records are from "
+                       "%s to %s",
+                       t->path, x->node ? " of " : "", x->node ? x->node : "",
+                       x->from > 0 || x->until != MUSTER_NEVER ? " in that time" : "", first, last);
+}
+
+static void print_identical(const struct replay_trace *x, const struct muster_trace *t,
+                            uint64_t compared)
+{
+    const char *word = t->complete ? "identical" : "truncated";
+    muster_inert_printf(stdout, "%s  %-*s  ", word, x->name_width, t->path);
+    if (x->compares)
+        printf("%" PRIu64 " of ", compared);
+    printf("%zu records", t->count);
+    if (t->complete)
+        printf("  %016" PRIx64 "\n", t->hash);
+    else
+        printf(", identical as far as it goes: the last line is missing\n");
+}
+
+static int replay_trace(const struct replay_trace *x, const struct muster_trace *t,
+                        struct muster_diagnostics *d)
+{
+    struct muster_divergence divergence = {0};
+    uint16_t node;
+    /* A twin is known only when its first record has been read. */
+    if (x->node && strchr(x->node, '\'') && !muster_trace_verify(t, d))
+        return muster_trace_file_code(d);
+    int code = find_node(t, x->node, &node);
+    if (code)
+        return code;
+    struct muster_player *player = muster_replay_open(t, x->registry, d);
+    if (!player)
+        return muster_trace_file_code(d);
+    muster_player_compare(player, x->from, x->until, node);
+    int error = muster_player_play(player, t, &divergence);
+    const uint64_t compared = muster_player_compared(player);
+    muster_replay_close(player);
+    if (!muster_trace_verify(t, d))
+        return muster_trace_file_code(d);
+    if (error && !divergence.found) {
+        muster_options_say("%s: out of memory", t->path);
+        return MUSTER_EXIT_INTERNAL;
+    }
+    if (divergence.found) {
+        print_divergence(t, &divergence);
+        return MUSTER_REPORT_DIVERGED;
+    }
+    if (t->count == 0 || (x->compares && compared == 0)) {
+        say_nothing_compared(x, t);
+        return NOTHING_COMPARED;
+    }
+    print_identical(x, t, compared);
+    return 0;
+}
+
+static int rerun_trace(const struct replay_trace *x, const struct muster_trace *t,
+                       struct muster_diagnostics *d)
+{
+    struct muster_divergence divergence = {0};
+    if (x->travels || x->compares) {
+        muster_options_say("%s is a trace of real programs, which is replayed whole and without "
+                           "options; `muster report` shows its records, and '--gdb' or '--exec' "
+                           "stops at an instant",
+                           t->path);
+        return MUSTER_EXIT_USAGE;
+    }
+    char *differences = NULL;
+    const int code = muster_replay_rerun(t, x->registry, &divergence, &differences, d);
+    if (divergence.found)
+        print_divergence(t, &divergence);
+    else if (code == 0)
+        print_identical(x, t, t->count);
+    fputs(differences ? differences : "", stdout);
+    free(differences);
+    return divergence.found ? MUSTER_REPORT_DIVERGED : code;
+}
+
+static int replay_file(const struct replay_trace *x, const char *path)
+{
+    struct muster_diagnostics *d = calloc(1, sizeof *d);
+    if (!d)
+        return MUSTER_EXIT_INTERNAL;
+    struct muster_trace *t = muster_trace_file_open(path, d);
+    int code = muster_trace_file_code(d);
+    if (t && muster_replay_needs_rerun(t))
+        code = rerun_trace(x, t, d);
+    else if (t && x->travels)
+        code = muster_replay_run(&x->travel, t, x->registry, d);
+    else if (t)
+        code = replay_trace(x, t, d);
+    muster_diagnostics_print(d, stderr);
+    muster_trace_free(t);
+    free(d);
+    return code;
+}
+
+/* Replay in a child process: the inputs in a trace may be new to this version and crash it. */
+static int replay_in_child(const struct replay_trace *x, const char *path)
+{
+    char death[96];
+    struct termios terminal;
+    bool is_terminal = tcgetattr(STDIN_FILENO, &terminal) == 0;
+    pid_t pid = muster_subprocess_fork(false);
+    if (pid == 0) {
+        int code = replay_file(x, path);
+        exit(fflush(stdout) == 0 && !ferror(stdout) ? code
+                                                    : muster_report_graver(code, MUSTER_EXIT_IO));
+    }
+    if (pid < 0) {
+        muster_options_say("cannot start a process: %s", strerror(errno));
+        return MUSTER_EXIT_INTERNAL;
+    }
+    const int status = muster_subprocess_wait(pid);
+    if (WIFEXITED(status))
+        return WEXITSTATUS(status);
+    if (is_terminal)
+        tcsetattr(STDIN_FILENO, TCSANOW, &terminal); /* the child may have died in --step */
+    muster_subprocess_death(status, death, sizeof death);
+    muster_inert_printf(stdout, "CRASHED    %s\n  the code under test died of %s\n", path, death);
+    return MUSTER_REPORT_DIVERGED;
+}
+
+static int replay_all(const struct replay_trace *x, int count)
+{
+    int code = 0, empty = 0;
+    for (int k = 0; code != MUSTER_EXIT_USAGE && k < count; k++) {
+        const int result = replay_in_child(x, x->path[k]);
+        if (result == NOTHING_COMPARED)
+            empty++;
+        else
+            code = muster_report_graver(code, result);
+    }
+    return empty == count ? MUSTER_EXIT_USAGE : code;
+}
+
+static int read_inspect_option(struct muster_options *o, struct muster_inspect_options *x, int i,
+                               const char *value)
+{
+    uint64_t pid;
+    if (i == OPT_EXEC) {
+        x->command = value;
+    } else if (i == OPT_GDB) {
+        x->gdb = true;
+    } else if (i == OPT_COPY) {
+        x->copy = value;
+    } else if (i == OPT_SIGNAL) {
+        x->signal = muster_replay_signal(value);
+        if (!x->signal)
+            return muster_options_invalid(o, i, value, "expected a signal, such as QUIT or 3");
+    } else if (muster_options_number(value, 1, INT32_MAX, &pid)) {
+        x->pid = (int)pid;
+    } else {
+        return muster_options_invalid(o, i, value, "expected a pid, such as 5000001");
+    }
+    return 0;
+}
+
+static int check_inspect_options(const struct muster_options *o, const struct replay_trace *x,
+                                 int count)
+{
+    if (count > 1)
+        return muster_options_usage(o, "inspecting a node needs exactly one trace or scenario");
+    if (x->from > 0 || x->until != MUSTER_NEVER || x->travel.state || x->travel.step)
+        return muster_options_usage(
+            o, "to inspect a node, leave out '--from', '--until', '--state' and '--step'");
+    if (x->inspect.gdb && x->inspect.command)
+        return muster_options_usage(o, "choose either '--gdb' or '--exec'");
+    if (x->inspect.signal && (!x->inspect.at || strcmp(x->inspect.at, "crash") == 0))
+        return muster_options_usage(o, "'--signal' needs '--at' with a time or a record");
+    return 0;
+}
+
+/* Read one option with its value. */
+static int read_option(struct muster_options *o, struct replay_trace *x, int i, const char *value)
+{
+    x->travels = x->travels || i == OPT_AT || i == OPT_STATE || i == OPT_STEP;
+    x->compares = x->compares || i == OPT_FROM || i == OPT_UNTIL || i == OPT_NODE;
+    x->inspects = x->inspects || i >= OPT_EXEC;
+    if (i >= OPT_EXEC)
+        return read_inspect_option(o, &x->inspect, i, value);
+    if (i == OPT_NODE)
+        x->node = x->inspect.node = value;
+    else if (i == OPT_AT)
+        x->travel.at = x->inspect.at = value;
+    else if (i == OPT_STATE)
+        x->travel.state = value;
+    else if (i == OPT_STEP)
+        x->travel.step = true;
+    else if (!muster_options_time(value, i == OPT_FROM ? &x->from : &x->until))
+        return muster_options_invalid(o, i, value, "expected a time, such as 52.3s");
+    return 0;
+}
+
+/* Check that the options fit together. */
+static int check_options(const struct muster_options *o, const struct replay_trace *x, int count)
+{
+    if (count == 0)
+        return muster_options_usage(o, "no trace given");
+    if (x->inspects)
+        return check_inspect_options(o, x, count);
+    if (x->travels && x->compares)
+        return muster_options_usage(
+            o, "'--at', '--state' and '--step' always compare everything: leave out "
+               "'--from', '--until' and '--node'");
+    if (x->from > x->until)
+        return muster_options_usage(o, "'--from' is after '--until'");
+    if (x->travel.step && count > 1)
+        return muster_options_usage(o, "'--step' needs exactly one trace");
+    if (x->travel.step && muster_input_is(x->path[0]))
+        return muster_options_usage(o, "'--step' reads keys from standard input: name a file");
+    return 0;
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct replay_trace x = {.until = MUSTER_NEVER, .registry = registry};
+    const char *value;
+    int i, count = 0, code = 0;
+    x.path = calloc((size_t)o->argc, sizeof *x.path);
+    if (!x.path)
+        return MUSTER_EXIT_INTERNAL;
+    while (code == 0 && (i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
+        if (i == MUSTER_OPTION_WRONG)
+            code = MUSTER_EXIT_USAGE;
+        else if (i == MUSTER_OPTION_OPERAND)
+            x.path[count++] = (char *)(uintptr_t)value;
+        else
+            code = read_option(o, &x, i, value);
+    }
+    if (code == 0)
+        code = check_options(o, &x, count);
+    for (int k = 0; k < count; k++) {
+        int width = (int)strlen(x.path[k]);
+        x.name_width = width > x.name_width && width <= 80 ? width : x.name_width;
+    }
+    if (code == 0)
+        code = x.inspects ? muster_replay_inspect_file(&x.inspect, x.path[0], registry)
+                          : replay_all(&x, count);
+    free(x.path);
+    return code;
+}
+
+const struct muster_command muster_command_replay = {
+    .name = "replay",
+    .operands = "TRACE…",
+    .summary = "execute traces again and compare every effect",
+    .options = options,
+    .run = run,
+};

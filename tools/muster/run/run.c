@@ -1,0 +1,598 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster run` runs scenarios with their seeds in workers, and reports them in their order. */
+#include "reports/comparison.h"
+#include "reports/coverage_report.h"
+#include "sim/hosts/command/command_process.h"
+#include "sim/runner/jobs.h"
+#include "tools/muster/all_seeds.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
+#include "tools/muster/last_failed.h"
+#include "tools/muster/lost_reader.h"
+#include "tools/muster/repeat_run.h"
+#include "tools/muster/run/run_collect.h"
+#include "tools/muster/run/run_html.h"
+#include "tools/muster/run/run_options.h"
+#include "tools/muster/run/run_progress.h"
+#include "tools/muster/run/run_real.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define TRACES_MAX     1000 /* up to this many runs, each one writes a trace */
+#define RANGE_MAX      32   /* most seeds handed to a worker at a time */
+#define WATCHED_MAX    3 /* failures of one scenario that are repeated to get their last events */
+
+struct run {
+    struct muster_run_request request;
+    struct muster_suite suite;
+    const char *program;
+    const struct muster_registry *registry;
+    struct muster_report_scenario *scenarios; /* for each entry of the suite */
+    uint64_t *left;                           /* for each scenario: runs without a result */
+    struct muster_failed_list failed;         /* --last-failed: runs to repeat … */
+    struct muster_suite_item *items;          /* … as items of the suite */
+    bool *hung;                               /* for each scenario: a run hangs, so start no more */
+    uint32_t printed;                         /* number of scenarios reported so far */
+    struct muster_jobs_range *ranges;
+    size_t range_count;
+    struct {
+        uint32_t scenario;
+        uint64_t seed;
+    } limit;                     /* --fail-fast: ignore all runs after this one */
+    struct muster_runner runner; /* used by a worker */
+    struct muster_real_runs real;
+    struct muster_coverage *coverage; /* shared with the workers; null: not requested */
+    struct muster_deeds deeds;        /* shared, too */
+    FILE *out;                        /* for the report that people read */
+    int name_width;
+    bool color;
+    bool unread;       /* nobody is there for what the runs would tell: start no more */
+    bool trace_all;    /* every run writes a trace, not only the first one and failures */
+    struct muster_progress progress;
+    int code;
+};
+
+static uint64_t seeds_of(const struct muster_report_scenario *s)
+{
+    return s->seed_last - s->seed_first + 1;
+}
+
+/* ---- in a worker ---- */
+
+static bool open_worker(void *cookie)
+{
+    struct run *x = cookie;
+    x->runner.check_all = x->request.check_all;
+    x->runner.compact = x->request.trace_compact;
+    x->runner.coverage = x->coverage;
+    x->runner.on_failure = muster_progress_fail;
+    x->real.watch = muster_progress_record;
+    x->runner.watch_cookie = x->real.watch_cookie = &x->progress;
+    return muster_runner_open(&x->runner);
+}
+
+static char *trace_path(const struct run *x, uint32_t scenario, uint64_t seed)
+{
+    char *path;
+    int n = asprintf(&path, "%s/%s-%" PRIu64 ".jsonl", x->request.trace_dir,
+                     x->suite.at[scenario].trace_name, seed);
+    return n < 0 ? NULL : path;
+}
+
+/* True if a run writes a trace even if it passes. */
+static bool is_traced(const struct run *x, uint32_t scenario, uint64_t seed)
+{
+    if (!x->request.trace_dir || x->request.trace_failures)
+        return false;
+    return x->trace_all || seed == x->scenarios[scenario].seed_first;
+}
+
+static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct run *x = cookie;
+    const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
+    x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
+    x->runner.goals = &x->deeds.goals[result->scenario];
+    char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
+    bool traced = is_traced(x, result->scenario, seed);
+    muster_progress_begin(&x->progress, result->scenario, seed, traced ? path : NULL);
+    if (x->scenarios[result->scenario].real_traces) {
+        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.deeds,
+                              x->runner.goals, result);
+        free(path);
+        return;
+    }
+    x->runner.watch = muster_progress_record;
+    muster_runner_run(&x->runner, s, seed, traced ? path : NULL, result);
+    x->runner.watch = NULL;
+    if (path && !traced && result->code != MUSTER_REPORT_PASSED)
+        muster_runner_run(&x->runner, s, seed, path, result);
+    if (x->request.collect)
+        muster_collect_run(x->request.collect, &x->suite, &x->runner.first, result);
+    free(path);
+}
+
+/* ---- in the parent ---- */
+
+static bool is_beyond(const struct run *x, uint32_t scenario, uint64_t seed)
+{
+    return scenario > x->limit.scenario || (scenario == x->limit.scenario && seed > x->limit.seed);
+}
+
+static bool is_range_wanted(void *cookie, const struct muster_jobs_range *range)
+{
+    const struct run *x = cookie;
+    return !x->unread && !x->hung[range->scenario] && !is_beyond(x, range->scenario, range->first);
+}
+
+static struct muster_failure_request failure_request(const struct run *x, uint32_t scenario)
+{
+    return (struct muster_failure_request){
+        .scenario = x->suite.at[scenario].scenario,
+        .path = x->suite.at[scenario].path,
+        .program = x->program,
+        .max_events = x->request.max_events,
+        .process = x->suite.at[scenario].process,
+        .change = x->suite.at[scenario].change,
+        .time = x->request.time,
+        .real = x->request.real,
+    };
+}
+
+/* Whether only chosen seeds of a scenario run: those that failed last time. */
+static bool is_chosen(const struct run *x, uint32_t scenario)
+{
+    return x->suite.at[scenario].seed_count > 0 && !x->request.seeded;
+}
+
+static void show_progress(void *cookie)
+{
+    struct run *x = cookie;
+    if (x->printed < x->suite.count)
+        muster_progress_show(&x->progress, x->scenarios[x->printed].name);
+}
+
+/* True if an earlier run of the scenario has failed for the same property. */
+static bool is_known_failure(const struct muster_report_scenario *s, uint64_t k)
+{
+    for (uint64_t i = 0; i < k; i++)
+        if (s->runs[i].failure &&
+            strcmp(s->runs[i].failure->property, s->runs[k].failure->property) == 0)
+            return true;
+    return false;
+}
+
+/* Repeat the first failures, which are printed in full, to draw the story of each cause. */
+static void repeat_failures(struct run *x, uint32_t i)
+{
+    struct muster_report_scenario *s = &x->scenarios[i];
+    const struct muster_story_look look = {.width = muster_story_width(x->out),
+                                           .color = x->color && !x->request.junit};
+    uint32_t watched = 0;
+    for (uint64_t k = 0; s->runs && k < seeds_of(s) && watched < WATCHED_MAX; k++) {
+        struct muster_report_failure *f = s->runs[k].failure;
+        if (!f)
+            continue;
+        watched++;
+        if (f->difference[0] || strcmp(f->property, MUSTER_LIMITS) == 0 || /* it is too long */
+            s->runs[k].code == MUSTER_REPORT_IO || s->runs[k].code == MUSTER_REPORT_INTERNAL)
+            continue;
+        if (muster_interrupted && muster_service_is_virtual(x->suite.at[i].scenario))
+            continue; /* it may take minutes */
+        bool lost = x->request.trace_dir && !f->trace[0];
+        char *path = lost ? trace_path(x, i, s->runs[k].seed) : NULL;
+        if (!s->real_traces)
+            muster_failure_repeat(f, s->runs[k].seed, x->suite.at[i].scenario, path,
+                                  x->request.trace_compact, is_known_failure(s, k) ? NULL : &look);
+        else if (!is_known_failure(s, k))
+            muster_failure_set_story(f, muster_real_story(s, s->runs[k].seed, &look));
+        free(path);
+    }
+}
+
+/* Delete the empty trace files of workers that died or were stopped. */
+static void delete_empty_traces(const struct run *x, uint32_t i)
+{
+    const struct muster_report_scenario *s = &x->scenarios[i];
+    for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {
+        const struct muster_report_run *r = &s->runs[k];
+        struct stat st;
+        if (!is_traced(x, i, r->seed) || (r->done && (!r->failure || r->failure->trace[0])))
+            continue;
+        char *path = trace_path(x, i, r->seed);
+        if (path && lstat(path, &st) == 0 && S_ISREG(st.st_mode) && st.st_size == 0)
+            unlink(path);
+        free(path);
+    }
+}
+
+/* Print what happened in the first run of a scenario, which has passed. */
+static void print_story(const struct run *x, uint32_t i)
+{
+    const struct muster_story_look look = {.width = muster_story_width(x->out), .color = x->color};
+    const uint64_t seed = x->scenarios[i].seed_first;
+    char *story = x->scenarios[i].real_traces
+                      ? muster_real_story(&x->scenarios[i], seed, &look)
+                      : muster_repeat_run(x->suite.at[i].scenario, seed, NULL, false, &look);
+    if (story)
+        fprintf(x->out, "  seed %" PRIu64 "\n\n%s\n", seed, story);
+    free(story);
+}
+
+/* With --strict, a scenario with warnings has failed. */
+static void check_all_seeds(struct run *x, uint32_t i)
+{
+    struct muster_suite_entry *e = &x->suite.at[i];
+    const struct muster_failure_request request = failure_request(x, i);
+    muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
+    muster_all_seeds_check_reached(&x->scenarios[i], request);
+    const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
+    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->deeds.goals[i], &x->scenarios[i],
+                           measures);
+    if (x->request.strict)
+        muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
+}
+
+static void print_scenario(struct run *x, uint32_t i)
+{
+    const struct muster_report_scenario *s = &x->scenarios[i];
+    struct muster_report_total total;
+    if (x->unread)
+        return;
+    repeat_failures(x, i);
+    check_all_seeds(x, i);
+    delete_empty_traces(x, i);
+    muster_report_sum(s, &total);
+    muster_progress_clear(&x->progress);
+    if (s->not_played && !x->request.quiet)
+        muster_report_line(x->out, s, x->name_width, x->color);
+    if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
+        muster_report_line(x->out, s, x->name_width, x->color);
+        muster_report_warnings(x->out, s, x->color);
+        if (x->request.stats)
+            muster_report_numbers(x->out, s);
+        muster_report_failures(x->out, s, x->color);
+        if (x->request.verbose && total.code == MUSTER_REPORT_PASSED)
+            print_story(x, i);
+        if (x->request.github)
+            muster_report_github(x->out, s);
+        fflush(x->out);
+    }
+    x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
+    x->code = muster_report_graver(x->code, total.code);
+    if (x->request.change_count > 1)
+        muster_report_compare(x->out, x->scenarios, x->suite.count, i);
+}
+
+/* The scenario where --fail-fast stops waits for forget_beyond, as later seeds may end first. */
+static void print_complete(struct run *x)
+{
+    while (x->printed < x->suite.count && x->printed < x->limit.scenario &&
+           x->left[x->printed] == 0)
+        print_scenario(x, x->printed++);
+}
+
+static void on_result(void *cookie, const struct muster_run_result *result)
+{
+    struct run *x = cookie;
+    struct muster_report_scenario *s = &x->scenarios[result->scenario];
+    if (is_beyond(x, result->scenario, result->seed))
+        return;
+    struct muster_report_run *r = &s->runs[result->seed - s->seed_first];
+    r->code = (enum muster_report_code)result->code;
+    r->hash = result->hash;
+    r->events = result->events;
+    r->simulated = result->simulated;
+    r->wall = result->wall;
+    r->expected_failure = result->expected_failure;
+    r->exercised = result->exercised;
+    r->unreached = result->unreached;
+    r->mistakes = muster_mistakes_keep(&result->mistakes);
+    if (s->numbers)
+        s->numbers[r - s->runs] = result->numbers;
+    r->done = true;
+    if (r->code != MUSTER_REPORT_PASSED) {
+        const struct muster_failure_request request = failure_request(x, result->scenario);
+        r->failure = muster_failure_make(result, &request);
+        if (!r->failure)
+            x->code = MUSTER_EXIT_INTERNAL;
+        if (x->request.fail_fast) {
+            x->limit.scenario = result->scenario;
+            x->limit.seed = result->seed;
+        }
+    }
+    x->hung[result->scenario] |= result->hung;
+    x->progress.done++;
+    x->left[result->scenario]--;
+    print_complete(x);
+}
+
+/* --fail-fast: discard the runs after the first failure that other workers have finished. */
+static void forget_beyond(struct run *x)
+{
+    for (uint32_t i = x->limit.scenario; i < x->suite.count; i++) {
+        struct muster_report_scenario *s = &x->scenarios[i];
+        for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {
+            if (!is_beyond(x, i, s->runs[k].seed))
+                continue;
+            muster_failure_free(s->runs[k].failure);
+            free(s->runs[k].mistakes);
+            s->runs[k] = (struct muster_report_run){.seed = s->runs[k].seed};
+        }
+    }
+}
+
+/* ---- before and after ---- */
+
+static bool prepare_scenario(struct run *x, uint32_t i)
+{
+    struct muster_suite_entry *e = &x->suite.at[i];
+    struct muster_report_scenario *s = &x->scenarios[i];
+    s->path = s->name = e->path;
+    s->problem = e->problem;
+    s->problems = e->problems;
+    s->problem_count = e->problem_count;
+    s->broken = e->unreadable ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
+    if (!e->scenario)
+        return true;
+    if (x->request.max_events)
+        e->scenario->events_max = x->request.max_events;
+    muster_real_runs_add(&x->real, &x->request, e, s);
+    if (s->problem)
+        return true;
+    if (x->request.logs && strcmp(e->scenario->process->name, "command") != 0)
+        muster_options_say("%s has no logs: it does not use `process: command`", e->path);
+    s->name = e->name;
+    s->change = e->change;
+    s->process = e->process;
+    s->defends = e->scenario->defends;
+    s->nodes = e->scenario->members;
+    s->expected = e->scenario->expect_failure ? e->scenario->expect_failure->name : NULL;
+    s->seed_first = x->request.seeded ? x->request.seed_first : e->scenario->seed_first;
+    s->seed_last = x->request.seeded ? x->request.seed_last : e->scenario->seed_last;
+    if (x->request.real && !x->request.seeded)
+        s->seed_last = s->seed_first;
+    if (is_chosen(x, i)) {
+        s->seed_first = e->seeds[0];
+        s->seed_last = e->seeds[e->seed_count - 1];
+    }
+    s->duration = e->scenario->duration;
+    s->counters = e->scenario->process->counter_names;
+    s->runs = calloc(seeds_of(s), sizeof *s->runs);
+    const bool measured =
+        x->request.stats || x->request.json || x->request.html || x->request.change_count > 1;
+    if (measured)
+        s->numbers = calloc(seeds_of(s), sizeof *s->numbers);
+    for (uint64_t k = 0; s->runs && k < seeds_of(s); k++)
+        s->runs[k].seed = s->seed_first + k;
+    x->left[i] = s->not_played ? 0 : is_chosen(x, i) ? e->seed_count : seeds_of(s);
+    x->progress.total += x->left[i];
+    return s->runs && s->name && (s->numbers || !measured) &&
+           (e->trace_name || !x->request.trace_dir);
+}
+
+/* The number of seeds in a range: small enough to keep all workers busy, large enough to limit the
+ * overhead. */
+static uint64_t range_step(const struct run *x, uint32_t i)
+{
+    const struct muster_scenario *s = x->suite.at[i].scenario;
+    const bool is_slow = x->scenarios[i].real_traces || (s && muster_runner_confirms(s));
+    uint64_t step = is_chosen(x, i) || is_slow ? 1 : x->left[i] / (4 * x->request.jobs);
+    return step < 1 ? 1 : step > RANGE_MAX ? RANGE_MAX : step;
+}
+
+static bool make_ranges(struct run *x)
+{
+    size_t room = 1;
+    for (uint32_t i = 0; i < x->suite.count; i++)
+        room += x->left[i] / range_step(x, i) + 1;
+    x->ranges = calloc(room, sizeof *x->ranges);
+    for (uint32_t i = 0; x->ranges && i < x->suite.count; i++) {
+        uint64_t step = range_step(x, i);
+        uint64_t first = x->scenarios[i].seed_first;
+        for (uint64_t left = x->left[i]; left > 0;) {
+            uint64_t n = left < step ? left : step;
+            if (is_chosen(x, i))
+                first = x->suite.at[i].seeds[x->suite.at[i].seed_count - left];
+            x->ranges[x->range_count++] = (struct muster_jobs_range){i, first, first + n - 1};
+            first += n;
+            left -= n;
+        }
+    }
+    return x->ranges != NULL;
+}
+
+static bool prepare(struct run *x)
+{
+    x->scenarios = calloc(x->suite.count + 1, sizeof *x->scenarios);
+    x->left = calloc(x->suite.count + 1, sizeof *x->left);
+    x->hung = calloc(x->suite.count + 1, sizeof *x->hung);
+    if (!x->scenarios || !x->left || !x->hung)
+        return false;
+    for (uint32_t i = 0; i < x->suite.count; i++) {
+        if (!prepare_scenario(x, i))
+            return false;
+        int width = (int)strlen(x->scenarios[i].name);
+        x->name_width = width > x->name_width && width <= 48 ? width : x->name_width;
+    }
+    x->request.jobs = x->request.jobs ? x->request.jobs : muster_real_runs_jobs(&x->real);
+    x->trace_all = x->progress.total <= TRACES_MAX;
+    if (x->request.trace_dir && !x->trace_all && !x->request.trace_failures)
+        muster_options_say("more than %d runs: only failures and the first seed of each "
+                           "scenario write traces",
+                           TRACES_MAX);
+    x->limit.scenario = UINT32_MAX;
+    x->out = muster_run_takes_output(&x->request) ? stderr : stdout;
+    x->color = !x->request.no_color && !getenv("NO_COLOR") && isatty(fileno(x->out));
+    x->progress.scenarios = x->scenarios;
+    x->progress.is_quiet = x->request.quiet;
+    x->progress.log = x->request.logs ? x->out : NULL;
+    if (!muster_progress_open(&x->progress))
+        return false;
+    if (x->request.coverage) {
+        x->coverage = muster_subprocess_share(sizeof *x->coverage);
+        if (!x->coverage)
+            return false;
+    }
+    return muster_deeds_open(&x->deeds, &x->suite) && make_ranges(x);
+}
+
+static void free_run(struct run *x)
+{
+    muster_subprocess_unshare(x->coverage, sizeof *x->coverage);
+    muster_progress_close(&x->progress);
+    muster_deeds_close(&x->deeds);
+    for (uint32_t i = 0; x->scenarios && i < x->suite.count; i++) {
+        struct muster_report_scenario *s = &x->scenarios[i];
+        for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {
+            muster_failure_free(s->runs[k].failure);
+            free(s->runs[k].mistakes);
+        }
+        free(s->runs);
+        free(s->numbers);
+    }
+    free(x->scenarios);
+    free(x->left);
+    free(x->hung);
+    free(x->items);
+    muster_failed_free(&x->failed);
+    free(x->ranges);
+    muster_suite_free(&x->suite);
+    free(x);
+}
+
+static int write_html(const struct run *x, const struct muster_report_suite *report)
+{
+    struct muster_failure_request *requests =
+        muster_memory_need((x->suite.count + 1) * sizeof *requests);
+    for (uint32_t i = 0; i < x->suite.count; i++)
+        requests[i] = failure_request(x, i);
+    int code = muster_run_html(x->request.html, report, &x->suite, requests, x->registry);
+    free(requests);
+    return code;
+}
+
+static int run_suite(struct run *x)
+{
+    const struct muster_jobs jobs = {
+        .workers = x->request.jobs,
+        .ranges = x->ranges,
+        .count = x->range_count,
+        .say = muster_options_say,
+        .cookie = x,
+        .open = open_worker,
+        .work = run_seed,
+        .wanted = is_range_wanted,
+        .done = on_result,
+        .tick = show_progress,
+    };
+    muster_time before = muster_runner_now();
+    print_complete(x);
+    show_progress(x);
+    enum muster_jobs_end end = muster_jobs_run(&jobs);
+    sigset_t signals;
+    muster_hold_interrupts(&signals); /* until all failures are printed */
+    if (end == MUSTER_JOBS_INTERRUPTED)
+        muster_progress_recover_failures(&x->progress, x->out, on_result, x);
+    if (end == MUSTER_JOBS_INTERRUPTED && x->progress.done == x->progress.total)
+        end = MUSTER_JOBS_DONE; /* all runs had ended */
+    forget_beyond(x);
+    while (x->printed < x->suite.count)
+        print_scenario(x, x->printed++);
+    (void)muster_release_interrupts(&signals);
+    muster_progress_clear(&x->progress);
+    const struct muster_report_suite report = {x->scenarios, x->suite.count,
+                                               muster_runner_now() - before, x->coverage,
+                                               x->request.junit_files};
+    if (end == MUSTER_JOBS_FAILED)
+        x->code = MUSTER_EXIT_INTERNAL;
+    else if (x->request.change_count <= 1 && !x->request.real && !x->request.time)
+        muster_failed_update(&report); /* a comparison, or another clock, may well fail */
+    if (end == MUSTER_JOBS_INTERRUPTED) {
+        muster_progress_print_unfinished(&x->progress, x->out);
+        fprintf(x->out, "interrupted after %" PRIu64 " of %" PRIu64 " runs\n", x->progress.done,
+                x->progress.total);
+    }
+    if (!x->request.quiet || end == MUSTER_JOBS_INTERRUPTED)
+        muster_report_summary(x->out, &report, x->color);
+    if (x->coverage && !x->request.quiet)
+        muster_run_print_coverage(x->out, x->coverage, &x->suite);
+    x->code = muster_report_graver(x->code, muster_run_write(&x->request, &report));
+    if (x->request.html)
+        x->code = muster_report_graver(x->code, write_html(x, &report));
+    if (x->coverage)
+        x->code =
+            muster_report_graver(x->code, muster_coverage_save(x->request.coverage, x->coverage));
+    x->code = muster_report_graver(x->code, x->suite.code);
+    /* An interrupted suite has not passed, even if no run has failed. */
+    return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
+}
+
+static int load_and_run(struct run *x, const struct muster_registry *registry)
+{
+    struct muster_suite_request request = {.registry = registry,
+                                           .lint = true,
+                                           .runs_own_seeds = !x->request.seeded && !x->request.real,
+                                           .hushed = x->request.quiet && !x->request.strict,
+                                           .time = x->request.time,
+                                           .process = x->request.process};
+    request.changes = x->request.change_count > 0 ? x->request.changes : NULL;
+    memcpy(request.tags, x->request.tags, sizeof request.tags);
+    memcpy(request.names, x->request.names, sizeof request.names);
+    int code = 0;
+    if (x->request.last_failed)
+        code = muster_failed_load(&x->failed, &x->suite, &request, &x->items);
+    else
+        muster_suite_load(&x->suite, &request);
+    if (code)
+        return code;
+    if (x->suite.count == 0) {
+        if (x->suite.code == 0 && x->request.name_count > 0)
+            muster_options_say("no scenario has '%s' in its name or path%s", x->request.names[0],
+                               x->request.tag_count > 0 ? ", and the tag" : "");
+        else if (x->suite.code == 0)
+            muster_options_say("no scenario has the tag '%s'", x->request.tags[0]);
+        return muster_report_graver(x->suite.code, x->suite.code ? 0 : MUSTER_EXIT_USAGE);
+    }
+    if (!x->request.last_failed && !muster_suite_check_filters(&x->suite, &request) &&
+        x->request.strict)
+        x->code = MUSTER_REPORT_UNMET;
+    if (x->request.collect && (code = muster_collect_prepare(x->request.collect, &x->suite)))
+        return code;
+    if (!muster_run_make_trace_dir(x->request.trace_dir))
+        return MUSTER_EXIT_IO;
+    if (!prepare(x)) {
+        muster_options_say("out of memory");
+        return MUSTER_EXIT_INTERNAL;
+    }
+    return run_suite(x);
+}
+
+static int run(struct muster_options *o, const struct muster_registry *registry)
+{
+    struct run *x = calloc(1, sizeof *x);
+    if (!x) {
+        muster_options_say("out of memory");
+        return MUSTER_EXIT_INTERNAL;
+    }
+    x->program = o->argv[0];
+    x->registry = registry;
+    int code = muster_run_read(o, &x->request, &x->suite);
+    if (code == 0)
+        code = load_and_run(x, registry);
+    const int unplayed = muster_real_runs_close(&x->real, x->suite.count);
+    free_run(x);
+    return code ? code : unplayed;
+}
+
+const struct muster_command muster_command_run = {
+    .name = "run",
+    .operands = "PATH…",
+    .summary = "run scenarios (files or directories) and report the results",
+    .options = muster_run_options,
+    .run = run,
+};

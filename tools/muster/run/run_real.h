@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster run` for scenarios over real processes. Such a run cannot be repeated, so each writes its
+ * trace at once, and the reports are made of that. */
+#ifndef MUSTER_TOOLS_RUN_REAL_H
+#define MUSTER_TOOLS_RUN_REAL_H
+
+#include "reports/story/story_lines.h"
+#include "sim/hosts.h"
+#include "sim/hosts/real/real.h"
+#include "sim/runner/run_scenario.h"
+#include "tools/muster/run/run_options.h"
+
+/* Only the program `muster` has a runner, and says so before it reads its command line. */
+void muster_real_runs_use(const struct muster_real_runner *runner);
+
+/* True, after a message, if the scenario's host cannot do what a command needs. */
+bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed);
+
+/* `--time virtual|real` for a command that needs runs to repeat. Sets *option (time_option.h) and
+ * returns 0, or an exit code after a message. */
+int muster_require_virtual_time(const struct muster_options *o, const char *value,
+                                const char **option);
+
+/* The real runs of one command. None when zeroed. */
+struct muster_real_runs {
+    const struct muster_run_request *request;
+    struct muster_real_folder folder; /* without a path: not open */
+    uint32_t played, skipped;         /* scenarios */
+    struct muster_memory memory;
+    muster_record_sink watch; /* sees every record; may be null */
+    void *watch_cookie;
+};
+
+/* Decide whether real processes play a scenario that has loaded, and set real_traces, not_played or
+ * problem in its report. */
+void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_request *request,
+                          const struct muster_suite_entry *e, struct muster_report_scenario *s);
+/* The number of workers, if the command line names none: real processes mostly wait. */
+uint32_t muster_real_runs_jobs(const struct muster_real_runs *x);
+/* In a worker: run a seed. Overwrites *result except `scenario`. */
+void muster_real_runs_play(const struct muster_real_runs *x, const struct muster_scenario *scenario,
+                           const struct muster_report_scenario *s, uint64_t seed, uint8_t *deeds,
+                           struct muster_goals *goals, struct muster_run_result *result);
+/* Wait until all is cleared up. Returns 0, or an exit code after a message if every scenario of the
+ * suite was skipped. */
+int muster_real_runs_close(struct muster_real_runs *x, uint32_t scenarios);
+
+/* The trace of a run that has ended; null if it has left none. */
+struct muster_trace *muster_real_trace(const struct muster_report_scenario *s, uint64_t seed);
+/* Its story, with the last lines that the members have printed. From the heap, or null. */
+char *muster_real_story(const struct muster_report_scenario *s, uint64_t seed,
+                        const struct muster_story_look *look);
+
+#endif
