@@ -2,7 +2,6 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
-#include "sim/fuzz/adaptive.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/merge_mistakes.h"
 
@@ -13,14 +12,7 @@
 #define SAME_MAX  5 /* findings of one property that are reported … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
 
-#define DRAWN_FIRST 256 /* runs of a frame before its plans are mutated: early on, all is new */
-#define SWEPT_FIRST 64  /* the same for a frame with a baseline, which starts with a sweep */
-#define SLOW_ROUND  32  /* inputs in a round with real programs */
-
-/* Shares of the later inputs of a frame with a baseline. The rest are new. */
-#define SWEPT_PERCENT    2
-#define BLIND_PERCENT    10
-#define EXTENDED_PERCENT 15
+#define SLOW_ROUND 32 /* inputs in a round with real programs */
 
 /* The default time may allow only a few runs of real programs, so their campaign is extended. */
 #define EXTENDED_RUNS        100
@@ -30,86 +22,6 @@
 #define NOTED_EVERY (MUSTER_SECOND / 2)
 
 /* ---- making a round ---- */
-
-/* A kept plan by its age; 0: the newest. */
-static const struct muster_fuzz_kept *kept_at(const struct muster_fuzz *x, uint64_t age)
-{
-    return &x->kept[(x->kept_count - 1 - age) % MUSTER_FUZZ_CORPUS_MAX];
-}
-
-/* Choose a kept plan of a frame: in half of the cases from its newest quarter, where something new
- * was found last. Null if the frame has none, or is too young. */
-static const struct muster_fuzz_kept *choose_kept(const struct muster_fuzz *x, uint32_t frame,
-                                                  struct muster_random *r)
-{
-    uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
-    uint32_t count = 0;
-    if (x->turns[frame].runs < (x->frames[frame].baseline ? SWEPT_FIRST : DRAWN_FIRST))
-        return NULL;
-    for (uint16_t age = 0; age < x->kept_count && age < MUSTER_FUZZ_CORPUS_MAX; age++)
-        if (kept_at(x, age)->frame == frame)
-            ages[count++] = age;
-    if (count == 0)
-        return NULL;
-    const bool new = muster_random_below(r, 2) == 0;
-    return kept_at(x, ages[muster_random_below(r, new ? count / 4 + 1 : count)]);
-}
-
-static void make_baseline(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
-{
-    muster_plan_copy(p, f->base);
-    p->name = f->name;
-    p->first_seed = p->seed;
-    p->keeps_seed = true;
-    p->seed = seed;
-}
-
-/* False for a share of the inputs, which stay independent of the baseline: it does not show what a
- * system uses only after a fault. */
-static bool make_adaptive(struct muster_fuzz *x, uint32_t i, uint64_t seed, struct muster_random *r)
-{
-    const uint32_t frame = x->frame_of[i];
-    const struct muster_plan_frame *f = &x->frames[frame];
-    struct muster_plan *p = &x->plans[i];
-    const bool is_young = x->turns[frame].runs < SWEPT_FIRST;
-    const uint64_t percent = muster_random_below(r, 100);
-    const struct muster_fuzz_kept *from =
-        percent >= 100 - EXTENDED_PERCENT ? choose_kept(x, frame, r) : NULL;
-    if (x->baselines[frame].failed) {
-        x->baselines[frame].failed = false;
-        make_baseline(p, f, seed);
-    } else if (x->baselines[frame].guide) {
-        const bool is_made = muster_guide_make(x->baselines[frame].guide, p, f, seed,
-                                               x->request.shard, x->request.shards);
-        if (!is_made && (from = choose_kept(x, frame, r)))
-            muster_plan_extend(p, f, from->plan, from->events, seed);
-    } else if (is_young ? seed % 4 != 0 : percent < SWEPT_PERCENT) {
-        muster_plan_sweep(p, f, seed, seed - seed / 4 - 1);
-    } else if (percent < SWEPT_PERCENT + BLIND_PERCENT) {
-        return false;
-    } else if (from) {
-        muster_plan_extend(p, f, from->plan, from->events, seed);
-    } else {
-        muster_plan_adapt(p, f, seed);
-    }
-    return true;
-}
-
-static void make_plan(struct muster_fuzz *x, uint32_t i, uint64_t seed)
-{
-    struct muster_random r = {seed ^ UINT64_C(0x66757a7a)};
-    const uint32_t frame = x->frame_of[i] = muster_turns_choose(x->turns, x->frame_count, seed);
-    if (x->frames[frame].baseline && make_adaptive(x, i, seed, &r))
-        return;
-    const struct muster_fuzz_kept *from =
-        !x->request.unguided && muster_random_below(&r, 2) == 0 ? choose_kept(x, frame, &r) : NULL;
-    if (!from) {
-        muster_plan_draw(&x->plans[i], &x->frames[frame], seed);
-        return;
-    }
-    const struct muster_fuzz_kept *other = choose_kept(x, frame, &r);
-    muster_plan_mutate(&x->plans[i], &x->frames[frame], from->plan, other->plan, seed);
-}
 
 static uint64_t shard_of(const struct muster_fuzz *x, uint64_t seed)
 {
@@ -153,7 +65,7 @@ static bool make_round(struct muster_fuzz *x)
             x->next--;
             break;
         }
-        make_plan(x, x->count, seed);
+        muster_fuzz_make_input(x, x->count, seed);
         muster_fuzz_share_start(x, x->count++);
     }
     return x->count > 0;
@@ -297,25 +209,6 @@ static void shrink_findings(struct muster_fuzz *x)
     }
 }
 
-/* Keep a plan for mutations. It replaces the oldest in memory, whose file stays. */
-static void keep_plan(struct muster_fuzz *x, uint32_t i)
-{
-    struct muster_fuzz_kept *place = &x->kept[x->kept_count % MUSTER_FUZZ_CORPUS_MAX];
-    if (!place->plan)
-        place->plan = malloc(sizeof *place->plan);
-    if (!place->plan)
-        return;
-    muster_plan_copy(place->plan, &x->plans[i]);
-    place->frame = x->frame_of[i];
-    if (x->frames[place->frame].baseline) {
-        if (!place->events)
-            place->events = muster_memory_need(sizeof *place->events);
-        *place->events = x->told[i].observed.events;
-    }
-    x->kept_count++;
-    x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
-}
-
 bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property)
 {
     for (uint32_t i = 0; i < x->judged_count; i++)
@@ -326,20 +219,9 @@ bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property)
     return true;
 }
 
-/* Returns how many kinds of operation the input has reached first. */
-static uint32_t teach_guide(struct muster_fuzz *x, uint32_t i)
-{
-    if (x->text[i] || !x->baselines[x->frame_of[i]].guide)
-        return 0;
-    struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[i]];
-    return muster_guide_learn(b->guide, &b->observed, &x->plans[i], &x->told[i].operations,
-                              x->results[i].code == MUSTER_REPORT_PASSED);
-}
-
 static void merge_input(struct muster_fuzz *x, uint32_t i)
 {
     const struct muster_fuzz_told *told = &x->told[i];
-    uint32_t fresh = 0;
     if (x->results[i].code == MUSTER_REPORT_INVALID) {
         if (x->invalid++ == 0)
             x->say("input %" PRIu64 " is not a valid scenario: %s", x->plans[i].seed,
@@ -362,18 +244,10 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     }
     for (uint32_t k = 0; k < told->judged_count; k++)
         muster_fuzz_add_judged(x, told->judged[k]);
-    for (uint32_t k = 0; k < told->fresh_count; k++)
-        fresh += muster_coverage_add(&x->coverage, told->fresh[k]);
-    x->cells += fresh;
-    x->coverage.tried |= told->tried;
-    if (x->plans[i].scenario && x->results[i].code == MUSTER_REPORT_PASSED)
-        fresh += muster_features_merge(&x->features, &told->features);
-    fresh += teach_guide(x, i);
+    muster_fuzz_learn(x, i);
     muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
         add_failure(x, i);
-    else if (fresh > 0)
-        keep_plan(x, i);
 }
 
 static void save_next(struct muster_fuzz *x)
@@ -424,23 +298,14 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         f->unguided = x->request.unguided;
         if (!f->adapts || f->unguided || x->next > x->request.last)
             continue;
-        x->count = 1;
-        x->frame_of[0] = i;
-        make_baseline(&x->plans[0], f, 0);
-        if (f->real_programs) {
-            x->baselines[i].guide = muster_memory_need(sizeof *x->baselines[i].guide);
-            muster_guide_open(x->baselines[i].guide, f,
-                              (x->next - x->request.first) / x->request.shards / x->frame_count);
-        }
+        muster_fuzz_make_baseline(x, i);
         memset(&x->told[0], 0, sizeof x->told[0]);
         end = muster_fuzz_run(x);
         x->baselines[i].observed = x->told[0].observed;
         x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
         if (x->baselines[i].failed && f->real_programs && end == MUSTER_JOBS_DONE)
             x->say("%s fails without added faults; see why with `muster run`", f->name);
-        f->baseline = &x->baselines[i].observed;
-        (void)teach_guide(x, 0);
-        x->turns[i].unused = ~plan_relevant(f->base, f);
+        muster_fuzz_learn_baseline(x, i);
     }
     x->learns = false;
     return end;
@@ -488,8 +353,7 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     const uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
     x->next = next > x->request.first ? next : x->request.first;
     x->started = muster_runner_now();
-    x->baselines = muster_memory_need(x->frame_count * sizeof *x->baselines);
-    memset(x->baselines, 0, x->frame_count * sizeof *x->baselines);
+    muster_fuzz_open_inputs(x);
     enum muster_jobs_end end = run_baselines(x);
     const bool has_snapshots = muster_fuzz_open_snapshots(x);
     if (end == MUSTER_JOBS_DONE)
@@ -502,15 +366,7 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
         end = run_round(x);
     if (has_snapshots)
         muster_snapshots_close();
-    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++) {
-        free(x->kept[i].plan);
-        free(x->kept[i].events);
-    }
-    for (uint32_t i = 0; i < x->frame_count; i++) {
-        x->frames[i].baseline = NULL;
-        free(x->baselines[i].guide);
-    }
-    free(x->baselines);
+    muster_fuzz_close_inputs(x);
     clear_round(x);
     muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
     muster_subprocess_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);

@@ -164,6 +164,16 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
 /* Count a property as checked, by its key. False if it was already. */
 bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property);
 
+/* fuzz_inputs.c: allocate and free what a campaign learns. */
+void muster_fuzz_open_inputs(struct muster_fuzz *x);
+void muster_fuzz_close_inputs(struct muster_fuzz *x);
+/* Make the baseline of frame i the only input of the round, and learn from its run. */
+void muster_fuzz_make_baseline(struct muster_fuzz *x, uint32_t i);
+void muster_fuzz_learn_baseline(struct muster_fuzz *x, uint32_t i);
+/* Generate input number `seed` in place i of the round, and learn from its run. */
+void muster_fuzz_make_input(struct muster_fuzz *x, uint32_t i, uint64_t seed);
+void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i);
+
 /* fuzz_start.c: after the baselines. True: call muster_snapshots_close. */
 bool muster_fuzz_open_snapshots(const struct muster_fuzz *x);
 /* Give a new plan of the round a start-up that others share, if it can have one. */

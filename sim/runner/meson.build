@@ -9,6 +9,7 @@ runner_sources = files(
   'fuzz.c',
   'fuzz_confirm.c',
   'fuzz_files.c',
+  'fuzz_inputs.c',
   'fuzz_run.c',
   'fuzz_shrink.c',
   'fuzz_start.c',
