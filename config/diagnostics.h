@@ -29,6 +29,7 @@ struct muster_source {
     char *text; /* ends in a 0 that is not counted */
     size_t size;
     struct muster_source *next;
+    bool is_secret; /* diagnostics do not quote its lines */
 };
 
 /* Every file of one load: a scenario and its includes. Sources can be given from memory first (a

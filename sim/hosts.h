@@ -37,6 +37,7 @@ struct muster_script_text {
 };
 
 struct muster_collection;
+struct muster_field_tables;
 struct muster_inspection;
 
 struct muster_host {
@@ -48,6 +49,8 @@ struct muster_host {
     /* ---- Loading. Errors and warnings go to *d. ---- */
 
     const char *script_suffix; /* a file with this suffix selects it; null: no script needed */
+    /* The keys of `cluster.config` and of a group, for `muster schema`; null: any key. */
+    const struct muster_field_tables *config_keys, *group_keys;
     /* A copy of a scenario's document with the text of the files that its configs name. */
     const struct muster_doc *(*embed_files)(const struct muster_doc *root,
                                             struct muster_sources *sources, struct muster_memory *m,

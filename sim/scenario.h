@@ -520,6 +520,7 @@ struct muster_scenario {
     uint32_t version; /* of the file: 1 or 2. It selects the defaults of keys and nothing else. */
     uint64_t date;    /* `clocks.date`: the time of day at time 0, in nanoseconds since 1970 */
     uint32_t trace_payloads; /* bytes of each network payload that records keep */
+    const struct muster_redaction *redaction; /* what reports must not show; null: nothing */
     uint32_t disk_model;     /* enum muster_disk_model */
 };
 
