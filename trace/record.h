@@ -181,7 +181,9 @@ extern "C" {
     X(DISK_REFUSED, "disk.refused", disk_refused, (error),                                         \
       "a disk fault made a call of a program fail with this errno (data: the call and path)")      \
     X(DISK_DAMAGED, "disk.damaged", disk_damaged, (NONE),                                          \
-      "a crash lost unsynced changes of a program, or a file rotted (data: what, and why)")
+      "a crash lost unsynced changes of a program, or a file rotted (data: what, and why)")        \
+    X(NET_HALF_CLOSED, "net.half_closed", net_half_closed, (peer, local_port, peer_port),          \
+      "the node ended its output on a connection with `shutdown`, and may still receive")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \
@@ -201,13 +203,14 @@ enum muster_world_event {
 static inline bool muster_event_is_activity(uint16_t kind)
 {
     return (kind >= MUSTER_EVENT_NET_OPENED && kind <= MUSTER_EVENT_PROCESS_EXITED) ||
-           kind == MUSTER_EVENT_DNS_LOOKUP;
+           kind == MUSTER_EVENT_DNS_LOOKUP || kind == MUSTER_EVENT_NET_HALF_CLOSED;
 }
 
 /* All of these have the first three integers of `net_sent`. `peer` is an endpoint. */
 static inline bool muster_event_is_net(uint16_t kind)
 {
-    return kind >= MUSTER_EVENT_NET_OPENED && kind <= MUSTER_EVENT_NET_LOST;
+    return (kind >= MUSTER_EVENT_NET_OPENED && kind <= MUSTER_EVENT_NET_LOST) ||
+           kind == MUSTER_EVENT_NET_HALF_CLOSED;
 }
 
 static inline bool muster_event_is_file(uint16_t kind)

@@ -43,6 +43,7 @@ static const char *const verbs[MUSTER_EVENT_WORLD_END] = {
     [MUSTER_EVENT_NET_RESET] = "gets a reset on its connection with",
     [MUSTER_EVENT_NET_TIMED_OUT] = "times out on its connection with",
     [MUSTER_EVENT_NET_CLOSED] = "closes its connection with",
+    [MUSTER_EVENT_NET_HALF_CLOSED] = "half-closes its connection with",
     [MUSTER_EVENT_NET_SENT] = "→",
     [MUSTER_EVENT_NET_RECEIVED] = "←",
     [MUSTER_EVENT_NET_LOST] = "loses a packet to",
