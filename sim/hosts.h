@@ -39,6 +39,7 @@ struct muster_script_text {
 struct muster_collection;
 struct muster_field_tables;
 struct muster_inspection;
+struct recovery_status;
 
 struct muster_host {
     /* Whether it is the host of a scenario, which may be partly loaded. Needed in muster_hosts. */
@@ -124,6 +125,8 @@ struct muster_host {
     void (*alter_disk)(void *self, uint32_t node, const struct muster_entry *e);
     /* Run the command of an `exec` entry on a node that is up. Null: the verb is rejected. */
     void (*exec)(void *self, uint32_t node, const struct muster_entry *e);
+    /* After `duration`: report what keeps a node from counting as recovered, if anything does. */
+    void (*check_recovery)(void *self, uint32_t node, struct recovery_status *status);
     /* Watch a node for the system call of a `stall` entry. Null: the verb is rejected. */
     void (*stall)(void *self, uint32_t node, const struct muster_entry *e);
     /* Point the entry's alias to a node. MUSTER_ANY: the entry has ended. */

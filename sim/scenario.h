@@ -448,6 +448,13 @@ struct muster_group {
     uint32_t first, count;
 };
 
+/* The key `recovery`. */
+enum muster_recovery_demand {
+    MUSTER_RECOVERY_UNSTATED,
+    MUSTER_RECOVERY_WAIVED,
+    MUSTER_RECOVERY_REQUIRED,
+};
+
 struct muster_luck;
 struct muster_workload;
 
@@ -522,6 +529,11 @@ struct muster_scenario {
     uint32_t trace_payloads; /* bytes of each network payload that records keep */
     const struct muster_redaction *redaction; /* what reports must not show; null: nothing */
     uint32_t disk_model;     /* enum muster_disk_model */
+
+    const struct muster_entry *finals; /* `finally`, as `exec` entries; `lasts` is `within` */
+    uint32_t final_count;
+    enum muster_recovery_demand recovery;
+    bool strict; /* a warning fails its run */
 };
 
 /* The keys of a scenario file. */

@@ -70,7 +70,7 @@ struct muster_verdict {
     bool expected_failure;   /* it failed as `expect_failure` demands, so it passed */
     bool never_judged;       /* the failed property was never judged, not violated */
     const char *property;    /* the property that failed first, or "expect"; null: none */
-    char text[256];          /* the reason */
+    char text[512];          /* the reason */
     struct muster_mark mark; /* of a failed expectation */
     muster_time failed_at;
     uint64_t failed_record; /* number of the record at which the run failed */
@@ -79,6 +79,7 @@ struct muster_verdict {
     struct muster_numbers numbers;
     struct muster_mistakes mistakes;
     struct muster_evidence evidence;
+    bool cannot_start; /* a program did not even start, although no fault had been injected */
 };
 
 /* Like muster_violated, with the records that reports should show. */

@@ -182,6 +182,12 @@ extern "C" {
       "a disk fault made a call of a program fail with this errno (data: the call and path)")      \
     X(DISK_DAMAGED, "disk.damaged", disk_damaged, (NONE),                                          \
       "a crash lost unsynced changes of a program, or a file rotted (data: what, and why)")        \
+    X(FINAL_STARTED, "finally.started", final_started, (check),                                    \
+      "a command under `finally` started (data: the command)")                                     \
+    X(FINAL_SUCCEEDED, "finally.succeeded", final_succeeded, (check),                              \
+      "a command under `finally` exited with 0 (data: the command)")                               \
+    X(FINAL_FAILED, "finally.failed", final_failed, (check),                                       \
+      "an attempt of a command under `finally` failed (data: what happened)")        \
     X(NET_HALF_CLOSED, "net.half_closed", net_half_closed, (peer, local_port, peer_port),          \
       "the node ended its output on a connection with `shutdown`, and may still receive")
 

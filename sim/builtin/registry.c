@@ -5,12 +5,13 @@
 #include "sim/history/history_properties.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
+#include "sim/world/overtime.h"
 
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,
 #define RULE(name)  &muster_history_properties[MUSTER_RULE_##name],
 #define HISTORY     RULE(LINEARIZABLE) RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
-#define PROGRESS    &muster_clients_progress,
+#define PROGRESS    &muster_clients_progress, &muster_recovery_property, &muster_finally_property,
 const struct muster_property *const muster_builtin_properties[] = {
     MUSTER_SAFETY_PROPERTIES(X) SCRIPT_RUNS HISTORY MUSTER_LIVENESS_PROPERTIES(X) PROGRESS NULL};
 

@@ -92,6 +92,10 @@ static void check_history(void *self, struct muster_world *w)
     struct muster_history_result result =
         muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
     w->recorder->checking = false;
+    if (result.verdict == MUSTER_HISTORY_VALID && w->recorder->lua && w->now >= w->end &&
+        workload_lacks_final_reads(w))
+        result = (struct muster_history_result){.verdict = MUSTER_HISTORY_UNEXERCISED,
+                                                .text = "no client completed the final operations"};
     declare_goals(w);
     declare_model_goals(w);
     switch (result.verdict) {

@@ -18,6 +18,9 @@ struct history_client {
     muster_time due; /* its next invocation, or the timeout */
     uint32_t draws, finals_done, key;
     enum { LOCK_FREE, LOCK_UNKNOWN, LOCK_HELD } lock;
+    muster_time finals_began;      /* when the first of the `finals_done` was invoked */
+    muster_time first_ok, last_ok; /* before the first fault, if `recovery` is checked; 0: none */
+    const char *final_error;       /* JSON, of its last final read that failed; or null */
 };
 
 /* The last two integers that a key was seen to have; 0: none. */
@@ -53,6 +56,8 @@ void recorder_abandon(struct muster_world *w, uint32_t client, const char *error
 /* workload.c */
 bool workload_start(struct muster_world *w);
 void workload_completed(struct muster_world *w, const struct muster_op *op);
+/* Whether the workload has final operations, and no client has completed them all. */
+bool workload_lacks_final_reads(const struct muster_world *w);
 void workload_orphan(struct muster_world *w, uint32_t client);
 
 #endif

@@ -4,8 +4,10 @@
 #include "sim/history/lua_model.h"
 #include "sim/history/notation.h"
 #include "sim/history/recorder_inside.h"
+#include "sim/world/overtime.h"
 
 #define WRONG_ONE_IN 8 /* for each kind of request that a correct system must reject */
+#define BACKOFF_DIVISOR 16
 
 static struct muster_random next_random(struct muster_world *w, uint32_t client)
 {
@@ -193,11 +195,17 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         c->lock = LOCK_FREE;
     else if (ok)
         remember_value(r, op);
+    if (ok && w->overtime && w->overtime->first_fault == MUSTER_NEVER) {
+        c->first_ok = c->first_ok ? c->first_ok : w->now;
+        c->last_ok = w->now;
+    }
     if (ok && op->final) {
-        c->finals_done++;
+        if (c->finals_done++ == 0)
+            c->finals_began = op->began;
         wake_at(w, op->client, w->now);
-    } else {
-        pause_from(w, op->client, w->now);
+    } else { /* a run may wait for minutes, and each open operation slows the checker */
+        pause_from(w, op->client,
+                   w->now + muster_time_since(w->now, w->scenario->duration) / BACKOFF_DIVISOR);
     }
 }
 
@@ -208,4 +216,61 @@ void workload_orphan(struct muster_world *w, uint32_t client)
         return;
     invoke_builtin(w, client, false);
     recorder_abandon(w, client, "\"the node went down\"");
+}
+
+/* ---- recovery ---- */
+
+/* Clients that the workload drives come first. Returns how many of them may do final reads. */
+static uint32_t count_readers(const struct muster_world *w)
+{
+    const struct recorder *r = w->recorder;
+    uint32_t count = 0;
+    if (w->scenario->workload->model.kind == MUSTER_MODEL_MUTEX || (r->lua && r->lua->finals == 0))
+        return 0;
+    while (count < r->clients && !r->client[count].process)
+        count++;
+    return count;
+}
+
+bool workload_lacks_final_reads(const struct muster_world *w)
+{
+    const uint32_t readers = count_readers(w);
+    for (uint32_t i = 0; i < readers; i += w->scenario->workload->concurrency)
+        if (!has_final_work(w, i))
+            return false;
+    return readers > 0;
+}
+
+/* Followers may rightly reject everything. They do not if all nodes have served side by side. */
+static bool do_all_serve(const struct muster_world *w, uint32_t readers)
+{
+    muster_time all_began = 0, first_ended = MUSTER_NEVER;
+    for (uint32_t i = 0; i < readers; i += w->scenario->workload->concurrency) {
+        all_began = muster_time_max(all_began, w->recorder->client[i].first_ok);
+        first_ended = muster_time_min(first_ended, w->recorder->client[i].last_ok);
+    }
+    return all_began < first_ended;
+}
+
+void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    const uint32_t readers = count_readers(w);
+    const bool repeats = load->model.kind != MUSTER_MODEL_QUEUE; /* a drain leaves nothing */
+    for (uint32_t i = 0; repeats && i < readers; i += load->concurrency) {
+        struct history_client *c = &w->recorder->client[i];
+        if (!has_final_work(w, i) && c->finals_began < muster_world_calm_since(w)) {
+            c->finals_done = 0;
+            wake_at(w, i, w->now + 1);
+        }
+    }
+    if (!workload_lacks_final_reads(w) && !do_all_serve(w, readers))
+        return;
+    for (uint32_t i = 0; i < readers; i += load->concurrency) {
+        const struct history_client *c = &w->recorder->client[i];
+        if (has_final_work(w, i) && !layers_value(w->process[c->node].layers, NODE_DOWN, false))
+            recovery_report(status, RECOVERY_STUCK, "the final read of %s still fails%s%s",
+                            w->process[c->node].name, c->final_error ? ": " : "",
+                            c->final_error ? c->final_error : "");
+    }
 }

@@ -22,5 +22,9 @@ struct muster_workload {
 
 /* Handle an EV_WORKLOAD. */
 void muster_workload_wake(struct muster_world *w, uint32_t client);
+/* After `duration`: repeat final reads that came before the last fault, and report those that have
+ * yet to succeed. */
+struct recovery_status;
+void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status);
 
 #endif

@@ -84,6 +84,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
     if (v->code == MUSTER_RUN_PASSED)
         return;
     result->timed = true;
+    result->cannot_start = v->cannot_start;
     result->hung = v->property && strcmp(v->property, "supervisor") == 0;
     result->failed_at = v->failed_at;
     result->failed_record = v->failed_record;

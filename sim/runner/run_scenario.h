@@ -19,6 +19,7 @@ struct muster_run_result {
     enum muster_failure_kind kind;
     bool expected_failure, timed;
     bool exercised; /* any property */
+    bool cannot_start; /* as in the verdict */
     bool hung; /* the run hangs, and other seeds probably would, too */
     uint32_t unreached; /* see muster_unreached */
     uint32_t line, column;

@@ -13,6 +13,9 @@ static bool can_occur(const struct muster_scenario *s, uint16_t kind)
     case MUSTER_EVENT_STATE:
     case MUSTER_EVENT_PROPERTY_PRINT:
     case MUSTER_EVENT_DISK_DONE:
+    case MUSTER_EVENT_FINAL_STARTED: /* after every expectation has ended */
+    case MUSTER_EVENT_FINAL_SUCCEEDED:
+    case MUSTER_EVENT_FINAL_FAILED:
         return false;
     case MUSTER_EVENT_EXEC_STARTED:
     case MUSTER_EVENT_EXEC_SUCCEEDED:

@@ -7,6 +7,7 @@
 #include "config/node/member_names.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
+#include "sim/scenario/load_finally.h"
 #include "sim/scenario/load_workload.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
@@ -97,6 +98,12 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("always", TEXT, "safety properties that must have been exercised",
           .form = MUSTER_FIELD_LIST),
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
+    FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
+          .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
+    FIELD("recovery", BOOLEAN, "the system must recover after the faults; the run waits for that",
+          .otherwise = "true in a search, and with `finally`"),
+    FIELD("strict", BOOLEAN, "a warning fails its run; searches with `--strict` write this",
+          INTO(muster_scenario, strict)),
     FIELD("assumptions", MAPPING,
           "assumptions that hold; `false` "
           "drops one",
@@ -319,6 +326,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_luck(l, root);
     sum_health(l);
     load_expectations(l, root);
+    load_finally(l, root);
     load_properties(l, root);
     const char **bindings = muster_memory_take(&l->memory, (l->bindings + 1) * sizeof *bindings);
     memcpy(bindings, l->binding, l->bindings * sizeof *bindings);

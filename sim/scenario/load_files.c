@@ -9,6 +9,7 @@
 #include "config/node/include.h"
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 
@@ -16,7 +17,8 @@
 #include <string.h>
 
 /* Lists of which an includer's follows upon what it includes. */
-static const char *const appended[] = {"timeline", "expect", "always", "eventually", "tags", NULL};
+static const char *const appended[] = {"timeline", "expect", "always", "eventually",
+                                       "finally",  "tags",   NULL};
 
 /* `env` and `parameters` are one set of names; `parameters` win. */
 static const struct muster_doc *variables(const struct muster_doc *root, struct muster_reading *r)
@@ -94,6 +96,7 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
         check_variables(l, root, "env");
         check_variables(l, root, "parameters");
         root = apply_changes(l, drop_replaced_script(l, root), sources);
+        root = muster_search_keys_apply(root, sources, &l->memory);
         root = muster_time_option_apply(root, sources, &l->memory);
         root = embed_files(l, muster_date_pin(root, sources, &l->memory));
     }

@@ -3,7 +3,9 @@
 #include "sim/history/history_properties.h"
 #include "sim/history/workload.h"
 #include "sim/scenario/scenario_inside.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/overtime.h"
 
 #include <string.h>
 
@@ -204,6 +206,21 @@ static void use_model(struct loader *l, struct muster_property_use *all)
             use(l, all, &muster_history_properties[rule])->named = true;
 }
 
+/* These come last, so that they hide no more specific failure. Naming `recovery` turns it on. */
+static void use_final_checks(struct loader *l, const struct muster_doc *root,
+                             struct muster_property_use *all)
+{
+    struct muster_scenario *s = l->s;
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (all[i].property == &muster_recovery_property && muster_recovery_applies(root) &&
+            s->recovery == MUSTER_RECOVERY_UNSTATED)
+            s->recovery = MUSTER_RECOVERY_REQUIRED;
+    if (s->recovery == MUSTER_RECOVERY_REQUIRED)
+        use(l, all, &muster_recovery_property);
+    if (s->final_count > 0)
+        use(l, all, &muster_finally_property)->named = true;
+}
+
 static void check_must_reach(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *list =
@@ -220,8 +237,9 @@ static void check_must_reach(struct loader *l, const struct muster_doc *root)
 
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
+    const size_t implied = MUSTER_HISTORY_RULES + 2; /* a registry need not list these */
     struct muster_property_use *all =
-        muster_memory_take(&l->memory, (count_properties(l) + MUSTER_HISTORY_RULES) * sizeof *all);
+        muster_memory_take(&l->memory, (count_properties(l) + implied) * sizeof *all);
     l->s->properties = all;
     if (muster_host_of(l->s)->script_suffix)
         warn_of_shadowing(l, root);
@@ -232,6 +250,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
     load_assumptions(l, root);
     load_expected_failure(l, root, all);
     use_one_leader(l, all);
+    use_final_checks(l, root, all);
     check_must_reach(l, root);
     if (l->s->property_count > MUSTER_JUDGED_MAX)
         COMPLAIN(l, root->mark,

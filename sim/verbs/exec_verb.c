@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `exec`: runs a one-off command on a node, beside its program. The host does the work. */
+#include "sim/scenario/load_finally.h"
 #include "sim/verbs/verb_helpers.h"
 
 static const struct muster_field exec_fields[] = {
@@ -22,13 +23,7 @@ static uint32_t read_exec(struct loader *l, const struct muster_doc *node,
     muster_fields_load(exec_fields, node, e, l->d);
     if (!run)
         return 1; /* the value is probably the command, and not worth more errors */
-    e->exec.words =
-        run->kind == MUSTER_NODE_SCALAR ? muster_field_value(l->commands, run->text) : run;
-    if (!e->exec.words)
-        COMPLAIN(l, run->mark,
-                 "'%.60s' is not in 'cluster.commands'; write a command as a list, such as "
-                 "[./migrate, up]",
-                 run->text);
+    e->exec.words = load_command_words(l, run);
     return read_subjects(l, node, value, e);
 }
 

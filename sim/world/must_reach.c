@@ -39,6 +39,15 @@ static bool is_same_place(struct muster_mark a, struct muster_mark b)
     return a.source == b.source && a.line == b.line && a.column == b.column;
 }
 
+bool muster_entry_says_optional(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    const struct muster_doc *timeline = muster_doc_get(s->root, "timeline");
+    for (const struct muster_doc *item = timeline->first; item; item = item->next)
+        if (is_same_place(item->mark, e->mark))
+            return says_optional(item);
+    return e->optional;
+}
+
 static uint32_t unreached_entry(const struct muster_arena *a, const struct muster_scenario *s)
 {
     struct muster_memory memory = {0};

@@ -7,6 +7,8 @@
 
 /* Whether an entry with these deeds (MUSTER_ENTRY_*) has fired and had an effect. */
 bool muster_entry_took_effect(const struct muster_scenario *s, uint32_t entry, uint8_t deeds);
+/* Whether an entry of the timeline is optional by its own key, not only through `lenient`. */
+bool muster_entry_says_optional(const struct muster_scenario *s, const struct muster_entry *e);
 
 /* The index of a property among those that the scenario checks; property_count if it is none. */
 uint32_t muster_scenario_property_index(const struct muster_scenario *s, const char *name);

@@ -5,6 +5,7 @@
 #include "sim/world/entry_effects.h"
 #include "sim/world/history_lines.h"
 #include "sim/world/network.h"
+#include "sim/world/overtime.h"
 #include "sim/world/store_effects.h"
 
 #define DURABLE_SHOWN 512 /* bytes from the end of a file, as in a simulated run */
@@ -218,6 +219,8 @@ muster_dur muster_outside_command(struct muster_world *w, uint32_t process, uint
 
 bool muster_outside_loses_reply(struct muster_world *w, uint32_t process, uint32_t master)
 {
+    if (overtime_has_begun(w))
+        return false;
     const uint32_t by = store_lose_reply(&w->store.group[master], process);
     entry_acted(w, by);
     return by != 0;

@@ -26,7 +26,7 @@ void muster_violated(struct muster_world *w, const char *format, ...)
     if (u->failed || !u->in_force)
         return;
     u->failed = true;
-    char text[256];
+    char text[sizeof w->verdict.text];
     va_list ap;
     va_start(ap, format);
     vsnprintf(text, sizeof text, format, ap);
@@ -194,6 +194,11 @@ muster_time muster_world_calm_since(const struct muster_world *w)
 
 muster_time world_undisturbed_since(const struct muster_world *w)
 {
+    return world_is_disturbed(w) ? w->now : w->calm_since;
+}
+
+bool world_is_disturbed(const struct muster_world *w)
+{
     bool calm = w->active_faults == 0 && w->blocked_ways == 0 && w->paused == 0 && store_is_well(w);
     for (uint32_t p = 0; p < w->process_count && calm; p++) {
         const struct process *x = &w->process[p];
@@ -202,7 +207,7 @@ muster_time world_undisturbed_since(const struct muster_world *w)
             /* a member must leave a replica by itself, and in time */
             (!x->running || x->instance == w->store.master || muster_world_follows(w, x->instance));
     }
-    return calm ? w->calm_since : w->now;
+    return !calm;
 }
 
 muster_dur muster_world_round_trip(const struct muster_world *w, uint32_t process)

@@ -60,7 +60,7 @@ uint64_t muster_shared_start_key(const struct muster_scenario *s, uint64_t seed,
         return 0;
     uint64_t key = mix(mix(seed, "", until), "", host->start_variant(s));
     key = mix(key, "", store_needs_image(s));
-    if (s->workload || s->expect_count > 0) /* their default times derive from it */
+    if (s->workload || s->expect_count > 0 || s->final_count > 0) /* for their default times */
         key = mix(key, "", s->duration);
     for (const struct muster_doc *section = s->root->first; section; section = section->next)
         if (!is_replaced(section->key))

@@ -2,6 +2,7 @@
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
 #include "sim/world/calm.h"
 #include "sim/world/event_filter.h"
+#include "sim/world/overtime.h"
 #include "sim/world/store_client.h"
 #include "sim/world/world_inside.h"
 
@@ -71,6 +72,10 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
 {
     const struct muster_entry *e = &w->scenario->timeline[entry];
     struct entry_state *state = &w->entry[entry];
+    if (overtime_has_begun(w))
+        return;
+    if (w->overtime && e->verb != MUSTER_DO_NAME)
+        w->overtime->first_fault = muster_time_min(w->overtime->first_fault, w->now);
     state->skipped |= state->active;
     if (state->active)
         return; /* `whenever`: not again while it is active */

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The event loop of a world: creates it, runs events, emits records and finishes the run. */
-#include "sim/history/history_properties.h"
+/* The event loop of a world: creates it, runs events and emits records. */
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_reach.h"
-#include "sim/world/exercised.h"
 #include "sim/world/health_state.h"
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
+#include "sim/world/overtime.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
 #include "sim/world/store_client.h"
@@ -342,7 +341,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
     if (!network_create(w) || !properties_create(w) || !timeline_create(w))
         return NULL;
     luck_plan_from(w, 0, 0);
-    if (!expect_create(w))
+    if (!expect_create(w) || !overtime_create(w))
         return NULL;
     health_create(w);
     start_members(w);
@@ -487,96 +486,12 @@ bool muster_world_run(struct muster_world *w, muster_time until)
 {
     if (w->host->open && !w->outside && !w->failed && !w->stopped)
         w->host->open(w);
-    if (!w->outside)
-        return muster_outside_run(w, until);
-    w->host->run(w->outside, muster_time_min(until, w->end));
-    return !w->failed && w->now < w->end;
-}
-
-static void end_property(struct muster_world *w, uint32_t i)
-{
-    const struct use *u = &w->use[i];
-    w->judging = i;
-    if (u->in_force && u->property->end)
-        u->property->end(u->self, w);
-}
-
-bool steering_finish(struct muster_world *w, muster_time until)
-{
-    /* A prefix of a history can already violate linearizability. */
-    for (uint32_t i = 0; w->recorder && until < w->end && i < w->use_count && !w->failed; i++) {
-        w->now = until;
-        if (w->use[i].property == &muster_history_properties[MUSTER_RULE_LINEARIZABLE])
-            end_property(w, i);
-    }
-    for (uint32_t i = 0; until >= w->end && i < w->use_count && !w->failed; i++) {
-        w->now = w->end;
-        if (w->use[i].property->class == MUSTER_SAFETY)
-            end_property(w, i);
-    }
-    return !w->failed;
-}
-
-/* All final checks come first, so that an unexercised property hides no violation. */
-static void finish_properties(struct muster_world *w)
-{
-    for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
-        end_property(w, i);
-    for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
-        const struct use *u = &w->use[i];
-        const bool must_fail =
-            u->property == w->scenario->expect_failure && !w->scenario->fails_sometimes;
-        if ((u->named || must_fail) && u->judged == 0 && !w->scenario->lenient) {
-            w->verdict.never_judged = true;
-            char text[160];
-            snprintf(text, sizeof text,
-                     "%s is named by the scenario but was never put to the test%s",
-                     u->property->name,
-                     u->in_force ? muster_history_unexercised(w, u->property)
-                                 : ": the scenario drops an assumption that it needs");
-            world_fail(w, MUSTER_RUN_UNMET, u->property->name, text, (struct muster_mark){0});
-        }
-    }
-}
-
-/* With expect_failure the run passes only if the named property is violated first. */
-static void judge_expected_failure(struct muster_world *w)
-{
-    const struct muster_property *expected = w->scenario->expect_failure;
-    struct muster_verdict *v = &w->verdict;
-    if (!expected)
-        return;
-    if (!w->failed && !w->scenario->fails_sometimes) {
-        char text[160];
-        snprintf(text, sizeof text, "%s was expected to fail, but was not violated",
-                 expected->name);
-        world_fail(w, MUSTER_RUN_UNMET, "expect_failure", text, (struct muster_mark){0});
-    } else if (w->failed && !v->never_judged && v->property &&
-               strcmp(v->property, expected->name) == 0 &&
-               (v->code == MUSTER_RUN_SAFETY) == (expected->class == MUSTER_SAFETY)) {
-        v->expected_failure = true;
-        v->code = MUSTER_RUN_PASSED;
-    }
-}
-
-void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
-{
-    if (!w->stopped) {
+    do {
         if (w->outside)
-            w->host->close(w->outside);
-        w->stopped = true;
-        expect_finish(w); /* each of these does nothing if the run has failed */
-        finish_properties(w);
-        timeline_finish(w);
-        judge_expected_failure(w);
-        for (uint32_t i = 0; i < w->use_count; i++)
-            w->verdict.not_judged += w->use[i].in_force ? 0 : 1;
-        muster_exercised_add(w->verdict.judged, w);
-        w->verdict.hash = w->hash;
-        w->verdict.events = w->events;
-        w->verdict.records = w->numbers;
-        w->verdict.ended = w->now;
-        numbers_finish(w, &w->verdict.numbers);
-    }
-    *verdict = w->verdict;
+            w->host->run(w->outside, muster_time_min(until, w->end));
+        else
+            (void)muster_outside_run(w, until);
+    } while (w->overtime && !w->failed && !w->stopped && w->now == w->end && overtime_extend(w) &&
+             w->now < until);
+    return !w->failed && w->now < w->end;
 }

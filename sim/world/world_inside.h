@@ -300,10 +300,10 @@ struct muster_world {
     uint8_t interest[WATCHED_KINDS]; /* by kind: enum interest */
     struct counting counting;
     struct muster_goal *goals; /* goals.h */
-
     const struct muster_system *system;
     void *cache; /* muster_world_cache */
     struct recorder *recorder; /* of client operations; null without a workload */
+    struct overtime *overtime; /* overtime.h; null: the run ends at `duration` */
     const struct muster_host *host;
     void *outside; /* the state of a host that runs the members itself; null: they run here */
     muster_record_sink sink;

@@ -23,7 +23,8 @@ static _Noreturn void run_child(const struct muster_scenario *s, const struct mu
     struct muster_scenario calm = *s;
     struct muster_arena arena;
     struct muster_verdict v;
-    calm.entry_count = calm.expect_count = calm.property_count = 0;
+    calm.entry_count = calm.expect_count = calm.property_count = calm.final_count = 0;
+    calm.recovery = MUSTER_RECOVERY_UNSTATED;
     calm.expect_failure = NULL;
     calm.duration = muster_time_min(s->duration, muster_trace_at(t, t->count - 1)->time + MARGIN);
     muster_watchdog_shorten();

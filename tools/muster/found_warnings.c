@@ -8,6 +8,7 @@
 #include "sim/hosts/lua/script.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/outside_state.h"
+#include "sim/world/merge_mistakes.h"
 #include "sim/world/vacuity.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
@@ -150,40 +151,11 @@ struct made {
 #define MADE_MAX  (MUSTER_JUDGED_MAX + 8) /* unexercised properties cannot crowd out the rest */
 #define SHOWN_MAX 8
 
-static const char *const property_mistakes[] = {
-    [MUSTER_MISTAKE_BARE_FALSE] =
-        "returned false, which is NOT a violation: "
-        "write `return ok, \"what is wrong\"`, or return true if it holds",
-    [MUSTER_MISTAKE_RESULT_TYPE] = "returned a table, number or function, which counts as true: "
-                                   "write `return ok, \"what is wrong\"` with a boolean",
-    [MUSTER_MISTAKE_READS_ME] = "reads `me`, which is always the first node there: use `e.member`",
-    [MUSTER_MISTAKE_UNEXERCISED] =
-        "was never exercised: check its event names, and return true where it holds"
-        " (`eventually` also needs the faults to end)",
-};
-
-/* A warning that has no remedy of its own has one in the trace. */
-#define UNSUPPORTED(text)                                                                          \
-    "%s%s", text, strchr(text, ';') ? "" : "; `muster run -v` shows the remedy"
-#define OWN_COPY                                                                                   \
-    "a property reads its own copy of `%s`, not that of a node: write `function(e, nodes)` and "   \
-    "`nodes[e.member].%s`"
-
 void muster_mistakes_print(const struct muster_mistakes *all)
 {
-    for (const struct muster_mistake *m = all->at; m < all->at + all->count; m++) {
-        if (m->kind == MUSTER_MISTAKE_COMMAND)
-            muster_options_say("warning: Redis refused a command: %s", m->text);
-        else if (m->kind == MUSTER_MISTAKE_ACTION)
-            muster_options_say("warning: no target runs '%s', so it always succeeds", m->text);
-        else if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
-            muster_options_say("warning: " UNSUPPORTED(m->text));
-        else if (m->kind == MUSTER_MISTAKE_OWN_COPY)
-            muster_options_say("warning: " OWN_COPY, m->text, m->text);
-        else if (m->kind < sizeof property_mistakes / sizeof *property_mistakes &&
-                 property_mistakes[m->kind])
-            muster_options_say("warning: property '%s' %s", m->text, property_mistakes[m->kind]);
-    }
+    char text[400];
+    for (const struct muster_mistake *m = all->at; m < all->at + all->count; m++)
+        muster_options_say("warning: %s", muster_mistake_describe(m, text, sizeof text));
 }
 
 /* Add up the mistakes of all runs, in the order of the seeds. Returns how many there are. */
@@ -243,12 +215,8 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
     snprintf(runs, sizeof runs, "in %" PRIu64 " %s", made->runs, made->runs == 1 ? "run" : "runs");
     for (uint32_t i = 0; i < s->target_count; i++)
         actions[i] = s->target[i].runs;
-    if (m->kind == MUSTER_MISTAKE_UNSUPPORTED)
-        snprintf(text, size, UNSUPPORTED(m->text));
-    else if (m->kind == MUSTER_MISTAKE_OWN_COPY)
-        snprintf(text, size, OWN_COPY, m->text, m->text);
-    else if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
-        snprintf(text, size, "property '%s' %s", m->text, property_mistakes[m->kind]);
+    if (m->kind >= MUSTER_MISTAKE_BARE_FALSE)
+        (void)muster_mistake_describe(m, text, size);
     else if (m->kind == MUSTER_MISTAKE_COMMAND)
         snprintf(text, size, "Redis refused %" PRIu64 " %s of %s %s: %s", m->count,
                  m->count == 1 ? "command" : "commands", members, runs, m->text);

@@ -60,8 +60,8 @@ bool service_is_fatal(int status)
     return service_fatal_signal(status) != NULL;
 }
 
-/* Whether the latest incarnation has clearly outlived the failed ones. */
-static bool has_recovered(const struct service_incarnations *x, const struct muster_world *w)
+bool service_has_outlived_failures(const struct service_incarnations *x,
+                                   const struct muster_world *w)
 {
     return muster_time_since(w->now, x->started) > 2 * x->longest + MUSTER_SECOND;
 }
@@ -80,12 +80,13 @@ void service_incarnation_exit(struct service_incarnations *x, struct muster_worl
     if (service_is_fatal(status))
         service_warn(w, "%s died of %s; `restart_after` restarts it",
                      muster_world_name(w, node), service_fatal_signal(status));
-    if (!has_failed || has_recovered(x, w))
+    if (!has_failed || service_has_outlived_failures(x, w))
         x->longest = x->failures = 0;
     if (has_failed && x->faults == count_faults(w)) {
         x->failures++;
         x->longest = muster_time_max(x->longest, w->now - x->started);
     }
+    x->succeeded = has_failed ? 0 : x->started;
     x->started = MUSTER_NEVER;
 }
 
@@ -99,7 +100,7 @@ void service_child_exit(struct muster_world *w, uint32_t node, int status)
 
 bool service_is_in_crash_loop(const struct service_incarnations *x, const struct muster_world *w)
 {
-    return x->failures >= SERVICE_CRASH_LOOP && !has_recovered(x, w);
+    return x->failures >= SERVICE_CRASH_LOOP && !service_has_outlived_failures(x, w);
 }
 
 void service_incarnations_finish(const struct service_incarnations *x, struct muster_world *w,

@@ -15,6 +15,7 @@ struct service_incarnations {
     uint64_t faults;     /* injected before it started, on any node */
     uint32_t failures;   /* consecutive exits with an error or unready, and no new fault */
     muster_dur longest;  /* lifetime among those */
+    muster_time succeeded; /* the start of the last one to exit, if that has not failed; else 0 */
 };
 
 /* Add a warning of the form "CAUSE; REMEDY" to the verdict. Equal texts are reported once for all
@@ -34,6 +35,9 @@ void service_incarnation_exit(struct service_incarnations *x, struct muster_worl
                               int status, bool was_ready);
 /* Another process of the program has ended: warn if it died of a fatal signal. */
 void service_child_exit(struct muster_world *w, uint32_t node, int status);
+/* Whether the latest incarnation has clearly outlived the failed ones. */
+bool service_has_outlived_failures(const struct service_incarnations *x,
+                                   const struct muster_world *w);
 bool service_is_in_crash_loop(const struct service_incarnations *x, const struct muster_world *w);
 /* The run is over: warn if the node is still in a crash loop. */
 void service_incarnations_finish(const struct service_incarnations *x, struct muster_world *w,

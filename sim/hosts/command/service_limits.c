@@ -4,6 +4,7 @@
 
 #include "sim/check/handlers.h"
 #include "sim/history/history_properties.h"
+#include "sim/world/overtime.h"
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
 {
@@ -20,7 +21,8 @@ static bool can_judge_service(const struct muster_scenario *s,
     for (size_t i = 0; i < MUSTER_HISTORY_RULES; i++)
         if (property == &muster_history_properties[i])
             return true;
-    return property == &muster_check_one_leader || property == &muster_clients_progress;
+    return property == &muster_check_one_leader || property == &muster_clients_progress ||
+           property == &muster_recovery_property || property == &muster_finally_property;
 }
 
 const char *why_not_service(const struct muster_scenario *s)

@@ -31,6 +31,7 @@ native_lib = static_library('muster-native', files(
     'native_probe.c',
     'native_ready.c',
     'native_records.c',
+    'native_recovery.c',
     'native_redis.c',
     'native_stalls.c',
     'native_verdicts.c',

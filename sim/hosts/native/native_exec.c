@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs the commands of `exec` entries. One starts once the node's own program has, with the same
- * environment, directory and files. If the node goes down, its commands end without a result. */
+/* Runs the commands of `exec` entries and of `finally`. One starts once the node's own program has,
+ * with the same environment, directory and files. If the node goes down, its `exec` commands end
+ * without a result. */
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/hosts/command/child.h"
+#include "sim/world/must_reach.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #include <sys/wait.h>
@@ -29,8 +32,13 @@ static void record(struct native_node *n, uint16_t kind, const struct muster_ent
                    const char *text)
 {
     struct muster_record r = {.kind = kind, .data = muster_text_bytes(text)};
-    r.exec_failed.entry = (uint64_t)(e - n->run->scenario->timeline); /* first in all three */
-    r.exec_failed.allowed = kind == MUSTER_EVENT_EXEC_FAILED && e->exec.may_fail;
+    if (final_check_is(n->run->world, e)) { /* its three events are in the same order */
+        r.kind += MUSTER_EVENT_FINAL_STARTED - MUSTER_EVENT_EXEC_STARTED;
+        r.final_started.check = (uint64_t)(e - n->run->scenario->finals);
+    } else {
+        r.exec_failed.entry = (uint64_t)(e - n->run->scenario->timeline); /* first in all three */
+        r.exec_failed.allowed = kind == MUSTER_EVENT_EXEC_FAILED && e->exec.may_fail;
+    }
     (void)native_record(n, r);
 }
 
@@ -39,7 +47,7 @@ static void conclude(struct native_node *n, struct native_command *c, const char
 {
     char command[SHOWN_SIZE], text[512];
     const struct muster_entry *e = c->entry;
-    assert(e && c->program);
+    assert(e);
     if (problem) {
         (void)snprintf(text, sizeof text, "%s on %s %s%s", describe(e, command), n->name, problem,
                        c->quote.text);
@@ -49,6 +57,8 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     } else {
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(e, command));
     }
+    if (final_check_is(n->run->world, e))
+        final_check_ended(n->run->world, n->index, problem ? text : NULL);
     *c = (struct native_command){0};
 }
 
@@ -119,8 +129,12 @@ void native_exec_ended(struct native_node *n, int program, int status)
 {
     char how[CHILD_END_ROOM];
     struct native_command *c = find(n, program);
-    if (c && status == SERVICE_NOT_EXECUTED && !c->entry->exec.may_fail)
-        service_not_executed(n->run->world, n->index, "commands_succeed");
+    if (c && status == SERVICE_NOT_EXECUTED && !c->entry->exec.may_fail) {
+        struct muster_world *w = n->run->world;
+        w->verdict.cannot_start |= !n->run->saw_fault;
+        service_not_executed(w, n->index,
+                             final_check_is(w, c->entry) ? "finally" : "commands_succeed");
+    }
     if (c)
         conclude(n, c, status == 0 ? NULL : child_end(status, how));
 }
@@ -128,9 +142,11 @@ void native_exec_ended(struct native_node *n, int program, int status)
 void native_exec_finish(struct native_node *n)
 {
     char command[SHOWN_SIZE], text[256];
+    const struct overtime *overtime = n->run->world->overtime;
     for (size_t i = 0; i < NATIVE_COMMANDS && !n->run->world->failed; i++) {
         const struct muster_entry *e = n->now.command[i].entry;
-        if (!e || e->exec.may_fail || e->optional)
+        if (!e || e->exec.may_fail || e->optional ||
+            (overtime && overtime->stage != OVERTIME_RULED_OUT))
             continue;
         (void)snprintf(text, sizeof text,
                        "%s on %s had not finished when the run ended; raise `duration`, or add "
@@ -138,4 +154,22 @@ void native_exec_finish(struct native_node *n)
                        describe(e, command), n->name);
         world_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text, e->mark);
     }
+}
+
+void native_exec_check_recovery(const struct native_node *n, struct recovery_status *status)
+{
+    char command[SHOWN_SIZE];
+    for (size_t i = 0; i < NATIVE_COMMANDS; i++) {
+        const struct muster_entry *e = n->now.command[i].entry;
+        if (e && !e->exec.may_fail && !muster_entry_says_optional(n->run->scenario, e))
+            recovery_report(status, RECOVERY_STUCK, "%s on %s has still not finished",
+                            describe(e, command), n->name);
+    }
+}
+
+void native_exec_interrupt(struct native_node *n)
+{
+    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++)
+        if (c->entry && final_check_is(n->run->world, c->entry))
+            conclude(n, c, "ended because the node's program exited");
 }

@@ -325,6 +325,7 @@ void muster_native_register(void)
     host.resume = resume;
     host.reseed = reseed;
     host.exec = native_exec;
+    host.check_recovery = native_check_recovery;
     host.path_matches = native_path_matches;
     host.log_calls = log_calls;
     host.collect = native_collect;

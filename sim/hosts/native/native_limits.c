@@ -61,6 +61,13 @@ static void check_fault(const struct muster_scenario *s, uint32_t fault, struct 
                       muster_fault_names[fault]);
 }
 
+static void check_command(const struct muster_scenario *s, const struct muster_entry *e,
+                          struct muster_diagnostics *d)
+{
+    muster_service_command_load(e->exec.words, &(struct muster_service_command){0}, d);
+    service_check_references(s, e->exec.words, d);
+}
+
 void native_validate(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     const struct muster_mark cluster = muster_doc_get(s->root, "cluster")->mark;
@@ -77,12 +84,12 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
     if (s->luck_count > 0)
         muster_refuse(d, muster_doc_get(s->root, "luck")->mark,
                       "'luck' cannot schedule an unmodified program; try other seeds");
+    for (uint32_t i = 0; i < s->final_count; i++)
+        check_command(s, &s->finals[i], d);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (e->verb == MUSTER_DO_EXEC) {
-            muster_service_command_load(e->exec.words, &(struct muster_service_command){0}, d);
-            service_check_references(s, e->exec.words, d);
-        }
+        if (e->verb == MUSTER_DO_EXEC)
+            check_command(s, e, d);
         check_fault(s, muster_fault_of(e), e->mark, d);
         for (uint32_t g = 0; e->binding != MUSTER_ANY && g < s->group_count; g++)
             if (strcmp(s->bindings[e->binding], s->groups[g].name) == 0)

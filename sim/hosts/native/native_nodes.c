@@ -5,6 +5,7 @@
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #include <string.h>
@@ -217,6 +218,7 @@ void native_stop(void *self, uint32_t node, const struct muster_input *in)
 static void exit_on_disk_fault(struct native_node *n)
 {
     const bool can_recover = n->now.has_met_disk_error;
+    native_exec_interrupt(n);
     muster_outside_advance(n->run->world, native_now());
     muster_outside_died(n->run->world, n->index);
     n->now.has_met_disk_error = can_recover;
@@ -247,6 +249,9 @@ void native_ended(void *self, int node, int program, int status)
         n->now.phase = NATIVE_FINISHED;
         leader_set(&n->run->leaders, n->index, false, 0);
         native_set_ready(n);
+    } else if (status == 0 && overtime_has_begun(n->run->world) && !n->config->restart_after) {
+        n->now.phase = NATIVE_FINISHED; /* it only had to last for `duration` */
+        leader_set(&n->run->leaders, n->index, false, 0);
     } else if (!sets_up && native_disk_excuses(n, status)) {
         exit_on_disk_fault(n);
     } else if (status != 0 && !n->run->saw_fault && ++n->early_failures == SERVICE_CRASH_LOOP) {
@@ -254,6 +259,9 @@ void native_ended(void *self, int node, int program, int status)
                     n->name, child_end(status, how), n->now.quote.text);
     } else if (!sets_up && n->config->restart_after > 0 && status != SERVICE_NOT_EXECUTED) {
         const bool was_ready = n->now.is_ready;
+        (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
+                       n->now.quote.text);
+        native_exec_interrupt(n);
         n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
         muster_outside_advance(n->run->world, native_now());
         muster_outside_died(n->run->world, n->index);
@@ -354,7 +362,7 @@ void native_node_finish(struct native_node *n)
     native_judge_last_incarnation(n);
     if (n->now.phase == NATIVE_RUNNING && !n->now.is_paused)
         service_matcher_flush(&n->matcher, native_now(), on_match, n);
-    if (n->was_ready || n->now.phase == NATIVE_DOWN)
+    if (n->was_ready || n->now.phase == NATIVE_DOWN || native_skips_readiness(n->run))
         return;
     const struct native_node *blocker = find_blocker(n);
     if (is_message(n, MUSTER_STREAM_STDOUT)) {

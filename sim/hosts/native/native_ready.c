@@ -6,6 +6,8 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_recovery.h"
 #include "sim/hosts/images/image.h"
+#include "sim/world/calm.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 #include <stdlib.h>
@@ -139,13 +141,18 @@ static bool has_probe(const struct muster_service_config *c)
 
 static muster_time final_probes_begin(const struct native_node *n)
 {
-    return muster_time_since(n->run->world->end, SERVICE_FINAL_PROBES);
+    const struct muster_world *w = n->run->world;
+    if (!w->overtime)
+        return muster_time_since(w->end, SERVICE_FINAL_PROBES);
+    return overtime_has_begun(w) && !world_is_disturbed(w)
+               ? muster_time_max(w->scenario->duration, muster_world_calm_since(w))
+               : MUSTER_NEVER;
 }
 
 bool native_owes_probe(const struct native_node *n)
 {
     return has_probe(n->config) && n->passed_at < final_probes_begin(n) &&
-           service_checks_recovery(n->run->scenario);
+           (n->run->world->overtime || service_checks_recovery(n->run->scenario));
 }
 
 /* Health checks wait for an exposed port too, because database images initialize with a temporary

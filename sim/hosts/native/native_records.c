@@ -60,6 +60,7 @@ void native_fail(struct native_node *n, const char *format, ...)
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
+    native_judge_start(n);
     native_record_obstacles(n);
     native_note(n, MUSTER_SERVICE_FAILED, text);
 }

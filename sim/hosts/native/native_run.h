@@ -101,6 +101,7 @@ struct native_node {
     bool is_set_up, has_launched, was_ready;
     muster_dur first_startup; /* from launch to ready */
     struct service_incarnations incarnations;
+    char last_exit[512];     /* how it last exited by itself, with its error; empty: it has not */
     uint32_t early_failures; /* exits with an error before the first fault */
     struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     bool needs_address; /* a new one, at its next start */
@@ -251,11 +252,20 @@ void native_exec_printed(struct native_node *n, int program, const char *line);
 void native_exec_ended(struct native_node *n, int program, int status);
 /* The run is over: fail it if a command that must succeed has not ended. */
 void native_exec_finish(struct native_node *n);
+/* Report such a command as a reason to wait instead. */
+void native_exec_check_recovery(const struct native_node *n, struct recovery_status *status);
+/* The node's program has exited by itself: fail its final check, which ends with it. */
+void native_exec_interrupt(struct native_node *n);
+
+/* ---- native_recovery.c ---- */
+
+/* As `check_recovery` in struct muster_host. */
+void native_check_recovery(void *self, uint32_t node, struct recovery_status *status);
 
 /* ---- native_ready.c ---- */
 
 void native_ready_tick(struct native_node *n);
-/* Whether services_recover still needs a probe of the node to pass. */
+/* Whether `recovery` or services_recover still needs a probe of the node to pass. */
 bool native_owes_probe(const struct native_node *n);
 /* Returns whether the program is the probe, whose output is not recorded. */
 bool native_ready_printed(struct native_node *n, int program, const char *line);
@@ -283,6 +293,10 @@ void native_node_finish(struct native_node *n);
 
 /* ---- native_verdicts.c ---- */
 
+/* Whether the key `recovery` replaces the fixed deadlines for becoming ready. */
+bool native_skips_readiness(const struct native_run *run);
+/* A node is about to fail the run: note in the verdict if it has not even started. */
+void native_judge_start(struct native_node *n);
 /* A node is about to go down. Only warns, and adds no records. */
 void native_judge_incarnation(struct native_node *n);
 /* The run has reached its end. */

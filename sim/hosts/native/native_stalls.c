@@ -2,6 +2,7 @@
 /* Decides which threads the `stall` entries delay. A node has one stalled thread at a time. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 static void update_watch(const struct native_node *n)
@@ -51,7 +52,8 @@ static bool catches(const struct native_trap *trap, const struct muster_supervis
 int64_t native_stall_delay(void *self, const struct muster_supervisor_site *site)
 {
     struct native_node *n = &((struct native_run *)self)->node[site->node];
-    struct native_trap *trap = n->now.stall.trap ? NULL : n->traps;
+    const bool is_spared = n->now.stall.trap || overtime_has_begun(n->run->world);
+    struct native_trap *trap = is_spared ? NULL : n->traps;
     while (trap && !catches(trap, site))
         trap = trap->next;
     if (!trap)

@@ -10,6 +10,7 @@
 /* Recovery may take twice as long as the first start, and this much more. */
 #define RECOVERY_SUSPECT MUSTER_SECOND
 #define RECOVERY_MAX     (10 * MUSTER_SECOND)
+#define STARTUP_TIME     (500 * MUSTER_MILLISECOND) /* of a program without `ready` */
 
 static bool is_overdue(const struct native_node *n, muster_time since, muster_dur allowance)
 {
@@ -42,12 +43,28 @@ static void warn_of_lost_output(struct native_node *n)
     }
 }
 
+bool native_skips_readiness(const struct native_run *run)
+{
+    return run->saw_fault && run->scenario->recovery != MUSTER_RECOVERY_UNSTATED;
+}
+
+void native_judge_start(struct native_node *n)
+{
+    const muster_dur age = muster_time_since(native_now(), n->incarnations.started);
+    /* A test service is never ready when its tests fail, but it has started. */
+    const bool has_started = n->config->ready.is_given && !n->config->ready.exits
+                                 ? n->was_ready
+                                 : n->now.phase >= NATIVE_RUNNING && age > STARTUP_TIME;
+    if (!n->run->world->failed && !n->run->saw_fault && !has_started)
+        n->run->world->verdict.cannot_start = true;
+}
+
 void native_judge_incarnation(struct native_node *n)
 {
     if (n->now.phase == NATIVE_DOWN)
         return;
     warn_of_lost_output(n);
-    if (is_overdue(n, 0, RECOVERY_MAX))
+    if (is_overdue(n, 0, RECOVERY_MAX) && !native_skips_readiness(n->run))
         service_warn(n->run->world,
                      "%s went down without becoming ready; `muster run -v` shows its output",
                      n->name);
@@ -79,10 +96,14 @@ void native_judge_last_incarnation(struct native_node *n)
 {
     struct muster_world *w = n->run->world;
     const bool is_down = n->now.phase == NATIVE_DOWN;
-    judge_recovery(n);
-    service_incarnations_finish(&n->incarnations, w, n->index);
+    if (!w->overtime)
+        judge_recovery(n);
+    if (!native_skips_readiness(n->run))
+        service_incarnations_finish(&n->incarnations, w, n->index);
     if (!is_down)
         warn_of_lost_output(n);
+    if (native_skips_readiness(n->run))
+        return;
     if (!n->was_ready) {
         if (is_down && n->now.restart_at && !n->now.has_met_disk_error)
             native_fail(n, "%s never became ready: it exited first", n->name);

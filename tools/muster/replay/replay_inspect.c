@@ -76,7 +76,8 @@ static bool choose_instant(struct session *x, const struct muster_scenario *s)
     const char *at = x->options->at;
     struct muster_inspection *w = &x->wanted;
     const struct muster_record crash = muster_replay_last_crash(t, (uint16_t)w->node, w->pid);
-    const muster_time end = t->property ? t->failed_at : s->duration;
+    const muster_time last = t->count > 0 ? muster_trace_at(t, t->count - 1)->time : 0;
+    const muster_time end = t->property ? t->failed_at : muster_time_max(s->duration, last);
     uint64_t record;
     char text[32];
     if (at ? strcmp(at, "crash") == 0

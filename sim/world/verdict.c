@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges a run that has ended. Every command gets its verdicts from muster_world_finish: what a
+ * search demands in addition, it writes into the scenario (sim/scenario/search_keys.h). */
+#include "sim/history/history_properties.h"
+#include "sim/history/op_recorder.h"
+#include "sim/world/exercised.h"
+#include "sim/world/merge_mistakes.h"
+#include "sim/world/overtime.h"
+#include "sim/world/steering.h"
+#include "sim/world/world_inside.h"
+
+#include <stdio.h>
+
+static void end_property(struct muster_world *w, uint32_t i)
+{
+    const struct use *u = &w->use[i];
+    w->judging = i;
+    if (u->in_force && u->property->end)
+        u->property->end(u->self, w);
+}
+
+bool steering_finish(struct muster_world *w, muster_time until)
+{
+    /* A prefix of a history can already violate linearizability. */
+    for (uint32_t i = 0; w->recorder && until < w->end && i < w->use_count && !w->failed; i++) {
+        w->now = until;
+        if (w->use[i].property == &muster_history_properties[MUSTER_RULE_LINEARIZABLE])
+            end_property(w, i);
+    }
+    for (uint32_t i = 0; until >= w->end && i < w->use_count && !w->failed; i++) {
+        w->now = w->end;
+        if (w->use[i].property->class == MUSTER_SAFETY)
+            end_property(w, i);
+    }
+    return !w->failed;
+}
+
+static void fail_unexercised(struct muster_world *w, const struct use *u)
+{
+    char text[sizeof w->verdict.text];
+    const char *name = u->property->name, *reason = overtime_unexercised(w, u->property);
+    if (reason)
+        (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
+    else
+        (void)snprintf(text, sizeof text,
+                       "%s is named by the scenario but was never put to the test%s", name,
+                       u->in_force ? muster_history_unexercised(w, u->property)
+                                   : ": the scenario drops an assumption that it needs");
+    w->verdict.never_judged = true;
+    world_fail(w, MUSTER_RUN_UNMET, name, text, (struct muster_mark){0});
+}
+
+static void judge_warnings(struct muster_world *w)
+{
+    const struct muster_mistakes *all = &w->verdict.mistakes;
+    char text[sizeof w->verdict.text];
+    for (uint32_t i = 0; w->scenario->strict && i < all->count; i++)
+        if (muster_mistake_is_of_one_run(&all->at[i]))
+            world_fail(w, MUSTER_RUN_UNMET, "strict",
+                       muster_mistake_describe(&all->at[i], text, sizeof text),
+                       (struct muster_mark){0});
+}
+
+/* All final checks come first, so that an unexercised property hides no violation. */
+static void finish_properties(struct muster_world *w)
+{
+    for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
+        end_property(w, i);
+    for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
+        const struct use *u = &w->use[i];
+        const bool must_fail =
+            u->property == w->scenario->expect_failure && !w->scenario->fails_sometimes;
+        if ((u->named || must_fail) && u->judged == 0 && !w->scenario->lenient)
+            fail_unexercised(w, u);
+    }
+}
+
+/* With expect_failure the run passes only if the named property is violated first. */
+static void judge_expected_failure(struct muster_world *w)
+{
+    const struct muster_property *expected = w->scenario->expect_failure;
+    struct muster_verdict *v = &w->verdict;
+    if (!expected)
+        return;
+    if (!w->failed && !w->scenario->fails_sometimes) {
+        char text[160];
+        snprintf(text, sizeof text, "%s was expected to fail, but was not violated",
+                 expected->name);
+        world_fail(w, MUSTER_RUN_UNMET, "expect_failure", text, (struct muster_mark){0});
+    } else if (w->failed && !v->never_judged && v->property &&
+               strcmp(v->property, expected->name) == 0 &&
+               (v->code == MUSTER_RUN_SAFETY) == (expected->class == MUSTER_SAFETY)) {
+        v->expected_failure = true;
+        v->code = MUSTER_RUN_PASSED;
+    }
+}
+
+void muster_world_finish(struct muster_world *w, struct muster_verdict *verdict)
+{
+    if (!w->stopped) {
+        if (w->outside)
+            w->host->close(w->outside);
+        w->stopped = true;
+        expect_finish(w); /* each of these does nothing if the run has failed */
+        finish_properties(w);
+        timeline_finish(w);
+        judge_warnings(w);
+        judge_expected_failure(w);
+        for (uint32_t i = 0; i < w->use_count; i++)
+            w->verdict.not_judged += w->use[i].in_force ? 0 : 1;
+        muster_exercised_add(w->verdict.judged, w);
+        w->verdict.hash = w->hash;
+        w->verdict.events = w->events;
+        w->verdict.records = w->numbers;
+        w->verdict.ended = w->now;
+        numbers_finish(w, &w->verdict.numbers);
+    }
+    *verdict = w->verdict;
+}
