@@ -8,6 +8,7 @@
 #include "config/yaml/path_beside.h"
 #include "core/base/text.h"
 #include "sim/scenario/load_finally.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/scenario/load_workload.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
@@ -124,6 +125,8 @@ const struct muster_field muster_scenario_fields[] = {
           .form = MUSTER_FIELD_LIST),
     FIELD("fuzz", MAPPING, "bounds on the faults that `muster fuzz` adds",
           .fields = muster_fuzz_fields),
+    FIELD("finding", MAPPING, "the identity of a saved failure; muster writes it",
+          .fields = muster_finding_fields),
     {0},
 };
 
@@ -311,6 +314,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_version(l, root);
     load_name(l, root, path);
     load_tags(l, root);
+    muster_finding_check(root, l->d);
     load_seeds(l, root);
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);

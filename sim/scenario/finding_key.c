@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and writes the key `finding`: see finding_key.h. */
+#include "sim/scenario/finding_key.h"
+
+#include "config/yaml/inert_text.h"
+#include "sim/scenario/scenario_inside.h"
+
+#include <string.h>
+
+const struct muster_field muster_finding_fields[] = {
+    FIELD("scenario", TEXT, "the name of the scenario in which it was found", .required = true),
+    FIELD("property", TEXT, "the property that failed", .required = true),
+    FIELD("message", TEXT, "the message of that failure", .required = true),
+    FIELD("own_entries", NUMBER,
+          "the first entries of the timeline are that scenario's; shrinking keeps so many",
+          INTO(muster_finding, own_entries)),
+    FIELD("search_runs", NUMBER,
+          "if all seeds pass, `muster run` fuzzes for this failure with so many runs",
+          INTO(muster_finding, search_runs), .most = 1000000),
+    FIELD("search_duration", TIME, "virtual time of each of those runs",
+          INTO(muster_finding, search_duration), .least = 1, .most = TIME_MAX,
+          .otherwise = "`duration`"),
+    {0},
+};
+
+static const char *read_text(const struct muster_doc *section, const char *key,
+                             struct muster_diagnostics *d)
+{
+    const struct muster_doc *node = muster_doc_get(section, key);
+    return node && muster_doc_expect(node, MUSTER_NODE_SCALAR, "a string", d) == 0 ? node->text
+                                                                                   : "";
+}
+
+static struct muster_finding read_finding(const struct muster_doc *root,
+                                          struct muster_diagnostics *d)
+{
+    struct muster_finding f = {0};
+    const struct muster_doc *section =
+        muster_field_part(muster_scenario_fields, root, "finding", d);
+    if (!section)
+        return f;
+    muster_fields_load(muster_finding_fields, section, &f, d);
+    f.scenario = read_text(section, "scenario", d);
+    f.property = read_text(section, "property", d);
+    f.message = read_text(section, "message", d);
+    return f;
+}
+
+void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d)
+{
+    const struct muster_doc *timeline = muster_doc_get(root, "timeline");
+    const uint32_t entries = timeline ? timeline->children : 0;
+    if (read_finding(root, d).own_entries > entries)
+        muster_complain(d, MUSTER_SEVERITY_ERROR, muster_doc_get(root, "finding")->mark,
+                        "'own_entries' exceeds the length of the timeline; lower it to at most %u",
+                        (unsigned)entries);
+}
+
+struct muster_finding muster_finding_of(const struct muster_doc *root)
+{
+    struct muster_diagnostics unheard = {0};
+    return read_finding(root, &unheard);
+}
+
+static void append_text(struct muster_doc *section, const char *key, const char *text,
+                        struct muster_memory *m)
+{
+    char *printable = muster_memory_copy(m, text, strlen(text));
+    muster_inert_comment(printable);
+    muster_doc_append(section, key, muster_doc_scalar(printable, true, m), m);
+}
+
+const struct muster_doc *muster_finding_set(const struct muster_doc *root,
+                                            const struct muster_finding *f,
+                                            struct muster_memory *m)
+{
+    struct muster_doc *section = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    append_text(section, "scenario", f->scenario, m);
+    append_text(section, "property", f->property, m);
+    append_text(section, "message", f->message, m);
+    if (f->own_entries > 0)
+        muster_doc_append(section, "own_entries", muster_doc_of_number(f->own_entries, m), m);
+    if (f->search_runs > 0)
+        muster_doc_append(section, "search_runs", muster_doc_of_number(f->search_runs, m), m);
+    if (f->search_duration > 0)
+        muster_doc_append(section, "search_duration",
+                          muster_doc_of_duration(f->search_duration, m), m);
+    /* Before `duration`, which every scenario has, it stands among the names and seeds. */
+    struct muster_doc *copy = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    for (const struct muster_doc *one = root->first; one; one = one->next) {
+        if (strcmp(one->key, "duration") == 0)
+            muster_doc_append(copy, "finding", section, m);
+        if (strcmp(one->key, "finding") != 0)
+            muster_doc_append(copy, one->key, one, m);
+    }
+    return copy;
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The key `finding`, under which a saved failure keeps its identity. It does not affect a run. */
+#ifndef MUSTER_SIM_SCENARIO_FINDING_KEY_H
+#define MUSTER_SIM_SCENARIO_FINDING_KEY_H
+
+#include "core/base/field.h"
+#include "sim/scenario/document_parts.h"
+
+struct muster_finding {
+    const char *scenario;           /* the name of the one in which it was found */
+    const char *property, *message; /* of the verdict */
+    uint32_t own_entries; /* so many entries at the start of the timeline are that scenario's */
+    uint32_t search_runs; /* of the search that follows a replay that passes; 0: there is none */
+    muster_dur search_duration; /* of those runs; 0: the finding's */
+};
+
+extern const struct muster_field muster_finding_fields[];
+
+/* Report errors in the `finding` of a scenario, if it has one, to *d. */
+void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d);
+/* The `finding` of a scenario that has loaded; all zero if it has none. Its strings are root's. */
+struct muster_finding muster_finding_of(const struct muster_doc *root);
+/* A copy of a scenario, in *m, with this `finding`. None of its strings may be null. */
+const struct muster_doc *muster_finding_set(const struct muster_doc *root,
+                                            const struct muster_finding *f,
+                                            struct muster_memory *m);
+
+#endif
