@@ -75,9 +75,9 @@ void muster_coverage_json(FILE *out, const struct muster_coverage *c, int depth)
         comma = ",";
     }
     fprintf(out, "},\n%*s\"tried\": [", depth + 1, "");
-    for (uint64_t left = c->tried; left != 0; left &= left - 1)
+    for (muster_fault_set left = c->tried; left != 0; left &= left - 1)
         fprintf(out, "%s\"%s\"", left == c->tried ? "" : ", ",
-                muster_fault_names[__builtin_ctzll(left)]);
+                muster_fault_names[muster_fault_first(left)]);
     fprintf(out, "]\n%*s}", depth, "");
 }
 
@@ -142,12 +142,12 @@ static void read_tried(struct muster_coverage *c, const json_t *tried, const jso
 {
     for (uint32_t fault = 1; !tried && fault < MUSTER_FAULT_COUNT; fault++)
         if (json_object_get(cells, muster_fault_names[fault]))
-            c->tried |= UINT64_C(1) << fault;
+            c->tried |= muster_fault_only(fault);
     for (size_t i = 0; i < json_array_size(tried); i++) {
         const char *name = json_string_value(json_array_get(tried, i));
         const uint32_t fault = name ? find_name(muster_fault_names, name) : MUSTER_ANY;
         if (fault != MUSTER_ANY)
-            c->tried |= UINT64_C(1) << fault;
+            c->tried |= muster_fault_only(fault);
     }
 }
 
@@ -280,7 +280,7 @@ void muster_coverage_list(FILE *out, const char *label, const char *const *names
     fputs("\n", out);
 }
 
-void muster_coverage_list_faults(FILE *out, const char *label, uint64_t faults)
+void muster_coverage_list_faults(FILE *out, const char *label, muster_fault_set faults)
 {
     const char *names[MUSTER_FAULT_COUNT + 1] = {NULL};
     for (uint32_t fault = 0, count = 0; fault < MUSTER_FAULT_COUNT; fault++)

@@ -29,6 +29,6 @@ void muster_coverage_table(FILE *out, const struct muster_coverage *c, const cha
 
 /* Print a label and a null-terminated list or a set of faults, wrapped; nothing if it is empty. */
 void muster_coverage_list(FILE *out, const char *label, const char *const *names);
-void muster_coverage_list_faults(FILE *out, const char *label, uint64_t faults);
+void muster_coverage_list_faults(FILE *out, const char *label, muster_fault_set faults);
 
 #endif

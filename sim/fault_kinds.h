@@ -81,10 +81,40 @@ enum muster_fault {
 #undef X
         MUSTER_FAULT_COUNT
 };
-static_assert(MUSTER_FAULT_COUNT < 64, "a set of faults is a word");
 
+/* A set of kinds, with a bit for each. Structs overlay its first 64 bits with a uint64_t. */
+#if defined(__SIZEOF_INT128__) && __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
+__extension__ typedef unsigned __int128 muster_fault_set __attribute__((aligned(8)));
+#else
+typedef uint64_t muster_fault_set;
+#endif
+static_assert(MUSTER_FAULT_COUNT < 8 * sizeof(muster_fault_set), "a set has a bit for each kind");
+
+#define MUSTER_FAULT_SET(id) ((muster_fault_set)1 << MUSTER_FAULT_##id)
+#define MUSTER_FAULT_SET_ALL (((muster_fault_set)1 << MUSTER_FAULT_COUNT) - 1)
+/* The same for the first 64 kinds, as a uint64_t. */
 #define MUSTER_FAULT_BIT(id) (UINT64_C(1) << MUSTER_FAULT_##id)
-#define MUSTER_FAULTS_ALL    ((UINT64_C(1) << MUSTER_FAULT_COUNT) - 1)
+#define MUSTER_FAULTS_ALL    ((uint64_t)MUSTER_FAULT_SET_ALL)
+
+/* The set of one kind. */
+static inline muster_fault_set muster_fault_only(uint32_t kind)
+{
+    return (muster_fault_set)1 << kind;
+}
+
+/* The number of kinds in a set. */
+static inline uint32_t muster_fault_set_size(muster_fault_set set)
+{
+    return (uint32_t)(__builtin_popcountll((uint64_t)set) +
+                      __builtin_popcountll((uint64_t)(set >> 32 >> 32)));
+}
+
+/* The lowest kind in a set that is not empty. */
+static inline uint32_t muster_fault_first(muster_fault_set set)
+{
+    return (uint32_t)((uint64_t)set ? __builtin_ctzll((uint64_t)set)
+                                    : 64 + __builtin_ctzll((uint64_t)(set >> 32 >> 32)));
+}
 
 /* Ends with null. */
 extern const char *const muster_fault_names[MUSTER_FAULT_COUNT + 1];

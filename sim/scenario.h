@@ -422,8 +422,14 @@ struct muster_fuzz_choice {
 /* Limits for the changes that `muster fuzz` makes to a scenario: its section `fuzz`, or the
  * defaults. */
 struct muster_fuzz_bounds {
-    uint64_t faults; /* a bit for each enum muster_fault */
-    uint64_t often;  /* kinds among them that every plan may use */
+    union {
+        muster_fault_set kinds;
+        uint64_t faults; /* the first 64 of them */
+    };
+    union {
+        muster_fault_set often_kinds; /* those among `kinds` that every plan may use */
+        uint64_t often;               /* the first 64 of them */
+    };
     union {
         struct muster_member_set named; /* the members that may be named */
         uint64_t members;               /* the first 64 of them, a bit each */

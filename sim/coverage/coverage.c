@@ -136,6 +136,12 @@ bool muster_coverage_add(struct muster_coverage *c, uint32_t cell)
            !(__atomic_fetch_or(&c->bits[cell / 64], bit, __ATOMIC_RELAXED) & bit);
 }
 
+void muster_coverage_add_tried(struct muster_coverage *c, muster_fault_set kinds)
+{
+    for (size_t i = 0; i < sizeof c->tried_words / sizeof *c->tried_words; i++)
+        __atomic_fetch_or(&c->tried_words[i], (uint64_t)(kinds >> 64 * i), __ATOMIC_RELAXED);
+}
+
 uint32_t muster_coverage_count(const struct muster_coverage *c)
 {
     uint32_t count = 0;
@@ -146,15 +152,16 @@ uint32_t muster_coverage_count(const struct muster_coverage *c)
 
 /* ---- a run ---- */
 
-uint64_t muster_coverage_tried(const struct muster_arena *a, const struct muster_scenario *s)
+muster_fault_set muster_coverage_tried(const struct muster_arena *a,
+                                       const struct muster_scenario *s)
 {
     struct muster_memory memory = {0};
     uint8_t *deeds = muster_memory_take(&memory, s->entry_count + 1);
-    uint64_t tried = 0;
+    muster_fault_set tried = 0;
     muster_world_entries(a, deeds);
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (muster_entry_took_effect(s, i, deeds[i]))
-            tried |= UINT64_C(1) << muster_fault_of(&s->timeline[i]);
+            tried |= muster_fault_only(muster_fault_of(&s->timeline[i]));
     muster_memory_free(&memory);
     return tried;
 }
@@ -188,20 +195,20 @@ static uint32_t rule_of(const struct muster_record *r)
 static void start_fault(struct muster_coverage_watch *x, uint32_t fault)
 {
     x->lasting[fault]++;
-    x->active |= UINT64_C(1) << fault;
+    x->active |= muster_fault_only(fault);
 }
 
 /* The fault is over. */
 static void finish_fault(struct muster_coverage_watch *x, uint32_t fault, muster_time t)
 {
-    x->after |= UINT64_C(1) << fault;
+    x->after |= muster_fault_only(fault);
     x->over[fault] = t;
 }
 
 static void end_fault(struct muster_coverage_watch *x, uint32_t fault, muster_time t)
 {
     if (x->lasting[fault] > 0 && --x->lasting[fault] == 0)
-        x->active &= ~(UINT64_C(1) << fault);
+        x->active &= ~muster_fault_only(fault);
     finish_fault(x, fault, t);
 }
 
@@ -388,15 +395,15 @@ void muster_coverage_record(void *watch, const struct muster_world *w,
     if (cell.rule == MUSTER_ANY)
         return;
     cell.state = state_of(x, r->process);
-    for (uint64_t left = x->active; left != 0; left &= left - 1) {
-        cell.fault = (uint32_t)__builtin_ctzll(left);
+    for (muster_fault_set left = x->active; left != 0; left &= left - 1) {
+        cell.fault = muster_fault_first(left);
         add_cell(x, cell);
     }
     cell.moment = MUSTER_COVERED_AFTER;
-    for (uint64_t left = x->after; left != 0; left &= left - 1) {
-        cell.fault = (uint32_t)__builtin_ctzll(left);
+    for (muster_fault_set left = x->after; left != 0; left &= left - 1) {
+        cell.fault = muster_fault_first(left);
         if (r->time - x->over[cell.fault] > AFTER)
-            x->after &= ~(UINT64_C(1) << cell.fault);
+            x->after &= ~muster_fault_only(cell.fault);
         else
             add_cell(x, cell);
     }

@@ -42,7 +42,10 @@ enum muster_coverage_role { MUSTER_COVERAGE_ROLES(X) MUSTER_COVERED_ROLES };
 /* A set of cells. Empty when zeroed. */
 struct muster_coverage {
     uint64_t bits[(MUSTER_COVERED_CELLS + 63) / 64];
-    uint64_t tried; /* a bit for each kind of fault that had an effect, even without a cell */
+    union {
+        muster_fault_set tried; /* the kinds of fault that had an effect, even without a cell */
+        uint64_t tried_words[sizeof(muster_fault_set) / 8]; /* for atomic access */
+    };
 };
 
 struct muster_cell {
@@ -53,10 +56,13 @@ uint32_t muster_cell_index(struct muster_cell cell);
 bool muster_coverage_has(const struct muster_coverage *c, uint32_t cell);
 /* Add a cell. True if it is new. Several processes may add to one set in shared memory. */
 bool muster_coverage_add(struct muster_coverage *c, uint32_t cell);
+/* Add to c->tried, which may be shared in the same way. */
+void muster_coverage_add_tried(struct muster_coverage *c, muster_fault_set kinds);
 uint32_t muster_coverage_count(const struct muster_coverage *c);
 
 /* The kinds of faults that had an effect in the finished run in an arena. */
-uint64_t muster_coverage_tried(const struct muster_arena *a, const struct muster_scenario *s);
+muster_fault_set muster_coverage_tried(const struct muster_arena *a,
+                                       const struct muster_scenario *s);
 
 /* Names. A state is "follower no_leader behind acting". Notes of other processes than `muster` are
  * "note.0" … */
@@ -78,7 +84,7 @@ struct muster_coverage_watch {
     uint32_t fresh_count, fresh_most;
 
     /* The observer's own state: */
-    uint64_t active, after;               /* faults that are active, or ended recently */
+    muster_fault_set active, after;               /* faults that are active, or ended recently */
     uint32_t lasting[MUSTER_FAULT_COUNT]; /* number of active entries, by fault */
     muster_time over[MUSTER_FAULT_COUNT]; /* when the last one ended, by fault */
     uint64_t highest;                     /* highest epoch that was won */

@@ -34,7 +34,7 @@ void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f,
 /* ---- scaled_faults.c ---- */
 
 /* The allowed faults that act on something the baseline used; all allowed ones if none does. */
-uint64_t plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f);
+muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f);
 muster_dur plan_round_trip(const struct muster_plan_frame *f);
 /* One of the system's timeouts, more often a long one. */
 muster_dur draw_timeout(const struct muster_plan_frame *f, struct muster_random *r);

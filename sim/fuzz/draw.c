@@ -149,11 +149,11 @@ void plan_finish(struct muster_plan *p, const struct muster_plan_frame *f, struc
 void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
 {
     struct muster_random random = plan_begin(p, f, seed), *r = &random;
-    uint64_t enabled = f->bounds.often;
+    muster_fault_set enabled = f->bounds.often_kinds;
     struct muster_plan_frame aimed = *f;
     draw_victim(&aimed, r);
     for (uint32_t kinds = 1 + below(r, 8); kinds > 0; kinds--)
-        enabled |= UINT64_C(1) << draw_bit(r, p->allowed);
+        enabled |= muster_fault_only(draw_bit(r, p->allowed));
     uint64_t left = draw_wide(r, f->bounds.low, f->bounds.high);
     for (; left > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX; left--)
         plan_add_drawn(p, &aimed, draw_bit(r, enabled & p->allowed), r);

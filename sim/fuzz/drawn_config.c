@@ -53,12 +53,12 @@ static void follow_config(struct muster_plan *p, const struct muster_plan_frame 
                           const struct muster_scenario *sampled)
 {
     const struct muster_fuzz_profile profile = plan_profile(sampled);
-    const uint64_t was_allowed = p->allowed;
+    const muster_fault_set was_allowed = p->allowed;
     p->assumptions |= p->dropped & sampled->assumptions & ~muster_scenario_breaks(sampled);
     p->dropped = profile.dropped;
     p->assumptions &= ~p->dropped | p->upheld;
     plan_limit_faults(p, f, &profile);
-    const uint64_t banned = plan_excluded(&profile) | (was_allowed & ~p->allowed);
+    const muster_fault_set banned = plan_excluded(&profile) | (was_allowed & ~p->allowed);
     for (uint32_t i = p->count; i-- > 0;)
         if (!p->entry[i].pinned && (banned >> p->entry[i].fault & 1))
             plan_remove_entries(p, i, i + 1);

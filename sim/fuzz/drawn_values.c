@@ -16,14 +16,14 @@ uint64_t draw_wide(struct muster_random *r, uint64_t low, uint64_t high)
     return muster_random_between(r, from > low ? from : low, to < high ? to : high);
 }
 
-uint32_t draw_bit(struct muster_random *r, uint64_t set)
+uint32_t draw_bit(struct muster_random *r, muster_fault_set set)
 {
-    uint32_t n = (uint32_t)__builtin_popcountll(set);
+    uint32_t n = muster_fault_set_size(set);
     if (n == 0)
         return 0;
     for (uint64_t skip = muster_random_below(r, n); skip > 0; skip--)
         set &= set - 1;
-    return (uint32_t)__builtin_ctzll(set);
+    return muster_fault_first(set);
 }
 
 muster_dur draw_length(struct muster_random *r, muster_dur low, muster_dur high)

@@ -356,7 +356,7 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
     const char *name = muster_fault_names[e->fault];
-    const uint64_t of_links = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
+    const muster_fault_set of_links = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
     if (plan_is_guided(f) && (of_links >> e->fault & 1)) /* only between ends that are in use */
         return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
     switch (e->fault) {

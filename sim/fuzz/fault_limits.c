@@ -5,9 +5,9 @@
 #include "sim/hosts.h"
 #include "sim/scenario/config_choices.h"
 
-uint64_t plan_breaking(uint32_t assumptions)
+muster_fault_set plan_breaking(uint32_t assumptions)
 {
-    uint64_t set = 0;
+    muster_fault_set set = 0;
     if (assumptions & MUSTER_ASSUME_DRIFT)
         set |= FAULT(CLOCK_STEP);
     if (assumptions & MUSTER_ASSUME_DURABLE)
@@ -20,9 +20,9 @@ uint64_t plan_breaking(uint32_t assumptions)
     return set;
 }
 
-uint64_t plan_senseless(uint32_t replicas, bool changes)
+muster_fault_set plan_senseless(uint32_t replicas, bool changes)
 {
-    uint64_t set = FAULT(NONE) | FAULT(HEAL) | FAULT(STORE_RESTART) | FAULT(STORE_REJOIN) |
+    muster_fault_set set = FAULT(NONE) | FAULT(HEAL) | FAULT(STORE_RESTART) | FAULT(STORE_REJOIN) |
                    FAULT(DISK_GOOD) | FAULT(COMMAND) | FAULT(STORE_SET);
     if (!changes)
         set |= FAULT(RESTART);
@@ -31,9 +31,9 @@ uint64_t plan_senseless(uint32_t replicas, bool changes)
     return set;
 }
 
-uint64_t plan_excluded(const struct muster_fuzz_profile *profile)
+muster_fault_set plan_excluded(const struct muster_fuzz_profile *profile)
 {
-    uint64_t set = 0;
+    muster_fault_set set = 0;
     for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
         set |= profile->excluded[i].faults;
     return set;
@@ -42,19 +42,21 @@ uint64_t plan_excluded(const struct muster_fuzz_profile *profile)
 struct muster_fuzz_profile plan_profile(const struct muster_scenario *s)
 {
     const struct muster_system *system = muster_system_of(s);
-    struct muster_fuzz_profile profile = {.faults = MUSTER_FAULTS_ALL & ~PLAN_COMMANDS,
+    struct muster_fuzz_profile profile = {.kinds = MUSTER_FAULT_SET_ALL & ~PLAN_COMMANDS,
                                           .pace = s->duration / 30,
                                           .deadline = s->duration / 30 * 3,
                                           .quiet = s->duration / 3};
-    profile.faults &= ~PROGRAM_FAULTS;
-    if (system->fuzz_profile)
+    profile.kinds &= ~PROGRAM_FAULTS;
+    if (system->fuzz_profile) {
+        profile.kinds &= MUSTER_FAULTS_ALL; /* see struct muster_fuzz_profile */
         system->fuzz_profile(s, &profile);
-    if (!muster_host_of(s)->stall) /* a hook may ask for MUSTER_FAULTS_ALL */
-        profile.faults &= ~PROGRAM_FAULTS;
-    profile.faults &= ~plan_senseless(s->store.replicas, s->config_count > 1);
-    profile.faults &= ~plan_excluded(&profile);
+    }
+    if (!muster_host_of(s)->stall) /* a hook may ask for MUSTER_FAULT_SET_ALL */
+        profile.kinds &= ~PROGRAM_FAULTS;
+    profile.kinds &= ~plan_senseless(s->store.replicas, s->config_count > 1);
+    profile.kinds &= ~plan_excluded(&profile);
     if (s->target_count == 0)
-        profile.faults &= ~(FAULT(TARGET) | FAULT(TARGET_UNFENCED));
+        profile.kinds &= ~(FAULT(TARGET) | FAULT(TARGET_UNFENCED));
     return profile;
 }
 
@@ -62,15 +64,22 @@ void plan_limit_faults(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_fuzz_profile *sampled)
 {
     const struct muster_fuzz_profile base = plan_profile(f->scenario);
-    const uint64_t regained = plan_excluded(&base) & f->bounds.faults & sampled->faults;
+    const muster_fault_set regained = plan_excluded(&base) & f->bounds.kinds & sampled->kinds;
     const uint32_t kept = plan_has_own_surroundings(f) ? p->assumptions : f->scenario->assumptions;
     p->possible = (f->base->possible | regained) & ~plan_excluded(sampled);
     p->allowed = p->possible & ~plan_breaking(kept);
 }
 
+static void add_exclusions(const struct muster_fuzz_profile *from, struct muster_left_out *to)
+{
+    for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
+        if (to[i].faults == 0)
+            to[i] = (struct muster_left_out){from->excluded[i].faults, from->excluded[i].reason};
+}
+
 /* Add what the system excludes for some of the values under `fuzz: {config: …}`. */
 static void add_sampled_exclusions(const struct muster_scenario *s,
-                                   struct muster_excluded_faults *excluded)
+                                   struct muster_left_out *excluded)
 {
     bool more = s->fuzz.choice_count > 0 && muster_system_of(s)->fuzz_profile;
     for (uint64_t round = 0; more; round++) {
@@ -78,35 +87,34 @@ static void add_sampled_exclusions(const struct muster_scenario *s,
         uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
         more = muster_config_round(&s->fuzz, round, value);
         const struct muster_fuzz_profile one = plan_profile(muster_scenario_chosen(s, value, &m));
-        for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
-            if (excluded[i].faults == 0)
-                excluded[i] = one.excluded[i];
+        add_exclusions(&one, excluded);
         muster_memory_free(&m);
     }
 }
 
 void muster_plan_left_out(const struct muster_scenario *s,
-                          struct muster_excluded_faults ret[MUSTER_PLAN_REASONS])
+                          struct muster_left_out ret[MUSTER_PLAN_REASONS])
 {
     const struct muster_fuzz_profile profile = plan_profile(s);
     const bool lists_faults = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
-    const uint64_t drawable =
-        MUSTER_FAULTS_ALL & ~plan_senseless(1, true) & ~(lists_faults ? 0 : PROGRAM_FAULTS);
-    const uint64_t breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
-    memcpy(ret, profile.excluded, sizeof profile.excluded);
+    const muster_fault_set drawable =
+        MUSTER_FAULT_SET_ALL & ~plan_senseless(1, true) & ~(lists_faults ? 0 : PROGRAM_FAULTS);
+    const muster_fault_set breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
+    memset(ret, 0, MUSTER_PLAN_REASONS * sizeof *ret);
+    add_exclusions(&profile, ret);
     add_sampled_exclusions(s, ret);
     ret += MUSTER_PLAN_EXCLUDED_MAX;
-    ret[0] = (struct muster_excluded_faults){
-        profile.faults & s->fuzz.faults & breaking,
+    ret[0] = (struct muster_left_out){
+        profile.kinds & s->fuzz.kinds & breaking,
         "they break an assumption; drop it, or set 'surroundings: true' under 'fuzz'"};
-    ret[1] = (struct muster_excluded_faults){profile.faults & ~s->fuzz.faults,
+    ret[1] = (struct muster_left_out){profile.kinds & ~s->fuzz.kinds,
                                              "not among the 'faults' of 'fuzz'"};
-    ret[2] = (struct muster_excluded_faults){drawable & s->fuzz.faults & ~profile.faults &
+    ret[2] = (struct muster_left_out){drawable & s->fuzz.kinds & ~profile.kinds &
                                                  ~plan_excluded(&profile),
                                              "the cluster has nothing that they apply to"};
 }
 
-uint64_t muster_plan_faults(const struct muster_scenario *s)
+muster_fault_set muster_plan_faults(const struct muster_scenario *s)
 {
-    return plan_profile(s).faults;
+    return plan_profile(s).kinds;
 }

@@ -27,7 +27,7 @@ struct muster_guide {
     struct muster_operations routine; /* what the baseline did after start-up */
     struct muster_features routine_keys;
     uint64_t made, runs;
-    uint64_t toured; /* the kinds of faults that the current pass of tours has had */
+    muster_fault_set toured; /* the kinds of faults that the current pass of tours has had */
     /* A file that few runs touch says more than a new order of operations on a usual one. */
     struct muster_guide_site {
         uint64_t runs, last_run;
@@ -77,7 +77,8 @@ void plan_add_series(struct muster_plan *p, const struct muster_plan_frame *f,
 /* ---- tour.c ---- */
 
 /* Add faults of several kinds that are not in *toured, and update that set. */
-void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t *toured,
+void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
+                   muster_fault_set *toured,
                    struct muster_random *r);
 
 /* ---- maintenance.c ---- */

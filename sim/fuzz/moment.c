@@ -7,7 +7,7 @@
 #include <string.h>
 
 /* The faults that last for some time. `health` may last or not. */
-static const uint64_t lasting =
+static const muster_fault_set lasting =
     TAKES_DOWN | FAULT(PAUSE) | FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) |
     FAULT(LINK) | FAULT(CLOCK_DRIFT) | FAULT(TARGET) | FAULT(TARGET_UNFENCED) | FAULT(STORE_CRASH) |
     FAULT(STORE_FAILOVER) | FAULT(STORE_ANSWER) | FAULT(STORE_SLOW) | FAULT(STORE_STALE_ADDRESS) |

@@ -49,7 +49,7 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
     *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes};
     f->system = muster_default_system;
     memcpy(f->names, names, sizeof f->names);
-    f->bounds = (struct muster_fuzz_bounds){.faults = MUSTER_FAULTS_ALL,
+    f->bounds = (struct muster_fuzz_bounds){.kinds = MUSTER_FAULT_SET_ALL,
                                             .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
                                             .low = 1,
                                             .high = 24,
@@ -226,7 +226,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
     p->drift_ppm = f->system->max_drift_ppm ? f->system->max_drift_ppm(s->config) : 500;
     p->pace = profile.pace;
     p->deadline = profile.deadline;
-    p->possible = f->base ? f->base->possible : f->bounds.faults & profile.faults;
+    p->possible = f->base ? f->base->possible : f->bounds.kinds & profile.kinds;
     p->allowed = p->possible & ~plan_breaking(p->assumptions);
     if (!plan_has_own_surroundings(f))
         p->allowed = f->base->allowed;
@@ -244,7 +244,7 @@ static void read_shape(struct muster_plan *p, const struct muster_plan_frame *f,
         snprintf(p->phase[p->phases++], sizeof p->phase[0], "%s", profile.phases[i]);
     if (p->possible & FAULT(RESTART))
         read_configs(p, s);
-    uint64_t nameless =
+    muster_fault_set nameless =
         (p->anomalies == 0 ? FAULT(ANOMALY) : 0) | (p->phases == 0 ? FAULT(PHASE) : 0);
     p->possible &= ~nameless;
     p->allowed &= ~nameless;
@@ -323,7 +323,7 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     read_shape(base, f, s);
     *problem = "the fuzz_profile hook of its system gives no faults, or a pace above one day";
     if (f->system->fuzz_profile &&
-        (plan_profile(s).faults == 0 || base->pace > 86400 * MUSTER_SECOND))
+        (plan_profile(s).kinds == 0 || base->pace > 86400 * MUSTER_SECOND))
         return false;
     *problem = "it is too large for the fuzzer, which takes 4 MiB in all, 8 KiB of sampled config "
                "or musterd settings, and 48 entries of 383 bytes";

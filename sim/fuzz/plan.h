@@ -83,8 +83,8 @@ struct muster_plan {
     uint32_t drift_ppm;       /* the largest drift that the assumption allows */
     muster_dur pace;          /* renew_every, or a 30th of the duration: the scale of all times */
     muster_dur deadline;      /* renew_deadline */
-    uint64_t possible;        /* a bit for each enum muster_fault that makes sense … */
-    uint64_t allowed;         /* … and for each that breaks no assumption: these are drawn */
+    muster_fault_set possible;        /* a bit for each enum muster_fault that makes sense … */
+    muster_fault_set allowed; /* … and for each that breaks no assumption: these are drawn */
     const char *const *notes; /* notes of a process other than `muster`; ends with null */
     uint16_t (*trigger)(uint16_t kind); /* `fuzz_trigger` of the host; may be null */
     char target[MUSTER_NAME_MAX + 1]; /* a target for faults; empty: none */
@@ -112,11 +112,15 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 /* The kinds of faults that are never added to a scenario, by reason. A set may be empty. Those that
  * its system excludes come first. */
 #define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 3)
+struct muster_left_out {
+    muster_fault_set faults;
+    const char *reason;
+};
 void muster_plan_left_out(const struct muster_scenario *s,
-                          struct muster_excluded_faults ret[MUSTER_PLAN_REASONS]);
+                          struct muster_left_out ret[MUSTER_PLAN_REASONS]);
 
 /* The kinds of faults that apply to a scenario, whatever its `fuzz` section says. */
-uint64_t muster_plan_faults(const struct muster_scenario *s);
+muster_fault_set muster_plan_faults(const struct muster_scenario *s);
 
 /* Copy the used part. The rest of *to is undefined. */
 void muster_plan_copy(struct muster_plan *to, const struct muster_plan *from);

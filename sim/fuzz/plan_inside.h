@@ -20,7 +20,7 @@ enum { PLAN_ASSUMPTIONS = 0 MUSTER_ASSUMPTIONS(X) }; /* all assumptions */
 #define SLOWEST 4
 
 /* Sets of faults. */
-#define FAULT(id)  MUSTER_FAULT_BIT(id)
+#define FAULT(id)  MUSTER_FAULT_SET(id)
 #define TAKES_DOWN (FAULT(CRASH) | FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(STOP))
 #define PLAN_STORE_BIT(id, name, what) | FAULT(STORE_##id)
 #define PLAN_DISK_BIT(id, name, what)  | FAULT(DISK_##id)
@@ -98,7 +98,7 @@ static inline struct muster_random side_generator(const struct muster_random *r,
 /* Draw a number from low to high, with the same chance for every order of magnitude. 0 < low. */
 uint64_t draw_wide(struct muster_random *r, uint64_t low, uint64_t high);
 /* Draw the index of one of the bits that are set; 0 if none is. */
-uint32_t draw_bit(struct muster_random *r, uint64_t set);
+uint32_t draw_bit(struct muster_random *r, muster_fault_set set);
 /* Draw a length in whole microseconds: short to read, but fine enough to hit between two events. */
 muster_dur draw_length(struct muster_random *r, muster_dur low, muster_dur high);
 /* The same, but no longer than faults may last. */
@@ -218,13 +218,13 @@ bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e
      FAULT(PAUSE_RECOVERY) | FAULT(VOTER_INIT) | FAULT(WORK) | FAULT(PROGRAM))
 
 /* Faults that do nothing with so many Redis replicas. changes: there are several configs. */
-uint64_t plan_senseless(uint32_t replicas, bool changes);
+muster_fault_set plan_senseless(uint32_t replicas, bool changes);
 /* The faults that break one of these assumptions. */
-uint64_t plan_breaking(uint32_t assumptions);
+muster_fault_set plan_breaking(uint32_t assumptions);
 /* The system's profile, without the faults that have nothing to act on in this scenario. */
 struct muster_fuzz_profile plan_profile(const struct muster_scenario *s);
 /* All faults that a profile excludes with a reason. */
-uint64_t plan_excluded(const struct muster_fuzz_profile *profile);
+muster_fault_set plan_excluded(const struct muster_fuzz_profile *profile);
 /* Set p->possible and p->allowed by the profile of the plan's sampled config. */
 void plan_limit_faults(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_fuzz_profile *sampled);

@@ -72,7 +72,7 @@ static void pair_dumps(struct muster_plan *p, uint32_t dump, uint32_t restore, c
  * such entry becomes a promotion. */
 static void pair_stale_addresses(struct muster_plan *p)
 {
-    const uint64_t promotes = FAULT(STORE_DEMOTE);
+    const muster_fault_set promotes = FAULT(STORE_DEMOTE);
     bool promoted = (p->allowed & promotes) == 0;
     for (uint32_t i = 0; i < p->count; i++)
         promoted |= p->entry[i].fault == MUSTER_FAULT_STORE_DEMOTE;
@@ -170,7 +170,7 @@ static void limit_crashes_for_good(struct muster_plan *p)
 static bool needs_simulator(const struct muster_plan *p, const struct muster_plan_entry *e)
 {
     static const char *const errors[] = {"READONLY", "MASTERDOWN", "OOM", "NOREPLICAS", NULL};
-    const uint64_t network = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
+    const muster_fault_set network = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
     if (e->event == MUSTER_EVENT_TARGET_BUSY)
         return true;
     if (e->fault == MUSTER_FAULT_STORE_ANSWER)

@@ -5,10 +5,10 @@
 
 #define REORDER_FACTOR 10 /* a reordered datagram takes up to so many times the latency */
 
-uint64_t plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f)
+muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f)
 {
     const struct muster_baseline *b = f->baseline;
-    uint64_t unused = b->uses_health ? 0 : FAULT(HEALTH);
+    muster_fault_set unused = b->uses_health ? 0 : FAULT(HEALTH);
     if (!b->uses_store)
         unused |= STORE_FAULTS | (f->real_programs ? 0 : FAULT(RESET) | FAULT(RESET_SILENT));
     if (f->real_programs && !b->sends && !b->uses_store)
@@ -17,7 +17,7 @@ uint64_t plan_relevant(const struct muster_plan *p, const struct muster_plan_fra
         unused |= DISK_FAULTS;
     if (muster_member_set_count(b->lookups.clients) == 0)
         unused |= FAULT(DNS);
-    const uint64_t relevant = p->allowed & (~unused | f->bounds.often);
+    const muster_fault_set relevant = p->allowed & (~unused | f->bounds.often_kinds);
     return relevant ? relevant : p->allowed;
 }
 

@@ -8,6 +8,7 @@
 #define MUSTER_SIM_FUZZ_TURNS_H
 
 #include "core/types.h"
+#include "sim/fault_kinds.h"
 
 #define MUSTER_TURNS_WEIGHT_MAX 1024
 #define MUSTER_TURNS_NOTES      256
@@ -18,8 +19,8 @@ struct muster_turns {
     uint64_t runs, events;
     /* The rest does not affect the turns. */
     bool exercised;                 /* a run has failed, or has exercised a property */
-    uint64_t tried;                 /* kinds of faults that had an effect */
-    uint64_t unused;                /* kinds that act on nothing the baseline used */
+    muster_fault_set tried;                 /* kinds of faults that had an effect */
+    muster_fault_set unused;                /* kinds that act on nothing the baseline used */
     bool notes[MUSTER_TURNS_NOTES]; /* custom notes that were emitted */
     uint64_t failed; /* runs, other than those of known findings */
 };

@@ -237,9 +237,9 @@ static void put_crash_for_good(struct muster_text *t, const struct muster_plan *
 /* End the faults: restart all members that are still down, except one that stays down for good. */
 static void put_tail(struct muster_text *t, const struct muster_plan *p)
 {
-    uint64_t had = 0;
+    muster_fault_set had = 0;
     for (uint32_t i = 0; i < p->count; i++)
-        had |= p->entry[i].pinned ? 0 : UINT64_C(1) << p->entry[i].fault;
+        had |= p->entry[i].pinned ? 0 : muster_fault_only(p->entry[i].fault);
     struct muster_plan_entry e = {.at = p->calm};
     snprintf(e.what, sizeof e.what, "%s", tail_restart);
     if (had & TAKES_DOWN)
@@ -253,7 +253,7 @@ static void put_tail(struct muster_text *t, const struct muster_plan *p)
         put_entry(t, p, &e);
     e = (struct muster_plan_entry){.at = p->calm};
     snprintf(e.what, sizeof e.what, "%s", tail_store);
-    const uint64_t promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
+    const muster_fault_set promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
     if ((had & FAULT(STORE_CRASH)) && (had & promoted))
         put_entry(t, p, &e);
 }

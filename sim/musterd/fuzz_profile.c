@@ -49,9 +49,9 @@ void musterd_exclude_faults(struct muster_fuzz_profile *p, bool trusted, bool ol
             "wire: astra, and version 0.1.0 under authority: store, take a lost lock at once"};
 }
 
-static uint64_t accepted_commands(const struct muster_config *c)
+static muster_fault_set accepted_commands(const struct muster_config *c)
 {
-    uint64_t set = PLAN_COMMANDS;
+    muster_fault_set set = PLAN_COMMANDS;
     if (!c->enhanced)
         set &= ~PLAN_ENHANCED_FAULTS;
     else if (!c->enhanced->intents.bounded)
@@ -82,7 +82,7 @@ static void add_phase(struct muster_fuzz_profile *p, const char *name)
 }
 
 /* The faults that real daemons cannot be given: see sim/hosts/real/playable.c. */
-static const uint64_t simulated_only =
+static const muster_fault_set simulated_only =
     FAULT(CRASH_TORN) | FAULT(SLOW) | FAULT(TWIN) | FAULT(CLOCK_DRIFT) | FAULT(CLOCK_STEP) |
     FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(TARGET_UNFENCED) | FAULT(COMMAND) |
     FAULT(DISK_FULL) | FAULT(DISK_ERROR) | FAULT(DISK_SLOW) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |
@@ -91,9 +91,9 @@ static const uint64_t simulated_only =
 void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *p)
 {
     const struct muster_config *first = s->config;
-    p->faults |= accepted_commands(first);
+    p->kinds |= accepted_commands(first);
     if (muster_runs_daemons(s))
-        p->faults &= ~simulated_only;
+        p->kinds &= ~simulated_only;
     p->pace = first->renew_every;
     p->deadline = first->renew_deadline;
     p->quiet = 0;

@@ -95,7 +95,7 @@ void musterd_draw_cluster(struct muster_plan *p, const struct muster_plan_frame 
     musterd_exclude_faults(&profile, trusted, change && change->old);
     draw_store(p, &o, trusted, r);
     p->possible =
-        f->bounds.faults & ~plan_senseless(p->replicas, change) & ~plan_excluded(&profile);
+        f->bounds.kinds & ~plan_senseless(p->replicas, change) & ~plan_excluded(&profile);
     p->possible &= ~(FAULT(ACKNOWLEDGE) | FAULT(PROGRAM) | PROGRAM_FAULTS);
     if (!one_in(r, 3))
         p->possible &= ~FAULT(WORK);

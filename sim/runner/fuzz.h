@@ -59,7 +59,7 @@ struct muster_fuzz_told {
     bool exercised;                              /* see muster_exercised_any */
     uint32_t judged_count; /* properties that the scenario names and the run has checked */
     uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
-    uint64_t tried;                     /* see muster_coverage_tried */
+    muster_fault_set tried;                     /* see muster_coverage_tried */
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     /* Only if the frame adapts: */
     struct muster_features features;

@@ -237,8 +237,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
         result->unreached = muster_unreached(&r->first, s, &v);
     }
     if (ran && r->coverage) /* other workers share it */
-        __atomic_fetch_or(&r->coverage->tried, muster_coverage_tried(&r->first, s),
-                          __ATOMIC_RELAXED);
+        muster_coverage_add_tried(r->coverage, muster_coverage_tried(&r->first, s));
     if (ran && r->deeds) {
         muster_world_entries(&r->first, r->deeds);
         muster_vacuity_add(&r->first, r->deeds + s->entry_count);

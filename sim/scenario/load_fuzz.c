@@ -35,22 +35,22 @@ const struct muster_field muster_fuzz_fields[] = {
 };
 
 /* A fault by its name, else all that begin with a word and '_': `store` is every store_…. */
-static uint64_t find_faults(const char *word)
+static muster_fault_set find_faults(const char *word)
 {
-    uint64_t found = 0;
+    muster_fault_set found = 0;
     size_t size = strlen(word);
     for (uint32_t i = 1; i < MUSTER_FAULT_COUNT; i++) {
         const char *name = muster_fault_names[i];
         if (strcmp(name, word) == 0)
-            return UINT64_C(1) << i;
+            return muster_fault_only(i);
         if (strncmp(name, word, size) == 0 && name[size] == '_')
-            found |= UINT64_C(1) << i;
+            found |= muster_fault_only(i);
     }
     return found;
 }
 
 static void load_faults(struct loader *l, const struct muster_doc *fuzz, const char *key,
-                        uint64_t *ret_faults)
+                        muster_fault_set *ret_faults)
 {
     const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, key, l->d);
     if (!list)
@@ -59,7 +59,7 @@ static void load_faults(struct loader *l, const struct muster_doc *fuzz, const c
     for (const struct muster_doc *one = list->first; one; one = one->next) {
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a fault", l->d) != 0)
             continue;
-        uint64_t found = find_faults(one->text);
+        muster_fault_set found = find_faults(one->text);
         if (found == 0)
             complain_unknown(l, one, "fault", muster_fault_names + 1);
         *ret_faults |= found;
@@ -123,18 +123,18 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
     struct muster_fuzz_bounds *b = &l->s->fuzz;
     uint64_t low = 1, high = 24;
     /* Not every config goes with every other one: only who says so has members restarted. */
-    *b = (struct muster_fuzz_bounds){.faults = MUSTER_FAULTS_ALL & ~MUSTER_FAULT_BIT(RESTART),
+    *b = (struct muster_fuzz_bounds){.kinds = MUSTER_FAULT_SET_ALL & ~MUSTER_FAULT_SET(RESTART),
                                      .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
                                      .shortest = MUSTER_MILLISECOND,
                                      .longest = 20 * MUSTER_SECOND};
     if (l->s->version >= 2 && l->s->process && muster_host_of(l->s)->configure)
-        b->faults = MUSTER_FAULTS_ALL;
+        b->kinds = MUSTER_FAULT_SET_ALL;
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);
     if (fuzz) {
         muster_fields_load(muster_fuzz_fields, fuzz, b, l->d);
-        load_faults(l, fuzz, "faults", &b->faults);
-        load_faults(l, fuzz, "often", &b->often);
-        b->faults |= b->often;
+        load_faults(l, fuzz, "faults", &b->kinds);
+        load_faults(l, fuzz, "often", &b->often_kinds);
+        b->kinds |= b->often_kinds;
         load_nodes(l, fuzz);
         load_config_choices(l, root, muster_field_value(fuzz, "config"));
         take_range(l, fuzz, "count", false, &low, &high);

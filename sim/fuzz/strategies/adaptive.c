@@ -7,21 +7,21 @@
 #define FIRINGS_MAX 64 /* of an entry with `whenever`: a crash loop is slow to simulate */
 
 /* Choose a family first, so that the many kinds of Redis and disk faults do not dominate. */
-static uint32_t draw_kind(uint64_t among, struct muster_random *r)
+static uint32_t draw_kind(muster_fault_set among, struct muster_random *r)
 {
-    static const uint64_t families[] = {
+    static const muster_fault_set families[] = {
         FAULT(CRASH),
         FAULT(PARTITION),
         TAKES_DOWN,
         FAULT(PAUSE) | FAULT(SLOW),
         FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK),
         STORE_FAULTS,
-        MUSTER_FAULTS_ALL & ~STORE_FAULTS,
+        MUSTER_FAULT_SET_ALL & ~STORE_FAULTS,
     };
     uint64_t present = 0;
     for (uint32_t i = 0; i < sizeof families / sizeof *families; i++)
         present |= (families[i] & among) ? UINT64_C(1) << i : 0;
-    const uint64_t family = families[draw_bit(r, present)];
+    const muster_fault_set family = families[draw_bit(r, present)];
     return draw_bit(r, family & among);
 }
 
@@ -106,9 +106,9 @@ static void add_triggered(struct muster_plan *p, const struct muster_plan_frame 
 void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t count,
                     struct muster_random *r)
 {
-    uint64_t enabled = f->bounds.often & p->allowed;
+    muster_fault_set enabled = f->bounds.often_kinds & p->allowed;
     for (uint32_t kinds = 1 + below(r, 4); kinds > 0; kinds--)
-        enabled |= UINT64_C(1) << draw_kind(plan_relevant(p, f), r);
+        enabled |= muster_fault_only(draw_kind(plan_relevant(p, f), r));
     for (; count > 0; count--)
         add_triggered(p, f, draw_bit(r, enabled), r);
 }

@@ -36,7 +36,7 @@ static bool destroys(uint16_t kind)
 static uint8_t draw_fault(const struct aim *a, const struct muster_operation *op)
 {
     static const struct {
-        uint64_t faults;
+        muster_fault_set faults;
         uint8_t weight[MUSTER_FAMILIES]; /* file, network, event, output */
     } choices[] = {
         {FAULT(CRASH), {10, 2, 4, 3}},
@@ -49,8 +49,9 @@ static uint8_t draw_fault(const struct aim *a, const struct muster_operation *op
         {FAULT(PARTITION_ONE_WAY) | FAULT(RESET_SILENT) | FAULT(STORE_LOSE_REPLY), {0, 2, 1, 1}},
     };
     const bool talks = muster_member_set_has(a->f->baseline->talkers, op->sample.node);
-    const uint64_t allowed = plan_relevant(a->p, a->f) & ~(talks ? 0 : NETWORK_FAULTS);
-    uint64_t total = 0, chosen = 0;
+    const muster_fault_set allowed = plan_relevant(a->p, a->f) & ~(talks ? 0 : NETWORK_FAULTS);
+    uint64_t total = 0;
+    muster_fault_set chosen = 0;
     for (size_t i = 0; i < sizeof choices / sizeof *choices; i++)
         if ((choices[i].faults & allowed) &&
             draw_replaces(a->r, choices[i].weight[op->family], &total))

@@ -131,7 +131,7 @@ static void roll(const struct writer *w, const struct step *s)
 void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t step,
                           struct muster_random *r)
 {
-    const uint64_t ways = p->allowed & (FAULT(STOP) | FAULT(CRASH));
+    const muster_fault_set ways = p->allowed & (FAULT(STOP) | FAULT(CRASH));
     struct cursor c = {0};
     visit_all(&c, p, f);
     if (c.count == 0 || ways == 0)
@@ -142,7 +142,7 @@ void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame 
     visit_all(&c, p, f);
     const struct step *s = &c.step;
     const bool rolls = s->procedure != CATCH_UP && s->procedure != TOGETHER;
-    const uint64_t usual = ways & (rolls ? FAULT(STOP) : FAULT(CRASH));
+    const muster_fault_set usual = ways & (rolls ? FAULT(STOP) : FAULT(CRASH));
     const muster_time steady = plan_steady(p, f->baseline);
     struct writer w = {.p = p, .f = f, .r = r};
     w.fault = (uint8_t)draw_bit(r, is_first_pass && usual ? usual : ways);

@@ -157,7 +157,7 @@ static void list_steps(struct steps *s, const struct muster_plan *p,
         list_by_move(s, p, f);
     else
         list_by_node(s, p, f);
-    const uint64_t rest =
+    const muster_fault_set rest =
         plan_relevant(p, f) & ~(FAULT(PARTITION) | FAULT(PAUSE) | FAULT(CRASH) | FAULT(RESTART));
     for (uint32_t fault = 0; fault < MUSTER_FAULT_COUNT; fault++)
         if (rest >> fault & 1)

@@ -6,13 +6,14 @@
 #include "sim/fuzz/plan_inside.h"
 
 /* Draw `count` kinds without replacement; fewer at the end of a pass. */
-static uint64_t draw_kinds(uint64_t all, uint64_t *toured, uint64_t count, struct muster_random *r)
+static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toured, uint64_t count,
+                                   struct muster_random *r)
 {
-    uint64_t kinds = 0;
+    muster_fault_set kinds = 0;
     if ((all & ~*toured) == 0)
         *toured = 0;
     for (; count > 0 && (all & ~*toured) != 0; count--) {
-        kinds |= UINT64_C(1) << draw_bit(r, all & ~*toured);
+        kinds |= muster_fault_only(draw_bit(r, all & ~*toured));
         *toured |= kinds;
     }
     return kinds;
@@ -31,22 +32,24 @@ static bool write_fault(struct muster_plan_entry *e, const struct muster_plan *p
     return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
 }
 
-void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t *toured,
+void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
+                   muster_fault_set *toured,
                    struct muster_random *r)
 {
-    const uint64_t all = p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
+    const muster_fault_set all =
+        p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
     const uint64_t share =
-        ((uint64_t)__builtin_popcountll(all) + MUSTER_GUIDE_TOURS - 1) / MUSTER_GUIDE_TOURS;
-    uint64_t kinds = draw_kinds(all, toured, muster_time_min(share, plan_spare(p, f)), r);
+        (muster_fault_set_size(all) + MUSTER_GUIDE_TOURS - 1) / MUSTER_GUIDE_TOURS;
+    muster_fault_set kinds = draw_kinds(all, toured, muster_time_min(share, plan_spare(p, f)), r);
     kinds |= (kinds & FAULT(STORE_RESTORE)) ? p->allowed & FAULT(STORE_DUMP) : 0;
     kinds |= (kinds & FAULT(DISK_RESTORE)) ? p->allowed & FAULT(DISK_DUMP) : 0;
     /* In the order of enum muster_fault, a dump precedes its restore, and crashes come first. A
      * later restart would hide a hang. */
     muster_time from = plan_steady(p, f->baseline);
     for (; kinds != 0 && plan_spare(p, f) > 0; kinds &= kinds - 1) {
-        const muster_dur turn = (p->calm - from) / (uint64_t)__builtin_popcountll(kinds);
+        const muster_dur turn = (p->calm - from) / muster_fault_set_size(kinds);
         struct muster_plan_entry *e = &p->entry[p->count];
-        *e = (struct muster_plan_entry){.fault = (uint8_t)__builtin_ctzll(kinds)};
+        *e = (struct muster_plan_entry){.fault = (uint8_t)muster_fault_first(kinds)};
         e->at = from + draw_length(r, turn / 16, turn / 4);
         if (plan_fault_lasts(e->fault))
             e->lasts = draw_bounded(f, turn / 3, turn / 3 * 2, r);

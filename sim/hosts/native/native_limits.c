@@ -7,10 +7,10 @@
 #include "sim/hosts/command/service_limits.h"
 #include "sim/system.h"
 
-#define FAULT MUSTER_FAULT_BIT
+#define FAULT MUSTER_FAULT_SET
 
 #define X(id, name, what) | FAULT(STORE_##id)
-static const uint64_t supported =
+static const muster_fault_set supported =
     FAULT(NONE) | FAULT(CRASH) | FAULT(CRASH_LOST) | FAULT(RESTART) | FAULT(STOP) | FAULT(PAUSE) |
     FAULT(STALL) |
     FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(HEAL) | FAULT(LINK) |
@@ -18,7 +18,7 @@ static const uint64_t supported =
     FAULT(CLOCK_WALL) | FAULT(CLOCK_STORE) | FAULT(EXEC) | FAULT(DNS) MUSTER_STORE_FAULTS(X);
 #undef X
 #define X(id, name, what) | FAULT(DISK_##id)
-static const uint64_t disk_faults = FAULT(CRASH_TORN) MUSTER_DISK_FAULTS(X);
+static const muster_fault_set disk_faults = FAULT(CRASH_TORN) MUSTER_DISK_FAULTS(X);
 #undef X
 
 #define DISK_OPT_IN "add 'disk: {model: linux}', the default of version 2"
@@ -26,13 +26,13 @@ static const uint64_t disk_faults = FAULT(CRASH_TORN) MUSTER_DISK_FAULTS(X);
 void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_profile *profile)
 {
     const struct muster_service_config *config = s->config;
-    profile->faults |= config->has_dns ? FAULT(DNS) : 0;
+    profile->kinds |= config->has_dns ? FAULT(DNS) : 0;
     const struct muster_doc *commands =
         muster_field_value(muster_doc_get(s->root, "cluster"), "commands");
-    profile->faults |= FAULT(STALL) | (commands && commands->first ? FAULT(EXEC) : 0);
+    profile->kinds |= FAULT(STALL) | (commands && commands->first ? FAULT(EXEC) : 0);
     const bool has_list = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
-    const uint64_t of_disks = has_list ? disk_faults : FAULT(CRASH_TORN) | FAULT(DISK_SLOW);
-    profile->faults &= supported | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
+    const muster_fault_set of_disks = has_list ? disk_faults : FAULT(CRASH_TORN) | FAULT(DISK_SLOW);
+    profile->kinds &= supported | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
 }
 
 /* A fault that waits for a bookkeeping note would hardly ever fire. */

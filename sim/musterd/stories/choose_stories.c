@@ -23,8 +23,8 @@ struct story {
     story_function *tell;
     uint32_t weight;
     enum story_needs needs;
-    uint64_t often;  /* kinds of faults; a scenario asks for the story by naming all in `often` */
-    uint64_t others; /* its other kinds */
+    muster_fault_set often; /* a scenario asks for the story by naming all these kinds in `often` */
+    muster_fault_set others; /* its other kinds */
 };
 
 /* ---- the tables; each ends with an empty row ---- */
@@ -151,7 +151,7 @@ static const struct story delicate[] = {
 static bool is_possible(const struct story *s, const struct muster_plan *p,
                         const struct muster_plan_frame *f)
 {
-    const uint64_t faults = s->often | s->others;
+    const muster_fault_set faults = s->often | s->others;
     const bool acts = has_room(p, faults, 0) && p->targets > 0 && f->members > 1 && is_everybody(f);
     switch (s->needs) {
     case ANY_PLAN:
@@ -204,7 +204,7 @@ static void tell_by_share(const struct story *table, uint32_t shares, uint32_t e
     uint64_t share = muster_random_below(r, shares);
     const struct story *s = table;
     for (; s->tell; s++) {
-        const bool is_asked = s->often != 0 && (s->often & ~f->bounds.often) == 0;
+        const bool is_asked = s->often != 0 && (s->often & ~f->bounds.often_kinds) == 0;
         const uint32_t own = s->weight * (is_asked ? ASKED_MORE : 1);
         if (share < own)
             break;
@@ -219,7 +219,7 @@ static void tell_by_share(const struct story *table, uint32_t shares, uint32_t e
 
 /* Try stories, drawn by their weights, until one adds entries. So the fewer a plan allows, the more
  * often it gets each. A story is left out unless `often` has its kinds. False: none was told. */
-static bool tell_any(const struct story *table, uint64_t often, struct muster_plan *p,
+static bool tell_any(const struct story *table, muster_fault_set often, struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
     const uint32_t before = p->count;
@@ -248,7 +248,7 @@ static bool tell_alone(struct muster_plan *p, const struct muster_plan_frame *f,
                        const struct muster_random *r)
 {
     const uint32_t before = p->count;
-    const uint64_t often = f->base ? f->bounds.often : MUSTER_FAULTS_ALL;
+    const muster_fault_set often = f->base ? f->bounds.often_kinds : MUSTER_FAULT_SET_ALL;
     struct muster_random own = side_generator(r, UINT64_C(0x589965cc75374cc3));
     bool alone = one_in(&own, f->base ? 2 : 16) && tell_any(on_request, often, p, f, &own);
     if (!alone) {

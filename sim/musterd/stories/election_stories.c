@@ -14,7 +14,7 @@ void story_isolated_leader(struct muster_plan *p, const struct muster_plan_frame
                 {MUSTER_FAULT_PARTITION, "partition: [[followers], [store]]"}};
     uint32_t i = (uint32_t)muster_random_below(r, 3);
     if (!is_everybody(f) || f->members < 2 ||
-        !has_room(p, FAULT(CRASH) | UINT64_C(1) << away[i].fault, 2))
+        !has_room(p, FAULT(CRASH) | muster_fault_only(away[i].fault), 2))
         return;
     muster_time at = draw_time(p, r);
     muster_dur stay = draw_stay(f, 2 * p->pace, 16 * p->pace, r);
@@ -28,7 +28,7 @@ void story_isolated_leader(struct muster_plan *p, const struct muster_plan_frame
 void story_delayed_campaign(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r)
 {
-    const uint64_t needed = FAULT(CRASH) | FAULT(STORE_SLOW);
+    const muster_fault_set needed = FAULT(CRASH) | FAULT(STORE_SLOW);
     if (!is_everybody(f) || !has_room(p, needed, 2))
         return;
     muster_time at = draw_time(p, r);
@@ -48,7 +48,7 @@ void story_delayed_campaign(struct muster_plan *p, const struct muster_plan_fram
 void story_slow_leader(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed = FAULT(SLOW) | FAULT(STORE_FORGET_SCRIPTS) | FAULT(CRASH);
+    const muster_fault_set needed = FAULT(SLOW) | FAULT(STORE_FORGET_SCRIPTS) | FAULT(CRASH);
     if (!is_everybody(f) || !has_room(p, needed, 3))
         return;
     muster_time at = draw_time(p, r);
@@ -88,7 +88,7 @@ void story_late_candidate(struct muster_plan *p, const struct muster_plan_frame 
                           struct muster_random *r)
 {
     static const char *const keys[] = {"epoch", "leader"};
-    const uint64_t needed = FAULT(PAUSE) | FAULT(STORE_EVICT);
+    const muster_fault_set needed = FAULT(PAUSE) | FAULT(STORE_EVICT);
     if (!is_everybody(f) || f->members != 3 || p->first > usual_lease(p) || !has_room(p, needed, 5))
         return;
     const uint32_t who = draw_index(f, r);
@@ -113,7 +113,7 @@ void story_late_candidate(struct muster_plan *p, const struct muster_plan_frame 
 void story_missed_handovers(struct muster_plan *p, const struct muster_plan_frame *f,
                             struct muster_random *r)
 {
-    const uint64_t needed = FAULT(PARTITION) | FAULT(SWITCHOVER) | FAULT(CRASH);
+    const muster_fault_set needed = FAULT(PARTITION) | FAULT(SWITCHOVER) | FAULT(CRASH);
     const muster_dur stay = draw_stay(f, p->pace, 5 * p->pace / 2, r);
     if (!is_everybody(f) || f->members < 3 || p->calm < p->first + stay + p->pace ||
         !has_room(p, needed, 5))
@@ -136,7 +136,7 @@ void story_missed_handovers(struct muster_plan *p, const struct muster_plan_fram
 void story_stopped_candidate(struct muster_plan *p, const struct muster_plan_frame *f,
                              struct muster_random *r)
 {
-    const uint64_t needed = FAULT(LINK) | FAULT(STEP_DOWN) | FAULT(STOP);
+    const muster_fault_set needed = FAULT(LINK) | FAULT(STEP_DOWN) | FAULT(STOP);
     if (!is_everybody(f) || !has_room(p, needed, 3))
         return;
     const char *who = draw_member(f, r);
@@ -156,7 +156,7 @@ void story_stopped_candidate(struct muster_plan *p, const struct muster_plan_fra
 void story_lost_leader(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed = FAULT(CRASH) | FAULT(PARTITION) | FAULT(SWITCHOVER);
+    const muster_fault_set needed = FAULT(CRASH) | FAULT(PARTITION) | FAULT(SWITCHOVER);
     if (!is_everybody(f) || f->members < 3 || !has_room(p, needed, 3))
         return;
     const uint32_t who = draw_index(f, r);

@@ -7,7 +7,7 @@
 void story_torn_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed =
+    const muster_fault_set needed =
         FAULT(CRASH_TORN) | FAULT(STORE_EVICT) | FAULT(TRIGGER) | FAULT(SWITCHOVER);
     muster_time at = FIRST_LEADER * p->pace;
     /* Only policies have limits, which a damaged ledger fills. */
@@ -35,7 +35,7 @@ void story_torn_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
 void story_lost_ledger(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed = AWAY | FAULT(SWITCHOVER) | FAULT(TRIGGER) | FAULT(CRASH) |
+    const muster_fault_set needed = AWAY | FAULT(SWITCHOVER) | FAULT(TRIGGER) | FAULT(CRASH) |
                             FAULT(STORE_EVICT) | FAULT(CLOCK_STORE) | FAULT(HEALTH);
     if (!is_everybody(f) || f->members != 3 || !has_room(p, needed, 8))
         return;

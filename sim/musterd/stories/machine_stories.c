@@ -17,7 +17,8 @@ void story_failing_program(struct muster_plan *p, const struct muster_plan_frame
 void story_slow_program(struct muster_plan *p, const struct muster_plan_frame *f,
                         struct muster_random *r)
 {
-    const uint64_t ends = FAULT(SWITCHOVER) | FAULT(STEP_DOWN) | FAULT(STOP) | FAULT(PARTITION);
+    const muster_fault_set ends =
+        FAULT(SWITCHOVER) | FAULT(STEP_DOWN) | FAULT(STOP) | FAULT(PARTITION);
     if ((p->allowed & ends) == 0)
         return;
     const uint32_t end = draw_bit(r, p->allowed & ends);
@@ -55,7 +56,7 @@ void story_late_timer(struct muster_plan *p, const struct muster_plan_frame *f,
                       struct muster_random *r)
 {
     const char *who = draw_member(f, r);
-    const uint64_t needed = FAULT(SLOW) | FAULT(PARTITION) | FAULT(TRIGGER);
+    const muster_fault_set needed = FAULT(SLOW) | FAULT(PARTITION) | FAULT(TRIGGER);
     if (!strstr(p->head, "store_lost: freeze") || !has_room(p, needed, 3))
         return;
     const muster_dur by = draw_length(r, p->pace / 2, 2 * p->pace);

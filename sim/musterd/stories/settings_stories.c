@@ -80,7 +80,7 @@ static void lose_leader(struct muster_plan *p, const struct muster_plan_frame *f
 static void forget_leader(struct muster_plan *p, const struct muster_plan_frame *f, const char *who,
                           muster_time from, const char *config, struct muster_random *r)
 {
-    const uint64_t needed = FAULT(PAUSE) | FAULT(STORE_EVICT);
+    const muster_fault_set needed = FAULT(PAUSE) | FAULT(STORE_EVICT);
     bool switches = !one_in(r, 4);
     bool restarts = one_in(r, 2);
     if (!is_everybody(f) || !has_room(p, needed, 5))
@@ -164,7 +164,7 @@ void story_forgotten_leader(struct muster_plan *p, const struct muster_plan_fram
 void story_short_ttl(struct muster_plan *p, const struct muster_plan_frame *f,
                      struct muster_random *r)
 {
-    const uint64_t needed = RESTARTS | FAULT(CLOCK_STORE) | FAULT(PAUSE);
+    const muster_fault_set needed = RESTARTS | FAULT(CLOCK_STORE) | FAULT(PAUSE);
     const muster_dur lease = usual_lease(p);
     if (!is_everybody(f) || p->configs == 0 || !strstr(p->head, "release: 0.1.0") ||
         !has_room(p, needed, 5))

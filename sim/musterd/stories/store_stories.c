@@ -15,7 +15,7 @@ void story_failed_campaigns(struct muster_plan *p, const struct muster_plan_fram
                             struct muster_random *r)
 {
     const bool refused = one_in(r, 2);
-    const uint64_t needed =
+    const muster_fault_set needed =
         refused ? FAULT(STORE_ANSWER) : FAULT(STORE_FORGET_SCRIPTS) | FAULT(RESET);
     if (!is_everybody(f) || p->notes || !has_room(p, FAULT(CRASH) | needed, 2 + f->members))
         return;
@@ -41,7 +41,7 @@ void story_failed_campaigns(struct muster_plan *p, const struct muster_plan_fram
 void story_late_release(struct muster_plan *p, const struct muster_plan_frame *f,
                         struct muster_random *r)
 {
-    const uint64_t needed = FAULT(STOP) | FAULT(CRASH) | FAULT(STORE_SLOW) | FAULT(PAUSE);
+    const muster_fault_set needed = FAULT(STOP) | FAULT(CRASH) | FAULT(STORE_SLOW) | FAULT(PAUSE);
     if (!is_everybody(f) || !has_room(p, needed, 4))
         return;
     const muster_time at = draw_start(p, 2 * SLOWEST * p->pace, r);
@@ -61,7 +61,7 @@ void story_late_release(struct muster_plan *p, const struct muster_plan_frame *f
 void story_failed_release(struct muster_plan *p, const struct muster_plan_frame *f,
                           struct muster_random *r)
 {
-    const uint64_t needed = FAULT(STEP_DOWN) | FAULT(STORE_CRASH) | FAULT(STORE_RESET);
+    const muster_fault_set needed = FAULT(STEP_DOWN) | FAULT(STORE_CRASH) | FAULT(STORE_RESET);
     if (!is_everybody(f) || !has_room(p, needed, 3))
         return;
     muster_time at = draw_time(p, r);
@@ -109,7 +109,7 @@ static void add_repeated_switchover(struct muster_plan *p, muster_time at, const
 void story_record_of_the_past(struct muster_plan *p, const struct muster_plan_frame *f,
                               struct muster_random *r)
 {
-    const uint64_t needed =
+    const muster_fault_set needed =
         AWAY | FAULT(SWITCHOVER) | FAULT(STORE_LOSE_REPLY) | FAULT(STORE_FAILOVER);
     const muster_dur stay = /* the voters resume shortly before the next poll */
         p->deadline + STOP_TIME + draw_length(r, 11 * p->pace / 25, 12 * p->pace / 25);
@@ -143,7 +143,7 @@ void story_record_of_the_past(struct muster_plan *p, const struct muster_plan_fr
 void story_restored_successor(struct muster_plan *p, const struct muster_plan_frame *f,
                               struct muster_random *r)
 {
-    const uint64_t needed =
+    const muster_fault_set needed =
         FAULT(SWITCHOVER) | FAULT(STORE_DUMP) | FAULT(STEP_DOWN) | FAULT(STORE_RESTORE);
     if (!is_everybody(f) || !has_room(p, needed, 4))
         return;
@@ -161,7 +161,8 @@ void story_restored_successor(struct muster_plan *p, const struct muster_plan_fr
 void story_stale_proxy(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed = FAULT(STORE_DEMOTE) | FAULT(STORE_STALE_ADDRESS) | FAULT(STORE_RESET);
+    const muster_fault_set needed =
+        FAULT(STORE_DEMOTE) | FAULT(STORE_STALE_ADDRESS) | FAULT(STORE_RESET);
     if (!has_room(p, needed, 3))
         return;
     muster_time at = draw_time(p, r);

@@ -56,7 +56,7 @@ void story_last_heartbeats(struct muster_plan *p, const struct muster_plan_frame
 void story_worse_storm(struct muster_plan *p, const struct muster_plan_frame *f,
                        struct muster_random *r)
 {
-    const uint64_t needed = FAULT(HEALTH) | FAULT(ACKNOWLEDGE) | FAULT(CRASH);
+    const muster_fault_set needed = FAULT(HEALTH) | FAULT(ACKNOWLEDGE) | FAULT(CRASH);
     if (!is_everybody(f) || f->members < 3 || f->members > 1 + ILL_MAX ||
         !has_room(p, needed, 2 * f->members + 1))
         return;

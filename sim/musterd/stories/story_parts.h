@@ -50,7 +50,7 @@ static inline void set_own_moment(struct muster_plan_entry *e, uint16_t event, m
 }
 
 /* Whether the plan allows all these faults, and has room for so many more entries. */
-static inline bool has_room(const struct muster_plan *p, uint64_t faults, uint32_t entries)
+static inline bool has_room(const struct muster_plan *p, muster_fault_set faults, uint32_t entries)
 {
     return (p->allowed & faults) == faults && p->count + entries <= MUSTER_PLAN_ENTRIES_MAX;
 }

@@ -118,7 +118,7 @@ void story_orphaned_item(struct muster_plan *p, const struct muster_plan_frame *
 void story_forgotten_items(struct muster_plan *p, const struct muster_plan_frame *f,
                            struct muster_random *r)
 {
-    const uint64_t needed = FAULT(WORK) | FAULT(STORE_CRASH) | FAULT(PAUSE);
+    const muster_fault_set needed = FAULT(WORK) | FAULT(STORE_CRASH) | FAULT(PAUSE);
     if (!is_everybody(f) || !strstr(p->head, "persistence: everysec") || !has_room(p, needed, 3))
         return;
     struct muster_plan_entry *work =

@@ -20,7 +20,7 @@ struct muster_fuzz_command {
     const char *time;          /* see time_option.h; may be null */
     uint32_t nodes;
     bool quiet, lists_left_out;
-    struct muster_excluded_faults excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
+    struct muster_left_out excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
     struct muster_plan *bases;       /* of each frame */
     struct muster_scenario **loaded; /* the stock configs that frames use; ends with null */
 };

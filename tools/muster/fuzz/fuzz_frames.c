@@ -15,7 +15,7 @@
 #define LEGACY_WEIGHT 4
 #define LEGACY_STOCK  "astra"
 
-static void print_left_out(const char *who, const struct muster_excluded_faults *left)
+static void print_left_out(const char *who, const struct muster_left_out *left)
 {
     if (left->faults == 0)
         return;
@@ -35,12 +35,12 @@ void muster_fuzz_print_excluded(const struct muster_fuzz_command *c)
 
 static void note_left_out(struct muster_fuzz_command *c, const struct muster_scenario *s)
 {
-    struct muster_excluded_faults left[MUSTER_PLAN_REASONS];
+    struct muster_left_out left[MUSTER_PLAN_REASONS];
     muster_plan_left_out(s, left);
     for (uint32_t i = 0; i < MUSTER_PLAN_REASONS; i++) {
         if (c->lists_left_out)
             print_left_out(s->name, &left[i]);
-        else if (i < MUSTER_PLAN_EXCLUDED_MAX && (left[i].faults & s->fuzz.faults))
+        else if (i < MUSTER_PLAN_EXCLUDED_MAX && (left[i].faults & s->fuzz.kinds))
             c->excluded[i] = left[i];
     }
 }

@@ -337,7 +337,7 @@ static const char *const *own_notes(const struct muster_suite *suite)
 void muster_run_print_coverage(FILE *out, const struct muster_coverage *coverage,
                                const struct muster_suite *suite)
 {
-    uint64_t faults = 0;
+    muster_fault_set faults = 0;
     for (uint32_t i = 0; i < suite->count; i++)
         faults |= suite->at[i].scenario ? muster_plan_faults(suite->at[i].scenario) : 0;
     muster_coverage_table(out, coverage, own_notes(suite));
