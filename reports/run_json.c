@@ -93,6 +93,20 @@ static bool uses_store(const struct muster_trace *t)
     return muster_trace_find(t, &kinds, 0) != MUSTER_NO_RECORD;
 }
 
+static void put_phases(FILE *out, const struct muster_story *s)
+{
+    fputs(",\"phases\":[", out);
+    for (enum muster_run_phase i = 0; i < MUSTER_RUN_PHASES && muster_story_has_phases(s); i++) {
+        if (s->phase_begins[i] == MUSTER_NEVER)
+            continue;
+        fprintf(out, "%s{\"name\":\"%s\"", i > 0 ? "," : "", muster_run_phase_names[i]);
+        put_time(out, "from", s->phase_begins[i] - s->began);
+        put_time(out, "to", muster_story_phase_end(s, i) - s->began);
+        fputc('}', out);
+    }
+    fputc(']', out);
+}
+
 static void put_lanes(FILE *out, const struct muster_story *s)
 {
     fputs(",\"lanes\":[", out);
@@ -359,6 +373,7 @@ void muster_run_json_all(FILE *out, const struct muster_run_json *r)
     put_time(out, "began", s->began);
     put_time(out, "ended", s->ended);
     put_time(out, "shown", s->shown);
+    put_phases(out, s);
     put_lanes(out, s);
     put_spans(out, s, r->choice);
     put_steps(out, s, r->choice);

@@ -401,6 +401,10 @@ static const char *property_title(struct teller *t)
     const bool is_violated = strcmp(t->trace->verdict, "unmet") != 0;
     if (strcmp(t->trace->property, "expect") == 0)
         return "An expectation was not met";
+    if (strcmp(t->trace->property, "recovery") == 0 && !is_violated)
+        return "The system did not recover";
+    if (strcmp(t->trace->property, "finally") == 0 && !is_violated)
+        return "A final check did not pass";
     for (size_t i = 0; is_violated && i < sizeof titles / sizeof *titles; i++)
         if (strcmp(t->trace->property, titles[i][0]) == 0)
             return titles[i][1];

@@ -97,6 +97,15 @@ enum muster_weight muster_story_weight(uint16_t kind);
 /* The kinds of records that have at least this weight. */
 struct muster_kinds muster_story_kinds(enum muster_weight least);
 
+enum muster_run_phase {
+    MUSTER_RUN_START_UP,
+    MUSTER_RUN_FAULTS,
+    MUSTER_RUN_RECOVERY,
+    MUSTER_RUN_FINAL_CHECKS,
+    MUSTER_RUN_PHASES,
+};
+extern const char *const muster_run_phase_names[MUSTER_RUN_PHASES];
+
 enum muster_mood { MUSTER_MOOD_PLAIN, MUSTER_MOOD_GOOD, MUSTER_MOOD_BAD };
 
 struct muster_story {
@@ -106,6 +115,7 @@ struct muster_story {
     const char *topic;       /* the title without the names of nodes; null: it has none */
     muster_time began, ended;
     muster_time shown; /* at or after `ended`: until then leases go on that were valid at the end */
+    muster_time phase_begins[MUSTER_RUN_PHASES]; /* MUSTER_NEVER: the run has no such phase */
     struct muster_lane *lane;
     uint32_t lane_count;
     struct muster_span *span; /* ordered by lane, then by time */
@@ -135,6 +145,9 @@ void muster_story_told(const struct muster_story *s, size_t record, struct muste
 /* Write the type and the first `most` bytes of the message in an out.send or in.message record. */
 void muster_story_message(const struct muster_story *s, const struct muster_record *r, size_t most,
                           struct muster_text *text);
+/* Whether the run has any phase after its start-up, and when a phase that it has ends. */
+bool muster_story_has_phases(const struct muster_story *s);
+muster_time muster_story_phase_end(const struct muster_story *s, enum muster_run_phase phase);
 void muster_story_free(struct muster_story *s);
 
 #endif

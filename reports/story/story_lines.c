@@ -323,6 +323,32 @@ static void print_legend(const struct canvas *c)
     fputc('\n', c->out);
 }
 
+/* As text, because the final checks are often too short for a column. */
+static void print_phases(const struct canvas *c)
+{
+    const struct muster_story *s = c->story;
+    const char *first = muster_run_phase_names[MUSTER_RUN_START_UP];
+    uint32_t column = text_columns(first);
+    if (!muster_story_has_phases(s))
+        return;
+    fprintf(c->out, INDENT "%-*s%s", (int)c->gutter, "phases", first);
+    for (enum muster_run_phase phase = MUSTER_RUN_FAULTS; phase < MUSTER_RUN_PHASES; phase++) {
+        char text[64];
+        if (s->phase_begins[phase] == MUSTER_NEVER)
+            continue;
+        snprintf(text, sizeof text, "%s at %.1f s", muster_run_phase_names[phase],
+                 (double)(s->phase_begins[phase] - s->began) / (double)MUSTER_SECOND);
+        column += 2 + text_columns(text);
+        if (column < c->columns) {
+            fprintf(c->out, ", %s", text);
+        } else {
+            fprintf(c->out, ",\n" INDENT "%*s%s", (int)c->gutter, "", text);
+            column = text_columns(text);
+        }
+    }
+    fputc('\n', c->out);
+}
+
 static void print_steps(const struct canvas *c)
 {
     const struct muster_story *s = c->story;
@@ -389,5 +415,6 @@ void muster_story_print(FILE *out, const struct muster_story *s,
                 "", quiet);
     print_failure_mark(&c);
     print_legend(&c);
+    print_phases(&c);
     print_steps(&c);
 }

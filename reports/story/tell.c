@@ -96,6 +96,7 @@ struct muster_story *muster_story_tell(const struct muster_trace *trace)
     s->shown = s->ended;
     follow_records(t);
     find_operations(t);
+    find_phases(t);
     add_spans(t);
     explain_run(t);
     if (s->span_count > 0)

@@ -126,6 +126,8 @@ const char *operation_peers(struct teller *t, const struct muster_story_operatio
 void append_activity(struct teller *t, struct muster_text *text, const struct muster_record *r);
 /* spans.c: add the lanes, and the spans of faults, leaders and actions. */
 void add_spans(struct teller *t);
+/* run_phases.c: after follow_records. */
+void find_phases(struct teller *t);
 /* causes.c: the title, the reason, and the steps. */
 void explain_run(struct teller *t);
 

@@ -114,6 +114,7 @@ export interface RunData extends RunHead {
     ended: number;
     shown: number;
     failed?: { time: number; members: string[] };
+    phases: { name: string; from: number; to: number }[]; /* from the run's beginning */
     lanes: Lane[];
     settings?: Record<string, string>; /* by config: a mapping in YAML's flow style */
     spans: Span[];

@@ -117,7 +117,9 @@ export class RunPage {
     private build(): void {
         const { data } = this.run;
         const title = element('h1', '', data.title);
-        const facts = [runName(data), data.property ?? ''];
+        const phases = data.phases.map(({ name, from, to }) =>
+            to > from ? `${name} (${durationText(to - from)})` : name);
+        const facts = [runName(data), data.property ?? '', phases.join(' → ')];
         const header = element('header', data.mood, title, element('p', 'why', data.why ?? ''),
                                element('p', 'faint', facts.filter(Boolean).join(' · ')));
         if (this.others.length)
