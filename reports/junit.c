@@ -155,7 +155,9 @@ static void print_warnings(FILE *out, const struct muster_report_scenario *s)
     for (uint32_t i = 0; i < s->warning_count; i++) {
         const struct muster_report_warning *w = &s->warnings[i];
         print_text(out, w->file, false);
-        fprintf(out, ":%" PRIu32 ":%" PRIu32 ": warning: ", w->line, w->column);
+        if (w->file[0])
+            fprintf(out, ":%" PRIu32 ":%" PRIu32 ": ", w->line, w->column);
+        fputs("warning: ", out);
         print_text(out, w->text, false);
         fputc('\n', out);
     }

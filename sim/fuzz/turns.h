@@ -7,7 +7,7 @@
 #ifndef MUSTER_SIM_FUZZ_TURNS_H
 #define MUSTER_SIM_FUZZ_TURNS_H
 
-#include "core/types.h"
+#include "sim/scenario.h"
 #include "sim/fault_kinds.h"
 
 #define MUSTER_TURNS_WEIGHT_MAX 1024
@@ -23,6 +23,10 @@ struct muster_turns {
     muster_fault_set unused;                /* kinds that act on nothing the baseline used */
     bool notes[MUSTER_TURNS_NOTES]; /* custom notes that were emitted */
     uint64_t failed; /* runs, other than those of known findings */
+    struct {
+        uint64_t runs;   /* that have exercised it */
+        bool was_missed; /* a run has warned that it did not */
+    } check[MUSTER_JUDGED_MAX]; /* by property of the scenario */
 };
 
 /* Count a run of the frame. */

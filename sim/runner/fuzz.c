@@ -209,14 +209,19 @@ static void shrink_findings(struct muster_fuzz *x)
     }
 }
 
-bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property)
+static void count_checks(struct muster_fuzz *x, uint32_t input)
 {
-    for (uint32_t i = 0; i < x->judged_count; i++)
-        if (x->judged[i] == property)
-            return false;
-    if (x->judged_count < MUSTER_FUZZ_JUDGED_MAX)
-        x->judged[x->judged_count++] = property;
-    return true;
+    const struct muster_scenario *s = x->frames[x->frame_of[input]].scenario;
+    const struct muster_mistakes *made = &x->results[input].mistakes;
+    struct muster_turns *frame = &x->turns[x->frame_of[input]];
+    for (uint32_t i = 0; s && i < s->property_count; i++) {
+        const char *name = s->properties[i].property->name;
+        frame->check[i].runs +=
+            x->told[input].judged[i] || strcmp(x->results[input].property, name) == 0;
+        for (const struct muster_mistake *m = made->at; m < made->at + made->count; m++)
+            frame->check[i].was_missed |=
+                m->kind == MUSTER_MISTAKE_UNEXERCISED && strcmp(m->text, name) == 0;
+    }
 }
 
 static void merge_input(struct muster_fuzz *x, uint32_t i)
@@ -241,9 +246,8 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         frame->tried |= told->tried;
         for (uint32_t k = 0; k < MUSTER_TURNS_NOTES; k++)
             frame->notes[k] |= told->notes[k];
+        count_checks(x, i);
     }
-    for (uint32_t k = 0; k < told->judged_count; k++)
-        muster_fuzz_add_judged(x, told->judged[k]);
     muster_fuzz_learn(x, i);
     muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
@@ -260,7 +264,7 @@ static void save_next(struct muster_fuzz *x)
 
 static bool has_first_failure(const struct muster_fuzz *x)
 {
-    return x->request.stops_at_first && x->failed > 0;
+    return x->problem[0] || (x->request.stops_at_first && x->failed > 0);
 }
 
 /* Merge results in the order of the inputs, whichever worker was faster. Inputs after the first one
@@ -301,6 +305,12 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         muster_fuzz_make_baseline(x, i);
         memset(&x->told[0], 0, sizeof x->told[0]);
         end = muster_fuzz_run(x);
+        if (end == MUSTER_JOBS_DONE && x->results[0].cannot_start) {
+            snprintf(x->problem, sizeof x->problem, "%s cannot start: %s", f->name,
+                     x->results[0].text);
+            x->code = muster_report_graver(x->code, x->results[0].code);
+            break;
+        }
         x->baselines[i].observed = x->told[0].observed;
         x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
         if (x->baselines[i].failed && f->real_programs && end == MUSTER_JOBS_DONE)
@@ -355,7 +365,7 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     x->started = muster_runner_now();
     muster_fuzz_open_inputs(x);
     enum muster_jobs_end end = run_baselines(x);
-    const bool has_snapshots = muster_fuzz_open_snapshots(x);
+    const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x);
     if (end == MUSTER_JOBS_DONE)
         end = run_files(x, paths, count);
     x->runs = x->events = x->simulated = 0;

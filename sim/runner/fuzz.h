@@ -25,7 +25,6 @@
 #define MUSTER_FUZZ_CORPUS_MAX   4096 /* plans kept in memory */
 #define MUSTER_FUZZ_FINDINGS_MAX 512
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
-#define MUSTER_FUZZ_JUDGED_MAX   512  /* named properties in all scenarios together */
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
 
 struct muster_fuzz_request {
@@ -44,21 +43,13 @@ struct muster_fuzz_request {
     bool unguided;       /* random inputs only: no baseline, patterns or mutation */
 };
 
-/* A number for a property, made from its name. Pointers do not work here, because every load of a
- * scenario creates the properties of scripts anew. */
-static inline uint32_t muster_fuzz_property_key(const struct muster_property *p)
-{
-    return muster_crc32c(0, p->name, strlen(p->name));
-}
-
 /* Data that a run reports besides its result, in memory that worker and parent share. */
 struct muster_fuzz_told {
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
     char signature[MUSTER_SIGNATURE_SIZE];       /* of a failure; empty: the worker has died */
     bool exercised;                              /* see muster_exercised_any */
-    uint32_t judged_count; /* properties that the scenario names and the run has checked */
-    uint32_t judged[MUSTER_JUDGED_MAX]; /* by muster_fuzz_property_key */
+    bool judged[MUSTER_JUDGED_MAX];              /* by property of the frame's scenario */
     muster_fault_set tried;                     /* see muster_coverage_tried */
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     /* Only if the frame adapts: */
@@ -146,8 +137,7 @@ struct muster_fuzz {
     uint64_t runs, events, failed, invalid;
     uint64_t left_out;                       /* number of files that could not be used … */
     char left_out_first[512];                /* … and a message about the first */
-    uint32_t judged[MUSTER_FUZZ_JUDGED_MAX]; /* checked by any run, as above */
-    uint32_t judged_count;
+    char problem[768]; /* why the campaign fails, other than by a finding; else empty */
     struct muster_mistakes mistakes;
     uint64_t others; /* files with other clusters that passed */
     muster_dur simulated;
@@ -161,8 +151,6 @@ struct muster_fuzz {
 /* Run a campaign: first the files in `paths`, then new inputs. The caller has set the first
  * group of fields and zeroed the rest. The results are in *x; nothing needs to be freed. */
 enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count);
-/* Count a property as checked, by its key. False if it was already. */
-bool muster_fuzz_add_judged(struct muster_fuzz *x, uint32_t property);
 
 /* fuzz_inputs.c: allocate and free what a campaign learns. */
 void muster_fuzz_open_inputs(struct muster_fuzz *x);

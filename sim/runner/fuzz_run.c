@@ -4,6 +4,7 @@
 #include "sim/runner/snapshots.h"
 #include "sim/world/exercised.h"
 #include "sim/world/goals.h"
+#include "sim/world/must_reach.h"
 
 #include <assert.h>
 #include <string.h>
@@ -99,14 +100,18 @@ static bool open_worker(void *cookie)
     return muster_runner_open(&x->runner);
 }
 
-static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *s,
-                          const struct muster_verdict *v)
+/* Each load of a scenario creates the properties of its script again, so names must match them. */
+static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *of_frame,
+                          const struct muster_scenario *s, const struct muster_verdict *v)
 {
     told->exercised = muster_exercised_any(v->judged, s);
-    for (uint32_t i = 0; i < s->property_count; i++)
-        if (s->properties[i].named && muster_exercised_has(v->judged, i))
-            told->judged[told->judged_count++] =
-                muster_fuzz_property_key(s->properties[i].property);
+    for (uint32_t i = 0; of_frame && i < of_frame->property_count; i++) {
+        const struct muster_property *p = of_frame->properties[i].property;
+        const uint32_t own = i < s->property_count && s->properties[i].property == p
+                                 ? i
+                                 : muster_scenario_property_index(s, p->name);
+        told->judged[i] = own < s->property_count && muster_exercised_has(v->judged, own);
+    }
 }
 
 static bool is_checked(const struct muster_fuzz *x, uint32_t input)
@@ -116,7 +121,8 @@ static bool is_checked(const struct muster_fuzz *x, uint32_t input)
 
 static void clear_told(struct muster_fuzz_told *told)
 {
-    told->fresh_count = told->judged_count = 0;
+    told->fresh_count = 0;
+    memset(told->judged, 0, sizeof told->judged);
     told->signature[0] = 0;
     told->tried = 0;
 }
@@ -149,7 +155,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     muster_run_result_set(result, &v);
     if (x->learns)
         return false;
-    report_judged(told, s, &v);
+    report_judged(told, x->frames[x->frame_of[input]].scenario, s, &v);
     if (x->runner.goals)
         muster_goals_add(x->runner.goals, arena);
     if (watch.world)

@@ -219,7 +219,7 @@ class Patterns(VerdictCase):
         self.assertNotIn("never matched", self.play(2))
 
     def test_fuzz_says_at_once_that_the_baseline_fails(self):
-        self.write("exit 1")
+        self.write("sleep 1; exit 1")
         self.assertRegex(self.muster(1, "fuzz", "x.yaml", "--runs", 1, "--shrink-time", 0),
                          "^muster: x fails without added faults")
 

@@ -109,13 +109,15 @@ static bool is_pattern(const struct muster_goal *g)
     return strstr(g->text, SERVICE_UNMATCHED) != NULL;
 }
 
-void muster_goals_print(const struct muster_goals *all)
+void muster_goals_list(const struct muster_goals *all, struct muster_warnings *to)
 {
-    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));)
-        muster_options_say(is_pattern(g) ? "warning: " UNMATCHED : "warning: " MISSED_GOAL,
-                           g->text);
+    char text[256];
+    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
+        snprintf(text, sizeof text, is_pattern(g) ? UNMATCHED : MISSED_GOAL, g->text);
+        muster_warnings_put(to, (struct muster_mark){0}, text, NULL);
+    }
     if (all->overflowed)
-        muster_options_say("warning: " MANY_GOALS);
+        muster_warnings_put(to, (struct muster_mark){0}, MANY_GOALS, NULL);
 }
 
 /* A failure may be why a goal was missed, but a pattern that never matched may be its cause. */

@@ -28,8 +28,9 @@ void muster_deeds_close(struct muster_deeds *x);
 struct muster_mistakes *muster_mistakes_keep(const struct muster_mistakes *made);
 /* Print the mistakes of a campaign or a search as warnings, on standard error. */
 void muster_mistakes_print(const struct muster_mistakes *all);
-/* The same for the goals that no run has reached. */
-void muster_goals_print(const struct muster_goals *all);
+/* Add a warning for each goal that no run has reached. */
+struct muster_warnings;
+void muster_goals_list(const struct muster_goals *all, struct muster_warnings *to);
 
 /* Hand the warnings of a scenario to its report, with the mistakes of its members. If all its runs
  * have passed, entries without effect are among them, unless they are optional or have a warning

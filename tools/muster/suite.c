@@ -168,7 +168,8 @@ static struct muster_scenario *load_changed(const struct muster_suite_item *item
         if (!muster_source_open(sources, path, d, (struct muster_mark){0}) ||
             !muster_scenario_change_config(item->change, sources, d))
             return NULL;
-    if (!muster_time_option_add(request->time, path, sources, d))
+    if (!muster_time_option_add(request->time, path, sources, d) ||
+        !muster_time_option_add(request->search, path, sources, d))
         return NULL;
     struct muster_scenario *s = muster_scenario_load(path, sources, request->registry, d);
     if (s && request->runs_own_seeds && item->seed_count == 0 &&

@@ -60,6 +60,7 @@ struct muster_suite_request {
     const char *const *changes;
     const char *process; /* script to run instead of each scenario's process; may be null */
     const char *time;    /* see time_option.h; may be null */
+    const char *search;  /* see search_keys.h; may be null */
     const struct muster_suite_item *items; /* load these, not the paths; null: the paths */
     size_t item_count;
 };

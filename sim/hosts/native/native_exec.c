@@ -131,7 +131,7 @@ void native_exec_ended(struct native_node *n, int program, int status)
     struct native_command *c = find(n, program);
     if (c && status == SERVICE_NOT_EXECUTED && !c->entry->exec.may_fail) {
         struct muster_world *w = n->run->world;
-        w->verdict.cannot_start |= !n->run->saw_fault;
+        w->verdict.cannot_start = true;
         service_not_executed(w, n->index,
                              final_check_is(w, c->entry) ? "finally" : "commands_succeed");
     }

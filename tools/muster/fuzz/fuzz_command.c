@@ -5,9 +5,10 @@
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
 #include "sim/runner/outside_state.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
+#include "sim/world/goals.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/found_warnings.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/search_progress.h"
 
@@ -113,37 +114,6 @@ static void print_known(const struct muster_fuzz *x)
     }
 }
 
-/* Print the properties that a scenario names and no run has checked: they could not fail. */
-static void print_unjudged(struct muster_fuzz_command *c)
-{
-    for (uint32_t i = 0; i < c->suite.count; i++) {
-        const struct muster_scenario *s = c->suite.at[i].scenario;
-        for (uint32_t k = 0; s && !s->expect_failure && k < s->property_count; k++) {
-            const struct muster_property *p = s->properties[k].property;
-            const uint32_t key = muster_fuzz_property_key(p);
-            if (s->properties[k].named && muster_fuzz_add_judged(&c->campaign, key)) /* only once */
-                printf("%s was never exercised\n", p->name);
-        }
-    }
-}
-
-/* A campaign does not pass if the runs of one of its scenarios could not have failed. */
-static void check_exercised(struct muster_fuzz_command *c)
-{
-    struct muster_fuzz *x = &c->campaign;
-    if (x->invalid >= x->runs)
-        x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
-    for (uint32_t i = 0; c->suite.count > 0 && i < x->frame_count; i++) {
-        if (x->turns[i].runs == 0) {
-            printf("%s got no run; raise '--runs' or '--time'\n", x->frames[i].name);
-        } else if (!x->turns[i].exercised) {
-            printf("FAILED  %s%s: no run checked a property under `always` or `eventually`\n",
-                   x->frames[i].name, muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
-            x->code = muster_report_graver(x->code, MUSTER_REPORT_UNMET);
-        }
-    }
-}
-
 static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end end)
 {
     struct muster_fuzz *x = &c->campaign;
@@ -152,20 +122,21 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     muster_report_duration(took, wall, sizeof wall);
     muster_report_duration(x->simulated, simulated, sizeof simulated);
     muster_search_progress_clear();
-    muster_mistakes_print(&x->mistakes);
-    if (x->runner.goals && !(x->request.stops_at_first && x->failed > 0))
-        muster_goals_print(x->runner.goals);
+    if (x->problem[0]) {
+        muster_inert_printf(stdout, "FAILED  %s\nnothing was fuzzed; `muster run` shows more\n",
+                            x->problem);
+        return;
+    }
+    muster_fuzz_judge(c, end == MUSTER_JOBS_DONE);
     print_findings(x);
     if (!c->quiet)
         print_known(x);
-    if (x->runs > 0 && !(x->request.stops_at_first && x->failed > 0))
-        print_unjudged(c);
-    if (x->runs > 0 && x->failed == 0 && end == MUSTER_JOBS_DONE)
-        check_exercised(c);
     if (x->runs > 0 && !c->quiet)
         muster_fuzz_print_excluded(c);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
         return;
+    if (!c->quiet && !(x->request.stops_at_first && x->failed > 0))
+        muster_fuzz_print_checks(c);
     if (x->failed == 0)
         muster_fuzz_print_untried(c);
     printf("%s%" PRIu64 " %s, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64 " failed in %u %s\n",
@@ -247,22 +218,26 @@ static int load_known(struct muster_fuzz_command *c)
 
 /* Findings may not be repeatable with such state, so say it before the work. One scenario is
  * enough: a program wraps one library. */
-static void look_for_outside_state(const struct muster_fuzz_command *c)
+static void look_for_outside_state(struct muster_fuzz_command *c)
 {
     struct muster_outside_state found;
     if (c->suite.count == 0)
         return;
     muster_outside_state_find(c->suite.at[0].scenario, &found);
     if (found.statics[0])
-        muster_options_say("warning: %s", found.statics);
+        muster_fuzz_warn(c, "%s", found.statics);
     if (found.heap[0])
-        muster_options_say("warning: %s", found.heap);
+        muster_fuzz_warn(c, "%s", found.heap);
 }
 
 static int prepare(struct muster_fuzz_command *c)
 {
     struct muster_fuzz *x = &c->campaign;
-    const struct muster_suite_request request = {.registry = x->registry, .time = c->time};
+    const struct muster_suite_request request = {.registry = x->registry,
+                                                 .lint = true,
+                                                 .hushed = c->quiet && !c->strict,
+                                                 .time = c->time,
+                                                 .search = muster_search_option(c->strict)};
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
     c->campaign.runner.goals = muster_subprocess_share(sizeof(struct muster_goals));
@@ -317,6 +292,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = run_and_report(c);
     muster_subprocess_unshare(c->campaign.runner.goals, sizeof(struct muster_goals));
+    muster_warnings_free(&c->warnings);
     muster_fuzz_free_frames(c);
     muster_paths_free(&c->merge);
     muster_suite_free(&c->suite);

@@ -19,7 +19,8 @@ struct muster_fuzz_command {
     const char *stock;         /* names of stock configs, with commas; null: all */
     const char *time;          /* see time_option.h; may be null */
     uint32_t nodes;
-    bool quiet, lists_left_out;
+    bool quiet, lists_left_out, strict;
+    struct muster_warnings warnings;
     struct muster_left_out excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
     struct muster_plan *bases;       /* of each frame */
     struct muster_scenario **loaded; /* the stock configs that frames use; ends with null */
@@ -34,6 +35,15 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
 int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code);
 /* The path of the trace beside a finding, which must have a file. */
 void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, size_t size);
+
+/* fuzz_checks.c: print a warning, and keep it for the reports. */
+void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* After the campaign: add its warnings, and fail it if it has checked too little, or by --strict. */
+void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
+void muster_fuzz_print_checks(const struct muster_fuzz_command *c);
+/* The same and the warnings, as further members of an open JSON object. */
+void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c);
 
 /* fuzz_untried.c: for each scenario, print the faults that never had an effect and the events that
  * never happened. */

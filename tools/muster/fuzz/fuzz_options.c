@@ -33,6 +33,7 @@ enum {
     OPT_HTML,
     OPT_COVERAGE,
     OPT_LEFT_OUT,
+    OPT_STRICT,
     OPT_QUIET,
     OPT_REAL,
 };
@@ -69,6 +70,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_HTML] = {"--html", "FILE", "write an HTML report with the trace of each finding"},
     [OPT_COVERAGE] = {"--coverage", "FILE", "add the coverage reached to this file"},
     [OPT_LEFT_OUT] = {"--left-out", NULL, "list the faults that each scenario never gets, and why"},
+    [OPT_STRICT] = {"--strict", NULL, "fail on warnings; a run that has one is a finding"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     {NULL, NULL, NULL},
@@ -153,6 +155,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         c->time = MUSTER_TIME_DAEMONS;
     r->unguided |= i == OPT_UNGUIDED;
     c->lists_left_out |= i == OPT_LEFT_OUT;
+    c->strict |= i == OPT_STRICT;
     c->quiet |= i == OPT_QUIET;
     r->stops_at_first |= i == OPT_FIRST;
     return 0;

@@ -80,8 +80,9 @@ static void put_finding(FILE *out, const struct muster_fuzz *x, const struct mus
     muster_failure_free(failure);
 }
 
-static int write_json(const struct muster_fuzz *x, const char *path, int code)
+static int write_json(const struct muster_fuzz_command *c, const char *path, int code)
 {
+    const struct muster_fuzz *x = &c->campaign;
     FILE *out = muster_output_open(path);
     if (!out)
         return MUSTER_EXIT_IO;
@@ -105,7 +106,10 @@ static int write_json(const struct muster_fuzz *x, const char *path, int code)
         put_text(out, "path", x->known[i].path);
         fputc('}', out);
     }
-    fputs("]}\n", out);
+    fputc(']', out);
+    muster_fuzz_write_checks(out, c);
+    put_text(out, "problem", x->problem);
+    fputs("}\n", out);
     return muster_output_close(out, path);
 }
 
@@ -136,14 +140,14 @@ static void add_row(struct rows *rows, const char *name, const char *what, const
 }
 
 /* The exit code also depends on things that are no findings, and a report must not pass then. */
-static void add_error(struct rows *rows, int code)
+static void add_error(struct rows *rows, int code, const char *problem)
 {
     rows->at[rows->count++] = (struct muster_report_scenario){
         .name = "campaign",
         .path = "",
         .broken = code == MUSTER_EXIT_IO ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID,
         .problem = code == MUSTER_EXIT_INTERRUPTED ? "the campaign was interrupted"
-                   : code == MUSTER_REPORT_UNMET   ? "the runs of a scenario exercised no property"
+                   : problem[0]                    ? problem
                                                    : "the campaign had an error; see its output"};
 }
 
@@ -173,7 +177,7 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
         add_row(rows, x->frames[i].name, "fuzzing", "", t->runs, run);
     }
     if (code != explained)
-        add_error(rows, code);
+        add_error(rows, code, x->problem);
 }
 
 static int write_junit(const struct muster_report_suite *suite, const char *path)
@@ -220,8 +224,10 @@ int muster_fuzz_write_reports(const struct muster_fuzz_command *c, int code)
     const char *json = c->report[MUSTER_FUZZ_JSON], *junit = c->report[MUSTER_FUZZ_JUNIT],
                *html = c->report[MUSTER_FUZZ_HTML];
     struct rows rows = {0};
-    int error = json ? write_json(x, json, code) : 0;
+    int error = json ? write_json(c, json, code) : 0;
     make_rows(x, code, &rows);
+    rows.at[0].warnings = c->warnings.at;
+    rows.at[0].warning_count = c->warnings.count;
     const struct muster_report_suite suite = {
         .scenarios = rows.at, .count = rows.count, .wall = muster_runner_now() - x->started};
     if (junit)
