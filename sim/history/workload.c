@@ -199,6 +199,7 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         c->first_ok = c->first_ok ? c->first_ok : w->now;
         c->last_ok = w->now;
     }
+    c->is_answered = op->final && muster_op_is_answered(op);
     if (ok && op->final) {
         if (c->finals_done++ == 0)
             c->finals_began = op->began;
@@ -261,14 +262,16 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
         struct history_client *c = &w->recorder->client[i];
         if (!has_final_work(w, i) && c->finals_began < muster_world_calm_since(w)) {
             c->finals_done = 0;
+            c->is_answered = false;
             wake_at(w, i, w->now + 1);
         }
     }
-    if (!workload_lacks_final_reads(w) && !do_all_serve(w, readers))
-        return;
+    const bool must_succeed = workload_lacks_final_reads(w) || do_all_serve(w, readers);
+    const bool must_answer = muster_model_has_rule(load->model.kind, MUSTER_RULE_NO_LOST);
     for (uint32_t i = 0; i < readers; i += load->concurrency) {
         const struct history_client *c = &w->recorder->client[i];
-        if (has_final_work(w, i) && !layers_value(w->process[c->node].layers, NODE_DOWN, false))
+        if (has_final_work(w, i) && (must_succeed || (must_answer && !c->is_answered)) &&
+            !layers_value(w->process[c->node].layers, NODE_DOWN, false))
             recovery_report(status, RECOVERY_STUCK, "the final read of %s still fails%s%s",
                             w->process[c->node].name, c->final_error ? ": " : "",
                             c->final_error ? c->final_error : "");
