@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # For Fedora. docs/installation.md says how the archive is made.
 Name:           muster
-Version:        0.4.0
+Version:        0.5.0
 Release:        1%{?dist}
 Summary:        Simulator that tests software which must have one leader
 License:        Apache-2.0
@@ -104,7 +104,7 @@ getent passwd muster >/dev/null ||
 
 %files libs
 %license LICENSE
-%{_libdir}/libmuster.so.0.4*
+%{_libdir}/libmuster.so.0.5*
 
 %files devel
 %{_includedir}/muster
@@ -114,6 +114,9 @@ getent passwd muster >/dev/null ||
 %{_libdir}/pkgconfig/muster.pc
 
 %changelog
+* Tue Dec 29 2026 muster maintainers <maintainers@muster.invalid> - 0.5.0-1
+- See CHANGELOG.md for what has changed.
+
 * Mon Dec 28 2026 muster maintainers <maintainers@muster.invalid> - 0.4.0-1
 - See CHANGELOG.md for what has changed.
 
