@@ -75,8 +75,8 @@ if with_live
   subdir('live')
 else
   live_dep = dependency('', required: false)
-  uv_dep = (standalone and get_option('live').auto() ?
-    dependency('libuv', version: '>=1.41', required: false) : live_dep)
+  # `muster` needs libuv for unmodified programs, with or without the daemon.
+  uv_dep = dependency('libuv', version: '>=1.41', required: false)
 endif
 subdir('sim/supervisor')
 subdir('sim/redis/server')
