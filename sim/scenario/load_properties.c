@@ -16,12 +16,14 @@ static const struct muster_property *const *own_properties(const struct loader *
     return host->properties ? host->properties(l->s) : NULL;
 }
 
+/* A user's properties follow the built-in ones, and take their names. */
 static const struct muster_property *find_in(const struct muster_property *const *p,
                                              const char *name)
 {
-    while (p && *p && strcmp((*p)->name, name) != 0)
-        p++;
-    return p ? *p : NULL;
+    const struct muster_property *last = NULL;
+    for (; p && *p; p++)
+        last = strcmp((*p)->name, name) == 0 ? *p : last;
+    return last;
 }
 
 static const struct muster_property *find_property(const struct loader *l, const char *name)

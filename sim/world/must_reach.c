@@ -19,10 +19,10 @@ bool muster_entry_took_effect(const struct muster_scenario *s, uint32_t entry, u
 
 uint32_t muster_scenario_property_index(const struct muster_scenario *s, const char *name)
 {
-    uint32_t i = 0;
-    while (i < s->property_count && strcmp(s->properties[i].property->name, name) != 0)
-        i++;
-    return i;
+    for (uint32_t i = s->property_count; i-- > 0;) /* a user's comes after a built-in namesake */
+        if (strcmp(s->properties[i].property->name, name) == 0)
+            return i;
+    return s->property_count;
 }
 
 /* The entry's own field does not tell, because `lenient` sets it, too. */
