@@ -31,6 +31,17 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
                  process->name);
 }
 
+/* Groups name their own programs, so they need no `config`. */
+static const struct muster_doc *first_config(struct loader *l, const struct muster_doc *cluster)
+{
+    const struct muster_doc *config = muster_field_value(cluster, "config");
+    if (config || l->s->group_count == 0 || l->s->groups[0].first > 0)
+        return config;
+    struct muster_doc *empty = muster_memory_take(&l->memory, sizeof *empty);
+    *empty = (struct muster_doc){.kind = MUSTER_NODE_MAPPING, .mark = cluster->mark};
+    return empty;
+}
+
 /* What stands in `configs` is merged over the first one. */
 static void load_others(struct loader *l, const struct muster_doc *cluster,
                         const struct muster_doc *first, const struct muster_reading *reading)
@@ -70,7 +81,7 @@ static void name_group_configs(struct loader *l, const struct muster_doc *cluste
             COMPLAIN(l, one->key_mark, "more than %d names of configs; groups can share a name",
                      MUSTER_CONFIGS_MAX);
         else if (i == s->config_count)
-            load_one(l, cluster, muster_field_value(cluster, "config"), one->key);
+            load_one(l, cluster, first_config(l, cluster), one->key);
     }
 }
 
@@ -79,7 +90,7 @@ void load_configs(struct loader *l, const struct muster_doc *cluster)
     const struct muster_process *process = l->s->process;
     if (!process)
         return;
-    const struct muster_doc *config = muster_field_value(cluster, "config");
+    const struct muster_doc *config = first_config(l, cluster);
     const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
     const struct muster_system *system = muster_system_of(l->s);
     const struct muster_doc *run = muster_field_value(config, "run");

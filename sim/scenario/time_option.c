@@ -62,7 +62,8 @@ const struct muster_doc *muster_time_option_apply(const struct muster_doc *root,
     const struct muster_doc *config = muster_field_value(cluster, "config");
     if (!option)
         return root;
-    if (config && process && process->text && strcmp(process->text, "command") == 0) {
+    const bool has_programs = config || muster_field_value(cluster, "groups");
+    if (has_programs && process && process->text && strcmp(process->text, "command") == 0) {
         config = with(config, "time", muster_doc_scalar(strrchr(option, ' ') + 1, false, m), m);
         return with(root, "cluster", with(cluster, "config", config, m), m);
     }
