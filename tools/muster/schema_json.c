@@ -3,6 +3,8 @@
  * can make, such as names that exist, times in order and limits of the lease; `muster lint` makes
  * them. */
 #include "config/node/daemon_fields.h"
+#include "config/yaml/fields.h"
+#include "sim/hosts.h"
 #include "sim/verb.h"
 #include "tools/muster/schema.h"
 
@@ -137,6 +139,15 @@ static json_t *whole(const struct muster_field *f, const void *defaults)
                      one, "additionalProperties", 0);
 }
 
+/* Two rows of one form describe a collection whose elements can be of either kind. */
+static void add_alternative(json_t *schema, const struct muster_field *f)
+{
+    const char *part = f->form == MUSTER_FIELD_LIST ? "items" : "additionalProperties";
+    json_t *old = json_object_get(json_object_get(schema, "properties"), f->key);
+    json_object_set_new(
+        old, part, json_pack("{s:[O,o]}", "anyOf", json_object_get(old, part), value(f, NULL)));
+}
+
 /* Add a key to a mapping. If the mapping has the key already, both kinds of value are allowed. */
 static void add(json_t *schema, const struct muster_field *f, const void *defaults)
 {
@@ -167,8 +178,14 @@ static void add(json_t *schema, const struct muster_field *f, const void *defaul
 
 static void add_all(json_t *schema, const struct muster_field *fields, const void *defaults)
 {
-    for (const struct muster_field *f = fields; f && f->key; f++)
-        add(schema, f, defaults);
+    for (const struct muster_field *f = fields; f && f->key; f++) {
+        const bool repeats = f > fields && strcmp(f[-1].key, f->key) == 0 && f[-1].form == f->form;
+        if (repeats && !f->names &&
+            (f->form == MUSTER_FIELD_LIST || f->form == MUSTER_FIELD_BY_NAME))
+            add_alternative(schema, f);
+        else
+            add(schema, f, defaults);
+    }
 }
 
 static json_t *table(const struct muster_field *fields, const void *defaults)
@@ -193,7 +210,72 @@ static json_t *config(bool daemon)
     return schema;
 }
 
-/* The schema of a scenario. Only the config of muster's own process is described. */
+/* ---- scenarios: the keys of a config depend on `cluster.process` ---- */
+
+static json_t *with_property(const char *key, json_t *schema)
+{
+    return json_pack("{s:{s:o}}", "properties", key, schema);
+}
+
+static json_t *requiring(const char *key)
+{
+    return json_pack("{s:s,s:[s]}", "type", "object", "required", key);
+}
+
+static json_t *tables(const struct muster_field_tables *keys)
+{
+    json_t *schema = table(NULL, NULL);
+    for (const struct muster_field *const *fields = keys->at; *fields; fields++)
+        add_all(schema, *fields, NULL);
+    return schema;
+}
+
+/* The schema of a cluster whose configs have this definition. */
+static json_t *configured_by(const char *name)
+{
+    json_t *reference = json_pack("{s:s+}", "$ref", "#/definitions/", name);
+    return json_pack("{s:{s:O,s:{s:o}}}", "properties", "config", reference, "configs",
+                     "additionalProperties", reference);
+}
+
+/* Matches the clusters of a host. An included file may name the process; then the host is known by
+ * any key that musterd's config, `usual`, does not have. */
+static json_t *selects(const struct muster_host *host, const json_t *usual)
+{
+    json_t *keys = json_array(), *by_key = requiring("config");
+    for (const struct muster_field *const *fields = host->config_keys->at; *fields; fields++)
+        for (const struct muster_field *f = *fields; f->key; f++)
+            if (!json_object_get(json_object_get(usual, "properties"), f->key))
+                json_array_append_new(keys, requiring(f->key));
+    json_object_set_new(by_key, "properties", json_pack("{s:{s:o}}", "config", "anyOf", keys));
+    json_t *signs = json_pack("[o,o]", requiring("process"), by_key);
+    if (host->group_keys)
+        json_array_append_new(signs, requiring("groups"));
+    json_t *name = host->script_suffix
+                       ? json_sprintf("^%s$|\\%s$", host->process->name, host->script_suffix)
+                       : json_sprintf("^%s$", host->process->name);
+    json_t *schema = with_property("process", json_pack("{s:o}", "pattern", name));
+    json_object_set_new(schema, "anyOf", signs);
+    return schema;
+}
+
+/* Add a host's keys to `cluster`, and return the condition under which they apply. */
+static json_t *add_host(json_t *cluster, json_t *definitions, const struct muster_host *host)
+{
+    json_t *keys = tables(host->config_keys), *then = configured_by(host->process->name);
+    json_t *condition = selects(host, json_object_get(definitions, "config"));
+    if (host->script_suffix) /* a script has keys of its own */
+        json_object_set_new(keys, "additionalProperties", any_text(NULL));
+    json_object_set_new(definitions, host->process->name, keys);
+    if (host->group_keys)
+        json_object_set_new(json_object_get(then, "properties"), "groups",
+                            json_pack("{s:o}", "additionalProperties", tables(host->group_keys)));
+    json_array_append_new(json_object_get(cluster, "allOf"),
+                          json_pack("{s:O,s:o}", "if", condition, "then", then));
+    return condition;
+}
+
+/* The config of a state machine in C is not described. */
 static json_t *scenario(void)
 {
     json_t *schema = table(muster_scenario_fields, NULL);
@@ -201,13 +283,16 @@ static json_t *scenario(void)
     json_object_set_new(json_object_get(json_object_get(schema, "properties"), "clocks"),
                         "properties",
                         json_pack("{s:{s:[s,s,s]}}", "date", "type", "string", "object", "null"));
-    json_object_set_new(schema, "definitions", json_pack("{s:o}", "config", config(false)));
-    json_object_set_new(cluster, "if",
-                        json_pack("{s:{s:{s:s}}}", "properties", "process", "const", "muster"));
-    json_object_set_new(cluster, "then",
-                        json_pack("{s:{s:{s:s},s:{s:{s:s}}}}", "properties", "config", "$ref",
-                                  "#/definitions/config", "configs", "additionalProperties", "$ref",
-                                  "#/definitions/config"));
+    json_t *definitions = json_pack("{s:o}", "config", config(false)), *others = json_array();
+    json_object_set_new(schema, "definitions", definitions);
+    json_object_set_new(cluster, "allOf", json_array());
+    for (const struct muster_host *const *host = muster_hosts; *host; host++)
+        if ((*host)->config_keys)
+            json_array_append_new(others, add_host(cluster, definitions, *host));
+    json_t *is_musterd = with_property("process", json_pack("{s:s}", "const", "muster"));
+    json_object_set_new(is_musterd, "not", json_pack("{s:o}", "anyOf", others));
+    json_object_set_new(cluster, "if", is_musterd);
+    json_object_set_new(cluster, "then", configured_by("config"));
     return schema;
 }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints tables of keys as a Markdown page: one table for each mapping, in the order in which they
  * refer to one another. */
+#include "config/yaml/fields.h"
+#include "sim/hosts.h"
 #include "sim/scenario/fault_keys.h"
 #include "sim/verb.h"
 #include "tools/muster/schema.h"
@@ -127,15 +129,60 @@ static void print_verbs(struct page *p)
     }
 }
 
-static void print_table(struct page *p, const char *title, const struct muster_field *fields,
-                        const void *defaults)
+/* Returns false if the table has been printed. */
+static bool begin_table(struct page *p, const struct muster_field *fields)
 {
     for (uint32_t i = 0; i < p->count; i++) {
         if (p->done[i] == fields)
-            return;
+            return false;
     }
     assert(p->count < TABLES_MAX);
     p->done[p->count++] = fields;
+    return true;
+}
+
+static bool has_table(const struct muster_field_tables *keys, const struct muster_field *fields)
+{
+    for (size_t i = 0; keys && keys->at[i]; i++)
+        if (keys->at[i] == fields)
+            return true;
+    return false;
+}
+
+static void print_host_tables(struct page *p, const struct muster_host *host,
+                              const struct muster_field_tables *keys)
+{
+    for (const struct muster_field *const *fields = keys->at; *fields; fields++) {
+        if (!begin_table(p, *fields))
+            continue;
+        const char *path = keys == host->config_keys ? "cluster.config" : "cluster.groups";
+        const bool is_shared = keys == host->config_keys && has_table(host->group_keys, *fields);
+        fprintf(p->out, "\n## `%s`%s with `process: %s`\n", path, is_shared ? " and groups" : "",
+                host->process->name);
+        if (host->script_suffix)
+            fputs("\nAny other key is passed to the script.\n", p->out);
+        print_head(p->out);
+        for (const struct muster_field *f = *fields; f->key; f++)
+            print_row(p->out, "", f, NULL);
+        print_mappings(p, path, *fields, NULL);
+    }
+}
+
+static void print_hosts(struct page *p)
+{
+    for (const struct muster_host *const *host = muster_hosts; *host; host++) {
+        if ((*host)->config_keys)
+            print_host_tables(p, *host, (*host)->config_keys);
+        if ((*host)->group_keys)
+            print_host_tables(p, *host, (*host)->group_keys);
+    }
+}
+
+static void print_table(struct page *p, const char *title, const struct muster_field *fields,
+                        const void *defaults)
+{
+    if (!begin_table(p, fields))
+        return;
     fprintf(p->out, "\n## `%s`\n", title);
     print_head(p->out);
     for (const struct muster_field *f = fields; f->key; f++)
@@ -143,6 +190,8 @@ static void print_table(struct page *p, const char *title, const struct muster_f
     if (fields == muster_entry_fields)
         print_verbs(p);
     print_mappings(p, title, fields, defaults);
+    if (strcmp(title, "cluster") == 0)
+        print_hosts(p);
 }
 
 static void print_intro(FILE *out, const char *title, const char *kind, const char *explained)

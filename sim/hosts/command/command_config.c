@@ -33,14 +33,14 @@ static const int signal_numbers[] = {STOP_SIGNALS(X)};
 #undef X
 
 static const struct muster_field leads_fields[] = {
-    FIELD("output", TEXT, "a line with this pattern says that it leads"),
-    FIELD("until", TEXT, "a line with this pattern says that it leads no more"),
-    FIELD("url", TEXT, "it leads while this path at its PORT answers with `status`"),
-    FIELD("status", NUMBER, "of that answer", INTO(muster_service_config, leads.status),
+    FIELD("output", TEXT, "pattern of the line that a node prints when it becomes leader"),
+    FIELD("until", TEXT, "pattern of the line that it prints when it steps down"),
+    FIELD("url", TEXT, "the node leads while this path at its PORT answers with `status`"),
+    FIELD("status", NUMBER, "the HTTP status for `url`", INTO(muster_service_config, leads.status),
           .usual = 200, .least = 100, .most = 599),
-    FIELD("key", TEXT, "it leads while it owns this key of Redis"),
+    FIELD("key", TEXT, "the node leads while it owns this Redis key"),
     FIELD("term", NUMBER, "the capture group of `output` that holds the term",
-          INTO(muster_service_config, leads.term), .least = 1, .most = TEXT_MAX),
+          INTO(muster_service_config, leads.term), .least = 1, .most = TEXT_MAX, .otherwise = ""),
     FIELD("grace", TIME, "`no_stale_holder` allows this long after a pause",
           INTO(muster_service_config, leads.grace), .usual = MUSTER_SECOND, .least = 1,
           .most = WAIT_MAX),
@@ -48,27 +48,34 @@ static const struct muster_field leads_fields[] = {
 };
 
 static const struct muster_field acts_fields[] = {
-    FIELD("output", TEXT, "a line with this pattern tells of a job; the first group is its name",
+    FIELD("output", TEXT, "pattern of the line that reports a job; the first group is its name",
           .required = true, .example = "'job (\\S+) done'"),
     {0},
 };
 
 static const struct muster_field ready_fields[] = {
-    FIELD("output", TEXT, "it is ready after a line with this pattern"),
-    FIELD("port", NUMBER, "it is ready when this port accepts a connection",
-          INTO(muster_service_config, ready.port), .least = 1, .most = UINT16_MAX),
-    FIELD("url", TEXT, "it is ready when this URL answers with a status from 200 to 399"),
-    FIELD("command", SCALAR, "it is ready when this exits with 0", .form = MUSTER_FIELD_LIST),
-    FIELD("exits", BOOLEAN, "it is ready when its program has exited with 0",
+    FIELD("output", TEXT, "ready after a line with this pattern"),
+    FIELD("port", NUMBER, "ready when this port accepts a connection",
+          INTO(muster_service_config, ready.port), .least = 1, .most = UINT16_MAX, .otherwise = ""),
+    FIELD("url", TEXT, "ready when this URL answers with a status from 200 to 399"),
+    FIELD("command", SCALAR, "ready when this command exits with 0", .form = MUSTER_FIELD_LIST),
+    FIELD("exits", BOOLEAN, "ready when the program has exited with 0",
           INTO(muster_service_config, ready.exits)),
-    FIELD("at_once", BOOLEAN, "it is ready when it starts, whatever its image says",
+    FIELD("at_once", BOOLEAN, "ready when it starts, whatever its image says",
           INTO(muster_service_config, ready.at_once)),
     FIELD("every", TIME, "the interval between probes", INTO(muster_service_config, ready.every),
-          .least = MUSTER_MILLISECOND, .most = WAIT_MAX),
-    FIELD("timeout", TIME, "of one probe", INTO(muster_service_config, ready.timeout),
-          .least = MUSTER_MILLISECOND, .most = WAIT_MAX),
+          .least = MUSTER_MILLISECOND, .most = WAIT_MAX, .otherwise = "50ms; `command`: 500ms"),
+    FIELD("timeout", TIME, "the time limit of a probe", INTO(muster_service_config, ready.timeout),
+          .least = MUSTER_MILLISECOND, .most = WAIT_MAX, .otherwise = "1s; `command`: 5s"),
     {0},
 };
+
+static const struct muster_field alias_fields[] = {
+    FIELD("all", TEXT, "a host name that resolves to all nodes", .required = true),
+    {0},
+};
+
+#define BY_VERSION(second, first) .otherwise = "`" second "`; version 1: `" first "`"
 
 /* Of `cluster.config` and of groups. */
 static const struct muster_field fields[] = {
@@ -85,60 +92,78 @@ static const struct muster_field fields[] = {
           INTO(muster_service_config, image.has_durable_start), .usual = 1),
     FIELD("setup", SCALAR, "a command that prepares an empty state directory",
           .form = MUSTER_FIELD_LIST),
-    FIELD("directory", TEXT, "the working directory, relative to this file"),
-    FIELD("root", TEXT, "the node's file system: `private`, `shared` or a directory"),
+    FIELD("directory", TEXT, "the working directory, relative to this file", .otherwise = "`.`"),
+    FIELD("root", TEXT, "the node's file system: `private`, `shared` or a directory",
+          BY_VERSION("private", "shared")),
     FIELD("mounts", MAPPING, "volumes and host files, by their path on the node",
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_service_mount_fields),
     FIELD("ready", MAPPING, "how a node shows that it is ready", .fields = ready_fields,
           WITHIN(muster_service_config), .example = "{port: 5432}"),
-    FIELD("protocol", WORD, "what it speaks on standard input and output",
+    FIELD("protocol", WORD, "the protocol on standard input and output",
           INTO(muster_service_config, protocol), .words = protocols),
     FIELD("after", TEXT, "the groups that must be ready first", .form = MUSTER_FIELD_LIST),
-    FIELD("aliases", ANY, "more host names: NAME for the first node, or {all: NAME} for all",
-          .form = MUSTER_FIELD_LIST, .example = "[db.example.com]"),
+    FIELD("aliases", TEXT, "more host names for the first node", .form = MUSTER_FIELD_LIST,
+          .example = "[db.example.com]"),
+    FIELD("aliases", MAPPING, "… or for all nodes", .form = MUSTER_FIELD_LIST,
+          .fields = alias_fields),
     FIELD("events", TEXT, "patterns, by the event that they emit", .form = MUSTER_FIELD_BY_NAME),
-    FIELD("env", SCALAR, "variables for it", .form = MUSTER_FIELD_BY_NAME),
-    FIELD("leads", MAPPING, "how a member shows that it leads", .fields = leads_fields,
+    FIELD("env", ANY, "environment variables: a value, or values by node name and `default`",
+          .form = MUSTER_FIELD_BY_NAME),
+    FIELD("leads", MAPPING, "how a node shows that it leads", .fields = leads_fields,
           WITHIN(muster_service_config), .example = "{output: became leader, until: lost}"),
-    FIELD("acts", MAPPING, "how a member shows that it has done a job", .fields = acts_fields,
+    FIELD("acts", MAPPING, "how a node shows that it has done a job", .fields = acts_fields,
           WITHIN(muster_service_config), .example = "{output: 'job (\\S+) done'}"),
-    FIELD("files", ANY, "templates, by the path that each is written to",
+    FIELD("files", TEXT, "template files, by the path that each is written to",
           .form = MUSTER_FIELD_BY_NAME, .example = "{/etc/app.conf: app.conf.in}"),
-    FIELD("port", SCALAR, "the value of PORT: a number, `auto` or `none`"),
-    FIELD("stop_signal", WORD, "what `stop` sends", INTO(muster_service_config, stop_signal),
-          .words = signal_names),
-    FIELD("stop_timeout", TIME, "from that signal to SIGKILL",
+    FIELD("files", MAPPING, "… or inline templates", .form = MUSTER_FIELD_BY_NAME,
+          .fields = muster_service_template_fields),
+    FIELD("port", TEXT, "the value of PORT: a number, `auto` or `none`",
+          .pattern = "[0-9]+|auto|none",
+          .otherwise = "`auto` if the config uses PORT; version 1: `auto`"),
+    FIELD("stop_signal", WORD, "the signal that `stop` sends",
+          INTO(muster_service_config, stop_signal), .words = signal_names),
+    FIELD("stop_timeout", TIME, "the time from that signal to SIGKILL",
           INTO(muster_service_config, stop_timeout), .usual = 10 * MUSTER_SECOND, .least = 1,
           .most = WAIT_MAX),
     FIELD("slow_stop", WORD, "whether that SIGKILL fails the run or causes a warning",
-          INTO(muster_service_config, allows_slow_stop), .words = slow_stops),
+          INTO(muster_service_config, allows_slow_stop), .words = slow_stops,
+          BY_VERSION("warn", "fail")),
     FIELD("child_crash", WORD, "whether a fatal signal of a child process causes a warning",
-          INTO(muster_service_config, warns_of_children), .words = child_crashes),
-    FIELD("restart_after", TIME, "a member that exits is started again so much later",
-          INTO(muster_service_config, restart_after), .most = WAIT_MAX),
+          INTO(muster_service_config, warns_of_children), .words = child_crashes,
+          BY_VERSION("warn", "ignore")),
+    FIELD("restart_after", TIME, "restart a program this long after it exits",
+          INTO(muster_service_config, restart_after), .most = WAIT_MAX,
+          .otherwise = "an exit fails the run"),
     {0},
 };
 
 static const struct muster_field cluster_fields[] = {
     FIELD("time", WORD, "the clock that programs run on", INTO(muster_service_config, timing),
-          .words = timings),
+          .words = timings, BY_VERSION("virtual", "real")),
     FIELD("resolver", WORD, "names resolve through /etc/hosts or a simulated DNS server",
-          INTO(muster_service_config, has_dns), .words = resolvers),
+          INTO(muster_service_config, has_dns), .words = resolvers, BY_VERSION("dns", "hosts")),
     FIELD("tcp", WORD, "`realistic` splits and coalesces writes, and has TIME_WAIT",
-          INTO(muster_service_config, realistic_tcp), .words = tcp_models),
+          INTO(muster_service_config, realistic_tcp), .words = tcp_models,
+          BY_VERSION("realistic", "ideal")),
     FIELD("check", SCALAR, "a program that checks the trace", .form = MUSTER_FIELD_LIST),
-    FIELD("redis", WORD, "muster's own Redis, or a redis-server",
+    FIELD("redis", WORD, "in real time: muster's own Redis, or a redis-server",
           INTO(muster_service_config, redis), .words = stores),
-    FIELD("speed", NUMBER, "time passes so many times faster", INTO(muster_service_config, speed),
-          .usual = 1, .least = 1, .most = SPEED_MAX),
+    FIELD("speed", NUMBER, "in real time: run clocks this many times faster",
+          INTO(muster_service_config, speed), .usual = 1, .least = 1, .most = SPEED_MAX),
     {0},
 };
 
 static const struct muster_field group_fields[] = {
-    FIELD("nodes", ANY, "their number or names"),
-    FIELD("configs", ANY, "named overrides of the group's keys, for `restart`"),
+    FIELD("nodes", NUMBER, "number of nodes, named GROUP1, GROUP2, …", .least = 1,
+          .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
+    FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
+    FIELD("configs", MAPPING, "named overrides of the group's keys, for `restart`",
+          .form = MUSTER_FIELD_BY_NAME, .fields = fields),
     {0},
 };
+
+const struct muster_field_tables muster_service_config_keys = {{fields, cluster_fields}};
+const struct muster_field_tables muster_service_group_keys = {{fields, group_fields}};
 
 int muster_service_stop_signal(const struct muster_service_config *c)
 {

@@ -18,7 +18,7 @@ struct embedding {
     size_t count;
 };
 
-static const struct muster_field text_fields[] = {
+const struct muster_field muster_service_template_fields[] = {
     FIELD("text", TEXT, "the template itself", .required = true),
     {0},
 };
@@ -54,7 +54,8 @@ static void embed_template(struct embedding *e, const struct muster_doc *name)
 static void check_inline_template(const struct muster_doc *value, struct muster_diagnostics *d)
 {
     const struct muster_doc *text = muster_field_value(value, "text");
-    if (muster_fields_read(text_fields, value, "a file name, or {text: …}", NULL, d) && text)
+    const char *what = "a file name, or {text: …}";
+    if (muster_fields_read(muster_service_template_fields, value, what, NULL, d) && text)
         (void)muster_doc_expect(text, MUSTER_NODE_SCALAR, "a string", d);
 }
 

@@ -100,6 +100,8 @@ enum muster_service_redis { MUSTER_SERVICE_FAKE_REDIS, MUSTER_SERVICE_REAL_REDIS
 
 extern const struct muster_process muster_process_command;
 extern const struct muster_host muster_host_command;
+extern const struct muster_field_tables muster_service_config_keys, muster_service_group_keys;
+extern const struct muster_field muster_service_template_fields[];
 /* The built-in properties of that process; ends with null. */
 extern const struct muster_property *const muster_service_properties[];
 /* The one among them that stands for the program in `check`. */

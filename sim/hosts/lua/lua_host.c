@@ -2,6 +2,8 @@
 /* The host of Lua scripts. */
 #include "sim/hosts/lua/script.h"
 
+#include "sim/hosts/lua/script_config.h"
+
 static bool runs(const struct muster_scenario *s)
 {
     return muster_process_is_script(s->process);
@@ -43,6 +45,7 @@ const struct muster_host muster_host_lua = {
     .capabilities = MUSTER_HOST_SIMULATED,
     .process = &muster_process_script,
     .script_suffix = ".lua",
+    .config_keys = &script_config_keys,
     .load = load,
     .lint = lint_script,
     .lint_override = warn_of_lost_unit,

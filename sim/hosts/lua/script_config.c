@@ -2,6 +2,7 @@
 /* `cluster.config` of a script: three keys are ours, all of it is the script's. */
 #include "sim/hosts/lua/script_config.h"
 
+#include "config/yaml/fields.h"
 #include "config/yaml/plain_scalar.h"
 
 #include <string.h>
@@ -10,6 +11,21 @@
 #define MEMORY_MOST  (64 * 1024 * 1024)
 #define STEPS_LEAST  10000
 #define STEPS_MOST   1000000000
+
+static const struct muster_field fields[] = {
+    FIELD("request_timeout", TIME, "the time limit of a Redis request",
+          INTO(muster_script_config, request_timeout), .usual = MUSTER_SECOND,
+          .least = MUSTER_MILLISECOND, .most = 3600 * MUSTER_SECOND),
+    FIELD("memory_kib", NUMBER, "Lua memory per node", INTO(muster_script_config, memory),
+          .usual = MUSTER_SCRIPT_MEMORY / 1024, .least = MEMORY_LEAST / 1024,
+          .most = MEMORY_MOST / 1024),
+    FIELD("lua_steps", NUMBER, "instructions that a script may execute without waiting",
+          INTO(muster_script_config, steps), .usual = MUSTER_SCRIPT_STEPS, .least = STEPS_LEAST,
+          .most = STEPS_MOST),
+    {0},
+};
+
+const struct muster_field_tables script_config_keys = {{fields}};
 
 /* A length, a whole number or a text; which of them is seen by how it is written. */
 static int take_value(struct muster_script_config *c, const struct muster_doc *node,
@@ -36,21 +52,12 @@ static int take_value(struct muster_script_config *c, const struct muster_doc *n
 int script_config_load(void *config, const struct muster_doc *mapping, struct muster_diagnostics *d)
 {
     struct muster_script_config *c = config;
-    uint64_t kib = MUSTER_SCRIPT_MEMORY / 1024;
-    int error = 0;
-    *c = (struct muster_script_config){.request_timeout = MUSTER_SECOND,
-                                       .steps = MUSTER_SCRIPT_STEPS};
-    const struct muster_doc *timeout = muster_doc_get(mapping, "request_timeout");
-    const struct muster_doc *memory = muster_doc_get(mapping, "memory_kib");
-    const struct muster_doc *steps = muster_doc_get(mapping, "lua_steps");
-    if (steps)
-        error |= muster_doc_integer(steps, STEPS_LEAST, STEPS_MOST, &c->steps, d);
-    if (timeout)
-        error |= muster_doc_duration(timeout, MUSTER_MILLISECOND, 3600 * MUSTER_SECOND, false,
-                                     &c->request_timeout, d);
-    if (memory)
-        error |= muster_doc_integer(memory, MEMORY_LEAST / 1024, MEMORY_MOST / 1024, &kib, d);
-    c->memory = kib * 1024;
+    const uint32_t errors = d->errors;
+    *c = (struct muster_script_config){0};
+    muster_fields_default(fields, c);
+    muster_fields_load(fields, mapping, c, d);
+    c->memory *= 1024; /* the key counts KiB */
+    int error = d->errors == errors ? 0 : MUSTER_E_INVALID;
     for (const struct muster_doc *n = mapping ? mapping->first : NULL; n && !error; n = n->next)
         error |= take_value(c, n, d);
     return error;

@@ -8,4 +8,6 @@
 int script_config_load(void *config, const struct muster_doc *mapping,
                        struct muster_diagnostics *d);
 
+extern const struct muster_field_tables script_config_keys;
+
 #endif

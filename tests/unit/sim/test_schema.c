@@ -189,8 +189,14 @@ static bool valid_keyword(struct check *c, const struct muster_doc *rule,
     if (strcmp(k, "$ref") == 0)
         return valid(c, muster_doc_get(muster_doc_get(c->root, "definitions"), rule->text + 14),
                      node);
-    if (strcmp(k, "allOf") == 0)
-        return valid(c, rule->first, node);
+    if (strcmp(k, "allOf") == 0) {
+        for (const struct muster_doc *one = rule->first; one; one = one->next)
+            if (!valid(c, one, node))
+                return false;
+        return true;
+    }
+    if (strcmp(k, "not") == 0)
+        return !valid(&(struct check){.root = c->root}, rule, node);
     if (strcmp(k, "anyOf") == 0)
         return any_of(c, rule, node);
     if (strcmp(k, "enum") == 0)
