@@ -221,7 +221,7 @@ static void print_one(const struct muster_diagnostic *one, FILE *out)
         fprintf(out, "%s:", one->place);
     bool placed = one->mark.source || one->place[0];
     muster_inert_printf(out, "%s%s: %s\n", placed ? " " : "", names[one->severity], one->text);
-    if (!one->mark.source || one->mark.line == 0)
+    if (!one->mark.source || one->mark.line == 0 || one->mark.source->is_secret)
         return;
     print_line(one->mark, out);
     if (one->severity != MUSTER_SEVERITY_NOTE)

@@ -31,7 +31,7 @@ static FILE *log_run(struct muster_arena *a, const struct muster_scenario *s, ui
     return log;
 }
 
-static void compare(FILE *const log[2], char text[CALLS_ROOM])
+static void compare(FILE *const log[2], bool hides_data, char text[CALLS_ROOM])
 {
     char *line[2] = {NULL, NULL};
     size_t room[2] = {0, 0};
@@ -44,6 +44,9 @@ static void compare(FILE *const log[2], char text[CALLS_ROOM])
             call[i] = has_line ? line[i] : NULL;
         }
     } while (call[0] && call[1] && strcmp(call[0], call[1]) == 0);
+    for (int i = 0; hides_data && i < 2; i++)
+        if (call[i])
+            line[i][strcspn(line[i], "\"")] = 0;
     if (call[0] || call[1])
         (void)snprintf(text, CALLS_ROOM,
                        "the first differing system call, in two more runs:\n  %.350s\n  %.350s\n",
@@ -79,7 +82,7 @@ void muster_find_differing_call(struct muster_arena *a, const struct muster_scen
     if (host->log_files)
         name_changed_files(log_run(a, s, seed, host->log_files), began, text);
     if (log[0] && log[1])
-        compare(log, text + strlen(text));
+        compare(log, s->redaction != NULL, text + strlen(text));
     for (int i = 0; i < 2; i++)
         if (log[i])
             (void)fclose(log[i]);

@@ -2,6 +2,7 @@
 /* Compares two runs record by record: see divergence.h. */
 #include "sim/runner/divergence.h"
 #include "sim/hosts.h"
+#include "sim/world/redaction.h"
 #include "trace/line.h"
 
 #include <stdio.h>
@@ -93,8 +94,13 @@ static void add_record(struct muster_text *t, const char *side, const struct mus
     const char *name = !r || r->process == MUSTER_NOBODY ? NULL
                        : r->process < s->members         ? s->names[r->process]
                                                          : "a twin";
-    const size_t length =
-        r ? muster_trace_line(line, sizeof line, r, name, s->process->note_names) : 0;
+    size_t length = 0;
+    if (r) {
+        struct muster_memory m = {0};
+        const struct muster_record shown = muster_redact_record(s->redaction, r, &m);
+        length = muster_trace_line(line, sizeof line, &shown, name, s->process->note_names);
+        muster_memory_free(&m);
+    }
     muster_text_add(t, side);
     muster_text_add(t, line);
     muster_text_add(t, length < sizeof line ? "\n" : "…\n");
@@ -133,7 +139,7 @@ static void write_difference(struct muster_run_log *log, const struct muster_sce
     struct muster_text t = muster_text_in(log->difference, sizeof log->difference);
     add_record(&t, "first:  ", s, first);
     add_record(&t, "second: ", s, second);
-    if (first && second && first->kind == second->kind)
+    if (first && second && first->kind == second->kind && !s->redaction)
         add_data(&t, first->data, second->data);
 }
 

@@ -51,3 +51,23 @@ void muster_doc_append_text(struct muster_doc *collection, const char *key, cons
 {
     muster_doc_append(collection, key, muster_doc_scalar(text, false, m), m);
 }
+
+bool muster_doc_runs_programs(const struct muster_doc *root)
+{
+    const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
+    return process && process->text && strcmp(process->text, "command") == 0;
+}
+
+const char *muster_text_joined(const char *a, const char *b, struct muster_memory *m)
+{
+    const size_t size = strlen(a) + strlen(b) + 1;
+    struct muster_text t = muster_text_in(muster_memory_take(m, size), size);
+    muster_text_add(&t, a);
+    muster_text_add(&t, b);
+    return t.at;
+}
+
+const char *muster_doc_path(const char *path, const char *key, struct muster_memory *m)
+{
+    return path[0] ? muster_text_joined(muster_text_joined(path, ".", m), key, m) : key;
+}

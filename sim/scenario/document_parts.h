@@ -24,4 +24,11 @@ const struct muster_doc *muster_doc_of_duration(muster_dur duration, struct must
 void muster_doc_append_text(struct muster_doc *collection, const char *key, const char *text,
                             struct muster_memory *m);
 
+/* Whether a scenario's document, which may be null, has `process: command`. */
+bool muster_doc_runs_programs(const struct muster_doc *root);
+
+const char *muster_text_joined(const char *a, const char *b, struct muster_memory *m);
+/* "PATH.KEY", or the key if the path is empty. */
+const char *muster_doc_path(const char *path, const char *key, struct muster_memory *m);
+
 #endif

@@ -9,6 +9,7 @@
 #include "sim/hosts.h"
 #include "sim/scenario/relocate.h"
 #include "sim/system.h"
+#include "sim/world/redaction.h"
 #include "trace/host_machine.h"
 
 #include <errno.h>
@@ -116,10 +117,24 @@ struct muster_trace_writer *muster_trace_rewrite(const struct muster_trace *t,
     return muster_trace_writer_start(output, &h);
 }
 
-void muster_trace_record(void *writer, const struct muster_world *w, const struct muster_record *r)
+void muster_trace_record_whole(void *writer, const struct muster_world *w,
+                               const struct muster_record *r)
 {
     const char *name = r->process == MUSTER_NOBODY ? NULL : muster_world_name(w, r->process);
     muster_trace_writer_append(writer, r, name);
+}
+
+void muster_trace_record(void *writer, const struct muster_world *w, const struct muster_record *r)
+{
+    const struct muster_redaction *redaction = w ? muster_world_scenario(w)->redaction : NULL;
+    if (!redaction) {
+        muster_trace_record_whole(writer, w, r);
+        return;
+    }
+    struct muster_memory m = {0};
+    const struct muster_record shown = muster_redact_record(redaction, r, &m);
+    muster_trace_record_whole(writer, w, &shown);
+    muster_memory_free(&m);
 }
 
 static const char *verdict_word(const struct muster_verdict *v)

@@ -48,6 +48,9 @@ struct muster_trace_writer *muster_trace_create_as(const char *path,
                                                    bool compact);
 /* Write a record. A muster_record_sink; its cookie is the writer. */
 void muster_trace_record(void *writer, const struct muster_world *w, const struct muster_record *r);
+/* The same without masking secrets, for a temporary trace that a verdict depends on. */
+void muster_trace_record_whole(void *writer, const struct muster_world *w,
+                               const struct muster_record *r);
 /* Write the last line, and close the file. Returns 0, or -errno if any byte could not be written.
  */
 int muster_trace_close(struct muster_trace_writer *t, const struct muster_verdict *verdict);

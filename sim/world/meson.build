@@ -33,6 +33,7 @@ sim_sources += files(
   'programs.c',
   'query.c',
   'queue.c',
+  'redaction.c',
   'run_limits.c',
   'selectors.c',
   'shared_start.c',

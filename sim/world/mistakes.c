@@ -2,6 +2,7 @@
 /* See mistakes.h. */
 #include "sim/world/mistakes.h"
 #include "core/flat.h"
+#include "sim/world/redaction.h"
 
 #include <stdio.h>
 #include <strings.h>
@@ -52,14 +53,17 @@ struct muster_mistake *mistake_add(struct muster_world *w, enum muster_mistake_k
 {
     struct muster_mistakes *all = &w->verdict.mistakes;
     struct muster_mistake *m = all->at;
-    while (m < all->at + all->count && (m->kind != kind || strcmp(m->text, text) != 0))
+    char shown[sizeof m->text];
+    snprintf(shown, sizeof shown, "%s", text);
+    muster_redact_text(w->scenario->redaction, shown);
+    while (m < all->at + all->count && (m->kind != kind || strcmp(m->text, shown) != 0))
         m++;
     if (m == all->at + MUSTER_MISTAKES_MAX)
         return NULL;
     if (m == all->at + all->count) {
         all->count++;
         m->kind = kind;
-        snprintf(m->text, sizeof m->text, "%s", text);
+        snprintf(m->text, sizeof m->text, "%s", shown);
         m->line = line;
     }
     m->count++;

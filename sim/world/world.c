@@ -8,6 +8,7 @@
 #include "sim/world/network.h"
 #include "sim/world/outside.h"
 #include "sim/world/overtime.h"
+#include "sim/world/redaction.h"
 #include "sim/world/run_limits.h"
 #include "sim/world/steering.h"
 #include "sim/world/store_client.h"
@@ -150,7 +151,9 @@ void world_fail(struct muster_world *w, enum muster_outcome_code code, const cha
     v->mark = mark;
     v->failed_at = w->now;
     v->failed_record = w->numbers;
-    if (snprintf(v->text, sizeof v->text, "%s", text) < (int)sizeof v->text - 1)
+    const int size = snprintf(v->text, sizeof v->text, "%s", text);
+    muster_redact_text(w->scenario->redaction, v->text);
+    if (size < (int)sizeof v->text - 1)
         return;
     size_t kept = sizeof v->text - sizeof "…"; /* mark the cut, between two characters */
     while (kept > 0 && (v->text[kept] & 0xc0) == 0x80)

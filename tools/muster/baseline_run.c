@@ -5,6 +5,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/watchdog.h"
+#include "sim/world/redaction.h"
 
 #include <stdlib.h>
 
@@ -13,8 +14,12 @@
 static void on_record(void *baseline, const struct muster_world *w, const struct muster_record *r)
 {
     const struct muster_scenario *s = muster_world_scenario(w);
-    if (r->kind == MUSTER_LOG_LINE)
-        (void)muster_wordings_add(baseline, muster_line_wording(r->data, s->names, s->members));
+    struct muster_memory m = {0};
+    if (r->kind != MUSTER_LOG_LINE)
+        return;
+    const struct muster_bytes line = muster_redact_record(s->redaction, r, &m).data; /* as traced */
+    (void)muster_wordings_add(baseline, muster_line_wording(line, s->names, s->members));
+    muster_memory_free(&m);
 }
 
 static _Noreturn void run_child(const struct muster_scenario *s, const struct muster_trace *t,

@@ -26,6 +26,8 @@ struct conductor {
     struct muster_arena arena;
     const struct muster_real_request *request;
     struct muster_trace_writer *trace;
+    struct muster_trace_writer *whole; /* for `check`, if `trace` has its secrets masked */
+    char whole_path[PATH_MAX];
     uint64_t hash;                    /* of the records as they are written */
     const struct muster_entry *entry; /* the one that has fired last */
     const struct muster_entry *reroutes; /* it has changed the master; null: none has */
@@ -139,6 +141,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         muster_trace_record(c->trace, w, &written);
         (void)muster_trace_writer_flush(c->trace); /* it must survive an interrupt */
     }
+    if (c->whole)
+        muster_trace_record_whole(c->whole, w, &written);
     if (c->request->sink)
         c->request->sink(c->request->cookie, w, &written);
 }
@@ -240,8 +244,8 @@ static void close_run(void *self)
     if (!muster_outside_has_failed(run->world) && run->member_kind->finish)
         run->member_kind->finish(run->members);
     if (!muster_outside_has_failed(run->world) && c->trace &&
-        muster_trace_writer_flush(c->trace) == 0)
-        run_checker(run->world, c->request->trace);
+        muster_trace_writer_flush(c->whole ? c->whole : c->trace) == 0)
+        run_checker(run->world, c->whole ? c->whole_path : c->request->trace);
 }
 
 static const struct muster_host real_time_host = {
@@ -314,6 +318,12 @@ void conduct(const struct muster_real_request *request, const char *folder,
         cannot_write_trace(&result->verdict, request->trace, errno);
         return;
     }
+    (void)snprintf(c->whole_path, sizeof c->whole_path, "%s/.whole.jsonl", folder);
+    if (c->trace && c->scenario.redaction &&
+        !(c->whole = muster_trace_create(c->whole_path, &c->scenario, run->seed))) {
+        cannot_write_trace(&result->verdict, c->whole_path, errno);
+        return;
+    }
     set_up(c);
     if (!muster_outside_has_failed(run->world))
         (void)muster_world_run(run->world, MUSTER_NEVER);
@@ -330,4 +340,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
     const int error = c->trace ? muster_trace_close(c->trace, &result->verdict) : 0;
     if (error)
         cannot_write_trace(&result->verdict, request->trace, -error);
+    const int whole_error = c->whole ? muster_trace_writer_close(c->whole, NULL) : 0;
+    if (whole_error)
+        cannot_write_trace(&result->verdict, c->whole_path, -whole_error);
 }

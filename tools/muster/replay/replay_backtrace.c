@@ -14,11 +14,12 @@
 #define FRAMES_MAX    "30"
 #define NOT_INSTALLED 127
 
-/* Without DEBUGINFOD_URLS, neither tool uses the network. */
-static const char command[] =
-    "unset DEBUGINFOD_URLS; exec </dev/null; command -v eu-stack >&2 && "
-    "exec timeout 60 eu-stack -1 -s -i -n " FRAMES_MAX " -p $TID; "
-    "exec timeout 60 " MUSTER_REPLAY_GDB " -nx -batch -ex 'echo TID\\n' -ex 'bt " FRAMES_MAX "'";
+/* Without DEBUGINFOD_URLS, neither tool uses the network. gdb shows the values of arguments. */
+#define COMMAND(arguments)                                                                         \
+    "unset DEBUGINFOD_URLS; exec </dev/null; command -v eu-stack >&2 && "                          \
+    "exec timeout 60 eu-stack -1 -s -i -n " FRAMES_MAX " -p $TID; "                                \
+    "exec timeout 60 " MUSTER_REPLAY_GDB " -nx -batch -ex 'set print frame-arguments " arguments   \
+    "' -ex 'echo TID\\n' -ex 'bt " FRAMES_MAX "'"
 
 /* The frames follow a line that starts with "TID". Returns whether there were any. */
 static bool print_frames(FILE *out, const char *path)
@@ -43,6 +44,7 @@ static bool print_frames(FILE *out, const char *path)
 void muster_replay_print_backtrace(FILE *out, const struct muster_trace *t,
                                    const struct muster_scenario *s)
 {
+    const char *command = s->redaction ? COMMAND("none") : COMMAND("scalars");
     const struct muster_inspect_options options = {.at = "crash", .command = command};
     struct muster_temporary_file file;
     if (!t->property || !muster_host_of(s)->inspect)

@@ -9,6 +9,7 @@
 #include "sim/runner/run_scenario.h"
 #include "sim/runner/subprocess.h"
 #include "sim/runner/watchdog.h"
+#include "sim/world/redaction.h"
 #include "tools/muster/options.h"
 #include "tools/muster/replay/replay_options.h"
 
@@ -192,10 +193,8 @@ static void look(struct muster_inspection *self, muster_time now, const char *pr
 }
 
 /* Compares the records with the trace's until the signal, and prints the node's lines after it. */
-static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+static void follow_record(struct session *x, const struct muster_record *r)
 {
-    struct session *x = cookie;
-    (void)w;
     if (x->wanted.is_over)
         return;
     if (x->wanted.has_signalled) {
@@ -214,6 +213,15 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
                        r->number);
     x->wanted.is_over = true;
     x->code = MUSTER_REPORT_DIVERGED;
+}
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    struct muster_memory m = {0};
+    const struct muster_record traced =
+        muster_redact_record(muster_world_scenario(w)->redaction, r, &m);
+    follow_record(cookie, &traced);
+    muster_memory_free(&m);
 }
 
 int muster_replay_inspect(const struct muster_inspect_options *o, const struct muster_trace *t,

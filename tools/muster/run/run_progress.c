@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/logs/log_lines.h"
 #include "sim/runner/jobs.h"
+#include "sim/world/redaction.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -77,8 +78,13 @@ void muster_progress_record(void *progress, const struct muster_world *w,
         muster_inert_printf(p->log, "%s, seed %" PRIu64 ":\n", p->scenarios[p->own->scenario].name,
                             muster_world_seed(w));
     atomic_store_explicit(&p->own->reached, r->time, memory_order_relaxed);
-    if (streams)
-        muster_log_stream(p->log, w, r);
+    if (!streams)
+        return;
+    struct muster_memory m = {0};
+    const struct muster_record shown =
+        muster_redact_record(muster_world_scenario(w)->redaction, r, &m);
+    muster_log_stream(p->log, w, &shown);
+    muster_memory_free(&m);
 }
 
 void muster_progress_fail(void *progress, const struct muster_run_result *result)
