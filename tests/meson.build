@@ -2,15 +2,21 @@
 # Suites by subject: unit, fuzz (stored inputs of the parsers), style, cli, sim (scenarios),
 # conformance, wrap, install, live (real processes) and admin. These decide when a test runs:
 #   realtime    mostly sleeps, so tools/test runs several at once, beside the other tests
-#   browser, sanitizers   not in tools/test --quick
+#   ci, browser, sanitizers   the parts of .ci/run that tools/test leaves out
 #   slow        only in tools/test --all
 #   sample      a part of a slow test, so not in tools/test --all
 #   lint        only in tools/test --lint, which .ci/run calls
 #   tooling     installs packages or makes another build, so `meson test` needs --setup=all for it
+# Test names must be unique. Python modules need no entry: pytest finds them.
 # Long tests have a priority, so that they start first. Timeouts assume an idle machine.
 add_test_setup('plain', exclude_suites: ['tooling', 'sample'], is_default: true)
 add_test_setup('all', timeout_multiplier: 3)
-python = find_program('python3')
+python = find_program('/usr/bin/python3', 'python3') # the first sees Debian's packages
+
+# For a plain `meson test`. tools/test calls pytest itself, to report each test.
+test('pytest', python, args: ['-m', 'pytest', '--numprocesses=4', '-m', 'not tooling'],
+  workdir: meson.project_source_root(), env: {'MUSTER_TEST_BUILD': meson.project_build_root()},
+  suite: 'pytest', timeout: 7200, priority: 3)
 
 subdir('unit')
 subdir('fuzz')
@@ -28,13 +34,9 @@ subdir('wrap')
 subdir('supervisor')
 subdir('install')
 
-fs = import('fs')
-if fs.exists('cli/meson.build')
-  subdir('cli')
-endif
+subdir('cli')
 
 if serve_dep.found()
-  subdir('redis/serve')
   subdir('redis/live-redis')
 endif
 
@@ -43,7 +45,6 @@ if real_dep.found()
 endif
 
 if live_dep.found()
-  subdir('musterd/fence')
   subdir('musterd/live')
   if curl_dep.found()
     subdir('musterd/admin')
@@ -62,10 +63,6 @@ if is_variable('muster_exe')
   subdir('musterd/reloading')
   subdir('musterd/resting')
   subdir('long-traces')
-  test('saved-files', find_program('saved/saved-files'), suite: 'cli', timeout: 600,
-    args: [muster_exe, get_variable('musterd_exe', [])])
-  test('incident', find_program('musterd/incident/known-faults'), args: muster_exe, suite: 'sim',
-    timeout: 900, priority: 1)
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 600, priority: 2)
   # What a script can call, in scripts that check it themselves.

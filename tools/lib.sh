@@ -11,10 +11,12 @@ root=$(dirname -- "$tools")
 BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansson-dev \
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
 esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev dpkg-dev"
+PYTEST_PACKAGES="python3-pytest python3-pytest-xdist python3-pytest-timeout python3-yaml \
+python3-jsonschema"
+SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools"
 # shellcheck disable=SC2034
-TEST_PACKAGES="libcmocka-dev clang patch python3 redis-tools binutils zsh fish tshark libraft-dev \
-openssl systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen \
-python3-yaml python3-jsonschema python3-pytest python3-redis libfaketime"
+TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
+systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
@@ -181,3 +183,24 @@ build_for_test() {
     build=${MUSTER_TEST_BUILD:-$root/build}
     [ -n "${MUSTER_TEST_BUILD-}" ] || build_tree "$build"
 }
+
+# Run Python tests of any tier against $build: run_pytest DIRECTORY [ARGUMENT…]
+# DIRECTORY is under tests/. An argument is one of pytest, or has the form MODULE[.CLASS[.TEST]].
+run_pytest() (
+    cd "$root/tests/$1" || exit
+    shift
+    for word in "$@"; do
+        shift
+        module=${word%%.*}
+        case $word in
+            *.py | *::*) ;;
+            *) [ ! -f "$module.py" ] ||
+                word=$module.py$(echo "${word#"$module"}" | sed 's/\./::/g') ;;
+        esac
+        set -- "$@" "$word"
+    done
+    # shellcheck disable=SC2086 # a list of names without blanks
+    packages_need $PYTEST_PACKAGES
+    export MUSTER_TEST_BUILD="$build"
+    system_python -m pytest -m '' "$@"
+)

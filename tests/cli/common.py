@@ -7,7 +7,10 @@ import subprocess
 import tempfile
 import unittest
 
-PROGRAMS = {}  # by name: muster and trouble, the second has the process of trouble.c
+from build_directory import built
+
+# The second has the process of trouble.c.
+PROGRAMS = {"muster": built("tools/muster"), "trouble": built("tests/cli/trouble")}
 
 TROUBLES = ["calm", "crash", "segfault", "guess", "spin", "speak"]
 SCENARIO = """version: 1

@@ -232,7 +232,3 @@ class LockTable(unittest.TestCase):
         done = subprocess.run([os.path.join(ROOT, "tools", "lock-table")], text=True, check=True,
                               capture_output=True, env={**os.environ, "MUSTER": PROGRAMS["muster"]})
         self.assertIn(done.stdout, read("docs/testing/lua-models.md"))
-
-
-if __name__ == "__main__":
-    unittest.main()

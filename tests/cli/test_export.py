@@ -6,7 +6,6 @@ import os
 import re
 import shutil
 import subprocess
-import unittest
 from collections import defaultdict
 
 from common import Case
@@ -239,7 +238,3 @@ class Export(Case):
             self.write("cut.jsonl", "".join(whole[:lines]))
             for form in ("--perfetto", "--mermaid", "--pcapng"):
                 self.export("cut.jsonl", form, "-o", "x")
-
-
-if __name__ == "__main__":
-    unittest.main()

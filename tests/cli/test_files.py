@@ -96,7 +96,7 @@ class Files(Case):
         self.assertEqual(sorted(os.listdir(self.path("t"))),
                          ["crash-1.jsonl", "crash-2.jsonl", "crash-3.jsonl"])
 
-    @unittest.skipUnless(os.path.exists("/dev/full"), "no /dev/full here")
+    @unittest.skipUnless(os.path.exists("/dev/full"), "not applicable: no /dev/full here")
     def test_a_full_disk_is_74(self):
         with open("/dev/full", "w", encoding="ascii") as full:
             done = subprocess.run([PROGRAMS["trouble"], "run", "calm.yaml"], cwd=self.dir,

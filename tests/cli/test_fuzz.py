@@ -201,7 +201,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         self.assertEqual(done.stdout, "")
         self.assertEqual(self.read("c.json"), "[1]\n")
 
-    @unittest.skipIf(os.geteuid() == 0, "root may write anywhere")
+    @unittest.skipIf(os.geteuid() == 0, "not applicable: root may write anywhere")
     def test_a_folder_that_takes_nothing_is_told_before_the_work(self):
         os.mkdir(self.path("locked"), 0o500)
         for option in "-o", "--corpus":

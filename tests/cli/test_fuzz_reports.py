@@ -8,6 +8,8 @@ import pty
 import subprocess
 from xml.etree import ElementTree
 
+import pytest
+
 from common import PROGRAMS, Case
 
 LONG = "<b> & a message so long that the heading of a finding has to wrap it, and (at that) twice"
@@ -96,7 +98,8 @@ class Campaigns(Case):
         os.close(ours)
         os.close(theirs)
 
-    def slow_test_progress_in_a_log(self):
+    @pytest.mark.slow
+    def test_progress_in_a_log(self):
         self.write("x.yaml", SCENARIO % ("false", ""))
         with subprocess.Popen([PROGRAMS["muster"], "fuzz", "x.yaml", "-j1"], cwd=self.path("."),
                               stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:

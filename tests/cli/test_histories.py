@@ -5,6 +5,8 @@ import json
 import os
 import random
 
+import pytest
+
 from common import Case
 
 EXAMPLE = os.path.abspath(os.path.join(__file__, "../../../examples/register/abd.yaml"))
@@ -278,7 +280,8 @@ class Check(Case):
             self.write("m.lua", "return {step = function() %s end}" % body)
             self.assertIn(text, self.check("m.lua", log(("f", 1, "ok", 1)), code=65))
 
-    def slow_test_a_long_history_needs_few_steps_and_little_memory(self):
+    @pytest.mark.slow
+    def test_a_long_history_needs_few_steps_and_little_memory(self):
         budget = ("--steps", "5000000", "--memory-mib", "32")
         text = long_history(100_000)
         self.check("register", text, *budget)

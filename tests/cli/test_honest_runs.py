@@ -6,7 +6,6 @@ import os
 import signal
 import subprocess
 import time
-import unittest
 
 from common import PROGRAMS, Case
 
@@ -189,7 +188,3 @@ timeline:
                               ("fill", "n1 writes more than 64 KiB to file 2")):
             self.scenario(trouble)
             self.assertIn(text, self.limit(trouble + ".yaml", "--seed", "1")["text"])
-
-
-if __name__ == "__main__":
-    unittest.main()

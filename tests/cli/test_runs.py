@@ -128,7 +128,7 @@ class Run(Case):
             text = self.run_("run", name + ".yaml", "calm.yaml", "--trace-dir", "t", "--json",
                              "r.json", code=1).stdout
             if "exit status" in text:
-                self.skipTest("a sanitizer catches the signal")
+                self.skipTest("not applicable: a sanitizer catches the signal")
             self.assertIn("seed 1: no_crash violated", text)
             self.assertIn("the code under test died of " + death, text)
             self.assertIn("3.000 s  n2: tick 4", text)

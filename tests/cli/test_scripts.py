@@ -4,6 +4,8 @@
 import glob
 import os
 
+import pytest
+
 from common import Case
 
 SCENARIO = """version: 1
@@ -181,7 +183,8 @@ for i = 1, 9 do took(i) sleep(100) end
 
 
 class Hanging(Case):
-    def slow_test_code_that_does_not_come_back_ends_its_run(self):
+    @pytest.mark.slow
+    def test_code_that_does_not_come_back_ends_its_run(self):
         """In C, and inside of Lua's own functions, where no step is counted."""
         self.scenario("hang")
         self.write("s.lua", "sleep(1000)\nlocal s = ('a'):rep(30)\n"

@@ -29,7 +29,7 @@ def seconds_worked(pid):
 
 
 @unittest.skipUnless(os.path.exists(f"/proc/self/task/{os.getpid()}/children"),
-                     "the system does not tell of children")
+                     "not applicable: the system does not tell of children")
 class Interrupt(Case):
     def start(self, *words):
         return subprocess.Popen([PROGRAMS["trouble"], "run", *words], cwd=self.dir, text=True,
@@ -100,7 +100,7 @@ class Killed(Case):
         self.scenario("long", "calm")
         self.write("long.yaml", self.read("long.yaml").replace("duration: 20s", "duration: 2400h"))
         if not os.path.exists(f"/proc/self/task/{os.getpid()}/children"):
-            self.skipTest("the system does not tell of children")
+            self.skipTest("not applicable: the system does not tell of children")
 
     def test_its_run_is_repeated(self):
         undisturbed = self.hashes("calm.yaml", "--seeds", "1..20000")

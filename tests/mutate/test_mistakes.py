@@ -6,6 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import pytest
+
 from mutation.c_changes import c_changes
 from mutation.catalogue import name_changes
 from mutation.change import KINDS, apply_edits, diff, write_source
@@ -13,6 +15,8 @@ from mutation.commands import Failure
 from mutation.lua_changes import line_mistakes, lua_changes
 from mutation.switch_build import HERE, switched_source, table_source
 from mutation.syntax_tree import SourceFile
+
+pytestmark = pytest.mark.tooling
 
 PRELUDE = '''#include <assert.h>
 #include <stdbool.h>

@@ -9,7 +9,11 @@ import tempfile
 import time
 import unittest
 
+import pytest
+
 from mini_project import FILES, MUTATE, MiniProject
+
+pytestmark = pytest.mark.tooling
 
 BOUNDS = ('core/bounds.c', '--kind', 'bound')
 HARMLESS = 'tests/mutate/harmless/core.txt'

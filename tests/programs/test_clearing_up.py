@@ -5,7 +5,11 @@ import os
 import signal
 import socket
 
+import pytest
+
 from real_case import RealCase, wait_for
+
+pytestmark = pytest.mark.realtime
 
 # It ignores signals, and has a grandchild that has left its process group and lost its parent.
 STUBBORN = """

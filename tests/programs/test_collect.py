@@ -5,6 +5,8 @@ import os
 import re
 import subprocess
 
+import pytest
+
 from real_case import ROOT, RealCase
 from test_virtual_time import SERVER, VirtualCase
 
@@ -80,6 +82,7 @@ class Collect(VirtualCase):
         self.assertFalse((self.folder / "out").exists())
 
 
+@pytest.mark.tooling
 class Recipe(RealCase):
     """Each program has a function for each of two scenarios, and one that neither calls."""
     tools = "/usr/bin"

@@ -3,6 +3,8 @@
 
 import re
 
+import pytest
+
 from real_case import ROOT
 from test_power_loss import PYTHON, StoreCase
 
@@ -206,6 +208,7 @@ class CrashPoints(DiskCase):
         self.assertIn("fails without", self.explore(1))
 
 
+@pytest.mark.slow
 class Searches(DiskCase):
     def test_every_missing_sync_of_write_and_rename_is_found(self):
         for model in "linux", "posix":

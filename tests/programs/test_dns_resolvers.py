@@ -5,8 +5,12 @@ import os
 import shutil
 import subprocess
 
+import pytest
+
 import test_dns
 from test_virtual_network import NetworkCase
+
+pytestmark = pytest.mark.tooling
 
 C = r"""#include <arpa/inet.h>
 #include <netdb.h>

@@ -4,7 +4,11 @@
 import os
 import pathlib
 
+import pytest
+
 from real_case import ROOT, RealCase
+
+pytestmark = [pytest.mark.tooling, pytest.mark.realtime]
 
 EXAMPLES = ROOT / "examples/service"
 LOCKS = ROOT / "scenarios/locks"

@@ -8,9 +8,13 @@ import subprocess
 import tarfile
 from pathlib import Path
 
+import pytest
+
 from image_case import (ImageCase, directory, hard_link, libraries, link, programs, saved, tar,
                         tiny_layer)
 from real_case import ROOT
+
+pytestmark = [pytest.mark.slow, pytest.mark.needs("muster-images")]
 
 PROGRAM = r"""#include <stdio.h>
 #include <unistd.h>

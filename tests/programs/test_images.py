@@ -10,9 +10,13 @@ import shutil
 import subprocess
 import tarfile
 
+import pytest
+
 from image_case import (ImageCase, config_of, digest, directory, hard_link, link, programs, saved,
                         tar, tiny_layer)
 from real_case import SECOND
+
+pytestmark = pytest.mark.needs("muster-images")
 
 SHOW = 'show() { for f; do [ -e $f ] && read -r l <$f && echo "$f=$l" || echo "no $f"; done; }\n'
 

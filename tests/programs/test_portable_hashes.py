@@ -12,8 +12,12 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from real_case import ROOT
 from test_machine import copy_muster
+
+pytestmark = pytest.mark.slow
 
 OTHER_USER = 54321
 FILES = {

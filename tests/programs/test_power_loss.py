@@ -8,6 +8,8 @@ import pathlib
 import random
 import zlib
 
+import pytest
+
 from crash_model import Disk
 from test_virtual_time import VirtualCase
 
@@ -102,6 +104,7 @@ class Sample(StoreCase):
         self.assertIn("never synced", self.crash_store("sqlite wal off", 2, 1, code=1))
 
 
+@pytest.mark.slow
 class Models(StoreCase):
     def check(self, model, *others):
         states = [state for count, crash in zip((60, 200, 60), [CRASHES[0], *CRASHES[2:]])
@@ -121,6 +124,7 @@ class Models(StoreCase):
         self.check("posix", "ext4", "xfs")
 
 
+@pytest.mark.tooling
 class Stores(StoreCase):
     """300 power losses each: half on XFS, half on ext4."""
 

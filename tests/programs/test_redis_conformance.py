@@ -7,7 +7,11 @@ import json
 import os
 import subprocess
 
+import pytest
+
 from real_case import RealCase
+
+pytestmark = pytest.mark.realtime
 
 
 def put(key, value="v", **more):

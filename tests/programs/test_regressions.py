@@ -3,6 +3,8 @@
 
 import re
 
+import pytest
+
 from test_virtual_time import VirtualCase
 
 JOBS = {"acts": {"output": r"job (\d+)"}}
@@ -115,6 +117,7 @@ class Regression(FindingCase):
             self.assertIn(message, self.play(65))
 
 
+@pytest.mark.slow
 class Variants(FindingCase):
     def test_a_node_becomes_its_role(self):
         self.write("", {**JOBS, "leads": {"output": "elected", "until": "deposed"}}, 4,

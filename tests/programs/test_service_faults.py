@@ -7,7 +7,11 @@ A member says `now` to let a fault strike, and exits when it has seen the effect
 import sys
 import time
 
+import pytest
+
 from real_case import SECOND, RealCase
+
+pytestmark = pytest.mark.realtime
 
 NOW = {"acts": {"output": "^now$"}}
 LEADS = {"leads": {"output": "^leads", "until": "^lost"}}

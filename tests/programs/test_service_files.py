@@ -6,7 +6,11 @@ import gzip
 import json
 import re
 
+import pytest
+
 from real_case import ROOT, RealCase
+
+pytestmark = pytest.mark.realtime
 
 
 class Mistakes(RealCase):

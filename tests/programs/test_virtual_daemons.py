@@ -6,7 +6,11 @@ import os
 import pathlib
 import shutil
 
+import pytest
+
 from real_case import ROOT, RealCase
+
+pytestmark = [pytest.mark.needs("musterd"), pytest.mark.uninstrumented("b_sanitize")]
 
 VIRTUAL = ("--real", "--time", "virtual")
 SCENARIOS = ("lease/acquire-refused", "lease/cold-start", "operator/pause-refused",
@@ -46,6 +50,7 @@ class Quick(DaemonCase):
         self.play(65)
 
 
+@pytest.mark.slow
 class Slow(DaemonCase):
     def test_scenarios_pass_as_in_the_simulator(self):
         report = self.report(*VIRTUAL, "--seed", 2,

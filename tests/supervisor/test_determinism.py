@@ -17,7 +17,11 @@ import sys
 import tempfile
 import unittest
 
+import pytest
+
 from supervised import HERE, NOBODY, build_go, current
+
+pytestmark = pytest.mark.tooling
 
 
 class Determinism(unittest.TestCase):

@@ -7,6 +7,8 @@ import shutil
 import subprocess
 import unittest
 
+import pytest
+
 from supervised import build_go, current
 from unprivileged import Unprivileged
 
@@ -122,7 +124,7 @@ class Commands(Unprivileged):
         self.assertIn('only unmodified programs', self.replay('--gdb', 64))
 
 
-@unittest.skipUnless('CURRENT_RUNTIMES' in os.environ, 'tools/test-runtimes runs these')
+@pytest.mark.tooling
 class Languages(Unprivileged):
     def test_go(self):
         (self.work / 'app.go').write_text('package main\nimport "time"\nvar counter int\n'
@@ -148,7 +150,3 @@ class Languages(Unprivileged):
         self.scenario('node', '--report-on-signal', '--report-directory=/tmp', '-e',
                       'setInterval(() => {}, 1000)')
         self.follow('Node')
-
-
-if __name__ == '__main__':
-    unittest.main()

@@ -61,7 +61,7 @@ class Layout(Compiled):
                     self.skipTest('needs clang and its runtime libraries')
                 maps = subprocess.getoutput('for i in 1 2 3 4; do grep vdso /proc/self/maps; done')
                 if min(maps.splitlines()) < '7ef':
-                    self.skipTest('vm.mmap_rnd_bits is above 28')
+                    self.skipTest('not applicable: vm.mmap_rnd_bits is above 28')
                 self.assert_same_in_a_container(('start', 'a', probe))
 
     def test_limits_set_by_a_shell(self):
@@ -70,7 +70,7 @@ class Layout(Compiled):
 
     def test_limit_on_the_supervisor(self):
         if b'__asan_init' in pathlib.Path(os.environ['SUPERVISE']).read_bytes():
-            self.skipTest('AddressSanitizer needs unlimited address space')
+            self.skipTest('not applicable: AddressSanitizer needs unlimited address space')
         steps = python('a', 'print(len({os.getpid() for _ in range(5000)}))'), 'wait'
         limit = lambda: resource.setrlimit(resource.RLIMIT_AS, (4 << 30, 4 << 30))
         run = Run(*steps, before=limit, wrapper=CONTAINED)
@@ -121,7 +121,3 @@ class RandomDevice(Compiled):
                     'a', f'import ctypes; ctypes.CDLL("{probe}").main()')
                 self.assertNotEqual(self.assert_repeats(step, 'wait').texts('printed'),
                                     Run(step, 'wait', seed=2).texts('printed'))
-
-
-if __name__ == '__main__':
-    unittest.main()

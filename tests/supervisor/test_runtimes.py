@@ -4,9 +4,12 @@ fetches over TCP, uses threads and timers, starts a child and lists the network 
 import pathlib
 import subprocess
 import tempfile
-import unittest
+
+import pytest
 
 from supervised import PYTHON, Case, build_go, current
+
+pytestmark = pytest.mark.tooling
 
 GO = '''package main
 import ("fmt"; "io"; "net"; "net/http"; "os/exec"; "runtime"; "time")
@@ -136,7 +139,3 @@ class Runtimes(Case):
 
     def test_python(self):
         self.assert_as_native(*PYTHON, self.write('probe.py', ASYNCIO))
-
-
-if __name__ == '__main__':
-    unittest.main()

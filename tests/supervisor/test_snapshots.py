@@ -4,7 +4,8 @@ import json
 import os
 import re
 import shutil
-import unittest
+
+import pytest
 
 from supervised import HERE
 from unprivileged import Unprivileged
@@ -139,6 +140,7 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
             self.assertEqual(self.sh(f'muster {FUZZ}2').count('set `fuzz: {from:'), count)
 
 
+@pytest.mark.slow
 class Systems(SnapshotCase):
     """Findings are allowed here: only the hashes matter."""
 
@@ -177,7 +179,3 @@ class Systems(SnapshotCase):
                                          'values (random()) returning x \\watch 0.2')
         self.write(config, duration='3s', timeline=[insert, stall('n1', '800ms', 'sync')])
         self.compare()
-
-
-if __name__ == '__main__':
-    unittest.main()

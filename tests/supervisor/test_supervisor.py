@@ -13,7 +13,6 @@ import socket
 import struct
 import subprocess
 import tempfile
-import unittest
 
 import probes
 from supervised import ENVIRONMENT, HERE, PYTHON, Case, Run, plan, python
@@ -33,7 +32,7 @@ class SystemCalls(Case):
                     try:
                         socket.create_server(('::1', 0), family=socket.AF_INET6).close()
                     except OSError:
-                        self.skipTest('this machine has no IPv6')
+                        self.skipTest('not applicable: this machine has no IPv6')
                 self.assert_as_native(*PYTHON, HERE / 'probes.py', name)
 
     def test_static_program(self):
@@ -355,7 +354,3 @@ class Limits(Case):
                 memory = pathlib.Path(f'/proc/{process.pid}/smaps_rollup').read_text()
                 sizes.append(int(re.search(r'Anonymous: *(\d+) kB', memory)[1]))
         self.assertLess(sizes[1], sizes[0] * 1.2)
-
-
-if __name__ == '__main__':
-    unittest.main()

@@ -9,6 +9,8 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from supervised import HERE, NOBODY
 
 
@@ -22,6 +24,7 @@ def files_in(text):
             re.findall(r'^```\w+\n((?://|#) (\S+)\n.*?)^```', text, re.M | re.S)}
 
 
+@pytest.mark.needs('muster-native')
 class Unprivileged(unittest.TestCase):
     def setUp(self):
         os.umask(0o022)

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """What `fuzz` and `shrink` promise of their files, with the code of stranger.c."""
 
-import unittest
-
 from wrap_case import Case
 
 FAULTS = "fuzz: {faults: [crash, pause], count: 1..4, length: 10ms..2s, until: 10s}\n"
 
 
 class Stranger(Case):
+    target = "tests/wrap/stranger"
+
     def scenario(self, bug, more):
         self.write("s.yaml", "version: 1\nname: s\nduration: 20s\n"
                    f"cluster: {{process: stranger, nodes: 2, config: {{bug: {bug}}}}}\n{more}")
@@ -122,7 +122,3 @@ class First(Stranger):
         self.assertEqual(self.files("1/*.yaml"), [f"1/sane-{number}.yaml"])
         said = self.call("fuzz", "s.yaml", "--first", "--runs", str(number - 1), code=2)
         self.assertRegex(said, r"(?s)sane was never exercised.*: 0 failed")
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -2,7 +2,6 @@
 """The kit of wrap/wrap.h, through the library of puppet.c."""
 
 import re
-import unittest
 
 from wrap_case import Case
 
@@ -56,7 +55,7 @@ class StateOutside(Case):
         for size in 24, 5000, 1000000:
             said = self.play(do("1s", f"malloc {size}"))
             if "keeps about" not in said and "asan" in self.execute(["ldd", self.program], 0):
-                self.skipTest("a sanitizer has replaced malloc")
+                self.skipTest("not applicable: a sanitizer has replaced malloc")
             kept = int(re.search(r"puppet keeps about (\d+) bytes from malloc", said)[1])
             self.assertTrue(size <= kept <= size + 4200, said)
 
@@ -226,7 +225,3 @@ class DrawnConfig(Case):
                             ("[batch]", "expected a mapping such as")):
             self.scenario(drawn)
             self.assertRegex(self.call("lint", "s.yaml", code=65), said)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -2,9 +2,12 @@
 """Debian's libraft in examples/libraft: run, misused and fuzzed."""
 
 import os
-import unittest
+
+import pytest
 
 from wrap_case import ROOT, Case
+
+pytestmark = pytest.mark.needs("libraft")
 
 EXAMPLE = os.path.join(ROOT, "examples", "libraft")
 SCENARIOS = os.path.join(EXAMPLE, "scenarios")
@@ -15,6 +18,8 @@ OF_THE_LIBRARY = {"raft_commit_is_final", "raft_leader_completeness", "raft_stat
 
 
 class Libraft(Case):
+    target = "examples/libraft/libraft"
+
     def test_the_wrapper_is_short(self):
         with open(os.path.join(EXAMPLE, "libraft.c"), encoding="utf-8") as file:
             self.assertLessEqual(len(file.readlines()), 300)
@@ -61,7 +66,3 @@ class Libraft(Case):
 
     def test_it_finds_nothing_else(self):
         self.assertLessEqual(self.campaign("--seeds", "10001..10200"), OF_THE_LIBRARY)
-
-
-if __name__ == "__main__":
-    unittest.main()

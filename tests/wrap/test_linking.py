@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Programs in C++, and libraries that know nothing of muster. PROGRAM is libmuster.a."""
+"""Programs in C++, and libraries that know nothing of muster."""
 
 import os
-import unittest
+
+import pytest
 
 from wrap_case import ROOT, Case
+
+pytestmark = pytest.mark.uninstrumented("b_sanitize", "b_coverage")
 
 FLAGS = ("-Wall", "-Wextra", "-Werror", "-I", ROOT)
 LIBRARY = """#include <stdlib.h>
@@ -25,6 +28,8 @@ SCENARIO = "version: 1\nname: s\nduration: 5s\ncluster: {process: it, nodes: 2}\
 
 
 class Linking(Case):
+    target = "tools/libmuster.a"
+
     def link(self, compiler, *inputs):
         needs = self.execute(["pkg-config", "--libs", "yaml-0.1", "lua5.1", "jansson", "zlib"], 0)
         self.execute([compiler, *FLAGS, "-o", "program", *inputs, self.program, *needs.split(),
@@ -73,7 +78,3 @@ class Cplusplus(Linking):
             self.write("s.yaml", "version: 1\nname: s\nduration: 1s\neventually: [classless]\n"
                        f"cluster: {{process: {process}, nodes: 1}}\n")
             self.assertIn(said, self.execute(["./program", "run", "s.yaml"], 2))
-
-
-if __name__ == "__main__":
-    unittest.main()

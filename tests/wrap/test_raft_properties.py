@@ -2,8 +2,6 @@
 """Each property of wrap/raft_properties.h, over a history that breaks it and one that nearly does.
 """
 
-import unittest
-
 from wrap_case import Case
 
 RESTART = "restart"
@@ -102,7 +100,3 @@ class RaftProperties(Case):
                          'at: 1500ms, command: "sync 0; term 1 1 1", to: n1', nodes=1, code=2,
                          duration="20s", more="eventually: [raft_progress]")
         self.assertIn("never put to the test", said)
-
-
-if __name__ == "__main__":
-    unittest.main()

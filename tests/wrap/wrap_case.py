@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What these tests share. PROGRAM in the environment is the program under test."""
+"""What these tests share."""
 
 import glob
 import json
@@ -9,17 +9,21 @@ import subprocess
 import tempfile
 import unittest
 
+from build_directory import built
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 
 class Case(unittest.TestCase):
     """Each test has a folder of its own."""
 
+    target = "tests/wrap/puppet"  # the program under test
+
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.dir = folder.name
-        self.program = os.path.abspath(os.environ["PROGRAM"])
+        self.program = built(self.target)
 
     def write(self, name, text):
         with open(os.path.join(self.dir, name), "w", encoding="utf-8") as file:

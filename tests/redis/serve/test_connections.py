@@ -5,7 +5,11 @@ import os
 import time
 import unittest
 
+import pytest
+
 from resp import Client, Error, Push, Server
+
+pytestmark = pytest.mark.realtime
 
 
 class Case(unittest.TestCase):

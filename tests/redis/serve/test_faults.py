@@ -6,7 +6,11 @@ import tempfile
 import time
 import unittest
 
+import pytest
+
 from resp import Error, Server
+
+pytestmark = pytest.mark.realtime
 
 
 class Case(unittest.TestCase):

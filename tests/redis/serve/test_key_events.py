@@ -4,7 +4,11 @@
 import os
 import unittest
 
+import pytest
+
 from resp import Server
+
+pytestmark = pytest.mark.realtime
 
 
 class KeyEvents(unittest.TestCase):

@@ -13,7 +13,11 @@ import tempfile
 import time
 import unittest
 
+import pytest
+
 from resp import Client, Error, Server
+
+pytestmark = pytest.mark.realtime
 
 DIGEST = "e6c632b61e964e1f"  # of "a"
 
@@ -124,7 +128,7 @@ class LockCommands(unittest.TestCase):
         elif "delifeq" in self.commands:
             tests, lines = ["IFEQ a", "ifeq b"], ["DELIFEQ k a", "DELIFEQ k b", "DELIFEQ k"]
         else:
-            self.skipTest("needs Redis 8.4 or Valkey 9")
+            self.skipTest("not applicable: needs Redis 8.4 or Valkey 9")
         rng = random.Random(1)
         options = ["", "", "GET", "KEEPTTL", "EXAT 9000000000", "PX 0"]
         for step in range(3000):

@@ -1,21 +1,23 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Try clients at `muster redis`: tools/test-clients installs them and calls this.
-usage: run-client-tests MUSTER FOLDER [TEST…]    FOLDER has node_modules and with-hiredis"""
+"""Try clients at `muster redis`: tools/test-clients installs them and calls this."""
 
 import os
 import subprocess
-import sys
 import unittest
 
+import pytest
+
+from build_directory import built
+from resp import Server
+
+pytestmark = pytest.mark.tooling
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "serve"))
-from resp import Server  # noqa: E402 pylint: disable=wrong-import-position
 
 
 class Clients(unittest.TestCase):
-    muster = folder = ""
+    muster = built("tools/muster")
+    folder = built("clients")  # has node_modules and with-hiredis
 
     def run_at(self, servers, *command):
         """Run a client's program with the ports of as many servers of its own."""
@@ -53,19 +55,3 @@ class Clients(unittest.TestCase):
 
     def test_bullmq(self):
         self.node("with-bullmq.js")
-
-
-def main():
-    if len(sys.argv) < 3:
-        sys.exit(__doc__)
-    Clients.muster, Clients.folder = map(os.path.abspath, sys.argv[1:3])
-    loader = unittest.defaultTestLoader
-    names = [f"test_{name}" for name in sys.argv[3:]] or loader.getTestCaseNames(Clients)
-    result = unittest.TextTestRunner(verbosity=2).run(unittest.TestSuite(map(Clients, names)))
-    failed = len(result.failures) + len(result.errors)
-    print(f"clients: {result.testsRun - failed} passed, {failed} failed")
-    return failed > 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

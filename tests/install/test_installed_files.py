@@ -1,8 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""What `meson install` leaves, as a user meets it who has nothing else of muster.
-
-usage: test-installed-files BUILD_FOLDER [unittest's words]"""
+"""What `meson install` leaves, as a user meets it who has nothing else of muster."""
 
 import json
 import os
@@ -11,13 +8,20 @@ import re
 import shlex
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
+import pytest
+
+from build_directory import BUILD
+
+# Its programs are built by the plain `cc` of this machine. One worker installs for all tests.
+pytestmark = [pytest.mark.ci, pytest.mark.uninstrumented('b_sanitize', 'b_coverage'),
+              pytest.mark.xdist_group('installed-files')]
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 STRICT = ['-Wall', '-Wextra', '-Werror', '-Wno-missing-field-initializers']
-BUILD = OPTIONS = WORK = PREFIX = LIBRARIES = None
+OPTIONS = WORK = PREFIX = LIBRARIES = None
 
 
 def run(*words, **settings):
@@ -31,6 +35,8 @@ def run(*words, **settings):
 def setUpModule():
     """Install, and move the files: nothing may depend on where they were meant to be."""
     global OPTIONS, WORK, PREFIX, LIBRARIES
+    if not any(BUILD.glob('packaging/libmuster.[sd]*')):
+        pytest.skip('the build is configured without the shared library')
     OPTIONS = {option['name']: option['value']
                for option in json.loads(run('meson', 'introspect', '--buildoptions', BUILD))}
     WORK = pathlib.Path(tempfile.mkdtemp())
@@ -231,8 +237,3 @@ class Pages(unittest.TestCase):
 
     def test_the_licence_is_there(self):
         self.assertIn('Apache License', (PREFIX / 'share/doc/muster/LICENSE').read_text())
-
-
-if __name__ == '__main__':
-    BUILD = pathlib.Path(sys.argv.pop(1)).resolve()
-    unittest.main()

@@ -1,33 +1,30 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Files as people save them: tests/saved/saved-files MUSTER [MUSTERD] [--all]
+"""Files as people save them.
 
 Sample files are written again in other encodings, layouts and spellings. Each must mean what the
 original does, for the loaders, `muster lint` and the JSON Schema alike; or the refusal names the
-cause. --all: every scenario and config of the tree is a sample, not only a few.
-Exit 77 without python3-yaml and python3-jsonschema.
+cause. With ALL_SAMPLES=1, every scenario and config of the tree is a sample, not only a few.
 """
 import copy
 import json
+import os
 import pathlib
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 
-try:
-    import jsonschema
-    import yaml
-except ImportError as missing:
-    print(f'saved-files: skipped: {missing}')
-    sys.exit(77)
+import pytest
+import jsonschema
+import yaml
+
+from build_directory import built
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-MUSTER = str(pathlib.Path(sys.argv.pop(1)).resolve())
-EVERYTHING = '--all' in sys.argv and not sys.argv.remove('--all')
-MUSTERD = str(pathlib.Path(sys.argv.pop(1)).resolve()) if sys.argv[1:] else None
+MUSTER = built('tools/muster')
+MUSTERD = built('tools/musterd')
+EVERYTHING = bool(os.environ.get('ALL_SAMPLES'))
 
 SAMPLE = """version: 1
 name: sample
@@ -252,7 +249,7 @@ class SameMeaning(Files):
                 self.assertTrue(self.fits_schema(yaml.load(respell(text), CoreSchema), kind))
 
 
-@unittest.skipUnless(MUSTERD, 'musterd is not built')
+@pytest.mark.needs('musterd')
 class DaemonConfig(Files):
     LOCAL = {'node': 'n1', 'coordinator': {'type': 'local'}, 'state': 'state',
              'health': {'file': 'health.json'}, 'actions': {'default': ['true']}}
@@ -405,7 +402,3 @@ class Traces(Files):
                 self.assertEqual(self.muster('replay', '-', given=encode(trace))[0], 0)
                 if name != 'blank lines around':
                     self.assertEqual(words, original[1])
-
-
-if __name__ == '__main__':
-    unittest.main()

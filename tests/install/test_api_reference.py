@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The pages of tools/api-reference, apart from its source listings, show the whole API."""
 
@@ -8,6 +7,10 @@ import re
 import subprocess
 import tempfile
 import unittest
+
+import pytest
+
+pytestmark = [pytest.mark.ci, pytest.mark.xdist_group('api-reference')]
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 HEADERS = (ROOT / 'packaging/public-headers.txt').read_text().split()
@@ -59,7 +62,3 @@ class Reference(unittest.TestCase):
         named = re.findall(r'`([\w/]+\.h)`', (ROOT / 'docs/reference/c-api.md').read_text('utf-8'))
         self.assertIn('sim/process.h', named)
         self.assertEqual(set(named) - set(HEADERS), set())
-
-
-if __name__ == '__main__':
-    unittest.main()

@@ -1,6 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""`muster new --from` on runs whose faults are known: tests/musterd/incident/known-faults MUSTER
+"""`muster new --from` on runs whose faults are known.
 
 Of a simulated run it reads only what the members can record. It must find each fault at about its
 time, and nothing else.
@@ -8,11 +7,12 @@ time, and nothing else.
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 
-MUSTER = str(pathlib.Path(sys.argv.pop(1)).resolve())
+from build_directory import built
+
+MUSTER = built('tools/muster')
 SEED = 1001  # the search never tries it
 ENHANCED = """cluster: {nodes: 3, config: {orchestrator: enhanced, work_items: 4, recovery_policies:
   {power_fault: {severity_threshold: 0.5, escalation_chain: [{action: enter_safe_mode}]}}}}"""
@@ -374,7 +374,3 @@ class Refusals(Incident):
         self.trace.replace(f'{self.trace}.1')
         self.record('', duration='20s')
         self.assertIn('and older files are left out', self.muster('new', '--from', self.trace))
-
-
-if __name__ == '__main__':
-    unittest.main()

@@ -1,8 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""muster-fence as the executor and a person meet it: at most once, never late, never stale.
-
-usage: test-muster-fence MUSTER-FENCE [unittest's words]"""
+"""muster-fence as the executor and a person meet it: at most once, never late, never stale."""
 
 import ctypes
 import fcntl
@@ -14,13 +11,18 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
 import unittest
 
-FENCE = None
+import pytest
+
+from build_directory import built
+
+pytestmark = pytest.mark.realtime
+
+FENCE = built("tools/muster-fence")
 FOREVER = 2**64 - 1
 CLOCK = time.CLOCK_BOOTTIME
 SYSTEM_CALLS = "openat,write,fsync,rename"
@@ -396,7 +398,7 @@ class Breaking(Case):
         os.mkdir(full)
         libc = ctypes.CDLL(None, use_errno=True)
         if libc.mount(b"none", full.encode(), b"tmpfs", 0, b"size=64k") != 0:
-            self.skipTest("cannot mount a tmpfs: " + os.strerror(ctypes.get_errno()))
+            self.skipTest("not applicable: no tmpfs: " + os.strerror(ctypes.get_errno()))
         try:
             state = os.path.join(full, "state")
             self.assertEqual(self.run_fence("true", state=state)[0], 0)
@@ -484,15 +486,3 @@ class Injecting(Case):
         code, _, _ = self.inject("fsync:signal=TERM:when=1", "echo ran >>$LOG",
                                  preexec_fn=ignore_sigterm)
         self.assertEqual((code, self.read("log")), (143, ""))
-
-
-def main():
-    global FENCE
-    if len(sys.argv) < 2:
-        sys.exit(__doc__)
-    FENCE = os.path.abspath(sys.argv[1])
-    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
-
-
-if __name__ == "__main__":
-    main()

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The environment of all Python tests, and the rules for skipping one. See tests/README.md."""
+import contextlib
+import os
+import shutil
+import sys
+import tempfile
+import unittest.mock
+
+import pytest
+
+from build_directory import BUILD, built, has_option, has_target, introspect
+
+NOT_APPLICABLE = 'not applicable: '  # starts the reason of a skip that no package would prevent
+ALL_SKIPPED = 77  # as Meson and Automake read it
+PROGRAMS = {'MUSTER': 'tools/muster', 'SUPERVISE': 'tests/supervisor/supervise',
+            'CONTAINED': 'tests/supervisor/contained', 'NO_TIMER': 'tests/programs/no_timer.so'}
+# The Meson target that all tests in a directory need.
+DIRECTORY_NEEDS = {'programs': 'muster-native', 'verdicts': 'muster-native',
+                   'supervisor': 'muster-supervisor', 'serve': 'muster-serve',
+                   'live': 'musterd', 'admin': 'musterctl', 'fence': 'muster-fence'}
+
+collect_ignore = ['mutate/test_mistakes.py']  # imports libclang; tools/test-mutate names it
+
+
+def path_with_this_python():
+    """`python3` must see our packages. A version manager's shim would not, and starts slowly."""
+    path = os.get_exec_path()
+    first = next((i for i, entry in enumerate(path) if shutil.which('python3', path=entry)), 0)
+    path.insert(first, os.path.dirname(sys.executable))
+    return os.pathsep.join(dict.fromkeys(path))
+
+
+@contextlib.contextmanager
+def sub_test(case, *message, **parameters):
+    """Before version 9, pytest does not name a failed subtest, and ends a test at a skipped one."""
+    try:
+        yield
+    except unittest.SkipTest as skip:
+        case.addCleanup(case.skipTest, str(skip))
+    except Exception:
+        print('failed subtest:', *message, parameters or '')
+        raise
+
+
+def pytest_configure(config):
+    try:
+        program = next(target for target in introspect('targets') if target['type'] == 'executable')
+    except OSError:
+        raise pytest.UsageError(f'{BUILD} is not a build directory: run tools/test, '
+                                'or set MUSTER_TEST_BUILD') from None
+    compiler = program['target_sources'][0]['compiler']
+    cache = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
+    config.add_cleanup(cache.cleanup)
+    os.environ.update({name: built(path) for name, path in PROGRAMS.items()},
+                      MUSTER_TEST_BUILD=str(BUILD), CC=' '.join(compiler),
+                      XDG_CACHE_HOME=cache.name, PATH=path_with_this_python())
+    os.environ.setdefault('MALLOC_PERTURB_', '165')  # exposes reads of freed or fresh memory
+    if not hasattr(pytest, 'Subtests'):
+        unittest.TestCase.subTest = sub_test
+
+
+@pytest.fixture(scope='module', autouse=True)
+def isolated_module():
+    """A worker runs many modules in one process."""
+    with unittest.mock.patch.dict(os.environ):
+        yield
+        unittest.case.doModuleCleanups()
+
+
+def obstacles(item):
+    """Yields the reasons why a test does not apply to this build."""
+    target = DIRECTORY_NEEDS.get(item.path.parent.name)
+    if target == 'muster-native' and item.get_closest_marker('realtime'):
+        target = 'muster-real'
+    for name in (target, *(name for mark in item.iter_markers('needs') for name in mark.args)):
+        if name and not has_target(name):
+            yield f'the build is configured without {name}'
+    for mark in item.iter_markers('uninstrumented'):
+        yield from (f'{NOT_APPLICABLE}the build has {name}' for name in mark.args
+                    if has_option(name))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item):
+    for reason in obstacles(item):
+        pytest.skip(reason)
+
+
+def forbid_skip(report):
+    if report.skipped and os.getenv('MUSTER_TEST_NO_SKIPS') and not hasattr(report, 'wasxfail'):
+        reason = report.longrepr[2].removeprefix('Skipped: ')
+        if not reason.startswith(NOT_APPLICABLE):
+            report.outcome = 'failed'
+            report.longrepr = (f'skipped in CI: {reason}\nAdd the missing package to tools/lib.sh. '
+                               f'If none would help, start the reason with "{NOT_APPLICABLE}".')
+
+
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_runtest_makereport():
+    forbid_skip((yield).get_result())
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_make_collect_report():
+    forbid_skip((yield).get_result())
+
+
+def pytest_sessionfinish(session):
+    reporter = session.config.pluginmanager.get_plugin('terminalreporter')
+    outcomes = reporter.stats if reporter else {}
+    if session.exitstatus == 0 and 'skipped' in outcomes and 'passed' not in outcomes:
+        session.exitstatus = ALL_SKIPPED
