@@ -12,11 +12,7 @@
 add_test_setup('plain', exclude_suites: ['tooling', 'sample'], is_default: true)
 add_test_setup('all', timeout_multiplier: 3)
 python = find_program('/usr/bin/python3', 'python3') # the first sees Debian's packages
-
-# For a plain `meson test`. tools/test calls pytest itself, to report each test.
-test('pytest', python, args: ['-m', 'pytest', '--numprocesses=4', '-m', 'not tooling'],
-  workdir: meson.project_source_root(), env: {'MUSTER_TEST_BUILD': meson.project_build_root()},
-  suite: 'pytest', timeout: 7200, priority: 3)
+pytest_programs = [programs, installed_targets, get_variable('libraft_exe', [])]
 
 subdir('unit')
 subdir('fuzz')
@@ -47,7 +43,6 @@ endif
 if live_dep.found()
   subdir('musterd/live')
   if curl_dep.found()
-    subdir('musterd/admin')
     if has_supervisor and get_option('b_sanitize') == 'none'
       subdir('musterd/production')
     endif
@@ -72,6 +67,11 @@ if is_variable('muster_exe')
   test('findings', muster_exe, args: ['run', 'tests/findings', '--strict'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 60)
 endif
+
+# For a plain `meson test`. tools/test calls pytest itself, to report each test.
+test('pytest', python, args: ['-m', 'pytest', '--numprocesses=4', '-m', 'not tooling'],
+  workdir: meson.project_source_root(), env: {'MUSTER_TEST_BUILD': meson.project_build_root()},
+  depends: pytest_programs, suite: 'pytest', timeout: 7200, priority: 3)
 
 # By name: the suites, the script, and its arguments.
 tooling_tests = {

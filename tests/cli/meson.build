@@ -1,2 +1,2 @@
 # The command line as a user meets it: ours, and one with a process that makes trouble.
-trouble_exe = executable('trouble', 'trouble.c', dependencies: muster_dep)
+pytest_programs += executable('trouble', 'trouble.c', dependencies: muster_dep)

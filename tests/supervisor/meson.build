@@ -2,6 +2,6 @@
 if not has_supervisor
   subdir_done()
 endif
-supervise = executable('supervise', 'supervise.c', dependencies: supervisor_dep,
+pytest_programs += executable('supervise', 'supervise.c', dependencies: supervisor_dep,
   c_args: '-Wno-unused-parameter')
-contained = executable('contained', 'contained.c')
+pytest_programs += executable('contained', 'contained.c')

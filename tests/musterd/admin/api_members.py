@@ -1,8 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Daemons with the admin API, and a client that holds every answer against docs/openapi.yaml.
-
-The tests of this folder name /usr/bin/python3, because that one sees Debian's yaml and jsonschema.
-"""
+"""Daemons with the admin API, and a client that holds every answer against docs/openapi.yaml."""
 import contextlib
 import http.client
 import json
@@ -11,18 +8,17 @@ import re
 import signal
 import socket
 import subprocess
-import sys
 
 import jsonschema
 import yaml
 
+from build_directory import built
+from cluster import Redis
+from live_checks import check, percentile, wait
+
+__all__ = ['check', 'percentile', 'wait']
+
 ROOT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../..'))
-sys.path.insert(0, os.path.join(ROOT, 'tests/musterd/live'))
-from cluster import Redis  # noqa: E402
-from tally import check, main, percentile, wait  # noqa: E402
-
-__all__ = ['check', 'main', 'percentile', 'wait']
-
 PATIENCE = 60  # seconds for anything, on a busy machine
 TOKEN = 'a-token-for-these-tests'
 with open(os.path.join(ROOT, 'docs/openapi.yaml'), encoding='utf-8') as spec_file:
@@ -44,8 +40,7 @@ HELD = '#!/bin/sh\nwhile [ -e "$(dirname "$0")/hold" ]; do sleep 0.05; done\n'
 
 
 def tool(name):
-    """Every test gets the folder of the programs as its first argument."""
-    return os.path.join(os.path.abspath(sys.argv[1]), name)
+    return os.path.join(built('tools'), name)
 
 
 def write(path, text, mode=0o644):

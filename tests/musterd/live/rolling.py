@@ -3,7 +3,7 @@
 import time
 
 from cluster import Cluster, Relay
-from tally import wait
+from live_checks import wait
 
 TIMES = """
 lease_ttl: {lease_ttl}s
