@@ -4,6 +4,7 @@
 import json
 import xml.etree.ElementTree as ET
 
+import pytest
 from real_case import SECOND
 from test_virtual_time import VirtualCase
 
@@ -64,6 +65,7 @@ class Recovery(FinalCase):
         self.write(script, READY, timeline=[CRASH], recovery=False, duration="60s")
         self.play(0, "--strict")
 
+    @pytest.mark.ci
     def test_the_scenarios_own_faults_excuse_it(self):
         for fault in ({"crash": "n2"}, {"pause": "n2"}, {"pause": "n2", "for": "1h"},
                       {"partition": [["n1"], ["n2"]]}, {"link": "n1-n2", "loss": "100%"},
@@ -73,6 +75,7 @@ class Recovery(FinalCase):
                            timeline=[CRASH, {"at": "1s", **fault}])
                 self.play(0)
 
+    @pytest.mark.ci
     def test_a_crash_loop_fails_but_not_one_that_ends(self):
         keys = {"config": {"restart_after": "9s"}, "timeline": [CRASH], "recovery": True}
         self.write(f"{AGAIN} && echo bad state && exit 3; {IDLE}", **keys)
@@ -82,12 +85,14 @@ class Recovery(FinalCase):
         self.write("exit 0", **keys | {"timeline": []})
         self.play(0)
 
+    @pytest.mark.ci
     def test_probes_must_pass_again(self):
         ready = {"ready": {"command": ["test", "!", "-e", "/ill"], "every": "20s"}}
         for cure, code in ("", 2), ("sleep 30; rm /ill;", 0):
             self.write(f"sleep 5; : >/ill; {cure} {IDLE}", ready, recovery=True)
             self.assertEqual("is still unhealthy" in self.verdict(code), code == 2)
 
+    @pytest.mark.ci
     def test_a_command_must_end(self):
         for keys, code in ({}, 2), ({"optional": True}, 0), ({"run": ["sleep", "50"]}, 0):
             self.write(IDLE, recovery=True, lenient=True,
@@ -98,6 +103,7 @@ class Recovery(FinalCase):
         self.write(BREAKS, workload={**REGISTER, "until": "1s"}, timeline=[CRASH], recovery=True)
         self.assertIn('the final read of n1 still fails: "corrupt"', self.verdict(2))
 
+    @pytest.mark.ci
     def test_one_broken_node_fails_but_a_follower_may_refuse(self):
         keys = {"nodes": 2, "workload": REGISTER, "timeline": [CRASH], "recovery": True}
         self.write(BREAKS, **keys)
@@ -126,6 +132,7 @@ class Finally(FinalCase):
         self.assertEqual([r["p"] for r in self.records("finally.succeeded")], ["n1", "n2", "n1"])
         self.assertEqual(self.seconds("finally.started"), [52, 53, 54])
 
+    @pytest.mark.ci
     def test_only_within_retries(self):
         for keys, code in ({}, 2), ({"within": "4s"}, 2), ({"within": "6s"}, 0):
             self.write(f"sleep 15; : >/done; {IDLE}", checks=[check("cat /done", **keys)])
@@ -139,6 +146,7 @@ class Finally(FinalCase):
         self.play(0)
         self.assertEqual(self.seconds("finally.succeeded"), [11])
 
+    @pytest.mark.ci
     def test_a_check_that_hangs_or_loses_its_node_fails(self):
         self.write(IDLE, checks=[check(IDLE)])
         self.assertIn("timed out", self.verdict(2))
@@ -147,6 +155,7 @@ class Finally(FinalCase):
         self.write("sleep 12", checks=[check("sleep 5")])
         self.play(0)
 
+    @pytest.mark.ci
     def test_a_check_that_cannot_start_is_not_a_pass(self):
         for fault, reason in ("crash", "no node is up"), ("pause", "a fault never ends"):
             self.write(IDLE, checks=[check("true")], timeline=[{"at": "1s", fault: "n1"}],
@@ -169,6 +178,7 @@ class Finally(FinalCase):
         self.assertIn("'time: virtual'", self.muster(65, "lint", "x.yaml"))
 
 
+@pytest.mark.ci
 class Campaigns(FinalCase):
     def test_a_store_that_never_recovers_is_a_finding(self):
         self.write(BREAKS, workload=REGISTER, fuzz={"faults": ["crash"]})

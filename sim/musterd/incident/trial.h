@@ -18,7 +18,7 @@ struct trial_election {
 /* It has no pointers: the child writes it while it runs. */
 struct trial_outcome {
     bool passed;
-    char property[64], text[256]; /* of a failure */
+    char property[64], text[512]; /* of a failure */
     muster_time ended;
     uint64_t events;
     muster_dur leaderless_longest;
