@@ -1,13 +1,66 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster explore` for unmodified programs: a power failure after each file operation in turn. */
+/* Crashes an unmodified program after each of its file operations in turn. */
 #ifndef MUSTER_SIM_RUNNER_CRASH_POINTS_H
 #define MUSTER_SIM_RUNNER_CRASH_POINTS_H
 
-#include "tools/muster/explore_options.h"
+#include "sim/runner/jobs.h"
 
-/* Prints the results, saves findings, and returns the exit code. `s` runs in virtual time. */
-int muster_explore_crash_points(const struct muster_options *o,
-                                const struct muster_explore_options *options,
-                                const struct muster_registry *registry, struct muster_scenario *s);
+#define MUSTER_CRASH_POINTS_MAX 50000
+
+struct muster_crash_totals {
+    uint32_t points; /* may exceed MUSTER_CRASH_POINTS_MAX */
+    uint32_t done, failed;
+    uint32_t unexercised;            /* points at which a property had nothing to check */
+    struct muster_mistakes mistakes; /* the warnings of all runs */
+};
+
+/* All pointers must outlive the search. */
+struct muster_crash_options {
+    struct muster_scenario *scenario; /* in virtual time */
+    const char *path;                 /* of its file */
+    const struct muster_registry *registry;
+    const bool *is_selected; /* by node: whether to crash it */
+    /* Whether a node's first process is its `setup`, which has no crash points. */
+    bool (*has_setup)(const struct muster_world *w, uint32_t node);
+    uint64_t seed;
+    muster_time from, until; /* of the operations, inclusive */
+    muster_dur downtime;
+    muster_time deadline; /* by muster_runner_now; no point starts after it */
+    uint32_t workers;
+    muster_message_sink say;
+    void (*progress)(void *cookie, const struct muster_crash_totals *totals); /* after each point */
+    void *cookie;
+};
+
+/* The file operation after which a node crashes. */
+struct muster_crash_operation {
+    uint16_t kind, node;
+    muster_time time;
+    char path[160];
+};
+
+struct muster_crash_search;
+
+/* Run the baseline, which lists the points. Null if that is impossible. */
+struct muster_crash_search *muster_crash_search_open(const struct muster_crash_options *options);
+/* Accepts null. Frees all that the functions below return, except scenarios. */
+void muster_crash_search_close(struct muster_crash_search *x);
+
+/* Try the points, of which there must be 1 to MUSTER_CRASH_POINTS_MAX, until the deadline or an
+ * interrupt. False, after a message, if no worker can start. */
+bool muster_crash_search_run(struct muster_crash_search *x);
+const struct muster_crash_totals *muster_crash_search_totals(const struct muster_crash_search *x);
+
+/* Points are numbered from 1, in the order of time. */
+const struct muster_crash_operation *muster_crash_operation(const struct muster_crash_search *x,
+                                                            uint32_t point);
+
+/* In the rest, point 0 is the baseline. Null: the point has passed, or was not tried. */
+const struct muster_run_result *muster_crash_failure(const struct muster_crash_search *x,
+                                                     uint32_t point);
+/* The scenario of the point's last run, as YAML under the comment `head`, which may be null. */
+const char *muster_crash_text(struct muster_crash_search *x, uint32_t point, const char *head);
+/* The same, loaded; the caller frees it. Null after a message. */
+struct muster_scenario *muster_crash_scenario(const struct muster_crash_search *x, uint32_t point);
 
 #endif

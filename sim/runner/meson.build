@@ -3,6 +3,7 @@
 runner_sources = files(
   'atomic_file.c',
   'changed_files.c',
+  'crash_points.c',
   'differing_call.c',
   'divergence.c',
   'explore_workers.c',

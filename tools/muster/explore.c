@@ -10,7 +10,7 @@
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/system.h"
-#include "sim/runner/crash_points.h"
+#include "tools/muster/explore_crashes.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
 #include "tools/muster/failure.h"

@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See explore_crashes.h. */
+#include "tools/muster/explore_crashes.h"
+
+#include "config/yaml/inert_text.h"
+#include "sim/hosts/command/command_process.h"
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/crash_points.h"
+#include "sim/scenario/relocate.h"
+#include "sim/shrink/known_finding.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
+#include "tools/muster/paths.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <string.h>
+#include <unistd.h>
+
+#define LISTED_MAX 10 /* failing points, and findings */
+#define DOWNTIME   (100 * MUSTER_MILLISECOND)
+
+struct crash_explorer {
+    struct muster_explore_options options;
+    const struct muster_scenario *scenario;
+    const char *program;
+    bool *is_selected; /* by node */
+    struct muster_memory memory;
+    struct muster_crash_search *search;
+    muster_time shown_at;
+};
+
+static bool has_setup(const struct muster_world *w, uint32_t node)
+{
+    return muster_service_config_of(w, node)->setup.word[0] != NULL;
+}
+
+static void show_progress(void *cookie, const struct muster_crash_totals *t)
+{
+    struct crash_explorer *x = cookie;
+    const bool is_terminal = isatty(STDERR_FILENO);
+    if (is_terminal || muster_runner_now() - x->shown_at >= 10 * MUSTER_SECOND) {
+        x->shown_at = muster_runner_now();
+        fprintf(stderr, "%u of %u crash points tried, %u failed%c", t->done, t->points, t->failed,
+                is_terminal ? '\r' : '\n');
+    }
+}
+
+static void print_story(const struct crash_explorer *x, uint32_t point, const char *path)
+{
+    const struct muster_run_result run = *muster_crash_failure(x->search, point);
+    struct muster_scenario *s = muster_crash_scenario(x->search, point);
+    const struct muster_failure_request request = {
+        .scenario = s, .path = path, .program = x->program};
+    const struct muster_story_look look = {.width = muster_story_width(stdout)};
+    struct muster_report_failure *f = s ? muster_failure_make(&run, &request) : NULL;
+    muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
+                        muster_failure_kind_note(run.kind), run.text);
+    if (f) {
+        muster_failure_repeat(f, run.seed, s, NULL, false, &look);
+        printf("\n%s\n  again:  %s\n", f->story, f->command);
+    }
+    muster_failure_free(f);
+    muster_scenario_free(s);
+}
+
+/* Only the name given with -o replaces a file. */
+static bool save_finding(struct crash_explorer *x, uint32_t point, bool is_first)
+{
+    const struct muster_run_result *run = muster_crash_failure(x->search, point);
+    const char *given = x->options.output;
+    char path[PATH_MAX + 32], stem[PATH_MAX], head[sizeof run->property + sizeof run->text + 64];
+    snprintf(stem, sizeof stem, given ? "%s" : "%s-counterexample.yaml",
+             given ? given : x->scenario->name);
+    snprintf(path, sizeof path, "%s", stem);
+    char *suffix = strrchr(stem, '.');
+    if (suffix && !strchr(suffix, '/'))
+        *suffix = 0;
+    for (unsigned n = 2; !(given && is_first) && access(path, F_OK) == 0; n++)
+        snprintf(path, sizeof path, "%s-%u.yaml", stem, n);
+    snprintf(head, sizeof head, "Found by muster explore: %s.\n%s", run->property, run->text);
+    muster_inert_comment(head);
+    const char *text = muster_crash_text(x->search, point, head);
+    FILE *out = muster_atomic_open(path);
+    if (out)
+        fputs(muster_relocate_scenario(text, path, &x->memory), out);
+    if (!muster_atomic_commit(out, path, false)) {
+        muster_options_say("cannot write '%s': %s; the finding follows", path, strerror(errno));
+        printf("\n%s", text);
+        return false;
+    }
+    print_story(x, point, path);
+    return true;
+}
+
+/* Saves the earliest point of each distinct failure. Returns the exit code. */
+static int save_findings(struct crash_explorer *x)
+{
+    struct muster_failure_key keys[LISTED_MAX + 1];
+    uint32_t count = 0;
+    int code = 0;
+    for (uint32_t point = 1; point <= muster_crash_search_totals(x->search)->points; point++) {
+        const struct muster_run_result *run = muster_crash_failure(x->search, point);
+        uint32_t i = 0;
+        if (!run)
+            continue;
+        code = muster_report_graver(code, run->code);
+        muster_failure_key_make(x->scenario, run->property, run->text, &keys[count]);
+        while (strcmp(keys[i].property, keys[count].property) != 0 ||
+               strcmp(keys[i].message, keys[count].message) != 0)
+            i++;
+        if (i == count && count < LISTED_MAX && !save_finding(x, point, count++ == 0))
+            code = muster_report_graver(code, MUSTER_EXIT_IO);
+    }
+    return code;
+}
+
+static int report(struct crash_explorer *x)
+{
+    const struct muster_crash_totals *t = muster_crash_search_totals(x->search);
+    const uint32_t total = t->points;
+    const int code = save_findings(x);
+    char time[32];
+    muster_mistakes_print(&t->mistakes);
+    printf("\n%u crash point%s, %u fail%s\n", t->done, t->done == 1 ? "" : "s", t->failed,
+           t->failed == 1 ? "s" : "");
+    for (uint32_t point = 1, listed = 0; point <= total; point++) {
+        const struct muster_crash_operation *p = muster_crash_operation(x->search, point);
+        const struct muster_run_result *run = muster_crash_failure(x->search, point);
+        if (!run || ++listed > LISTED_MAX)
+            continue;
+        muster_report_instant(p->time, time, sizeof time);
+        muster_inert_printf(stdout, "  %s  %s  %s %s: %s\n", time, x->scenario->names[p->node],
+                            muster_event_type(p->kind)->name, p->path, run->property);
+    }
+    if (t->failed > LISTED_MAX)
+        printf("  and %u more\n", t->failed - LISTED_MAX);
+    if (t->unexercised > 0)
+        printf("at %u of them a property was not exercised; a longer workload would help\n",
+               t->unexercised);
+    if (t->done < total)
+        printf("not exhausted: %u were not tried\n", total - t->done);
+    if (muster_interrupted)
+        return MUSTER_EXIT_INTERRUPTED;
+    return code ? code : t->done < total || t->unexercised == total ? MUSTER_REPORT_UNMET : 0;
+}
+
+static int search(struct crash_explorer *x, const struct muster_options *o,
+                  const struct muster_crash_options *bound)
+{
+    char from[32], until[32];
+    muster_report_instant(x->options.bound.from, from, sizeof from);
+    muster_report_instant(x->options.bound.until, until, sizeof until);
+    printf("%s: a power failure after each file operation from %s to %s\n", x->scenario->name,
+           from, until);
+    x->search = muster_crash_search_open(bound);
+    if (!x->search)
+        return MUSTER_EXIT_INTERNAL;
+    if (muster_interrupted)
+        return MUSTER_EXIT_INTERRUPTED;
+    if (muster_crash_failure(x->search, 0)) {
+        print_story(x, 0, x->options.input);
+        printf("\nthe scenario fails without an added crash\n");
+        return muster_crash_failure(x->search, 0)->code;
+    }
+    const uint32_t points = muster_crash_search_totals(x->search)->points;
+    if (points > MUSTER_CRASH_POINTS_MAX)
+        return muster_options_usage(o, "%u crash points are more than %d; narrow them with "
+                                       "'--from' and '--until'", points, MUSTER_CRASH_POINTS_MAX);
+    if (points == 0) {
+        printf("nothing was tested: there is no file operation in that time\n");
+        return MUSTER_REPORT_UNMET;
+    }
+    const bool has_run = muster_crash_search_run(x->search);
+    if (isatty(STDERR_FILENO))
+        fputs("\033[K", stderr);
+    return has_run ? report(x) : MUSTER_EXIT_INTERNAL;
+}
+
+static int fit_options(struct crash_explorer *x, const struct muster_options *o)
+{
+    const struct muster_scenario *s = x->scenario;
+    struct muster_bound *b = &x->options.bound;
+    const char *name = x->options.node;
+    const muster_dur downtime = x->options.has_lengths ? b->length[0] : DOWNTIME;
+    bool has_node = false;
+    if (x->options.for_models)
+        return muster_options_usage(o, "'%s' applies only to models", x->options.for_models);
+    if (s->disk_model == MUSTER_MODEL_DURABLE)
+        return muster_options_usage(o, "a crash loses nothing here; add 'disk: {model: linux}'");
+    if (x->options.has_lengths && b->length_count != 1)
+        return muster_options_usage(o, "'--for' needs one time, for which a node stays down");
+    if (x->options.output && muster_is_same_file(x->options.output, x->options.input))
+        return muster_options_usage(o, "'-o' names the scenario itself");
+    for (uint32_t p = 0; p < s->members; p++) {
+        const uint32_t group = muster_service_group_of(s, p);
+        x->is_selected[p] = !name || strcmp(name, s->names[p]) == 0 ||
+                            (group != MUSTER_ANY && strcmp(name, s->groups[group].name) == 0);
+        has_node |= x->is_selected[p];
+    }
+    if (!has_node)
+        return muster_options_usage(o, "there is no node or group '%s'", name);
+    b->until = b->until == MUSTER_NEVER ? s->duration / 5 * 4 : b->until;
+    if (muster_time_add(b->until, downtime) >= s->duration)
+        return muster_options_usage(o, "a node needs time to recover; lower '--until' or '--for'");
+    b->length_count = 0;
+    const int code = muster_explore_options_fit(o, s, &x->options);
+    b->length[0] = downtime;
+    return code;
+}
+
+int muster_explore_crash_points(const struct muster_options *o,
+                                const struct muster_explore_options *options,
+                                const struct muster_registry *registry, struct muster_scenario *s)
+{
+    struct crash_explorer x = {
+        .options = *options, .scenario = s, .program = o->argv[0], .shown_at = muster_runner_now()};
+    x.is_selected = muster_memory_take(&x.memory, s->members * sizeof *x.is_selected);
+    int code = fit_options(&x, o);
+    const struct muster_crash_options bound = {
+        .scenario = s,
+        .path = options->input,
+        .registry = registry,
+        .is_selected = x.is_selected,
+        .has_setup = has_setup,
+        .seed = x.options.seed,
+        .from = x.options.bound.from,
+        .until = x.options.bound.until,
+        .downtime = x.options.bound.length[0],
+        .deadline = muster_time_add(muster_runner_now(), options->time),
+        .workers = options->jobs,
+        .say = muster_options_say,
+        .progress = show_progress,
+        .cookie = &x};
+    if (code == 0)
+        code = search(&x, o, &bound);
+    muster_crash_search_close(x.search);
+    muster_memory_free(&x.memory);
+    return code;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster explore` for unmodified programs: its options, output and findings. */
+#ifndef MUSTER_TOOLS_EXPLORE_CRASHES_H
+#define MUSTER_TOOLS_EXPLORE_CRASHES_H
+
+#include "tools/muster/explore_options.h"
+
+/* Prints the results, saves findings, and returns the exit code. `s` runs in virtual time. */
+int muster_explore_crash_points(const struct muster_options *o,
+                                const struct muster_explore_options *options,
+                                const struct muster_registry *registry, struct muster_scenario *s);
+
+#endif
