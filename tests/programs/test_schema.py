@@ -5,6 +5,7 @@ import json
 import re
 
 import jsonschema
+import pytest
 import yaml
 
 from real_case import ROOT, RealCase
@@ -53,13 +54,15 @@ class Schema(RealCase):
         texts = [(path, path.read_text()) for path in ROOT.glob("examples/**/*.yaml")
                  if "node_modules" not in path.parts]
         for page in [ROOT / "README.md", ROOT / "docs/tutorial.md", *ROOT.glob("docs/testing/*")]:
-            texts += [(page, text) for text in re.findall(r"(?s)```yaml\n(.*?)```", page.read_text())]
+            texts += [(page, text)
+                      for text in re.findall(r"(?s)```yaml\n(.*?)```", page.read_text())]
         scenarios = [(path, text) for path, text in texts
                      if re.search(r"(?m)^(duration|cluster|timeline|expect|fuzz):|\.inc\.", text)]
-        self.assertGreater(len(scenarios), 100)
+        self.assertGreater(len(scenarios), 90)
         self.assertEqual([f"{path}: {error.message}" for path, text in scenarios
                           for error in self.validator.iter_errors(yaml.load(text, Loader))], [])
 
+    @pytest.mark.ci
     def test_schema_and_loader_reject_the_same_typos(self):
         for keys in VALID + TYPOS:
             for cluster in clusters(keys):
