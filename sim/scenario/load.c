@@ -10,9 +10,12 @@
 #include "sim/scenario/load_finally.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/load_workload.h"
+#include "sim/scenario/origin.h"
+#include "sim/scenario/secret_values.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 #include "sim/verb.h"
+#include "sim/world/redaction.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -53,6 +56,8 @@ static const struct muster_field cluster_fields[] = {
           .form = MUSTER_FIELD_LISTS_BY_NAME),
     FIELD("groups", ANY, "with `process: command`: further nodes, which run other programs",
           .form = MUSTER_FIELD_BY_NAME),
+    FIELD("secrets", TEXT, "with `trace_payloads: 0`: more strings to keep out of artifacts",
+          .form = MUSTER_FIELD_LIST),
     {0},
 };
 
@@ -76,6 +81,8 @@ const struct muster_field muster_scenario_fields[] = {
           .required = true, .least = 1, .most = TIME_MAX, .example = "60s"),
     FIELD("include", TEXT, "a fragment (`*.inc.yaml`) or scenario that is merged beneath this one"),
     FIELD("include", TEXT, "several of them", .form = MUSTER_FIELD_LIST),
+    FIELD("origin", MAPPING, "in a finding: the scenario whose changes and secrets it uses",
+          .fields = muster_origin_fields),
     FIELD("env", SCALAR, "what `${NAME}` stands for", .form = MUSTER_FIELD_BY_NAME),
     FIELD("parameters", SCALAR, "the same; these win", .form = MUSTER_FIELD_BY_NAME),
     FIELD("cluster", MAPPING, "nodes and their process", .fields = cluster_fields),
@@ -115,7 +122,7 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("events_max", NUMBER, "event limit per run", INTO(muster_scenario, events_max),
           .usual = 50000000, .least = 1, .most = UINT64_C(1000000000000)),
     FIELD("trace_payloads", NUMBER,
-          "keep up to this many bytes of each network message of a program in traces",
+          "bytes of each network message of a program that traces keep; 0 also masks secrets",
           INTO(muster_scenario, trace_payloads), .usual = 1 << 20, .most = 1 << 24),
     FIELD("lenient", BOOLEAN,
           "ignore unmatched selectors, missing events and unexercised properties",
@@ -318,6 +325,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_seeds(l, root);
     load_store(l, root); /* before whatever names a replica or a master */
     load_cluster(l, root);
+    l->s->redaction = secrets_load(l->s, root, &l->memory, l->d);
     load_fuzz(l, root);
     load_targets(l, root);
     load_network(l, root);
@@ -336,6 +344,19 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     memcpy(bindings, l->binding, l->bindings * sizeof *bindings);
     l->s->bindings = bindings;
     l->s->binding_count = l->bindings;
+}
+
+/* Keep secrets out of diagnostics and traces. Without a document, only the text can tell. */
+static void protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
+                            struct muster_diagnostics *d)
+{
+    bool is_secret = s->redaction;
+    for (const struct muster_source *one = sources->first; one && !s->root; one = one->next)
+        is_secret |= strstr(one->text, "trace_payloads") != NULL;
+    for (struct muster_source *one = sources->first; one; one = one->next)
+        one->is_secret = is_secret;
+    for (uint32_t i = 0; i < d->count; i++)
+        muster_redact_text(s->redaction, d->at[i].text);
 }
 
 struct muster_scenario *muster_scenario_load(const char *path, struct muster_sources *sources,
@@ -358,6 +379,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
         check_daemons(l);
     if (root && d->errors == errors && muster_host_of(s)->validate)
         muster_host_of(s)->validate(s, d);
+    protect_sources(s, sources, d);
     if (root && d->errors == errors) {
         s->sources = *sources;
         *sources = (struct muster_sources){0};

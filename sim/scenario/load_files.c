@@ -10,6 +10,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/search_keys.h"
+#include "sim/scenario/secret_values.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 
@@ -53,7 +54,7 @@ static void suggest_node_variables(const struct muster_doc *node, const struct m
         suggest_node_variables(child, r);
 }
 
-static const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *root)
+const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *process = muster_doc_get(muster_doc_get(root, "cluster"), "process");
     const struct muster_host *host =
@@ -61,8 +62,8 @@ static const struct muster_doc *embed_files(struct loader *l, const struct muste
     return host->embed_files ? host->embed_files(root, l->sources, &l->memory, l->d) : root;
 }
 
-const struct muster_doc *read_files(struct loader *l, const char *path,
-                                    struct muster_sources *sources)
+const struct muster_doc *read_merged(struct loader *l, const char *path,
+                                     struct muster_sources *sources)
 {
     struct muster_memory scratch = {0};
     struct muster_diagnostics *unheard = muster_memory_take(&scratch, sizeof *unheard);
@@ -92,15 +93,23 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     l->env = root ? variables(root, &r) : NULL; /* as r.env, but it outlives the first pass */
     muster_memory_free(&first);
     muster_memory_free(&scratch);
-    if (root) {
-        check_variables(l, root, "env");
-        check_variables(l, root, "parameters");
-        root = apply_changes(l, drop_replaced_script(l, root), sources);
-        root = muster_search_keys_apply(root, sources, &l->memory);
-        root = muster_time_option_apply(root, sources, &l->memory);
-        root = embed_files(l, muster_date_pin(root, sources, &l->memory));
-    }
     return root;
+}
+
+const struct muster_doc *read_files(struct loader *l, const char *path,
+                                    struct muster_sources *sources)
+{
+    const struct muster_doc *root = read_merged(l, path, sources);
+    if (!root)
+        return NULL;
+    check_variables(l, root, "env");
+    check_variables(l, root, "parameters");
+    root = apply_changes(l, drop_replaced_script(l, follow_origin(l, root)), sources);
+    root = muster_search_keys_apply(root, sources, &l->memory);
+    root = muster_time_option_apply(root, sources, &l->memory);
+    root = embed_files(l, muster_date_pin(root, sources, &l->memory));
+    secrets_require(root, l->d);
+    return secrets_list_variables(root, &l->memory);
 }
 
 /* ---- a file that needs no other ---- */

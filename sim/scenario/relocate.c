@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See relocate.h. The location of the source NAME is the text of a later source, "--at NAME". */
+/* See relocate.h. The location of the source NAME is the text of a later source, "--at NAME".
+ * A source with secrets is replaced by "--omitted NAME", whose text is its checksum. */
 #include "sim/scenario/relocate.h"
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
+#include "core/base/crc32c.h"
 #include "sim/scenario.h"
+#include "sim/scenario/document_parts.h"
 #include "trace/host_machine.h"
 
 #include <limits.h>
@@ -15,15 +18,8 @@
 #include <unistd.h>
 
 #define LOCATION "--at "
+#define OMITTED  "--omitted "
 #define KEY      "directory"
-
-static const char *join(const char *a, const char *b, struct muster_memory *m)
-{
-    const size_t size = strlen(a) + strlen(b) + 1;
-    char *text = muster_memory_take(m, size);
-    (void)snprintf(text, size, "%s%s", a, b);
-    return text;
-}
 
 /* Null if the text does not start with the prefix. */
 static const char *after(const char *text, const char *prefix)
@@ -37,14 +33,15 @@ const char *muster_path_from(const char *file, const char *target, struct muster
     size_t common = 0;
     if (!realpath(muster_path_beside(m, file, "."), directory))
         return target;
-    const char *from = join(directory, "/", m), *to = join(target, "/", m);
+    const char *from = muster_text_joined(directory, "/", m);
+    const char *to = muster_text_joined(target, "/", m);
     for (size_t i = 0; from[i] && from[i] == to[i]; i++)
         common = from[i] == '/' ? i + 1 : common;
     if (common <= 1)
         return target;
     to += common;
     for (from += common; *from; from++)
-        to = *from == '/' ? join("../", to, m) : to;
+        to = *from == '/' ? muster_text_joined("../", to, m) : to;
     return *to ? muster_memory_copy(m, to, strlen(to) - 1) : ".";
 }
 
@@ -94,8 +91,9 @@ static void relocate_config(struct edit *e, const struct muster_doc *config)
     const char *at = find_mark(e->text, node->mark);
     if (at < e->rest || (*at != '"' && *at != '\''))
         return; /* muster has not written it */
-    e->done = join(e->done, muster_memory_copy(m, e->rest, (size_t)(at - e->rest)), m);
-    e->done = join(e->done, quote(muster_path_from(e->file, node->text, m), m), m);
+    const char *before = muster_memory_copy(m, e->rest, (size_t)(at - e->rest));
+    e->done = muster_text_joined(e->done, before, m);
+    e->done = muster_text_joined(e->done, quote(muster_path_from(e->file, node->text, m), m), m);
     e->rest = skip_quoted(at);
 }
 
@@ -109,8 +107,7 @@ const char *muster_relocate_scenario(const char *text, const char *file, struct 
     (void)muster_document_parse(&doc, muster_source_add(&sources, file, text, strlen(text)), NULL,
                                 muster_memory_take(m, sizeof(struct muster_diagnostics)));
     const struct muster_doc *cluster = muster_doc_get(doc.root, "cluster");
-    const struct muster_doc *process = muster_doc_get(cluster, "process");
-    const bool has_programs = process && process->text && strcmp(process->text, "command") == 0;
+    const bool has_programs = muster_doc_runs_programs(doc.root);
     for (const struct muster_doc *at = has_programs ? cluster->first : NULL; at; at = at->next) {
         if (strcmp(at->key, "config") == 0)
             relocate_config(&e, at);
@@ -120,7 +117,7 @@ const char *muster_relocate_scenario(const char *text, const char *file, struct 
     }
     muster_document_free(&doc);
     muster_sources_free(&sources);
-    return join(e.done, e.rest, m);
+    return muster_text_joined(e.done, e.rest, m);
 }
 
 /* ---- traces ---- */
@@ -136,6 +133,11 @@ const char *muster_source_file(const struct muster_source *source)
     return !change ? source->path : muster_scenario_is_assignment(change) ? "" : change;
 }
 
+static const char *checksum(const struct muster_source *s, struct muster_memory *m)
+{
+    return muster_doc_of_number(muster_crc32c(0, s->text, s->size), m)->text;
+}
+
 void muster_locations_record(struct muster_sources *to, const struct muster_sources *from,
                              const char *trace)
 {
@@ -145,28 +147,69 @@ void muster_locations_record(struct muster_sources *to, const struct muster_sour
         const char *file = muster_source_file(s);
         if (after(s->path, LOCATION) || strcmp(s->path, MUSTER_MACHINE_SOURCE) == 0)
             continue; /* of the trace that the scenario came from */
-        muster_source_add(to, s->path, s->text, s->size);
+        const char *sum = s->is_secret && file[0] && !after(file, "--") ? checksum(s, &m) : NULL;
+        if (sum)
+            muster_source_add(to, muster_text_joined(OMITTED, s->path, &m), sum, strlen(sum));
+        else
+            muster_source_add(to, s->path, s->text, s->size);
         if (after(trace, "/proc/") || after(trace, "/dev/") || /* a temporary file */
             after(file, "--") || !realpath(muster_path_beside(&m, file, "."), directory))
             continue;
-        const char *path =
-            join(muster_path_from(trace, directory, &m), join("/", muster_path_name(file), &m), &m);
-        muster_source_add(to, join(LOCATION, s->path, &m), path, strlen(path));
+        const char *name = muster_text_joined("/", muster_path_name(file), &m);
+        const char *path = muster_text_joined(muster_path_from(trace, directory, &m), name, &m);
+        muster_source_add(to, muster_text_joined(LOCATION, s->path, &m), path, strlen(path));
     }
     muster_memory_free(&m);
 }
 
-void muster_locations_resolve(struct muster_sources *to, const struct muster_sources *from,
-                              const char *trace)
+/* Read an omitted source from its place relative to the trace, or else to the working directory. */
+static void read_omitted(struct muster_sources *to, const struct muster_source *omitted,
+                         const char *trace, struct muster_memory *m, struct muster_diagnostics *d)
 {
+    struct muster_sources disk = {0};
+    struct muster_source named = {.path = omitted->path + strlen(OMITTED)};
+    const char *name = muster_source_file(&named);
+    named.next = omitted->next;
+    const char *beside = muster_path_beside(m, trace, muster_source_file(&named));
+    const struct muster_source *file =
+        muster_source_open(&disk, access(beside, F_OK) == 0 ? beside : name,
+                           &(struct muster_diagnostics){0}, (struct muster_mark){0});
+    if (!file) {
+        d->io = true;
+        muster_complain_of(d, MUSTER_SEVERITY_ERROR, trace, 0,
+                           "cannot read '%.100s', which 'trace_payloads: 0' kept out of this "
+                           "trace; run this in the directory where the scenario was run",
+                           name);
+        return;
+    }
+    if (strcmp(checksum(file, m), omitted->text) != 0)
+        muster_complain_of(d, MUSTER_SEVERITY_NOTE, trace, 0,
+                           "'%.150s' has changed since this trace was recorded", name);
+    muster_source_add(to, named.path, file->text, file->size);
+    muster_sources_free(&disk);
+}
+
+bool muster_locations_restore(struct muster_sources *to, const struct muster_sources *from,
+                              const char *trace, struct muster_diagnostics *d)
+{
+    const uint32_t errors = d->errors;
     struct muster_memory m = {0};
     for (const struct muster_source *s = from->first; s; s = s->next) {
         const char *path = after(s->path, LOCATION) ? muster_path_beside(&m, trace, s->text) : NULL;
-        if (!path)
+        if (after(s->path, OMITTED))
+            read_omitted(to, s, trace, &m, d);
+        else if (!path)
             muster_source_add(to, s->path, s->text, s->size);
         else if (access(path, F_OK) == 0)
             muster_source_add(to, s->path, path, strlen(path));
     }
     to->sealed = true;
     muster_memory_free(&m);
+    return d->errors == errors;
+}
+
+void muster_locations_resolve(struct muster_sources *to, const struct muster_sources *from,
+                              const char *trace)
+{
+    (void)muster_locations_restore(to, from, trace, &(struct muster_diagnostics){0});
 }

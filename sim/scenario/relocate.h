@@ -15,12 +15,15 @@ const char *muster_path_from(const char *file, const char *target, struct muster
 /* The text of a generated scenario as it is to be stored in `file`. Any other text is unchanged. */
 const char *muster_relocate_scenario(const char *text, const char *file, struct muster_memory *m);
 
-/* Copy sources for a trace at the path `trace`, and add where their files are, as seen from it. */
+/* Copy sources for a trace at the path `trace`, and add where their files are, as seen from it.
+ * The text of secret ones is left out. */
 void muster_locations_record(struct muster_sources *to, const struct muster_sources *from,
                              const char *trace);
-/* Copy the sources of that trace for loading, and drop locations that no longer exist. */
-void muster_locations_resolve(struct muster_sources *to, const struct muster_sources *from,
-                              const char *trace);
+/* Copy the sources of that trace for loading, and drop locations that no longer exist. Secret ones
+ * are read from their files. False after an error in *d. */
+bool muster_locations_restore(struct muster_sources *to, const struct muster_sources *from,
+                              const char *trace, struct muster_diagnostics *d);
+void muster_locations_resolve(struct muster_sources *, const struct muster_sources *, const char *);
 /* The path of a source's file; empty for the command line. It lives as long as the sources. */
 const char *muster_source_file(const struct muster_source *source);
 

@@ -62,6 +62,11 @@ const char *render(struct loader *l, const struct muster_doc *node);
  * complaints. */
 const struct muster_doc *read_files(struct loader *l, const char *path,
                                     struct muster_sources *sources);
+/* Its steps: merge includes and substitute variables; apply and remove `origin`; read templates. */
+const struct muster_doc *read_merged(struct loader *l, const char *path,
+                                     struct muster_sources *sources);
+const struct muster_doc *follow_origin(struct loader *l, const struct muster_doc *root);
+const struct muster_doc *embed_files(struct loader *l, const struct muster_doc *root);
 
 /* replace_process.c: whether `--process` has given a script; if so, the scenario without its own
  * `script`. */

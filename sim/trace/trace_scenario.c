@@ -2,6 +2,7 @@
 /* Loads the scenario that a trace carries in its header. */
 #include "core/banned.h"
 
+#include "core/base/text.h"
 #include "sim/scenario/relocate.h"
 #include "sim/trace/trace.h"
 
@@ -10,6 +11,13 @@ static void keep_marks(const struct muster_trace *t, struct muster_diagnostics *
 {
     for (uint32_t i = 0; i < d->count; i++) {
         const struct muster_source **at = &d->at[i].mark.source;
+        if (*at && (*at)->is_secret) { /* the trace does not have it */
+            struct muster_text place = muster_text_in(d->at[i].place, sizeof d->at[i].place);
+            muster_text_add(&place, (*at)->path);
+            muster_text_add(&place, ":");
+            muster_text_add_u64(&place, d->at[i].mark.line);
+            *at = NULL;
+        }
         for (const struct muster_source *s = t->sources.first; *at && s; s = s->next) {
             if (strcmp(s->path, (*at)->path) == 0) {
                 *at = s;
@@ -24,8 +32,9 @@ static struct muster_scenario *load_scenario(const struct muster_trace *t,
                                              struct muster_diagnostics *d)
 {
     struct muster_sources sources = {0};
-    muster_locations_resolve(&sources, &t->sources, t->path);
-    struct muster_scenario *s = muster_scenario_load(t->scenario, &sources, registry, d);
+    struct muster_scenario *s = muster_locations_restore(&sources, &t->sources, t->path, d)
+                                    ? muster_scenario_load(t->scenario, &sources, registry, d)
+                                    : NULL;
     keep_marks(t, d);
     muster_sources_free(&sources); /* empty if the scenario was loaded */
     return s;
