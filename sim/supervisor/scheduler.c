@@ -133,9 +133,7 @@ static bool complete_call(struct sv_thread *t, long result)
 {
     t->in_call = false;
     t->call.futex = 0;
-    t->sleeps = t->call.number == SYS_nanosleep || t->call.number == SYS_clock_nanosleep
-                    ? t->sleeps + 1
-                    : 0;
+    t->sleeps = sv_syscall_of(t)->kind == CALL_SLEEP ? t->sleeps + 1 : 0;
     sv_file_release(t->call.file);
     t->call.file = NULL;
     t->call.is_native = result == NATIVE;

@@ -25,35 +25,32 @@ static enum muster_supervisor_call transfer_kind(const struct sv_thread *t, bool
     return MUSTER_CALL_OTHER;
 }
 
-/* clang-format off */
 static enum muster_supervisor_call kind_of(const struct sv_thread *t)
 {
-    switch (t->call.number) {
-    case SYS_read: case SYS_readv: case SYS_recvfrom: case SYS_recvmsg: case SYS_recvmmsg:
+    switch (sv_syscall_of(t)->kind) {
+    case CALL_READ:
         return transfer_kind(t, false);
-    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendfile:
-    case SYS_sendto: case SYS_sendmsg: case SYS_sendmmsg:
+    case CALL_WRITE:
         return transfer_kind(t, true);
-    case SYS_truncate: case SYS_ftruncate:
+    case CALL_TRUNCATE:
         return MUSTER_CALL_WRITE;
-    case SYS_fsync: case SYS_fdatasync:
+    case CALL_SYNC:
         return MUSTER_CALL_SYNC;
-    case SYS_open: case SYS_openat: {
-        const uint64_t flags = t->arg[sv_syscall_of(t)->paths[0]];
-        return (flags & (O_CREAT | O_TRUNC)) ? MUSTER_CALL_CREATE : MUSTER_CALL_OTHER;
-    }
-    case SYS_creat: case SYS_mkdir: case SYS_mkdirat: case SYS_mknod: case SYS_mknodat:
-    case SYS_link: case SYS_linkat: case SYS_symlink: case SYS_symlinkat:
+    case CALL_OPEN:
+        return (sv_open_flags(t) & (O_CREAT | O_TRUNC)) ? MUSTER_CALL_CREATE : MUSTER_CALL_OTHER;
+    case CALL_CREATE:
+    case CALL_LINK:
         return MUSTER_CALL_CREATE;
-    case SYS_rename: case SYS_renameat: case SYS_renameat2:
+    case CALL_RENAME:
         return MUSTER_CALL_RENAME;
-    case SYS_rmdir: case SYS_unlink: case SYS_unlinkat:
+    case CALL_REMOVE:
         return MUSTER_CALL_REMOVE;
-    default:
-        return MUSTER_CALL_OTHER;
+    case CALL_SLEEP:
+    case CALL_OTHER:
+        break;
     }
+    return MUSTER_CALL_OTHER;
 }
-/* clang-format on */
 
 static const char *look_up_argument(const struct sv_thread *t, int position)
 {

@@ -24,7 +24,6 @@
 #include <sys/queue.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <sys/user.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -169,7 +168,7 @@ struct sv_thread {
     pid_t real_id, id;
     enum sv_wait wait;
     struct sv_event timeout, dispatch;
-    struct user_regs_struct regs; /* at the start of the call */
+    struct sv_registers regs;     /* at the start of the call */
     bool in_call;                 /* `call` has no result yet */
     uint64_t arg[6];
     struct {
@@ -240,6 +239,23 @@ enum {
     AT = 4, /* a directory descriptor precedes each path */
     /* While it blocks, it keeps the file of its first argument, even if a thread closes that. */
     HOLDS = 8,
+    FAST_PATH = 16, /* vdso_fast_path.c may answer it */
+    PLAIN_IO = 32,  /* it only moves data between memory and any kind of descriptor */
+};
+
+/* What a call does, for code that treats all its variants alike. */
+enum sv_call_kind {
+    CALL_OTHER,
+    CALL_READ, /* from a file or a socket, at the current position */
+    CALL_WRITE,
+    CALL_TRUNCATE,
+    CALL_SYNC,
+    CALL_OPEN,
+    CALL_CREATE, /* a directory, a special file or a symbolic link */
+    CALL_LINK,
+    CALL_RENAME,
+    CALL_REMOVE,
+    CALL_SLEEP,
 };
 
 /* A row of the table of system calls. A family's rows end with one that has no name. */
@@ -249,6 +265,7 @@ struct sv_syscall {
     long (*handler)(struct sv_thread *t);
     unsigned flags;
     uint8_t paths[2]; /* the arguments that are paths, counted from 1 */
+    enum sv_call_kind kind;
 };
 #define SYS(name) SYS_##name, #name
 
@@ -384,11 +401,15 @@ extern const struct sv_syscall sv_descriptor_calls[], sv_futex_calls[], sv_ident
     sv_shm_calls[], sv_signal_calls[], sv_socket_calls[], sv_socket_option_calls[], sv_stat_calls[],
     sv_time_calls[], sv_timer_calls[], sv_transfer_calls[], sv_memory_calls[];
 extern const struct sv_syscall sv_credential_calls[];
-const struct sv_syscall *sv_syscall_of(const struct sv_thread *t); /* never null */
+const struct sv_syscall *sv_syscall_row(long number);              /* never null */
+const struct sv_syscall *sv_syscall_of(const struct sv_thread *t); /* of its current call */
 long sv_handle_call(struct sv_thread *t);
 /* The error of a call that this machine lacks, and that must not affect the schedule; else 0. */
 long sv_refuse_if_absent(struct sv_thread *t);
 long sv_succeed(struct sv_thread *t); /* a handler that does nothing */
-bool sv_install_filter(void);
+
+/* ---- seccomp_filter.c ---- */
+
+bool sv_install_filter(void); /* in the calling process; false if the kernel refuses */
 
 #endif

@@ -172,8 +172,8 @@ static struct write describe_write(const struct sv_thread *t, const struct sv_ta
 static off_t space_for(struct sv_disk *d, const struct sv_target *x, const struct write *w)
 {
     const off_t space = MAX(allocated_end(x), page_start(w->at)) - w->at;
-    const bool gets_block = w->size > space + PAGE_BYTES && muster_random_below(&d->random, 2);
-    return gets_block ? space + PAGE_BYTES : space;
+    const bool gets_block = w->size > space + DISK_PAGE_BYTES && muster_random_below(&d->random, 2);
+    return gets_block ? space + DISK_PAGE_BYTES : space;
 }
 
 /* Returns an error or 0. A full disk may shorten the write instead. */
@@ -210,7 +210,7 @@ static long log_write(struct sv_thread *t, const struct sv_target *x, struct wri
     if (!old)
         sv_disk_overflow(d, f);
     for (off_t at = w.at, end; old && at < w.at + result; at = end) {
-        end = MIN(w.at + result, page_start(at) + PAGE_BYTES);
+        end = MIN(w.at + result, page_start(at) + DISK_PAGE_BYTES);
         sv_disk_log_write(d, f, at, end - at, at - w.at < old_size ? old + (at - w.at) : NULL,
                           MAX(size, end));
     }
@@ -421,7 +421,7 @@ long sv_disk_change_entry(struct sv_thread *t)
     if (!d->is_logging)
         return FORWARD(t);
     const long call = t->call.number;
-    const bool renames = call == SYS_rename || call == SYS_renameat || call == SYS_renameat2;
+    const bool renames = sv_syscall_of(t)->kind == CALL_RENAME;
     const bool exchanges = call == SYS_renameat2 && (t->arg[4] & RENAME_EXCHANGE);
     const int last = sv_syscall_of(t)->paths[1] != 0;
     const struct sv_target to = sv_target_of_real(t, sv_entry_of_argument(t, last));
@@ -461,8 +461,8 @@ long sv_disk_change_entry(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_disk_calls[] = {
-    {SYS(pread64), call_pread}, /* these two stop only with `has_read_faults` */
-    {SYS(preadv), call_pread},
+    {SYS(pread64), call_pread, PLAIN_IO}, /* these two stop only with `has_read_faults` */
+    {SYS(preadv), call_pread, PLAIN_IO},
     {SYS(fallocate), call_fallocate, FREE},
     {0},
 };

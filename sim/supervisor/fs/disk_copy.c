@@ -5,7 +5,7 @@
 #include <dirent.h>
 #include <sys/xattr.h>
 
-#define COPY_BYTES (16 * (size_t)PAGE_BYTES)
+#define COPY_BYTES (16 * (size_t)DISK_PAGE_BYTES)
 
 struct linked_file {
     const struct linked_file *next;
@@ -119,11 +119,12 @@ static void rot_file(struct walk *w, const char *real, const struct stat *status
 {
     struct sv_disk *d = w->node->disk;
     const int fd = S_ISREG(status->st_mode) ? sv_open_as_owner(real, O_RDWR) : -1;
-    char page[PAGE_BYTES];
+    char page[DISK_PAGE_BYTES];
     off_t chosen = -1, byte = 0;
     if (fd < 0) /* also a program that is running */
         return;
-    for (off_t at = 0, seen = 0; (at = sv_next_data(fd, at)) < status->st_size; at += PAGE_BYTES) {
+    for (off_t at = 0, seen = 0; (at = sv_next_data(fd, at)) < status->st_size;
+         at += DISK_PAGE_BYTES) {
         sv_read_padded(fd, page, at, sizeof page);
         if (!is_zero(page, sizeof page) && muster_random_below(&d->random, ++seen) == 0)
             chosen = at;
@@ -133,7 +134,7 @@ static void rot_file(struct walk *w, const char *real, const struct stat *status
         if (f)
             sv_disk_scan(d, f, chosen, chosen + 1, true);
         sv_read_padded(fd, page, chosen, sizeof page);
-        for (off_t i = 0, seen = 0; i < PAGE_BYTES; i++)
+        for (off_t i = 0, seen = 0; i < DISK_PAGE_BYTES; i++)
             if (page[i] && muster_random_below(&d->random, ++seen) == 0)
                 byte = i;
         const uint8_t rotten = (uint8_t)page[byte] ^ 1U << muster_random_below(&d->random, 8);

@@ -3,7 +3,7 @@
 #include "sim/supervisor/fs/disk_state.h"
 
 #define SECTOR_BYTES 512
-#define SECTORS      (PAGE_BYTES / SECTOR_BYTES)
+#define SECTORS      (DISK_PAGE_BYTES / SECTOR_BYTES)
 #define REPORTS_MAX  12 /* of files, and of changes */
 
 /* What becomes of the unsynced writes to one file. */
@@ -40,7 +40,7 @@ static void revert_sectors(char *page, const struct sv_undo *const *undos, size_
 {
     while (count-- > 0) {
         const struct sv_undo *u = undos[count];
-        const size_t start = u->at % PAGE_BYTES;
+        const size_t start = u->at % DISK_PAGE_BYTES;
         for (size_t at = start, end; at < start + u->size; at = end) {
             end = MIN(start + u->size, (at / SECTOR_BYTES + 1) * SECTOR_BYTES);
             if (u->serial <= kept[at / SECTOR_BYTES])
@@ -83,7 +83,7 @@ static void choose_versions(const struct rollback *r, const struct sv_undo *cons
 static void revert_page(struct rollback *r, const struct sv_undo *const *undos, size_t count)
 {
     const off_t at = page_start(undos[0]->at);
-    char page[PAGE_BYTES], durable[PAGE_BYTES];
+    char page[DISK_PAGE_BYTES], durable[DISK_PAGE_BYTES];
     uint64_t kept[SECTORS] = {0}, whole = UINT64_MAX;
     sv_read_padded(r->fd, page, at, sizeof page);
     revert_sectors(memcpy(durable, page, sizeof page), undos, count, kept, &(struct sv_loss){0});

@@ -5,6 +5,8 @@
 
 #include "sim/supervisor/supervisor_state.h"
 
+#define DISK_PAGE_BYTES 4096 /* the unit of writeback in the crash model, on any processor */
+
 extern const struct sv_syscall sv_disk_calls[], sv_sync_calls[], sv_aio_calls[];
 
 struct sv_disk *sv_disk_new(struct sv_node *n, uint64_t seed);

@@ -75,7 +75,7 @@ off_t sv_next_data(int fd, off_t at)
 static struct sv_undo *add_undo(struct sv_disk *d, struct sv_disk_file *f, off_t at, size_t size,
                                 const char *old)
 {
-    assert(size > 0 && at % PAGE_BYTES + size <= PAGE_BYTES);
+    assert(size > 0 && at % DISK_PAGE_BYTES + size <= DISK_PAGE_BYTES);
     const size_t kept = old && !is_zero(old, size) ? size : 0;
     struct sv_undo *u = sv_alloc(sizeof *u + kept);
     *u = (struct sv_undo){
@@ -101,7 +101,7 @@ void sv_disk_log_write(struct sv_disk *d, struct sv_disk_file *f, off_t at, size
     for (struct sv_undo *u = TAILQ_FIRST(&f->undos); u && u->serial <= f->failed_until;
          u = TAILQ_NEXT(u, in_file))
         u->has_failed &= page_start(u->at) != page_start(at);
-    add_undo(d, f, at, size, old)->reach = MIN(size_after, page_start(at) + PAGE_BYTES);
+    add_undo(d, f, at, size, old)->reach = MIN(size_after, page_start(at) + DISK_PAGE_BYTES);
     d->serial++;
 }
 
@@ -125,9 +125,9 @@ void sv_disk_log_change(struct sv_disk *d, struct sv_change change)
 bool sv_disk_log_cut(struct sv_disk *d, struct sv_disk_file *f, off_t low, off_t high)
 {
     const size_t limit = d->usage.log_bytes + CALL_BYTES_MAX;
-    char page[PAGE_BYTES];
+    char page[DISK_PAGE_BYTES];
     for (off_t at = page_start(low); low < high && (at = sv_next_data(f->fd, at)) < high;
-         at += PAGE_BYTES) {
+         at += DISK_PAGE_BYTES) {
         sv_read_padded(f->fd, page, at, sizeof page);
         if (!is_zero(page, sizeof page))
             add_undo(d, f, at, sizeof page, page)->is_cut = true;
@@ -147,8 +147,8 @@ void sv_disk_drop_after(struct sv_disk *d, struct sv_disk_file *f, uint64_t seri
 
 static void drop_shadow(struct sv_disk *d, struct sv_disk_file *f, off_t low, off_t high)
 {
-    for (off_t i = low / PAGE_BYTES; i < f->shadow_count && i * PAGE_BYTES < high; i++) {
-        d->usage.shadow_bytes -= f->shadow[i] ? PAGE_BYTES : 0;
+    for (off_t i = low / DISK_PAGE_BYTES; i < f->shadow_count && i * DISK_PAGE_BYTES < high; i++) {
+        d->usage.shadow_bytes -= f->shadow[i] ? DISK_PAGE_BYTES : 0;
         sv_free(f->shadow[i]);
         f->shadow[i] = NULL;
     }
@@ -158,7 +158,7 @@ static void drop_shadow(struct sv_disk *d, struct sv_disk_file *f, off_t low, of
 static char *add_shadow(struct sv_disk *d, struct sv_disk_file *f, off_t index)
 {
     const off_t count = index < f->shadow_count ? f->shadow_count : 2 * index + 1;
-    const size_t cost = PAGE_BYTES + (count - f->shadow_count) * sizeof *f->shadow;
+    const size_t cost = DISK_PAGE_BYTES + (count - f->shadow_count) * sizeof *f->shadow;
     if (total_usage().shadow_bytes + cost > SHADOW_BYTES_MAX)
         return NULL;
     if (count > f->shadow_count)
@@ -166,12 +166,12 @@ static char *add_shadow(struct sv_disk *d, struct sv_disk_file *f, off_t index)
             sv_grow(f->shadow, f->shadow_count * sizeof *f->shadow, count * sizeof *f->shadow);
     f->shadow_count = count;
     d->usage.shadow_bytes += cost;
-    return f->shadow[index] = sv_alloc(PAGE_BYTES);
+    return f->shadow[index] = sv_alloc(DISK_PAGE_BYTES);
 }
 
 void sv_disk_scan(struct sv_disk *d, struct sv_disk_file *f, off_t low, off_t high, bool logs)
 {
-    static char pages[SCAN_PAGES * PAGE_BYTES];
+    static char pages[SCAN_PAGES * DISK_PAGE_BYTES];
     if (!f->is_mapped || f->is_exempt || !d->is_logging)
         return;
     if (!logs)
@@ -181,10 +181,11 @@ void sv_disk_scan(struct sv_disk *d, struct sv_disk_file *f, off_t low, off_t hi
     for (off_t at = page_start(low); at < high && (at = sv_next_data(f->fd, at)) < high;) {
         const off_t part = MIN(page_end(high) - at, (off_t)sizeof pages);
         sv_read_padded(f->fd, pages, at, part);
-        for (const char *page = pages; page < pages + part; page += PAGE_BYTES, at += PAGE_BYTES) {
-            const off_t index = at / PAGE_BYTES;
+        for (const char *page = pages; page < pages + part;
+             page += DISK_PAGE_BYTES, at += DISK_PAGE_BYTES) {
+            const off_t index = at / DISK_PAGE_BYTES;
             char *seen = index < f->shadow_count ? f->shadow[index] : NULL;
-            if (seen ? memcmp(seen, page, PAGE_BYTES) == 0 : is_zero(page, PAGE_BYTES))
+            if (seen ? memcmp(seen, page, DISK_PAGE_BYTES) == 0 : is_zero(page, DISK_PAGE_BYTES))
                 continue;
             seen = seen ? seen : add_shadow(d, f, index);
             if (!seen) {
@@ -194,8 +195,8 @@ void sv_disk_scan(struct sv_disk *d, struct sv_disk_file *f, off_t low, off_t hi
                 return;
             }
             if (logs)
-                sv_disk_log_write(d, f, at, MIN(PAGE_BYTES, size - at), seen, size);
-            memcpy(seen, page, PAGE_BYTES);
+                sv_disk_log_write(d, f, at, MIN(DISK_PAGE_BYTES, size - at), seen, size);
+            memcpy(seen, page, DISK_PAGE_BYTES);
         }
     }
 }

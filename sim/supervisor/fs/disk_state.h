@@ -23,12 +23,12 @@
 
 static inline off_t page_start(off_t at)
 {
-    return at / PAGE_BYTES * PAGE_BYTES;
+    return at / DISK_PAGE_BYTES * DISK_PAGE_BYTES;
 }
 
 static inline off_t page_end(off_t at)
 {
-    return page_start(at + PAGE_BYTES - 1);
+    return page_start(at + DISK_PAGE_BYTES - 1);
 }
 
 static inline bool is_zero(const char *data, size_t size)

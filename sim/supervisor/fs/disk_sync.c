@@ -193,8 +193,8 @@ static long call_msync(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_sync_calls[] = {
-    {SYS(fsync), call_sync},
-    {SYS(fdatasync), call_sync},
+    {SYS(fsync), call_sync, .kind = CALL_SYNC},
+    {SYS(fdatasync), call_sync, .kind = CALL_SYNC},
     {SYS(syncfs), call_sync},
     {SYS(sync), call_sync},
     {SYS(sync_file_range), call_sync_file_range},

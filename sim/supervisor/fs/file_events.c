@@ -68,11 +68,10 @@ void sv_notify_file(const struct sv_thread *t, enum muster_supervisor_event_kind
 
 void sv_notify_entry(const struct sv_thread *t, bool existed)
 {
-    const long call = t->call.number;
     const char *path = argument_path(t, sv_syscall_of(t)->paths[1] != 0);
     if (path)
         sv_remember_link(t->node, path, NULL);
-    if (call != SYS_rename && call != SYS_renameat && call != SYS_renameat2) {
+    if (sv_syscall_of(t)->kind != CALL_RENAME) {
         sv_notify_path(t, existed ? MUSTER_SV_REMOVED : MUSTER_SV_CREATED, path, 0);
         return;
     }

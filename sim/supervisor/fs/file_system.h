@@ -40,6 +40,7 @@ bool sv_may_write(const struct sv_thread *t, const char *resolved);
  * Returns whether t->arg now names other paths. */
 bool sv_load_paths(struct sv_thread *t);
 const char *sv_peek_path(const struct sv_thread *t, uint64_t from); /* "" for address 0 */
+uint64_t sv_open_flags(const struct sv_thread *t); /* O_*, of the current CALL_OPEN */
 /* A path argument as it was given, where it leads, and its real path. Invalid in a retry. */
 const char *sv_path(int index);
 const struct sv_place *sv_place(int index);

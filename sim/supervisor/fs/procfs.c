@@ -25,7 +25,7 @@ static void write_cpuinfo(FILE *out, struct sv_thread *t)
         fprintf(out,
                 "processor\t: %d\nmodel name\t: virtual\ncpu MHz\t\t: 1000.000\nphysical id\t: %d\n"
                 "siblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n"
-                "flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 syscall lm\n\n",
+                "flags\t\t: " ARCH_CPU_FLAGS "\n\n",
                 i, i);
 }
 

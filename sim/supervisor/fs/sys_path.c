@@ -46,11 +46,10 @@ uint64_t sv_share_path(int index, const char *path)
 
 static bool is_open_call(const struct sv_thread *t)
 {
-    return t->call.number == SYS_open || t->call.number == SYS_openat ||
-           t->call.number == SYS_creat;
+    return sv_syscall_of(t)->kind == CALL_OPEN;
 }
 
-static uint64_t open_flags(const struct sv_thread *t)
+uint64_t sv_open_flags(const struct sv_thread *t)
 {
     return t->call.number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
                                        : t->arg[sv_syscall_of(t)->paths[0]];
@@ -79,19 +78,19 @@ static struct intent intent_of(const struct sv_thread *t, int index)
     const long call = t->call.number;
     const bool exchanges = call == SYS_renameat2 && (t->arg[4] & RENAME_EXCHANGE);
     const bool links_target = call == SYS_linkat && (t->arg[4] & AT_SYMLINK_FOLLOW);
-    switch (call) {
-    case SYS_open: case SYS_openat: case SYS_creat:
-        return intent_of_open(open_flags(t));
-    case SYS_mkdir: case SYS_mkdirat: case SYS_mknod: case SYS_mknodat:
-    case SYS_symlink: case SYS_symlinkat:
+    const enum sv_call_kind kind = sv_syscall_of(t)->kind;
+    if (kind == CALL_OPEN)
+        return intent_of_open(sv_open_flags(t));
+    if (kind == CALL_CREATE)
         return (struct intent){.use = CREATES_ENTRY};
-    case SYS_rmdir: case SYS_unlink: case SYS_unlinkat:
+    if (kind == CALL_REMOVE)
         return (struct intent){.use = REMOVES_ENTRY};
-    case SYS_rename: case SYS_renameat: case SYS_renameat2:
+    if (kind == CALL_RENAME)
         return (struct intent){.use = index == 0 || exchanges ? MOVES_ENTRY : REPLACES_ENTRY};
-    case SYS_link: case SYS_linkat:
+    if (kind == CALL_LINK)
         return (struct intent){.use = index ? CREATES_ENTRY : CHANGES_ENTRY,
                                .follows = index == 0 && links_target};
+    switch (call) {
     case SYS_lstat: case SYS_readlink: case SYS_readlinkat: case SYS_lgetxattr: case SYS_llistxattr:
         return (struct intent){.use = READS_ENTRY};
     case SYS_stat: case SYS_statfs: case SYS_access: case SYS_faccessat: case SYS_chdir:
@@ -165,7 +164,7 @@ static const struct sv_mount *file_system_of(const struct sv_place *p)
 /* Other changes, such as chmod, need no write permission. */
 static void check_permission(const struct sv_thread *t, const struct sv_place *p, enum sv_use use)
 {
-    const bool writes = is_open_call(t) ? use != READS_ENTRY && (open_flags(t) & WRITE_FLAGS)
+    const bool writes = is_open_call(t) ? use != READS_ENTRY && (sv_open_flags(t) & WRITE_FLAGS)
                                         : t->call.number == SYS_truncate;
     if (!p->mode || unlinks(use) ? !sv_may_write(t, sv_parent_of(p->real))
                                  : writes && !p->is_opaque && !sv_may_write(t, p->real))
@@ -259,7 +258,7 @@ static long open_unnamed(struct sv_thread *t)
 
 static long call_open(struct sv_thread *t)
 {
-    const uint64_t flags = open_flags(t);
+    const uint64_t flags = sv_open_flags(t);
     long result = t->call.is_retry ? NATIVE : sv_open_special(t, &places[0], flags);
     if (result == NATIVE)
         result = sv_open_named_pipe(t, flags);
@@ -393,23 +392,23 @@ static long call_set_attribute(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_path_calls[] = {
-    {SYS(open), call_open, RESTARTS | FREE, {1}},
-    {SYS(creat), call_open, RESTARTS | FREE, {1}},
-    {SYS(openat), call_open, RESTARTS | FREE | AT, {2}},
-    {SYS(mkdir), call_change_entry, FREE, {1}},
-    {SYS(mkdirat), call_change_entry, FREE | AT, {2}},
-    {SYS(mknod), call_mknod, FREE, {1}},
-    {SYS(mknodat), call_mknod, FREE | AT, {2}},
-    {SYS(rmdir), call_change_entry, FREE, {1}},
-    {SYS(unlink), call_change_entry, FREE, {1}},
-    {SYS(unlinkat), call_change_entry, FREE | AT, {2}},
-    {SYS(rename), call_change_entry, FREE, {1, 2}},
-    {SYS(renameat), call_change_entry, FREE | AT, {2, 4}},
-    {SYS(renameat2), call_change_entry, FREE | AT, {2, 4}},
-    {SYS(link), call_change_entry, FREE, {1, 2}},
-    {SYS(linkat), call_change_entry, FREE | AT, {2, 4}},
-    {SYS(symlink), call_symlink, FREE, {2}},
-    {SYS(symlinkat), call_symlink, FREE | AT, {3}},
+    {SYS(open), call_open, RESTARTS | FREE, {1}, CALL_OPEN},
+    {SYS(creat), call_open, RESTARTS | FREE, {1}, CALL_OPEN},
+    {SYS(openat), call_open, RESTARTS | FREE | AT | FAST_PATH, {2}, CALL_OPEN},
+    {SYS(mkdir), call_change_entry, FREE, {1}, CALL_CREATE},
+    {SYS(mkdirat), call_change_entry, FREE | AT, {2}, CALL_CREATE},
+    {SYS(mknod), call_mknod, FREE, {1}, CALL_CREATE},
+    {SYS(mknodat), call_mknod, FREE | AT, {2}, CALL_CREATE},
+    {SYS(rmdir), call_change_entry, FREE, {1}, CALL_REMOVE},
+    {SYS(unlink), call_change_entry, FREE, {1}, CALL_REMOVE},
+    {SYS(unlinkat), call_change_entry, FREE | AT, {2}, CALL_REMOVE},
+    {SYS(rename), call_change_entry, FREE, {1, 2}, CALL_RENAME},
+    {SYS(renameat), call_change_entry, FREE | AT, {2, 4}, CALL_RENAME},
+    {SYS(renameat2), call_change_entry, FREE | AT, {2, 4}, CALL_RENAME},
+    {SYS(link), call_change_entry, FREE, {1, 2}, CALL_LINK},
+    {SYS(linkat), call_change_entry, FREE | AT, {2, 4}, CALL_LINK},
+    {SYS(symlink), call_symlink, FREE, {2}, CALL_CREATE},
+    {SYS(symlinkat), call_symlink, FREE | AT, {3}, CALL_CREATE},
     {SYS(readlink), call_readlink, FREE, {1}},
     {SYS(readlinkat), call_readlink, FREE | AT, {2}},
     {SYS(getcwd), call_getcwd, FREE},
@@ -419,7 +418,7 @@ const struct sv_syscall sv_path_calls[] = {
     {SYS(chdir), call_in_kernel, FREE, {1}},
     {SYS(chmod), call_set_attribute, FREE, {1}},
     {SYS(fchmodat), call_set_attribute, FREE | AT, {2}},
-    {SYS(truncate), call_in_kernel, FREE, {1}},
+    {SYS(truncate), call_in_kernel, FREE, {1}, CALL_TRUNCATE},
     {SYS(getxattr), call_in_kernel, FREE, {1}},
     {SYS(lgetxattr), call_in_kernel, FREE, {1}},
     {SYS(listxattr), call_in_kernel, FREE, {1}},

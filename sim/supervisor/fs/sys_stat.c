@@ -408,8 +408,8 @@ static long call_statfs(struct sv_thread *t)
     if (result < 0)
         return result;
     struct statfs s = {.f_type = file_system_type(t->node, name ? name : ""),
-                       .f_bsize = PAGE_BYTES,
-                       .f_frsize = PAGE_BYTES,
+                       .f_bsize = DISK_PAGE_BYTES,
+                       .f_frsize = DISK_PAGE_BYTES,
                        .f_namelen = NAME_MAX,
                        .f_flags = FLAGS_ARE_VALID};
     if (!has_path && stat(sv_descriptor_link(t, fd), &real) == 0 && inode_of(&real)->file_system)
@@ -461,15 +461,15 @@ long sv_modify_file(struct sv_thread *t)
 const struct sv_syscall sv_stat_calls[] = {
     {SYS(stat), call_stat, FREE, {1}},
     {SYS(lstat), call_stat, FREE, {1}},
-    {SYS(fstat), call_stat, FREE},
-    {SYS(newfstatat), call_fstatat, FREE | AT, {2}},
-    {SYS(statx), call_statx, FREE | AT, {2}},
+    {SYS(fstat), call_stat, FREE | FAST_PATH},
+    {SYS(newfstatat), call_fstatat, FREE | AT | FAST_PATH, {2}},
+    {SYS(statx), call_statx, FREE | AT | FAST_PATH, {2}},
     {SYS(statfs), call_statfs, FREE, {1}},
     {SYS(fstatfs), call_statfs, FREE},
     {SYS(getdents64), sv_list_directory, FREE},
     {SYS(utimensat), call_utimensat, FREE | AT, {2}},
-    {SYS(pwrite64), sv_modify_file},
-    {SYS(pwritev), sv_modify_file},
-    {SYS(ftruncate), sv_modify_file},
+    {SYS(pwrite64), sv_modify_file, PLAIN_IO, .kind = CALL_WRITE},
+    {SYS(pwritev), sv_modify_file, PLAIN_IO, .kind = CALL_WRITE},
+    {SYS(ftruncate), sv_modify_file, .kind = CALL_TRUNCATE},
     {0},
 };

@@ -294,13 +294,13 @@ static long call_eventfd(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_descriptor_calls[] = {
-    {SYS(close), call_close},
+    {SYS(close), call_close, FAST_PATH},
     {SYS(close_range), call_close_range},
     {SYS(dup), call_dup},
     {SYS(dup2), call_dup},
     {SYS(dup3), call_dup},
     {SYS(fcntl), call_fcntl, RESTARTS},
-    {SYS(ioctl), call_ioctl},
+    {SYS(ioctl), call_ioctl, FAST_PATH},
     {SYS(flock), call_flock, RESTARTS},
     {SYS(eventfd), call_eventfd},
     {SYS(eventfd2), call_eventfd},

@@ -96,6 +96,6 @@ static long call_futex(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_futex_calls[] = {
-    {SYS(futex), call_futex, RESTARTS},
+    {SYS(futex), call_futex, RESTARTS | FAST_PATH},
     {0},
 };

@@ -103,8 +103,8 @@ static long call_prctl(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_identity_calls[] = {
-    {SYS(getpid), call_get_id},
-    {SYS(gettid), call_get_id},
+    {SYS(getpid), call_get_id, FAST_PATH},
+    {SYS(gettid), call_get_id, FAST_PATH},
     {SYS(getppid), call_get_id},
     {SYS(getpgrp), call_get_id},
     {SYS(getpgid), call_get_id},

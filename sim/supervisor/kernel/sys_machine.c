@@ -29,7 +29,7 @@ static long call_getrandom(struct sv_thread *t)
 
 static long call_uname(struct sv_thread *t)
 {
-    struct utsname names = {"Linux", "", KERNEL_RELEASE, "#1", "x86_64", ""};
+    struct utsname names = {"Linux", "", KERNEL_RELEASE, "#1", ARCH_NAME, ""};
     snprintf(names.nodename, sizeof names.nodename, "%s", t->node->name);
     return POKE(t, t->arg[0], names);
 }

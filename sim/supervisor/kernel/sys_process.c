@@ -226,9 +226,9 @@ static void adopt_child(struct sv_thread *t, uint64_t flags)
     if (flags & CLONE_PARENT_SETTID) /* the kernel has stored real ids */
         POKE(t, t->arg[2], child->id);
     if (flags & CLONE_CHILD_SETTID)
-        POKE(child, t->arg[3], child->id);
+        POKE(child, t->arg[CLONE_CHILD_ID_ARG], child->id);
     if (flags & CLONE_CHILD_CLEARTID)
-        child->clear_tid = t->arg[3];
+        child->clear_tid = t->arg[CLONE_CHILD_ID_ARG];
     if (flags & CLONE_VFORK)
         child->process->vforked_by = t;
 }

@@ -83,8 +83,8 @@ const struct sv_syscall sv_time_calls[] = {
     {SYS(clock_getres), call_clock_getres},
     {SYS(gettimeofday), call_gettimeofday},
     {SYS(time), call_time},
-    {SYS(nanosleep), call_sleep},
-    {SYS(clock_nanosleep), call_sleep},
+    {SYS(nanosleep), call_sleep, .kind = CALL_SLEEP},
+    {SYS(clock_nanosleep), call_sleep, .kind = CALL_SLEEP},
     {SYS(sched_yield), call_yield},
     {0},
 };

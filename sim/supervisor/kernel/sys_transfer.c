@@ -230,16 +230,16 @@ static long call_sendfile(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_transfer_calls[] = {
-    {SYS(read), call_read_write, RESTARTS | HOLDS},
-    {SYS(readv), call_read_write, RESTARTS | HOLDS},
-    {SYS(write), call_read_write, RESTARTS | HOLDS},
-    {SYS(writev), call_read_write, RESTARTS | HOLDS},
-    {SYS(recvfrom), call_with_name, RESTARTS | HOLDS},
-    {SYS(sendto), call_with_name, RESTARTS | HOLDS},
-    {SYS(recvmsg), call_with_message, RESTARTS | HOLDS},
-    {SYS(sendmsg), call_with_message, RESTARTS | HOLDS},
-    {SYS(recvmmsg), call_with_messages, RESTARTS | HOLDS},
-    {SYS(sendmmsg), call_with_messages, RESTARTS | HOLDS},
-    {SYS(sendfile), call_sendfile, RESTARTS | HOLDS},
+    {SYS(read), call_read_write, RESTARTS | HOLDS | PLAIN_IO | FAST_PATH, .kind = CALL_READ},
+    {SYS(readv), call_read_write, RESTARTS | HOLDS | PLAIN_IO, .kind = CALL_READ},
+    {SYS(write), call_read_write, RESTARTS | HOLDS | PLAIN_IO, .kind = CALL_WRITE},
+    {SYS(writev), call_read_write, RESTARTS | HOLDS | PLAIN_IO, .kind = CALL_WRITE},
+    {SYS(recvfrom), call_with_name, RESTARTS | HOLDS | FAST_PATH, .kind = CALL_READ},
+    {SYS(sendto), call_with_name, RESTARTS | HOLDS, .kind = CALL_WRITE},
+    {SYS(recvmsg), call_with_message, RESTARTS | HOLDS, .kind = CALL_READ},
+    {SYS(sendmsg), call_with_message, RESTARTS | HOLDS, .kind = CALL_WRITE},
+    {SYS(recvmmsg), call_with_messages, RESTARTS | HOLDS, .kind = CALL_READ},
+    {SYS(sendmmsg), call_with_messages, RESTARTS | HOLDS, .kind = CALL_WRITE},
+    {SYS(sendfile), call_sendfile, RESTARTS | HOLDS, .kind = CALL_WRITE},
     {0},
 };

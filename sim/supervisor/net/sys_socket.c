@@ -201,7 +201,7 @@ static long call_getpeername(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_socket_calls[] = {
-    {SYS(socket), call_socket},
+    {SYS(socket), call_socket, FAST_PATH},
     {SYS(socketpair), call_pair},
     {SYS(bind), call_bind},
     {SYS(listen), call_listen},

@@ -4,6 +4,7 @@
 #ifndef MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 #define MUSTER_SIM_HOSTS_NATIVE_CLOCK_PAGE_H
 
+#include "sim/supervisor/tracee/arch.h"
 #include "sim/supervisor/tracee/fast_path_state.h"
 
 #include <stdbool.h>
@@ -11,7 +12,6 @@
 #include <time.h>
 
 #define SHARED_ADDRESS 0x555000000000 /* ASLR never uses it, and sanitizers accept it */
-#define PAGE_BYTES     4096
 #define MICROSECOND    INT64_C(1000)
 #define MILLISECOND    INT64_C(1000000)
 #define SECOND         INT64_C(1000000000)
@@ -42,8 +42,8 @@ struct sv_shared {
     int64_t free_readings; /* after so many a thread counts as spinning on the clock */
     int32_t free_locks;    /* likewise, of pthread_mutex_lock */
     /* The rest of this page is the stack of the fast path. */
-    _Alignas(PAGE_BYTES) char vdso[3 * PAGE_BYTES - 4];
-    uint8_t gate[4]; /* code for a system call that the seccomp filter lets pass */
+    _Alignas(PAGE_BYTES) char vdso[3 * PAGE_BYTES - sizeof GATE_CODE];
+    uint8_t gate[sizeof GATE_CODE]; /* code for a system call that the seccomp filter lets pass */
     char stubs[8 * PAGE_BYTES];
     char path[2][PAGE_BYTES];
     char buffer[16 * PAGE_BYTES];

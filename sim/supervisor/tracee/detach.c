@@ -10,21 +10,23 @@
 /* Unlike sv_kernel, this works at any stop. A call that the thread was about to make is dropped. */
 static void set_option(struct sv_thread *t, int option, long value)
 {
-    struct user_regs_struct saved, r;
+    struct sv_registers saved, r;
     uint64_t mask, all = UINT64_MAX;
     ptrace(PTRACE_GETSIGMASK, t->real_id, sizeof mask, &mask);
     ptrace(PTRACE_SETSIGMASK, t->real_id, sizeof all, &all);
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &saved);
+    sv_get_registers(t->real_id, &saved);
     r = saved;
-    r.orig_rax = -1, r.rax = SYS_prctl, r.rdi = option, r.rsi = value;
-    r.rip = IN_PROGRAM(sv.shared->gate);
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &r);
-    for (int stops = 0; stops < 2; stops += r.orig_rax == SYS_prctl) { /* its start and its end */
+    CALL_OF(r) = NO_CALL;
+    NUMBER_OF(r) = SYS_prctl;
+    sv_set_arguments(&r, (const uint64_t[6]){option, value});
+    PC_OF(r) = IN_PROGRAM(sv.shared->gate);
+    sv_set_registers(t->real_id, &r);
+    for (int stops = 0; stops < 2; stops += CALL_OF(r) == SYS_prctl) { /* its start and its end */
         if (WSTOPSIG(sv_resume(t, PTRACE_SYSCALL)) != CALL_STOP)
             break;
-        ptrace(PTRACE_GETREGS, t->real_id, 0, &r);
+        sv_get_registers(t->real_id, &r);
     }
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &saved);
+    sv_set_registers(t->real_id, &saved);
     ptrace(PTRACE_SETSIGMASK, t->real_id, sizeof mask, &mask);
 }
 
@@ -38,8 +40,11 @@ static void restore_real_id(const struct sv_thread *t)
 
 static void detach_thread(pid_t real_pid, pid_t real_id)
 {
-    if (ptrace(PTRACE_POKEUSER, real_id, offsetof(struct user_regs_struct, orig_rax), -1L) != 0)
+    struct sv_registers r;
+    if (sv_get_registers(real_id, &r) != 0)
         return;
+    CALL_OF(r) = NO_CALL;
+    sv_set_registers(real_id, &r);
     syscall(SYS_tgkill, real_pid, real_id, SIGSTOP);
     ptrace(PTRACE_DETACH, real_id, 0, 0);
     for (int ms = 0; ms < STOP_WAIT_MS && !strchr("TZ", *sv_real_status(real_id, "State")); ms++)

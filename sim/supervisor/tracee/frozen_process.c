@@ -2,13 +2,11 @@
 /* Forks frozen processes, and re-creates their threads: see frozen_process.h. */
 #include "sim/supervisor/tracee/frozen_process.h"
 
-#include <elf.h>
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/uio.h>
 
-#define XSTATE_MAX 16384
 #define THREAD_FLAGS                                                                               \
     (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM |            \
      CLONE_CHILD_CLEARTID)
@@ -23,7 +21,7 @@ struct own_state {
 struct frozen_thread {
     struct frozen_thread *next;
     struct sv_thread *thread;
-    struct user_regs_struct regs;
+    struct sv_registers regs;
     struct iovec vectors;
     uint64_t mask;
     struct own_state own;
@@ -38,12 +36,11 @@ static void freeze_thread(struct sv_frozen_process *p, struct sv_thread *t)
     struct frozen_thread *x = sv_alloc(sizeof *x);
     const struct own_state *own = (void *)sv.shared->buffer;
     const pid_t id = t->real_id;
-    *x = (struct frozen_thread){
-        .next = p->threads, .thread = t, .vectors = {sv_alloc(XSTATE_MAX), XSTATE_MAX}};
+    *x = (struct frozen_thread){.next = p->threads, .thread = t};
     p->threads = x;
     p->agent = p->agent ? p->agent : id;
-    sv_require(ptrace(PTRACE_GETREGS, id, 0, &x->regs), "registers");
-    sv_require(ptrace(PTRACE_GETREGSET, id, NT_X86_XSTATE, &x->vectors), "vector registers");
+    sv_require(sv_get_registers(id, &x->regs), "registers");
+    sv_require(sv_save_extended_registers(id, &x->vectors), "vector registers");
     sv_require(ptrace(PTRACE_GETSIGMASK, id, sizeof x->mask, &x->mask), "the signal mask");
     ptrace(PTRACE_SETSIGMASK, id, sizeof x->mask, &(uint64_t){UINT64_MAX});
     INJECT(id, sigaltstack, 0, IN_PROGRAM(&own->signal_stack));
@@ -98,7 +95,7 @@ void sv_processes_fork(void)
 static void thaw_thread(const struct frozen_thread *x, pid_t id)
 {
     struct sv_thread *t = x->thread;
-    struct user_regs_struct r = x->regs;
+    struct sv_registers r = x->regs;
     const struct own_state *own = memcpy(sv.shared->buffer, &x->own, sizeof *own);
     t->real_id = id;
     if (!(own->signal_stack.ss_flags & SS_DISABLE))
@@ -107,11 +104,11 @@ static void thaw_thread(const struct frozen_thread *x, pid_t id)
         INJECT(id, set_robust_list, own->robust_list, own->robust_size);
     INJECT(id, prctl, PR_SET_NAME, IN_PROGRAM(own->name));
     if (t->in_call ? t->call.has_left_kernel : !t->call.is_native)
-        r.orig_rax = -1;
-    sv_require(ptrace(PTRACE_SETREGS, id, 0, &r), "registers");
+        CALL_OF(r) = NO_CALL;
+    sv_require(sv_set_registers(id, &r), "registers");
     if (t->in_call && t->call.has_left_kernel)
         sv_resume(t, PTRACE_SYSCALL);
-    sv_require(ptrace(PTRACE_SETREGSET, id, NT_X86_XSTATE, &x->vectors), "vector registers");
+    sv_require(sv_restore_extended_registers(id, &x->vectors), "vector registers");
     sv_require(ptrace(PTRACE_SETSIGMASK, id, sizeof x->mask, &x->mask), "the signal mask");
 }
 
@@ -128,7 +125,8 @@ static void thaw_process(const struct sv_frozen_process *p)
             main_thread = x;
             continue;
         }
-        const pid_t id = (pid_t)INJECT(p->copy, clone, THREAD_FLAGS, 0, 0, x->thread->clear_tid);
+        const pid_t id = (pid_t)INJECT(p->copy, clone, THREAD_FLAGS,
+                                       [CLONE_CHILD_ID_ARG] = x->thread->clear_tid);
         sv_await_stop(id);
         thaw_thread(x, id);
     }

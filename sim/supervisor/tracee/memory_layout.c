@@ -15,16 +15,9 @@
 #include <sys/resource.h>
 
 #define HEAP_ADDRESS    0x551000000000
-/* Places for the stubs, which must be within a jump of the libraries. */
-#define STUBS_USUAL     0x6f0000000000 /* below every base, even with vm.mmap_rnd_bits=32 */
-#define STUBS_SANITIZED 0x7ef000000000 /* sanitizers claim the other; this covers only 28 bits */
-#define STUBS_UNMOVED   0x7ffffc000000 /* in the kernel's own layout without ASLR */
-#define STACK_END       0x7ffffffff000
 #define STACK_GAP_MIN   (UINT64_C(128) << 20) /* that the kernel leaves above the base */
 #define STACK_SPARE     (128 << 10)
 #define AUXILIARY_BYTES 1024       /* fixed, because the length of the vector varies by kernel */
-#define MAP_32BIT_BASE  0x40000000 /* this flag has a random base of its own */
-#define MAP_32BIT_BYTES 0x2000000
 #define ANONYMOUS       (MAP_PRIVATE | MAP_ANONYMOUS)
 
 struct image {
@@ -84,8 +77,8 @@ static struct image read_image(const struct sv_thread *t)
     }
     if (!image.stack || !image.parts)
         return (struct image){0};
-    image.words = sv_scratch(image.stack->end - t->regs.rsp);
-    sv_peek(t, t->regs.rsp, image.words, image.stack->end - t->regs.rsp);
+    image.words = sv_scratch(image.stack->end - SP_OF(t->regs));
+    sv_peek(t, SP_OF(t->regs), image.words, image.stack->end - SP_OF(t->regs));
     image.auxiliary = image.words + image.words[0] + 2;
     while (*image.auxiliary++) /* skip the environment */
         continue;
@@ -134,10 +127,11 @@ static struct prctl_mm_map *rebuild_stack(struct sv_thread *t, const struct imag
 {
     uint64_t *words = image->words, *variables = words + words[0] + 2;
     uint64_t *file_name = auxiliary_value(image, AT_EXECFN);
-    const uint64_t old_top = t->regs.rsp, old_end = image->stack->end, shift = STACK_END - old_end;
+    const uint64_t old_top = SP_OF(t->regs), old_end = image->stack->end;
+    const uint64_t shift = STACK_END - old_end;
     const uint64_t environment = *variables ? *variables : *file_name;
     const uint64_t strings = words[0] ? words[1] : environment;
-    const uint64_t size = *auxiliary_value(image, AT_PLATFORM) + sizeof "x86_64" - old_top;
+    const uint64_t size = *auxiliary_value(image, AT_PLATFORM) + sizeof ARCH_NAME - old_top;
     const uint64_t room = (image->auxiliary - words) * sizeof *words + AUXILIARY_BYTES;
     const uint64_t top = (strings + shift - room) & -16, start = (top & -PAGE_BYTES) - STACK_SPARE;
     assert(size <= room && old_top + size <= strings && strings < old_end);
@@ -150,7 +144,7 @@ static struct prctl_mm_map *rebuild_stack(struct sv_thread *t, const struct imag
                     ANONYMOUS | MAP_FIXED | MAP_GROWSDOWN, -1));
     sv_poke(t, top, words, size);
     sv_poke(t, strings + shift, (char *)words + (strings - old_top), old_end - strings);
-    t->regs.rsp = top;
+    SP_OF(t->regs) = top;
 
     const uint64_t code = image->parts->start + image->program_shift;
     struct prctl_mm_map *layout = sv_scratch(sizeof *layout);
@@ -195,10 +189,10 @@ const struct prctl_mm_map *sv_layout_fix(struct sv_thread *t, const char *progra
 {
     const struct sv_elf_summary elf = sv_elf_of(program ? program : sv_real_proc(t, "exe"));
     const uint64_t stubs = elf.has_sanitizer ? STUBS_SANITIZED : STUBS_USUAL;
-    const uint64_t reserved = stubs + sizeof sv.shared->stubs, entry = t->regs.rip;
+    const uint64_t reserved = stubs + sizeof sv.shared->stubs, entry = PC_OF(t->regs);
     struct image image = read_image(t);
     const struct prctl_mm_map *layout = NULL;
-    t->regs.rip = AFTER_GATE;
+    PC_OF(t->regs) = AFTER_GATE;
     if (!sv.reserved_bytes || image.vdso < reserved) { /* an unlimited stack lowers the base */
         keep_layout(t);
     } else {
@@ -213,19 +207,19 @@ const struct prctl_mm_map *sv_layout_fix(struct sv_thread *t, const char *progra
         map_stubs(t, stubs);
         layout = rebuild_stack(t, &image);
     }
-    t->regs.rip = entry + (image.loader_shift ? image.loader_shift : image.program_shift);
+    PC_OF(t->regs) = entry + (image.loader_shift ? image.loader_shift : image.program_shift);
     return layout;
 }
 
 void sv_layout_publish(struct sv_thread *t, const struct prctl_mm_map *layout)
 {
-    const uint64_t entry = t->regs.rip;
+    const uint64_t entry = PC_OF(t->regs);
     if (!layout)
         return;
     memcpy(sv.shared->buffer, layout, sizeof *layout);
-    t->regs.rip = AFTER_GATE;
+    PC_OF(t->regs) = AFTER_GATE;
     /* This form of PR_SET_MM needs no capability. */
     check(t, KERNEL(t, prctl, PR_SET_MM, PR_SET_MM_MAP, IN_PROGRAM(sv.shared->buffer),
                     sizeof *layout));
-    t->regs.rip = entry;
+    PC_OF(t->regs) = entry;
 }

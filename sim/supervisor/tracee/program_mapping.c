@@ -28,7 +28,7 @@ bool sv_program_read(int fd, struct sv_program *p)
     memset(p, 0, sizeof *p);
     if (fstat(fd, &status) != 0 || !read_at(fd, &p->header, sizeof *h, 0) ||
         memcmp(h->e_ident, ELFMAG, SELFMAG) != 0 || h->e_ident[EI_CLASS] != ELFCLASS64 ||
-        h->e_machine != EM_X86_64 || (h->e_type != ET_EXEC && h->e_type != ET_DYN) ||
+        h->e_machine != ARCH_ELF || (h->e_type != ET_EXEC && h->e_type != ET_DYN) ||
         h->e_phentsize != sizeof *p->segments || h->e_phnum > COUNT(p->segments) ||
         !read_at(fd, p->segments, h->e_phnum * sizeof *p->segments, h->e_phoff))
         return false;
@@ -69,14 +69,14 @@ static uint64_t *value_of(Elf64_auxv_t *vector, uint64_t type)
 
 void sv_program_map(struct sv_thread *t, const struct sv_program *p, const char *real)
 {
-    const uint64_t base = p->header.e_type == ET_DYN ? PROGRAM_ADDRESS : 0, entry = t->regs.rip;
+    const uint64_t base = p->header.e_type == ET_DYN ? PROGRAM_ADDRESS : 0, entry = PC_OF(t->regs);
     Elf64_auxv_t vector[64] = {0};
     const size_t size = sv_try_peek(t, t->process->auxiliary_vector, vector, sizeof vector);
     /* So far the vector describes the loader, whose headers are in its first page. */
     *value_of(vector, AT_BASE) = *value_of(vector, AT_PHDR) & -(uint64_t)PAGE_BYTES;
     *value_of(vector, AT_PHNUM) = p->header.e_phnum;
     *value_of(vector, AT_ENTRY) = base + p->header.e_entry;
-    t->regs.rip = AFTER_GATE;
+    PC_OF(t->regs) = AFTER_GATE;
     stpcpy(sv.shared->buffer, real);
     const long fd = KERNEL(t, open, IN_PROGRAM(sv.shared->buffer), O_RDONLY);
     for (const Elf64_Phdr *s = p->segments; s < p->segments + p->header.e_phnum; s++) {
@@ -89,6 +89,6 @@ void sv_program_map(struct sv_thread *t, const struct sv_program *p, const char 
             *value_of(vector, AT_PHDR) = base + s->p_vaddr + p->header.e_phoff - s->p_offset;
     }
     KERNEL(t, close, fd);
-    t->regs.rip = entry;
+    PC_OF(t->regs) = entry;
     sv_poke(t, t->process->auxiliary_vector, vector, size);
 }

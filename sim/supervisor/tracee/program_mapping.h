@@ -14,7 +14,7 @@ struct sv_program {
     char loader[PATH_MAX]; /* its path on the node; empty for a static program */
 };
 
-/* Returns false unless the file is a well-formed x86-64 executable. */
+/* Returns false unless the file is a well-formed executable for this processor. */
 bool sv_program_read(int fd, struct sv_program *p);
 /* Map the file `real` into a process that has just executed its loader, and describe it in the
  * auxiliary vector. */

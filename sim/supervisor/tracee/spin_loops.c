@@ -6,15 +6,11 @@
  * cannot matter, and another thread may run. Any other endless loop is an error. */
 #include "sim/supervisor/tracee/tracee.h"
 
-#include <elf.h>
 #include <sys/mman.h>
-#include <sys/uio.h>
 
-#define STEPS_MAX     400
-#define EARLY_STEPS   32                  /* for a thread that has not run long */
-#define IS_IN_USE     (UINT64_C(3) << 62) /* in pagemap: present, or swapped out */
-#define PROGRAM_FLAGS 0xcd5               /* the arithmetic flags, and the direction */
-#define TRAP_FLAG     0x100
+#define STEPS_MAX   400
+#define EARLY_STEPS 32                  /* for a thread that has not run long */
+#define IS_IN_USE   (UINT64_C(3) << 62) /* in pagemap: present, or swapped out */
 
 struct search {
     struct sv_thread *thread;
@@ -23,24 +19,6 @@ struct search {
     bool may_have_written; /* in any step */
     uint64_t least;        /* the lowest hash of the registers in the last step_to */
 };
-
-static uint64_t hash_registers(const struct sv_thread *t)
-{
-    struct user_regs_struct r;
-    struct {
-        struct user_fpregs_struct sse;
-        uint8_t header[64], avx[2112];
-    } f = {0};
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &r);
-    if (ptrace(PTRACE_GETREGSET, t->real_id, NT_X86_XSTATE, &(struct iovec){&f, sizeof f}) != 0)
-        ptrace(PTRACE_GETFPREGS, t->real_id, 0, &f.sse);
-    r.orig_rax = 0;
-    r.eflags &= PROGRAM_FLAGS;
-    uint64_t hash = sv_hash(0, &r, sizeof r);
-    hash = sv_hash(hash, f.sse.st_space, sizeof f.sse.st_space);
-    hash = sv_hash(hash, f.sse.xmm_space, sizeof f.sse.xmm_space);
-    return sv_hash(hash, f.avx, sizeof f.avx);
-}
 
 static uint64_t hash_range(const struct sv_thread *t, int pagemap, uint64_t at, uint64_t end)
 {
@@ -67,51 +45,13 @@ static uint64_t hash_memory(const struct sv_thread *t)
     return hash;
 }
 
-static const uint8_t *skip_prefixes(const uint8_t *code)
-{
-    while ((*code & 0xf0) == 0x40 ||
-           (*code && strchr("\x26\x2e\x36\x3e\x64\x65\x66\x67\xf2\xf3", *code)))
-        code++;
-    return code;
-}
-
-/* pushf, popf and iret would leave the trap flag of a step in the program. The traps of int3, int
- * and int1 would be taken for that of the step. */
-static bool can_step(uint8_t opcode, uint8_t next)
-{
-    return (opcode | next << 8) != SYSCALL_CODE && !memchr("\x9c\x9d\xcf\xcc\xcd\xf1", opcode, 6);
-}
-
-/* True for the usual instructions of a waiting loop, if they cannot write to memory. */
-static bool only_reads(uint8_t opcode, uint8_t next)
-{
-    const bool is_register = next >= 0xc0;
-    if (opcode == 0x0f) /* jcc; nop; movzx, movsx */
-        return (next & 0xf0) == 0x80 || next == 0x1f || (next & 0xf6) == 0xb6;
-    if (opcode < 0x40 && (opcode & 7) < 6) /* arithmetic; 0x38 is cmp */
-        return (opcode & 7) >= 2 || opcode >= 0x38 || is_register;
-    if (opcode == 0x80 || opcode == 0x81 || opcode == 0x83) /* the same with a constant */
-        return (next & 0x38) == 0x38 || is_register;
-    if (opcode == 0x88 || opcode == 0x89) /* mov */
-        return is_register;
-    /* jcc; loads, lea, test, pause, jmp */
-    return (opcode & 0xf0) == 0x70 ||
-           memchr("\x63\x8a\x8b\x8d\x84\x85\xa8\xa9\x90\xe9\xeb", opcode, 11);
-}
-
 /* False at a system call, and at any other stop than that of the step. */
 static bool step(struct search *s)
 {
-    struct user_regs_struct r;
-    uint8_t bytes[17] = {0}; /* the longest instruction, and an end for skip_prefixes */
-    ptrace(PTRACE_GETREGS, s->thread->real_id, 0, &r);
-    if ((long)r.orig_rax >= 0 || (r.eflags & TRAP_FLAG) ||
-        !sv_try_peek(s->thread, r.rip, bytes, sizeof bytes - 2))
+    const enum sv_step kind = sv_classify_step(s->thread);
+    if (kind == STEP_UNSAFE)
         return false;
-    const uint8_t *code = skip_prefixes(bytes);
-    if (!can_step(code[0], code[1]))
-        return false;
-    s->may_have_written |= !only_reads(code[0], code[1]);
+    s->may_have_written |= kind == STEP_MAY_WRITE;
     const int stop = sv_resume(s->thread, PTRACE_SINGLESTEP);
     siginfo_t info = {0};
     ptrace(PTRACE_GETSIGINFO, s->thread->real_id, 0, &info);
@@ -124,7 +64,7 @@ static bool step_to(struct search *s, uint64_t goal)
 {
     s->least = UINT64_MAX;
     for (int i = 0; i < s->steps_max && step(s); i++) {
-        const uint64_t hash = hash_registers(s->thread);
+        const uint64_t hash = sv_hash_registers(s->thread);
         s->least = MIN(s->least, hash);
         if (hash == goal)
             return true;
@@ -135,7 +75,7 @@ static bool step_to(struct search *s, uint64_t goal)
 /* The point of the loop with the lowest hash is the same wherever the search begins. */
 static bool find_loop(struct search *s)
 {
-    if (!step_to(s, hash_registers(s->thread)))
+    if (!step_to(s, sv_hash_registers(s->thread)))
         return false;
     const uint64_t point = s->least;
     if (!step_to(s, point))

@@ -123,33 +123,31 @@ bool sv_has_run_long(void)
 /* ---- Hiding interrupts ---- */
 
 /* Regular files ignore interrupts. Memory devices do not, but a transfer can be repeated. */
-static bool may_be_cut_short(const struct sv_thread *t, const struct user_regs_struct *r)
+static bool may_be_cut_short(const struct sv_thread *t, const struct sv_registers *r)
 {
-    const long number = (long)r->orig_rax, result = (long)r->rax;
+    const long result = (long)RESULT_OF(*r);
+    uint64_t arg[6];
     struct stat s;
-    if (number < 0 || r->rcx != r->rip) /* not directly after a syscall instruction */
+    if (!sv_can_repeat_call(r))
         return false;
-    const bool is_transfer = number == SYS_read || number == SYS_readv || number == SYS_pread64 ||
-                             number == SYS_preadv || number == SYS_write || number == SYS_writev ||
-                             number == SYS_pwrite64 || number == SYS_pwritev;
+    sv_get_arguments(r, arg);
+    const bool is_transfer = sv_syscall_row((long)CALL_OF(*r))->flags & PLAIN_IO;
     return result == -EINTR || (is_transfer && result > 0 &&
-                                stat(sv_real_proc(t, sv_format("fd/%d", (int)r->rdi)), &s) == 0 &&
+                                stat(sv_real_proc(t, sv_format("fd/%d", (int)arg[0])), &s) == 0 &&
                                 S_ISCHR(s.st_mode) && major(s.st_rdev) == MEMORY_DEVICES);
 }
 
-static void rewind_call(const struct sv_thread *t, struct user_regs_struct r)
+static void rewind_call(const struct sv_thread *t, struct sv_registers r)
 {
-    r.rax = r.orig_rax;
-    r.orig_rax = -1;
-    r.rip -= 2;
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &r);
+    sv_rewind_call(&r, (long)CALL_OF(r));
+    sv_set_registers(t->real_id, &r);
 }
 
 static void hide_interrupt(struct sv_thread *t, int status)
 {
-    struct user_regs_struct r;
+    struct sv_registers r;
     const int event = STOP_EVENT(status);
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &r);
+    sv_get_registers(t->real_id, &r);
     if (event == PTRACE_EVENT_SECCOMP) { /* take the interrupt before the call, not during it */
         rewind_call(t, r);
         while (STOP_EVENT(sv_resume(t, PTRACE_CONT)) != PTRACE_EVENT_SECCOMP)

@@ -5,9 +5,7 @@
 
 #include <sys/uio.h>
 
-#define RDTSC_CODE  0x310f
-#define RDTSCP_CODE 0xf9010f
-#define KILLED      "a process was killed from outside the simulation; check whether memory ran out"
+#define KILLED "a process was killed from outside the simulation; check whether memory ran out"
 
 size_t sv_try_peek(const struct sv_thread *t, uint64_t from, void *to, size_t size)
 {
@@ -71,11 +69,6 @@ int sv_resume(struct sv_thread *t, int request)
     return status;
 }
 
-long sv_kernel_result(const struct sv_thread *t)
-{
-    return ptrace(PTRACE_PEEKUSER, t->real_id, offsetof(struct user_regs_struct, rax), 0);
-}
-
 static void run_to_call_stop(struct sv_thread *t)
 {
     sv_watch(t);
@@ -94,12 +87,12 @@ long sv_finish_call(struct sv_thread *t)
 
 long sv_kernel(struct sv_thread *t, long number, const uint64_t arg[6])
 {
-    struct user_regs_struct r = t->regs;
-    r.orig_rax = r.rax = number;
-    r.rdi = arg[0], r.rsi = arg[1], r.rdx = arg[2], r.r10 = arg[3], r.r8 = arg[4], r.r9 = arg[5];
+    struct sv_registers r = t->regs;
+    CALL_OF(r) = NUMBER_OF(r) = number;
+    sv_set_arguments(&r, arg);
     if (t->call.has_left_kernel)
-        r.rip -= 2; /* execute the syscall instruction again */
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &r);
+        PC_OF(r) -= SYSCALL_BYTES; /* execute the syscall instruction again */
+    sv_set_registers(t->real_id, &r);
     if (t->call.has_left_kernel)
         run_to_call_stop(t);
     return sv_finish_call(t);
@@ -107,29 +100,12 @@ long sv_kernel(struct sv_thread *t, long number, const uint64_t arg[6])
 
 void sv_answer(struct sv_thread *t, long result)
 {
-    t->regs.orig_rax = -1; /* the kernel skips the call */
-    t->regs.rax = result == RESTART ? t->call.number : result;
-    t->regs.rip -= result == RESTART ? 2 : 0;
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &t->regs);
-}
-
-/* The time stamp counter runs at 1 GHz. */
-static bool emulate_rdtsc(struct sv_thread *t)
-{
-    struct user_regs_struct r;
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &r);
-    const long code = ptrace(PTRACE_PEEKTEXT, t->real_id, r.rip, 0);
-    const bool is_rdtscp = (code & 0xffffff) == RDTSCP_CODE;
-    if (!is_rdtscp && (code & 0xffff) != RDTSC_CODE)
-        return false;
-    sv.shared->now += READING_COST;
-    const uint64_t reading = sv_read_clock(t->node, CLOCK_MONOTONIC);
-    r.rax = (uint32_t)reading;
-    r.rdx = reading >> 32;
-    r.rcx = is_rdtscp ? 0 : r.rcx;
-    r.rip += is_rdtscp ? 3 : 2;
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &r);
-    return true;
+    CALL_OF(t->regs) = NO_CALL;
+    if (result == RESTART)
+        sv_rewind_call(&t->regs, t->call.number);
+    else
+        RESULT_OF(t->regs) = result;
+    sv_set_registers(t->real_id, &t->regs);
 }
 
 /* Returns the signal that the thread is to get, or 0: only its own faults, and what we sent. */
@@ -137,7 +113,7 @@ static int filter_signal(struct sv_thread *t, int number)
 {
     siginfo_t info;
     ptrace(PTRACE_GETSIGINFO, t->real_id, 0, &info);
-    if (number == SIGSEGV && info.si_code == SI_KERNEL && emulate_rdtsc(t))
+    if (number == SIGSEGV && info.si_code == SI_KERNEL && sv_emulate_instruction(t))
         return 0;
     if (info.si_code > 0 && number != SIGCHLD)
         sv_before_fatal_signal(t, number);
@@ -152,12 +128,10 @@ static int filter_signal(struct sv_thread *t, int number)
 
 static void load_call(struct sv_thread *t)
 {
-    const struct user_regs_struct *r = &t->regs;
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &t->regs);
-    const uint64_t arg[] = {r->rdi, r->rsi, r->rdx, r->r10, r->r8, r->r9};
-    memcpy(t->arg, arg, sizeof arg);
+    sv_get_registers(t->real_id, &t->regs);
+    sv_get_arguments(&t->regs, t->arg);
     memset(&t->call, 0, sizeof t->call);
-    t->call.number = (long)r->orig_rax;
+    t->call.number = (long)CALL_OF(t->regs);
 }
 
 static void on_fatal_fault(struct sv_thread *t)
@@ -197,7 +171,7 @@ static enum sv_stop run_watched(struct sv_thread *t)
             on_fatal_fault(t);
         else if (status && WSTOPSIG(status) != CALL_STOP)
             signal = filter_signal(t, WSTOPSIG(status));
-        else if (status && sv_kernel_result(t) != -ENOSYS) /* the end of a call, not its start */
+        else if (status && sv_is_call_end(t))
             sv_signal_deliver(t);
     }
     return DIED;

@@ -14,8 +14,7 @@
 
 #define CALL_STOP          (SIGTRAP | 0x80)
 #define STOP_EVENT(status) ((status) >> 16)
-#define SYSCALL_CODE       0x050f
-#define AFTER_GATE         (IN_PROGRAM(sv.shared->gate) + 2) /* after its syscall instruction */
+#define AFTER_GATE         (IN_PROGRAM(sv.shared->gate) + SYSCALL_BYTES)
 enum sv_stop { AT_CALL, SPINNING, DIED };
 enum sv_stop sv_run(struct sv_thread *t);
 /* Resume with this ptrace request. Returns the wait status of the next stop. */
@@ -24,7 +23,6 @@ int sv_resume(struct sv_thread *t, int request);
 int sv_resume_once(struct sv_thread *t, int request, long signal);
 /* Run to the end of the system call that the thread is in. */
 long sv_finish_call(struct sv_thread *t);
-long sv_kernel_result(const struct sv_thread *t);
 void sv_answer(struct sv_thread *t, long result);
 /* Have the kernel execute a call in a thread that is stopped in one. It must not block. */
 long sv_kernel(struct sv_thread *t, long number, const uint64_t arg[6]);
@@ -32,7 +30,7 @@ long sv_kernel(struct sv_thread *t, long number, const uint64_t arg[6]);
 #define FORWARD(t)           sv_kernel(t, (t)->call.number, (t)->arg)
 static inline uint64_t sv_call_address(const struct sv_thread *t)
 {
-    return t->regs.rip - 2;
+    return PC_OF(t->regs) - SYSCALL_BYTES;
 }
 /* Wait until a thread that was killed or is exiting has gone. */
 void sv_reap(pid_t real_id);
@@ -84,11 +82,6 @@ void sv_layout_publish(struct sv_thread *t, const struct prctl_mm_map *layout);
 /* Whether a range is mapped only to keep the kernel from choosing it. */
 bool sv_layout_is_reserved(const struct sv_thread *t, uint64_t start, uint64_t size);
 
-/* ---- code_patches.c ---- */
-
-void sv_patch_code(const struct sv_thread *t, const struct sv_mapping *m); /* a new mapping */
-void sv_patch_program(const struct sv_thread *t, const char *real);        /* a new image */
-
 /* ---- tracee_start.c ---- */
 
 #define TRACE_OPTIONS                                                                              \
@@ -117,15 +110,8 @@ enum sv_stop sv_run_with_fast_path(struct sv_thread *t);
 bool sv_is_go_sleep(const struct sv_thread *t);
 /* Bring the stubs within reach of the current call: Go makes its calls without a library. */
 void sv_map_program_stubs(struct sv_thread *t);
-#define JUMP_BYTES 5
-/* Overwrite code with a jump to a copy of `stub`, which must work at any address. Does nothing if
- * the stubs are out of reach or full. */
-void sv_jump_to_stub(const struct sv_thread *t, uint64_t from, const void *stub, size_t size);
-
-/* ---- tsc_trap.c ---- */
-
-void sv_tsc_trap(void); /* before each turn */
-void sv_tsc_untrap(void);
+/* The address of stubs that a jump can reach, or 0. */
+uint64_t sv_stubs_near(const struct sv_process *p, uint64_t from);
 
 /* ---- thread_watchdog.c ---- */
 

@@ -13,8 +13,6 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
-#define USER_CODE_64 0x33 /* the code segment of a 64-bit program */
-
 static const unsigned char vdso_image[] = {
 #include <vdso_image.inc>
 };
@@ -31,10 +29,10 @@ static struct {
 
 static void map_shared_memory(struct sv_thread *t)
 {
-    const uint64_t entry = t->regs.rip;
+    const uint64_t entry = PC_OF(t->regs);
     const long code = ptrace(PTRACE_PEEKTEXT, t->real_id, entry, 0);
     ptrace(PTRACE_POKETEXT, t->real_id, entry, (long)SYSCALL_CODE);
-    t->regs.rip = entry + 2;
+    PC_OF(t->regs) = entry + SYSCALL_BYTES;
     const long result =
         KERNEL(t, mmap, SHARED_ADDRESS, sizeof *sv.shared, PROT_READ | PROT_WRITE | PROT_EXEC,
                MAP_SHARED | MAP_FIXED_NOREPLACE, SHARED_FD);
@@ -42,13 +40,13 @@ static void map_shared_memory(struct sv_thread *t)
         sv_fail(t, sv_format("cannot map the virtual clock: %s; allow executable shared memory "
                              "(vm.memfd_noexec, SELinux) or use 'time: real'",
                              strerror((int)-result)));
-    t->regs.rip = entry;
+    PC_OF(t->regs) = entry;
     ptrace(PTRACE_POKETEXT, t->real_id, entry, code);
 }
 
 static void rewrite_auxiliary_vector(struct sv_thread *t)
 {
-    uint64_t at = t->regs.rsp + 8, word;
+    uint64_t at = SP_OF(t->regs) + 8, word;
     for (int lists = 2; lists > 0; at += 8) { /* skip the arguments and the environment */
         PEEK(t, at, word);
         lists -= word == 0;
@@ -83,10 +81,10 @@ static bool run_execve(struct sv_thread *t)
 
 static void redirect_execve(const struct sv_thread *t, const struct sv_exec_target *x)
 {
-    struct user_regs_struct r = t->regs;
-    r.orig_rax = SYS_execve;
-    r.rdi = x->path, r.rsi = x->arguments, r.rdx = x->environment;
-    ptrace(PTRACE_SETREGS, t->real_id, 0, &r);
+    struct sv_registers r = t->regs;
+    CALL_OF(r) = SYS_execve;
+    sv_set_arguments(&r, (const uint64_t[6]){x->path, x->arguments, x->environment});
+    sv_set_registers(t->real_id, &r);
 }
 
 /* The kernel has described the redirected call, and the real user. */
@@ -112,12 +110,12 @@ long sv_exec(struct sv_thread *t)
         return sv_kernel_result(t);
     t->real_id = t->process->real_pid;
     sv_finish_call(t);
-    ptrace(PTRACE_GETREGS, t->real_id, 0, &t->regs);
+    sv_get_registers(t->real_id, &t->regs);
     if (readlink(sv_format("/proc/%d/exe", t->real_id), path, sizeof path - 1) < 0)
         sv_fail(t, "cannot inspect a program; make its file readable, and mount /proc");
-    if (t->regs.cs != USER_CODE_64)
-        sv_fail(t, sv_format("'%s' is a 32-bit program; build it for x86-64 or use 'time: real'",
-                             path));
+    if (!sv_is_64_bit(t))
+        sv_fail(t, sv_format("'%s' is a 32-bit program; build it for %s or use 'time: real'", path,
+                             ARCH_TITLE));
     map_shared_memory(t);
     t->process->go = (struct sv_go_runtime){0};
     memset(t->process->call_sites, 0, sizeof t->process->call_sites);
@@ -260,7 +258,7 @@ static void create_shared_memory(void)
         sv_fail(NULL, sv_format("cannot create the virtual clock: %s", strerror(errno)));
     sv.shared = memory;
     memcpy(sv.shared->vdso, vdso_image, sizeof vdso_image);
-    memcpy(sv.shared->gate, (uint8_t[]){0x0f, 0x05, 0xc3}, 3); /* syscall; ret */
+    memcpy(sv.shared->gate, GATE_CODE, sizeof GATE_CODE);
 }
 
 void sv_tracing_open(void)

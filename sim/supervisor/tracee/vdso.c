@@ -14,9 +14,8 @@ time_t vdso_time(time_t *out) __asm__("__vdso_time");
 static int64_t read_clock(int id)
 {
     struct sv_shared *shared = (struct sv_shared *)SHARED_ADDRESS;
-    long call = SYS_sched_yield;
     if (--shared->free_readings < 0)
-        __asm__ volatile("syscall" : "+a"(call) : : "rcx", "r11", "memory");
+        sv_call_supervisor(SYS_sched_yield);
     shared->now += READING_COST;
     return sv_clock_at(&shared->clock, id, shared->now);
 }

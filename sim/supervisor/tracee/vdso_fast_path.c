@@ -24,26 +24,12 @@ struct call {
     uint64_t continue_at, arg[6];
 };
 
-/* A stub jumps here with the address of its syscall instruction in %rcx. Like that instruction,
- * this changes only %rax, %rcx and %r11, and uses none of the thread's stack, which in Go may be
- * almost full. Threads never switch in here, so one stack serves all. */
-_Static_assert(SHARED_ADDRESS + offsetof(struct sv_shared, vdso) == 0x555000001000, "its end");
-__asm__(".pushsection .text; .globl fast_entry; fast_entry:\n"
-        "mov %rsp, %r11; movabs $0x555000001000, %rsp; push %r11; pushfq\n"
-        "push %r9; push %r8; push %r10; push %rdx; push %rsi; push %rdi; push %rcx; push %rax\n"
-        "mov %rsp, %rdi; call try_call\n"
-        "pop %rax; pop %rcx; pop %rdi; pop %rsi; pop %rdx; pop %r10; pop %r8; pop %r9\n"
-        "popfq; pop %rsp; mov %rcx, %r11; jmp *%rcx; .popsection");
+_Static_assert(SHARED_ADDRESS + offsetof(struct sv_shared, vdso) == FAST_STACK_END, "its stack");
+__asm__(FAST_ENTRY);
 
 static long forward(const struct call *c)
 {
-    long result = c->number;
-    __asm__ volatile("mov %4, %%r10; call *%5"
-                     : "+a"(result)
-                     : "D"(c->arg[0]), "S"(c->arg[1]), "d"(c->arg[2]), "r"(c->arg[3]),
-                       "r"(SHARED->gate)
-                     : "rcx", "r10", "r11", "memory");
-    return result;
+    return sv_call_gate(SHARED->gate, c->number, c->arg);
 }
 
 static bool is_kernels(unsigned fd)
@@ -337,5 +323,5 @@ static __attribute__((used)) void try_call(struct call *c)
         return;
     }
     c->number = result;
-    c->continue_at += 2;
+    c->continue_at += SYSCALL_BYTES;
 }

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Rewrites two library functions as they are loaded, in the process's memory only. */
 #include "sim/supervisor/tracee/elf_summary.h"
-#include "sim/supervisor/tracee/tracee.h"
+#include "sim/supervisor/tracee/x86_64/stubs.h"
 
 #include <sys/mman.h>
 
 #define ENDBR64   "\xf3\x0f\x1e\xfa"
-#define NOP       0x90
 #define MOVED_MAX 8
 
 struct __attribute__((packed)) lock_stub {
