@@ -112,6 +112,9 @@ static bool describe(const struct muster_progress *p, const struct muster_progre
     muster_report_duration(s->duration, duration, sizeof duration);
     if (slot->has_failed)
         snprintf(text, size, "%s, seed %" PRIu64 ": failed at %s, repeating it", s->name, seed, at);
+    else if (reached > s->duration)
+        snprintf(text, size, "%s, seed %" PRIu64 ": at %s, in recovery or final checks", s->name,
+                 seed, at);
     else
         snprintf(text, size, "%s, seed %" PRIu64 ": at %s of %s", s->name, seed, at, duration);
     return true;
