@@ -3,6 +3,7 @@
 #include "reports/logs/wording.h"
 
 #include "core/base/text.h"
+#include "sim/coverage/word_class.h"
 #include "trace/inline_xxhash.h"
 
 #include <assert.h>
@@ -22,9 +23,12 @@ size_t muster_log_color_length(const uint8_t *text, size_t size)
 
 static bool is_variable(struct muster_bytes word, const char *const *nodes, uint32_t count)
 {
-    for (size_t i = 0; i < word.size; i++)
-        if (isdigit(word.at[i]))
+    for (size_t i = 0; i < word.size;) {
+        const struct muster_word part = muster_word_at(word.at + i, word.size - i, false);
+        if (part.class == MUSTER_WORD_DATA || part.class == MUSTER_WORD_TEMPORARY)
             return true;
+        i += part.size;
+    }
     for (uint32_t i = 0; i < count; i++)
         if (muster_text_equal(word, nodes[i]))
             return true;

@@ -4,6 +4,7 @@
 
 #include "core/base/crc32c.h"
 #include "core/flat.h"
+#include "sim/coverage/word_class.h"
 #include "sim/world/goals.h"
 #include "trace/message_type.h"
 
@@ -28,35 +29,16 @@ static uint32_t mix(uint32_t hash, uint64_t value)
     return (uint32_t)((z ^ z >> 32) * UINT64_C(0xd6e8feb86659fd93) >> 32);
 }
 
-static bool is_letter(uint8_t c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
-/* Hash the first words of a text, up to any binary byte. Words with digits are data, and skipped.
- */
+/* Hash the first words of a text, up to any binary byte. Data is skipped. */
 static uint32_t hash_words(struct muster_bytes text, uint32_t words)
 {
     uint32_t hash = 0;
     for (size_t i = 0; i < text.size && words > 0 && text.at[i] >= '\t' && text.at[i] < 0x7f;) {
-        const size_t start = i;
-        uint32_t word = hash;
-        bool is_data = false;
-        for (; i < text.size && (is_letter(text.at[i]) || is_digit(text.at[i])); i++) {
-            is_data |= is_digit(text.at[i]);
-            word = word * 31 + text.at[i];
-        }
-        if (i == start) {
-            i++;
-        } else if (!is_data) {
-            hash = word;
-            words--;
-        }
+        const struct muster_word word = muster_word_at(text.at + i, text.size - i, false);
+        for (size_t k = 0; word.class == MUSTER_WORD_FIXED && k < word.size; k++)
+            hash = hash * 31 + text.at[i + k];
+        words -= word.class == MUSTER_WORD_FIXED;
+        i += word.size;
     }
     return hash;
 }

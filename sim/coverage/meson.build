@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: Apache-2.0
 # Which rules fired, in which state, under which fault.
-sim_sources += files('coverage.c', 'event_order.c', 'operation_kinds.c')
+sim_sources += files('coverage.c', 'event_order.c', 'operation_kinds.c', 'word_class.c')

@@ -4,6 +4,7 @@
 
 #include "core/base/crc32c.h"
 #include "core/base/text.h"
+#include "sim/coverage/word_class.h"
 
 #include <assert.h>
 #include <string.h>
@@ -25,30 +26,19 @@ static uint32_t mix(uint32_t hash, uint64_t value)
 
 /* ---- paths ---- */
 
-enum { LOWER = 1, UPPER = 2, DIGIT = 4, UNDERSCORE = 8 };
-
-static unsigned type_of(uint8_t c)
-{
-    return (c >= 'a' && c <= 'z' ? LOWER : 0) | (c >= 'A' && c <= 'Z' ? UPPER : 0) |
-           (c >= '0' && c <= '9' ? DIGIT : 0) | (c == '_' ? UNDERSCORE : 0);
-}
-
 /* Append the word or other byte at `at`. Counters and random names become `*`. Returns its end. */
 static const uint8_t *put_word(struct muster_text *t, const uint8_t *at, const uint8_t *end)
 {
-    unsigned types = 0;
-    size_t size = 0;
-    for (; at + size < end && type_of(at[size]); size++)
-        types |= type_of(at[size]);
-    if (size == 0)
+    const struct muster_word word = muster_word_at(at, (size_t)(end - at), true);
+    if (word.class == MUSTER_WORD_NONE)
         muster_text_add(t, *at == '/' ? "/" : *at == '.' ? "." : *at == '-' ? "-" : "?");
-    else if (size > 3 && memcmp(at, "tmp", 3) == 0)
+    else if (word.class == MUSTER_WORD_TEMPORARY)
         muster_text_add(t, "tmp*");
-    else if ((types & DIGIT) || ((types & LOWER) && (types & UPPER)))
+    else if (word.class == MUSTER_WORD_DATA)
         muster_text_add(t, "*");
     else
-        muster_text_add_bytes(t, (struct muster_bytes){at, size});
-    return at + (size ? size : 1);
+        muster_text_add_bytes(t, (struct muster_bytes){at, word.size});
+    return at + word.size;
 }
 
 /* A glob for the file's name and directory; for a rename, the new ones. */
