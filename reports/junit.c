@@ -87,7 +87,7 @@ static void print_run(FILE *out, const struct muster_report_scenario *s,
     snprintf(name, sizeof name, "seed %" PRIu64, r->seed);
     fputs("    <testcase", out);
     print_attribute(out, "classname", s->name);
-    print_attribute(out, "name", name);
+    print_attribute(out, "name", s->case_name ? s->case_name : name);
     if (files)
         print_attribute(out, "file", s->path);
     print_seconds(out, "time", r->wall);

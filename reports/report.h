@@ -78,6 +78,7 @@ struct muster_report_scenario {
     uint32_t problem_count;
     const struct muster_report_warning *warnings;
     uint32_t warning_count;
+    const char *case_name; /* of its only run in JUnit XML; null: runs are named by their seeds */
 };
 
 struct muster_report_suite {

@@ -9,9 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAME_MAX  5 /* findings of one property that are reported … */
-#define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
-
 #define SLOW_ROUND 32 /* inputs in a round with real programs */
 
 /* The default time may allow only a few runs of real programs, so their campaign is extended. */
@@ -73,142 +70,6 @@ static bool make_round(struct muster_fuzz *x)
 
 /* ---- results ---- */
 
-/* Write the signature of a failure. A run that crashed its worker, and two runs that differ, have
- * reported none. */
-static void write_signature(const struct muster_run_result *result,
-                            const struct muster_fuzz_told *told,
-                            char signature[static MUSTER_SIGNATURE_SIZE])
-{
-    if (told->signature[0])
-        memcpy(signature, told->signature, MUSTER_SIGNATURE_SIZE);
-    else if (strcmp(result->property, "no_crash") == 0)
-        muster_signature_crash(result->text, signature);
-    else
-        snprintf(signature, MUSTER_SIGNATURE_SIZE, "%s", result->property);
-}
-
-/* True if one more finding of a property should be shrunk and written. before: how many findings to
- * count. */
-static bool is_wanted(const struct muster_fuzz *x, const char *property, uint32_t before)
-{
-    uint32_t written = 0, tried = 0;
-    for (uint32_t i = 0; i < before; i++) {
-        if (strcmp(x->findings[i].property, property) != 0)
-            continue;
-        written += i < x->settled && x->findings[i].path[0] != 0;
-        tried += x->findings[i].tried && !x->findings[i].known;
-    }
-    return written < SAME_MAX && tried < TRIED_MAX;
-}
-
-/* A finding may turn out to be known, which must not excuse the failures of another scenario. */
-static bool is_alike(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                     uint32_t input, const char *signature)
-{
-    return strcmp(f->signature, signature) == 0 &&
-           (x->known_count == 0 || f->frame == x->frame_of[input]);
-}
-
-bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input)
-{
-    for (uint32_t k = 0; k < x->finding_count; k++)
-        if (is_alike(x, &x->findings[k], input, x->told[input].signature))
-            return true;
-    return false;
-}
-
-/* Count a failure if it is a known one. */
-static bool add_known(struct muster_fuzz *x, uint32_t i, const char *signature)
-{
-    static char room[MUSTER_PLAN_TEXT_MAX];
-    if (x->known_count == 0)
-        return false;
-    struct muster_known_finding *known =
-        muster_fuzz_find_known(x, i, muster_fuzz_text_of(x, i, room), x->results[i].text);
-    for (uint32_t k = 0; k < x->settled && !known; k++)
-        if (is_alike(x, &x->findings[k], i, signature))
-            known = x->findings[k].known;
-    if (known)
-        known->count++;
-    return known;
-}
-
-static void add_failure(struct muster_fuzz *x, uint32_t i)
-{
-    const struct muster_run_result *result = &x->results[i];
-    char signature[MUSTER_SIGNATURE_SIZE];
-    write_signature(result, &x->told[i], signature);
-    if (add_known(x, i, signature))
-        return;
-    x->failed++;
-    x->turns[x->frame_of[i]].failed++;
-    for (uint32_t k = 0; k < x->finding_count; k++) {
-        struct muster_fuzz_finding *f = &x->findings[k];
-        if (is_alike(x, f, i, signature)) {
-            x->findings[f->same ? f->same - 1 : k].count++;
-            return;
-        }
-    }
-    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX) {
-        x->code = muster_report_graver(x->code, result->code);
-        return;
-    }
-    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX - 1)
-        x->say("the limit of %d findings is reached; further failures are only counted",
-               MUSTER_FUZZ_FINDINGS_MAX);
-    struct muster_fuzz_finding *f = &x->findings[x->finding_count];
-    *f = (struct muster_fuzz_finding){.count = 1,
-                                      .code = result->code,
-                                      .kind = result->kind,
-                                      .frame = x->frame_of[i],
-                                      .seed = muster_plan_first_seed(&x->plans[i]),
-                                      .input = i};
-    f->tried = is_wanted(x, result->property, x->finding_count);
-    x->finding_count++;
-    x->ways++;
-    memcpy(f->signature, signature, sizeof signature);
-    memcpy(f->message, result->text, sizeof f->message);
-    memcpy(f->difference, result->difference, sizeof f->difference);
-    snprintf(f->property, sizeof f->property, "%s", result->property);
-    const int error = f->tried ? muster_fuzz_save_draft(x, f) : muster_fuzz_set_aside(x, f);
-    x->code = muster_report_graver(x->code, error);
-}
-
-/* The findings of an extended campaign share a time limit, which starts with the first. */
-static bool claim_shrink_time(struct muster_fuzz *x)
-{
-    if (!is_extended(x) || !x->request.shrinks || x->request.shrink_time > 0)
-        return true;
-    if (x->shrinks_until == 0)
-        x->shrinks_until = muster_runner_now() + EXTENDED_SHRINK_TIME;
-    return muster_runner_now() < x->shrinks_until;
-}
-
-/* Shrink the findings of the round, in the order of the inputs. */
-static void shrink_findings(struct muster_fuzz *x)
-{
-    for (; x->settled < x->finding_count; x->settled++) {
-        struct muster_fuzz_finding *f = &x->findings[x->settled];
-        f->tried = f->tried && is_wanted(x, f->property, x->settled) && claim_shrink_time(x);
-        if (f->tried)
-            x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
-        else if (f->path[0])
-            x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
-        if (f->known) {
-            f->known->count += f->count;
-            x->failed -= f->count;
-            x->turns[f->frame].failed -= f->count;
-            x->ways--;
-            continue;
-        }
-        x->code = muster_report_graver(x->code, f->code);
-        if (f->same) {
-            x->findings[f->same - 1].count += f->count;
-            x->ways--;
-        }
-    }
-}
-
 static void count_checks(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_scenario *s = x->frames[x->frame_of[input]].scenario;
@@ -251,7 +112,7 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
     muster_fuzz_learn(x, i);
     muster_mistakes_merge(&x->mistakes, &x->results[i].mistakes);
     if (x->results[i].code != MUSTER_REPORT_PASSED)
-        add_failure(x, i);
+        muster_fuzz_add_failure(x, i);
 }
 
 static void save_next(struct muster_fuzz *x)
@@ -286,7 +147,7 @@ static enum muster_jobs_end run_round(struct muster_fuzz *x)
         x->simulated -= x->done[i] ? x->results[i].simulated : 0;
     }
     save_next(x);
-    shrink_findings(x);
+    muster_fuzz_settle_findings(x, is_extended(x) ? EXTENDED_SHRINK_TIME : 0);
     return end == MUSTER_JOBS_DONE && muster_interrupted ? MUSTER_JOBS_INTERRUPTED : end;
 }
 
@@ -364,7 +225,9 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     x->next = next > x->request.first ? next : x->request.first;
     x->started = muster_runner_now();
     muster_fuzz_open_inputs(x);
-    enum muster_jobs_end end = run_baselines(x);
+    enum muster_jobs_end end = muster_fuzz_rerun_known(x);
+    if (end == MUSTER_JOBS_DONE)
+        end = run_baselines(x);
     const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x);
     if (end == MUSTER_JOBS_DONE)
         end = run_files(x, paths, count);

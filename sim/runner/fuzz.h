@@ -24,6 +24,7 @@
 #define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
 #define MUSTER_FUZZ_CORPUS_MAX   4096 /* plans kept in memory */
 #define MUSTER_FUZZ_FINDINGS_MAX 512
+#define MUSTER_FUZZ_VARIANTS_MAX 5    /* of one finding */
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
 #define MUSTER_FUZZ_FRESH_MAX    4096 /* new cells that one run can report */
 
@@ -47,7 +48,6 @@ struct muster_fuzz_request {
 struct muster_fuzz_told {
     uint32_t fresh_count;
     uint32_t fresh[MUSTER_FUZZ_FRESH_MAX];
-    char signature[MUSTER_SIGNATURE_SIZE];       /* of a failure; empty: the worker has died */
     bool exercised;                              /* see muster_exercised_any */
     bool judged[MUSTER_JUDGED_MAX];              /* by property of the frame's scenario */
     muster_fault_set tried;                     /* see muster_coverage_tried */
@@ -70,10 +70,32 @@ struct muster_fuzz_baseline {
     bool failed; /* and has yet to be repeated as an input, which reports it */
 };
 
-/* Failures with one signature. The input is written at once, and shrunk after the round. */
+/* A failure with the symptom of a finding that lacks one of its kinds of faults. It may have
+ * another cause, so its input is kept. */
+struct muster_fuzz_variant {
+    muster_fault_set faults;
+    uint64_t count; /* part of the finding's */
+    uint32_t input; /* index in the round that found it */
+    char path[512]; /* in OUT/unshrunk; empty: not written */
+};
+
+/* A campaign that looks for one symptom. It makes no findings. */
+struct muster_fuzz_target {
+    struct muster_failure_key key;
+    char *text; /* the input that showed it, for the caller to free; null: none did */
+    struct muster_run_result result; /* of that input */
+    uint64_t others;                 /* failures with other symptoms */
+};
+
+/* Failures of one scenario with one symptom. The first input is written at once, and shrunk after
+ * the round. */
 struct muster_fuzz_finding {
-    char signature[MUSTER_SIGNATURE_SIZE]; /* of the failure as found … */
-    char shrunk[MUSTER_SIGNATURE_SIZE];    /* … and after shrinking; empty: not shrunk */
+    char scenario[256], symptom[MUSTER_SYMPTOM_SIZE];
+    char shrunk[MUSTER_SIGNATURE_SIZE]; /* the signature after shrinking; empty: not shrunk */
+    muster_fault_set faults;            /* that its file adds to the scenario */
+    struct muster_fuzz_variant variants[MUSTER_FUZZ_VARIANTS_MAX];
+    uint32_t variant_count, variants_settled;
+    uint64_t runs_needed; /* of its frame, up to the first failure */
     uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
     bool tried;     /* write it to a file */
     uint32_t input; /* index in the round that found it */
@@ -103,6 +125,7 @@ struct muster_fuzz {
     muster_message_sink say;
     struct muster_known_finding *known; /* failures like these are only counted there */
     uint32_t known_count;
+    struct muster_fuzz_target *target; /* null: any failure is a finding */
     /* Called after each run. shrinking: the pool that works on findings[settled], or null. May be
      * null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_shrink_pool *shrinking);
@@ -168,8 +191,21 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x);
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input);
 /* The time up to which an input runs like others; 0: its start-up is its own. */
 muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input);
-/* fuzz.c: whether an input's failure has the signature of an earlier finding. */
-bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input);
+
+/* fuzz_findings.c: count the failure of an input as known, or towards a finding, new or not. */
+void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input);
+/* Whether the failure of an input, whose scenario is s, would only be counted. */
+bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
+                              const struct muster_scenario *s,
+                              const struct muster_run_result *result);
+/* After a round: shrink its findings and save its variants. shared_time: how long all findings of
+ * the campaign may take together; 0: each has its own budget. */
+void muster_fuzz_settle_findings(struct muster_fuzz *x, muster_dur shared_time);
+/* The known finding that excuses a symptom in the scenario of this name, or null. */
+struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
+                                                    const char *scenario, const char *symptom);
+/* The user's timeline, to which an input adds faults; null if there is none. */
+const struct muster_doc *muster_fuzz_own_entries(const struct muster_fuzz *x, uint32_t input);
 
 /* fuzz_run.c: run the plans of the round, and fill results and told. */
 enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
@@ -193,6 +229,8 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
 /* Keep a finding that will not be shrunk in OUT/unshrunk instead. Returns 0 or MUSTER_EXIT_IO. */
 int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f);
+/* Write a variant there, too. */
+int muster_fuzz_save_variant(struct muster_fuzz *x, struct muster_fuzz_variant *v);
 /* fuzz_shrink.c: shrink a scenario that violates `property`, within the budget. *result lives in
  * *memory. False if the scenario should stay as it is. */
 bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
@@ -201,13 +239,11 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
  * also if that could not be tried. */
 bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
                          const char *text);
+/* Run each known finding, and set its `still_fails`. */
+enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x);
 /* fuzz_files.c: use a file as the next input of the round: as a plan, or as it stands if it matches
  * no frame. A file that cannot be used is counted. */
 void muster_fuzz_load_input(struct muster_fuzz *x, const char *path);
-/* The known finding that a failure of an input is like, or null. text: its scenario, maybe shrunk.
- */
-struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x, uint32_t input,
-                                                    const char *text, const char *message);
 /* The scenario of an input as text. room: used for a plan. */
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);

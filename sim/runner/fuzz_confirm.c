@@ -1,24 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs a finding as `muster run` would: in a new process, after no other run. Workers of the fuzzer
  * and of the search run many scenarios, and the code under test may remember them. */
+#include "config/yaml/document_write.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/watchdog.h"
+#include "sim/scenario/document_parts.h"
 
-#include <stdlib.h>
+#define SEEDS_MAX 200 /* of a known finding; the shrinker lists no more */
 
 struct confirmation {
     struct muster_fuzz *fuzz;
     const struct muster_scenario *scenario;
-    const struct muster_fuzz_finding *finding;
-    bool fails;
+    const char *property, *symptom; /* symptom: null if any will do */
+    bool hangs;
+    bool fails, fails_otherwise;
 };
 
 static bool open_worker(void *cookie)
 {
     struct confirmation *c = cookie;
-    if (c->fuzz->results[c->finding->input].hung)
+    if (c->hangs)
         muster_watchdog_shorten();
-    c->fuzz->runner.check_all = c->finding->code == MUSTER_REPORT_DIVERGED;
+    c->fuzz->runner.check_all = strcmp(c->property, "determinism") == 0;
+    c->fuzz->runner.goals = NULL; /* they are about the campaign's own runs */
     return muster_runner_open(&c->fuzz->runner);
 }
 
@@ -31,28 +35,102 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 static void on_result(void *cookie, const struct muster_run_result *result)
 {
     struct confirmation *c = cookie;
-    c->fails = strcmp(result->property, c->finding->property) == 0;
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(c->scenario, result->property, result->text, symptom);
+    c->fails = strcmp(result->property, c->property) == 0 &&
+               (!c->symptom || strcmp(symptom, c->symptom) == 0);
+    c->fails_otherwise |= !c->fails && result->code != MUSTER_REPORT_PASSED;
+}
+
+static enum muster_jobs_end run_alone(struct confirmation *c, uint64_t seed)
+{
+    const struct muster_jobs_range range = {0, seed, seed};
+    const struct muster_jobs jobs = {.workers = 1,
+                                     .ranges = &range,
+                                     .count = 1,
+                                     .cookie = c,
+                                     .open = open_worker,
+                                     .work = run_seed,
+                                     .say = c->fuzz->say,
+                                     .done = on_result};
+    return muster_jobs_run(&jobs);
 }
 
 bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
                          const char *text)
 {
-    struct muster_diagnostics *d = calloc(1, sizeof *d);
-    struct muster_scenario *s = d ? muster_fuzz_load_text(x, f->path, text, d) : NULL;
-    free(d);
+    struct muster_diagnostics unheard = {0};
+    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &unheard);
     if (!s)
         return false;
-    struct confirmation c = {x, s, f, false};
-    const struct muster_jobs_range range = {0, s->seed_first, s->seed_first};
-    const struct muster_jobs jobs = {.workers = 1,
-                                     .ranges = &range,
-                                     .count = 1,
-                                     .cookie = &c,
-                                     .open = open_worker,
-                                     .work = run_seed,
-                                     .say = x->say,
-                                     .done = on_result};
-    const enum muster_jobs_end end = muster_jobs_run(&jobs);
+    struct confirmation c = {
+        .fuzz = x, .scenario = s, .property = f->property, .hangs = x->results[f->input].hung};
+    const enum muster_jobs_end end = run_alone(&c, s->seed_first);
     muster_scenario_free(s);
     return c.fails || end != MUSTER_JOBS_DONE;
+}
+
+/* ---- known findings ---- */
+
+/* The `cluster` of the fuzzed scenario that a finding comes from, if that has a script. */
+static const struct muster_doc *find_scripted_cluster(const struct muster_fuzz *x,
+                                                      const struct muster_scenario *finding)
+{
+    for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++)
+        if (muster_doc_get(f->cluster, "script") && muster_finding_comes_from(finding, f->name))
+            return f->cluster;
+    return NULL;
+}
+
+/* A finding embeds its Lua code, and with that it would fail forever. Null if it does not load with
+ * the current code. */
+static struct muster_scenario *with_script_of(const struct muster_fuzz *x,
+                                              const struct muster_known_finding *known,
+                                              const struct muster_doc *current)
+{
+    static const char *const code[] = {"script", "modules", NULL};
+    struct muster_memory m = {0};
+    struct muster_diagnostics unheard = {0};
+    size_t size;
+    const struct muster_doc *root = known->scenario->root, *old = muster_doc_get(root, "cluster");
+    if (!old)
+        return NULL;
+    struct muster_doc *cluster = muster_doc_without(old, code, &m);
+    for (const struct muster_doc *one = current->first; one; one = one->next)
+        if (muster_word_is_one_of(one->key, code))
+            muster_doc_append(cluster, one->key, one, &m);
+    root = muster_doc_copy(root, &(struct muster_doc_edit){old, cluster}, 1, &m);
+    const char *text = muster_document_write(root, &(struct muster_document_style){0}, &m, &size);
+    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
+    muster_memory_free(&m);
+    return s;
+}
+
+static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_finding *known)
+{
+    const struct muster_doc *cluster = find_scripted_cluster(x, known->scenario);
+    struct muster_scenario *updated = cluster ? with_script_of(x, known, cluster) : NULL;
+    const struct muster_scenario *s = cluster ? updated : known->scenario;
+    struct confirmation c = {
+        .fuzz = x, .scenario = s, .property = known->key.property, .symptom = known->key.message};
+    const uint64_t seeds = s ? muster_time_min(s->seed_last - s->seed_first + 1, SEEDS_MAX) : 0;
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    for (uint64_t i = 0; i < seeds && !c.fails && end == MUSTER_JOBS_DONE; i++)
+        end = run_alone(&c, s->seed_first + i);
+    known->still_fails = c.fails;
+    if (!c.fails && end == MUSTER_JOBS_DONE)
+        x->say("the known finding '%s' %s, so it excuses nothing", known->path,
+               !s                  ? "does not load with the current script"
+               : c.fails_otherwise ? "now fails in another way"
+                                   : "now passes");
+    muster_scenario_free(updated);
+    return end;
+}
+
+enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x)
+{
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    for (uint32_t i = 0; i < x->known_count && end == MUSTER_JOBS_DONE; i++)
+        end = rerun(x, &x->known[i]);
+    return end;
 }

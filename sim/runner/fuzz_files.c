@@ -3,9 +3,11 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "core/base/text.h"
+#include "sim/history/history_properties.h"
 #include "sim/hosts.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/scenario/relocate.h"
 
 #include <assert.h>
@@ -17,6 +19,9 @@
 #include <unistd.h>
 
 #define PATH_SIZE 512
+/* The search around a finding gets as many runs as it took to find it, within these limits. */
+#define SEARCH_RUNS_MIN 10
+#define SEARCH_RUNS_MAX 50
 
 static int write_file(const struct muster_fuzz *x, const char *path, const char *comment,
                       const char *text)
@@ -188,26 +193,54 @@ const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
 
 /* ---- findings ---- */
 
-struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x, uint32_t input,
-                                                    const char *text, const char *message)
+/* After a timeout has grown, the bug needs longer faults. But a run may only get longer if the
+ * scenario sets no time for the end of the faults or for a check, as a script or a test may. */
+static bool may_run_longer(const struct muster_plan_frame *frame, const char *property)
 {
-    struct muster_failure_key key;
-    struct muster_diagnostics *d = x->known_count > 0 ? calloc(1, sizeof *d) : NULL;
-    struct muster_scenario *s = d ? muster_fuzz_load_text(x, "plan.yaml", text, d) : NULL;
-    const char *name = x->text[input] ? NULL : x->frames[x->frame_of[input]].name;
-    free(d);
-    if (!s)
-        return NULL;
-    muster_failure_key_make(s, x->results[input].property, message, &key);
-    muster_scenario_free(s);
-    for (uint32_t i = 0; i < x->known_count; i++)
-        if (muster_known_matches(&x->known[i], name, &key))
-            return &x->known[i];
-    return NULL;
+    bool is_timeless = strcmp(property, "no_job_twice") == 0 || strcmp(property, "one_leader") == 0;
+    for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
+        is_timeless |= strcmp(property, muster_history_properties[i].name) == 0;
+    return is_timeless && frame->bounds.until == 0 && frame->scenario->entry_count == 0;
 }
 
-/* The scenario of an input in block style. Plans have a line for each section, for speed. */
-static const char *readable_text(const struct muster_fuzz *x, uint32_t input,
+/* A plan has only `until`. Shrinking and later searches need the scenario's other bounds, too. */
+static const struct muster_doc *with_bounds(const struct muster_doc *plan,
+                                            const struct muster_plan_frame *frame,
+                                            struct muster_memory *m)
+{
+    static const char *const settled[] = {"until", "config", NULL};
+    const struct muster_doc *old = muster_doc_get(plan, "fuzz");
+    const struct muster_doc *given =
+        frame->adapts ? muster_doc_get(frame->scenario->root, "fuzz") : NULL;
+    if (!given)
+        return plan;
+    struct muster_doc *bounds = muster_doc_without(given, settled, m);
+    muster_doc_append(bounds, "until", muster_doc_get(old, "until"), m);
+    return muster_doc_copy(plan, &(struct muster_doc_edit){old, bounds}, 1, m);
+}
+
+static const struct muster_doc *as_finding(const struct muster_fuzz *x, uint32_t input,
+                                           uint64_t runs_needed, const struct muster_doc *plan,
+                                           struct muster_memory *m)
+{
+    const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
+    const struct muster_run_result *result = &x->results[input];
+    struct muster_finding f = {.scenario = frame->name,
+                               .property = result->property,
+                               .message = result->text};
+    if (runs_needed > 0 && frame->adapts && frame->real_programs &&
+        result->code <= MUSTER_REPORT_UNMET) {
+        f.search_runs = (uint32_t)muster_time_min(muster_time_max(runs_needed, SEARCH_RUNS_MIN),
+                                                  SEARCH_RUNS_MAX);
+        f.search_duration = may_run_longer(frame, f.property) ? 2 * frame->scenario->duration : 0;
+    }
+    return muster_finding_set(with_bounds(plan, frame, m), &f, muster_fuzz_own_entries(x, input),
+                              m);
+}
+
+/* The scenario of a failed input, with its identity and in block style. Plans have a line for each
+ * section, for speed. runs_needed: 0 if it gets no search of its own. */
+static const char *readable_text(const struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
                                  struct muster_memory *m)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
@@ -219,7 +252,8 @@ static const char *readable_text(const struct muster_fuzz *x, uint32_t input,
         return text;
     if (muster_document_parse(&doc, muster_source_add(&sources, "plan.yaml", text, size), NULL,
                               muster_memory_take(m, sizeof(struct muster_diagnostics))) == 0)
-        text = muster_document_write(doc.root, &(struct muster_document_style){0}, m, &size);
+        text = muster_document_write(as_finding(x, input, runs_needed, doc.root, m),
+                                     &(struct muster_document_style){0}, m, &size);
     muster_document_free(&doc);
     muster_sources_free(&sources);
     return text;
@@ -263,7 +297,8 @@ static bool shrink_plan(const struct muster_fuzz *x, const char *plan, uint64_t 
     return shrunk;
 }
 
-/* Find an earlier finding that shrank to the same: 1 + its index, or 0. */
+/* Find an earlier finding that shrank to the same: 1 + its index, or 0. Only musterd's findings
+ * can, because others keep their symptom. */
 static uint32_t find_same(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     for (uint32_t i = 0; i < x->settled; i++) {
@@ -320,11 +355,12 @@ static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuz
 }
 
 /* Write the input of a finding as it is, under a heading. */
-static int write_input(struct muster_fuzz *x, uint32_t input, const char *path)
+static int write_input(struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
+                       const char *path)
 {
     struct muster_memory memory = {0};
     char comment[1024 + MUSTER_DIFFERENCE_SIZE] = "";
-    const char *text = readable_text(x, input, &memory);
+    const char *text = readable_text(x, input, runs_needed, &memory);
     if (text[0] != '#') /* else the input is an earlier finding with a heading */
         write_comment(comment, sizeof comment, &x->results[input]);
     const int error = write_file(x, path, comment, text);
@@ -340,7 +376,7 @@ int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
     do
         name_finding(x, f, n++, f->path);
     while (access(f->path, F_OK) == 0);
-    int error = write_input(x, f->input, f->path);
+    int error = write_input(x, f->input, f->runs_needed, f->path);
     if (error)
         f->path[0] = 0;
     return error;
@@ -353,24 +389,48 @@ void muster_fuzz_drop_draft(struct muster_fuzz_finding *f)
     f->path[0] = 0;
 }
 
+/* Write an input into OUT/unshrunk. On errors, `path` is empty. */
+static int write_unshrunk(struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
+                          char path[static PATH_SIZE])
+{
+    struct muster_memory memory = {0};
+    if (!x->request.out)
+        return 0;
+    const int size = snprintf(path, PATH_SIZE, "%s/unshrunk", x->request.out);
+    (void)mkdir(path, 0777); /* if this fails, so does the write */
+    snprintf(path + size, PATH_SIZE - (size_t)size, "/%.32s-%016" PRIx64 ".yaml",
+             x->results[input].property, hash_of(readable_text(x, input, 0, &memory)));
+    muster_memory_free(&memory);
+    const int error = write_input(x, input, runs_needed, path);
+    if (error)
+        path[0] = 0;
+    return error;
+}
+
 int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
-    char path[PATH_SIZE];
-    int error = f->path[0] ? 0 : muster_fuzz_save_draft(x, f);
-    char *text = f->path[0] ? read_file(f->path) : NULL;
-    if (!text)
-        return error;
-    const int size = snprintf(path, sizeof path, "%s/unshrunk", x->request.out);
-    (void)mkdir(path, 0777); /* if this fails, so does the write */
-    snprintf(path + size, sizeof path - (size_t)size, "/%.32s-%016" PRIx64 ".yaml", f->property,
-             hash_of(text));
-    error = write_input(x, f->input, path); /* the draft's relative paths do not work there */
-    if (error == 0) {
-        snprintf(f->aside, sizeof f->aside, "%s", path);
+    const int error = write_unshrunk(x, f->input, f->runs_needed, f->aside);
+    if (error == 0)
         muster_fuzz_drop_draft(f);
-    }
-    free(text);
     return error;
+}
+
+int muster_fuzz_save_variant(struct muster_fuzz *x, struct muster_fuzz_variant *v)
+{
+    return write_unshrunk(x, v->input, 0, v->path);
+}
+
+static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
+                            const char *text)
+{
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    struct muster_diagnostics unheard = {0};
+    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &unheard);
+    muster_symptom_write(s, f->property, f->message, symptom);
+    f->known = muster_fuzz_find_known(x, f->scenario, symptom);
+    if (s)
+        f->faults = muster_added_faults(s, NULL);
+    muster_scenario_free(s);
 }
 
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
@@ -382,9 +442,10 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     int error = 0;
     if (!f->path[0])
         return 0;
-    const char *text = readable_text(x, f->input, &memory);
+    const char *text = readable_text(x, f->input, f->runs_needed, &memory);
     if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
-        memcpy(f->shrunk, f->signature, sizeof f->shrunk); /* an earlier campaign has shrunk it */
+        /* An earlier campaign has shrunk it. */
+        snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
     } else if (!too_long && shrink_plan(x, text, f->seed, f, &memory, &small) &&
                (muster_interrupted || muster_fuzz_confirm(x, f, small.text))) {
         text = small.text;
@@ -392,11 +453,11 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
         memcpy(f->message, small.outcome.text, sizeof f->message);
         f->seed = small.seed;
         f->rate = small.rate;
-        f->known = muster_fuzz_find_known(x, f->input, text, f->message);
+        describe_shrunk(x, f, text);
     } else if (!too_long && !muster_interrupted) { /* keep the draft */
         f->unrepeatable = !muster_fuzz_confirm(x, f, text);
     }
-    f->same = f->shrunk[0] && !f->known ? find_same(x, f) : 0;
+    f->same = f->shrunk[0] && !f->known && !x->frames[f->frame].adapts ? find_same(x, f) : 0;
     if (f->same || f->known)
         muster_fuzz_drop_draft(f);
     else if (text == small.text)

@@ -19,7 +19,6 @@
 /* The observers of a run. */
 struct watch {
     struct muster_coverage_watch coverage;
-    struct muster_signature signature;
     struct muster_run_log *log; /* null: the input is run once */
     const struct muster_plan *plan;   /* null: the input has no frame that adapts */
     const struct muster_world *world; /* null: nothing has been observed */
@@ -86,12 +85,11 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     if (x->baseline.result && muster_event_is_file(r->kind) && r->time < x->baseline.until)
         muster_sample_add(&x->baseline.result->file_events, r, r->kind);
     if (r->kind < MUSTER_EVENT_WORLD)
-        return; /* most records are inputs and effects, which coverage and signature ignore */
+        return; /* most records are inputs and effects, which coverage ignores */
     const uint32_t note = (uint32_t)r->kind - MUSTER_EVENT_NOTE - MUSTER_NOTE_CUSTOM;
     if (note < MUSTER_TURNS_NOTES)
         x->notes[note] = true;
     muster_coverage_record(&x->coverage, w, r);
-    muster_signature_record(&x->signature, r);
 }
 
 static bool open_worker(void *cookie)
@@ -123,7 +121,6 @@ static void clear_told(struct muster_fuzz_told *told)
 {
     told->fresh_count = 0;
     memset(told->judged, 0, sizeof told->judged);
-    told->signature[0] = 0;
     told->tried = 0;
 }
 
@@ -161,9 +158,6 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (watch.world)
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);
-    if (v.code != MUSTER_RUN_PASSED)
-        muster_signature_write(&watch.signature, s, result->property, result->text,
-                               told->signature);
     return watch.log && (is_checked(x, input) || v.code != MUSTER_RUN_PASSED);
 }
 
@@ -203,7 +197,8 @@ static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, co
                                                                           .size = sizeof branch});
     }
     if (has_branched && !is_checked(x, input) && !muster_snapshots_want_check() &&
-        (branch.result.code == MUSTER_REPORT_PASSED || muster_fuzz_is_duplicate(x, input))) {
+        (branch.result.code == MUSTER_REPORT_PASSED ||
+         muster_fuzz_is_duplicate(x, input, s, &branch.result))) {
         *result = branch.result;
         return;
     }
@@ -213,9 +208,7 @@ static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, co
         has_branched && branch.result.hash == result->hash && branch.result.code == result->code;
     if (has_branched ? !agrees : is_due)
         muster_runner_repeat(&x->runner, s, s->seed_first, result);
-    if (result->difference[0])
-        snprintf(x->told[input].signature, sizeof x->told[input].signature, "determinism");
-    else if (has_branched && !result->hung)
+    if (!result->difference[0] && has_branched && !result->hung)
         muster_snapshots_compared(s, agrees);
 }
 

@@ -48,7 +48,7 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
     pool.sample_time = (timed ? x->request.shrink_time : TIME_MAX) / 2;
     const char *duplicates[MUSTER_FUZZ_FINDINGS_MAX + 1] = {NULL};
     for (uint32_t i = 0, count = 0; i < x->settled; i++)
-        if (x->findings[i].path[0])
+        if (x->findings[i].path[0] && !x->frames[x->findings[i].frame].adapts)
             duplicates[count++] = x->findings[i].shrunk;
     struct muster_shrink_request own = *request;
     own.duplicates = duplicates;

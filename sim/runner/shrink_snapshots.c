@@ -26,7 +26,7 @@ static void run_in_branch(void *data, const char *text, struct muster_shared_sta
     job->try.text = text;
     const struct muster_scenario *s = muster_shrink_load(&job->try, job->registry, &job->outcome);
     assert(s);
-    muster_shrink_run_loaded(s, job->try.seed, start->arena, start, &job->outcome);
+    muster_shrink_run_loaded(s, &job->try, start->arena, start, &job->outcome);
 }
 
 /* Somewhat before the first fault, which later tries may round down. 0: there is none. */
@@ -63,7 +63,7 @@ void muster_shrink_run_in_pool(struct muster_shrink_pool *p, const struct muster
     if (has_branched && !muster_snapshots_want_check()) {
         *o = branch.outcome;
     } else {
-        muster_shrink_run_loaded(s, t->seed, &p->arena, NULL, o);
+        muster_shrink_run_loaded(s, t, &p->arena, NULL, o);
         if (has_branched)
             muster_snapshots_compared(s, o->failed_at == branch.outcome.failed_at &&
                                              o->events == branch.outcome.events &&

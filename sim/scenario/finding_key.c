@@ -12,8 +12,8 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("property", TEXT, "the property that failed", .required = true),
     FIELD("message", TEXT, "the message of that failure", .required = true),
     FIELD("own_entries", NUMBER,
-          "the first entries of the timeline are that scenario's; shrinking keeps so many",
-          INTO(muster_finding, own_entries)),
+          "positions of that scenario's own entries in the timeline; shrinking keeps them",
+          .form = MUSTER_FIELD_LIST),
     FIELD("search_runs", NUMBER,
           "if all seeds pass, `muster run` fuzzes for this failure with so many runs",
           INTO(muster_finding, search_runs), .most = 1000000),
@@ -46,14 +46,70 @@ static struct muster_finding read_finding(const struct muster_doc *root,
     return f;
 }
 
-void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d)
+static const struct muster_doc *read_own_entries(const struct muster_doc *root,
+                                                 struct muster_memory *m,
+                                                 struct muster_diagnostics *d)
 {
     const struct muster_doc *timeline = muster_doc_get(root, "timeline");
-    const uint32_t entries = timeline ? timeline->children : 0;
-    if (read_finding(root, d).own_entries > entries)
-        muster_complain(d, MUSTER_SEVERITY_ERROR, muster_doc_get(root, "finding")->mark,
-                        "'own_entries' exceeds the length of the timeline; lower it to at most %u",
-                        (unsigned)entries);
+    const struct muster_doc *positions =
+        muster_field_part(muster_finding_fields, muster_doc_get(root, "finding"), "own_entries", d);
+    struct muster_doc *own = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    for (const struct muster_doc *one = muster_doc_child(positions, 0); one; one = one->next) {
+        uint64_t position;
+        if (muster_doc_integer(one, 1, UINT32_MAX, &position, d) != 0)
+            continue;
+        const struct muster_doc *entry = muster_doc_child(timeline, (uint32_t)position - 1);
+        if (entry)
+            muster_doc_append(own, NULL, entry, m);
+        else
+            muster_complain(d, MUSTER_SEVERITY_ERROR, one->mark,
+                            "the timeline has no entry %u; update or remove 'own_entries'",
+                            (unsigned)position);
+    }
+    return own->first ? own : NULL;
+}
+
+void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d)
+{
+    struct muster_memory m = {0};
+    if (read_finding(root, d).property)
+        (void)read_own_entries(root, &m, d);
+    muster_memory_free(&m);
+}
+
+const struct muster_doc *muster_finding_own_entries(const struct muster_doc *root,
+                                                    struct muster_memory *m)
+{
+    struct muster_diagnostics unheard = {0};
+    return read_own_entries(root, m, &unheard);
+}
+
+static const struct muster_doc *skip_optional(const struct muster_doc *node)
+{
+    return node && node->key && strcmp(node->key, "optional") == 0 ? node->next : node;
+}
+
+static bool is_same(const struct muster_doc *a, const struct muster_doc *b)
+{
+    if (a->kind != b->kind || (a->key && b->key && strcmp(a->key, b->key) != 0))
+        return false;
+    if (a->kind == MUSTER_NODE_SCALAR)
+        return strcmp(a->text, b->text) == 0 || (muster_doc_is_null(a) && muster_doc_is_null(b));
+    a = skip_optional(a->first);
+    b = skip_optional(b->first);
+    while (a && b && is_same(a, b)) {
+        a = skip_optional(a->next);
+        b = skip_optional(b->next);
+    }
+    return !a && !b;
+}
+
+bool muster_entry_is_among(const struct muster_doc *entry, const struct muster_doc *list)
+{
+    const struct muster_doc *one = muster_doc_child(list, 0);
+    while (one && !is_same(one, entry))
+        one = one->next;
+    return one;
 }
 
 struct muster_finding muster_finding_of(const struct muster_doc *root)
@@ -72,14 +128,19 @@ static void append_text(struct muster_doc *section, const char *key, const char 
 
 const struct muster_doc *muster_finding_set(const struct muster_doc *root,
                                             const struct muster_finding *f,
-                                            struct muster_memory *m)
+                                            const struct muster_doc *own, struct muster_memory *m)
 {
     struct muster_doc *section = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     append_text(section, "scenario", f->scenario, m);
     append_text(section, "property", f->property, m);
     append_text(section, "message", f->message, m);
-    if (f->own_entries > 0)
-        muster_doc_append(section, "own_entries", muster_doc_of_number(f->own_entries, m), m);
+    struct muster_doc *positions = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    const struct muster_doc *entry = muster_doc_child(muster_doc_get(root, "timeline"), 0);
+    for (uint32_t position = 1; entry; entry = entry->next, position++)
+        if (muster_entry_is_among(entry, own))
+            muster_doc_append(positions, NULL, muster_doc_of_number(position, m), m);
+    if (positions->first)
+        muster_doc_append(section, "own_entries", positions, m);
     if (f->search_runs > 0)
         muster_doc_append(section, "search_runs", muster_doc_of_number(f->search_runs, m), m);
     if (f->search_duration > 0)

@@ -9,7 +9,6 @@
 struct muster_finding {
     const char *scenario;           /* the name of the one in which it was found */
     const char *property, *message; /* of the verdict */
-    uint32_t own_entries; /* so many entries at the start of the timeline are that scenario's */
     uint32_t search_runs; /* of the search that follows a replay that passes; 0: there is none */
     muster_dur search_duration; /* of those runs; 0: the finding's */
 };
@@ -20,9 +19,15 @@ extern const struct muster_field muster_finding_fields[];
 void muster_finding_check(const struct muster_doc *root, struct muster_diagnostics *d);
 /* The `finding` of a scenario that has loaded; all zero if it has none. Its strings are root's. */
 struct muster_finding muster_finding_of(const struct muster_doc *root);
-/* A copy of a scenario, in *m, with this `finding`. None of its strings may be null. */
+/* The entries of its timeline that the fuzzed scenario had, as a list in *m; null if none. */
+const struct muster_doc *muster_finding_own_entries(const struct muster_doc *root,
+                                                    struct muster_memory *m);
+/* Whether a list, which may be null, has an entry that is the same apart from `optional`. */
+bool muster_entry_is_among(const struct muster_doc *entry, const struct muster_doc *list);
+/* A copy of a scenario, in *m, with this `finding`. None of its strings may be null. own: the
+ * timeline of the fuzzed scenario; may be null. */
 const struct muster_doc *muster_finding_set(const struct muster_doc *root,
                                             const struct muster_finding *f,
-                                            struct muster_memory *m);
+                                            const struct muster_doc *own, struct muster_memory *m);
 
 #endif

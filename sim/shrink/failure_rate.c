@@ -44,9 +44,6 @@ void muster_rate_describe(const struct muster_shrink_rate *r,
                  "0 of %u fresh seeds fail: too rare for a regression test; any edit may hide it",
                  (unsigned)r->runs);
     else
-        snprintf(text, size,
-                 "%u of %u fresh seeds fail%s; its %u seeds catch the bug with %u%% probability",
-                 (unsigned)r->failed, (unsigned)r->runs,
-                 r->percent < CONFIDENCE ? ": too rare for a regression test" : "",
-                 (unsigned)r->seeds, (unsigned)r->percent);
+        snprintf(text, size, "%u of %u fresh seeds fail%s", (unsigned)r->failed, (unsigned)r->runs,
+                 r->percent < CONFIDENCE ? ": too rare for a regression test" : "");
 }

@@ -12,7 +12,7 @@
 /* Choose the seeds for a scenario that failed in `failed` of `runs` runs. Both may be 0, and
  * are 0 in the result if the sample is too small to give a rate. */
 struct muster_shrink_rate muster_rate_of(uint32_t failed, uint32_t runs);
-/* Say in one line what was measured, and what a pass is worth. Empty for a zeroed rate. */
+/* Say in one line what was measured. Empty for a zeroed rate. */
 void muster_rate_describe(const struct muster_shrink_rate *r,
                           char text[static MUSTER_RATE_TEXT_SIZE]);
 

@@ -6,6 +6,7 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/shrink/failure_rate.h"
 
 #include <inttypes.h>
@@ -39,13 +40,19 @@ static const struct muster_doc *list_of_one(const struct muster_doc *item, struc
 
 const struct muster_doc *shrink_strip(struct search *s, struct muster_memory *m)
 {
-    static const char *const not_run[] = {"name",   "defends", "tags",       "seeds", "fuzz",
-                                          "always", "expect",  "eventually", "must_reach", NULL};
+    static const char *const not_run[] = {"name",   "defends",    "tags",    "seeds",
+                                          "expect", "must_reach", "finding", NULL};
+    /* A model may lose nodes or inputs that these depend on. */
+    static const char *const of_model[] = {"fuzz", "always", "eventually", NULL};
+    const bool is_model =
+        s->goal.is_free || !shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
     const struct muster_property *p = find_property(s);
     const struct muster_doc *expect = muster_doc_get(s->best.root, "expect");
     struct muster_doc *root = muster_doc_without(s->best.root, not_run, m);
     const struct muster_doc *failed = muster_doc_child(expect, s->outcome.expectation);
-    if (p && !p->by_default)
+    if (is_model)
+        root = muster_doc_without(root, of_model, m);
+    if (is_model && p && !p->by_default)
         muster_doc_append(root, p->class == MUSTER_SAFETY ? "always" : "eventually",
                           list_of_one(muster_doc_scalar(p->name, false, m), m), m);
     if (s->goal.expectation && failed)
@@ -207,7 +214,7 @@ static const char *comment_on(void *cookie, const struct muster_doc *node)
 
 /* ---- after the search ---- */
 
-static const char *make_name(const struct search *s, struct muster_memory *m)
+static const char *make_name(const struct search *s, const char *suffix, struct muster_memory *m)
 {
     static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-";
     char name[100];
@@ -218,7 +225,7 @@ static const char *make_name(const struct search *s, struct muster_memory *m)
         *strstr(name, ".yaml") = 0;
     for (char *c = name; *c; c++)
         *c = strchr(good, *c) ? *c : '_';
-    strncat(name, "-shrunk", sizeof name - strlen(name) - 1);
+    strncat(name, suffix, sizeof name - strlen(name) - 1);
     return muster_memory_copy(m, name, strlen(name));
 }
 
@@ -276,10 +283,10 @@ static void append_must_reach(const struct search *s, struct muster_doc *root,
                               struct muster_memory *m)
 {
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
-    if (shrink_items(s) > 0)
-        muster_doc_append_text(list, NULL, "timeline", m);
     if (s->outcome.is_property)
         muster_doc_append_text(list, NULL, s->goal.property, m);
+    if (shrink_items(s) > 0)
+        muster_doc_append_text(list, NULL, "timeline", m);
     if (list->first)
         muster_doc_append(root, "must_reach", list, m);
 }
@@ -290,16 +297,16 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
 {
     static const char *const order[] = {"duration",    "cluster",    "network",  "clocks",
                                         "store",       "disk",       "health",   "targets",
-                                        "assumptions", "events_max", "workload", "timeline",
-                                        "expect",      NULL};
+                                        "assumptions", "events_max", "workload", "fuzz",
+                                        "timeline",    "expect",     NULL};
     static const char *const of_cluster[] = {"process",    "nodes", "voters",
                                              "electorate", "next",  NULL};
     static const char *const replaced[] = {"version", "name", "defends", "seeds",
-                                           "lenient", "tags", "fuzz",    "must_reach", NULL};
+                                           "lenient", "tags", "must_reach", NULL};
     const struct muster_doc *best = sort_keys(s->best.root, order, m);
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     muster_doc_append(root, "version", muster_doc_get(best, "version"), m);
-    muster_doc_append_text(root, "name", make_name(s, m), m);
+    muster_doc_append_text(root, "name", make_name(s, "-shrunk", m), m);
     muster_doc_append_text(root, "defends", make_defends(s, m), m);
     muster_doc_append(root, "seeds", make_seeds(s, m), m);
     if (needs_leniency(s))
@@ -345,9 +352,19 @@ static bool correct_line(struct search *s, const struct muster_shrink_result *re
     return true;
 }
 
+static void set_identity(struct search *s)
+{
+    struct muster_finding f = muster_finding_of(s->request->root);
+    f.scenario = f.scenario ? f.scenario : make_name(s, "", &s->best.memory);
+    f.property = s->goal.property;
+    f.message = s->outcome.text;
+    s->best.root = muster_finding_set(s->best.root, &f, s->bounds.own_entries, &s->best.memory);
+}
+
 static void write_result(struct search *s, struct muster_memory *m,
                          struct muster_shrink_result *ret)
 {
+    set_identity(s);
     struct head head = {.used = 0};
     struct remarks x = {.search = s, .timeline = shrink_timeline(s)};
     const struct muster_document_style style = {.head = head.text,

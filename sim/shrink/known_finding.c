@@ -2,9 +2,7 @@
 /* See known_finding.h. */
 #include "sim/shrink/known_finding.h"
 
-#include "config/yaml/inert_text.h"
-#include "core/base/crc32c.h"
-#include "sim/shrink/signature.h"
+#include "sim/scenario/finding_key.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -14,51 +12,11 @@
 #define UNSHRUNK "# Found by muster fuzz: "
 #define EXPLORED "# Found by muster explore: "
 
-/* Bit 0 stands for the nodes outside any group. */
-static uint64_t group_bit(const struct muster_scenario *s, uint32_t member)
-{
-    for (uint32_t i = 0; i < s->group_count; i++) {
-        const struct muster_group *g = &s->groups[i];
-        if (member >= g->first && member < g->first + g->count)
-            return UINT64_C(2) << muster_crc32c(0, g->name, strlen(g->name)) % 63;
-    }
-    return 1;
-}
-
-static void add_fault(const struct muster_scenario *s, const struct muster_entry *e,
-                      struct muster_failure_key *key)
-{
-    const uint32_t kind = muster_fault_of(e);
-    key->faults |= UINT64_C(1) << kind;
-    for (uint32_t i = 0; i < e->who.count; i++) {
-        const struct muster_selected *one = &e->who.at[i];
-        if (!one->is_endpoint && one->selector.kind == MUSTER_SELECT_MEMBER)
-            key->groups[kind] |= group_bit(s, one->selector.index);
-        else if (!one->is_endpoint && one->selector.kind == MUSTER_SELECT_GROUP)
-            key->groups[kind] |= group_bit(s, s->groups[one->selector.index].first);
-        else
-            key->unplaced |= UINT64_C(1) << kind;
-    }
-    if (e->who.count == 0)
-        key->unplaced |= UINT64_C(1) << kind;
-}
-
 void muster_failure_key_make(const struct muster_scenario *s, const char *property,
                              const char *message, struct muster_failure_key *key)
 {
-    char plain[sizeof key->message], *rest;
-    size_t used = 0;
-    *key = (struct muster_failure_key){0};
     snprintf(key->property, sizeof key->property, "%s", property);
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        add_fault(s, &s->timeline[i], key);
-    muster_signature_plain(message, s->names, plain, sizeof plain);
-    /* Drop what differs between a message and its copy in a wrapped comment. */
-    muster_inert_comment(plain);
-    for (char *word = strtok_r(plain, " \t\n", &rest); word; word = strtok_r(NULL, " \t\n", &rest))
-        for (const char *c = strstr(word, ".yaml:") ? "" : word; *c; c++)
-            if (*c != '#' && *c != '?')
-                key->message[used++] = *c;
+    muster_symptom_write(s, property, message, key->message);
 }
 
 /* The " (at 1.5 s)" that ends the message in the heading of a shrunk finding; null if missing. */
@@ -73,8 +31,13 @@ static const char *find_instant(const char *message)
 bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
                              struct muster_failure_key *key)
 {
-    char property[sizeof key->property], message[sizeof key->message];
+    char property[sizeof key->property], message[1024];
     const char *name, *from, *to;
+    const struct muster_finding stored = muster_finding_of(s->root);
+    if (stored.property) {
+        muster_failure_key_make(s, stored.property, stored.message, key);
+        return true;
+    }
     if ((name = strstr(text, SHRUNK)) && (from = strstr(name, WHY))) {
         name += strlen(SHRUNK);
         from += strlen(WHY);
@@ -82,7 +45,7 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
     } else if (((name = strstr(text, UNSHRUNK)) || (name = strstr(text, EXPLORED))) &&
                (from = strstr(name, "\n#"))) {
         name += strcspn(name, ":") + strlen(": ");
-        to = strchr(++from, '\n');
+        to = strchr(from + 1, '\n');
     } else {
         return false;
     }
@@ -90,6 +53,8 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
         return false;
     snprintf(property, sizeof property, "%.*s", (int)strcspn(name, ".\r\n"), name);
     snprintf(message, sizeof message, "%.*s", (int)(to - from), from);
+    for (char *line = message; (line = strstr(line, "\n#"));)
+        *++line = ' ';
     muster_failure_key_make(s, property, message, key);
     return true;
 }
@@ -105,13 +70,29 @@ static bool comes_from(const char *finding, const char *scenario)
     return !*rest || strncmp(rest, "-shrunk", strlen("-shrunk")) == 0;
 }
 
-bool muster_known_matches(const struct muster_known_finding *known, const char *scenario,
-                          const struct muster_failure_key *key)
+bool muster_finding_comes_from(const struct muster_scenario *finding, const char *name)
 {
-    for (uint32_t kind = 0; kind < sizeof key->groups / sizeof key->groups[0]; kind++)
-        if (!(key->unplaced >> kind & 1) && (known->key.groups[kind] & ~key->groups[kind]))
-            return false;
-    return (!scenario || comes_from(known->name, scenario)) &&
-           strcmp(known->key.property, key->property) == 0 &&
-           strcmp(known->key.message, key->message) == 0 && (known->key.faults & ~key->faults) == 0;
+    const char *stored = muster_finding_of(finding->root).scenario;
+    return stored ? strcmp(stored, name) == 0
+                  : strcmp(finding->name, name) == 0 || comes_from(finding->name, name);
+}
+
+muster_fault_set muster_added_faults(const struct muster_scenario *s, const struct muster_doc *own)
+{
+    muster_fault_set kinds = 0;
+    struct muster_memory m = {0};
+    const struct muster_doc *item = muster_doc_child(muster_doc_get(s->root, "timeline"), 0);
+    own = own ? own : muster_finding_own_entries(s->root, &m);
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        /* An item may have become several entries. */
+        if (i > 0 && (e->mark.line != e[-1].mark.line || e->mark.column != e[-1].mark.column))
+            item = item ? item->next : NULL;
+        if (item && !muster_entry_is_among(item, own) &&
+            (e->verb != MUSTER_DO_RESTART || e->restart.config > 0))
+            kinds |= muster_fault_only(muster_fault_of(e));
+    }
+    muster_memory_free(&m);
+    return kinds & ~(MUSTER_FAULT_SET(NONE) | MUSTER_FAULT_SET(HEAL) | MUSTER_FAULT_SET(DISK_GOOD) |
+                     MUSTER_FAULT_SET(STORE_RESTART) | MUSTER_FAULT_SET(STORE_REJOIN));
 }

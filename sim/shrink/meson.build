@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # From a failing run to the smallest scenario that fails in the same way.
 sim_sources += files(
+  'adversity.c',
   'failure_rate.c',
   'finish.c',
   'known_finding.c',
@@ -13,6 +14,7 @@ sim_sources += files(
   'repetitions.c',
   'search.c',
   'signature.c',
+  'symptom.c',
   'timeline_steps.c',
   'values.c',
 )

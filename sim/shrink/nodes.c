@@ -117,6 +117,8 @@ bool shrink_fewer_nodes(struct search *s)
 {
     struct node_list c;
     bool took = false;
+    if (!shrink_may_remove_nodes(s))
+        return false;
     read_nodes(s, &c);
     for (uint32_t size = 1; size < c.count && size <= 5 && !took && !s->over; size++) {
         keep_most_mentioned(&c, size);

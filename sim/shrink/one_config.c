@@ -44,7 +44,7 @@ bool shrink_one_config(struct search *s)
 {
     const struct muster_doc *configs =
         muster_doc_get(muster_doc_get(s->best.root, "cluster"), "configs");
-    if (!configs || configs->kind != MUSTER_NODE_MAPPING)
+    if (!s->goal.is_free || !configs || configs->kind != MUSTER_NODE_MAPPING)
         return false;
     offer_one(s, NULL);
     for (const struct muster_doc *one = configs->first; one && !shrink_is_full(s); one = one->next)

@@ -5,6 +5,7 @@
 
 #include "sim/hosts.h"
 #include "sim/shrink/recent_events.h"
+#include "sim/shrink/symptom.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
 
@@ -169,6 +170,13 @@ static void write_error(const struct muster_scenario *s, const char *text, char 
 
 /* ---- a try ---- */
 
+static uint32_t symptom_of(const struct muster_scenario *s, const struct muster_shrink_outcome *o)
+{
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(s, o->property, o->text, symptom);
+    return muster_crc32c(0, symptom, strlen(symptom));
+}
+
 static void copy_verdict(const struct observer *x, struct muster_world *w)
 {
     struct muster_shrink_outcome *o = x->outcome;
@@ -184,6 +192,7 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
         o->down += !muster_world_running(w, p);
     snprintf(o->property, sizeof o->property, "%s", v.property ? v.property : "");
     snprintf(o->text, sizeof o->text, "%s", v.text);
+    o->symptom = symptom_of(s, o);
     o->is_property = muster_scenario_property_index(s, o->property) < s->property_count;
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
                 v.failed_at == s->duration && strcmp(o->property, "expect") != 0;
@@ -210,7 +219,7 @@ static void find_idle(const struct observer *x, const struct muster_scenario *s,
             x->outcome->idle[x->item_of[i]] = false;
 }
 
-void muster_shrink_run_loaded(const struct muster_scenario *s, uint64_t seed,
+void muster_shrink_run_loaded(const struct muster_scenario *s, const struct muster_shrink_try *t,
                               struct muster_arena *a, struct muster_shared_start *start,
                               struct muster_shrink_outcome *o)
 {
@@ -219,21 +228,26 @@ void muster_shrink_run_loaded(const struct muster_scenario *s, uint64_t seed,
     struct observer x = {.outcome = o, .item_of = item_of, .fired = MUSTER_SHRINK_ITEMS_MAX};
     o->items = count_items(s, item_of);
     o->members = s->members;
+    o->knows_its_limits =
+        muster_system_of(s)->bounded_liveness && muster_system_of(s)->shrink_constraints;
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
         x.recent = muster_memory_take(&memory, sizeof *x.recent);
-    for (uint32_t i = 0; x.recent && i < s->members; i++)
+    for (uint32_t i = 0; i < s->members; i++)
         snprintf(o->name[i], sizeof o->name[i], "%s", s->names[i]);
     for (uint32_t i = 0; i < MUSTER_SHRINK_ITEMS_MAX; i++)
         o->item[i].at = MUSTER_NEVER;
     o->loaded = true;
-    struct muster_world *w = muster_world_start(a, POISON, s, seed, start, on_record, &x);
+    struct muster_world *w = muster_world_start(a, POISON, s, t->seed, start, on_record, &x);
     if (!w) {
         o->code = MUSTER_RUN_INTERNAL;
         snprintf(o->text, sizeof o->text, "the world of this scenario does not fit into its arena");
     } else {
-        while (muster_world_run(w, MUSTER_NEVER))
+        const bool is_cut_short = t->until > 0 && muster_world_run(w, t->until);
+        while (!is_cut_short && muster_world_run(w, MUSTER_NEVER))
             continue;
         copy_verdict(&x, w);
+        if (is_cut_short) /* the checks at the end came too early */
+            o->code = MUSTER_RUN_PASSED;
         find_idle(&x, s, a, &memory);
     }
     muster_memory_free(&memory);
@@ -268,7 +282,7 @@ void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_re
 {
     struct muster_scenario *s = muster_shrink_load(t, registry, o);
     if (s)
-        muster_shrink_run_loaded(s, t->seed, a, NULL, o);
+        muster_shrink_run_loaded(s, t, a, NULL, o);
     muster_scenario_free(s);
 }
 
@@ -278,6 +292,7 @@ void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
     snprintf(o->property, sizeof o->property, "no_crash");
     snprintf(o->text, sizeof o->text, "%s", text);
     muster_signature_crash(text, o->signature);
+    o->symptom = symptom_of(NULL, o);
 }
 
 bool muster_shrink_fails(const struct muster_shrink_outcome *o)

@@ -11,7 +11,7 @@ struct muster_scenario *muster_shrink_load(const struct muster_shrink_try *t,
                                            const struct muster_registry *registry,
                                            struct muster_shrink_outcome *o);
 /* start: as for muster_world_start. */
-void muster_shrink_run_loaded(const struct muster_scenario *s, uint64_t seed,
+void muster_shrink_run_loaded(const struct muster_scenario *s, const struct muster_shrink_try *t,
                               struct muster_arena *a, struct muster_shared_start *start,
                               struct muster_shrink_outcome *o);
 

@@ -33,7 +33,7 @@ void shrink_recent_add(struct recent_events *x, const struct muster_scenario *s,
         (struct recent_event){.time = r->time, .name = name, .process = r->process};
     if (strcmp(name, "executable") == 0) /* an edit changes any delay that spans a start-up */
         x->notes.count = 0;
-    if (muster_event_is_file(r->kind))
+    if (muster_event_is_file(r->kind) && r->time >= s->fuzz.from) /* `nth` counts from there */
         add_file(x, name, r);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED) {
         x->has_leader = true;

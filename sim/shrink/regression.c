@@ -7,6 +7,7 @@
 #include "sim/shrink/search_inside.h"
 
 #include "config/yaml/document_write.h"
+#include "sim/scenario/entry_trigger.h"
 #include "sim/shrink/failure_rate.h"
 
 #include <stdio.h>
@@ -29,7 +30,8 @@ struct sample {
 static bool fails_alike(const void *cookie, const struct muster_shrink_outcome *o)
 {
     const struct goal *goal = cookie;
-    return muster_shrink_fails(o) && strcmp(o->property, goal->property) == 0;
+    return muster_shrink_fails(o) && strcmp(o->property, goal->property) == 0 &&
+           (goal->is_free || o->symptom == goal->symptom);
 }
 
 static const char *text_of(const struct muster_doc *root, struct muster_memory *m)
@@ -87,7 +89,7 @@ static bool extend(struct search *s, const struct muster_doc *root, bool is_fina
     return ran == BATCH;
 }
 
-/* ---- variants: each returns what replaces item i of the timeline; null removes it ---- */
+/* ---- variants: each returns what replaces item i of the timeline ---- */
 
 typedef const struct muster_doc *(*item_rewrite)(const struct search *s,
                                                  const struct muster_doc *item, uint32_t i,
@@ -99,35 +101,49 @@ static const struct muster_shrink_context *context_of(const struct search *s, ui
     return i < MUSTER_SHRINK_CONTEXTS_MAX ? &s->outcome.context[i] : &none;
 }
 
+/* Give item i another trigger. It waits only while the fault can still end within the bounds.
+ * filter: its `path` and `nth`. */
 static const struct muster_doc *triggered(const struct search *s, const struct muster_doc *item,
-                                          const struct muster_shrink_trigger *t,
+                                          uint32_t i, const struct muster_shrink_trigger *from,
+                                          struct muster_entry_trigger filter,
                                           struct muster_memory *m)
 {
-    if (!t->event[0] || shrink_waits(item) || muster_doc_get(item, "until"))
+    /* Without an event, `of` and `path` say what the fault hits. */
+    const bool has_targets =
+        !shrink_waits(item) && (muster_doc_get(item, "of") || muster_doc_get(item, "path"));
+    if (!from->event[0] || has_targets || muster_doc_get(item, "every"))
+        return item;
+    const muster_dur lasts = shrink_duration_of(item, "for");
+    const muster_time latest =
+        muster_time_max(s->outcome.item[i].at, muster_time_since(s->bounds.until, lasts));
+    struct muster_entry_trigger t = filter;
+    t.at = muster_time_max(from->after, s->bounds.from);
+    t.until = muster_time_since(latest, from->then);
+    t.then = from->then;
+    if (t.until <= t.at)
         return item;
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    if (t->after > 0)
-        muster_doc_append(one, "after", muster_doc_of_duration(t->after, m), m);
-    muster_doc_append_text(one, "when", t->event, m);
-    muster_doc_append_text(one, "of", s->outcome.name[t->process], m);
-    if (t->then > 0)
-        muster_doc_append(one, "then", muster_doc_of_duration(t->then, m), m);
+    muster_trigger_append(one, &t, from->event, s->outcome.name[from->process], m);
     for (const struct muster_doc *child = item->first; child; child = child->next)
-        if (strcmp(child->key, "at") != 0)
+        if (!muster_word_is_one_of(child->key, muster_trigger_keys))
             muster_doc_append(one, child->key, child, m);
     return one;
 }
 
+static const struct muster_entry_trigger unfiltered;
+
 static const struct muster_doc *on_note(const struct search *s, const struct muster_doc *item,
                                         uint32_t i, struct muster_memory *m)
 {
-    return triggered(s, item, &context_of(s, i)->note, m);
+    return shrink_waits(item) ? item
+                              : triggered(s, item, i, &context_of(s, i)->note, unfiltered, m);
 }
 
 static const struct muster_doc *on_activity(const struct search *s, const struct muster_doc *item,
                                             uint32_t i, struct muster_memory *m)
 {
-    return triggered(s, item, &context_of(s, i)->activity, m);
+    return shrink_waits(item) ? item
+                              : triggered(s, item, i, &context_of(s, i)->activity, unfiltered, m);
 }
 
 /* Whether only a time or a delay makes the item fire just after a file operation. */
@@ -141,20 +157,12 @@ static bool follows_file(const struct muster_shrink_context *c, const struct mus
 static const struct muster_doc *on_file(const struct search *s, const struct muster_doc *item,
                                         uint32_t i, struct muster_memory *m)
 {
-    static const char *const trigger[] = {"when", "after", "until", "then", "of",
-                                          "peer", "port",  "path",  "nth",  NULL};
     const struct muster_shrink_context *c = context_of(s, i);
     struct muster_shrink_trigger t = c->file;
-    char nth[16];
-    if (!follows_file(c, item) || (!shrink_waits(item) && muster_doc_get(item, "of")))
-        return item;
+    struct muster_entry_trigger filter = {.nth = c->file_nth};
     t.then = 0;
-    snprintf(nth, sizeof nth, "%u", (unsigned)c->file_nth);
-    struct muster_doc *one = muster_doc_without(item, trigger, m);
-    muster_doc_append(one, "path", muster_doc_scalar(c->file_name, true, m), m);
-    if (c->file_nth > 1)
-        muster_doc_append_text(one, "nth", nth, m);
-    return triggered(s, one, &t, m);
+    snprintf(filter.path, sizeof filter.path, "%s", c->file_name);
+    return follows_file(c, item) ? triggered(s, item, i, &t, filter, m) : item;
 }
 
 static const struct muster_doc *past_file(const struct search *s, const struct muster_doc *item,
@@ -171,36 +179,7 @@ static const struct muster_doc *by_role(const struct search *s, const struct mus
     const struct muster_shrink_context *c = context_of(s, i);
     const struct renaming role = {(const char *const[]){s->outcome.name[c->leader], NULL},
                                   (const char *const[]){"leader", NULL}};
-    return c->has_leader ? shrink_rename_in(item, &role, m) : item;
-}
-
-/* Give a race more chances per run. Liveness needs the faults to end, so it gets none. */
-static const struct muster_doc *every_time(const struct search *s, const struct muster_doc *item,
-                                           uint32_t i, struct muster_memory *m)
-{
-    (void)i;
-    if (s->goal.code != MUSTER_RUN_SAFETY || !muster_doc_get(item, "for"))
-        return item;
-    struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    for (const struct muster_doc *child = item->first; child; child = child->next)
-        muster_doc_append(one, strcmp(child->key, "when") == 0 ? "whenever" : child->key, child, m);
-    return one;
-}
-
-static const struct muster_doc *unless_idle(const struct search *s, const struct muster_doc *item,
-                                            uint32_t i, struct muster_memory *m)
-{
-    (void)m;
-    return i < MUSTER_SHRINK_ITEMS_MAX && s->outcome.idle[i] ? NULL : item;
-}
-
-static const struct muster_doc *optional_if_idle(const struct search *s,
-                                                 const struct muster_doc *item, uint32_t i,
-                                                 struct muster_memory *m)
-{
-    return unless_idle(s, item, i, m)
-               ? item
-               : with_key(item, "optional", muster_doc_scalar("true", false, m), m);
+    return c->has_leader && !s->bounds.spares_nodes ? shrink_rename_in(item, &role, m) : item;
 }
 
 static const struct muster_doc *rewritten(const struct search *s, item_rewrite rewrite,
@@ -210,9 +189,8 @@ static const struct muster_doc *rewritten(const struct search *s, item_rewrite r
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     uint32_t i = 0;
     for (const struct muster_doc *one = timeline ? timeline->first : NULL; one; one = one->next) {
-        const struct muster_doc *item = rewrite(s, one, i++, m);
-        if (item)
-            muster_doc_append(list, NULL, item, m);
+        muster_doc_append(list, NULL, shrink_may_edit(s, one) ? rewrite(s, one, i, m) : one, m);
+        i++;
     }
     const struct muster_doc_edit edit = {timeline, list->first ? list : NULL};
     return muster_doc_copy(s->best.root, &edit, 1, m);
@@ -260,7 +238,7 @@ static void compare(struct search *s, const struct muster_doc *root, uint32_t *f
 
 static void raise_rate(struct search *s, uint32_t failed, struct muster_memory *m)
 {
-    static const item_rewrite rewrites[] = {by_role, on_note, on_activity, every_time};
+    static const item_rewrite rewrites[] = {by_role, on_note, on_activity};
     compare(s, full_length(s, m), &failed, m);
     for (size_t i = 0; i < sizeof rewrites / sizeof *rewrites; i++)
         compare(s, rewritten(s, rewrites[i], m), &failed, m);
@@ -282,15 +260,22 @@ static void anchor_narrow_windows(struct search *s, struct muster_memory *m)
         adopt(s, root, s->best.try.seed);
 }
 
-/* `must_reach` cannot demand an entry that not even the failing run reached. */
-static void excuse_idle_entries(struct search *s, struct muster_memory *m)
+/* `must_reach` cannot demand an entry that not even the failing run reached. The result is lenient,
+ * so `optional` changes nothing else. A command that was not due yet will run after the fix. */
+static void excuse_idle_entries(struct search *s)
 {
-    const struct muster_doc *root = rewritten(s, unless_idle, m);
-    if (!differs(s, root, m) || adopt(s, root, s->best.try.seed))
-        return;
-    root = rewritten(s, optional_if_idle, m);
-    if (differs(s, root, m))
-        adopt(s, root, s->best.try.seed);
+    struct muster_memory *m = &s->best.memory;
+    struct muster_doc_edit edits[MUSTER_SHRINK_ITEMS_MAX];
+    const struct muster_doc *yes = muster_doc_scalar("true", false, m);
+    size_t count = 0;
+    for (uint32_t i = 0; i < shrink_items(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++) {
+        const struct muster_doc *item = muster_doc_child(shrink_timeline(s), i);
+        const bool runs_later = muster_doc_get(item, "exec") && !shrink_waits(item) &&
+                                s->outcome.item[i].at == MUSTER_NEVER;
+        if (s->outcome.idle[i] && !runs_later)
+            edits[count++] = (struct muster_doc_edit){item, with_key(item, "optional", yes, m)};
+    }
+    s->best.root = muster_doc_copy(s->best.root, edits, count, m);
 }
 
 void shrink_make_regression(struct search *s)
@@ -299,17 +284,18 @@ void shrink_make_regression(struct search *s)
     struct sample x = {0};
     char signature[MUSTER_SIGNATURE_SIZE];
     memcpy(signature, s->outcome.signature, sizeof signature);
-    excuse_idle_entries(s, &m);
+    shrink_fewer_idle_entries(s);
     anchor_narrow_windows(s, &m);
     extend(s, s->best.root, false, &x);
     if (x.failed < BATCH) {
         if (extend(s, s->best.root, false, &x))
             raise_rate(s, x.failed, &m);
-        excuse_idle_entries(s, &m);
+        shrink_fewer_idle_entries(s);
         x = (struct sample){0};
         while (x.failed < BATCH && x.runs < MEASURED && extend(s, s->best.root, true, &x))
             continue;
     }
+    excuse_idle_entries(s);
     s->rate = muster_rate_of(x.failed, x.runs);
     /* Duplicates are recognized by their smallest form. */
     memcpy(s->outcome.signature, signature, sizeof signature);

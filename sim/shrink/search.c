@@ -7,6 +7,7 @@
 #include "sim/scenario/time_option.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #define ROUNDS_MAX   12
@@ -33,6 +34,8 @@ static bool is_wanted(const void *cookie, const struct muster_shrink_outcome *o)
     if (!muster_shrink_fails(o) || o->code != goal->code ||
         strcmp(o->property, goal->property) != 0 || o->warnings > goal->warnings)
         return false;
+    if (!goal->is_free && o->symptom != goal->symptom)
+        return false;
     if (goal->code == MUSTER_RUN_UNMET && o->changes < goal->changes)
         return false;
     if (goal->at_end && !ends_as_calm(goal, o))
@@ -51,6 +54,7 @@ static void set_try(const struct search *s, struct candidate *c, uint64_t seed)
     const struct muster_document_style style = {0};
     c->try.events_max = s->goal.events_max;
     c->try.limits = s->goal.limits;
+    c->try.until = s->goal.until;
     c->try.seed = seed;
     c->try.text = muster_document_write(c->root, &style, &c->memory, &c->try.size);
 }
@@ -143,27 +147,25 @@ static uint32_t run_batch(struct search *s, struct muster_shrink_outcome *o)
     return found < count ? index[found] : s->count;
 }
 
-/* The property fails, in any way. Of expectations, only the one that failed is left. */
-static bool is_same_property(const void *cookie, const struct muster_shrink_outcome *o)
+static bool is_unexcused(const void *cookie, const struct muster_shrink_outcome *o)
 {
     const struct goal *goal = cookie;
-    return o->loaded && !o->never_judged && strcmp(o->property, goal->property) == 0;
+    return muster_shrink_fails(o) && strcmp(o->property, goal->excused) != 0;
 }
 
-/* Whether a scenario fails as wanted without its timeline, too: then no fault is the reason. */
-static bool fails_without_faults(struct search *s, const struct candidate *c)
+/* The control run. If it fails, *o says how. Most steps change only faults, and share one. */
+static bool fails_without_faults(struct search *s, const struct candidate *c,
+                                 struct muster_shrink_outcome *o)
 {
     struct muster_memory m = {0};
-    struct muster_shrink_outcome o;
     const struct muster_shrink_ops *ops = s->request->ops;
     const struct muster_document_style style = {0};
-    const struct muster_doc_edit edit = {muster_doc_get(c->root, "timeline"), NULL};
-    const struct muster_doc *root = muster_doc_copy(c->root, &edit, edit.at ? 1 : 0, &m);
-    struct muster_shrink_try try = c->try;
+    const struct muster_doc *root = shrink_without_faults(s, c->root, &m);
+    struct muster_shrink_try try = {.seed = c->try.seed, .limits = MUSTER_SHRINK_ANY};
     try.text = muster_document_write(root, &style, &m, &try.size);
     bool fails =
         hash_of(&try) != s->passed_without_faults &&
-        ops->run(ops->cookie, &try, 1, is_same_property, &s->goal, &o, &s->stats.runs) == 0;
+        ops->run(ops->cookie, &try, 1, is_unexcused, &s->goal, o, &s->stats.runs) == 0;
     if (!fails)
         s->passed_without_faults = hash_of(&try);
     muster_memory_free(&m);
@@ -173,9 +175,10 @@ static bool fails_without_faults(struct search *s, const struct candidate *c)
 /* The same as run_batch, but what needed a fault to fail must still need one. */
 static uint32_t run_checked(struct search *s, struct muster_shrink_outcome *o)
 {
+    struct muster_shrink_outcome control;
     uint32_t found = run_batch(s, o);
-    while (found < s->count && s->goal.needs_fault && !s->over &&
-           fails_without_faults(s, &s->batch[found])) {
+    while (found < s->count && s->goal.needs_fault &&
+           fails_without_faults(s, &s->batch[found], &control)) {
         remember_failed_try(s, &s->batch[found].try);
         found = run_batch(s, o);
     }
@@ -258,6 +261,27 @@ bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value)
     return muster_doc_duration(&unplaced, 0, MUSTER_NEVER - 1, false, ret_value, &unheard) == 0;
 }
 
+muster_dur shrink_duration_of(const struct muster_doc *mapping, const char *key)
+{
+    const struct muster_doc *node = muster_doc_get(mapping, key);
+    char low[48];
+    muster_dur value = 0;
+    if (!node || node->kind != MUSTER_NODE_SCALAR)
+        return 0;
+    const char *dots = strstr(node->text, "..");
+    size_t size = dots ? (size_t)(dots - node->text) : strlen(node->text);
+    while (size > 0 && node->text[size - 1] == ' ')
+        size--;
+    snprintf(low, sizeof low, "%.*s", (int)size, node->text);
+    const struct muster_doc scalar = {.kind = MUSTER_NODE_SCALAR, .text = low};
+    return shrink_read_duration(&scalar, &value) ? value : 0;
+}
+
+muster_time shrink_start_of(const struct muster_doc *item)
+{
+    return muster_time_max(shrink_duration_of(item, "at"), shrink_duration_of(item, "after"));
+}
+
 /* ---- the search ---- */
 
 /* Repeat the steps that need only a few runs, until they find nothing more. */
@@ -308,8 +332,7 @@ static bool few_steps(struct search *s)
     shrink_fewer_entries(s);
     if (shrink_one_entry(s))
         shrink_less_time(s);
-    if (!muster_doc_get(muster_doc_get(s->best.root, "cluster"), "groups"))
-        shrink_fewer_nodes(s);
+    shrink_fewer_nodes(s);
     shrink_fewer_repetitions(s);
     shrink_smaller_counts(s);
     shrink_fewer_keys(s);
@@ -351,6 +374,8 @@ static bool set_goal(struct search *s)
     goal->warnings = o->warnings;
     goal->expectation = strcmp(o->property, "expect") == 0;
     goal->script_error = strcmp(o->property, "script_runs") == 0;
+    goal->is_free = o->knows_its_limits && !goal->expectation;
+    goal->symptom = o->symptom;
     goal->down = o->down;
     goal->cut = o->cut;
     goal->at_end = o->at_end;
@@ -402,6 +427,14 @@ static bool remove_irrelevant_keys(struct search *s, struct muster_memory *m)
     return took;
 }
 
+static void run_first_control(struct search *s)
+{
+    struct muster_shrink_outcome o;
+    if (fails_without_faults(s, &s->best, &o))
+        memcpy(s->goal.excused, o.property, sizeof o.property);
+    s->goal.needs_fault = strcmp(s->goal.excused, s->goal.property) != 0;
+}
+
 int muster_shrink(const struct muster_shrink_request *request, struct muster_memory *memory,
                   struct muster_shrink_result *ret)
 {
@@ -412,17 +445,19 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
     bool fails = run_first(s);
     *ret = (struct muster_shrink_result){.seed = request->seed};
     if (fails) {
+        s->bounds = shrink_bounds_of(s, &own);
         /* With several expectations, the search goes on only if the failed one still fails alone.
          */
         bool more = remove_irrelevant_keys(s, &own) || !s->goal.expectation;
-        s->goal.needs_fault = (s->goal.expectation || s->goal.script_error || s->goal.at_end) &&
-                              more && !fails_without_faults(s, &s->best);
+        if (more && !s->goal.is_free)
+            run_first_control(s);
         const bool is_slow = shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
         if (is_slow && more)
             keep_stages(s, &own);
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
             more = is_slow ? few_steps(s) : round_of_steps(s);
         s->stats.complete = !s->over;
+        s->goal.until = 0; /* other seeds may fail later */
         if (is_slow && request->ops->sample && !is_duplicate(s))
             shrink_make_regression(s);
         shrink_finish(s, memory, ret);

@@ -2,17 +2,20 @@
 /* Finds the smallest scenario that fails in the same way as a given run.
  *
  * The search changes the scenario, not its trace: it writes a smaller scenario, loads and runs it,
- * and keeps it if the same property fails (for expectations, the same entry; for crashes, the same
- * assert). Every step makes the scenario smaller or simpler, so the search ends. It stops when a
- * whole round finds nothing, or when the budget is spent. The steps are, roughly in this order:
- *
- *   less time, fewer entries of the timeline (ddmin), fewer nodes, fewer keys, fewer entries with
- *   other seeds, `at` instead of `when`, shorter and rounder times, a seed of 1..20.
+ * and keeps it if it fails with the same symptom. Every step makes the scenario smaller or simpler,
+ * so the search ends. It stops when a whole round finds nothing, or when the budget is spent.
  *
  * The result does not depend on the number of jobs, as long as the budget lasts, because the first
  * successful try in order counts, not the one that ends first.
  *
- * Some changes would let even a correct core fail, so no step may make them:
+ * The result must pass once the bug is fixed, so steps only remove or weaken faults (adversity.c),
+ * and each result is also run without its faults, as a control.
+ *
+ * A system with `bounded_liveness` and `shrink_constraints` (sim/system.h), such as musterd, says
+ * that its properties hold in any scenario within its constraints. If one of them fails, steps may
+ * also cut the duration, remove nodes and reset any key, and only the property must stay the same.
+ *
+ * In either case:
  *
  * - a clock may not exceed `max_clock_drift_ppm` while `drift` is assumed, unless it did before;
  * - Redis may not become the authority because fewer than three voters are left;
@@ -100,10 +103,12 @@ struct muster_shrink_outcome {
         uint64_t hit[(MUSTER_PROCESSES_MAX + 63) / 64]; /* a bit for each process it hit */
     } item[MUSTER_SHRINK_ITEMS_MAX];
     char name[MUSTER_PROCESSES_MAX]
-             [MUSTER_NODE_NAME_MAX + 5]; /* names of processes that were hit */
+             [MUSTER_NODE_NAME_MAX + 5]; /* of nodes, and of twins that were hit */
     bool is_property; /* the scenario checks `property`; false for `expect` or a crash */
     bool idle[MUSTER_SHRINK_ITEMS_MAX]; /* the item had no effect */
     struct muster_shrink_context context[MUSTER_SHRINK_CONTEXTS_MAX]; /* for real programs */
+    uint32_t symptom;       /* a checksum of the property, and of the message without its data */
+    bool knows_its_limits; /* the system has `bounded_liveness` and `shrink_constraints` */
 };
 
 /* A scenario and a seed to run it with. */
@@ -113,6 +118,7 @@ struct muster_shrink_try {
     uint64_t seed;
     uint64_t events_max; /* a run stops after so many; 0: the scenario's own limit */
     uint32_t limits; /* MUSTER_SHRINK_*: the features that it may have; with others it is not run */
+    muster_time until; /* a run that has not failed by then counts as passed; 0: it runs on */
 };
 
 /* Load and run a try in the arena, which is reset before. If the code under test crashes, so does

@@ -21,12 +21,24 @@ struct goal {
     bool expectation, script_error;
     uint32_t down, cut; /* for an expectation: at most so many */
     char way[80];       /* what an expectation must see instead, or which script error */
-    bool needs_fault;   /* for those two, and with `at_end`: it holds without a timeline */
+    bool is_free;       /* any scenario within the system's limits will do: see search.h */
+    uint32_t symptom;   /* otherwise this must stay */
+    bool needs_fault;   /* the property holds in a control run, without the faults */
+    char excused[64];   /* another property that failed in the first control run; else empty */
+    muster_time until;  /* of a try */
     bool at_end;        /* liveness of another process than muster's, judged at the end … */
     muster_dur quiet;   /* … after at least so long without a fault … */
     uint32_t members;   /* … and with no larger share of the members down than `down` of these */
     uint32_t changes;   /* for liveness: at least so many */
     char crash[MUSTER_SIGNATURE_SIZE]; /* of an assert, or an abort with a message; else empty */
+};
+
+/* Limits for the changes to a timeline, from the keys `fuzz` and `finding`. */
+struct shrink_bounds {
+    muster_time from, until; /* of faults; until is 0 if none may end later than it does */
+    muster_dur shortest;
+    bool spares_nodes, has_sampled_surroundings;
+    const struct muster_doc *own_entries; /* of the fuzzed scenario; null: none */
 };
 
 /* A scenario to try. */
@@ -42,6 +54,7 @@ struct candidate {
 struct search {
     const struct muster_shrink_request *request;
     struct goal goal;
+    struct shrink_bounds bounds;
     struct candidate best;
     struct muster_shrink_outcome outcome; /* outcome of the best one */
     struct candidate batch[MUSTER_SHRINK_BATCH_MAX];
@@ -76,6 +89,7 @@ int shrink_take_first(struct search *s);
 bool shrink_one_entry(struct search *s);
 bool shrink_fewer_entries(struct search *s); /* timeline_steps.c */
 bool shrink_fewer_entries_by_other_seeds(struct search *s);
+bool shrink_fewer_idle_entries(struct search *s);
 bool shrink_less_time(struct search *s);
 bool shrink_earlier(struct search *s);
 bool shrink_at_for_when(struct search *s);
@@ -87,6 +101,24 @@ bool shrink_fewer_keys(struct search *s);        /* values.c */
 bool shrink_fewer_keys_by_other_seeds(struct search *s);
 bool shrink_smaller_counts(struct search *s);
 bool shrink_simpler_values(struct search *s);
+
+/* adversity.c: which changes leave a scenario that correct code passes. With goal.is_free, all do.
+ * `item` is one of the best scenario's timeline. */
+struct shrink_bounds shrink_bounds_of(const struct search *s, struct muster_memory *m);
+/* `gone` says for each item whether a step wants to remove it. Clear it for those that must stay,
+ * and set it for those that only healed a removed fault. Returns how many are set. */
+uint32_t shrink_settle_removal(const struct search *s, bool *gone);
+/* Whether an item is a fault that no other item is paired with, so that it may be changed. */
+bool shrink_may_edit(const struct search *s, const struct muster_doc *item);
+/* Whether an item is no harsher without this key of it, or this element of such a key's list. */
+bool shrink_is_milder_without(const struct muster_doc *key, const struct muster_doc *element);
+/* The earliest time to which a fault at `at` may move. */
+muster_time shrink_earliest(const struct search *s, const struct muster_doc *item, muster_time at);
+bool shrink_may_remove_nodes(const struct search *s);
+/* A copy of a scenario without the faults that steps may remove, and without their healing. */
+const struct muster_doc *shrink_without_faults(const struct search *s,
+                                               const struct muster_doc *root,
+                                               struct muster_memory *m);
 
 /* rename_nodes.c: rename or remove nodes. */
 struct renaming {
@@ -108,6 +140,10 @@ uint32_t shrink_items(const struct search *s);
 bool shrink_runs_programs(const struct muster_doc *cluster);
 /* Whether an item of a timeline waits for an event. */
 bool shrink_waits(const struct muster_doc *item);
+/* The duration under a key; of a range, its lower end. 0 if there is none. mapping may be null. */
+muster_dur shrink_duration_of(const struct muster_doc *mapping, const char *key);
+/* The earliest time at which an item can fire, apart from its `then`. */
+muster_time shrink_start_of(const struct muster_doc *item);
 /* Read a duration such as "1.5s". False if it is not one. */
 bool shrink_read_duration(const struct muster_doc *node, muster_dur *ret_value);
 

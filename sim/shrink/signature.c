@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "sim/hosts.h"
 #include "sim/shrink/event_name.h"
+#include "sim/shrink/symptom.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -64,75 +65,28 @@ void muster_signature_record(struct muster_signature *s, const struct muster_rec
     s->kind[at] = r->kind;
 }
 
-static bool is_word(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static bool is_name(const char *word, size_t size, const char *const *names)
-{
-    for (; names && *names; names++) {
-        if (strlen(*names) == size && memcmp(*names, word, size) == 0)
-            return true;
-    }
-    return false;
-}
-
 void muster_signature_plain(const char *text, const char *const *names, char *plain, size_t size)
 {
-    size_t used = 0;
-    while (*text && used + 5 < size) {
-        size_t word = 0;
-        while (is_word(text[word]))
-            word++;
-        if (word > 0 && is_name(text, word, names)) {
-            memcpy(plain + used, "NODE", 4);
-            used += 4;
-            text += word;
-        } else if (is_digit(*text)) {
-            plain[used++] = '#';
-            while (is_digit(*text) || (*text == '.' && is_digit(text[1])))
-                text++;
-        } else {
-            plain[used++] = *text++;
-        }
-    }
-    plain[used] = 0;
-}
-
-/* Find "function: Assertion". If there is none, return the text without its usual beginning. */
-static const char *assertion_in(const char *text)
-{
-    static const char before[] = "the code under test died of ";
-    const char *said = strstr(text, ": Assertion");
-    while (said && said > text && !(said - text > 1 && said[-1] == ' ' && said[-2] == ':'))
-        said--;
-    if (said)
-        return said;
-    return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
+    struct muster_text t = muster_text_in(plain, size);
+    muster_message_mask(text, names, NULL, &t);
 }
 
 void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
-    char plain[MUSTER_SIGNATURE_SIZE - 16];
-    muster_signature_plain(assertion_in(text), NULL, plain, sizeof plain);
-    snprintf(line, MUSTER_SIGNATURE_SIZE, "no_crash %s", plain);
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(NULL, "no_crash", text, symptom);
+    snprintf(line, MUSTER_SIGNATURE_SIZE, "%.*s", MUSTER_SIGNATURE_SIZE - 1, symptom);
 }
 
 static void append_faults(const struct muster_scenario *scenario, char *line, size_t used)
 {
     struct muster_text t = muster_text_in(line + used, MUSTER_SIGNATURE_SIZE - used);
-    uint64_t faults = 0;
+    muster_fault_set faults = 0;
     for (uint32_t i = 0; i < scenario->entry_count; i++)
-        faults |= UINT64_C(1) << muster_fault_of(&scenario->timeline[i]);
+        faults |= muster_fault_only(muster_fault_of(&scenario->timeline[i]));
     for (; faults != 0; faults &= faults - 1) {
         muster_text_add(&t, " ");
-        muster_text_add(&t, muster_fault_names[__builtin_ctzll(faults)]);
+        muster_text_add(&t, muster_fault_names[muster_fault_first(faults)]);
     }
 }
 

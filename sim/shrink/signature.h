@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Signatures: a short name for a way to fail. Of several failures with the same signature, only one
- * is kept.
+/* Signatures: a short name for a way to fail. The fuzzer merges musterd's findings that shrink to
+ * the same one.
  *
  *   one_valid_lease: crash leader_elected pause
  *   expect expected {by: #s, leader: any}: there is no leader: crash leader_lost
@@ -50,8 +50,8 @@ void muster_signature_write(const struct muster_signature *s,
 /* Write the signature of a crash, from the text of the violation of no_crash. */
 void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE]);
 
-/* Replace numbers by # and members by NODE. names: the members; ends with null; may be null. The
- * result is cut off if it does not fit. */
+/* Replace numbers and ids by # and members by NODE. names: the members; ends with null; may be
+ * null. The result is cut off if it does not fit. */
 void muster_signature_plain(const char *text, const char *const *names, char *plain, size_t size);
 
 #ifdef __cplusplus

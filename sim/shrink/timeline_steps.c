@@ -17,51 +17,78 @@ static bool defines(const struct muster_doc *item, const char *name)
     return as && as->kind == MUSTER_NODE_SCALAR && strcmp(as->text, name) == 0;
 }
 
-/* Find names (`as`) that only items from `first` to before `last` define. Ends with null. */
-static const char **find_lost_names(const struct muster_doc *timeline, uint32_t first,
-                                    uint32_t last, struct muster_memory *m)
+/* Find names (`as`) that only removed items define. Ends with null. */
+static const char **find_lost_names(const struct muster_doc *timeline, const bool *gone,
+                                    struct muster_memory *m)
 {
-    const char **names = muster_memory_take(m, (last - first + 1) * sizeof *names);
+    const char **names = muster_memory_take(m, (timeline->children + 1) * sizeof *names);
     uint32_t n = 0, i = 0;
     for (const struct muster_doc *one = timeline->first; one; one = one->next, i++) {
         const struct muster_doc *as = muster_doc_get(one, "as");
-        if (i < first || i >= last || !as || as->kind != MUSTER_NODE_SCALAR)
+        if (!gone[i] || !as || as->kind != MUSTER_NODE_SCALAR)
             continue;
         uint32_t j = 0;
         bool elsewhere = false;
         for (const struct muster_doc *other = timeline->first; other; other = other->next, j++)
-            elsewhere = elsewhere || ((j < first || j >= last) && defines(other, as->text));
+            elsewhere = elsewhere || (!gone[j] && defines(other, as->text));
         if (!elsewhere)
             names[n++] = as->text;
     }
     return names;
 }
 
-/* Try the scenario without the items from `first` to before `last`, and without items that need
- * names from them. */
-static void offer_without(struct search *s, uint32_t first, uint32_t last, uint64_t seed)
+/* Try the scenario without those items marked in `gone` that may go, and without items that need
+ * names from them. False if none may go. */
+static bool offer_removal(struct search *s, bool *gone, uint64_t seed)
 {
+    const uint32_t removed = shrink_settle_removal(s, gone);
+    if (removed == 0)
+        return false;
     struct muster_memory m = {0};
     const struct muster_doc *timeline = shrink_timeline(s);
-    const char **names = find_lost_names(timeline, first, last, &m);
-    const char **nobody = muster_memory_take(&m, (last - first + 1) * sizeof *nobody);
-    const struct renaming gone = {names, nobody};
+    const char **names = find_lost_names(timeline, gone, &m);
+    const char **nobody = muster_memory_take(&m, (removed + 1) * sizeof *nobody);
+    const struct renaming lost = {names, nobody};
     struct muster_doc_edit *edits =
         muster_memory_take(&m, (timeline->children + 1) * sizeof *edits);
     size_t count = 0;
     uint32_t i = 0;
     for (const struct muster_doc *one = timeline->first; one; one = one->next, i++) {
-        if (i >= first && i < last)
+        if (gone[i])
             edits[count++] = (struct muster_doc_edit){one, NULL};
         else if (names[0])
-            edits[count++] = (struct muster_doc_edit){one, shrink_rename_in(one, &gone, &m)};
+            edits[count++] = (struct muster_doc_edit){one, shrink_rename_in(one, &lost, &m)};
     }
-    if (last - first == timeline->children) { /* remove an empty list, too */
+    if (removed == timeline->children) { /* remove an empty list, too */
         edits[0] = (struct muster_doc_edit){timeline, NULL};
         count = 1;
     }
     shrink_offer(s, edits, count, seed);
     muster_memory_free(&m);
+    return true;
+}
+
+/* The same for the items from `first` to before `last`. */
+static bool offer_without(struct search *s, uint32_t first, uint32_t last, uint64_t seed)
+{
+    struct muster_memory m = {0};
+    bool *gone = muster_memory_take(&m, shrink_items(s) + 1);
+    for (uint32_t i = first; i < last && i < shrink_items(s); i++)
+        gone[i] = true;
+    const bool offered = offer_removal(s, gone, seed);
+    muster_memory_free(&m);
+    return offered;
+}
+
+bool shrink_fewer_idle_entries(struct search *s)
+{
+    struct muster_memory m = {0};
+    bool *gone = muster_memory_take(&m, shrink_items(s) + 1);
+    for (uint32_t i = 0; i < shrink_items(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++)
+        gone[i] = s->outcome.idle[i];
+    offer_removal(s, gone, s->best.try.seed);
+    muster_memory_free(&m);
+    return shrink_take_first(s) >= 0;
 }
 
 /* One pass of ddmin: try to remove each piece of `size` items. */
@@ -69,14 +96,13 @@ static bool without_pieces(struct search *s, uint32_t size)
 {
     bool took = false;
     for (uint32_t at = 0; at < shrink_items(s) && !s->over;) {
-        uint32_t items = shrink_items(s);
-        for (uint32_t i = 0; i < AHEAD && at + i * size < items; i++) {
-            uint32_t first = at + i * size;
-            offer_without(s, first, first + size < items ? first + size : items, s->best.try.seed);
-        }
-        int found = shrink_take_first(s);
+        uint32_t first[AHEAD] = {0}, offered = 0;
+        for (; offered < AHEAD && at < shrink_items(s); at += size)
+            if (offer_without(s, at, at + size, s->best.try.seed))
+                first[offered++] = at;
+        const int found = shrink_take_first(s);
         took = took || found >= 0;
-        at += (found >= 0 ? (uint32_t)found : AHEAD) * size;
+        at = found >= 0 ? first[found] : at;
     }
     return took;
 }
@@ -131,7 +157,7 @@ static void offer_alone(struct search *s, const struct muster_doc *item, uint32_
 bool shrink_one_entry(struct search *s)
 {
     const uint32_t items = shrink_items(s);
-    for (uint32_t i = 0; items > 1 && i < items && i < ALONE_MAX; i++)
+    for (uint32_t i = 0; s->goal.is_free && items > 1 && i < items && i < ALONE_MAX; i++)
         for (uint32_t divisor = 1; divisor <= DIVISOR_MAX; divisor++)
             offer_alone(s, muster_doc_child(shrink_timeline(s), items - 1 - i), divisor);
     return shrink_take_first(s) >= 0;
@@ -187,6 +213,11 @@ bool shrink_less_time(struct search *s)
     muster_dur tries[] = {round_up(now / 8, 10 * SECOND), round_up(now / 4, 10 * SECOND),
                           round_up(now / 2, 10 * SECOND), round_up(now * 3 / 4, 10 * SECOND),
                           round_up(now * 7 / 8, SECOND),  round_up(now, 10 * SECOND) - 10 * SECOND};
+    if (!s->goal.is_free) { /* fixed code needs the whole duration, so only tries are cut short */
+        const muster_time until = round_up(failed + SECOND, 10 * SECOND);
+        s->goal.until = until < now ? until : 0;
+        return !s->over && shrink_fewer_idle_entries(s);
+    }
     if (failed < now) {
         if (round_up(failed + 1, 10 * SECOND) < now)
             offer_duration(s, round_up(failed + 1, 10 * SECOND));
@@ -240,7 +271,7 @@ bool shrink_earlier(struct search *s)
 {
     const struct muster_doc *timeline = shrink_timeline(s);
     muster_dur first = MUSTER_NEVER, duration = 0;
-    if (!timeline || !timeline->first || s->goal.expectation ||
+    if (!timeline || !timeline->first || !s->goal.is_free ||
         !shrink_read_duration(muster_doc_get(s->best.root, "duration"), &duration))
         return false;
     for (const struct muster_doc *one = timeline->first; one; one = one->next)
@@ -295,11 +326,15 @@ bool shrink_at_for_when(struct search *s)
     for (uint32_t i = 0; i < shrink_items(s) && i < MUSTER_SHRINK_ITEMS_MAX; i++) {
         const struct muster_doc *item = muster_doc_child(shrink_timeline(s), i);
         muster_time fired = s->outcome.item[i].at;
-        if (!fires_by_chance(item) || waits_for_activity(item) || fired == MUSTER_NEVER)
+        if (!fires_by_chance(item) || waits_for_activity(item) || fired == MUSTER_NEVER ||
+            !shrink_may_edit(s, item))
             continue;
         for (size_t u = 0; u < sizeof units / sizeof *units; u++) {
-            offer_at(s, item, round_up(fired, units[u]));
-            offer_at(s, item, fired / units[u] * units[u]);
+            const muster_time below = fired / units[u] * units[u];
+            if (s->goal.is_free)
+                offer_at(s, item, round_up(fired, units[u]));
+            if (s->goal.is_free || below >= shrink_earliest(s, item, fired))
+                offer_at(s, item, below);
         }
         offer_at(s, item, fired);
         took |= shrink_take_first(s) >= 0;

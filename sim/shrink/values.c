@@ -11,6 +11,7 @@
 /* The nodes of a document; each comes before its children. */
 struct walk {
     const struct muster_doc *node[NODES];
+    const struct muster_doc *item[NODES]; /* the fault that has it; set by collect_mild */
     uint32_t count;
 };
 
@@ -32,12 +33,6 @@ static bool stays_whole(const struct muster_doc *node)
 static bool describes_program(const struct muster_doc *parent, const struct muster_doc *node)
 {
     static const char *const keys[] = {"config", "configs", "groups", "commands", NULL};
-    static const char *const of_exec[] = {"run", "may_fail", "timeout", NULL};
-    static const char *const of_stall[] = {"call", "point", "file", NULL}; /* they name the race */
-    if (muster_doc_get(parent, "stall") && muster_word_is_one_of(node->key, of_stall))
-        return true;
-    if (muster_doc_get(parent, "exec") && muster_word_is_one_of(node->key, of_exec))
-        return true;
     return muster_word_is_one_of(node->key, keys) && shrink_runs_programs(parent);
 }
 
@@ -79,7 +74,8 @@ static void collect(struct walk *w, const struct muster_doc *node)
 static void collect_removable(struct walk *w, const struct muster_doc *root)
 {
     static const char *const kept[] = {"version",    "always",   "eventually", "expect",
-                                       "events_max", "workload", "trace_payloads", NULL};
+                                       "events_max", "workload", "trace_payloads",
+                                       "finally",    "recovery", "strict", NULL};
     w->count = 0;
     for (const struct muster_doc *child = root->first; child; child = child->next) {
         bool whole = (strcmp(child->key, "timeline") != 0 || !child->first) &&
@@ -97,11 +93,64 @@ static void collect_removable(struct walk *w, const struct muster_doc *root)
     }
 }
 
-/* Without its `until`, a trigger could fire on another seed when no time is left to recover. */
-static bool bounds_trigger(const struct search *s, const struct muster_doc *node)
+static void add_node(struct walk *w, const struct muster_doc *node, const struct muster_doc *item)
 {
-    return s->goal.at_end && node->key && strcmp(node->key, "until") == 0 &&
-           shrink_runs_programs(muster_doc_get(s->best.root, "cluster"));
+    if (!node || w->count == NODES)
+        return;
+    w->item[w->count] = item;
+    w->node[w->count++] = node;
+}
+
+/* Other settings describe the user's system, and their defaults may be harsher. */
+static void collect_surroundings(struct walk *w, const struct search *s)
+{
+    const struct muster_doc *luck = muster_doc_get(s->best.root, "luck");
+    const struct muster_doc *network = muster_doc_get(s->best.root, "network");
+    const struct muster_doc *clocks = muster_doc_get(s->best.root, "clocks");
+    const bool is_sampled = s->bounds.has_sampled_surroundings;
+    add_node(w, luck, NULL);
+    for (const struct muster_doc *one = muster_doc_child(luck, 0); one; one = one->next) {
+        const struct muster_doc *step = muster_doc_child(muster_doc_get(one, "order"), 0);
+        add_node(w, luck->children > 1 ? one : NULL, NULL);
+        for (; step; step = step->next)
+            add_node(w, step, NULL);
+    }
+    if (is_sampled || !muster_doc_child(network, 0))
+        add_node(w, network, NULL);
+    for (const struct muster_doc *one = muster_doc_child(network, 0); one; one = one->next)
+        if (is_sampled || shrink_is_milder_without(one, NULL))
+            add_node(w, one, NULL);
+    add_node(w, clocks, NULL);
+}
+
+/* Collect the keys of faults, or with `to_remove` the nodes without which the run is milder. */
+static void collect_mild(struct walk *w, const struct search *s, bool to_remove)
+{
+    const struct muster_doc *timeline = shrink_timeline(s);
+    w->count = 0;
+    if (to_remove) {
+        add_node(w, shrink_items(s) == 0 ? timeline : NULL, NULL);
+        collect_surroundings(w, s);
+    }
+    for (const struct muster_doc *item = muster_doc_child(timeline, 0); item; item = item->next) {
+        if (!shrink_may_edit(s, item))
+            continue;
+        for (const struct muster_doc *key = item->first; key; key = key->next) {
+            if (!to_remove || shrink_is_milder_without(key, NULL))
+                add_node(w, key, item);
+            for (const struct muster_doc *one = key->first; one && to_remove; one = one->next)
+                if (shrink_is_milder_without(key, one))
+                    add_node(w, one, item);
+        }
+    }
+}
+
+static void collect_for(struct walk *w, const struct search *s, bool to_remove)
+{
+    if (s->goal.is_free)
+        collect_removable(w, s->best.root);
+    else
+        collect_mild(w, s, to_remove);
 }
 
 bool shrink_fewer_keys(struct search *s)
@@ -112,13 +161,12 @@ bool shrink_fewer_keys(struct search *s)
     for (uint32_t at = 0; !s->over;) {
         const struct muster_doc *cluster = muster_doc_get(s->best.root, "cluster");
         const struct muster_doc *nodes = muster_doc_get(cluster, "nodes");
-        collect_removable(w, s->best.root);
+        collect_for(w, s, true);
         if (at >= w->count)
             break;
         uint32_t index[AHEAD] = {0}, offered = 0, next = at;
         for (; next < w->count && offered < AHEAD; next++) {
-            if (w->node[next] == nodes || gives_room(w->node[next]) ||
-                bounds_trigger(s, w->node[next]))
+            if (w->node[next] == nodes || gives_room(w->node[next]))
                 continue;
             index[offered++] = next;
             shrink_offer_edit(s, w->node[next], NULL);
@@ -145,6 +193,9 @@ bool shrink_fewer_keys_by_other_seeds(struct search *s)
 {
     static const char *const sections[] = {"luck",   "network", "clocks", "store", "disk",
                                            "health", "targets", "config", NULL};
+    const struct muster_doc *luck = muster_doc_get(s->best.root, "luck");
+    if (!s->goal.is_free)
+        return luck && remove_by_other_seeds(s, luck);
     bool took = false;
     for (const char *const *key = sections; *key; key++) {
         for (uint32_t at = 0; !s->over;) {
@@ -209,7 +260,7 @@ static void offer_shorter(struct search *s, const struct muster_doc *node, muste
 {
     static const muster_dur steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500, 1000};
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
-        if (steps[i] * SECOND < value)
+        if (steps[i] * SECOND < value && steps[i] * SECOND >= s->bounds.shortest)
             offer_length(s, node, steps[i] * SECOND);
     }
 }
@@ -226,8 +277,10 @@ static void offer_ends(struct search *s, const struct muster_doc *node, const ch
     muster_memory_free(&m);
 }
 
-static void offer_smaller_count(struct search *s, const struct muster_doc *node)
+static void offer_smaller_count(struct search *s, const struct muster_doc *node,
+                                const struct muster_doc *item)
 {
+    (void)item;
     if (!node->key || strcmp(node->key, "count") != 0)
         return;
     struct muster_diagnostics unheard = {0};
@@ -242,14 +295,40 @@ static void offer_smaller_count(struct search *s, const struct muster_doc *node)
     muster_memory_free(&m);
 }
 
-static void offer_simpler(struct search *s, const struct muster_doc *node)
+/* Round down only: no fault gets longer or stronger, or ends later. */
+static void offer_milder(struct search *s, const struct muster_doc *node,
+                         const struct muster_doc *item)
+{
+    static const char *const keys[] = {"at", "after", "until", "then", "for", "by", "latency",
+                                       NULL};
+    muster_dur value = 0, least = 1, last = 0;
+    if (!muster_word_is_one_of(node->key, keys) || !shrink_read_duration(node, &value))
+        return;
+    if (strcmp(node->key, "at") == 0 || strcmp(node->key, "after") == 0)
+        least = shrink_earliest(s, item, value);
+    if (strcmp(node->key, "for") == 0) {
+        least = s->bounds.shortest;
+        offer_shorter(s, node, value);
+    }
+    for (muster_dur unit = SECOND; unit >= MUSTER_MILLISECOND; unit /= 10) {
+        const muster_dur below = value / unit * unit;
+        if (below > last && below >= least && below < value)
+            offer_length(s, node, below);
+        last = below;
+    }
+}
+
+static void offer_simpler(struct search *s, const struct muster_doc *node,
+                          const struct muster_doc *item)
 {
     muster_dur value = 0;
     const char *key = node->key ? node->key : "";
     if (node->kind != MUSTER_NODE_SCALAR || !node->text)
         return;
     const char *dots = strstr(node->text, "..");
-    if (dots) {
+    if (item) {
+        offer_milder(s, node, item);
+    } else if (dots) {
         offer_ends(s, node, dots);
     } else if (strcmp(key, "store") == 0 && strcmp(node->text, "restore") == 0) {
         offer_value(s, node, "flushall"); /* flushall needs no dump before it … */
@@ -264,18 +343,19 @@ static void offer_simpler(struct search *s, const struct muster_doc *node)
 
 /* For each value, take the first try that `offer` makes of it and that still fails. */
 static bool replace_values(struct search *s,
-                           void (*offer)(struct search *, const struct muster_doc *))
+                           void (*offer)(struct search *, const struct muster_doc *node,
+                                         const struct muster_doc *item))
 {
     struct muster_memory m = {0};
     struct walk *w = muster_memory_take(&m, sizeof *w);
     bool took = false;
-    collect_removable(w, s->best.root);
+    collect_for(w, s, false);
     for (uint32_t i = 0; i < w->count && !s->over; i++) {
-        offer(s, w->node[i]);
+        offer(s, w->node[i], w->item[i]);
         if (shrink_take_first(s) < 0)
             continue;
         took = true;
-        collect_removable(w, s->best.root); /* the shape has not changed, only a value */
+        collect_for(w, s, false); /* the shape has not changed, only a value */
     }
     muster_memory_free(&m);
     return took;

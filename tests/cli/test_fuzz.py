@@ -99,26 +99,20 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "small", code=1)
         text, = self.contents("small").values()
         self.assertNotIn("timeline:", text)  # it fails without any fault
-        self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "large", "--shrink-time", "0", code=1)
+        self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "large", "--shrink-time", "0",
+                  "--unguided", code=1)
         large = self.contents("large")
         self.assertTrue(any("timeline:" in text for text in large.values()), large)
         for text in large.values():
             self.assertTrue(text.startswith("# Found by muster fuzz: silence\n"), text)
 
-    def test_further_ways_take_one_line_and_reproduce_from_their_files(self):
+    def test_a_failure_without_faults_is_one_finding_whatever_is_added(self):
         faults = "faults: [crash, stop, pause, slow, partition, link, clock_drift, clock_wall]"
         self.write("many.yaml", re.sub(r"faults: .*?\]", faults, BASE).replace("[n1]", "[n1, n2]"))
         done = self.run_("fuzz", "many.yaml", "--runs", "200", "-o", "found", "--shrink-time", "0",
                          code=1)
-        self.assertEqual(len(self.listed("found")), 5)
-        ways = int(re.search(r"failed in (\d+) ways", done.stdout)[1])
-        self.assertGreater(ways, 6)
-        lines = done.stdout.splitlines()
-        self.assertEqual(lines[10], f"{ways - 5} more ways of silence, in found/unshrunk")
-        self.assertEqual(len(lines), 12)
-        os.remove(self.path("many.yaml"))
-        again = self.run_("run", "found/unshrunk", "--quiet", code=1)
-        self.assertEqual(again.stdout.count("silence violated"), ways - 5)
+        self.assertEqual(len(self.listed("found")), 1)
+        self.assertIn("200 failed in 1 way\n", done.stdout)
 
     def test_the_number_of_workers_decides_nothing_of_what_is_left(self):
         for jobs in "1", "3":

@@ -5,6 +5,7 @@ import glob
 import json
 import os
 import pty
+import re
 import subprocess
 from xml.etree import ElementTree
 
@@ -67,20 +68,33 @@ class Campaigns(Case):
             self.fuzz(1, "--first", "-o", known, "--shrink-time", shrink)
             path, = glob.glob(self.path(known + "/*.yaml"))
             text = self.read(path)
+            self.write(path, re.sub(r"(?m)^(#|name:).*\n", "", text))
+            self.fuzz(0, "--known", known)
+            text, keys = re.subn(r"(?m)^finding:.*\n(  .*\n)*", "", text)  # as 0.4.0 wrote it
+            self.assertEqual(keys, 1)
             self.assertLessEqual(max(len(s) for s in text.splitlines() if s[0] != "#"), 100)
             self.write(path, "\ufeff# accepted\r\n" + text.replace("\n", "\r\n"))
             said = self.fuzz(0, "--known", known, "--first", "-o", "none").stdout
             self.assertRegex(said, r"(?s)calm +[1-9]\d* times  known: .*20 runs")
             self.assertEqual(os.listdir(self.path("none")), [])
-            self.fuzz(1, "--known", path, bug=f"{PAUSE} or {CRASH}")
+            self.fuzz(0, "--known", path, bug=f"{PAUSE} or {CRASH}")
+            self.assertIn("now passes", self.fuzz(1, "--known", path, bug=CRASH).stderr)
             self.fuzz(1, "--known", path, message="something else")
             self.fuzz(1, "--known", path, name="x-ray.yaml")
 
-    def test_a_failure_that_shrinks_to_a_known_one_is_known(self):
+    def test_shrinking_keeps_the_message(self):
         message = '" .. (e.at % 1000 == 0 and "round" or "odd") .. "'
-        self.fuzz(1, "--first", "-o", "known", message=message)
-        self.fuzz(1, "--known", "known", "--shrink-time", "0", message=message)
-        self.assertIn(": 0 failed in 0", self.fuzz(0, "--known", "known", message=message).stdout)
+        done = self.fuzz(1, "--first", "--json", "-", message=message)
+        finding, = json.loads(done.stdout)["findings"]
+        self.assertEqual((finding["shrunk"], finding["text"][-3:]), (True, "odd"))
+
+    def test_further_findings_take_one_line_and_reproduce_from_their_files(self):
+        message = '" .. string.rep("x", 1 + math.floor(e.at) % 8) .. "'
+        said = self.fuzz(1, "--runs", "200", "--shrink-time", "0", message=message).stdout
+        self.assertEqual(len(glob.glob(self.path("findings/*.yaml"))), 5)
+        self.assertIn("\n3 more ways of calm, in findings/unshrunk\n", said)
+        again = self.run_("run", "findings/unshrunk", "--quiet", code=1, program="muster")
+        self.assertGreaterEqual(again.stdout.count("calm violated"), 3)
 
     def test_cpu_time_ends_a_campaign(self):
         done = self.fuzz(0, "--runs", "1000000", "--cpu-time", "200ms", "--json", "-", bug="false")

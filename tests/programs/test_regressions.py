@@ -37,11 +37,9 @@ class Regression(FindingCase):
         self.assertRegex(said, r"yaml\n    n\d does job .*\n    \d+ of \d+ fresh seeds fail")
         finding, = self.folder.glob("findings/*.yaml")
         text = finding.read_text()
-        failed, runs, seeds = map(int, re.search(
-            r"Rate: (\d+) of (\d+) fresh seeds fail; its (\d+) seeds .* 99%", text).groups())
+        failed, runs = map(int, re.search(r"Rate: (\d+) of (\d+) fresh seeds", text).groups())
         first, last = map(int, re.search(r"seeds: (\d+)\.\.(\d+)", text).groups())
-        self.assertEqual(last - first + 1, seeds)
-        self.assertLess((1 - failed / runs) ** seeds, 0.01)
+        self.assertLess((1 - failed / runs) ** (last - first + 1), 0.01)
         self.assertIn(f"seed {first}: no_job_twice", self.rerun(1, finding))
         for edit in range(1, 6):
             self.edit(": $SRANDOM; " * edit + worker)
@@ -90,7 +88,7 @@ class Regression(FindingCase):
             self.edit("echo job 1; nap 99")
             self.assertIn(word, self.shrink())
 
-    def test_a_reduction_that_lowers_the_rate_is_undone(self):
+    def test_other_seeds_get_the_whole_duration(self):
         self.write("", JOBS, duration="100s")
         self.edit("echo $SRANDOM; nap 999")
         self.play(0)
@@ -134,11 +132,3 @@ class Variants(FindingCase):
                    timeline=[{"at": "9100ms", "pause": "n1", "for": "3s"}])
         self.edit(WINDOW % ("$((SRANDOM % 8 + 2))", 1))
         self.assertRegex(self.shrink(), r"(?s)Rate: 6 of 6 .*when: printed")
-
-    def test_a_race_is_repeated(self):
-        self.write("", {**JOBS, "events": {"began": "begin"}}, duration="9s", seeds="1..99",
-                   timeline=[{"when": "began", "then": "10ms", "pause": "n1", "for": "100ms"}])
-        self.edit('''while :; do echo begin; t=${EPOCHREALTIME/./}
-        nap 0.05; ((${EPOCHREALTIME/./} - t < 90000 || SRANDOM % 8)) || printf 'job 1\\njob 1\\n'
-        nap 0.1; done''')
-        self.assertRegex(self.shrink(), r"(?s)Rate: 6 of 6 .*whenever: '?began")

@@ -81,24 +81,6 @@ class EarlyInputs(SearchCase):
         self.assertIn("pause: c1", self.finding(6))
 
 
-class Known(SearchCase):
-    def write_bug(self, node):
-        script = f"""always("spared", function(e)
-          return e.event ~= "pause" or e.member ~= "{node}", "hit" end)"""
-        groups = {"db": {"nodes": 2, "run": IDLE}, "web": {"run": IDLE}}
-        self.write({}, fuzz={"faults": ["pause"], "count": 1},
-                   cluster={"groups": groups, "script": script})
-
-    def test_a_finding_covers_only_the_group_that_its_faults_hit(self):
-        self.write_bug("db1")
-        self.assertIn("pause: db1", self.finding(12))
-        options = "--known", "findings", "-o", "new", "--shrink-time", 0
-        self.write_bug("db2")
-        self.assertRegex(self.fuzz(0, 12, *options), r"[1-9]\d* times? +known")
-        self.write_bug("web")
-        self.fuzz(1, 12, *options)
-
-
 class Maintenance(SearchCase):
     def test_a_group_has_its_own_configs(self):
         (self.folder / "template").write_text("new on $(MUSTER_NODE)\n")

@@ -72,14 +72,14 @@ class Commands(VirtualCase):
                           self.muster(1, "run", moved / "found" / name, "--fail-fast"))
         self.assertEqual(self.muster(0, "replay", *moved.glob("*/*.jsonl")).count("identical"), 3)
 
-    def test_output_does_not_merge_findings_with_different_causes(self):
+    def test_each_cause_of_a_symptom_gets_a_file(self):
         script = 'eventually("p", function(e) return e.event == "printed" and e.data == "+PONG" '
         self.write("connect; while ask PING; do echo $reply; sleep 3; done; echo lost; idle",
                    {"events": {"gone": "lost"}}, cluster={"script": script + "end)"},
                    fuzz={"faults": ["store_crash", "store_reset"], "count": 1})
         self.muster(2, "fuzz", "x.yaml", "--runs", 3, "--shrink-time", 0, "--jobs", 1)
         found = [re.search(r"store: (\w+)", path.read_text())[1]
-                 for path in self.folder.glob("findings/*.yaml")]
+                 for path in self.folder.glob("findings/**/*.yaml")]
         self.assertCountEqual(found, ["crash", "reset"])
 
     def test_every_file_of_a_campaign_runs_where_it_is(self):

@@ -253,6 +253,7 @@ unit_programs = {
       'shrink_rate',
       'shrink_signature',
       'state_text',
+      'symptom',
       'store_failover',
       'store_scripts',
       'story',

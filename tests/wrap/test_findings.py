@@ -77,7 +77,7 @@ class TheMendedCodePasses(Stranger):
     def test_although_only_the_mended_code_needs_a_larger_file(self):
         self.scenario("hoards", "always: [sane]\ndisk: {sync: 2ms, file_kib: 128}\n")
         self.call("shrink", "s.yaml")
-        self.assertIn("disk: {file_kib: 128}", self.read("s-shrunk.yaml"))
+        self.assertIn("file_kib: 128}", self.read("s-shrunk.yaml"))
         self.check("s-shrunk.yaml", 1)
 
 

@@ -29,7 +29,7 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
     muster_failure_print_run(out, request->program, request->path);
     if (request->seeds_before > 0)
         fprintf(out, " --seeds %" PRIu64 "..%" PRIu64, seed - request->seeds_before, seed);
-    else
+    else if (!request->needs_search)
         fprintf(out, " --seed %" PRIu64, seed);
     if (request->strict)
         fputs(" --strict", out);

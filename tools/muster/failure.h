@@ -18,6 +18,8 @@ struct muster_failure_request {
     bool real;           /* --real was given */
     bool strict;         /* the failure needs --strict … */
     uint64_t seeds_before; /* … or so many seeds before its own */
+    bool needs_search;     /* … or the search around a finding, which any --seed turns off */
+    const struct muster_scenario *found; /* the input of that search that failed; else null */
 };
 
 /* The command that repeats a run, as a shell takes it, from the heap; null when memory is short.

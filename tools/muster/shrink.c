@@ -10,6 +10,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_snapshots.h"
 #include "sim/scenario/relocate.h"
+#include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
 #include "sim/trace/trace.h"
 #include "tools/muster/failure.h"
@@ -33,7 +34,7 @@
 #define RESERVE      10 /* a tenth of the time is kept for the last runs and the trace */
 #define SAMPLING     3  /* with real programs, a third is kept for measuring the failure rate */
 
-enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_REAL };
+enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_REAL, OPT_STRICT };
 
 static const struct muster_option options[] = {
     [OPT_SEED] = {"--seed", "N", "shrink this seed [the first that fails, or the trace's]"},
@@ -47,6 +48,7 @@ static const struct muster_option options[] = {
                     "write the scenario here and its trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
+    [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
     {NULL, NULL, NULL},
 };
 
@@ -56,7 +58,7 @@ struct run_search {
     const char *clock; /* see time_option.h; may be null */
     muster_dur time;
     uint32_t jobs;
-    bool seeded;
+    bool seeded, strict;
     uint64_t seed;
     struct muster_memory memory;
     struct muster_diagnostics *d;
@@ -106,9 +108,11 @@ static int open_scenario(struct run_search *x)
     if (!trace)
         muster_input_add(&x->sources, x->input);
     x->path = x->path ? x->path : x->input;
-    struct muster_scenario *s = muster_time_option_add(x->clock, x->path, &x->sources, x->d)
-                                    ? muster_scenario_load(x->path, &x->sources, x->registry, x->d)
-                                    : NULL;
+    const bool is_open =
+        muster_time_option_add(x->clock, x->path, &x->sources, x->d) &&
+        muster_time_option_add(muster_search_option(x->strict), x->path, &x->sources, x->d);
+    struct muster_scenario *s =
+        is_open ? muster_scenario_load(x->path, &x->sources, x->registry, x->d) : NULL;
     if (!s)
         return x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     if (x->time == 0)
@@ -120,6 +124,8 @@ static int open_scenario(struct run_search *x)
         muster_scenario_free(s);
         return MUSTER_EXIT_USAGE;
     }
+    if (x->strict)
+        muster_scenario_lint(s, x->d);
     x->seed_first = x->seeded ? x->seed : s->seed_first;
     x->seed_last = x->seeded ? x->seed : s->seed_last;
     x->sources = s->sources;
@@ -211,7 +217,8 @@ static int find_seed(struct run_search *x, const struct muster_shrink_ops *ops)
     for (uint64_t first = x->seed_first;; first += MUSTER_SHRINK_BATCH_MAX) {
         uint32_t n = 0;
         for (; n < MUSTER_SHRINK_BATCH_MAX && x->seed_last - first >= n; n++)
-            tries[n] = (struct muster_shrink_try){text, size, first + n, 0, MUSTER_SHRINK_ANY};
+            tries[n] = (struct muster_shrink_try){
+                .text = text, .size = size, .seed = first + n, .limits = MUSTER_SHRINK_ANY};
         uint32_t found = ops->run(ops->cookie, tries, n, is_failure, x, &o, &runs);
         if (found < n) {
             x->seed = first + found;
@@ -417,8 +424,8 @@ static int shrink_incident(struct run_search *x)
 
 static int check_property(const struct muster_options *o, const struct run_search *x)
 {
-    const char *names[128] = {"expect", "no_crash", "no_livelock", "events_max"};
-    size_t n = 4;
+    const char *names[128] = {"expect", "no_crash", "no_livelock", "events_max", "strict"};
+    size_t n = 5;
     for (const struct muster_property *const *p = x->registry->properties; p && *p && n < 127; p++)
         names[n++] = (*p)->name;
     for (const struct muster_property *const *p = muster_service_properties; *p && n < 127; p++)
@@ -456,6 +463,9 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         return muster_options_invalid(o, i, value, "expected a duration, such as 20s");
     case OPT_REAL:
         x->clock = MUSTER_TIME_DAEMONS;
+        return 0;
+    case OPT_STRICT:
+        x->strict = true;
         return 0;
     case OPT_JOBS:
         if (!muster_options_number(value, 1, MUSTER_JOBS_MAX, &number))
@@ -501,6 +511,10 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = choose_output(x);
     muster_diagnostics_print(x->d, stderr);
+    if (code == 0 && x->strict && x->d->warnings > 0) {
+        muster_options_say("'--strict' does not shrink a scenario with warnings; fix them first");
+        code = MUSTER_REPORT_UNMET;
+    }
     *x->d = (struct muster_diagnostics){.count = 0};
     if (code == 0 && (code = shrink_incident(x)) < 0)
         code = run_search(x);

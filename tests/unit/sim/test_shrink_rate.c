@@ -25,8 +25,8 @@ TEST(a_small_sample_gives_no_rate)
 
 TEST(a_sufficient_sample_gives_a_rate)
 {
-    check(6, 6, 4, "6 of 6 fresh seeds fail;");
-    check(5, 6, 6, "5 of 6 fresh seeds fail;");
+    check(6, 6, 4, "6 of 6 fresh seeds fail");
+    check(5, 6, 6, "5 of 6 fresh seeds fail");
     check(1, 96, 200, "too rare");
     check(0, 96, 20, "too rare");
 }

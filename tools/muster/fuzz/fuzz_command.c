@@ -94,6 +94,12 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     print_indented(f->message);
     print_indented(f->difference);
     print_indented(rate);
+    for (uint32_t i = 0; i < f->variant_count; i++) {
+        fputs(f->variants[i].faults ? "    also with" : "    also without faults", stdout);
+        for (muster_fault_set left = f->variants[i].faults; left; left &= left - 1)
+            printf(" %s", muster_fault_names[muster_fault_first(left)]);
+        muster_inert_printf(stdout, ": %s\n", f->variants[i].path);
+    }
 }
 
 static void print_findings(const struct muster_fuzz *x)
@@ -110,7 +116,8 @@ static void print_known(const struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < x->known_count; i++) {
         print_count(x->known[i].key.property, x->known[i].count);
-        muster_inert_printf(stdout, "known: %s\n", x->known[i].path);
+        muster_inert_printf(stdout, "known: %s%s\n", x->known[i].path,
+                            x->known[i].still_fails ? "" : " (no longer fails like this)");
     }
 }
 
@@ -200,15 +207,15 @@ static int load_known(struct muster_fuzz_command *c)
     if (c->known.paths.count == 0)
         return 0;
     muster_suite_load(&c->known,
-                      &(struct muster_suite_request){.registry = x->registry, .only_reads = true});
+                      &(struct muster_suite_request){.registry = x->registry, .time = c->time});
     x->known = muster_memory_need((c->known.count + 1) * sizeof *x->known);
     for (uint32_t i = 0; c->known.code == 0 && i < c->known.count; i++) {
         const struct muster_scenario *s = c->known.at[i].scenario;
         struct muster_known_finding *known = &x->known[x->known_count++];
-        *known = (struct muster_known_finding){.path = c->known.at[i].path, .name = s->name};
+        *known = (struct muster_known_finding){.path = c->known.at[i].path, .scenario = s};
         if (muster_failure_key_read(s, s->sources.first->text, &known->key))
             continue;
-        muster_options_say("'%s' is not a finding: '--known' needs the opening comment that "
+        muster_options_say("'%s' is not a finding: '--known' needs the key 'finding' that "
                            "'muster fuzz' or 'muster shrink' wrote",
                            known->path);
         return MUSTER_EXIT_INVALID;

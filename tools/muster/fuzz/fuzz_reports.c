@@ -59,6 +59,33 @@ static void put_text(FILE *out, const char *key, const char *text)
     muster_json_text(out, text);
 }
 
+/* The same for the same symptom in every campaign, so that a CI server can follow it. */
+static uint32_t id_of(const char *symptom)
+{
+    return muster_crc32c(0, symptom, strlen(symptom));
+}
+
+static void put_faults(FILE *out, muster_fault_set faults)
+{
+    fputs(", \"faults\": [", out);
+    for (muster_fault_set left = faults; left; left &= left - 1)
+        fprintf(out, "%s\"%s\"", left == faults ? "" : ", ",
+                muster_fault_names[muster_fault_first(left)]);
+    fputc(']', out);
+}
+
+static void put_variants(FILE *out, const struct muster_fuzz_finding *f)
+{
+    fputs(", \"variants\": [", out);
+    for (uint32_t i = 0; i < f->variant_count; i++) {
+        fprintf(out, "%s{\"count\": %" PRIu64, i > 0 ? ", " : "", f->variants[i].count);
+        put_faults(out, f->variants[i].faults);
+        put_text(out, "path", f->variants[i].path);
+        fputc('}', out);
+    }
+    fputc(']', out);
+}
+
 static void put_finding(FILE *out, const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     struct muster_report_failure *failure = failure_of(x, f);
@@ -72,6 +99,9 @@ static void put_finding(FILE *out, const struct muster_fuzz *x, const struct mus
     put_text(out, "path", path);
     put_text(out, "trace", failure->trace);
     put_text(out, "reproduce", path[0] && !f->unrepeatable ? failure->command : NULL);
+    fprintf(out, ", \"id\": \"%08x\"", (unsigned)id_of(f->symptom));
+    put_faults(out, f->faults);
+    put_variants(out, f);
     if (f->rate.runs > 0)
         fprintf(out, ", \"rate\": {\"failed\": %u, \"runs\": %u, \"seeds\": %u, \"percent\": %u}",
                 (unsigned)f->rate.failed, (unsigned)f->rate.runs, (unsigned)f->rate.seeds,
@@ -104,6 +134,7 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
         fprintf(out, "%s\n  {\"count\": %" PRIu64, i > 0 ? "," : "", x->known[i].count);
         put_text(out, "property", x->known[i].key.property);
         put_text(out, "path", x->known[i].path);
+        fprintf(out, ", \"still_fails\": %s", x->known[i].still_fails ? "true" : "false");
         fputc('}', out);
     }
     fputc(']', out);
@@ -139,6 +170,14 @@ static void add_row(struct rows *rows, const char *name, const char *what, const
     *s->runs = run;
 }
 
+/* Name the test case of the last row. Its seed would not do, because inputs share seeds. */
+static void name_case(struct rows *rows, const char *symptom)
+{
+    char *name = muster_memory_take(&rows->memory, NAME_SIZE);
+    snprintf(name, NAME_SIZE, "finding %08x", (unsigned)id_of(symptom));
+    rows->at[rows->count - 1].case_name = name;
+}
+
 /* The exit code also depends on things that are no findings, and a report must not pass then. */
 static void add_error(struct rows *rows, int code, const char *problem)
 {
@@ -161,14 +200,18 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
         if (!is_distinct(f))
             continue;
         explained = muster_report_graver(explained, f->code);
-        add_row(rows, x->frames[f->frame].name, f->property, f->path[0] ? f->path : f->aside,
+        add_row(rows, f->scenario, f->property, f->path[0] ? f->path : f->aside,
                 f->count, (struct muster_report_run){
                     .seed = f->seed, .code = f->code, .done = true, .failure = failure_of(x, f)});
+        name_case(rows, f->symptom);
     }
-    for (uint32_t i = 0; i < x->known_count; i++)
-        if (x->known[i].count > 0)
-            add_row(rows, x->known[i].name, "known", x->known[i].path, x->known[i].count,
-                    (struct muster_report_run){.seed = x->request.first});
+    for (uint32_t i = 0; i < x->known_count; i++) {
+        if (x->known[i].count == 0)
+            continue;
+        add_row(rows, x->known[i].scenario->name, "known", x->known[i].path, x->known[i].count,
+                (struct muster_report_run){.seed = x->request.first});
+        name_case(rows, x->known[i].key.message);
+    }
     for (uint32_t i = 0; i < x->frame_count; i++) {
         const struct muster_turns *t = &x->turns[i];
         if (t->failed > 0)

@@ -11,10 +11,9 @@
 #include "tools/muster/lost_reader.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/run/run_collect.h"
+#include "tools/muster/run/run_finding.h"
 #include "tools/muster/run/run_html.h"
-#include "tools/muster/run/run_options.h"
-#include "tools/muster/run/run_progress.h"
-#include "tools/muster/run/run_real.h"
+#include "tools/muster/run/run_state.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -22,44 +21,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define TRACES_MAX     1000 /* up to this many runs, each one writes a trace */
-#define RANGE_MAX      32   /* most seeds handed to a worker at a time */
 #define WATCHED_MAX    3 /* failures of one scenario that are repeated to get their last events */
-
-struct run {
-    struct muster_run_request request;
-    struct muster_suite suite;
-    const char *program;
-    const struct muster_registry *registry;
-    struct muster_report_scenario *scenarios; /* for each entry of the suite */
-    uint64_t *left;                           /* for each scenario: runs without a result */
-    struct muster_failed_list failed;         /* --last-failed: runs to repeat … */
-    struct muster_suite_item *items;          /* … as items of the suite */
-    bool *hung;                               /* for each scenario: a run hangs, so start no more */
-    uint32_t printed;                         /* number of scenarios reported so far */
-    struct muster_jobs_range *ranges;
-    size_t range_count;
-    struct {
-        uint32_t scenario;
-        uint64_t seed;
-    } limit;                     /* --fail-fast: ignore all runs after this one */
-    struct muster_runner runner; /* used by a worker */
-    struct muster_real_runs real;
-    struct muster_coverage *coverage; /* shared with the workers; null: not requested */
-    struct muster_deeds deeds;        /* shared, too */
-    FILE *out;                        /* for the report that people read */
-    int name_width;
-    bool color;
-    bool unread;       /* nobody is there for what the runs would tell: start no more */
-    bool trace_all;    /* every run writes a trace, not only the first one and failures */
-    struct muster_progress progress;
-    int code;
-};
-
-static uint64_t seeds_of(const struct muster_report_scenario *s)
-{
-    return s->seed_last - s->seed_first + 1;
-}
 
 /* ---- in a worker ---- */
 
@@ -140,13 +102,8 @@ static struct muster_failure_request failure_request(const struct run *x, uint32
         .change = x->suite.at[scenario].change,
         .time = x->request.time,
         .real = x->request.real,
+        .found = x->searches[scenario].found,
     };
-}
-
-/* Whether only chosen seeds of a scenario run: those that failed last time. */
-static bool is_chosen(const struct run *x, uint32_t scenario)
-{
-    return x->suite.at[scenario].seed_count > 0 && !x->request.seeded;
 }
 
 static void show_progress(void *cookie)
@@ -185,7 +142,11 @@ static void repeat_failures(struct run *x, uint32_t i)
             continue; /* it may take minutes */
         bool lost = x->request.trace_dir && !f->trace[0];
         char *path = lost ? trace_path(x, i, s->runs[k].seed) : NULL;
-        if (!s->real_traces)
+        const struct muster_scenario *found = x->searches[i].found;
+        if (found)
+            muster_failure_repeat(f, found->seed_first, found, path, x->request.trace_compact,
+                                  &look);
+        else if (!s->real_traces)
             muster_failure_repeat(f, s->runs[k].seed, x->suite.at[i].scenario, path,
                                   x->request.trace_compact, is_known_failure(s, k) ? NULL : &look);
         else if (!is_known_failure(s, k))
@@ -252,6 +213,7 @@ static void print_scenario(struct run *x, uint32_t i)
         muster_report_line(x->out, s, x->name_width, x->color);
     if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
         muster_report_line(x->out, s, x->name_width, x->color);
+        muster_finding_print(x->out, &x->searches[i]);
         muster_report_warnings(x->out, s, x->color);
         if (x->request.stats)
             muster_report_numbers(x->out, s);
@@ -268,12 +230,42 @@ static void print_scenario(struct run *x, uint32_t i)
         muster_report_compare(x->out, x->scenarios, x->suite.count, i);
 }
 
+static bool needs_search(const struct run *x, uint32_t i)
+{
+    return !x->searches[i].finding &&
+           muster_finding_needs_search(&x->request, &x->suite.at[i], &x->scenarios[i]);
+}
+
 /* The scenario where --fail-fast stops waits for forget_beyond, as later seeds may end first. */
 static void print_complete(struct run *x)
 {
     while (x->printed < x->suite.count && x->printed < x->limit.scenario &&
-           x->left[x->printed] == 0)
+           x->left[x->printed] == 0 && !needs_search(x, x->printed))
         print_scenario(x, x->printed++);
+}
+
+/* A search has workers of its own, so it waits until all seeds have run. */
+static enum muster_jobs_end search_findings(struct run *x)
+{
+    for (uint32_t i = x->printed; i < x->suite.count && i < x->limit.scenario && !x->unread; i++) {
+        struct muster_nearby_search *n = &x->searches[i];
+        if (!needs_search(x, i))
+            continue;
+        *n = (struct muster_nearby_search){
+            .finding = x->suite.at[i].scenario, .registry = x->registry, .jobs = x->request.jobs};
+        const enum muster_jobs_end end = muster_nearby_search_run(n);
+        if (end == MUSTER_JOBS_INTERRUPTED && !n->found)
+            return end;
+        muster_finding_report(n, &x->suite.at[i], &x->scenarios[i], failure_request(x, i));
+        if (end != MUSTER_JOBS_DONE)
+            return end;
+        if (n->found && x->request.fail_fast) {
+            x->limit.scenario = i;
+            x->limit.seed = x->scenarios[i].seed_last;
+        }
+        print_complete(x);
+    }
+    return MUSTER_JOBS_DONE;
 }
 
 static void on_result(void *cookie, const struct muster_run_result *result)
@@ -326,144 +318,7 @@ static void forget_beyond(struct run *x)
     }
 }
 
-/* ---- before and after ---- */
-
-static bool prepare_scenario(struct run *x, uint32_t i)
-{
-    struct muster_suite_entry *e = &x->suite.at[i];
-    struct muster_report_scenario *s = &x->scenarios[i];
-    s->path = s->name = e->path;
-    s->problem = e->problem;
-    s->problems = e->problems;
-    s->problem_count = e->problem_count;
-    s->broken = e->unreadable ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
-    if (!e->scenario)
-        return true;
-    if (x->request.max_events)
-        e->scenario->events_max = x->request.max_events;
-    muster_real_runs_add(&x->real, &x->request, e, s);
-    if (s->problem)
-        return true;
-    if (x->request.logs && strcmp(e->scenario->process->name, "command") != 0)
-        muster_options_say("%s has no logs: it does not use `process: command`", e->path);
-    s->name = e->name;
-    s->change = e->change;
-    s->process = e->process;
-    s->defends = e->scenario->defends;
-    s->nodes = e->scenario->members;
-    s->expected = e->scenario->expect_failure ? e->scenario->expect_failure->name : NULL;
-    s->seed_first = x->request.seeded ? x->request.seed_first : e->scenario->seed_first;
-    s->seed_last = x->request.seeded ? x->request.seed_last : e->scenario->seed_last;
-    if (x->request.real && !x->request.seeded)
-        s->seed_last = s->seed_first;
-    if (is_chosen(x, i)) {
-        s->seed_first = e->seeds[0];
-        s->seed_last = e->seeds[e->seed_count - 1];
-    }
-    s->duration = e->scenario->duration;
-    s->counters = e->scenario->process->counter_names;
-    s->runs = calloc(seeds_of(s), sizeof *s->runs);
-    const bool measured =
-        x->request.stats || x->request.json || x->request.html || x->request.change_count > 1;
-    if (measured)
-        s->numbers = calloc(seeds_of(s), sizeof *s->numbers);
-    for (uint64_t k = 0; s->runs && k < seeds_of(s); k++)
-        s->runs[k].seed = s->seed_first + k;
-    x->left[i] = s->not_played ? 0 : is_chosen(x, i) ? e->seed_count : seeds_of(s);
-    x->progress.total += x->left[i];
-    return s->runs && s->name && (s->numbers || !measured) &&
-           (e->trace_name || !x->request.trace_dir);
-}
-
-/* The number of seeds in a range: small enough to keep all workers busy, large enough to limit the
- * overhead. */
-static uint64_t range_step(const struct run *x, uint32_t i)
-{
-    const struct muster_scenario *s = x->suite.at[i].scenario;
-    const bool is_slow = x->scenarios[i].real_traces || (s && muster_runner_confirms(s));
-    uint64_t step = is_chosen(x, i) || is_slow ? 1 : x->left[i] / (4 * x->request.jobs);
-    return step < 1 ? 1 : step > RANGE_MAX ? RANGE_MAX : step;
-}
-
-static bool make_ranges(struct run *x)
-{
-    size_t room = 1;
-    for (uint32_t i = 0; i < x->suite.count; i++)
-        room += x->left[i] / range_step(x, i) + 1;
-    x->ranges = calloc(room, sizeof *x->ranges);
-    for (uint32_t i = 0; x->ranges && i < x->suite.count; i++) {
-        uint64_t step = range_step(x, i);
-        uint64_t first = x->scenarios[i].seed_first;
-        for (uint64_t left = x->left[i]; left > 0;) {
-            uint64_t n = left < step ? left : step;
-            if (is_chosen(x, i))
-                first = x->suite.at[i].seeds[x->suite.at[i].seed_count - left];
-            x->ranges[x->range_count++] = (struct muster_jobs_range){i, first, first + n - 1};
-            first += n;
-            left -= n;
-        }
-    }
-    return x->ranges != NULL;
-}
-
-static bool prepare(struct run *x)
-{
-    x->scenarios = calloc(x->suite.count + 1, sizeof *x->scenarios);
-    x->left = calloc(x->suite.count + 1, sizeof *x->left);
-    x->hung = calloc(x->suite.count + 1, sizeof *x->hung);
-    if (!x->scenarios || !x->left || !x->hung)
-        return false;
-    for (uint32_t i = 0; i < x->suite.count; i++) {
-        if (!prepare_scenario(x, i))
-            return false;
-        int width = (int)strlen(x->scenarios[i].name);
-        x->name_width = width > x->name_width && width <= 48 ? width : x->name_width;
-    }
-    x->request.jobs = x->request.jobs ? x->request.jobs : muster_real_runs_jobs(&x->real);
-    x->trace_all = x->progress.total <= TRACES_MAX;
-    if (x->request.trace_dir && !x->trace_all && !x->request.trace_failures)
-        muster_options_say("more than %d runs: only failures and the first seed of each "
-                           "scenario write traces",
-                           TRACES_MAX);
-    x->limit.scenario = UINT32_MAX;
-    x->out = muster_run_takes_output(&x->request) ? stderr : stdout;
-    x->color = !x->request.no_color && !getenv("NO_COLOR") && isatty(fileno(x->out));
-    x->progress.scenarios = x->scenarios;
-    x->progress.is_quiet = x->request.quiet;
-    x->progress.log = x->request.logs ? x->out : NULL;
-    if (!muster_progress_open(&x->progress))
-        return false;
-    if (x->request.coverage) {
-        x->coverage = muster_subprocess_share(sizeof *x->coverage);
-        if (!x->coverage)
-            return false;
-    }
-    return muster_deeds_open(&x->deeds, &x->suite) && make_ranges(x);
-}
-
-static void free_run(struct run *x)
-{
-    muster_subprocess_unshare(x->coverage, sizeof *x->coverage);
-    muster_progress_close(&x->progress);
-    muster_deeds_close(&x->deeds);
-    for (uint32_t i = 0; x->scenarios && i < x->suite.count; i++) {
-        struct muster_report_scenario *s = &x->scenarios[i];
-        for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {
-            muster_failure_free(s->runs[k].failure);
-            free(s->runs[k].mistakes);
-        }
-        free(s->runs);
-        free(s->numbers);
-    }
-    free(x->scenarios);
-    free(x->left);
-    free(x->hung);
-    free(x->items);
-    muster_failed_free(&x->failed);
-    free(x->ranges);
-    muster_suite_free(&x->suite);
-    free(x);
-}
+/* ---- the command ---- */
 
 static int write_html(const struct run *x, const struct muster_report_suite *report)
 {
@@ -494,11 +349,14 @@ static int run_suite(struct run *x)
     print_complete(x);
     show_progress(x);
     enum muster_jobs_end end = muster_jobs_run(&jobs);
+    if (end == MUSTER_JOBS_DONE)
+        end = search_findings(x);
     sigset_t signals;
     muster_hold_interrupts(&signals); /* until all failures are printed */
     if (end == MUSTER_JOBS_INTERRUPTED)
         muster_progress_recover_failures(&x->progress, x->out, on_result, x);
-    if (end == MUSTER_JOBS_INTERRUPTED && x->progress.done == x->progress.total)
+    if (end == MUSTER_JOBS_INTERRUPTED && x->progress.done == x->progress.total &&
+        (x->printed == x->suite.count || x->limit.scenario != UINT32_MAX))
         end = MUSTER_JOBS_DONE; /* all runs had ended */
     forget_beyond(x);
     while (x->printed < x->suite.count)
@@ -565,7 +423,7 @@ static int load_and_run(struct run *x, const struct muster_registry *registry)
         return code;
     if (!muster_run_make_trace_dir(x->request.trace_dir))
         return MUSTER_EXIT_IO;
-    if (!prepare(x)) {
+    if (!muster_run_prepare(x)) {
         muster_options_say("out of memory");
         return MUSTER_EXIT_INTERNAL;
     }
@@ -585,7 +443,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = load_and_run(x, registry);
     const int unplayed = muster_real_runs_close(&x->real, x->suite.count);
-    free_run(x);
+    muster_run_free(x);
     return code ? code : unplayed;
 }
 

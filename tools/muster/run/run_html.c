@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the report of a suite: see run_html.h. */
 #include "reports/report_file.h"
+#include "sim/shrink/symptom.h"
 #include "tools/muster/baseline_run.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
@@ -8,7 +9,6 @@
 #include "tools/muster/run/run_html.h"
 #include "tools/muster/run/run_real.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
@@ -38,13 +38,19 @@ static uint64_t seeds_of(const struct muster_report_scenario *s)
 /* Add the trace of a run to the report. Returns its number there; -1: it left no trace. */
 static int64_t add_run(struct html_suite *x, uint32_t scenario, uint64_t seed)
 {
+    struct muster_failure_request request = x->request[scenario];
     const struct muster_report_scenario *s = &x->report->scenarios[scenario];
     const struct muster_scenario *loaded = x->suite->at[scenario].scenario;
+    if (request.found && seed == s->seed_last) { /* that run stands for the search */
+        request.needs_search = true;
+        loaded = request.found;
+        seed = loaded->seed_first;
+    }
     struct muster_trace *t = s->real_traces ? muster_real_trace(s, seed)
                                             : muster_repeat_trace(loaded, seed, MUSTER_NEVER);
     if (t && t->property)
         muster_report_file_baseline(x->file, muster_baseline_run(loaded, t));
-    char *command = muster_failure_command(&x->request[scenario], seed, false);
+    char *command = muster_failure_command(&request, seed, false);
     int64_t number = -1;
     if (t && t->count > 0)
         number = muster_report_file_add(x->file, t, command, x->report, scenario);
@@ -55,43 +61,8 @@ static int64_t add_run(struct html_suite *x, uint32_t scenario, uint64_t seed)
 
 /* ---- causes ---- */
 
-static bool is_member(const struct muster_scenario *s, const char *word, size_t length)
-{
-    for (uint32_t i = 0; i < s->members; i++)
-        if (strlen(s->names[i]) == length && strncmp(s->names[i], word, length) == 0)
-            return true;
-    return false;
-}
-
-/* What a failure is about: its property and text, without the names of members and without numbers,
- * which differ from seed to seed. From the heap. */
-static char *essence_of(const struct muster_scenario *s, const struct muster_report_failure *f)
-{
-    size_t n = strlen(f->property) + 1;
-    char *key = muster_memory_need(n + strlen(f->text) + 1);
-    memcpy(key, f->property, n - 1);
-    key[n - 1] = ' ';
-    for (const char *c = f->text; *c;) {
-        size_t length = 0;
-        while (isalnum((unsigned char)c[length]) || c[length] == '_' || c[length] == '-')
-            length++;
-        if (length == 0) {
-            key[n++] = *c++;
-        } else if (is_member(s, c, length) || isdigit((unsigned char)*c)) {
-            key[n++] = '*';
-            c += length;
-        } else {
-            memcpy(key + n, c, length);
-            n += length;
-            c += length;
-        }
-    }
-    key[n] = 0;
-    return key;
-}
-
 struct cause {
-    char *essence;
+    char symptom[MUSTER_SYMPTOM_SIZE];
     uint64_t first; /* the first run that failed for it */
 };
 
@@ -99,15 +70,16 @@ struct cause {
 static uint32_t find_cause(const struct muster_scenario *s, const struct muster_report_scenario *r,
                            uint64_t run, struct cause *cause, uint32_t *count)
 {
-    char *essence = essence_of(s, r->runs[run].failure);
+    const struct muster_report_failure *f = r->runs[run].failure;
+    struct cause own = {.first = run};
+    muster_symptom_write(s, f->property, f->text, own.symptom);
     uint32_t i = 0;
-    while (i < *count && strcmp(cause[i].essence, essence) != 0)
+    while (i < *count && strcmp(cause[i].symptom, own.symptom) != 0)
         i++;
     if (i == *count && i < CAUSES_MAX) {
-        cause[(*count)++] = (struct cause){essence, run};
+        cause[(*count)++] = own;
         return i;
     }
-    free(essence);
     return i < *count ? i : *count - 1;
 }
 
@@ -142,10 +114,8 @@ static void add_failures(struct html_suite *x, uint32_t scenario)
     for (uint64_t k = 0; k < seeds_of(r); k++)
         if (r->runs[k].failure)
             of[k] = (uint8_t)find_cause(x->suite->at[scenario].scenario, r, k, cause, &count);
-    for (uint32_t i = 0; i < count; i++) {
+    for (uint32_t i = 0; i < count; i++)
         put_cause(x, scenario, &cause[i], of, i);
-        free(cause[i].essence);
-    }
     free(of);
 }
 

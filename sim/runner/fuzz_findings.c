@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sorts the failures of a campaign into known ones, findings and their variants. */
+#include "sim/runner/fuzz.h"
+#include "sim/scenario/finding_key.h"
+
+#include <stdlib.h>
+
+#define SAME_MAX  5  /* findings of one property that are reported … */
+#define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
+
+struct failure {
+    const char *scenario;
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_fault_set faults;
+};
+
+const struct muster_doc *muster_fuzz_own_entries(const struct muster_fuzz *x, uint32_t input)
+{
+    const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
+    return frame->adapts && !x->text[input] ? muster_doc_get(frame->scenario->root, "timeline")
+                                            : NULL;
+}
+
+/* s: the input's scenario, which must outlive the result; null if it no longer loads. */
+static struct failure describe(const struct muster_fuzz *x, uint32_t input,
+                               const struct muster_scenario *s,
+                               const struct muster_run_result *result)
+{
+    struct failure f = {.scenario = x->frames[x->frame_of[input]].name};
+    if (s && x->text[input]) {
+        const struct muster_finding stored = muster_finding_of(s->root);
+        f.scenario = stored.scenario ? stored.scenario : s->name;
+        for (uint32_t i = 0; i < x->frame_count; i++)
+            if (muster_finding_comes_from(s, x->frames[i].name))
+                f.scenario = x->frames[i].name;
+    }
+    muster_symptom_write(s, result->property, result->text, f.symptom);
+    f.faults = s ? muster_added_faults(s, muster_fuzz_own_entries(x, input)) : 0;
+    return f;
+}
+
+struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
+                                                    const char *scenario, const char *symptom)
+{
+    for (uint32_t i = 0; i < x->known_count; i++) {
+        struct muster_known_finding *known = &x->known[i];
+        if (known->still_fails && strcmp(known->key.message, symptom) == 0 &&
+            muster_finding_comes_from(known->scenario, scenario))
+            return known;
+    }
+    return NULL;
+}
+
+/* Returns x->finding_count if the failure is new. */
+static uint32_t find_finding(const struct muster_fuzz *x, const struct failure *failure)
+{
+    uint32_t i = 0;
+    while (i < x->finding_count && (strcmp(x->findings[i].symptom, failure->symptom) != 0 ||
+                                    strcmp(x->findings[i].scenario, failure->scenario) != 0))
+        i++;
+    return i < x->finding_count && x->findings[i].same ? x->findings[i].same - 1 : i;
+}
+
+static bool includes(muster_fault_set set, muster_fault_set part)
+{
+    return (part & ~set) == 0;
+}
+
+/* The variant that explains a failure with these faults. f->variant_count: a new one.
+ * MUSTER_FUZZ_VARIANTS_MAX: the finding itself does, or has no space left. */
+static uint32_t find_variant(const struct muster_fuzz_finding *f, muster_fault_set faults)
+{
+    uint32_t i = includes(faults, f->faults) ? MUSTER_FUZZ_VARIANTS_MAX : 0;
+    while (i < f->variant_count && !includes(faults, f->variants[i].faults))
+        i++;
+    return i;
+}
+
+bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
+                              const struct muster_scenario *s,
+                              const struct muster_run_result *result)
+{
+    const struct failure failure = describe(x, input, s, result);
+    const uint32_t i = find_finding(x, &failure);
+    if (x->target)
+        return strcmp(failure.symptom, x->target->key.message) != 0;
+    if (i == x->finding_count)
+        return muster_fuzz_find_known(x, failure.scenario, failure.symptom);
+    const uint32_t variant = find_variant(&x->findings[i], failure.faults);
+    return variant < x->findings[i].variant_count || variant == MUSTER_FUZZ_VARIANTS_MAX;
+}
+
+static void add_to_finding(struct muster_fuzz_finding *f, uint32_t input, muster_fault_set faults)
+{
+    const uint32_t i = find_variant(f, faults);
+    f->count++;
+    if (i == MUSTER_FUZZ_VARIANTS_MAX)
+        return;
+    if (i == f->variant_count)
+        f->variants[f->variant_count++] =
+            (struct muster_fuzz_variant){.faults = faults, .input = input};
+    f->variants[i].count++;
+}
+
+/* True if one more finding of a property should be shrunk and written. before: how many findings to
+ * count. */
+static bool is_wanted(const struct muster_fuzz *x, const char *property, uint32_t before)
+{
+    uint32_t written = 0, tried = 0;
+    for (uint32_t i = 0; i < before; i++) {
+        if (strcmp(x->findings[i].property, property) != 0)
+            continue;
+        written += i < x->settled && x->findings[i].path[0] != 0;
+        tried += x->findings[i].tried && !x->findings[i].known;
+    }
+    return written < SAME_MAX && tried < TRIED_MAX;
+}
+
+static void add_finding(struct muster_fuzz *x, uint32_t input, const struct failure *failure)
+{
+    const struct muster_run_result *result = &x->results[input];
+    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX) {
+        x->code = muster_report_graver(x->code, result->code);
+        return;
+    }
+    if (x->finding_count == MUSTER_FUZZ_FINDINGS_MAX - 1)
+        x->say("the limit of %d findings is reached; further failures are only counted",
+               MUSTER_FUZZ_FINDINGS_MAX);
+    struct muster_fuzz_finding *f = &x->findings[x->finding_count];
+    *f = (struct muster_fuzz_finding){.count = 1,
+                                      .code = result->code,
+                                      .kind = result->kind,
+                                      .faults = failure->faults,
+                                      .frame = x->frame_of[input],
+                                      .runs_needed = x->turns[x->frame_of[input]].runs,
+                                      .seed = muster_plan_first_seed(&x->plans[input]),
+                                      .input = input};
+    f->tried = is_wanted(x, result->property, x->finding_count);
+    x->finding_count++;
+    x->ways++;
+    snprintf(f->scenario, sizeof f->scenario, "%s", failure->scenario);
+    memcpy(f->symptom, failure->symptom, sizeof f->symptom);
+    memcpy(f->message, result->text, sizeof f->message);
+    memcpy(f->difference, result->difference, sizeof f->difference);
+    snprintf(f->property, sizeof f->property, "%s", result->property);
+    const int error = f->tried ? muster_fuzz_save_draft(x, f) : muster_fuzz_set_aside(x, f);
+    x->code = muster_report_graver(x->code, error);
+}
+
+static void count_failure(struct muster_fuzz *x, uint32_t input, const struct failure *failure)
+{
+    const uint32_t i = find_finding(x, failure);
+    struct muster_known_finding *known =
+        i < x->finding_count ? x->findings[i].known
+                             : muster_fuzz_find_known(x, failure->scenario, failure->symptom);
+    if (known) {
+        known->count++;
+        return;
+    }
+    x->failed++;
+    x->turns[x->frame_of[input]].failed++;
+    if (i < x->finding_count)
+        add_to_finding(&x->findings[i], input, failure->faults);
+    else
+        add_finding(x, input, failure);
+}
+
+void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input)
+{
+    static char room[MUSTER_PLAN_TEXT_MAX];
+    struct muster_diagnostics unheard = {0};
+    const struct muster_run_result *result = &x->results[input];
+    const char *text = muster_fuzz_text_of(x, input, room);
+    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
+    const struct failure failure = describe(x, input, s, result);
+    if (!x->target) {
+        count_failure(x, input, &failure);
+    } else if (strcmp(failure.symptom, x->target->key.message) != 0 &&
+               result->code != MUSTER_REPORT_INTERNAL) {
+        x->target->others++;
+    } else if (x->failed++ == 0) {
+        x->target->text = memcpy(muster_memory_need(strlen(text) + 1), text, strlen(text) + 1);
+        x->target->result = *result;
+    }
+    muster_scenario_free(s);
+}
+
+/* ---- after a round ---- */
+
+/* A shared time limit starts with the first finding. */
+static bool claim_shrink_time(struct muster_fuzz *x, muster_dur shared_time)
+{
+    if (shared_time == 0 || !x->request.shrinks || x->request.shrink_time > 0)
+        return true;
+    if (x->shrinks_until == 0)
+        x->shrinks_until = muster_runner_now() + shared_time;
+    return muster_runner_now() < x->shrinks_until;
+}
+
+/* Shrinking has left the finding fewer faults, so it may explain some of the new variants. */
+static void settle_variants(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+{
+    for (uint32_t i = f->variants_settled; i < f->variant_count; i++) {
+        if (f->same || f->known || includes(f->variants[i].faults, f->faults))
+            continue;
+        x->code = muster_report_graver(x->code, muster_fuzz_save_variant(x, &f->variants[i]));
+        f->variants[f->variants_settled++] = f->variants[i];
+    }
+    f->variant_count = f->variants_settled;
+}
+
+void muster_fuzz_settle_findings(struct muster_fuzz *x, muster_dur shared_time)
+{
+    for (; x->settled < x->finding_count; x->settled++) {
+        struct muster_fuzz_finding *f = &x->findings[x->settled];
+        f->tried =
+            f->tried && is_wanted(x, f->property, x->settled) && claim_shrink_time(x, shared_time);
+        if (f->tried)
+            x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
+        else if (f->path[0])
+            x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
+        if (f->known) {
+            f->known->count += f->count;
+            x->failed -= f->count;
+            x->turns[f->frame].failed -= f->count;
+            x->ways--;
+            continue;
+        }
+        x->code = muster_report_graver(x->code, f->code);
+        if (f->same) {
+            x->findings[f->same - 1].count += f->count;
+            x->ways--;
+        }
+    }
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        settle_variants(x, &x->findings[i]);
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Looks for the failure of a finding whose own seeds pass. An edit, such as a longer timeout, can
+ * move a bug away from the saved faults without fixing it, so a short campaign aims new ones: of
+ * the same kinds, at the same groups, and within the bounds of the fuzzed scenario. */
+#ifndef MUSTER_SIM_RUNNER_NEARBY_SEARCH_H
+#define MUSTER_SIM_RUNNER_NEARBY_SEARCH_H
+
+#include "sim/runner/jobs.h"
+
+struct muster_nearby_search {
+    /* Set by the caller. */
+    const struct muster_scenario *finding;
+    const struct muster_registry *registry;
+    uint32_t jobs; /* does not affect the result */
+    /* Results. */
+    uint64_t runs, others;           /* others: runs that failed with another symptom */
+    struct muster_scenario *found;   /* fails with its first seed; the caller frees it; or null */
+    struct muster_run_result result; /* of that run */
+    char problem[512];               /* why the search could not be made; else empty */
+};
+
+/* Whether a scenario is a finding that asks for such a search, and has faults to vary. */
+bool muster_nearby_search_applies(const struct muster_scenario *s);
+/* Search; the results must be zero before. Writes no files. Must not be called while jobs run. */
+enum muster_jobs_end muster_nearby_search_run(struct muster_nearby_search *n);
+
+#endif

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See symptom.h. */
+#include "sim/shrink/symptom.h"
+
+#include "config/yaml/inert_text.h"
+#include "sim/coverage/word_class.h"
+#include "sim/history/history_properties.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define SPACES     " \t\r\n"
+#define SEPARATORS " ,.:;-+/_'\"" /* between the items of a list, or the parts of an id */
+#define DIGITS     "0123456789"
+
+/* A part of a message. */
+struct piece {
+    size_t size;
+    const char *mask; /* stands for it; null: it stays */
+};
+
+static size_t name_at(const char *text, const char *name)
+{
+    return muster_name_at((const uint8_t *)text, strlen(text), name);
+}
+
+static struct piece node_at(const char *text, const char *const *names,
+                            const struct muster_scenario *s)
+{
+    struct piece longest = {0};
+    for (uint32_t i = 0; names && names[i]; i++) {
+        const size_t size = names[i][0] == text[0] ? name_at(text, names[i]) : 0;
+        if (size <= longest.size)
+            continue;
+        longest = (struct piece){size, "NODE"};
+        for (uint32_t g = 0; s && g < s->group_count; g++)
+            if (i >= s->groups[g].first && i < s->groups[g].first + s->groups[g].count)
+                longest.mask = s->groups[g].name;
+    }
+    return longest;
+}
+
+/* Such as "1.5s" or "20 ms". Returns its size, or 0. */
+static size_t duration_at(const char *text)
+{
+    static const char *const units[] = {"ns", "us", "ms", "s", "m", "h"};
+    size_t n = strspn(text, DIGITS) > 0 ? strspn(text, DIGITS ".") : 0;
+    n += n > 0 && text[n] == ' ';
+    for (size_t i = 0; n > 0 && i < sizeof units / sizeof *units; i++)
+        if (name_at(text + n, units[i]))
+            return n + strlen(units[i]);
+    return 0;
+}
+
+/* Whether the text around `at`, up to white space, has `part`. */
+static bool token_has(const char *message, const char *at, const char *part)
+{
+    while (at > message && !strchr(SPACES, at[-1]))
+        at--;
+    const char *found = strstr(at, part);
+    return found && found < at + strcspn(at, SPACES);
+}
+
+static struct piece word_at(const char *message, const char *at)
+{
+    const bool in_path = token_has(message, at, "tmp/") || token_has(message, at, "tmp.");
+    const uint8_t *bytes = (const uint8_t *)at;
+    struct muster_word word = muster_word_at(bytes, strlen(at), in_path);
+    /* test_utf8 is not test_utf16. Test runners also name temporary directories after tests. */
+    if (!in_path && (strncmp(at, "test", 4) == 0 || strncmp(at, "Test", 4) == 0))
+        return (struct piece){word.size, NULL};
+    const size_t stem = strcspn(at, "_");
+    if (word.class == MUSTER_WORD_DATA && stem < word.size) /* order_17 is not invoice_17 */
+        word = muster_word_at(bytes, stem > 0 ? stem : 1, in_path);
+    const bool varies = word.class == MUSTER_WORD_DATA || word.class == MUSTER_WORD_TEMPORARY;
+    return (struct piece){word.size, varies ? "#" : NULL};
+}
+
+static struct piece piece_at(const char *message, const char *at, const char *const *names,
+                             const struct muster_scenario *s)
+{
+    if (strchr(SPACES, *at))
+        return (struct piece){strspn(at, SPACES), " "};
+    if (token_has(message, at, ".yaml:")) /* a line of a script, which moves between files */
+        return (struct piece){strcspn(at, SPACES), "FILE:"};
+    const struct piece node = node_at(at, names, s);
+    if (node.size > 0)
+        return node;
+    const size_t duration = duration_at(at);
+    return duration > 0 ? (struct piece){duration, "#s"} : word_at(message, at);
+}
+
+void muster_message_mask(const char *message, const char *const *names,
+                         const struct muster_scenario *s, struct muster_text *t)
+{
+    for (const char *at = message + strspn(message, SPACES); at[strspn(at, SPACES)];) {
+        const struct piece piece = piece_at(message, at, names, s);
+        if (piece.mask)
+            muster_text_add(t, piece.mask);
+        else
+            muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)at, piece.size});
+        at += piece.size;
+        while (piece.mask && piece.mask[0] != ' ' && at[strspn(at, SEPARATORS)]) {
+            const char *item = at + strspn(at, SEPARATORS);
+            const struct piece next = piece_at(message, item, names, s);
+            if (!next.mask || strcmp(next.mask, piece.mask) != 0)
+                break;
+            at = item + next.size;
+        }
+    }
+}
+
+/* Find "function: Assertion". If there is none, return the text without its usual beginning. */
+static const char *assertion_in(const char *text)
+{
+    static const char before[] = "the code under test died of ";
+    const char *said = strstr(text, ": Assertion");
+    while (said && said > text && !(said - text > 1 && said[-1] == ' ' && said[-2] == ':'))
+        said--;
+    if (said)
+        return said;
+    return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
+}
+
+/* Cut off where a built-in property quotes the program's data, which may consist of any words. */
+static void drop_example(const char *property, char *message)
+{
+    if (strcmp(property, "no_job_twice") == 0)
+        message[strcspn(message, "'")] = 0;
+    for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
+        if (strcmp(property, muster_history_properties[i].name) == 0)
+            message[0] = 0;
+    if (strcmp(property, "determinism") == 0)
+        message[0] = 0;
+}
+
+void muster_symptom_write(const struct muster_scenario *s, const char *property,
+                          const char *message, char symptom[static MUSTER_SYMPTOM_SIZE])
+{
+    char copy[1024];
+    snprintf(copy, sizeof copy, "%s", message);
+    muster_inert_comment(copy); /* as a finding stores it */
+    drop_example(property, copy);
+    struct muster_text t = muster_text_in(symptom, MUSTER_SYMPTOM_SIZE);
+    muster_text_add(&t, property);
+    muster_text_add(&t, " ");
+    if (strcmp(property, "no_crash") == 0) /* a dead worker leaves no scenario behind */
+        muster_message_mask(assertion_in(copy), NULL, NULL, &t);
+    else
+        muster_message_mask(copy, s ? s->names : NULL, s, &t);
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See run_finding.h. */
+#include "tools/muster/run/run_finding.h"
+
+#include "sim/world/must_reach.h"
+
+#include <inttypes.h>
+
+bool muster_finding_needs_search(const struct muster_run_request *request,
+                                 const struct muster_suite_entry *e,
+                                 const struct muster_report_scenario *s)
+{
+    struct muster_report_total total;
+    if (!s->runs || s->real_traces || !muster_nearby_search_applies(e->scenario))
+        return false;
+    muster_report_sum(s, &total);
+    return !request->seeded && total.failed == 0 && total.not_run == 0 &&
+           s->seed_first == e->scenario->seed_first && s->seed_last == e->scenario->seed_last;
+}
+
+/* A fix often removes the operation that triggered a fault. The search has aimed at the new ones,
+ * so that is no reason to fail. */
+static void excuse_triggers(struct muster_suite_entry *e, struct muster_report_scenario *s)
+{
+    struct muster_report_run *missed = NULL;
+    for (uint64_t k = 0; k <= s->seed_last - s->seed_first; k++) {
+        struct muster_report_run *r = &s->runs[k];
+        if (r->unreached == 0)
+            return;
+        if (r->unreached <= e->scenario->entry_count)
+            missed = r;
+    }
+    if (!missed)
+        return;
+    const struct muster_entry *entry = &e->scenario->timeline[missed->unreached - 1];
+    muster_warnings_put(&e->warnings, entry->mark,
+                        "this fault never fired or had no effect, so only the search tests the "
+                        "finding; aim it again, or add `optional: true`:",
+                        entry->text);
+    missed->unreached = 0;
+}
+
+void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
+                           struct muster_report_scenario *s, struct muster_failure_request request)
+{
+    struct muster_report_run *last = &s->runs[s->seed_last - s->seed_first];
+    struct muster_run_result result = n->result;
+    char text[2 * sizeof result.text];
+    if (n->found) {
+        snprintf(text, sizeof text, "the saved faults pass, but similar ones fail: %s",
+                 n->result.text);
+        snprintf(result.text, sizeof result.text, "%.*s", (int)sizeof result.text - 1, text);
+        result.file[0] = 0; /* its lines are those of the generated input */
+    } else if (n->problem[0]) {
+        snprintf(text, sizeof text, "cannot search around this finding: %s", n->problem);
+        muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "finding", text);
+        result.kind = MUSTER_FAILURE_NOT_EXERCISED;
+    } else {
+        if (n->others < n->runs)
+            excuse_triggers(e, s);
+        return;
+    }
+    request.needs_search = true;
+    last->code = (enum muster_report_code)result.code;
+    last->failure = muster_failure_make(&result, &request);
+    if (!last->failure)
+        muster_memory_short();
+    last->failure->of_all_seeds = true;
+}
+
+void muster_finding_print(FILE *out, const struct muster_nearby_search *n)
+{
+    if (n->runs == 0 || n->found)
+        return;
+    fprintf(out, "  %" PRIu64 " %s with similar faults did not show the failure either", n->runs,
+            n->runs == 1 ? "run" : "runs");
+    if (n->others > 0)
+        fprintf(out, "; %" PRIu64 " failed in other ways, which `muster fuzz` can report",
+                n->others);
+    fputc('\n', out);
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `muster run` of a finding: reports the search that follows a replay that has passed. */
+#ifndef MUSTER_TOOLS_RUN_FINDING_H
+#define MUSTER_TOOLS_RUN_FINDING_H
+
+#include "sim/runner/nearby_search.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/run/run_options.h"
+
+/* Whether all the finding's own seeds have run and passed, and it asks for a search. */
+bool muster_finding_needs_search(const struct muster_run_request *request,
+                                 const struct muster_suite_entry *e,
+                                 const struct muster_report_scenario *s);
+/* Add the result of a search to *s: a failure goes to its last run, and warnings to e->warnings. */
+void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
+                           struct muster_report_scenario *s, struct muster_failure_request request);
+/* Print a line about a search that has run and found nothing. */
+void muster_finding_print(FILE *out, const struct muster_nearby_search *n);
+
+#endif
