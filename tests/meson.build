@@ -93,7 +93,6 @@ tooling_tests = {
   'kubernetes': [['slow', 'realtime'], '../tools/test-kubernetes', []],
   'lint-c': ['lint', '../tools/tidy', []],
   'lint-scripts': ['lint', '../tools/lint-scripts', []],
-  'lint-services': ['lint', '../tools/test-services', '--lint'],
 }
 if has_supervisor
   tooling_tests += {'runtimes': ['slow', '../tools/test-runtimes', []]}

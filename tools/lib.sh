@@ -117,6 +117,10 @@ node_packages() {
     command -v npm >/dev/null || echo nodejs npm
 }
 
+go_packages() {
+    command -v go >/dev/null || echo golang-go
+}
+
 # Install what the package.json in the current folder names. Only errors are shown.
 npm_install() {
     npm install --loglevel=error --prefer-offline --no-package-lock --no-audit --no-fund \

@@ -69,6 +69,7 @@ async function filter(page, text, count) {
 
 async function assertInert(page) {
     assert.equal(await page.$('img'), null);
+    // eslint-disable-next-line no-control-regex -- these are what it looks for
     assert.doesNotMatch(await page.$eval('main', (main) => main.textContent), /[\u202e\0\x1b]/);
     assert.deepEqual([page.errors, page.requests.length], [[], 1]);
 }
