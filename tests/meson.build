@@ -23,7 +23,7 @@ test('layouts', find_program('style/check-layouts'), args: [meson.project_source
   suite: 'style')
 test('framework-links', find_program('style/check-framework-links'), suite: 'style',
   args: [sim_lib, trace_lib, config_lib, core_lib])
-test('style-selftest', find_program('style/selftest'), suite: 'style')
+test('style-selftest', find_program('style/selftest'), suite: ['style', 'ci'])
 
 subdir('musterd/conformance')
 subdir('wrap')
@@ -59,13 +59,15 @@ if is_variable('muster_exe')
   subdir('musterd/resting')
   subdir('long-traces')
   test('scenarios', muster_exe, args: ['run', 'scenarios', '--strict', '--jobs', '2'],
-    workdir: meson.project_source_root(), suite: 'sim', timeout: 600, priority: 2)
+    workdir: meson.project_source_root(), suite: ['sim', 'ci'], timeout: 600, priority: 2)
+  test('scenarios-one-seed', muster_exe, args: ['run', 'scenarios', '--seed', '1', '--jobs', '1'],
+    workdir: meson.project_source_root(), suite: ['sim', 'sample'], timeout: 120, priority: 2)
   # What a script can call, in scripts that check it themselves.
   test('scripts', muster_exe, args: ['run', 'tests/scripts', '--check-determinism'],
     workdir: meson.project_source_root(), suite: 'sim', timeout: 60)
   # What muster fuzz has found and only its own seed shows.
   test('findings', muster_exe, args: ['run', 'tests/findings', '--strict'],
-    workdir: meson.project_source_root(), suite: 'sim', timeout: 60)
+    workdir: meson.project_source_root(), suite: ['sim', 'ci'], timeout: 60)
 endif
 
 # For a plain `meson test`. tools/test calls pytest itself, to report each test.

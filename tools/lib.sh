@@ -16,7 +16,8 @@ python3-jsonschema"
 SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools"
 # shellcheck disable=SC2034
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
-systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime"
+systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
+e2fsprogs"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
@@ -173,6 +174,8 @@ build_tree() {
     began=$(date +%s)
     if [ ! -f "$folder/build.ninja" ]; then
         say "configuring $folder"
+        # Debug information would take a fifth of the time of everybody's first build.
+        [ "$folder" != "$root/build" ] || set -- -Ddebug=false "$@"
         build_step meson setup "$folder" "$root" "$@"
         say "building on $(jobs) processors; the first build takes some minutes"
     fi
@@ -205,6 +208,5 @@ run_pytest() (
     done
     # shellcheck disable=SC2086 # a list of names without blanks
     packages_need $PYTEST_PACKAGES
-    export MUSTER_TEST_BUILD="$build"
-    system_python -m pytest -m '' "$@"
+    MUSTER_TEST_BUILD=$build system_python -m pytest -m '' "$@"
 )

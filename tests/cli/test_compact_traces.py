@@ -6,7 +6,11 @@ import os
 import random
 import subprocess
 
+import pytest
+
 from common import PROGRAMS, Case
+
+pytestmark = pytest.mark.ci
 
 SCENARIO = """version: 1
 name: busy

@@ -9,6 +9,8 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from common import PROGRAMS, Case
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -89,15 +91,18 @@ class Transcripts(unittest.TestCase):
     def test_readme(self):
         self.follow("README.md")
 
+    @pytest.mark.ci
     def test_tutorial(self):
         self.follow("docs/tutorial.md")
 
     def test_comparing_settings(self):
         self.follow("docs/testing/comparing-settings.md")
 
+    @pytest.mark.ci
     def test_model_checking(self):
         self.follow("docs/testing/model-checking.md")
 
+    @pytest.mark.ci
     def test_lua_guide(self):
         self.follow("docs/testing/lua-models.md")
 
@@ -128,6 +133,7 @@ class YamlExamples(Case):
         self.lint("docs/musterd/recovery.md", "member.yaml", "node: n1\n")
 
 
+@pytest.mark.ci
 class OtherTestRunners(Case):
     def follow(self, language, name, *command):
         """The recipe passes, and then fails with muster's report once a scenario does."""
@@ -228,6 +234,7 @@ class ReferencePages(unittest.TestCase):
 
 
 class LockTable(unittest.TestCase):
+    @pytest.mark.ci
     def test_it_says_what_the_program_finds(self):
         done = subprocess.run([os.path.join(ROOT, "tools", "lock-table")], text=True, check=True,
                               capture_output=True, env={**os.environ, "MUSTER": PROGRAMS["muster"]})

@@ -4,6 +4,8 @@
 import json
 import platform
 
+import pytest
+
 from common import Case
 
 
@@ -89,6 +91,7 @@ class Expectations(Case):
         done = self.run_("run", "x.yaml", *options, code=code, program="muster")
         return done.stdout + done.stderr
 
+    @pytest.mark.ci
     def test_true_statements_pass_and_false_ones_fail(self):
         for scenario, true, false in PAIRS + (PROGRAM_PAIRS if HAS_SUPERVISOR else []):
             with self.subTest(false):

@@ -8,6 +8,8 @@ import signal
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from common import PROGRAMS, Case
 
 SMALL = ["--memory", "16"]
@@ -108,6 +110,7 @@ class Findings(Exploring):
         self.assertIn("cannot write 'no/where.yaml'", done.stderr)
         self.assertIn("luck:", done.stdout)
 
+    @pytest.mark.ci
     def test_crash_and_livelock_of_the_process_are_findings(self):
         for name, guard in (("crash", "no_crash"), ("spin", "no_livelock")):
             self.assertIn(f"FAILED  {guard}", self.explore(name + ".yaml", code=1).stdout)

@@ -8,6 +8,8 @@ import shutil
 import subprocess
 from collections import defaultdict
 
+import pytest
+
 from common import Case
 
 LOCK = """version: 1
@@ -61,6 +63,7 @@ class Export(Case):
                  **os.environ, "HOME": self.dir})
         return [line.split("\t") for line in done.stdout.splitlines()]
 
+    @pytest.mark.ci
     def test_wireshark_reads_the_commands_of_redis(self):
         for name in ("lock", "own"):
             self.export(f"{name}-1.jsonl", "-o", "x.pcapng")
@@ -73,6 +76,7 @@ class Export(Case):
             self.assertEqual([line[0].count(",") + 1 for line in found],
                              [len([word for word in words if word]) for words in sent])
 
+    @pytest.mark.ci
     def test_the_packets_are_sound(self):
         for name in ("lock", "own"):
             self.export(f"{name}-1.jsonl", "-o", "x.pcapng")
@@ -88,6 +92,7 @@ class Export(Case):
         for comment, time in comments:
             self.assertAlmostEqual(float(time), times[int(comment.split()[1])] / 1e9, 8)
 
+    @pytest.mark.ci
     def test_a_reset_ends_connections_and_new_ones_open(self):
         self.export("lock-1.jsonl", "-o", "x.pcapng")
         self.assertEqual(len(self.packets("x.pcapng", "tcp.flags.reset==1", "frame.number")), 3)

@@ -5,6 +5,8 @@ import glob
 import json
 import re
 
+import pytest
+
 from common import Case
 
 LUA = """cluster:
@@ -86,6 +88,7 @@ class Keys(Case):
             if record["k"] not in ("fired", "ended"):
                 yield {k: v for k, v in record.items() if k not in ("i", "c")}
 
+    @pytest.mark.ci
     def test_each_supported_key_has_an_effect(self):
         pairs = []
         for name, usual, keys, not_lua in self.rows():

@@ -9,6 +9,8 @@ import random
 import re
 from collections import namedtuple
 
+import pytest
+
 from common import Case
 
 SEEDS, SECONDS = 120, 24
@@ -105,6 +107,7 @@ def predict(faults, second):
 
 
 class Model(Case):
+    @pytest.mark.ci
     def test_a_probe_observes_the_active_faults(self):
         timelines = [draw_timeline(seed) for seed in range(SEEDS)]
         for seed, faults in enumerate(timelines):

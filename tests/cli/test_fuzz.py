@@ -9,6 +9,8 @@ import subprocess
 import time
 import unittest
 
+import pytest
+
 from common import PROGRAMS, Case
 
 # A process of trouble.c that says the forbidden word when it is restarted would do; `speak` says
@@ -35,6 +37,7 @@ class Fuzz(Case):
     def contents(self, folder):
         return {name: self.read(f"{folder}/{name}") for name in self.listed(folder)}
 
+    @pytest.mark.ci
     def test_the_number_of_workers_decides_nothing(self):
         for jobs in "1", "2":
             self.run_("fuzz", "--nodes", "3", "--seeds", "1..700", "--jobs", jobs, "--corpus",
@@ -53,6 +56,7 @@ class Fuzz(Case):
         self.assertRegex(said, r"two leaves out .*twin.* \(they break an assumption")
         self.assertNotIn("store_evict", said)
 
+    @pytest.mark.ci
     def test_assumptions_and_faults_follow_the_sampled_config(self):
         for base in "voters", "store":
             self.write("both.yaml", f"""version: 1
@@ -147,6 +151,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
                          for name in self.listed("found" + shard[0])})
         self.assertEqual(seen, [{1}, {0}])
 
+    @pytest.mark.ci
     def test_a_campaign_goes_on_where_it_ended_and_merges(self):
         words = ("fuzz", "--nodes", "3", "-o", "found", "--jobs", "2")
         self.run_(*words, "--corpus", "a", "--runs", "300", program="muster")
@@ -159,6 +164,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         self.assertTrue(0 < len(self.listed("b")) <= len(self.listed("a")))
         self.assertTrue(set(self.listed("b")) <= set(self.listed("a")))
 
+    @pytest.mark.ci
     def test_a_broken_file_of_a_corpus_is_left_out(self):
         self.write("c/broken.yaml", "version: 1\nnonsense: true\n")
         words = ("fuzz", "--nodes", "3", "--runs", "10", "--corpus", "c", "-o", "found")

@@ -5,6 +5,8 @@ import glob
 import json
 import re
 
+import pytest
+
 from test_outcomes import ScriptCase
 
 # n1 acknowledges a write 1 ms before it syncs it, once, at the given time.
@@ -42,6 +44,7 @@ class Adapts(ScriptCase):
     def texts(self, folder):
         return [self.read(name) for name in sorted(glob.glob(self.path(folder + "/*.yaml")))]
 
+    @pytest.mark.ci
     def test_a_crash_hits_the_moment_after_a_write(self):
         for at in 3, 4321:
             self.model(EARLY_ACK % (at, "true"))
@@ -108,6 +111,7 @@ class Adapts(ScriptCase):
         command = re.search(r"run findings/\S+", self.find(100))[0]
         self.said(command, 1)
 
+    @pytest.mark.ci
     def test_the_corpus_is_the_same_for_any_jobs_and_reads_back(self):
         self.model(PINGS)
         for jobs in 1, 3:

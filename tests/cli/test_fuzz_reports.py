@@ -63,6 +63,7 @@ class Campaigns(Case):
                              (74, "--known", "missing"), (64, "--cpu-time", "0")):
             self.assertEqual(self.fuzz(code, *words).stdout, "")
 
+    @pytest.mark.ci
     def test_only_new_failures_fail_a_campaign(self):
         for known, shrink in ("shrunk", "1m"), ("draft", "0"):
             self.fuzz(1, "--first", "-o", known, "--shrink-time", shrink)

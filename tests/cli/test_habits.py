@@ -10,6 +10,8 @@ import subprocess
 import unittest
 import xml.dom.minidom
 
+import pytest
+
 from common import PROGRAMS, Case
 
 
@@ -244,6 +246,7 @@ class Completion(Case):
                                "printf '%s\\n' \"${COMPREPLY[@]}\"")
             self.assertEqual([word for word in found if word], wanted, line)
 
+    @pytest.mark.ci
     def test_fish(self):
         self.script("fish")
         for line, wanted in (("muster ru", "run\trun scenarios"),
@@ -253,6 +256,7 @@ class Completion(Case):
             found = "\n".join(self.shell("fish", "-c", f"source ./c; complete -C '{line}'"))
             self.assertIn(wanted, found, line)
 
+    @pytest.mark.ci
     def test_zsh(self):
         self.script("zsh")
         found = self.shell("zsh", "-f", "-c", "compdef() { }; _arguments() { print -rl -- $@ }; "

@@ -4,6 +4,8 @@
 import os
 import re
 
+import pytest
+
 from common import Case
 
 
@@ -138,6 +140,7 @@ class Tables(Case):
         self.assertIn("unknown property 'silense', did you mean 'silence'?",
                       self.run_("explain", "silense", code=64).stderr)
 
+    @pytest.mark.ci
     def test_every_property_of_ours_explains_itself(self):
         for line in self.run_("list", "--properties", program="muster").stdout.splitlines():
             name = line.split()[0]

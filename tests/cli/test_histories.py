@@ -181,6 +181,7 @@ class Workloads(Case):
                       self.run_("explore", "s.yaml", "--until", "2s", "--late", "0", code=1).stdout)
         self.run_("run", "s-counterexample.yaml", code=1)
 
+    @pytest.mark.ci
     def test_the_example(self):
         self.run_("run", EXAMPLE, "--strict", "--seeds", "1..5")
         self.assertIn("linearizable violated",

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Generated workloads expose broken systems, and `check` compares values by their meaning."""
 
+import pytest
+
 from common import Case
 from test_histories import log
 
@@ -87,6 +89,7 @@ class Generated(Case):
         self.run_("export", "s-1.jsonl", "-o", "h.edn")
         self.run_("check", "--model", workload.split(",")[0], "h.edn", code=checked)
 
+    @pytest.mark.ci
     def test_every_broken_system_is_exposed(self):
         for workload, bugs in BROKEN.items():
             self.play(workload, SYSTEM, 0, 0)

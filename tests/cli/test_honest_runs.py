@@ -7,6 +7,8 @@ import signal
 import subprocess
 import time
 
+import pytest
+
 from common import PROGRAMS, Case
 
 CLUSTER = """version: 1
@@ -146,6 +148,7 @@ class Limits(Case):
         self.assertEqual(run["property"], "limits", run)
         return run
 
+    @pytest.mark.ci
     def test_entries_that_set_each_other_off_are_named(self):
         self.write("x.yaml", """version: 1
 duration: 10m
@@ -162,6 +165,7 @@ timeline:
         self.assertIn("fails in a way that says nothing about the code: limits",
                       self.run_("shrink", "x.yaml", code=64).stderr)
 
+    @pytest.mark.ci
     def test_a_storm_of_messages_is_no_failure_of_the_members(self):
         self.write("storm.lua", STORM)
         self.write("storm.yaml", "version: 1\nduration: 60s\ncluster: {process: storm.lua}\n")
@@ -169,6 +173,7 @@ timeline:
         self.assertRegex(run["text"], "wait at once: most are messages from n1 and n2")
         self.assertLess(os.path.getsize(self.path(run["trace"])), 260 << 20)
 
+    @pytest.mark.ci
     def test_fuzz_keeps_its_time_in_a_storm_and_obeys_a_signal(self):
         self.write("storm.lua", STORM)
         self.write("storm.yaml", "version: 1\nduration: 60s\ncluster: {process: storm.lua}\n")

@@ -9,6 +9,8 @@ import re
 import shlex
 import subprocess
 
+import pytest
+
 from common import PROGRAMS, TROUBLES, Case
 
 
@@ -19,6 +21,7 @@ class Html(Case):
                            self.read(name))
         return {part: gzip.decompress(base64.b64decode(data)).decode() for part, data in found}
 
+    @pytest.mark.ci
     def test_each_cause_has_a_run_whatever_the_process_does(self):
         names = [word + ".yaml" for word in TROUBLES]
         self.run_("run", *names, "--html", "r.html", code=3)

@@ -4,6 +4,8 @@ said of an entry that is wrong or finds nobody."""
 
 import json
 
+import pytest
+
 from common import Case
 
 HEAD = "version: 1\nduration: 120s\nassumptions: {durable_voters: false}\n"
@@ -45,6 +47,7 @@ class Language(Case):
         self.assertIn("n1 loses its connection to the store\n", story)
         self.assertIn("n2 loses its subscription at the store without being told", story)
 
+    @pytest.mark.ci
     def test_every_verb_can_be_repeated(self):
         for verb in ("crash: n1, for: 1s", "pause: n1, for: 1s", "slow: n1, by: 5ms, for: 1s",
                      "stop: n1, for: 9s", "partition: [[n1], [store]], for: 1s", "reset: n1",

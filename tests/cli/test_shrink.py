@@ -8,6 +8,8 @@ import signal
 import subprocess
 import time
 
+import pytest
+
 from common import PROGRAMS, Case
 
 NOISE = """timeline:
@@ -182,6 +184,7 @@ cluster:
         self.assertIn("nodes 2 -> 2, entries 4 -> 4 (", done.stdout)
         self.verdict("out.yaml", 1, "silence")
 
+    @pytest.mark.ci
     def test_an_interrupt_gives_the_best_so_far(self):
         entries = "".join(f"  - {{at: {90 * n}m, clock: n1, which: wall, step: +1s}}\n"
                           for n in range(1, 40))

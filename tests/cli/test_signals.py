@@ -13,6 +13,8 @@ import termios
 import time
 import unittest
 
+import pytest
+
 from common import PROGRAMS, Case
 
 
@@ -52,6 +54,7 @@ class Interrupt(Case):
         self.assertEqual(child.returncode, 2, out[-500:] + err)
         self.assertRegex(out, r"interrupted after \d+ of 800000 runs\n2 scenarios, ")
 
+    @pytest.mark.ci
     def test_an_interrupted_suite_has_not_passed(self):
         for word, number in ("INT", signal.SIGINT), ("TERM", signal.SIGTERM):
             child = self.start("documented.yaml", "calm.yaml", "unmet.yaml", "--seeds",
@@ -102,6 +105,7 @@ class Killed(Case):
         if not os.path.exists(f"/proc/self/task/{os.getpid()}/children"):
             self.skipTest("not applicable: the system does not tell of children")
 
+    @pytest.mark.ci
     def test_its_run_is_repeated(self):
         undisturbed = self.hashes("calm.yaml", "--seeds", "1..20000")
         for number in (signal.SIGKILL, signal.SIGTERM):

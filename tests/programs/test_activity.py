@@ -5,6 +5,8 @@ import json
 import os
 import re
 
+import pytest
+
 from test_virtual_time import VirtualCase
 
 REWRITE = '''cd "$MUSTER_STATE"
@@ -36,6 +38,7 @@ class Triggers(ActivityCase):
                    expect=[{"event": "empty", "count": 1}])
         self.twenty_seeds()
 
+    @pytest.mark.ci
     def test_a_reset_lands_between_a_request_and_its_reply(self):
         self.write(ECHO, {"events": {"served": "served bb", "unanswered": "no reply to bb"}}, 2,
                    timeline=[{"when": "net.received", "of": "n1", "peer": "n2", "port": 6379,
@@ -61,6 +64,7 @@ class Triggers(ActivityCase):
             runs.append([(r["t"], r["p"], r["k"]) for r in self.activity(("net.", "process."))])
         self.assertEqual(*runs)
 
+    @pytest.mark.ci
     def test_findings_keep_the_filter(self):
         script = 'always("whole", function(e) return e.data ~= "found []", "empty" end)'
         self.write(REWRITE, timeline=[TRUNCATED], cluster={"script": script + "\n"}, duration="3s")
@@ -70,6 +74,7 @@ class Triggers(ActivityCase):
         self.assertRegex((self.folder / "small.yaml").read_text(), "path: .?state")
         self.assertIn("whole violated", self.muster(1, "run", "small.yaml"))
 
+    @pytest.mark.ci
     def test_the_fuzzer_keeps_the_filter(self):
         script = '''local empty; always("p", function(e) empty = empty or e.data == "found []"
             return not (empty and e.event == "resume"), "resumed" end)\n'''

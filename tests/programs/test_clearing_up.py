@@ -9,7 +9,7 @@ import pytest
 
 from real_case import RealCase, wait_for
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 # It ignores signals, and has a grandchild that has left its process group and lost its parent.
 STUBBORN = """

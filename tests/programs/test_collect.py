@@ -24,6 +24,7 @@ class Collect(VirtualCase):
         out = self.folder / "out"
         return {str(p.relative_to(out)): p.read_text() for p in out.rglob("*") if p.is_file()}
 
+    @pytest.mark.ci
     def test_each_seed_and_node_is_saved_once_and_the_run_is_unchanged(self):
         self.write_stop("echo job 1; echo $MUSTER_SEED $MUSTER_NODE >>/saved/f", nodes=2)
         self.assertEqual(self.collect(0, "--seeds", "1..2", "--jobs", 2, "--strict"),

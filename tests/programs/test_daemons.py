@@ -7,7 +7,7 @@ import pytest
 
 from real_case import ROOT, RealCase
 
-pytestmark = [pytest.mark.realtime, pytest.mark.needs("musterd")]
+pytestmark = [pytest.mark.ci, pytest.mark.realtime, pytest.mark.needs("musterd")]
 
 # Each lasts a minute at most, and leaves a busy machine some seconds to spare.
 # None depends on which request of a member a fault hits: real daemons keep their own rhythm.

@@ -11,8 +11,12 @@ import shlex
 import signal
 import subprocess
 
+import pytest
+
 from real_case import ROOT, wait_for
 from test_virtual_time import LEADS, SERVER, VirtualCase
+
+pytestmark = pytest.mark.ci
 
 # n1 does not notice that n2 has taken over its job.
 RUNNER = '''connect

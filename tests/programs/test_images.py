@@ -16,7 +16,7 @@ from image_case import (ImageCase, config_of, digest, directory, hard_link, link
                         tar, tiny_layer)
 from real_case import SECOND
 
-pytestmark = pytest.mark.needs("muster-images")
+pytestmark = [pytest.mark.ci, pytest.mark.needs("muster-images")]
 
 SHOW = 'show() { for f; do [ -e $f ] && read -r l <$f && echo "$f=$l" || echo "no $f"; done; }\n'
 

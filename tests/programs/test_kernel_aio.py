@@ -3,8 +3,12 @@
 
 import shutil
 
+import pytest
+
 from test_disk import CRASH, DiskCase
 from test_power_loss import PROGRAMS
+
+pytestmark = pytest.mark.ci
 
 SLOW = {"model": "posix", "sync": "300ms"}
 

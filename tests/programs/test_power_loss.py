@@ -94,6 +94,7 @@ class StoreCase(VirtualCase):
         return list(zip(disks, trees[1:]))
 
 
+@pytest.mark.ci
 class Sample(StoreCase):
     def test_random_operations_leave_possible_states(self):
         for model in "ext4", "xfs", "posix":

@@ -6,6 +6,8 @@ import re
 import subprocess
 import time
 
+import pytest
+
 from real_case import SECOND, RealCase
 
 IDLE = ["sleep", "9999"]
@@ -90,6 +92,7 @@ class Variables(KeysCase):
 
 
 class Files(KeysCase):
+    @pytest.mark.ci
     def test_a_template_is_rendered_on_each_node_and_travels_with_a_trace(self):
         template = self.folder / "app.in"
         template.write_bytes(b"\xef\xbb\xbfname $(MUSTER_NODE)\r\n${host} $uri\r\n")
@@ -203,6 +206,7 @@ class Date(KeysCase):
         for date in ("2027-02-29", "1970-01-01", "today", "2030-01-01T24:00:00", "2030-1-1"):
             self.assertIn("is not a date", self.error({}, clocks={"date": date}))
 
+    @pytest.mark.ci
     def test_now_is_kept_in_traces_and_findings(self):
         before = time.time()
         self.failure({"run": ["sh", "-c", "date +%s; mkdir $HOME/d && exec sleep 99"]},
@@ -217,6 +221,7 @@ class Date(KeysCase):
                  for path in (self.folder / "found").glob("*.yaml")}
         self.assertEqual(len(dates), 1)
 
+    @pytest.mark.ci
     def test_a_fresh_certificate(self):
         subprocess.run("openssl req -x509 -newkey ed25519 -nodes -keyout k -out c -subj /CN=a"
                        .split(), cwd=self.folder, check=True, capture_output=True)
@@ -246,6 +251,7 @@ class Explanations(KeysCase):
             self.assertEqual(output.count("system call io_uring_setup failed"), 1)
             self.assertRegex(output, "/proc/nothing does not exist\n */sys/none does not exist")
 
+    @pytest.mark.ci
     def test_a_failure_names_a_busy_loop(self):
         for loop, count in ("1", 1), ("select undef, undef, undef, .01", 0):
             script = f"$end = time + 3; {loop} while time < $end; "

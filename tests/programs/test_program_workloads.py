@@ -4,6 +4,8 @@
 import json
 import shlex
 
+import pytest
+
 from real_case import ROOT
 from test_virtual_time import VirtualCase
 
@@ -90,6 +92,7 @@ class Maelstrom(VirtualCase):
                       'print STDERR $n, $/ }')
         self.assertLess(int(self.printed()[0]), 2000)
 
+    @pytest.mark.ci
     def test_the_broadcast_example_loses_items_only_under_faults(self):
         example = ROOT / "examples/maelstrom/broadcast.yaml"
         self.environment["PATH"] = "/usr/bin:" + self.environment["PATH"]

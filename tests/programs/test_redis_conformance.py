@@ -11,7 +11,7 @@ import pytest
 
 from real_case import RealCase
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 
 def put(key, value="v", **more):

@@ -7,6 +7,8 @@ import pytest
 
 from test_virtual_time import VirtualCase
 
+pytestmark = pytest.mark.ci
+
 JOBS = {"acts": {"output": r"job (\d+)"}}
 # A pause between `begin` and the second look at the clock is the bug.
 WINDOW = """nap %s; echo begin; before=$SECONDS; nap 0.2

@@ -4,7 +4,11 @@
 import json
 import shutil
 
+import pytest
+
 from test_program_keys import IDLE, KeysCase, shell
+
+pytestmark = pytest.mark.ci
 
 
 def perl(script):

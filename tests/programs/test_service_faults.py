@@ -11,7 +11,7 @@ import pytest
 
 from real_case import SECOND, RealCase
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 NOW = {"acts": {"output": "^now$"}}
 LEADS = {"leads": {"output": "^leads", "until": "^lost"}}

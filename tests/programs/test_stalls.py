@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The verb `stall`."""
 
+import pytest
+
 from test_program_keys import KeysCase, shell
 
 # Makes each kind of call once at 2 s, and prints its name afterwards.
@@ -14,6 +16,7 @@ STALL = {"at": "1s", "stall": "n1", "by": "3s"}
 
 
 class Stalls(KeysCase):
+    @pytest.mark.ci
     def test_each_kind_of_call(self):
         for i, call in enumerate(NAMES):
             for point in ("before", "after"):

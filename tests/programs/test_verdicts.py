@@ -5,6 +5,8 @@ import json
 import re
 import shlex
 
+import pytest
+
 from test_virtual_time import LEADS, VirtualCase
 
 FIRST = '[ ! -e "$MUSTER_STATE/x" ] && : >"$MUSTER_STATE/x"'
@@ -57,6 +59,7 @@ class Incarnations(VerdictCase):
         self.write("sleep 5; echo up; idle", READY, timeline=[{**CRASH, "at": "15s"}])
         self.play(0, "--strict")
 
+    @pytest.mark.ci
     def test_crash_loops(self):
         self.write("exit 1", RESTARTS, timeline=[{"at": "0s", "name": "n1", "as": "x"}])
         self.assertIn("crash loop", self.play(1))
@@ -120,6 +123,7 @@ class Patterns(VerdictCase):
         self.play(0)
         return [r.get("data", "") for r in self.records("seen")]
 
+    @pytest.mark.ci
     def test_syntax(self):
         for pattern, line, expected in (
                 (r"job ([\w-]+)", "job a-1.", ["a-1"]), (r"([\d.]+)", "d 1.5", ["1.5"]),

@@ -28,6 +28,7 @@ class DaemonCase(RealCase):
         (self.folder / "x.yaml").write_text(json.dumps(scenario))
 
 
+@pytest.mark.ci
 class Quick(DaemonCase):
     def test_the_guard_ends_the_program_of_a_paused_member(self):
         self.write_cluster(timeline=PAUSE, always=["program_within_lease"])

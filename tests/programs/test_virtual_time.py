@@ -5,6 +5,8 @@ import os
 import re
 import signal
 
+import pytest
+
 from real_case import SECOND, RealCase, wait_for
 
 # `ask` leaves the first line of the reply in $reply, over one connection.
@@ -54,6 +56,7 @@ class Commands(VirtualCase):
         self.write(LOCK + " # edited", LEADS, 2)
         self.assertRegex(self.muster(3, "replay", "traces/x-1.jsonl"), r"(?s)changed.*member.sh")
 
+    @pytest.mark.ci
     def test_a_finding_is_shrunk_and_runs_from_another_directory(self):
         self.write(LOCK, LEADS, 2, duration="30s",
                    fuzz={"faults": ["pause"], "count": "2..3", "length": "8s..9s"})
@@ -82,6 +85,7 @@ class Commands(VirtualCase):
                  for path in self.folder.glob("findings/**/*.yaml")]
         self.assertCountEqual(found, ["crash", "reset"])
 
+    @pytest.mark.ci
     def test_every_file_of_a_campaign_runs_where_it_is(self):
         script = 'always("p", function(e) return e.event ~= "fired" or "a fault" end)'
         self.write("connect; ask PING; idle", cluster={"script": script})
@@ -99,6 +103,7 @@ class Commands(VirtualCase):
         self.assertIn("20.000 s  the run ends", output)
         self.assertNotIn("system_calls", output)
 
+    @pytest.mark.ci
     def test_shrink_goes_on_after_a_simpler_value_helps(self):
         script = """local seen = {n1 = 0, n2 = 0}
         always("p", function(e)
@@ -118,6 +123,7 @@ class Commands(VirtualCase):
                                                      "--property", "service_runs"))
         self.assertFalse((self.folder / "x-shrunk.yaml").exists())
 
+    @pytest.mark.ci
     def test_the_time_option(self):
         self.write("sleep 600; exit 1", {"time": "real"}, duration="1h")
         self.assertIn("--seed 1 --time virtual", self.play(1, "--time", "virtual"))
@@ -259,6 +265,7 @@ class Nodes(VirtualCase):
                 ({"at": "3s", "link": "n1-db2", "latency": "300ms"}, [(5, "hello")])):
             self.assertEqual(self.lines(script, {"at": "9s", **fault}, cluster=groups), lines)
 
+    @pytest.mark.ci
     def test_a_slow_link_delivers_evenly(self):
         script = """connect; for _ in {1..40}; do echo PING >&3; sleep 0.3; done &
                     while receive; do echo pong; done"""

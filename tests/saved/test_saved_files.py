@@ -21,6 +21,8 @@ import yaml
 
 from build_directory import built
 
+pytestmark = pytest.mark.ci
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MUSTER = built('tools/muster')
 MUSTERD = built('tools/musterd')

@@ -5,8 +5,12 @@ import re
 import shutil
 import unittest
 
+import pytest
+
 from supervised import HERE
 from unprivileged import Unprivileged, files_in, page
+
+pytestmark = pytest.mark.ci
 
 PROGRAM = 'perl', '-e', '$| = 1; print "began ", [], "\\n"; sleep shift'  # prints an address
 

@@ -12,6 +12,8 @@ import pytest
 from supervised import build_go, current
 from unprivileged import Unprivileged
 
+pytestmark = pytest.mark.ci
+
 LIBRARY = r'''
 #include <signal.h>
 #include <stdlib.h>

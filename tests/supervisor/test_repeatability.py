@@ -9,7 +9,11 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from supervised import HERE, Case, Run, python
+
+pytestmark = pytest.mark.ci
 
 CC = os.environ.get('CC', 'cc').split()
 CONTAINED = (os.environ['CONTAINED'],)

@@ -40,6 +40,7 @@ class SnapshotCase(Unprivileged):
         return int(counts[1])
 
 
+@pytest.mark.ci
 class Quick(SnapshotCase):
     def test_state_that_fork_does_not_copy(self):
         self.write(PROBE, timeline=[stall('n1', '900ms')])

@@ -376,6 +376,9 @@ if live_dep.found()
 endif
 
 slow_tests = ['recording_ring', 'state_folder'] # each simulates a month
+ci_tests = ['document_hostile', 'document_write', 'explore', 'explore_names', 'live_action_stop',
+  'live_health_json', 'live_store_failover', 'live_store_reply', 'node_fuzz', 'plan',
+  'short_memory', 'state_text', 'trace_stream'] # each takes several seconds
 
 foreach program_name, program : unit_programs
   sources = [program.get('sources', [])]
@@ -386,7 +389,8 @@ foreach program_name, program : unit_programs
   unit_exe = executable('unit_' + program_name, sources, override_options: ['optimization=0'],
     dependencies: [program['dependencies'], cmocka_dep], link_args: program.get('link_args', []))
   foreach name : program['tests']
-    test(name, unit_exe, args: name, suite: ['unit', name in slow_tests ? 'slow' : []],
+    test(name, unit_exe, args: name,
+      suite: ['unit', name in slow_tests ? 'slow' : [], name in ci_tests ? 'ci' : []],
       timeout: 300, env: program.get('env', {}), depends: program.get('depends', []),
       workdir: meson.project_source_root())
   endforeach

@@ -7,7 +7,7 @@ import pytest
 
 from wrap_case import ROOT, Case
 
-pytestmark = pytest.mark.needs("libraft")
+pytestmark = [pytest.mark.ci, pytest.mark.needs("libraft")]
 
 EXAMPLE = os.path.join(ROOT, "examples", "libraft")
 SCENARIOS = os.path.join(EXAMPLE, "scenarios")

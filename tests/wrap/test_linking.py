@@ -7,7 +7,7 @@ import pytest
 
 from wrap_case import ROOT, Case
 
-pytestmark = pytest.mark.uninstrumented("b_sanitize", "b_coverage")
+pytestmark = [pytest.mark.ci, pytest.mark.uninstrumented("b_sanitize", "b_coverage")]
 
 FLAGS = ("-Wall", "-Wextra", "-Werror", "-I", ROOT)
 LIBRARY = """#include <stdlib.h>

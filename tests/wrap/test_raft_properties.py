@@ -2,7 +2,11 @@
 """Each property of wrap/raft_properties.h, over a history that breaks it and one that nearly does.
 """
 
+import pytest
+
 from wrap_case import Case
+
+pytestmark = pytest.mark.ci
 
 RESTART = "restart"
 # n1 leads in term 1, and has committed two entries that n2 has, too. n3 lacks the second.

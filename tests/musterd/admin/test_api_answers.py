@@ -10,7 +10,7 @@ import pytest
 from api_members import (ENHANCED, LOCAL, ON_A_PORT, PATIENCE, Member, Trio, alone, check, expect,
                          wait, write)
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 
 def states(member):

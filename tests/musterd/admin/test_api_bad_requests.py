@@ -15,7 +15,7 @@ import pytest
 from api_members import (ENHANCED, ON_A_PORT, PATIENCE, SPEC, TOKEN, alone, check, expect,
                          wait, write)
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 HEAD = b'POST /pause HTTP/1.1\r\nHost: localhost\r\n'
 MALFORMED = (

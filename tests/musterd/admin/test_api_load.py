@@ -10,6 +10,7 @@ machine keeps up with the rate.
 import collections
 import contextlib
 import glob
+import os
 import re
 import selectors
 import signal
@@ -20,7 +21,7 @@ import pytest
 
 from api_members import PATIENCE, Trio, check, percentile, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MEASURE = '--measure' in sys.argv
 SECONDS = 60 if MEASURE else 8

@@ -9,7 +9,7 @@ import pytest
 
 from api_members import PATIENCE, Trio, check, expect, tool, wait, write
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 
 def failed_work(member):

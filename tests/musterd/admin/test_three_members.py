@@ -8,7 +8,7 @@ import pytest
 
 from api_members import PATIENCE, ROOT, check, tool, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 DEMO = os.path.join(ROOT, 'examples/three/demo')
 

@@ -303,6 +303,7 @@ class Refusing(Case):
                           "intent 2 attempt 1: begun, no end recorded\n"))
 
 
+@pytest.mark.ci
 class Breaking(Case):
     """What a crash, a full disk and a bad one leave behind."""
 
@@ -422,6 +423,7 @@ class Breaking(Case):
             libc.umount2(full.encode(), 2)
 
 
+@pytest.mark.ci
 class Injecting(Case):
     """Faults at chosen system calls, by strace; skipped where that is not to be had."""
 

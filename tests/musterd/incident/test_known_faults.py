@@ -10,7 +10,11 @@ import subprocess
 import tempfile
 import unittest
 
+import pytest
+
 from build_directory import built
+
+pytestmark = pytest.mark.ci
 
 MUSTER = built('tools/muster')
 SEED = 1001  # the search never tries it

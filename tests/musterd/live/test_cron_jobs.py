@@ -15,7 +15,7 @@ import pytest
 from cluster import Redis
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.virtual_time
+pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
 MUSTERD, MUSTERCTL, MUSTER = TOOLS['musterd'], TOOLS['musterctl'], TOOLS['muster']
 NAMES = ['ip-10-0-12-34.eu-west-1.compute.internal'.ljust(62, '-') + n for n in '123']

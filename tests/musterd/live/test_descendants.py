@@ -15,7 +15,7 @@ from one_daemon import HEALTHY, Daemon, write_health
 from live_checks import TOOLS, check, wait
 from written import is_gone, status
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD = TOOLS['musterd']
 PATIENCE = 30

@@ -22,7 +22,7 @@ from one_daemon import Daemon
 from live_checks import TOOLS, check, wait
 from written import is_gone
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD, MUSTER = TOOLS['musterd'], TOOLS['muster']
 PATIENCE = 40

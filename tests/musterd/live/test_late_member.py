@@ -14,7 +14,7 @@ import pytest
 from rolling import RollingCluster
 from live_checks import TOOLS, check, judge, wait
 
-pytestmark = pytest.mark.virtual_time
+pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
 LEASE_TTL = 2
 

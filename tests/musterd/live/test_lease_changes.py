@@ -21,7 +21,7 @@ import pytest
 from rolling import FAULTS, RENEW_EVERY, TIMES, RollingCluster
 from live_checks import TOOLS, check, judge, percentile, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 LONG_TIMES = 'lease_ttl: {lease_ttl}s\nrenew_deadline: {renew_deadline}s\nrenew_every: 3s\n'
 

@@ -18,7 +18,7 @@ import pytest
 from cluster import Cluster
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 # Long enough that a busy machine adds no election of its own.
 TIMES = """

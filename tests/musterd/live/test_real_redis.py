@@ -16,7 +16,7 @@ import pytest
 from cluster import BOUND, LEASE_TTL, POLL_EVERY, RENEW_EVERY, Cluster, boottime
 from live_checks import TOOLS, check, percentile, wait
 
-pytestmark = pytest.mark.virtual_time
+pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
 SLACK = 0.25  # for the machine: reading a log through a pipe, one core too few
 SETTLED = LEASE_TTL + 2 * RENEW_EVERY + 2 * POLL_EVERY + 0.2  # a restarted voter counts again

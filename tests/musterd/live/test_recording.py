@@ -14,7 +14,7 @@ import pytest
 from one_daemon import HEALTHY, Daemon, config, write_health
 from live_checks import TOOLS, check
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MAX_SIZE = 1 << 20
 

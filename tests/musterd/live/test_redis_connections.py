@@ -14,7 +14,7 @@ from cluster import Redis, Relay, documented_acl, free_port
 from one_daemon import Daemon, check_config, config
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD, MUSTERCTL = TOOLS['musterd'], TOOLS['musterctl']
 GOOD = 'accepts every command'

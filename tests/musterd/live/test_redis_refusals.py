@@ -18,7 +18,7 @@ from cluster import Redis
 from one_daemon import HEALTHY, Daemon, config, write_health
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 COMMANDS = ('+mget', '+get', '+pttl', '+set', '+eval', '+evalsha', '+publish', '+subscribe',
             '+info')

@@ -22,7 +22,7 @@ from one_daemon import HEALTHY, OPEN, Daemon, config, write_health
 from rolling import FAULTS, RollingCluster
 from live_checks import TOOLS, check, judge, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 
 def check_replays(muster, paths, least):

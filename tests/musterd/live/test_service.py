@@ -21,7 +21,7 @@ from cluster import Redis
 from one_daemon import HEALTHY, OPEN, Daemon, config, write_health
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD = TOOLS['musterd']
 PACKAGING = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../..', 'packaging')

@@ -18,7 +18,7 @@ import yaml
 from cluster import Redis, free_port
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 HERE = pathlib.Path(__file__).resolve().parent
 MUSTERD = TOOLS['musterd']

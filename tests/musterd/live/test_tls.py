@@ -19,7 +19,7 @@ from cluster import Redis, documented_acl, free_port
 from one_daemon import HEALTHY, Daemon, check_config, config, write_health
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD = TOOLS['musterd']
 CLIENT = 'ca_file: ca.pem, cert_file: member.pem, key_file: member.key'

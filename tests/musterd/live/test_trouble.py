@@ -16,7 +16,7 @@ from cluster import Redis, Relay, free_port
 from one_daemon import HEALTHY, OPEN, Daemon, config, write_health
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 
 def stays_calm(daemon, what, seconds=2.0):

@@ -14,7 +14,7 @@ from cluster import Redis
 from live_checks import TOOLS, check, wait
 from written import Written, guard_of, is_gone
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 MUSTERD, LEAD, WRITER = TOOLS['musterd'], TOOLS['muster-lead'], TOOLS['writer']
 PATIENCE = 40

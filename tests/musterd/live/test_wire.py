@@ -15,7 +15,7 @@ import pytest
 from cluster import Cluster
 from live_checks import TOOLS, check, wait
 
-pytestmark = pytest.mark.realtime
+pytestmark = [pytest.mark.ci, pytest.mark.realtime]
 
 LOCK = 'astra:resilience:leader'
 

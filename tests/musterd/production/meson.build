@@ -9,7 +9,7 @@ production_tests = {
 }
 foreach name, entry : production_tests
   test(name, find_program('run-production'), args: [meson.project_build_root(), entry[1]],
-    suite: ['production', entry[0]], timeout: 300,
+    suite: ['production', 'ci', entry[0]], timeout: 300,
     depends: [muster_exe, musterd_exe, musterctl_exe, guard_exe, fence_exe])
 endforeach
 test('production-bugs', find_program('planted-bugs'), args: muster_exe,

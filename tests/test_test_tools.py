@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A skipped or broken test never counts as passed. Each case runs in a tree of its own."""
+import os
+import shutil
+import subprocess
+import sys
+
+import pytest
+
+from build_directory import ROOT
+
+PASSES = 'def test_good(): pass\n'
+SKIPS = '''class Nothing(unittest.TestCase):
+    def test_it(self):
+        self.skipTest("a package is missing")
+'''
+
+
+class Tree:
+    def __init__(self, root):
+        self.root = root
+        for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
+                     'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
+                     'tools/run tools/test tools/lib.sh .ci/run').split():
+            (root / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, root / name)
+
+    def run(self, code, *command, ci=False):
+        done = subprocess.run(command, cwd=self.root, text=True, capture_output=True,
+                              env={**os.environ, 'MUSTER_TEST_NO_SKIPS': '1' if ci else ''})
+        assert done.returncode == code, done.stdout + done.stderr
+        return done.stdout
+
+    def write(self, source):
+        (self.root / 'tests/musterd/test_new.py').write_text('import pytest, unittest\n' + source)
+
+    def pytest(self, code, source, ci=False):
+        self.write(source)
+        return self.run(code, sys.executable, '-m', 'pytest', ci=ci)
+
+
+@pytest.fixture
+def tree(tmp_path):
+    return Tree(tmp_path)
+
+
+def test_a_run_of_skipped_tests_has_not_passed(tree):
+    assert 'a package is missing' in tree.pytest(77, SKIPS)
+
+
+@pytest.mark.parametrize('script', ['tools/run', 'tools/test', '.ci/run'])
+def test_help_builds_nothing(tree, script):
+    assert tree.run(0, script, '--help').startswith('usage: tools/')
+    assert not (tree.root / 'build').exists()
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('source', [SKIPS, 'pytest.importorskip("no_such_package")',
+                                    'pytestmark = pytest.mark.needs("no-such-target")'],
+                         ids=['test', 'module', 'target'])
+def test_a_missing_package_fails_in_ci(tree, source):
+    assert 'skipped in CI' in tree.pytest(2 if 'import' in source else 1, PASSES + source, ci=True)
+
+
+@pytest.mark.ci
+def test_ci_skips_what_does_not_apply(tree):
+    source = PASSES + SKIPS.replace('a package', 'not applicable: IPv6')
+    assert '1 passed, 1 skipped' in tree.pytest(0, source, ci=True)
+
+
+@pytest.mark.ci
+def test_a_skip_hides_no_failure(tree):
+    output = tree.pytest(1, '''from live_checks import check
+def test_daemon():
+    check(False, "two leaders")
+    pytest.skip("the rest")
+class Parts(unittest.TestCase):
+    def test_it(self):
+        with self.subTest("first"):
+            self.skipTest("only this part")
+        with self.subTest("second"):
+            self.fail()
+''')
+    assert '2 failed' in output and 'two leaders' in output
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('ci', [False, True])
+def test_the_summary_lists_skips_and_failures(tree, ci):
+    (tree.root / 'main.c').touch()
+    (tree.root / 'meson.build').write_text('''project('small', 'c')
+executable('main', 'main.c')
+add_test_setup('all')
+test('lacking', find_program('sh'), args: ['-c', 'echo no Redis; exit 77'])
+test('later', find_program('false'), suite: 'ci')
+''')
+    tree.run(0, 'meson', 'setup', 'build')
+    tree.write(PASSES + SKIPS + '@pytest.mark.ci\ndef test_later(): assert False\n')
+    output = tree.run(int(ci), sys.executable, 'tests/run-suites', 'build', 'short',
+                      *['ci'] * ci, ci=ci)
+    word = 'failed' if ci else 'skipped'
+    assert f'\n{word}: lacking (no Redis)\n' in output
+    assert f'\n{word}: tests/musterd/test_new.py::Nothing::test_it (' in output
+    assert output.endswith(f'\n1 passed, {4 * ci} failed\n')
