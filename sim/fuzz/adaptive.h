@@ -41,7 +41,7 @@ muster_dur draw_timeout(const struct muster_plan_frame *f, struct muster_random 
 /* A duration in that range, or the nearest that the scenario's `length` allows. */
 muster_dur draw_bounded(const struct muster_plan_frame *f, muster_dur low, muster_dur high,
                         struct muster_random *r);
-/* The following fill e->what for e->fault, and return false if they cannot.
+/* The following fill e->keys for e->fault, and return false if they cannot.
  * A partition of `side` from `others`, and from Redis if that is used. */
 bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
                struct muster_member_set side, struct muster_member_set others, bool inbound);

@@ -107,18 +107,6 @@ struct muster_random plan_generator(uint64_t seed)
     return (struct muster_random){muster_random_next(&mixer)};
 }
 
-bool muster_plan_add_fault(struct muster_plan *p, enum muster_fault kind, muster_time at,
-                           muster_dur duration, const char *text)
-{
-    if (p->count == MUSTER_PLAN_ENTRIES_MAX || !(p->allowed >> kind & 1) ||
-        strlen(text) >= MUSTER_PLAN_WHAT_MAX)
-        return false;
-    struct muster_plan_entry *e = &p->entry[p->count++];
-    *e = (struct muster_plan_entry){.fault = (uint8_t)kind, .at = at, .lasts = duration};
-    memcpy(e->what, text, strlen(text) + 1);
-    return true;
-}
-
 struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_frame *f,
                                 uint64_t seed)
 {
@@ -155,7 +143,7 @@ void muster_plan_draw(struct muster_plan *p, const struct muster_plan_frame *f, 
     for (uint32_t kinds = 1 + below(r, 8); kinds > 0; kinds--)
         enabled |= muster_fault_only(draw_bit(r, p->allowed));
     uint64_t left = draw_wide(r, f->bounds.low, f->bounds.high);
-    for (; left > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX; left--)
+    for (; left > 0 && plan_room(p) > 0; left--)
         plan_add_drawn(p, &aimed, draw_bit(r, enabled & p->allowed), r);
     if (!f->adapts && !f->unguided)
         plan_generators_of(f->system)->patterns(p, f, &aimed, r);

@@ -60,7 +60,7 @@ static void follow_config(struct muster_plan *p, const struct muster_plan_frame 
     plan_limit_faults(p, f, &profile);
     const muster_fault_set banned = plan_excluded(&profile) | (was_allowed & ~p->allowed);
     for (uint32_t i = p->count; i-- > 0;)
-        if (!p->entry[i].pinned && (banned >> p->entry[i].fault & 1))
+        if (banned >> p->entry[i].fault & 1)
             plan_remove_entries(p, i, i + 1);
 }
 

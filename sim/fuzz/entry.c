@@ -6,23 +6,12 @@
 #include "sim/fuzz/adaptive.h"
 #include "sim/verb.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #define BURST_MAX 32 /* anomaly reports in a row */
 #define COMMANDS_MAX 8 /* a node can run only so many more at once */
 
 /* ---- words ---- */
-
-bool write_what(struct muster_plan_entry *e, const char *format, ...)
-{
-    va_list ap;
-    va_start(ap, format);
-    const int n = vsnprintf(e->what, sizeof e->what, format, ap);
-    va_end(ap);
-    return n > 0 && (size_t)n < sizeof e->what;
-}
 
 static const char *draw_word(struct muster_random *r, const char *const *words)
 {
@@ -39,14 +28,6 @@ static const char *const *words_of(enum muster_verb_kind verb, const char *key)
     return muster_field_find(&tables, key)->words;
 }
 
-struct plan_length plan_length(muster_dur d)
-{
-    struct plan_length l = {0};
-    struct muster_text t = muster_text_in(l.text, sizeof l.text);
-    muster_text_add_duration(&t, d);
-    return l;
-}
-
 /* ---- members ---- */
 
 static const char *draw_who(const struct muster_plan_frame *f, struct muster_random *r)
@@ -58,30 +39,21 @@ static const char *draw_who(const struct muster_plan_frame *f, struct muster_ran
     return role ? draw_word(r, roles + (is_leaderless ? 4 : 0)) : draw_member(f, r);
 }
 
-void plan_put_side(struct muster_text *t, const struct muster_plan_frame *f,
-                   struct muster_member_set members, bool store)
-{
-    const char *before = "[";
-    for (uint32_t i = 0; i < f->members; i++) {
-        if (!muster_member_set_has(members, i))
-            continue;
-        muster_text_add(t, before);
-        muster_text_add(t, f->names[i]);
-        before = ", ";
-    }
-    muster_text_add(t, store ? before : "");
-    muster_text_add(t, store ? "store]" : "]");
-}
-
-struct plan_names plan_names(const struct muster_plan_frame *f, struct muster_member_set members)
+struct plan_names plan_names(const struct muster_plan_frame *f, struct muster_member_set members,
+                             const char *last)
 {
     struct plan_names names = {0};
-    struct muster_text t = muster_text_in(names.text, sizeof names.text);
-    if (muster_member_set_count(members) == 1)
-        muster_text_add(&t, f->names[muster_member_set_at(members, 0)]);
-    else
-        plan_put_side(&t, f, members, false);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < f->members; i++)
+        if (muster_member_set_has(members, i))
+            names.at[count++] = f->names[i];
+    names.at[count] = last;
     return names;
+}
+
+struct plan_names plan_all_names(const struct muster_plan_frame *f)
+{
+    return is_everybody(f) ? (struct plan_names){{"all"}} : plan_names(f, plan_members(f), NULL);
 }
 
 /* Draw about half of the members that may be named, and one at least. */
@@ -96,43 +68,47 @@ static struct muster_member_set draw_some(const struct muster_plan_frame *f,
     return some;
 }
 
-/* ---- faults; each function returns what write_what does ---- */
+/* ---- faults; each function returns what ENTRY_SET does ---- */
+
+bool entry_partition(struct muster_plan_entry *e, const char *const *from, const char *const *to)
+{
+    return ENTRY_SET(e, LIST("partition", WORDS(NULL, from), WORDS(NULL, to)),
+                     FLAG("one_way", e->fault == MUSTER_FAULT_PARTITION_ONE_WAY));
+}
 
 /* The members are on two sides, and Redis is on one of them or on none. */
 static bool write_partition(struct muster_plan_entry *e, const struct muster_plan *p,
                             const struct muster_plan_frame *f, struct muster_random *r)
 {
-    static const char *const ready[] = {"[[leader], [followers, store]]",
-                                        "[[leader, store], [followers]]",
-                                        "[[leader], [followers]]",
-                                        "[[followers], [store]]",
-                                        "[[leader], [store]]",
-                                        "[[all], [store]]",
-                                        "[[any], [store]]",
-                                        "[[any], [health]]",
-                                        "[[all], [health]]",
-                                        NULL};
-    const char *way = e->fault == MUSTER_FAULT_PARTITION ? "" : ", one_way: true";
+    static const char *const ready[][2][3] = {
+        {{"leader"}, {"followers", "store"}},
+        {{"leader", "store"}, {"followers"}},
+        {{"leader"}, {"followers"}},
+        {{"followers"}, {"store"}},
+        {{"leader"}, {"store"}}, /* from here on, one member is enough */
+        {{"all"}, {"store"}},
+        {{"any"}, {"store"}},
+        {{"any"}, {"health"}},
+        {{"all"}, {"health"}},
+    };
     if (p->target[0] && one_in(r, 3)) {
         /* An effect on its way to a target then arrives much later. */
         static const char *const roles[] = {"leader", "leader", "all", NULL};
         bool role = is_everybody(f) && !one_in(r, 4);
-        return write_what(e, "partition: [[%s], [%s]]%s",
-                          role ? draw_word(r, roles) : draw_member(f, r), p->target, way);
+        const char *who = role ? draw_word(r, roles) : draw_member(f, r);
+        return entry_partition(e, (const char *[]){who, NULL}, (const char *[]){p->target, NULL});
     }
-    if (is_everybody(f) && one_in(r, 2))
-        return write_what(e, "partition: %s%s", draw_word(r, ready + (f->members > 1 ? 0 : 4)),
-                          way);
-    char sides[MUSTER_PLAN_WHAT_MAX]; /* if this is cut, the entry does not fit either */
-    struct muster_text t = muster_text_in(sides, sizeof sides);
+    if (is_everybody(f) && one_in(r, 2)) {
+        const uint32_t first = f->members > 1 ? 0 : 4;
+        const uint32_t i = first + below(r, (uint32_t)(sizeof ready / sizeof *ready) - first);
+        return entry_partition(e, ready[i][0], ready[i][1]);
+    }
     const struct muster_member_set some = draw_some(f, r);
     const struct muster_member_set rest = muster_member_set_without(plan_members(f), some);
     /* 2: Redis keeps all its links */
     uint64_t store = muster_member_set_count(rest) == 0 ? 1 : muster_random_below(r, 3);
-    plan_put_side(&t, f, some, store == 0);
-    muster_text_add(&t, ", ");
-    plan_put_side(&t, f, rest, store == 1);
-    return write_what(e, "partition: [%s]%s", sides, way);
+    return entry_partition(e, plan_names(f, some, store == 0 ? "store" : NULL).at,
+                           plan_names(f, rest, store == 1 ? "store" : NULL).at);
 }
 
 static bool write_link(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -142,13 +118,12 @@ static bool write_link(struct muster_plan_entry *e, const struct muster_plan *p,
     const char *a = draw_member(f, r), *b = draw_member(f, r);
     bool store = a == b || one_in(r, 2);
     bool target = store && p->target[0] && one_in(r, 4);
-    char loss[16] = "";
-    if (!store)
-        snprintf(loss, sizeof loss, ", loss: %u%%", (unsigned)draw_wide(r, 1, 100));
-    else
+    if (store)
         b = target ? p->target : "store";
-    return write_what(e, "link: %s-%s, latency: %s..%s%s", a, b, plan_length(high / 4).text,
-                      plan_length(high).text, loss);
+    return ENTRY_SET(e, FORMAT("link", "%s-%s", a, b),
+                     FORMAT("latency", "%s..%s", plan_length(high / 4).text,
+                            plan_length(high).text)) &&
+           (store || ENTRY_ADD(e, FORMAT("loss", "%u%%", (unsigned)draw_wide(r, 1, 100))));
 }
 
 static bool write_clock(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -161,45 +136,49 @@ static bool write_clock(struct muster_plan_entry *e, const struct muster_plan *p
     const char *who = draw_who(f, r);
     switch (e->fault) {
     case MUSTER_FAULT_CLOCK_DRIFT:
-        return write_what(e, "clock: %s, drift: %s%uppm", who, back ? "-" : "", ppm);
+        return ENTRY_SET(e, WORD("clock", who), FORMAT("drift", "%s%uppm", back ? "-" : "", ppm));
     case MUSTER_FAULT_CLOCK_STEP:
-        return write_what(e, "clock: %s, step: +%s", who, plan_length(step).text);
+        return ENTRY_SET(e, WORD("clock", who), FORMAT("step", "+%s", plan_length(step).text));
     case MUSTER_FAULT_CLOCK_WALL:
-        return write_what(e, "clock: %s, which: wall, step: %s%s", who, back ? "-" : "+",
-                          plan_length(step).text);
+        return ENTRY_SET(e, WORD("clock", who), WORD("which", "wall"),
+                         FORMAT("step", "%s%s", back ? "-" : "+", plan_length(step).text));
     default:
-        return write_what(e, "clock: store, step: %s%s", back ? "-" : "+", plan_length(step).text);
+        return ENTRY_SET(e, WORD("clock", "store"),
+                         FORMAT("step", "%s%s", back ? "-" : "+", plan_length(step).text));
     }
 }
 
 static bool write_health(struct muster_plan_entry *e, const struct muster_plan_frame *f,
                          struct muster_random *r)
 {
-    static const char *const states[] = {"circuit_breaker: OPEN",
-                                         "circuit_breaker: HALF_OPEN",
-                                         "failures_1h: 60, retry: CRITICAL",
-                                         "failed_components: 2",
-                                         "failed_components: 1, system: DEGRADED",
-                                         "system: FAILED, failed_components: 3",
-                                         "accuracy: 0.5",
-                                         "fallback: SAFE",
-                                         "system: UNKNOWN, circuit_breaker: UNKNOWN",
-                                         NULL};
+    static const char *const states[][4] = {
+        {"circuit_breaker", "OPEN"},
+        {"circuit_breaker", "HALF_OPEN"},
+        {"failures_1h", "60", "retry", "CRITICAL"},
+        {"failed_components", "2"},
+        {"failed_components", "1", "system", "DEGRADED"},
+        {"system", "FAILED", "failed_components", "3"},
+        {"accuracy", "0.5"},
+        {"fallback", "SAFE"},
+        {"system", "UNKNOWN", "circuit_breaker", "UNKNOWN"},
+    };
     const char *who = draw_member(f, r);
-    return write_what(e, "health: {%s: {%s}}", who, draw_word(r, states));
+    const char *const *s = states[below(r, sizeof states / sizeof *states)];
+    return ENTRY_SET(e, MAP("health", MAP(who, WORD(s[0], s[1]), WORD(s[2], s[3]))));
 }
 
 static bool write_target(struct muster_plan_entry *e, const struct muster_plan *p,
                          struct muster_random *r)
 {
-    static const char *const careless[] = {", fences: false", ", deduplicates: false",
-                                           ", fences: false, deduplicates: false", NULL};
-    static const char *const busy[] = {"", "", ", busy: always", ", busy: never", NULL};
+    static const char *const busy[] = {NULL, NULL, "always", "never"};
     muster_dur takes = draw_length(r, MUSTER_MILLISECOND, 12 * p->pace); /* beyond a failover */
     const char *result = draw_word(r, words_of(MUSTER_DO_TARGET, "result"));
-    bool unfenced = e->fault == MUSTER_FAULT_TARGET_UNFENCED;
-    return write_what(e, "target: %s, result: %s, takes: %s%s", p->target, result,
-                      plan_length(takes).text, draw_word(r, unfenced ? careless : busy));
+    ENTRY_SET(e, WORD("target", p->target), WORD("result", result), LENGTH("takes", takes));
+    if (e->fault != MUSTER_FAULT_TARGET_UNFENCED)
+        return ENTRY_ADD(e, WORD("busy", busy[below(r, 4)]));
+    const unsigned lacks = below(r, 3); /* 2: both */
+    return ENTRY_ADD(e, WORD("fences", lacks != 1 ? "false" : NULL),
+                     WORD("deduplicates", lacks != 0 ? "false" : NULL));
 }
 
 static bool write_store(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -211,26 +190,26 @@ static bool write_store(struct muster_plan_entry *e, const struct muster_plan *p
     case MUSTER_FAULT_STORE_FAILOVER: {
         unsigned replica = (unsigned)muster_random_between(r, 1, p->replicas);
         const char *stay = muster_random_below(r, 2) ? draw_member(f, r) : NULL;
-        return write_what(e, "store: failover, replica: %u%s%s%s", replica, stay ? ", stay: [" : "",
-                          stay ? stay : "", stay ? "]" : "");
+        return ENTRY_SET(e, WORD("store", "failover"), FORMAT("replica", "%u", replica)) &&
+               (!stay || ENTRY_ADD(e, NAMES("stay", stay)));
     }
     case MUSTER_FAULT_STORE_ANSWER:
-        return write_what(e, "store: answer, error: %s",
-                          draw_word(r, words_of(MUSTER_DO_STORE, "error")));
+        return ENTRY_SET(e, WORD("store", "answer"),
+                         WORD("error", draw_word(r, words_of(MUSTER_DO_STORE, "error"))));
     case MUSTER_FAULT_STORE_SLOW:
-        return write_what(e, "store: slow, latency: %s",
-                          plan_length(draw_length(r, MUSTER_MILLISECOND, SLOWEST * p->pace)).text);
+        return ENTRY_SET(e, WORD("store", "slow"),
+                         LENGTH("latency", draw_length(r, MUSTER_MILLISECOND, SLOWEST * p->pace)));
     case MUSTER_FAULT_STORE_EVICT:
-        return write_what(e, "store: evict, key: %s", draw_word(r, keys));
+        return ENTRY_SET(e, WORD("store", "evict"), WORD("key", draw_word(r, keys)));
     case MUSTER_FAULT_STORE_LOSE_REPLY: {
         const char *who = draw_who(f, r); /* `all`: the next member that sends a command */
         bool next = is_everybody(f) && one_in(r, 2);
-        return write_what(e, "store: lose_reply, on: %s", next ? "all" : who);
+        return ENTRY_SET(e, WORD("store", "lose_reply"), WORD("on", next ? "all" : who));
     }
     case MUSTER_FAULT_STORE_SET:
         return false; /* only a story knows a key and a value that make sense */
     default:
-        return write_what(e, "store: %s", name);
+        return ENTRY_SET(e, WORD("store", name));
     }
 }
 
@@ -239,11 +218,13 @@ static bool write_disk(struct muster_plan_entry *e, const struct muster_plan *p,
 {
     const char *name = muster_fault_names[e->fault] + strlen("disk_"), *who = draw_who(f, r);
     if (e->fault == MUSTER_FAULT_DISK_ERROR && f->real_programs) /* a read would fail first */
-        return write_what(e, "disk: error, on: %s%s", who, one_in(r, 3) ? "" : ", fails: syncs");
+        return ENTRY_SET(e, WORD("disk", "error"), WORD("on", who),
+                         WORD("fails", one_in(r, 3) ? NULL : "syncs"));
     if (e->fault != MUSTER_FAULT_DISK_SLOW)
-        return write_what(e, "disk: %s, on: %s", name, who);
-    return write_what(e, "disk: slow, latency: %s, on: %s",
-                      plan_length(draw_length(r, MUSTER_MILLISECOND, 2 * p->pace)).text, who);
+        return ENTRY_SET(e, WORD("disk", name), WORD("on", who));
+    return ENTRY_SET(e, WORD("disk", "slow"),
+                     LENGTH("latency", draw_length(r, MUSTER_MILLISECOND, 2 * p->pace)),
+                     WORD("on", who));
 }
 
 static bool write_program(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -253,8 +234,8 @@ static bool write_program(struct muster_plan_entry *e, const struct muster_plan 
                                        NULL};
     const char *who = draw_who(f, r);
     const char *key = draw_word(r, keys);
-    return write_what(e, "program: %s, %s: %s", who, key,
-                      plan_length(draw_length(r, MUSTER_MILLISECOND, 4 * p->pace)).text);
+    return ENTRY_SET(e, WORD("program", who),
+                     LENGTH(key, draw_length(r, MUSTER_MILLISECOND, 4 * p->pace)));
 }
 
 static bool write_stall(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -264,9 +245,9 @@ static bool write_stall(struct muster_plan_entry *e, const struct muster_plan *p
     const char *call = draw_word(r, words_of(MUSTER_DO_STALL, "call"));
     const muster_dur by = draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
     if (strcmp(call, "any") == 0)
-        return write_what(e, "stall: %s", who);
-    return write_what(e, "stall: %s, by: %s, call: %s%s", who, plan_length(by).text, call,
-                      one_in(r, 2) ? ", point: after" : "");
+        return ENTRY_SET(e, WORD("stall", who));
+    return ENTRY_SET(e, WORD("stall", who), LENGTH("by", by), WORD("call", call),
+                     WORD("point", one_in(r, 2) ? "after" : NULL));
 }
 
 /* Other faults can make a command fail, so only its consequences are checked. */
@@ -275,15 +256,12 @@ static bool write_exec(struct muster_plan_entry *e, const struct muster_plan *p,
 {
     const struct muster_doc *commands = muster_doc_get(f->cluster, "commands");
     const struct muster_doc *command = muster_doc_child(commands, below(r, commands->children));
-    char run[MUSTER_PLAN_WHAT_MAX];
-    struct muster_text t = muster_text_in(run, sizeof run);
     uint32_t count = 0;
-    for (uint32_t i = 0; i < p->count; i++)
-        count += p->entry[i].fault == MUSTER_FAULT_EXEC;
-    plan_put_pair(&t, "run",
-                  &(struct muster_doc){.kind = MUSTER_NODE_SCALAR, .text = command->key});
+    for (uint32_t i = 0; i < plan_size(p); i++)
+        count += plan_at(p, i)->fault == MUSTER_FAULT_EXEC;
     return count < COMMANDS_MAX && !muster_doc_is_null(command) &&
-           write_what(e, "exec: %s, %s, may_fail: true", draw_member(f, r), run);
+           ENTRY_SET(e, WORD("exec", draw_member(f, r)), WORD("run", command->key),
+                     WORD("may_fail", "true"));
 }
 
 /* Report an anomaly. Sometimes a burst of many reports of one type. */
@@ -291,20 +269,22 @@ static bool write_anomaly(struct muster_plan_entry *e, const struct muster_plan 
                           struct muster_random *r)
 {
     static const char *const severities[] = {"0.3", "0.7", "0.75", "0.9", "1", NULL};
-    /* `stands`: the detector reports later that the anomaly still exists */
-    static const char *const confidences[] = {
-        "0.6", "0.75", "0.9", "0.9", "0.9", "1", "0.9, stands: true", "1, stands: true", NULL};
+    /* The last two have `stands`: the detector reports later that the anomaly still exists */
+    static const char *const confidences[] = {"0.6", "0.75", "0.9", "0.9", "0.9", "1", "0.9", "1"};
     const char *type = draw_anomaly(p, r);
     const char *severity = draw_word(r, severities);
-    const char *confidence = draw_word(r, confidences);
+    const unsigned confidence = below(r, sizeof confidences / sizeof *confidences);
     bool burst = one_in(r, 12);
     bool leader = one_in(r, 2);
     unsigned unit = (unsigned)muster_random_below(r, 10);
-    char more[32] = "";
-    if (unit > 0) /* additional data of the detector */
-        snprintf(more, sizeof more, ", metadata: {unit: %u}", unit);
-    if (!write_what(e, "anomaly: {type: %s, severity: %s, confidence: %s%s}%s%s", type, severity,
-                    confidence, more, leader ? "" : ", on: ", leader ? "" : who))
+    const struct plan_scalar number = plan_format("%u", unit);
+    const struct plan_value more =
+        unit > 0 ? MAP("metadata", WORD("unit", number.text)) : WORD("metadata", NULL);
+    if (!ENTRY_SET(e,
+                   MAP("anomaly", WORD("type", type), WORD("severity", severity),
+                       WORD("confidence", confidences[confidence]), FLAG("stands", confidence >= 6),
+                       more),
+                   WORD("on", leader ? NULL : who)))
         return false;
     e->every = 10 * MUSTER_MILLISECOND;
     e->count = burst ? (uint32_t)muster_random_between(r, 2, BURST_MAX) : 1;
@@ -324,31 +304,33 @@ static bool write_order(struct muster_plan_entry *e, const struct muster_plan *p
     const char *one = number / 4 % 2 == 0 && is_everybody(f) ? "leader" : who;
     switch (e->fault) {
     case MUSTER_FAULT_TRIGGER:
-        return write_what(e, "trigger: %s, on: %s", draw_word(r, actions), who);
+        return ENTRY_SET(e, WORD("trigger", draw_word(r, actions)), WORD("on", who));
     case MUSTER_FAULT_ANOMALY:
         return write_anomaly(e, p, who, r);
     case MUSTER_FAULT_PHASE:
-        return write_what(e, "phase: %s%s%s", draw_phase(p, r), alone ? ", on: " : "",
-                          alone ? one : "");
+        return ENTRY_SET(e, WORD("phase", draw_phase(p, r)), WORD("on", alone ? one : NULL));
     case MUSTER_FAULT_DRY_RUN:
-        return write_what(e, "dry_run: %s%s%s", odd ? "true" : "false", alone ? ", on: " : "",
-                          alone ? one : "");
+        return ENTRY_SET(e, WORD("dry_run", odd ? "true" : "false"),
+                         WORD("on", alone ? one : NULL));
     case MUSTER_FAULT_SWITCHOVER:
-        return write_what(e, "switchover: %s", draw_member(f, r));
+        return ENTRY_SET(e, WORD("switchover", draw_member(f, r)));
     case MUSTER_FAULT_PAUSE_RECOVERY:
-        return write_what(e, "pause_recovery: %s", odd ? "true" : "false");
+        return ENTRY_SET(e, WORD("pause_recovery", odd ? "true" : "false"));
     case MUSTER_FAULT_VOTER_INIT:
-        return write_what(e, "voter_init: %s, floor: %u", draw_member(f, r), 1000 + number);
+        return ENTRY_SET(e, WORD("voter_init", draw_member(f, r)),
+                         FORMAT("floor", "%u", 1000 + number));
     case MUSTER_FAULT_WORK:
         e->every = 50 * MUSTER_MILLISECOND;
         e->count = 1 + number % 5;
-        return write_what(e, "work: {id: w%u, action: cache_purge, idempotent: %s}, on: %s", number,
-                          odd ? "true" : "false", who);
+        return ENTRY_SET(e,
+                         MAP("work", FORMAT("id", "w%u", number), WORD("action", "cache_purge"),
+                             WORD("idempotent", odd ? "true" : "false")),
+                         WORD("on", who));
     case MUSTER_FAULT_RESET_SILENT:
-        return write_what(e, "reset: %s, silent: true%s", who,
-                          odd ? ", connection: subscription" : "");
+        return ENTRY_SET(e, WORD("reset", who), WORD("silent", "true"),
+                         WORD("connection", odd ? "subscription" : NULL));
     default:
-        return write_what(e, "%s: %s", muster_fault_names[e->fault], who);
+        return ENTRY_SET(e, WORD(muster_fault_names[e->fault], who));
     }
 }
 
@@ -363,21 +345,22 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
     case MUSTER_FAULT_CRASH: { /* a power failure or, with `cached`, a crash of the process alone */
         const char *who = draw_who(f, r);
         const char *address = draw_address(p, f, who, r);
-        return write_what(e, "crash: %s%s%s", who, one_in(r, 2) ? ", disk: cached" : "", address);
+        return ENTRY_SET(e, WORD("crash", who), WORD("disk", one_in(r, 2) ? "cached" : NULL),
+                         WORD("address", address));
     }
     case MUSTER_FAULT_CRASH_TORN:
-        return write_what(e, "crash: %s, disk: torn", draw_who(f, r));
+        return ENTRY_SET(e, WORD("crash", draw_who(f, r)), WORD("disk", "torn"));
     case MUSTER_FAULT_CRASH_LOST:
-        return write_what(e, "crash: %s, disk: lost", draw_member(f, r));
+        return ENTRY_SET(e, WORD("crash", draw_member(f, r)), WORD("disk", "lost"));
     case MUSTER_FAULT_RESTART: {
         const char *who = draw_member(f, r);
         const uint64_t i = muster_random_below(r, p->configs + 1);
-        return write_what(e, "restart: %s, config: %s", who,
-                          i < p->configs ? p->config[i] : "first");
+        return ENTRY_SET(e, WORD("restart", who),
+                         WORD("config", i < p->configs ? p->config[i] : "first"));
     }
     case MUSTER_FAULT_SLOW: {
         const muster_dur by = draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
-        return write_what(e, "slow: %s, by: %s", draw_who(f, r), plan_length(by).text);
+        return ENTRY_SET(e, WORD("slow", draw_who(f, r)), LENGTH("by", by));
     }
     case MUSTER_FAULT_PARTITION:
     case MUSTER_FAULT_PARTITION_ONE_WAY:

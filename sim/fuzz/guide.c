@@ -128,8 +128,7 @@ static uint64_t weight_of(const struct muster_guide *g, const struct muster_plan
     frequency *= g->site[o->site % MUSTER_GUIDE_TARGETS].runs;
     const uint64_t wear = 1 + 3 * (uint64_t)t->tries;
     /* A run with many faults has many accidental orders of operations. */
-    uint64_t weight =
-        (WEIGHT_UNIT >> 3 * p->depth) / (1 + muster_time_since(p->count, f->base->count) / 4);
+    uint64_t weight = (WEIGHT_UNIT >> 3 * p->depth) / (1 + p->count / 4);
     if (o->then == 0 && o->kind == MUSTER_EVENT_FILE_WRITTEN)
         weight /= 4; /* a crash at the next sync leaves much the same state */
     if (o->kind == MUSTER_EVENT_FILE_RENAMED)
@@ -171,7 +170,7 @@ bool plan_make_follow_up(struct muster_guide *g, struct muster_plan *p,
             break;
         t->tries++;
         plan_inherit(p, plan_of(g, t), seed);
-        p->depth += p->count > f->base->count;
+        p->depth += p->count > 0;
         if (plan_add_follow_up(p, f, g, &t->op, t->tries == 1, &r))
             return true;
     }

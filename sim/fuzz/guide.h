@@ -7,6 +7,7 @@
 
 #include "sim/coverage/operation_kinds.h"
 #include "sim/fuzz/adaptive.h"
+#include "sim/fuzz/plan_inside.h"
 
 #define MUSTER_GUIDE_ROUND   16  /* inputs between two lessons, while the campaign is young */
 #define MUSTER_GUIDE_YOUNG   128 /* inputs */
@@ -90,8 +91,7 @@ void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame 
 /* How many more entries the plan may get. */
 static inline uint32_t plan_spare(const struct muster_plan *p, const struct muster_plan_frame *f)
 {
-    const uint64_t most = muster_time_min(f->base->count + f->bounds.high, MUSTER_PLAN_ENTRIES_MAX);
-    return (uint32_t)muster_time_since(most, p->count);
+    return (uint32_t)muster_time_min(muster_time_since(f->bounds.high, p->count), plan_room(p));
 }
 
 /* When start-up is over and faults may begin; before `calm`. */

@@ -3,9 +3,6 @@
  * fault does most harm. */
 #include "sim/fuzz/plan_inside.h"
 
-#include <stdio.h>
-#include <string.h>
-
 /* The faults that last for some time. `health` may last or not. */
 static const muster_fault_set lasting =
     TAKES_DOWN | FAULT(PAUSE) | FAULT(SLOW) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) |
@@ -85,15 +82,15 @@ static uint16_t draw_moment(const struct muster_plan *p, struct muster_random *r
 muster_time draw_time(const struct muster_plan *p, struct muster_random *r)
 {
     muster_time at = muster_random_between(r, p->first, p->calm);
-    if (p->count > 0 && one_in(r, 2)) {
-        at = p->entry[muster_random_below(r, p->count)].at;
+    if (plan_size(p) > 0 && one_in(r, 2)) {
+        at = plan_at(p, below(r, plan_size(p)))->when.at;
         at += draw_length(r, MUSTER_MICROSECOND, p->pace * 2);
     }
     at = at < p->first ? p->first : at;
     return at < p->calm ? at / MUSTER_MICROSECOND * MUSTER_MICROSECOND : p->calm;
 }
 
-/* Whether the entry hits one process, which `what` names first. Such a fault does most harm at an
+/* Whether the entry hits one process, which its verb names. Such a fault does most harm at an
  * event of that process. */
 static bool has_own_moments(const struct muster_plan_entry *e)
 {
@@ -104,20 +101,19 @@ void entry_draw_when(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r)
 {
     const bool lasts = plan_fault_lasts(e->fault);
-    e->at = draw_time(p, r);
-    e->event = e->of = 0;
-    e->whenever = e->own = false;
-    e->until = e->then = e->lasts = 0;
+    e->when = (struct muster_entry_trigger){.at = draw_time(p, r)};
+    e->own = false;
+    e->lasts = 0;
     if (lasts || (e->fault == MUSTER_FAULT_HEALTH && one_in(r, 2)))
         e->lasts = draw_length(r, f->bounds.shortest, f->bounds.longest);
     if (!one_in(r, 3))
         return;
-    e->event = draw_moment(p, r);
+    e->when.event = draw_moment(p, r);
     e->own = has_own_moments(e) && one_in(r, 2);
-    e->whenever = lasts && one_in(r, 4);
+    e->when.whenever = lasts && one_in(r, 4);
     if (one_in(r, 2))
-        e->then = draw_length(r, MUSTER_MICROSECOND, p->pace);
-    e->until = p->calm;
+        e->when.then = draw_length(r, MUSTER_MICROSECOND, p->pace);
+    e->when.until = p->calm;
 }
 
 #define REPEATED 16 /* one in so many faults that last is repeated */
@@ -127,12 +123,13 @@ static void draw_repetition(struct muster_plan_entry *e, const struct muster_pla
                             const struct muster_random *r)
 {
     struct muster_random own = side_generator(r, UINT64_C(0xd1b54a32d192ed03));
-    if (e->fault == MUSTER_FAULT_STORE_EVICT && e->event == 0 && muster_random_below(&own, 2)) {
+    if (e->fault == MUSTER_FAULT_STORE_EVICT && e->when.event == 0 &&
+        muster_random_below(&own, 2)) {
         /* A Redis that is short of memory evicts a key as often as it is written. */
         e->count = (uint32_t)muster_random_between(&own, 8, 32);
         e->every = draw_length(&own, p->pace / 16, p->pace / 4);
     }
-    if (e->lasts == 0 || e->event != 0 || !one_in(&own, REPEATED))
+    if (e->lasts == 0 || e->when.event != 0 || !one_in(&own, REPEATED))
         return;
     e->count = (uint32_t)muster_random_between(&own, 2, 5);
     e->every = e->lasts + draw_length(&own, MUSTER_MILLISECOND, 2 * p->pace);
@@ -146,11 +143,11 @@ static void aim_pause(struct muster_plan_entry *e, const struct muster_plan *p,
     if (e->fault != MUSTER_FAULT_PAUSE || p->notes || p->targets == 0 || !is_everybody(f) ||
         !one_in(r, 3))
         return;
-    snprintf(e->what, sizeof e->what, "pause: leader");
-    e->event = NOTE(ACTION_STARTED);
-    e->whenever = false;
-    e->then = 0;
-    e->until = p->calm;
+    ENTRY_SET(e, WORD("pause", "leader"));
+    e->when.event = NOTE(ACTION_STARTED);
+    e->when.whenever = false;
+    e->when.then = 0;
+    e->when.until = p->calm;
     e->lasts = draw_stay(f, 5 * p->pace, 10 * p->pace, r);
 }
 
@@ -159,11 +156,11 @@ static void aim_restart(struct muster_plan_entry *e, const struct muster_plan *p
                         struct muster_random *r)
 {
     bool stopped = one_in(r, 2);
-    e->event = stopped ? NOTE(STOPPED) : MUSTER_EVENT_CRASH;
+    e->when.event = stopped ? NOTE(STOPPED) : MUSTER_EVENT_CRASH;
     e->own = true;
-    e->whenever = one_in(r, 2);
-    e->then = draw_length(r, MUSTER_MICROSECOND, p->pace);
-    e->until = p->calm;
+    e->when.whenever = one_in(r, 2);
+    e->when.then = draw_length(r, MUSTER_MICROSECOND, p->pace);
+    e->when.until = p->calm;
 }
 
 /* Let half of the entries that need an operation in progress wait for it: torn writes for a write,
@@ -173,16 +170,16 @@ static void aim_at_operation(struct muster_plan_entry *e, const struct muster_pl
 {
     if (e->fault == MUSTER_FAULT_CRASH && plan_has_own_surroundings(f) && !p->notes && one_in(r, 4))
         e->lasts = 0; /* for good; plan_repair limits it to one member that the cluster can lose */
-    bool killed = e->fault == MUSTER_FAULT_CRASH && strstr(e->what, "disk: cached");
+    bool killed = e->fault == MUSTER_FAULT_CRASH && entry_says(e, "disk", "cached");
     bool torn = e->fault == MUSTER_FAULT_CRASH_TORN || killed; /* or the data is not synced yet */
-    bool cut = e->fault == MUSTER_FAULT_PARTITION && p->target[0] && strstr(e->what, p->target);
+    bool cut = e->fault == MUSTER_FAULT_PARTITION && p->target[0] && entry_names(e, p->target);
     if ((!torn && !cut) || p->notes || one_in(r, 2))
         return;
-    e->event = torn ? DISK_REQUEST : (uint16_t)MUSTER_EVENT_EXECUTOR_STARTED;
+    e->when.event = torn ? DISK_REQUEST : (uint16_t)MUSTER_EVENT_EXECUTOR_STARTED;
     e->own = torn;
-    e->whenever = false;
-    e->then = torn ? draw_length(r, MUSTER_MICROSECOND, 4 * MUSTER_MILLISECOND) : 0;
-    e->until = p->calm;
+    e->when.whenever = false;
+    e->when.then = torn ? draw_length(r, MUSTER_MICROSECOND, 4 * MUSTER_MILLISECOND) : 0;
+    e->when.until = p->calm;
     if (cut) /* until another member has led */
         e->lasts = draw_stay(f, 5 * p->pace, 25 * p->pace, r);
 }
@@ -190,7 +187,7 @@ static void aim_at_operation(struct muster_plan_entry *e, const struct muster_pl
 bool plan_add_drawn(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
                     struct muster_random *r)
 {
-    if (fault == MUSTER_FAULT_NONE || p->count == MUSTER_PLAN_ENTRIES_MAX)
+    if (fault == MUSTER_FAULT_NONE || plan_room(p) == 0)
         return false;
     struct muster_plan_entry *e = &p->entry[p->count];
     *e = (struct muster_plan_entry){.fault = (uint8_t)fault};

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define GENERATED_MAX 32768 /* bytes that a plan adds to the sections of its scenario */
+#define GENERATED_MAX 65536 /* bytes that a plan adds to the sections of its scenario */
 
 static void copy_text(char *to, const char *from)
 {
@@ -94,93 +94,6 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
     if (p->scenario && p->scenario->fuzz.choice_count > 0 && config)
         plan_put_pair(&t, "config", config);
     return fits && !muster_text_is_cut(&t);
-}
-
-static void read_timing(struct muster_plan_entry *e, const struct muster_entry *from)
-{
-    e->fault = (uint8_t)muster_fault_of(from);
-    e->at = from->at;
-    e->event = from->when;
-    e->whenever = from->whenever;
-    e->own = from->has_of;
-    e->until = from->until;
-    e->then = from->delay;
-    e->lasts = from->lasts;
-    e->every = from->every;
-    e->count = from->count;
-}
-
-/* Express a trigger in terms of the frame's scenario, whose script may have changed since `s` was
- * written. False if it no longer has the event. */
-static bool read_trigger(struct muster_plan_entry *e, const struct muster_plan *p,
-                         const struct muster_scenario *s, const struct muster_entry *from)
-{
-    if (from->has_of && from->of.kind == MUSTER_SELECT_MEMBER && from->of.index < s->members) {
-        e->of = (uint16_t)(from->of.index + 1);
-        e->own = false;
-    }
-    if (e->event < NOTE(CUSTOM))
-        return true;
-    const char *name = s->process->note_names[e->event - NOTE(CUSTOM)];
-    uint32_t i = 0;
-    while (p->notes[i] && strcmp(p->notes[i], name) != 0)
-        i++;
-    e->event = (uint16_t)(NOTE(CUSTOM) + i);
-    return p->notes[i] != NULL;
-}
-
-/* Read the keys of an entry. whole: including those of its time. */
-static bool read_what(struct muster_plan_entry *e, const struct muster_doc *node, bool whole)
-{
-    static const char *const timing[] = {"at",  "after", "when",  "whenever", "of", "then",
-                                         "for", "until", "every", "count",    NULL};
-    struct muster_text t = muster_text_in(e->what, sizeof e->what);
-    for (const struct muster_doc *child = node->first; child; child = child->next) {
-        if (!whole && muster_word_is_one_of(child->key, timing))
-            continue;
-        if (t.length > 0)
-            muster_text_add(&t, ", ");
-        plan_put_pair(&t, child->key, child);
-    }
-    return !muster_text_is_cut(&t);
-}
-
-static bool is_pinned(const struct muster_plan *base, const struct muster_doc *node)
-{
-    struct muster_plan_entry e;
-    if (!base || !read_what(&e, node, true))
-        return false;
-    for (uint32_t i = 0; i < base->count; i++)
-        if (strcmp(base->entry[i].what, e.what) == 0)
-            return true;
-    return false;
-}
-
-static bool read_entries(struct muster_plan *p, const struct muster_plan_frame *f,
-                         const struct muster_scenario *s, bool pin)
-{
-    const struct muster_doc *timeline = muster_doc_get(s->root, "timeline");
-    uint32_t loaded = 0;
-    for (const struct muster_doc *node = timeline ? timeline->first : NULL; node;
-         node = node->next) {
-        struct muster_plan_entry e = {.pinned = pin || is_pinned(f->base, node)};
-        const struct muster_doc *health = muster_doc_get(node, "health");
-        /* muster_plan_mutate may change the event, which its filter would not fit. */
-        e.pinned |= !(f->adapts && f->real_programs) &&
-                    (s->timeline[loaded].filter || s->timeline[loaded].nth > 0);
-        read_timing(&e, &s->timeline[loaded]);
-        e.early = e.at < muster_time_min(p->first, PLAN_FIRST);
-        if (!read_what(&e, node, e.pinned) ||
-            (p->scenario && !read_trigger(&e, p, s, &s->timeline[loaded])))
-            return false;
-        loaded += health && health->children > 1 ? health->children : 1;
-        if (!e.pinned && plan_is_tail(p, &e))
-            continue; /* skipped first, because a full plan has such entries, too */
-        if (p->count == MUSTER_PLAN_ENTRIES_MAX)
-            return false;
-        p->entry[p->count++] = e;
-    }
-    return true;
 }
 
 /* The assumptions that the scenario declares as true. */
@@ -281,8 +194,10 @@ bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
     p->first_seed = s->seed_first;
     p->keeps_seed =
         f->adapts && muster_text_parse_u64(muster_text_bytes(s->name + length + 1), &p->seed) == 0;
+    if (f->base)
+        p->given = f->base->given;
     return read_changes(p, s) && read_head(p, s, plan_has_own_surroundings(f)) &&
-           read_entries(p, f, s, false);
+           plan_read_entries(p, s);
 }
 
 /* Drop the assumptions that the scenario's own faults break, unless it declares them as true. Its
@@ -295,18 +210,14 @@ static void drop_broken_assumptions(struct muster_plan *p, const struct muster_s
 /* Complete the sections of a scenario's own plan. False if they are too long. */
 static bool finish_sections(struct muster_plan *p, const struct muster_scenario *s)
 {
-    if (p->scenario) {
-        struct muster_text counter = muster_text_in(NULL, 0);
-        plan_put_sections(&counter, p);
-        return counter.length < MUSTER_PLAN_TEXT_MAX - GENERATED_MAX;
-    }
     struct muster_text t = {p->head, sizeof p->head, strlen(p->head)};
-    plan_put_liveness(&t, s);
-    return !muster_text_is_cut(&t);
+    if (!p->scenario)
+        plan_put_liveness(&t, s);
+    return !muster_text_is_cut(&t) && plan_text_length(p) < MUSTER_PLAN_TEXT_MAX - GENERATED_MAX;
 }
 
-bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
-                          const struct muster_scenario *s, const char **problem)
+static bool read_frame(struct muster_plan_frame *f, struct muster_plan *base,
+                       const struct muster_scenario *s, const char **problem)
 {
     *f = (struct muster_plan_frame){.name = s->name, .members = s->members, .bounds = s->fuzz};
     f->system = muster_system_of(s);
@@ -320,15 +231,16 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
     f->cluster = muster_doc_get(s->root, "cluster");
     f->file_kib = muster_doc_get(muster_doc_get(s->root, "disk"), "file_kib") ? s->file_kib : 0;
     memset(base, 0, sizeof *base);
+    base->name = f->name;
     read_shape(base, f, s);
+    plan_read_given(base, f);
     *problem = "the fuzz_profile hook of its system gives no faults, or a pace above one day";
     if (f->system->fuzz_profile &&
         (plan_profile(s).kinds == 0 || base->pace > 86400 * MUSTER_SECOND))
         return false;
-    *problem = "it is too large for the fuzzer, which takes 4 MiB in all, 8 KiB of sampled config "
-               "or musterd settings, and 48 entries of 383 bytes";
-    if (!read_head(base, s, s->fuzz.surroundings) || !finish_sections(base, s) ||
-        !read_entries(base, f, s, true))
+    *problem = "it is too large for the fuzzer, which takes 4 MiB in all, and 8 KiB of sampled "
+               "config or musterd settings";
+    if (!read_head(base, s, s->fuzz.surroundings) || !finish_sections(base, s))
         return false;
     drop_broken_assumptions(base, s);
     f->base = base;
@@ -342,4 +254,18 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
         return false;
     *problem = "its faults would end before the 'from' of its 'fuzz'";
     return base->calm > base->first + MUSTER_MILLISECOND;
+}
+
+bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
+                          const struct muster_scenario *s, const char **problem)
+{
+    const bool is_usable = read_frame(f, base, s, problem);
+    if (!is_usable)
+        muster_plan_frame_free(f);
+    return is_usable;
+}
+
+void muster_plan_frame_free(struct muster_plan_frame *f)
+{
+    muster_memory_free(&f->memory);
 }

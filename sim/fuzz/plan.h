@@ -15,11 +15,11 @@
 
 #include "core/base/text.h"
 #include "core/random.h"
+#include "sim/fuzz/plan_entry.h"
 #include "sim/luck.h"
 #include "sim/system.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
-#define MUSTER_PLAN_WHAT_MAX      384
 #define MUSTER_PLAN_HEAD_MAX      8192
 #define MUSTER_PLAN_PART_MAX      1024
 #define MUSTER_PLAN_TEXT_MAX      (4 << 20) /* bytes of a plan as YAML; too many for the stack */
@@ -40,24 +40,18 @@ struct muster_plan_frame {
     const struct muster_scenario *scenario; /* null: there is none */
     bool adapts;        /* the system has no generators of its own, so it needs a baseline */
     bool real_programs; /* runs are slow, and timers leave no records */
+    struct muster_memory memory;
     /* Set by the campaign: */
     bool unguided;                          /* use no fault patterns */
     const struct muster_baseline *baseline; /* null: none has run */
 };
 
-struct muster_plan_entry {
-    uint8_t fault; /* enum muster_fault */
-    bool pinned;   /* an entry of the scenario, which must not change */
-    bool early;    /* it may strike before `first`, and only its time changes */
-    bool whenever;
-    bool own;               /* the event must be one of the process that the fault hits */
-    uint16_t of;            /* 1 + the node whose event it must be; 0: see `own` */
-    uint16_t event;         /* kind of the record that triggers it; 0: it starts at a time */
-    muster_time at, until;  /* until: how long it waits for the event */
-    muster_dur then, lasts; /* lasts: 0 if it ends at once or never */
-    muster_dur every;       /* the time from one repetition to the next … */
-    uint32_t count;         /* … and how often it happens; 0 and 1: once */
-    char what[MUSTER_PLAN_WHAT_MAX]; /* its verb and keys */
+/* The scenario's own entries, which all its plans have unchanged. The frame owns the arrays. */
+struct muster_plan_given {
+    const struct muster_plan_entry *entry;          /* in the order of the file */
+    const struct muster_plan_entry *const *by_time; /* the same entries */
+    uint32_t count;
+    bool is_sorted; /* this plan has them by time */
 };
 
 struct muster_plan {
@@ -94,21 +88,24 @@ struct muster_plan {
     uint32_t phases;
     char config[MUSTER_CONFIGS_MAX][MUSTER_NAME_MAX + 1]; /* configurations for restarts */
     uint32_t configs;
+    struct muster_plan_given given;
     /* muster_plan_copy copies only the used part of the fields from here on. */
     char head[MUSTER_PLAN_HEAD_MAX];    /* sections as YAML, except those below */
     char network[MUSTER_PLAN_PART_MAX]; /* one line, or empty */
     char clocks[MUSTER_PLAN_PART_MAX];
     char disk[MUSTER_PLAN_PART_MAX];
     uint32_t count;
-    struct muster_plan_entry entry[MUSTER_PLAN_ENTRIES_MAX];
+    struct muster_plan_entry entry[MUSTER_PLAN_ENTRIES_MAX]; /* the generated ones */
 };
 
 /* Create a frame for a number of nodes (1..MUSTER_MEMBERS_MAX), or from a scenario. *base gets the
  * plan of the scenario, and must live as long as the frame, as the scenario must. Returns false
- * with *problem if the scenario is too large, has too many entries, or leaves no fault to draw. */
+ * with *problem if the scenario is too large or leaves no fault to draw. */
 void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes);
 bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
                           const struct muster_scenario *s, const char **problem);
+/* Free a frame that was created. Its plans become invalid. */
+void muster_plan_frame_free(struct muster_plan_frame *f);
 /* The kinds of faults that are never added to a scenario, by reason. A set may be empty. Those that
  * its system excludes come first. */
 #define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 3)
@@ -145,7 +142,7 @@ bool muster_plan_can_wait_for(const struct muster_plan *p, uint16_t kind);
 /* Write a plan as YAML. Every plan fits. Returns the length. */
 size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX]);
 /* Read a plan back from a scenario that was loaded from such a text. False if it belongs to another
- * frame, or does not fit. */
+ * frame, lacks one of the entries of the frame's scenario, or does not fit. */
 bool muster_plan_read(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_scenario *s);
 

@@ -7,6 +7,7 @@
 #define MUSTER_SIM_FUZZ_PLAN_INSIDE_H
 
 #include "sim/fuzz/plan.h"
+#include "sim/hosts.h"
 #include "sim/scenario/document_parts.h"
 
 /* The default `from` of a frame that does not adapt. Before it, voters write their first state. */
@@ -48,6 +49,11 @@ static inline bool plan_sets(const struct muster_plan_frame *f, const char *key)
     return f->scenario && muster_doc_get(muster_doc_get(f->scenario->root, "fuzz"), key);
 }
 
+static inline bool plan_runs_programs(const struct muster_plan *p)
+{
+    return p->scenario && !(muster_host_of(p->scenario)->capabilities & MUSTER_HOST_SNAPSHOTS);
+}
+
 /* Whether runs of real programs have shown which faults can matter. */
 static inline bool plan_is_guided(const struct muster_plan_frame *f)
 {
@@ -57,7 +63,7 @@ static inline bool plan_is_guided(const struct muster_plan_frame *f)
 /* Whether the entry crashes a member that is not restarted. */
 static inline bool plan_crash_is_for_good(const struct muster_plan_entry *e)
 {
-    return e->fault == MUSTER_FAULT_CRASH && e->lasts == 0 && !e->pinned;
+    return e->fault == MUSTER_FAULT_CRASH && e->lasts == 0;
 }
 
 /* Remove the entries from `from` to before `to`, if there are any. */
@@ -68,6 +74,26 @@ static inline void plan_remove_entries(struct muster_plan *p, uint32_t from, uin
     memmove(&p->entry[from], &p->entry[to], (p->count - to) * sizeof p->entry[0]);
     p->count -= to - from;
 }
+
+/* How many more entries fit. */
+static inline uint32_t plan_room(const struct muster_plan *p)
+{
+    return (uint32_t)muster_time_since(MUSTER_PLAN_ENTRIES_MAX, p->count + p->given.count);
+}
+
+/* ---- plan_timeline.c: a position counts given and generated entries ---- */
+
+static inline uint32_t plan_size(const struct muster_plan *p)
+{
+    return p->given.count + p->count;
+}
+
+const struct muster_plan_entry *plan_at(const struct muster_plan *p, uint32_t position);
+/* The position of p->entry[index]. */
+uint32_t plan_position(const struct muster_plan *p, uint32_t index);
+uint32_t plan_generated_before(const struct muster_plan *p, uint32_t position);
+/* Sort the timeline by time. Simultaneous entries keep their order. */
+void plan_sort(struct muster_plan *p);
 
 /* ---- drawn_values.c ---- */
 
@@ -120,7 +146,7 @@ const char *draw_phase(const struct muster_plan *p, struct muster_random *r);
 /* ---- entries ---- */
 
 /* moment.c: draw a whole entry of a fault that the plan allows, and append it. False, and no entry,
- * for MUSTER_FAULT_NONE, a full plan, or a text that is too long. */
+ * for MUSTER_FAULT_NONE, a full plan, or keys that do not fit. */
 bool plan_add_drawn(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
                     struct muster_random *r);
 /* moment.c: draw the time or event of an entry, and its length. */
@@ -133,35 +159,39 @@ bool entry_draw_what(struct muster_plan_entry *e, const struct muster_plan *p,
                      const struct muster_plan_frame *f, struct muster_random *r);
 /* moment.c: whether this kind of fault always has a `for`. */
 bool plan_fault_lasts(uint32_t fault);
-/* entry.c: write the verb and keys of an entry. False if they do not fit. */
-bool write_what(struct muster_plan_entry *e, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-/* entry.c: append one side of a partition: some members, and perhaps Redis. */
-void plan_put_side(struct muster_text *t, const struct muster_plan_frame *f,
-                   struct muster_member_set members, bool store);
-/* entry.c: one name, or a list of several. If it is cut, it fits into no entry. */
+/* entry.c: the names of some members and then `last`, which may be null. Ends with null. */
 struct plan_names {
-    char text[MUSTER_PLAN_WHAT_MAX];
+    const char *at[MUSTER_MEMBERS_MAX + 2];
 };
-struct plan_names plan_names(const struct muster_plan_frame *f, struct muster_member_set members);
-/* entry.c: a duration as text. */
-struct plan_length {
-    char text[24];
-};
-struct plan_length plan_length(muster_dur d);
+struct plan_names plan_names(const struct muster_plan_frame *f, struct muster_member_set members,
+                             const char *last);
+/* For ENTRY_SET: one name, or a list of several. */
+#define NODES(key, f, members) plan_one_or_list(key, plan_names(f, members, NULL).at)
+static inline struct plan_value plan_one_or_list(const char *key, const char *const *names)
+{
+    return names[0] && !names[1] ? WORD(key, names[0]) : WORDS(key, names);
+}
+/* The same for all members that faults may hit. */
+#define ALL_NODES(key, f) plan_one_or_list(key, plan_all_names(f).at)
+struct plan_names plan_all_names(const struct muster_plan_frame *f);
+/* entry.c: make the entry a partition of two lists of names, as ENTRY_SET would. */
+bool entry_partition(struct muster_plan_entry *e, const char *const *from, const char *const *to);
+/* read_entries.c: set base->given, in f->memory. */
+void plan_read_given(struct muster_plan *base, struct muster_plan_frame *f);
+/* read_entries.c: read the timeline of a written plan. False as for muster_plan_read. */
+bool plan_read_entries(struct muster_plan *p, const struct muster_scenario *s);
 /* repair_plan.c: move all entries into their bounds, and sort them. */
 void plan_repair(struct muster_plan *p);
 
 /* ---- dns_faults.c ---- */
 
-#define PLAN_NEW_ADDRESS ", address: new"
 /* As entry_draw_what. It may move the entry in time. */
 bool entry_draw_dns(struct muster_plan_entry *e, const struct muster_plan *p,
                     const struct muster_plan_frame *f, struct muster_random *r);
 /* Whether the node may restart with a new address: others must find it by name. */
 bool plan_may_readdress(const struct muster_plan *p, const struct muster_plan_frame *f,
                         uint32_t node);
-/* PLAN_NEW_ADDRESS or "". Draws nothing unless `who` is such a node. */
+/* "new" or null. Draws nothing unless `who` is such a node. */
 const char *draw_address(const struct muster_plan *p, const struct muster_plan_frame *f,
                          const char *who, struct muster_random *r);
 
@@ -201,8 +231,8 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
 void plan_put_pair(struct muster_text *t, const char *key, const struct muster_doc *value);
 /* Whether plans take over this top-level section of a scenario. */
 bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc *section);
-/* Append the sections of p->scenario. */
-void plan_put_sections(struct muster_text *t, const struct muster_plan *p);
+/* The length of a plan as YAML. */
+size_t plan_text_length(const struct muster_plan *p);
 /* Append the system's liveness properties if the scenario names none: most bugs show in what
  * remains after the faults. */
 void plan_put_liveness(struct muster_text *t, const struct muster_scenario *s);

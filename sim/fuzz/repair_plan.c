@@ -2,32 +2,28 @@
 /* Moves all entries of a plan into its bounds, after they were drawn or mutated. */
 #include "sim/fuzz/plan_inside.h"
 
-#include "sim/hosts.h"
-
-#include <stdio.h>
-#include <string.h>
-
 #define RESTARTS_MAX 256 /* of a real program, by one entry */
 
 static void fit_times(struct muster_plan_entry *e, muster_time first, muster_time calm)
 {
-    e->at = e->at < first ? first : e->at > calm ? calm : e->at;
-    muster_dur room = calm - e->at;
-    if (e->event != 0) {
-        e->then = e->then > room / 4 ? room / 4 / MUSTER_MICROSECOND * MUSTER_MICROSECOND : e->then;
-        room -= e->then;
+    e->when.at = e->when.at < first ? first : e->when.at > calm ? calm : e->when.at;
+    muster_dur room = calm - e->when.at;
+    if (e->when.event != 0) {
+        e->when.then = e->when.then > room / 4 ? room / 4 / MUSTER_MICROSECOND * MUSTER_MICROSECOND
+                                               : e->when.then;
+        room -= e->when.then;
     }
     if (e->lasts > 0 && e->lasts > room) {
-        room -= e->event != 0 ? room / 4 : 0; /* time for the event to occur */
+        room -= e->when.event != 0 ? room / 4 : 0; /* time for the event to occur */
         e->lasts = room / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
         if (e->lasts == 0) { /* move it, because there is no room at all */
-            e->at = calm - MUSTER_MILLISECOND;
-            e->then = 0;
+            e->when.at = calm - MUSTER_MILLISECOND;
+            e->when.then = 0;
             e->lasts = MUSTER_MILLISECOND;
         }
     }
-    if (e->event != 0)
-        e->until = calm - e->then - e->lasts;
+    if (e->when.event != 0)
+        e->when.until = calm - e->when.then - e->lasts;
 }
 
 /* Repetitions of an eviction, or of a fault that lasts, must not overlap, nor come after `calm`. */
@@ -35,36 +31,24 @@ static void fit_repetitions(struct muster_plan_entry *e, muster_time calm)
 {
     if ((e->lasts == 0 && e->fault != MUSTER_FAULT_STORE_EVICT) || e->count <= 1)
         return;
-    muster_dur room = calm - e->at - e->lasts;
-    if (e->event != 0 || e->every <= e->lasts || e->every > room)
+    muster_dur room = calm - e->when.at - e->lasts;
+    if (e->when.event != 0 || e->every <= e->lasts || e->every > room)
         e->count = 1;
     else if (e->count - 1 > room / e->every)
         e->count = 1 + (uint32_t)(room / e->every);
 }
 
-static void sort(struct muster_plan *p)
-{
-    for (uint32_t i = 1; i < p->count; i++) {
-        struct muster_plan_entry e = p->entry[i];
-        uint32_t at = i;
-        for (; at > 0 && p->entry[at - 1].at > e.at; at--)
-            p->entry[at] = p->entry[at - 1];
-        p->entry[at] = e;
-    }
-}
-
 /* A dump must come before its restore. A restore without one becomes a dump: of Redis, or of all
  * disks. */
-static void pair_dumps(struct muster_plan *p, uint32_t dump, uint32_t restore, const char *what)
+static void pair_dumps(struct muster_plan *p, uint32_t dump, uint32_t restore, const char *verb)
 {
-    bool dumped = false;
-    for (uint32_t i = 0; i < p->count; i++) {
-        struct muster_plan_entry *e = &p->entry[i];
-        if (e->fault == restore && !dumped && !e->pinned) {
-            e->fault = (uint8_t)dump;
-            snprintf(e->what, sizeof e->what, "%s", what);
-        }
-        dumped |= e->fault == dump;
+    for (uint32_t i = 0; i < plan_size(p) && plan_at(p, i)->fault != dump; i++) {
+        if (plan_at(p, i)->fault != restore || plan_at(p, i)->given)
+            continue;
+        struct muster_plan_entry *e = &p->entry[plan_generated_before(p, i)];
+        e->fault = (uint8_t)dump;
+        ENTRY_SET(e, WORD(verb, "dump"));
+        return;
     }
 }
 
@@ -74,16 +58,16 @@ static void pair_stale_addresses(struct muster_plan *p)
 {
     const muster_fault_set promotes = FAULT(STORE_DEMOTE);
     bool promoted = (p->allowed & promotes) == 0;
-    for (uint32_t i = 0; i < p->count; i++)
-        promoted |= p->entry[i].fault == MUSTER_FAULT_STORE_DEMOTE;
+    for (uint32_t i = 0; i < plan_size(p); i++)
+        promoted |= plan_at(p, i)->fault == MUSTER_FAULT_STORE_DEMOTE;
     for (uint32_t i = 0; i < p->count && !promoted; i++) {
         struct muster_plan_entry *e = &p->entry[i];
-        if (e->fault != MUSTER_FAULT_STORE_STALE_ADDRESS || e->pinned)
+        if (e->fault != MUSTER_FAULT_STORE_STALE_ADDRESS)
             continue;
         e->fault = MUSTER_FAULT_STORE_DEMOTE;
         e->lasts = 0;
-        e->whenever = false;
-        snprintf(e->what, sizeof e->what, "store: demote");
+        e->when.whenever = false;
+        ENTRY_SET(e, WORD("store", "demote"));
         promoted = true;
     }
 }
@@ -99,15 +83,15 @@ static void pair_restarts(struct muster_plan *p)
 {
     muster_time first = MUSTER_NEVER;
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < p->count; i++)
-        if (takes_down(&p->entry[i]))
-            first = muster_time_min(first, p->entry[i].at);
+    for (uint32_t i = 0; i < plan_size(p); i++)
+        if (takes_down(plan_at(p, i)))
+            first = muster_time_min(first, plan_at(p, i)->when.at);
     for (uint32_t i = 0; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
-        bool early = e->fault == MUSTER_FAULT_RESTART && !e->pinned && e->at < first;
+        bool early = e->fault == MUSTER_FAULT_RESTART && e->when.at < first;
         if (early && first == MUSTER_NEVER)
             continue;
-        e->at = early ? first : e->at;
+        e->when.at = early ? first : e->when.at;
         p->entry[kept++] = *e;
     }
     p->count = kept;
@@ -118,32 +102,27 @@ static void pair_restarts(struct muster_plan *p)
 static void break_restart_loops(struct muster_plan *p)
 {
     bool repeats = false;
-    for (uint32_t i = 0; i < p->count; i++)
-        repeats |= takes_down(&p->entry[i]) && p->entry[i].whenever;
+    for (uint32_t i = 0; i < plan_size(p); i++)
+        repeats |= takes_down(plan_at(p, i)) && plan_at(p, i)->when.whenever;
     for (uint32_t i = 0; i < p->count && repeats; i++)
-        if (p->entry[i].fault == MUSTER_FAULT_RESTART && !p->entry[i].pinned)
-            p->entry[i].whenever = false;
+        if (p->entry[i].fault == MUSTER_FAULT_RESTART)
+            p->entry[i].when.whenever = false;
 }
 
 /* A program's own start can trigger its next crash. Thousands of starts would take up a whole
  * campaign, so an entry that could cause them fires once. */
 static void bound_restarts(const struct muster_plan *p, struct muster_plan_entry *e)
 {
-    if (e->whenever && takes_down(e) && p->scenario &&
-        !(muster_host_of(p->scenario)->capabilities & MUSTER_HOST_SNAPSHOTS))
-        e->whenever = muster_time_since(e->until, e->at) / RESTARTS_MAX <= e->lasts;
+    if (e->when.whenever && takes_down(e) && plan_runs_programs(p))
+        e->when.whenever = muster_time_since(e->when.until, e->when.at) / RESTARTS_MAX <= e->lasts;
 }
 
 /* An entry can wait for an event of its own process only if it hits exactly one. */
 static void check_own(struct muster_plan_entry *e)
 {
     static const char *const many[] = {"follower", "followers", "any", "all", NULL};
-    char who[MUSTER_NODE_NAME_MAX + 1] = "";
-    const char *from = strchr(e->what, ' ');
-    size_t size = from ? strcspn(from + 1, ",") : sizeof who;
-    if (size < sizeof who)
-        memcpy(who, from + 1, size);
-    e->own &= e->event != 0 && who[0] && !muster_word_is_one_of(who, many);
+    const char *who = entry_subject(e);
+    e->own &= e->when.event != 0 && who && !muster_word_is_one_of(who, many);
 }
 
 /* Of three or more voters, one that is named may stay down for good. All others are restarted. */
@@ -155,13 +134,12 @@ static void limit_crashes_for_good(struct muster_plan *p)
         struct muster_plan_entry *e = &p->entry[i];
         if (!plan_crash_is_for_good(e))
             continue;
-        const char *who = strchr(e->what, ' ');
-        bool role = !who || muster_word_is_one_of(who + 1, roles);
-        if (role || p->voters < 3 || (gone && strcmp(gone->what, e->what) != 0)) {
+        bool role = muster_word_is_one_of(entry_subject(e), roles) && !entry_has_options(e);
+        if (role || p->voters < 3 || (gone && !entry_same_keys(gone, e))) {
             e->lasts = 4 * p->pace;
         } else {
             gone = e;
-            e->at = e->at < p->calm ? e->at : p->calm - MUSTER_MILLISECOND;
+            e->when.at = e->when.at < p->calm ? e->when.at : p->calm - MUSTER_MILLISECOND;
         }
     }
 }
@@ -171,19 +149,19 @@ static bool needs_simulator(const struct muster_plan *p, const struct muster_pla
 {
     static const char *const errors[] = {"READONLY", "MASTERDOWN", "OOM", "NOREPLICAS", NULL};
     const muster_fault_set network = FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(LINK);
-    if (e->event == MUSTER_EVENT_TARGET_BUSY)
+    if (e->when.event == MUSTER_EVENT_TARGET_BUSY)
         return true;
     if (e->fault == MUSTER_FAULT_STORE_ANSWER)
-        return !muster_word_is_one_of(strrchr(e->what, ' ') + 1, errors);
+        return !muster_word_is_one_of(entry_value(e, "error"), errors);
     return network >> e->fault & 1 &&
-           (strstr(e->what, "[health]") || (p->target[0] && strstr(e->what, p->target)));
+           (entry_names(e, "health") || (p->target[0] && entry_names(e, p->target)));
 }
 
 static void fit_real_daemons(struct muster_plan *p)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < p->count; i++)
-        if (p->entry[i].pinned || !needs_simulator(p, &p->entry[i]))
+        if (!needs_simulator(p, &p->entry[i]))
             p->entry[kept++] = p->entry[i];
     p->count = kept;
 }
@@ -201,20 +179,18 @@ void plan_repair(struct muster_plan *p)
         struct muster_plan_entry *e = &p->entry[i];
         const bool slow = e->fault == MUSTER_FAULT_STORE_SLOW && p->calm > 2 * late + p->first;
         const muster_time last = slow ? p->calm - late : p->calm;
-        if (e->pinned)
-            continue;
         check_own(e);
-        const muster_time until = e->until;
-        if (p->scenario && e->event != 0 && e->at == 0)
-            e->at = MUSTER_MICROSECOND; /* `until` cannot be 0 */
+        const muster_time until = e->when.until;
+        if (p->scenario && e->when.event != 0 && e->when.at == 0)
+            e->when.at = MUSTER_MICROSECOND; /* `until` cannot be 0 */
         fit_times(e, e->early ? 0 : p->first, last);
-        if (e->of && until > 0) /* it limits how often the entry fires */
-            e->until = muster_time_min(e->until, muster_time_max(until, e->at));
+        if (e->when.of && until > 0) /* it limits how often the entry fires */
+            e->when.until = muster_time_min(e->when.until, muster_time_max(until, e->when.at));
         fit_repetitions(e, last);
         bound_restarts(p, e);
     }
-    sort(p);
-    pair_dumps(p, MUSTER_FAULT_STORE_DUMP, MUSTER_FAULT_STORE_RESTORE, "store: dump");
-    pair_dumps(p, MUSTER_FAULT_DISK_DUMP, MUSTER_FAULT_DISK_RESTORE, "disk: dump");
+    plan_sort(p);
+    pair_dumps(p, MUSTER_FAULT_STORE_DUMP, MUSTER_FAULT_STORE_RESTORE, "store");
+    pair_dumps(p, MUSTER_FAULT_DISK_DUMP, MUSTER_FAULT_DISK_RESTORE, "disk");
     pair_stale_addresses(p);
 }

@@ -4,6 +4,7 @@
 #include "sim/fuzz/plan_inside.h"
 
 #define REORDER_FACTOR 10 /* a reordered datagram takes up to so many times the latency */
+#define LISTED_MAX     312 /* bytes of names that leave space for the other side of a partition */
 
 muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f)
 {
@@ -63,14 +64,16 @@ struct muster_member_set plan_others(const struct muster_plan_frame *f, uint32_t
 bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
                struct muster_member_set side, struct muster_member_set others, bool inbound)
 {
-    char near[MUSTER_PLAN_WHAT_MAX], far[MUSTER_PLAN_WHAT_MAX - 72];
-    struct muster_text a = muster_text_in(near, sizeof near), b = muster_text_in(far, sizeof far);
-    const bool store = f->baseline->uses_store || muster_member_set_count(others) == 0;
-    plan_put_side(&a, f, side, false);
-    plan_put_side(&b, f, others, store);
-    const char *rest = !muster_text_is_cut(&b) ? far : store ? "[all, store]" : "[all]";
-    return write_what(e, "partition: [%s, %s]%s", inbound ? rest : near, inbound ? near : rest,
-                      e->fault == MUSTER_FAULT_PARTITION ? "" : ", one_way: true");
+    const bool has_store = f->baseline->uses_store || muster_member_set_count(others) == 0;
+    const char *store = has_store ? "store" : NULL;
+    const struct plan_names near = plan_names(f, side, NULL);
+    struct plan_names far = plan_names(f, others, store);
+    size_t size = 0;
+    for (const char *const *name = far.at; *name; name++)
+        size += strlen(*name) + 2;
+    if (size >= LISTED_MAX)
+        far = (struct plan_names){{"all", store}};
+    return entry_partition(e, inbound ? far.at : near.at, inbound ? near.at : far.at);
 }
 
 /* Cut one link, isolate the node, or give it some company. */
@@ -103,22 +106,26 @@ bool entry_degrade(struct muster_plan_entry *e, const struct muster_plan_frame *
     const muster_dur high = muster_time_min(has_stragglers ? draw_length(r, trip / 8, trip)
                                                            : draw_length(r, trip, timeout),
                                             limit);
-    struct plan_line o = {e->what, sizeof e->what, 0};
-    plan_append(&o, "link: %s-%s, latency: %s..%s", a, b,
-                plan_length(high / 16 / MUSTER_MICROSECOND * MUSTER_MICROSECOND).text,
-                plan_length(high).text);
+    bool fits =
+        ENTRY_SET(e, FORMAT("link", "%s-%s", a, b),
+                  FORMAT("latency", "%s..%s",
+                         plan_length(high / 16 / MUSTER_MICROSECOND * MUSTER_MICROSECOND).text,
+                         plan_length(high).text));
     if (has_stragglers || one_in(r, 2)) {
         const muster_dur tail = muster_time_min(draw_length(r, timeout / 3, 3 * timeout), limit);
-        plan_append(&o, ", tail: {share: %u%%, max: %s}",
-                    datagrams ? 10 + below(r, 50) : 1 + below(r, 5), plan_length(tail).text);
+        fits =
+            ENTRY_ADD(e,
+                      MAP("tail",
+                          FORMAT("share", "%u%%", datagrams ? 10 + below(r, 50) : 1 + below(r, 5)),
+                          LENGTH("max", tail)));
     }
     if (is_lossy && !one_in(r, 4))
-        plan_append(&o, ", loss: %u%%", 1 + below(r, datagrams ? 30 : 10));
+        fits = ENTRY_ADD(e, FORMAT("loss", "%u%%", 1 + below(r, datagrams ? 30 : 10)));
     if (datagrams && one_in(r, 3))
-        plan_append(&o, ", duplicate: %u%%", 1 + below(r, 40));
+        fits = ENTRY_ADD(e, FORMAT("duplicate", "%u%%", 1 + below(r, 40)));
     if (datagrams && high * REORDER_FACTOR <= limit && one_in(r, 3))
-        plan_append(&o, ", reorder: %u%%", 1 + below(r, 50));
-    return o.used > 0;
+        fits = ENTRY_ADD(e, FORMAT("reorder", "%u%%", 1 + below(r, 50)));
+    return fits;
 }
 
 /* ---- any fault ---- */
@@ -139,7 +146,7 @@ bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
         return entry_degrade(e, f, f->names[node], store ? "store" : f->names[peer], r);
     }
     if (e->fault == MUSTER_FAULT_STORE_EVICT && b->key_count > 0)
-        return write_what(e, "store: evict, key: \"%s\"", b->key[below(r, b->key_count)]);
+        return ENTRY_SET(e, WORD("store", "evict"), QUOTED("key", b->key[below(r, b->key_count)]));
     struct muster_plan_frame aimed = *f;
     aimed.bounds.named = plan_only(node);
     return entry_draw_what(e, p, &aimed, r);

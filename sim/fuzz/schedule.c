@@ -46,7 +46,7 @@ static void add_commands(struct muster_plan *p, const struct muster_plan_frame *
     for (uint32_t left = 1 + below(r, 3); left > 0 && plan_spare(p, f) > 0; left--) {
         struct muster_plan_entry *e = &p->entry[p->count];
         *e = (struct muster_plan_entry){.fault = MUSTER_FAULT_EXEC};
-        e->at = muster_time_max(draw_time(p, r), plan_steady(p, f->baseline));
+        e->when.at = muster_time_max(draw_time(p, r), plan_steady(p, f->baseline));
         p->count += entry_draw_what(e, p, f, r);
     }
 }
@@ -85,7 +85,7 @@ static void make_fresh(struct muster_guide *g, struct muster_plan *p,
     case MUTATION:
         break;
     }
-    if (p->count == f->base->count)
+    if (p->count == 0)
         plan_add_series(p, f, g, &r);
 }
 
@@ -100,7 +100,7 @@ bool muster_guide_make(struct muster_guide *g, struct muster_plan *p,
     const bool follows_up = input == FOLLOW_UP && plan_make_follow_up(g, p, f, seed);
     if (!follows_up)
         make_fresh(g, p, f, seed, input, step_at(number) * shards + shard);
-    plan_add_aimed(p, f, muster_time_since(f->base->count + f->bounds.low, p->count), &r);
+    plan_add_aimed(p, f, muster_time_since(f->bounds.low, p->count), &r);
     if ((input == SWEEP || input == MAINTENANCE) && number >= MUSTER_GUIDE_ROUND && one_in(&r, 2))
         plan_add_delays(p, f, g, &r);
     if (!follows_up)

@@ -2,8 +2,6 @@
 /* Writes a plan as a scenario in YAML. */
 #include "sim/fuzz/plan_inside.h"
 
-#include <stdio.h>
-
 /* ---- documents as one line ---- */
 
 /* Whether YAML reads the text as it is, without quotes and between braces. */
@@ -100,7 +98,7 @@ static void put_cluster(struct muster_text *t, const struct muster_doc *cluster,
     muster_text_add(t, "}");
 }
 
-void plan_put_sections(struct muster_text *t, const struct muster_plan *p)
+static void put_sections(struct muster_text *t, const struct muster_plan *p)
 {
     static const char *const surroundings[] = {"network", "clocks", "disk", NULL};
     const struct muster_scenario *s = p->scenario;
@@ -139,42 +137,41 @@ static const char *event_name(const struct muster_plan *p, uint16_t kind)
     return kind < custom ? muster_event_type(kind)->name : p->notes[kind - custom];
 }
 
+/* The text of an entry is part of a run's hash, so the order of these keys is fixed. */
+static const struct muster_doc *entry_doc(const struct muster_plan *p,
+                                          const struct muster_plan_entry *e,
+                                          struct muster_memory *m)
+{
+    static const char *const filters[] = {"path", "port", "nth", NULL};
+    struct muster_doc *trigger = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    const char *event = e->when.event ? event_name(p, e->when.event) : NULL;
+    const char *own = e->own ? entry_subject(e) : NULL;
+    if (event && e->when.at == 0)
+        muster_doc_append(trigger, "after", muster_doc_of_duration(0, m), m);
+    muster_trigger_append(trigger, &e->when, event,
+                          e->when.of ? p->scenario->names[e->when.of - 1] : own, m);
+    struct muster_doc *doc = muster_doc_without(trigger, filters, m);
+    if (e->lasts > 0)
+        muster_doc_append(doc, "for", muster_doc_of_duration(e->lasts, m), m);
+    if (e->count > 1) {
+        muster_doc_append(doc, "every", muster_doc_of_duration(e->every, m), m);
+        muster_doc_append(doc, "count", muster_doc_of_number(e->count, m), m);
+    }
+    entry_append_keys(doc, e, m);
+    for (const struct muster_doc *node = trigger->first; node; node = node->next)
+        if (muster_word_is_one_of(node->key, filters))
+            muster_doc_append(doc, node->key, node, m);
+    return doc;
+}
+
 static void put_entry(struct muster_text *t, const struct muster_plan *p,
                       const struct muster_plan_entry *e)
 {
-    muster_text_add(t, "  - {");
-    if (e->pinned) {
-        muster_text_add(t, e->what);
-        muster_text_add(t, "}\n");
-        return;
-    }
-    put_time(t, e->event ? "after: " : "at: ", e->at);
-    if (e->event) {
-        put_time(t, ", until: ", e->until);
-        muster_text_add(t, e->whenever ? ", whenever: " : ", when: ");
-        muster_text_add(t, event_name(p, e->event));
-        if (e->of) {
-            muster_text_add(t, ", of: ");
-            muster_text_add(t, p->scenario->names[e->of - 1]);
-        } else if (e->own) {
-            const char *who = strchr(e->what, ' ') + 1;
-            muster_text_add(t, ", of: ");
-            muster_text_add_bytes(t,
-                                  (struct muster_bytes){(const uint8_t *)who, strcspn(who, ",")});
-        }
-        if (e->then > 0)
-            put_time(t, ", then: ", e->then);
-    }
-    if (e->lasts > 0)
-        put_time(t, ", for: ", e->lasts);
-    if (e->count > 1) {
-        put_time(t, ", every: ", e->every);
-        muster_text_add(t, ", count: ");
-        muster_text_add_u64(t, e->count);
-    }
-    muster_text_add(t, ", ");
-    muster_text_add(t, e->what);
-    muster_text_add(t, "}\n");
+    struct muster_memory m = {0};
+    muster_text_add(t, "  - ");
+    put_node(t, e->given ? e->given : entry_doc(p, e, &m));
+    muster_text_add(t, "\n");
+    muster_memory_free(&m);
 }
 
 static void put_line(struct muster_text *t, const char *line)
@@ -214,12 +211,11 @@ static void put_changes(struct muster_text *t, const struct muster_plan *p)
     }
 }
 
-static const char tail_restart[] = "restart: all", tail_store[] = "store: restart";
-
 bool plan_is_tail(const struct muster_plan *p, const struct muster_plan_entry *e)
 {
-    return e->at == p->calm && (strcmp(e->what, tail_restart) == 0 ||
-                                strcmp(e->what, tail_store) == 0 || plan_crash_is_for_good(e));
+    const bool restarts = entry_says(e, "restart", "all") || entry_says(e, "store", "restart");
+    return e->when.at == p->calm &&
+           ((restarts && !entry_has_options(e)) || plan_crash_is_for_good(e));
 }
 
 /* Crash the member again that stays down for good, after all others were restarted. */
@@ -227,8 +223,7 @@ static void put_crash_for_good(struct muster_text *t, const struct muster_plan *
 {
     for (uint32_t i = 0; i < p->count; i++)
         if (plan_crash_is_for_good(&p->entry[i])) {
-            struct muster_plan_entry e = {.at = p->calm};
-            memcpy(e.what, p->entry[i].what, sizeof e.what);
+            struct muster_plan_entry e = {.when.at = p->calm, .keys = p->entry[i].keys};
             put_entry(t, p, &e);
             return;
         }
@@ -239,20 +234,20 @@ static void put_tail(struct muster_text *t, const struct muster_plan *p)
 {
     muster_fault_set had = 0;
     for (uint32_t i = 0; i < p->count; i++)
-        had |= p->entry[i].pinned ? 0 : muster_fault_only(p->entry[i].fault);
-    struct muster_plan_entry e = {.at = p->calm};
-    snprintf(e.what, sizeof e.what, "%s", tail_restart);
+        had |= muster_fault_only(p->entry[i].fault);
+    struct muster_plan_entry e = {.when.at = p->calm};
+    ENTRY_SET(&e, WORD("restart", "all"));
     if (had & TAKES_DOWN)
         put_entry(t, p, &e);
     put_crash_for_good(t, p);
-    e.event = NOTE(STOPPED); /* for members that are still shutting down */
-    e.whenever = true;
-    e.then = 10 * MUSTER_MILLISECOND;
-    e.until = p->duration;
+    e.when.event = NOTE(STOPPED); /* for members that are still shutting down */
+    e.when.whenever = true;
+    e.when.then = 10 * MUSTER_MILLISECOND;
+    e.when.until = p->duration;
     if (had & FAULT(STOP))
         put_entry(t, p, &e);
-    e = (struct muster_plan_entry){.at = p->calm};
-    snprintf(e.what, sizeof e.what, "%s", tail_store);
+    e = (struct muster_plan_entry){.when.at = p->calm};
+    ENTRY_SET(&e, WORD("store", "restart"));
     const muster_fault_set promoted = FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE);
     if ((had & FAULT(STORE_CRASH)) && (had & promoted))
         put_entry(t, p, &e);
@@ -270,9 +265,10 @@ static void put_clocks(struct muster_text *t, const struct muster_plan *p)
     put_line(t, rest);
 }
 
-size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX])
+/* Returns the length, even if the text is cut. */
+static size_t write_into(const struct muster_plan *p, char *text, size_t size)
 {
-    struct muster_text t = muster_text_in(text, MUSTER_PLAN_TEXT_MAX);
+    struct muster_text t = muster_text_in(text, size);
     muster_text_add(&t, "version: ");
     muster_text_add_u64(&t, p->version > 0 ? p->version : 1);
     muster_text_add(&t, "\nname: ");
@@ -286,18 +282,29 @@ size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT
     muster_text_add(&t, "}\n");
     put_assumptions(&t, p);
     if (p->scenario)
-        plan_put_sections(&t, p);
+        put_sections(&t, p);
     else
         muster_text_add(&t, p->head);
     put_line(&t, p->network);
     put_clocks(&t, p);
     put_line(&t, p->disk);
     put_changes(&t, p);
-    if (p->count > 0)
+    if (plan_size(p) > 0)
         muster_text_add(&t, "timeline:\n");
-    for (uint32_t i = 0; i < p->count; i++)
-        put_entry(&t, p, &p->entry[i]);
+    for (uint32_t i = 0; i < plan_size(p); i++)
+        put_entry(&t, p, plan_at(p, i));
     put_tail(&t, p);
-    assert(!muster_text_is_cut(&t));
     return t.length;
+}
+
+size_t plan_text_length(const struct muster_plan *p)
+{
+    return write_into(p, NULL, 0);
+}
+
+size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX])
+{
+    const size_t length = write_into(p, text, MUSTER_PLAN_TEXT_MAX);
+    assert(length < MUSTER_PLAN_TEXT_MAX);
+    return length;
 }

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define WORD "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+#define ID_BYTES "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
 static const struct muster_field item_fields[] = {
     FIELD("id", TEXT, "letters, digits, '_', '-', '.' and ':'", .required = true),
@@ -38,7 +38,7 @@ static uint32_t read_work(struct loader *l, const struct muster_doc *node,
     e->work.id = take_line(l, id, "");
     e->work.action = take_line(l, action, "");
     e->work.params = take_line(l, muster_field_value(value, "params"), NULL);
-    if (e->work.id[strspn(e->work.id, WORD "-.:")])
+    if (e->work.id[strspn(e->work.id, ID_BYTES "-.:")])
         COMPLAIN(l, id->mark, "'%.40s' is no id of an item: letters, digits, '_', '-', '.', ':'",
                  e->work.id);
     else if (action)

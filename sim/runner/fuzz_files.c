@@ -102,17 +102,6 @@ struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const
     return s;
 }
 
-static bool matches_frame(const struct muster_plan_frame *f, const struct muster_scenario *s,
-                          struct muster_plan *p)
-{
-    uint32_t pinned = 0;
-    if (!muster_plan_read(p, f, s))
-        return false;
-    for (uint32_t i = 0; i < p->count; i++)
-        pinned += p->entry[i].pinned;
-    return pinned == (f->base ? f->base->count : 0);
-}
-
 /* Read a whole file. Null if that fails. The caller frees the text. */
 static char *read_file(const char *path)
 {
@@ -165,7 +154,7 @@ void muster_fuzz_load_input(struct muster_fuzz *x, const char *path)
     struct muster_scenario *s = d ? muster_scenario_load(path, &sources, x->registry, d) : NULL;
     for (uint32_t i = 0; s && i < x->frame_count && problem; i++) {
         x->frame_of[x->count] = i;
-        if (matches_frame(&x->frames[i], s, &x->plans[x->count]))
+        if (muster_plan_read(&x->plans[x->count], &x->frames[i], s))
             problem = NULL;
     }
     if (s && problem)

@@ -64,8 +64,8 @@ muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input
     if (x->text[input] || !can_share(f) || (p->change_count == 0 && !p->keeps_seed))
         return 0;
     const muster_time until = p->change_count > 0 ? p->change[0].at : end_of_start(p, f);
-    for (uint32_t i = f->base->count; i < p->count; i++)
-        if (p->entry[i].at < until)
+    for (uint32_t i = p->given.count; i < plan_size(p); i++)
+        if (plan_at(p, i)->when.at < until)
             return 0;
     return until;
 }

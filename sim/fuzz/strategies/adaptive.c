@@ -47,7 +47,7 @@ static struct muster_plan_entry *add_after(struct muster_plan *p, const struct m
                                            uint32_t fault, struct muster_sampled_event event,
                                            struct muster_random *r)
 {
-    if (fault == MUSTER_FAULT_NONE || p->count == MUSTER_PLAN_ENTRIES_MAX)
+    if (fault == MUSTER_FAULT_NONE || plan_room(p) == 0)
         return NULL;
     struct muster_plan_entry *e = &p->entry[p->count];
     const bool hits_peer = event.peer < f->members && one_in(r, 4);
@@ -55,7 +55,7 @@ static struct muster_plan_entry *add_after(struct muster_plan *p, const struct m
     if (!muster_member_set_has(plan_members(f), node) || one_in(r, 8))
         node = draw_index(f, r);
     *e = (struct muster_plan_entry){.fault = (uint8_t)fault};
-    e->at = (event.at / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
+    e->when.at = (event.at / MUSTER_MICROSECOND + 1) * MUSTER_MICROSECOND;
     if (plan_fault_lasts(fault))
         e->lasts = draw_duration(f, r);
     const bool may_use_roles = one_in(r, f->baseline->has_leader ? 3 : 8);
@@ -95,12 +95,12 @@ static void add_triggered(struct muster_plan *p, const struct muster_plan_frame 
     struct muster_plan_entry *e = add_after(p, f, fault, event, r);
     if (!e || !waits)
         return;
-    e->event = event.kind;
-    e->of = (uint16_t)(event.node + 1);
-    e->then = draw_lag(f, r);
-    e->whenever = e->lasts > 0 && !f->real_programs && one_in(r, 3);
-    if (e->whenever)
-        e->until = e->at + FIRINGS_MAX * e->lasts;
+    e->when.event = event.kind;
+    e->when.of = (uint16_t)(event.node + 1);
+    e->when.then = draw_lag(f, r);
+    e->when.whenever = e->lasts > 0 && !f->real_programs && one_in(r, 3);
+    if (e->when.whenever)
+        e->when.until = e->when.at + FIRINGS_MAX * e->lasts;
 }
 
 void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t count,
@@ -118,11 +118,11 @@ void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, ui
 /* The next entry, not yet counted; null if the plan is full or does not allow the fault. */
 static struct muster_plan_entry *next_entry(struct muster_plan *p, uint8_t fault, muster_time at)
 {
-    if (!(p->allowed >> fault & 1) || p->count == MUSTER_PLAN_ENTRIES_MAX)
+    if (!(p->allowed >> fault & 1) || plan_room(p) == 0)
         return NULL;
     p->entry[p->count] =
         (struct muster_plan_entry){.fault = fault,
-                                   .at = at / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
+                                   .when.at = at / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
     return &p->entry[p->count];
 }
 
@@ -169,7 +169,7 @@ static void align_timers(struct muster_plan *p, const struct muster_plan_frame *
     if (!e || timeout == 0 || !is_everybody(f))
         return;
     e->lasts = draw_bounded(f, timeout, timeout + timeout / 4, r);
-    p->count += write_what(e, "pause: all");
+    p->count += ENTRY_SET(e, WORD("pause", "all"));
 }
 
 /* One node loses power each time it has told others something, and is back at once. This shows
@@ -184,14 +184,14 @@ static void reboot_repeatedly(struct muster_plan *p, const struct muster_plan_fr
     if (!e || !seen)
         return;
     const uint32_t node = draw_index(f, r);
-    e->event = seen->kind >= MUSTER_EVENT_NOTE || !f->baseline->sends
-                   ? seen->kind
-                   : MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND;
-    e->of = (uint16_t)(node + 1);
-    e->whenever = true;
-    e->until = e->at + span / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+    e->when.event = seen->kind >= MUSTER_EVENT_NOTE || !f->baseline->sends
+                        ? seen->kind
+                        : MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND;
+    e->when.of = (uint16_t)(node + 1);
+    e->when.whenever = true;
+    e->when.until = e->when.at + span / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     e->lasts = draw_bounded(f, trip / 4, 2 * trip, r);
-    p->count += write_what(e, "crash: %s", f->names[node]);
+    p->count += ENTRY_SET(e, WORD("crash", f->names[node]));
 }
 
 void muster_plan_adapt(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed)
@@ -231,12 +231,8 @@ void plan_inherit(struct muster_plan *p, const struct muster_plan *from, uint64_
 
 static void remove_one(struct muster_plan *p, struct muster_random *r)
 {
-    uint64_t removable = 0;
-    for (uint32_t i = 0; i < p->count; i++)
-        removable |= p->entry[i].pinned ? 0 : UINT64_C(1) << i;
-    const uint32_t i = draw_bit(r, removable);
-    if (removable != 0)
-        plan_remove_entries(p, i, i + 1);
+    const uint32_t i = below(r, p->count);
+    plan_remove_entries(p, i, i + 1);
 }
 
 void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f,
@@ -250,7 +246,7 @@ void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f
         p->change_count = 0;
     }
     for (uint32_t left = 1 + below(r, 2); left > 0; left--) {
-        if (p->count >= f->base->count + f->bounds.high)
+        if (p->count >= f->bounds.high)
             remove_one(p, r);
         const uint32_t fault = draw_kind(plan_relevant(p, f), r);
         if (!p->keeps_seed || fault == MUSTER_FAULT_RESTART) {

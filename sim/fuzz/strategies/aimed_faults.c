@@ -103,32 +103,25 @@ static const char *call_of(uint16_t kind)
     return kind < MUSTER_EVENT_WORLD_END ? calls[kind] : NULL;
 }
 
-static struct plan_line rest_of(struct muster_plan_entry *e)
-{
-    return (struct plan_line){e->what, sizeof e->what, strlen(e->what)};
-}
-
 static void put_call(struct muster_plan_entry *e, const struct muster_occurrence *o, bool is_after)
 {
-    struct plan_line line = rest_of(e);
     is_after |= o->kind == MUSTER_EVENT_NET_RECEIVED;
-    plan_append(&line, ", call: %s%s", call_of(o->kind), is_after ? ", point: after" : "");
-    if (o->path[0])
-        plan_append(&line, ", file: \"%s\"", o->path);
+    const bool fits =
+        ENTRY_ADD(e, WORD("call", call_of(o->kind)), WORD("point", is_after ? "after" : NULL),
+                  QUOTED("file", o->path[0] ? o->path : NULL));
+    assert(fits);
 }
 
-static void put_trigger(struct muster_plan_entry *e, const struct muster_occurrence *o)
+static struct muster_entry_trigger trigger_of(const struct muster_occurrence *o)
 {
-    struct plan_line line = rest_of(e);
-    e->event = o->kind;
-    e->of = (uint16_t)(o->node + 1);
-    e->then = o->then;
-    if (o->path[0])
-        plan_append(&line, ", path: \"%s\"", o->path);
-    if (o->port)
-        plan_append(&line, ", port: %u", (unsigned)o->port);
-    if (o->nth > 1)
-        plan_append(&line, ", nth: %u", (unsigned)o->nth);
+    struct muster_entry_trigger t = {.at = o->after,
+                                     .event = o->kind,
+                                     .of = (uint16_t)(o->node + 1),
+                                     .then = o->then,
+                                     .port = o->port,
+                                     .nth = o->nth};
+    memcpy(t.path, o->path, sizeof o->path);
+    return t;
 }
 
 /* Append a fault of the occurrence's node, at its time. Null if it does not fit. */
@@ -138,11 +131,11 @@ static struct muster_plan_entry *add_fault(const struct aim *a, uint8_t fault,
     if (fault == MUSTER_FAULT_NONE || plan_spare(a->p, a->f) == 0)
         return NULL;
     struct muster_plan_entry *e = &a->p->entry[a->p->count];
-    *e = (struct muster_plan_entry){.fault = fault, .at = o->after};
+    *e = (struct muster_plan_entry){.fault = fault, .when.at = o->after};
     e->lasts = draw_outage(a, fault);
     const bool is_plain = fault == MUSTER_FAULT_STALL || fault == MUSTER_FAULT_RESET ||
                           fault == MUSTER_FAULT_PAUSE;
-    if (!(is_plain ? write_what(e, "%s: %s", muster_fault_names[fault], a->f->names[o->node])
+    if (!(is_plain ? ENTRY_SET(e, WORD(muster_fault_names[fault], a->f->names[o->node]))
                    : entry_hit(e, a->p, a->f, o->node, o->peer, a->r)))
         return NULL;
     a->p->count++;
@@ -178,7 +171,7 @@ static const struct muster_operation *draw_routine(const struct aim *a,
 static struct muster_plan_entry *begin_background(const struct aim *a, uint8_t fault)
 {
     struct muster_plan_entry *e = &a->p->entry[a->p->count];
-    *e = (struct muster_plan_entry){.fault = fault, .at = a->from};
+    *e = (struct muster_plan_entry){.fault = fault, .when.at = a->from};
     e->lasts = draw_bounded(a->f, a->span, a->span, a->r);
     e->every = e->lasts + MUSTER_MICROSECOND;
     e->count = (uint32_t)muster_time_min(a->span / e->every, 1000);
@@ -198,9 +191,8 @@ static void stall_all(const struct aim *a, struct muster_member_set nodes, const
     if (plan_spare(a->p, a->f) == 0)
         return;
     struct muster_plan_entry *e = begin_background(a, MUSTER_FAULT_STALL);
-    a->p->count += write_what(e, "stall: %s, by: %s, call: %s%s", plan_names(a->f, nodes).text,
-                              plan_length(draw_repeated_delay(a)).text, call,
-                              is_after ? ", point: after" : "");
+    a->p->count += ENTRY_SET(e, NODES("stall", a->f, nodes), LENGTH("by", draw_repeated_delay(a)),
+                             WORD("call", call), WORD("point", is_after ? "after" : NULL));
 }
 
 /* Delay some kinds of calls that these nodes make routinely. Most races lie after a read or before
@@ -229,8 +221,8 @@ static void slow_unevenly(const struct aim *a, struct muster_member_set nodes)
     for (uint32_t i = 0; i < count && i < SLOWED_MAX && plan_spare(a->p, a->f) > 0; i++, by /= 2) {
         const uint32_t node = muster_member_set_at(nodes, (first + i) % count);
         struct muster_plan_entry *e = begin_background(a, MUSTER_FAULT_SLOW);
-        a->p->count += write_what(e, "slow: %s, by: %s", a->f->names[node],
-                                  plan_length(draw_length(a->r, by, by)).text);
+        a->p->count +=
+            ENTRY_SET(e, WORD("slow", a->f->names[node]), LENGTH("by", draw_length(a->r, by, by)));
     }
 }
 
@@ -244,7 +236,7 @@ static void reset_again(const struct aim *a, const struct muster_occurrence *fir
     o.then = muster_random_below(a->r, handshake_us) * MUSTER_MICROSECOND;
     struct muster_plan_entry *e = add_fault(a, MUSTER_FAULT_RESET, &o);
     if (e)
-        put_trigger(e, &o);
+        e->when = trigger_of(&o);
 }
 
 static void add_strikes(const struct aim *a, const struct muster_operation *op)
@@ -262,7 +254,7 @@ static void add_strikes(const struct aim *a, const struct muster_operation *op)
         struct muster_plan_entry *e = add_fault(a, fault, &o);
         if (!e)
             return;
-        put_trigger(e, &o);
+        e->when = trigger_of(&o);
         if (fault == MUSTER_FAULT_RESET)
             reset_again(a, &o);
         at += e->lasts + draw_length(a->r, a->span / 32, a->span / 6);
@@ -328,13 +320,13 @@ bool plan_add_follow_up(struct muster_plan *p, const struct muster_plan_frame *f
     if (!e)
         return false;
     if (e->fault == MUSTER_FAULT_STALL && call_of(o->kind) && o->then == 0) {
-        e->at = muster_time_since(e->at, MUSTER_MICROSECOND);
+        e->when.at = muster_time_since(e->when.at, MUSTER_MICROSECOND);
         put_call(e, o, !destroys(o->kind) && one_in(r, 2));
     } else if (op->family != MUSTER_FAMILY_FILE && one_in(r, 3)) {
         const muster_dur trip = plan_round_trip(f);
-        e->at = muster_time_since(e->at, draw_length(r, trip / 8, trip));
+        e->when.at = muster_time_since(e->when.at, draw_length(r, trip / 8, trip));
     } else {
-        put_trigger(e, o);
+        e->when = trigger_of(o);
     }
     return true;
 }

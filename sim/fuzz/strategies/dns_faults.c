@@ -41,8 +41,8 @@ const char *draw_address(const struct muster_plan *p, const struct muster_plan_f
 {
     for (uint32_t node = 0; node < f->members; node++)
         if (plan_may_readdress(p, f, node) && strcmp(f->names[node], who) == 0)
-            return one_in(r, 3) ? PLAN_NEW_ADDRESS : "";
-    return "";
+            return one_in(r, 3) ? "new" : NULL;
+    return NULL;
 }
 
 /* Move an alias to another node that runs the same program. False if there is none. */
@@ -62,19 +62,20 @@ static bool write_move(struct muster_plan_entry *e, const struct muster_plan_fra
     uint32_t to = peers.first + below(r, peers.count - 1);
     to += to >= owner;
     return muster_member_set_has(s->fuzz.named, to) &&
-           write_what(e, "dns: move, alias: \"%s\", to: %s", l->alias[i].name, f->names[to]);
+           ENTRY_SET(e, WORD("dns", "move"), QUOTED("alias", l->alias[i].name),
+                     WORD("to", f->names[to]));
 }
 
 /* Stale answers matter only across a change, so they start with one. False if there is none. */
 static bool write_stale(struct muster_plan_entry *e, const struct muster_plan *p, const char *on)
 {
-    for (uint32_t i = p->count; i-- > 0;) {
-        const struct muster_plan_entry *change = &p->entry[i];
-        const char *key = change->fault == MUSTER_FAULT_DNS ? "alias: " : "address: ";
-        if (change == e || !strstr(change->what, key))
+    for (uint32_t i = plan_size(p); i-- > 0;) {
+        const struct muster_plan_entry *change = plan_at(p, i);
+        const char *key = change->fault == MUSTER_FAULT_DNS ? "alias" : "address";
+        if (change == e || !entry_value(change, key))
             continue;
-        e->at = change->at + (change->fault == MUSTER_FAULT_DNS ? 0 : change->lasts);
-        return write_what(e, "dns: stale, on: %s", on);
+        e->when.at = change->when.at + (change->fault == MUSTER_FAULT_DNS ? 0 : change->lasts);
+        return ENTRY_SET(e, WORD("dns", "stale"), WORD("on", on));
     }
     return false;
 }
@@ -97,7 +98,8 @@ bool entry_draw_dns(struct muster_plan_entry *e, const struct muster_plan *p,
     if (one_in(r, 2) && write_move(e, f, r))
         return true;
     if (one_in(r, 3))
-        return write_what(e, "dns: slow, latency: %s, on: %s",
-                          plan_length(draw_length(r, LATENCY_MIN, LATENCY_MAX)).text, on);
-    return write_what(e, "dns: fail, error: %s, on: %s", errors[below(r, 3)], on);
+        return ENTRY_SET(e, WORD("dns", "slow"),
+                         LENGTH("latency", draw_length(r, LATENCY_MIN, LATENCY_MAX)),
+                         WORD("on", on));
+    return ENTRY_SET(e, WORD("dns", "fail"), WORD("error", errors[below(r, 3)]), WORD("on", on));
 }

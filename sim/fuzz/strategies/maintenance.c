@@ -90,9 +90,9 @@ static struct muster_plan_entry *take_down(const struct writer *w, struct muster
     if (plan_spare(w->p, w->f) == 0)
         return NULL;
     *e = (struct muster_plan_entry){.fault = w->fault};
-    e->at = w->from + offset / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+    e->when.at = w->from + offset / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
     e->lasts = draw_bounded(w->f, length - length / 8, length, w->r);
-    if (!write_what(e, "%s: %s", muster_fault_names[w->fault], plan_names(w->f, nodes).text))
+    if (!ENTRY_SET(e, NODES(muster_fault_names[w->fault], w->f, nodes)))
         return NULL;
     w->p->count++;
     return e;
@@ -107,12 +107,12 @@ static void restart(const struct writer *w, uint32_t node, const char *config, m
     const bool stops = w->fault == MUSTER_FAULT_STOP;
     struct muster_plan_entry *e = &w->p->entry[w->p->count];
     *e = (struct muster_plan_entry){.fault = MUSTER_FAULT_RESTART,
-                                    .at = down->at,
-                                    .event = stops ? NOTE(STOPPED) : MUSTER_EVENT_CRASH,
-                                    .of = (uint16_t)(node + 1)};
-    e->then = down->lasts / 2 / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+                                    .when.at = down->when.at,
+                                    .when.event = stops ? NOTE(STOPPED) : MUSTER_EVENT_CRASH,
+                                    .when.of = (uint16_t)(node + 1)};
+    e->when.then = down->lasts / 2 / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     down->lasts = stops ? 0 : down->lasts; /* a shutdown may take any time */
-    w->p->count += write_what(e, "restart: %s, config: %s", w->f->names[node], config);
+    w->p->count += ENTRY_SET(e, WORD("restart", w->f->names[node]), WORD("config", config));
 }
 
 static void roll(const struct writer *w, const struct step *s)

@@ -24,23 +24,25 @@ static void splice_in(struct muster_plan *p, const struct muster_plan *other,
 {
     muster_time cut = muster_random_between(r, p->first, p->calm);
     for (uint32_t i = p->count; i > 0; i--)
-        if (!p->entry[i - 1].pinned && p->entry[i - 1].at >= cut)
+        if (p->entry[i - 1].when.at >= cut)
             plan_remove_entries(p, i - 1, i);
-    for (uint32_t i = 0; i < other->count && p->count < MUSTER_PLAN_ENTRIES_MAX; i++) {
+    for (uint32_t i = 0; i < other->count && plan_room(p) > 0; i++) {
         const struct muster_plan_entry *e = &other->entry[i];
-        bool fits = !e->pinned && e->at >= cut && p->allowed >> e->fault & 1;
+        bool fits = e->when.at >= cut && p->allowed >> e->fault & 1;
         /* An entry fits only if this plan has the targets, replicas and configurations that it
          * needs. */
-        if (other->target[0] && strstr(e->what, other->target))
+        if (other->target[0] && entry_names(e, other->target))
             fits = fits && strcmp(p->target, other->target) == 0;
-        if (e->fault == MUSTER_FAULT_STORE_FAILOVER || strstr(e->what, "store."))
+        if (e->fault == MUSTER_FAULT_STORE_FAILOVER || entry_names(e, "store.1"))
             fits = fits && p->replicas >= other->replicas;
         if (e->fault == MUSTER_FAULT_RESTART)
             fits = fits && memcmp(p->config, other->config, sizeof p->config) == 0;
         if (e->fault == MUSTER_FAULT_CLOCK_DRIFT)
             fits = fits && p->assumptions == other->assumptions && p->drift_ppm == other->drift_ppm;
-        if (fits)
-            p->entry[p->count++] = *e;
+        if (!fits)
+            continue;
+        p->entry[p->count] = *e;
+        p->entry[p->count++].given_after = 0;
     }
 }
 
@@ -50,10 +52,8 @@ static void shift(struct muster_plan *p, uint32_t from, struct muster_random *r)
     bool earlier = one_in(r, 2);
     for (uint32_t i = from; i < p->count; i++) {
         struct muster_plan_entry *e = &p->entry[i];
-        if (e->pinned)
-            continue;
-        muster_time at = earlier ? muster_time_since(e->at, by) : e->at + by;
-        e->at = at / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+        muster_time at = earlier ? muster_time_since(e->when.at, by) : e->when.at + by;
+        e->when.at = at / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     }
 }
 
@@ -83,7 +83,7 @@ static void change_entry(struct muster_plan *p, const struct muster_plan_frame *
     by *= MUSTER_MICROSECOND;
     switch (change) {
     case CHANGE_TIME:
-        new.at = less ? muster_time_since(e->at, by) : e->at + by;
+        new.when.at = less ? muster_time_since(e->when.at, by) : e->when.at + by;
         break;
     case CHANGE_LENGTH:
         if (e->lasts == 0)
@@ -105,8 +105,9 @@ static void change_once(struct muster_plan *p, const struct muster_plan_frame *f
                         const struct muster_plan *other, struct muster_random *r)
 {
     enum change change = (enum change)muster_random_below(r, CHANGE_COUNT);
-    uint32_t i = p->count > 0 ? (uint32_t)muster_random_below(r, p->count) : 0;
-    bool free = p->count > 0 && !p->entry[i].pinned && !p->entry[i].early;
+    const uint32_t position = plan_size(p) > 0 ? below(r, plan_size(p)) : 0;
+    const uint32_t i = plan_generated_before(p, position);
+    bool free = i < p->count && !plan_at(p, position)->given && !p->entry[i].early;
     switch (change) {
     case CHANGE_TIME:
     case CHANGE_WHEN:

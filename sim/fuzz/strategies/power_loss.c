@@ -14,15 +14,15 @@ static struct muster_plan_entry *add_crash(struct muster_plan *p, const struct m
     const bool tears = (p->allowed & FAULT(CRASH_TORN)) &&
                        (!(p->allowed & FAULT(CRASH)) || !one_in(r, 3));
     *e = (struct muster_plan_entry){.fault = tears ? MUSTER_FAULT_CRASH_TORN : MUSTER_FAULT_CRASH,
-                                    .event = event.kind,
-                                    .of = (uint16_t)(event.node + 1),
-                                    .at = event.at / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
+                                    .when.event = event.kind,
+                                    .when.of = (uint16_t)(event.node + 1),
+                                    .when.at = event.at / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
     e->lasts = draw_bounded(f, p->pace / 8, p->pace, r);
     if (!tears || one_in(r, 4)) /* time to acknowledge what is not durable */
-        e->then = draw_length(r, 100 * MUSTER_MICROSECOND, 20 * MUSTER_MILLISECOND);
-    p->count += write_what(e, "crash: %s%s%s", hits_all ? "all" : f->names[event.node],
-                           tears ? ", disk: torn" : "",
-                           tears && one_in(r, 3) ? ", keeps: metadata" : "");
+        e->when.then = draw_length(r, 100 * MUSTER_MICROSECOND, 20 * MUSTER_MILLISECOND);
+    p->count += ENTRY_SET(e, WORD("crash", hits_all ? "all" : f->names[event.node]),
+                          WORD("disk", tears ? "torn" : NULL),
+                          WORD("keeps", tears && one_in(r, 3) ? "metadata" : NULL));
     return e;
 }
 
@@ -30,7 +30,7 @@ void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *
                          struct muster_random *r)
 {
     const struct muster_event_sample *events = &f->baseline->file_events;
-    most = most < MUSTER_PLAN_ENTRIES_MAX ? most : MUSTER_PLAN_ENTRIES_MAX;
+    most = (uint32_t)muster_time_min(most, p->count + plan_room(p));
     if (f->scenario->disk_model == MUSTER_MODEL_DURABLE || events->count == 0 ||
         !(p->allowed & POWER_LOSS) || p->count >= most || !one_in(r, f->members > 1 ? 4 : 2))
         return;
@@ -46,5 +46,5 @@ void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *
     event.kind = MUSTER_EVENT_RESTART;
     struct muster_plan_entry *again = add_crash(p, f, event, hits_all, r);
     const muster_dur startup = muster_time_max(f->baseline->settled, 20 * MUSTER_MILLISECOND);
-    again->then = draw_length(r, MUSTER_MILLISECOND, startup);
+    again->when.then = draw_length(r, MUSTER_MILLISECOND, startup);
 }

@@ -169,8 +169,9 @@ static bool write_cut(struct muster_plan_entry *e, const struct muster_plan_fram
 {
     struct muster_member_set spared = {{0}};
     if (s.node == LEADER)
-        return write_what(e, "partition: [[leader], [followers%s]]",
-                          f->baseline->uses_store ? ", store" : "");
+        return ENTRY_SET(e,
+                         LIST("partition", NAMES(NULL, "leader"),
+                              NAMES(NULL, "followers", f->baseline->uses_store ? "store" : NULL)));
     if (s.move == PARTIAL_CUT) {
         const struct muster_member_set others = other_kinds(f, s.node);
         const uint32_t one =
@@ -192,7 +193,7 @@ static void draw_period(struct muster_plan_entry *e, const struct muster_plan *p
     const muster_dur room = muster_time_min(muster_time_since(p->calm, from),
                                             muster_time_max(f->bounds.longest, 5 * timeout));
     const muster_time at = from + muster_random_between(r, room / 32, room / 6);
-    e->at = at / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+    e->when.at = at / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
     if (plan_fault_lasts(e->fault))
         e->lasts = draw_bounded(f, muster_time_max(room / 2, 2 * timeout), room / 6 * 5, r);
 }
@@ -201,15 +202,13 @@ static void draw_period(struct muster_plan_entry *e, const struct muster_plan *p
 static void add_dns_outage(struct muster_plan *p, const struct muster_plan_frame *f,
                            struct muster_plan_entry *e)
 {
-    const struct plan_names names = plan_names(f, plan_members(f));
-    const char *all = is_everybody(f) ? "all" : names.text;
-    p->count += write_what(e, "dns: fail, on: %s", all);
+    p->count += ENTRY_SET(e, WORD("dns", "fail"), ALL_NODES("on", f));
     if (!(p->allowed & FAULT(RESET)) || plan_spare(p, f) == 0)
         return;
     struct muster_plan_entry *reset = &p->entry[p->count];
-    *reset =
-        (struct muster_plan_entry){.fault = MUSTER_FAULT_RESET, .at = e->at + MUSTER_MILLISECOND};
-    p->count += write_what(reset, "reset: %s", all);
+    *reset = (struct muster_plan_entry){.fault = MUSTER_FAULT_RESET,
+                                        .when.at = e->when.at + MUSTER_MILLISECOND};
+    p->count += ENTRY_SET(reset, ALL_NODES("reset", f));
 }
 
 static void add_step(struct muster_plan *p, const struct muster_plan_frame *f, struct step s,
@@ -227,9 +226,10 @@ static void add_step(struct muster_plan *p, const struct muster_plan_frame *f, s
     else if (s.fault == MUSTER_FAULT_PARTITION)
         p->count += write_cut(e, f, s, r);
     else
-        p->count += write_what(e, "%s: %s%s", muster_fault_names[s.fault],
-                               s.node == LEADER ? "leader" : f->names[s.node],
-                               s.move == READDRESS ? PLAN_NEW_ADDRESS : "");
+        p->count += ENTRY_SET(e,
+                              WORD(muster_fault_names[s.fault],
+                                   s.node == LEADER ? "leader" : f->names[s.node]),
+                              WORD("address", s.move == READDRESS ? "new" : NULL));
 }
 
 void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed,
@@ -238,7 +238,7 @@ void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f,
     struct muster_random random = plan_begin(p, f, seed), *r = &random;
     struct steps steps = {0};
     list_steps(&steps, p, f);
-    if (steps.count > 0 && p->count < MUSTER_PLAN_ENTRIES_MAX)
+    if (steps.count > 0 && plan_room(p) > 0)
         add_step(p, f, steps.at[step % steps.count], r);
     plan_add_aimed(p, f, muster_time_min(f->bounds.low - 1, plan_spare(p, f)), r);
     plan_finish(p, f, r);

@@ -23,12 +23,10 @@ static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toure
 static bool write_fault(struct muster_plan_entry *e, const struct muster_plan *p,
                         const struct muster_plan_frame *f, struct muster_random *r)
 {
-    const struct plan_names names = plan_names(f, plan_members(f));
-    const char *all = is_everybody(f) ? "all" : names.text;
     if (e->fault == MUSTER_FAULT_RESET_SILENT)
-        return write_what(e, "reset: %s, silent: true", all);
+        return ENTRY_SET(e, ALL_NODES("reset", f), WORD("silent", "true"));
     if (e->fault == MUSTER_FAULT_RESET || e->fault == MUSTER_FAULT_STALL)
-        return write_what(e, "%s: %s", muster_fault_names[e->fault], all);
+        return ENTRY_SET(e, ALL_NODES(muster_fault_names[e->fault], f));
     return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
 }
 
@@ -50,7 +48,7 @@ void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
         const muster_dur turn = (p->calm - from) / muster_fault_set_size(kinds);
         struct muster_plan_entry *e = &p->entry[p->count];
         *e = (struct muster_plan_entry){.fault = (uint8_t)muster_fault_first(kinds)};
-        e->at = from + draw_length(r, turn / 16, turn / 4);
+        e->when.at = from + draw_length(r, turn / 16, turn / 4);
         if (plan_fault_lasts(e->fault))
             e->lasts = draw_bounded(f, turn / 3, turn / 3 * 2, r);
         p->count += write_fault(e, p, f, r);

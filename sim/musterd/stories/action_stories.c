@@ -18,19 +18,20 @@ void story_relapse(struct muster_plan *p, const struct muster_plan_frame *f,
 {
     const char *who = draw_member(f, r);
     muster_time at = draw_early_time(p, r);
-    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.5}}", who);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, MAP("health", MAP(who, WORD("accuracy", "0.5"))));
     at += draw_length(r, 2 * p->pace, 3 * p->pace);
     add_entry(p, MUSTER_FAULT_TARGET, at, draw_stay(f, p->pace, p->pace, r),
-              "target: %s, result: hang", p->target);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
-    set_moment(add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, "trigger: safe_mode, on: %s", who),
+              WORD("target", p->target), WORD("result", "hang"));
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
+    set_moment(add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, WORD("trigger", "safe_mode"),
+                         WORD("on", who)),
                NOTE(SEALED), 0);
     at += draw_length(r, p->pace / 2, p->pace);
-    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.99}}", who);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, MAP("health", MAP(who, WORD("accuracy", "0.99"))));
     at += draw_length(r, 3 * p->pace, 7 * p->pace);
-    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {accuracy: 0.5}}", who);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, MAP("health", MAP(who, WORD("accuracy", "0.5"))));
     at += draw_length(r, p->pace / 4, p->pace);
-    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: %s", who);
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, WORD("step_down", who));
 }
 
 /* All members lose their power long after an anomaly was answered. The next leader gets the same
@@ -42,7 +43,8 @@ void story_power_cut(struct muster_plan *p, const struct muster_plan_frame *f,
     const muster_time at = draw_led_start(p, 32 * p->pace, r);
     const muster_time cut = at + draw_length(r, 12 * p->pace, 24 * p->pace);
     add_report(p, type, "0.75", at);
-    add_entry(p, MUSTER_FAULT_CRASH, cut, draw_stay(f, p->pace / 8, 2 * p->pace, r), "crash: all");
+    add_entry(p, MUSTER_FAULT_CRASH, cut, draw_stay(f, p->pace / 8, 2 * p->pace, r),
+              WORD("crash", "all"));
     struct muster_plan_entry *again = add_report(p, type, "0.75", cut);
     set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace));
 }
@@ -66,10 +68,10 @@ void story_shutdown_during_action(struct muster_plan *p, const struct muster_pla
     const muster_time at = draw_led_start(p, 12 * p->pace, r);
     struct muster_plan_entry *stop =
         add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, 2 * p->pace, 8 * p->pace, r),
-                  "stop: leader");
+                  WORD("stop", "leader"));
     set_moment(stop, NOTE(ACTION_STARTED), draw_length(r, MUSTER_MILLISECOND, p->pace / 4));
-    add_entry(p, MUSTER_FAULT_HEALTH, at, 0, "health: {%s: {failed_components: 2}}",
-              draw_member(f, r));
+    add_entry(p, MUSTER_FAULT_HEALTH, at, 0,
+              MAP("health", MAP(draw_member(f, r), WORD("failed_components", "2"))));
 }
 
 /* Redis is out of reach until the leader has lost its lease, and an operator asks for an action
@@ -80,10 +82,10 @@ void story_given_up_action(struct muster_plan *p, const struct muster_plan_frame
 {
     const muster_time at = draw_led_start(p, 20 * p->pace, r);
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, p->deadline, 2 * usual_lease(p), r),
-              "partition: [[all], [store]]");
+              CUT("all", "store"));
     add_entry(p, MUSTER_FAULT_TRIGGER, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,
-              "trigger: safe_mode, on: leader");
-    struct muster_plan_entry *again =
-        add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, "trigger: safe_mode, on: leader");
+              WORD("trigger", "safe_mode"), WORD("on", "leader"));
+    struct muster_plan_entry *again = add_entry(p, MUSTER_FAULT_TRIGGER, at, 0,
+                                                WORD("trigger", "safe_mode"), WORD("on", "leader"));
     set_moment(again, NOTE(LEDGER_INHERITED), draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
 }

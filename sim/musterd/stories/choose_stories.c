@@ -173,17 +173,10 @@ static bool is_possible(const struct story *s, const struct muster_plan *p,
     return true;
 }
 
-/* The entries of the scenario, which come first in a plan that is being drawn. */
-static uint32_t count_pinned(const struct muster_plan_frame *f)
-{
-    return f->base ? f->base->count : 0;
-}
-
 /* Of the drawn entries before `end`, remove all but a few. */
-static void keep_few(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t end,
-                     struct muster_random *r)
+static void keep_few(struct muster_plan *p, uint32_t end, struct muster_random *r)
 {
-    plan_remove_entries(p, count_pinned(f) + (uint32_t)muster_random_below(r, KEPT_MAX + 1), end);
+    plan_remove_entries(p, (uint32_t)muster_random_below(r, KEPT_MAX + 1), end);
 }
 
 /* Tell each story in its share of the plans, beside their other faults. */
@@ -211,9 +204,9 @@ static void tell_by_share(const struct story *table, uint32_t shares, uint32_t e
         share -= own;
     }
     if (!s->tell || !is_possible(s, p, f) ||
-        count_pinned(f) + KEPT_MAX + entries > MUSTER_PLAN_ENTRIES_MAX)
+        p->given.count + KEPT_MAX + entries > MUSTER_PLAN_ENTRIES_MAX)
         return;
-    keep_few(p, f, p->count, r);
+    keep_few(p, p->count, r);
     s->tell(p, f, r);
 }
 
@@ -256,7 +249,7 @@ static bool tell_alone(struct muster_plan *p, const struct muster_plan_frame *f,
         alone = one_in(&own, 4) && tell_any(delicate, often, p, f, &own) && !one_in(&own, 3);
     }
     if (alone)
-        keep_few(p, f, before, &own);
+        keep_few(p, before, &own);
     return alone;
 }
 

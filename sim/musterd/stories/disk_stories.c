@@ -13,18 +13,19 @@ void story_killed_during_sync(struct muster_plan *p, const struct muster_plan_fr
         return;
     muster_time at = draw_time(p, r);
     if (work)
-        add_entry(p, MUSTER_FAULT_WORK, at, 0, "work: {id: w%u, action: cache_purge}, on: %s",
-                  (unsigned)muster_random_below(r, 1000), who);
+        add_entry(p, MUSTER_FAULT_WORK, at, 0,
+                  MAP("work", FORMAT("id", "w%u", below(r, 1000)), WORD("action", "cache_purge")),
+                  WORD("on", who));
     else if (!f->spares_members) /* the others promise to follow a new leader */
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 8 * p->pace, 16 * p->pace, r),
-                  "crash: leader");
+                  WORD("crash", "leader"));
     struct muster_plan_entry *killed =
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
-                  "crash: %s, disk: cached", who);
+                  WORD("crash", who), WORD("disk", "cached"));
     set_own_moment(killed, DISK_REQUEST, draw_length(r, MUSTER_MICROSECOND, p->pace / 60));
     struct muster_plan_entry *dark =
         add_entry(p, MUSTER_FAULT_CRASH, at + MUSTER_MICROSECOND,
-                  draw_stay(f, MUSTER_MILLISECOND, 2 * p->pace, r), "crash: %s", who);
+                  draw_stay(f, MUSTER_MILLISECOND, 2 * p->pace, r), WORD("crash", who));
     set_own_moment(dark, MUSTER_EVENT_RESTART, draw_length(r, MUSTER_MILLISECOND, 2 * p->pace));
 }
 
@@ -37,11 +38,11 @@ void story_failed_sync(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     const muster_dur stay = draw_stay(f, p->pace, p->pace, r);
     const muster_time at = draw_time(p, r);
-    add_entry(p, MUSTER_FAULT_DISK_ERROR, at, stay, "disk: error, on: %s", who)->event =
-        DISK_REQUEST;
+    add_entry(p, MUSTER_FAULT_DISK_ERROR, at, stay, WORD("disk", "error"), WORD("on", who))
+        ->when.event = DISK_REQUEST;
     struct muster_plan_entry *dark =
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
-                  "crash: %s", who);
+                  WORD("crash", who));
     set_own_moment(dark, DISK_REQUEST,
                    draw_length(r, MUSTER_MILLISECOND, p->pace / 4 + MUSTER_MILLISECOND));
 }
@@ -57,7 +58,7 @@ void story_torn_founding(struct muster_plan *p, const struct muster_plan_frame *
     const muster_time at = draw_length(r, p->pace / 100, p->pace / 2);
     struct muster_plan_entry *e =
         add_entry(p, MUSTER_FAULT_CRASH_TORN, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
-                  "crash: %s, disk: torn", who);
+                  WORD("crash", who), WORD("disk", "torn"));
     set_own_moment(e, DISK_REQUEST, draw_length(r, MUSTER_MICROSECOND, MUSTER_MILLISECOND));
     e->early = true;
 }
@@ -70,8 +71,8 @@ void story_full_disks(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     const muster_time at = draw_time(p, r);
     add_entry(p, MUSTER_FAULT_DISK_FULL, at, draw_stay(f, p->pace, 12 * p->pace, r),
-              "disk: full, on: all")
-        ->event = NOTE(ACTION_STARTED);
+              WORD("disk", "full"), WORD("on", "all"))
+        ->when.event = NOTE(ACTION_STARTED);
 }
 
 /* A member is made the leader, and its disk takes no writes for long. Some share that volume with
@@ -82,11 +83,12 @@ void story_leader_disk(struct muster_plan *p, const struct muster_plan_frame *f,
     const char *who = draw_member(f, r);
     const muster_dur stay = draw_stay(f, 20 * p->pace, 40 * p->pace, r);
     const muster_time at = draw_led_start(p, stay + p->pace, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
-    add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay, "disk: read_only, on: %s", who);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
+    add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay, WORD("disk", "read_only"),
+              WORD("on", who));
     if (one_in(r, 3))
-        add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay,
-                  "disk: read_only, on: follower");
+        add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at + p->pace, stay, WORD("disk", "read_only"),
+                  WORD("on", "follower"));
 }
 
 /* The disk of a follower takes no writes any more. Much later the leader is shut down. */
@@ -96,6 +98,8 @@ void story_follower_disk(struct muster_plan *p, const struct muster_plan_frame *
     const muster_dur stay = draw_stay(f, 12 * p->pace, 20 * p->pace, r);
     const muster_time at = draw_led_start(p, stay, r);
     const muster_dur down = draw_stay(f, p->pace, 2 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at, stay, "disk: read_only, on: follower");
-    add_entry(p, MUSTER_FAULT_STOP, muster_time_since(at + stay, down), down, "stop: leader");
+    add_entry(p, MUSTER_FAULT_DISK_READ_ONLY, at, stay, WORD("disk", "read_only"),
+              WORD("on", "follower"));
+    add_entry(p, MUSTER_FAULT_STOP, muster_time_since(at + stay, down), down,
+              WORD("stop", "leader"));
 }

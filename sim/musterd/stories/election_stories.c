@@ -6,21 +6,18 @@
 void story_isolated_leader(struct muster_plan *p, const struct muster_plan_frame *f,
                            struct muster_random *r)
 {
-    static const struct {
-        uint8_t fault;
-        const char *what;
-    } away[] = {{MUSTER_FAULT_CRASH, "crash: followers"},
-                {MUSTER_FAULT_PAUSE, "pause: followers"},
-                {MUSTER_FAULT_PARTITION, "partition: [[followers], [store]]"}};
+    static const uint8_t away[] = {MUSTER_FAULT_CRASH, MUSTER_FAULT_PAUSE, MUSTER_FAULT_PARTITION};
     uint32_t i = (uint32_t)muster_random_below(r, 3);
     if (!is_everybody(f) || f->members < 2 ||
-        !has_room(p, FAULT(CRASH) | muster_fault_only(away[i].fault), 2))
+        !has_room(p, FAULT(CRASH) | muster_fault_only(away[i]), 2))
         return;
     muster_time at = draw_time(p, r);
     muster_dur stay = draw_stay(f, 2 * p->pace, 16 * p->pace, r);
-    add_entry(p, away[i].fault, at, stay, "%s", away[i].what);
+    add_entry(p, away[i], at, stay,
+              away[i] == MUSTER_FAULT_PARTITION ? CUT("followers", "store")
+                                                : WORD(muster_fault_names[away[i]], "followers"));
     add_entry(p, MUSTER_FAULT_CRASH, at + draw_length(r, MUSTER_MILLISECOND, 3 * p->pace),
-              muster_time_min(2 * stay, f->bounds.longest), "crash: leader");
+              muster_time_min(2 * stay, f->bounds.longest), WORD("crash", "leader"));
 }
 
 /* Redis delays an attempt to become leader, until the member has given it up and tries again. Then
@@ -34,12 +31,12 @@ void story_delayed_campaign(struct muster_plan *p, const struct muster_plan_fram
     muster_time at = draw_time(p, r);
     muster_dur by = muster_random_between(r, 5 * p->pace / 2, SLOWEST * p->pace);
     add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 12 * p->pace, 16 * p->pace, r),
-              "crash: leader");
+              WORD("crash", "leader"));
     struct muster_plan_entry *slow =
         add_entry(p, MUSTER_FAULT_STORE_SLOW, at,
                   muster_time_min(muster_random_between(r, 2 * p->pace, by), f->bounds.longest),
-                  "store: slow, latency: %ums", in_milliseconds(by));
-    slow->event = NOTE(CAMPAIGN);
+                  WORD("store", "slow"), FORMAT("latency", "%ums", in_milliseconds(by)));
+    slow->when.event = NOTE(CAMPAIGN);
     slow->lasts = slow->lasts / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
 }
 
@@ -53,12 +50,12 @@ void story_slow_leader(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     muster_time at = draw_time(p, r);
     const unsigned by = in_milliseconds(draw_length(r, p->pace, 2 * p->pace));
-    add_entry(p, MUSTER_FAULT_STORE_FORGET_SCRIPTS, at, 0, "store: forget_scripts");
+    add_entry(p, MUSTER_FAULT_STORE_FORGET_SCRIPTS, at, 0, WORD("store", "forget_scripts"));
     add_entry(p, MUSTER_FAULT_SLOW, at, draw_stay(f, 8 * p->pace, 12 * p->pace, r),
-              "slow: leader, by: %ums", by);
+              WORD("slow", "leader"), FORMAT("by", "%ums", by));
     const muster_dur down = draw_stay(f, MUSTER_MILLISECOND, p->pace, r);
     add_entry(p, MUSTER_FAULT_CRASH, at + muster_random_between(r, p->pace, 4 * p->pace), down,
-              "crash: any");
+              WORD("crash", "any"));
 }
 
 /* During a failover of Redis, a member stays with the old master, where it considers the leader
@@ -72,12 +69,12 @@ void story_left_behind(struct muster_plan *p, const struct muster_plan_frame *f,
     const muster_dur lease = usual_lease(p), stay = draw_stay(f, 7 * p->pace, 9 * p->pace, r);
     const muster_time at = muster_time_max(draw_start(p, stay + p->pace, r), lease + 2 * p->pace);
     const muster_dur latency = muster_random_between(r, p->pace / 2, 2 * p->pace);
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, stay, "store: failover, replica: 1, stay: [%s]",
-              who);
-    add_entry(p, MUSTER_FAULT_DISK_SLOW, at + p->pace, stay, "disk: slow, latency: %ums, on: %s",
-              in_milliseconds(latency), who);
+    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, stay, WORD("store", "failover"),
+              WORD("replica", "1"), NAMES("stay", who));
+    add_entry(p, MUSTER_FAULT_DISK_SLOW, at + p->pace, stay, WORD("disk", "slow"),
+              FORMAT("latency", "%ums", in_milliseconds(latency)), WORD("on", who));
     struct muster_plan_entry *rejoin =
-        add_entry(p, MUSTER_FAULT_STORE_REJOIN, at + lease / 2, 0, "store: rejoin");
+        add_entry(p, MUSTER_FAULT_STORE_REJOIN, at + lease / 2, 0, WORD("store", "rejoin"));
     set_moment(rejoin, NOTE(ACQUIRED), draw_length(r, MUSTER_MILLISECOND, latency));
 }
 
@@ -97,12 +94,13 @@ void story_late_candidate(struct muster_plan *p, const struct muster_plan_frame 
     for (uint32_t i = 0; i < f->members; i++) {
         const muster_dur stay = i == who ? draw_stay(f, lease - lease / 10, lease + lease / 5, r)
                                          : draw_stay(f, lease + 2 * p->pace, 2 * lease, r);
-        e = add_entry(p, MUSTER_FAULT_PAUSE, p->first, stay, "pause: %s", f->names[i]);
+        e = add_entry(p, MUSTER_FAULT_PAUSE, p->first, stay, WORD("pause", f->names[i]));
         set_moment(e, i == who ? NOTE(CAMPAIGN) : NOTE(CONSENSUS),
                    i == who ? MUSTER_MICROSECOND : led);
     }
     for (uint32_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        e = add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, "store: evict, key: %s", keys[i]);
+        e = add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, WORD("store", "evict"),
+                      WORD("key", keys[i]));
         set_moment(e, NOTE(CONSENSUS), led + p->pace);
     }
 }
@@ -121,14 +119,14 @@ void story_missed_handovers(struct muster_plan *p, const struct muster_plan_fram
     const uint32_t who = draw_index(f, r);
     const char *last = f->names[(who + 2) % f->members];
     muster_time at = p->calm - stay;
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at - p->pace, 0, "switchover: %s", last);
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[who]);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at - p->pace, 0, WORD("switchover", last));
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(f->names[who], "store"));
     for (uint32_t i = 1; i <= 2; i++) {
         at += draw_length(r, stay / 4, stay / 3);
-        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s",
-                  f->names[(who + i) % f->members]);
+        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0,
+                  WORD("switchover", f->names[(who + i) % f->members]));
     }
-    add_entry(p, MUSTER_FAULT_CRASH, p->calm, 0, "crash: %s", last);
+    add_entry(p, MUSTER_FAULT_CRASH, p->calm, 0, WORD("crash", last));
 }
 
 /* The leader steps down, and a member whose way to Redis is slow tries to follow it. That member is
@@ -143,11 +141,11 @@ void story_stopped_candidate(struct muster_plan *p, const struct muster_plan_fra
     const muster_dur latency = draw_length(r, p->pace / 16, p->pace / 7);
     const muster_dur stay = draw_stay(f, 3 * p->pace, 6 * p->pace, r);
     const muster_time at = draw_led_start(p, stay, r);
-    add_entry(p, MUSTER_FAULT_LINK, at, stay, "link: %s-store, latency: %ums", who,
-              in_milliseconds(latency));
-    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
+    add_entry(p, MUSTER_FAULT_LINK, at, stay, FORMAT("link", "%s-store", who),
+              FORMAT("latency", "%ums", in_milliseconds(latency)));
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, WORD("step_down", "leader"));
     struct muster_plan_entry *stop =
-        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, stay, r), "stop: %s", who);
+        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, stay, r), WORD("stop", who));
     set_own_moment(stop, NOTE(CAMPAIGN), draw_length(r, MUSTER_MILLISECOND, 2 * latency));
 }
 
@@ -163,8 +161,8 @@ void story_lost_leader(struct muster_plan *p, const struct muster_plan_frame *f,
     const uint32_t other = draw_other_index(f, who, r);
     const muster_dur stay = draw_stay(f, 2 * usual_lease(p), 3 * usual_lease(p), r);
     const muster_time at = muster_time_since(p->calm, stay);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, muster_time_since(at, 2 * p->pace), 0, "switchover: %s",
-              f->names[who]);
-    add_entry(p, MUSTER_FAULT_CRASH, at, 0, "crash: %s", f->names[who]);
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[other]);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, muster_time_since(at, 2 * p->pace), 0,
+              WORD("switchover", f->names[who]));
+    add_entry(p, MUSTER_FAULT_CRASH, at, 0, WORD("crash", f->names[who]));
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(f->names[other], "store"));
 }

@@ -9,8 +9,9 @@ void story_failing_program(struct muster_plan *p, const struct muster_plan_frame
     const muster_dur stay = draw_stay(f, 3 * p->pace, 16 * p->pace, r);
     const muster_time at = draw_led_start(p, stay, r);
     const char *who = one_in(r, 3) ? "leader" : "all";
-    add_entry(p, MUSTER_FAULT_PROGRAM, at, stay, "program: %s, exits_after: %ums", who,
-              1 + in_milliseconds(draw_length(r, MUSTER_MILLISECOND, p->pace)));
+    add_entry(p, MUSTER_FAULT_PROGRAM, at, stay, WORD("program", who),
+              FORMAT("exits_after", "%ums",
+                     1 + in_milliseconds(draw_length(r, MUSTER_MILLISECOND, p->pace))));
 }
 
 /* The program is slow to stop, and the leadership ends: by an order, a shutdown or a partition. */
@@ -24,15 +25,17 @@ void story_slow_program(struct muster_plan *p, const struct muster_plan_frame *f
     const uint32_t end = draw_bit(r, p->allowed & ends);
     const muster_dur stay = draw_stay(f, 5 * p->pace, 8 * p->pace, r);
     const muster_time at = draw_led_start(p, stay, r);
-    add_entry(p, MUSTER_FAULT_PROGRAM, at, stay, "program: all, stops_in: %ums",
-              in_milliseconds(draw_length(r, p->pace / 8, 4 * p->pace)));
+    add_entry(p, MUSTER_FAULT_PROGRAM, at, stay, WORD("program", "all"),
+              FORMAT("stops_in", "%ums",
+                     in_milliseconds(draw_length(r, p->pace / 8, 4 * p->pace))));
     if (end == MUSTER_FAULT_PARTITION)
-        add_entry(p, end, at + p->pace, stay, "partition: [[leader], [store]]");
+        add_entry(p, end, at + p->pace, stay, CUT("leader", "store"));
     else if (end == MUSTER_FAULT_STOP)
-        add_entry(p, end, at + p->pace, stay, "stop: leader");
+        add_entry(p, end, at + p->pace, stay, WORD("stop", "leader"));
     else
-        add_entry(p, end, at + p->pace, 0, "%s: %s", muster_fault_names[end],
-                  end == MUSTER_FAULT_SWITCHOVER ? "follower" : "leader");
+        add_entry(p, end, at + p->pace, 0,
+                  WORD(muster_fault_names[end],
+                       end == MUSTER_FAULT_SWITCHOVER ? "follower" : "leader"));
 }
 
 /* A target is out of reach for long: of all members, or of one that is made the leader. */
@@ -46,8 +49,8 @@ void story_target_outage(struct muster_plan *p, const struct muster_plan_frame *
     const bool of_all = one_in(r, 3);
     const char *who = of_all ? "all" : draw_member(f, r);
     if (!of_all)
-        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [%s]]", who, p->target);
+        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(who, p->target));
 }
 
 /* A member on an overloaded machine is cut off from Redis. It gets an order to act around the time
@@ -62,12 +65,13 @@ void story_late_timer(struct muster_plan *p, const struct muster_plan_frame *f,
     const muster_dur by = draw_length(r, p->pace / 2, 2 * p->pace);
     const muster_dur stay = muster_time_min(p->deadline + 3 * p->pace, f->bounds.longest);
     const muster_time at = draw_led_start(p, stay, r);
-    add_entry(p, MUSTER_FAULT_SLOW, at, stay, "slow: %s, by: %ums", who, in_milliseconds(by));
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", who);
+    add_entry(p, MUSTER_FAULT_SLOW, at, stay, WORD("slow", who),
+              FORMAT("by", "%ums", in_milliseconds(by)));
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(who, "store"));
     /* The order waits as every input does. */
     const muster_time order = muster_time_since(at + p->deadline, by);
     add_entry(p, MUSTER_FAULT_TRIGGER, order + draw_length(r, p->pace / 200, p->pace / 4), 0,
-              "trigger: cache_purge, on: %s", who);
+              WORD("trigger", "cache_purge"), WORD("on", who));
 }
 
 /* The wall clock of a member is set ahead by mistake, and NTP sets it right later. */
@@ -80,7 +84,8 @@ void story_clock_set_right(struct muster_plan *p, const struct muster_plan_frame
     const unsigned by = in_milliseconds(draw_length(r, p->pace, 3600 * MUSTER_SECOND));
     const muster_dur stay = draw_stay(f, p->pace / 2, 4 * p->pace, r);
     const muster_time at = draw_start(p, stay, r);
-    add_entry(p, MUSTER_FAULT_CLOCK_WALL, at, 0, "clock: %s, which: wall, step: +%ums", who, by);
-    add_entry(p, MUSTER_FAULT_CLOCK_WALL, at + stay, 0, "clock: %s, which: wall, step: -%ums", who,
-              by);
+    add_entry(p, MUSTER_FAULT_CLOCK_WALL, at, 0, WORD("clock", who), WORD("which", "wall"),
+              FORMAT("step", "+%ums", by));
+    add_entry(p, MUSTER_FAULT_CLOCK_WALL, at + stay, 0, WORD("clock", who), WORD("which", "wall"),
+              FORMAT("step", "-%ums", by));
 }

@@ -9,7 +9,7 @@ static struct muster_plan_entry *add_order(struct muster_plan *p, uint32_t order
     const char *value = on ? "true" : "false";
     if (order == MUSTER_FAULT_PHASE)
         value = draw_phase(p, r);
-    return add_entry(p, order, at, 0, "%s: %s, on: leader", muster_fault_names[order], value);
+    return add_entry(p, order, at, 0, WORD(muster_fault_names[order], value), WORD("on", "leader"));
 }
 
 /* Repeat an order to the leader while it is paused. */
@@ -18,8 +18,9 @@ static void repeat_order(struct muster_plan *p, muster_time at, const char *word
 {
     muster_dur stay = muster_random_between(r, p->pace / 4, p->pace);
     add_entry(p, MUSTER_FAULT_PAUSE, at, stay / MUSTER_MILLISECOND * MUSTER_MILLISECOND,
-              "pause: leader");
-    add_entry(p, MUSTER_FAULT_DRY_RUN, at + stay / 2, 0, "dry_run: %s, on: leader", word);
+              WORD("pause", "leader"));
+    add_entry(p, MUSTER_FAULT_DRY_RUN, at + stay / 2, 0, WORD("dry_run", word),
+              WORD("on", "leader"));
 }
 
 /* An operator gives an order to a leader, or to any member while there is no leader. That leader
@@ -35,8 +36,8 @@ void story_opposite_orders(struct muster_plan *p, const struct muster_plan_frame
     muster_time at = early ? p->first : (draw_time(p, r) + p->first) / 2;
     for (uint32_t i = 0; i < 2; i++) {
         bool led = i > 0 || !early;
-        add_entry(p, MUSTER_FAULT_DRY_RUN, at, 0, "dry_run: %s, on: %s", on ? "true" : "false",
-                  led ? "leader" : "any");
+        add_entry(p, MUSTER_FAULT_DRY_RUN, at, 0, WORD("dry_run", on ? "true" : "false"),
+                  WORD("on", led ? "leader" : "any"));
         at += led ? 0 : 6 * p->pace;
         at += draw_length(r, p->pace, 4 * p->pace); /* until a majority knows the order */
         if (i > 0 && twice) {
@@ -44,7 +45,7 @@ void story_opposite_orders(struct muster_plan *p, const struct muster_plan_frame
             at += 2 * p->pace;
         }
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 8 * p->pace, 16 * p->pace, r),
-                  "crash: leader");
+                  WORD("crash", "leader"));
         at += draw_length(r, 7 * p->pace, 12 * p->pace); /* until another member leads */
         on = !on;
     }
@@ -79,7 +80,7 @@ void story_untold_phase(struct muster_plan *p, const struct muster_plan_frame *f
 {
     const muster_time at = draw_early_time(p, r);
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, 6 * p->pace, 12 * p->pace, r),
-              "partition: [[leader], [store]]");
+              CUT("leader", "store"));
     add_order(p, MUSTER_FAULT_PHASE, true, at + draw_length(r, MUSTER_MILLISECOND, p->pace), r);
     const muster_dur reported = draw_length(r, p->pace / 2, 2 * p->pace);
     const muster_dur dies = reported + draw_length(r, p->pace / 8, 2 * p->pace);
@@ -94,15 +95,15 @@ void story_returned_leadership(struct muster_plan *p, const struct muster_plan_f
 {
     const char *who = draw_member(f, r);
     muster_time at = draw_early_time(p, r);
-    add_entry(p, MUSTER_FAULT_DRY_RUN, at, 0, "dry_run: true, on: %s", who);
+    add_entry(p, MUSTER_FAULT_DRY_RUN, at, 0, WORD("dry_run", "true"), WORD("on", who));
     at += draw_length(r, p->pace / 4, p->pace);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
     at += draw_length(r, p->pace, 4 * p->pace);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: follower");
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", "follower"));
     at += draw_length(r, p->pace, 4 * p->pace);
     add_order(p, MUSTER_FAULT_DRY_RUN, false, at, r);
     at += draw_length(r, p->pace, 4 * p->pace);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
 }
 
 /* An operator names a phase, and the power fails while the members write that to their disks. */
@@ -111,9 +112,9 @@ void story_torn_order(struct muster_plan *p, const struct muster_plan_frame *f,
 {
     const muster_time at = draw_led_start(p, 4 * p->pace, r);
     const muster_dur writing = draw_length(r, 10 * MUSTER_MICROSECOND, 200 * MUSTER_MICROSECOND);
-    add_entry(p, MUSTER_FAULT_PHASE, at, 0, "phase: %s", draw_phase(p, r));
+    add_entry(p, MUSTER_FAULT_PHASE, at, 0, WORD("phase", draw_phase(p, r)));
     add_entry(p, MUSTER_FAULT_CRASH_TORN, at + writing, draw_stay(f, p->pace / 8, 2 * p->pace, r),
-              "crash: all, disk: torn");
+              WORD("crash", "all"), WORD("disk", "torn"));
 }
 
 /* An operator runs an action by hand, and moves the leadership while that action waits for the
@@ -124,10 +125,10 @@ void story_hurried_switchover(struct muster_plan *p, const struct muster_plan_fr
     (void)f;
     const muster_time at = draw_led_start(p, 4 * p->pace, r);
     const bool runs = one_in(r, 4);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: follower")->event =
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", "follower"))->when.event =
         runs ? NOTE(ACTION_STARTED) : NOTE(ACTION_PREPARED);
-    add_entry(p, MUSTER_FAULT_TRIGGER, at + MUSTER_MILLISECOND, 0,
-              "trigger: safe_mode, on: leader");
+    add_entry(p, MUSTER_FAULT_TRIGGER, at + MUSTER_MILLISECOND, 0, WORD("trigger", "safe_mode"),
+              WORD("on", "leader"));
 }
 
 /* An operator pauses or resumes the recovery. A script repeats that order, and runs an action
@@ -138,11 +139,11 @@ void story_repeated_pause(struct muster_plan *p, const struct muster_plan_frame 
     (void)f;
     const char *on = one_in(r, 3) ? "true" : "false";
     muster_time at = draw_led_start(p, 2 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_PAUSE_RECOVERY, at, 0, "pause_recovery: %s", on);
+    add_entry(p, MUSTER_FAULT_PAUSE_RECOVERY, at, 0, WORD("pause_recovery", on));
     at += draw_length(r, p->pace / 4, 2 * p->pace);
-    add_entry(p, MUSTER_FAULT_PAUSE_RECOVERY, at, 0, "pause_recovery: %s", on);
+    add_entry(p, MUSTER_FAULT_PAUSE_RECOVERY, at, 0, WORD("pause_recovery", on));
     at += draw_length(r, 10 * MUSTER_MICROSECOND, p->pace / 50);
-    add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, "trigger: safe_mode, on: leader");
+    add_entry(p, MUSTER_FAULT_TRIGGER, at, 0, WORD("trigger", "safe_mode"), WORD("on", "leader"));
 }
 
 /* A leader begins a dry run, and hands over. Its successor is told to end the dry run. It stands
@@ -154,13 +155,15 @@ void story_repeated_end(struct muster_plan *p, const struct muster_plan_frame *f
     const muster_dur step = draw_length(r, p->pace, 2 * p->pace);
     const muster_dur stay = draw_stay(f, p->pace / 2, 2 * p->pace, r);
     const muster_time at = draw_led_start(p, 6 * step + stay, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", first);
-    add_entry(p, MUSTER_FAULT_DRY_RUN, at + step, 0, "dry_run: true, on: leader");
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 2 * step, 0, "switchover: follower");
-    add_entry(p, MUSTER_FAULT_DRY_RUN, at + 3 * step, 0, "dry_run: false, on: leader");
-    add_entry(p, MUSTER_FAULT_PAUSE, at + 4 * step, stay, "pause: leader");
-    add_entry(p, MUSTER_FAULT_DRY_RUN, at + 4 * step + stay / 2, 0, "dry_run: false, on: leader");
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 6 * step + stay, 0, "switchover: %s", first);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", first));
+    add_entry(p, MUSTER_FAULT_DRY_RUN, at + step, 0, WORD("dry_run", "true"), WORD("on", "leader"));
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 2 * step, 0, WORD("switchover", "follower"));
+    add_entry(p, MUSTER_FAULT_DRY_RUN, at + 3 * step, 0, WORD("dry_run", "false"),
+              WORD("on", "leader"));
+    add_entry(p, MUSTER_FAULT_PAUSE, at + 4 * step, stay, WORD("pause", "leader"));
+    add_entry(p, MUSTER_FAULT_DRY_RUN, at + 4 * step + stay / 2, 0, WORD("dry_run", "false"),
+              WORD("on", "leader"));
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 6 * step + stay, 0, WORD("switchover", first));
 }
 
 /* A leader that is cut off is told of a phase. Its successor dies while it answers an anomaly,
@@ -170,21 +173,23 @@ void story_two_phases(struct muster_plan *p, const struct muster_plan_frame *f,
 {
     const char *first = draw_member(f, r);
     muster_time at = draw_led_start(p, 20 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", first);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", first));
     at += draw_length(r, p->pace / 2, p->pace);
     add_entry(p, MUSTER_FAULT_PARTITION, at, draw_stay(f, 8 * p->pace, 9 * p->pace, r),
-              "partition: [[%s], [store]]", first);
+              CUT(first, "store"));
     const char *phase = draw_phase(p, r);
     add_entry(p, MUSTER_FAULT_PHASE, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,
-              "phase: %s, on: %s", phase, first);
+              WORD("phase", phase), WORD("on", first));
     const muster_dur reported = draw_length(r, p->pace / 8, p->pace / 2);
     set_moment(add_entry(p, MUSTER_FAULT_ANOMALY, at, 0,
-                         "anomaly: {type: %s, severity: 0.9, confidence: 0.9}", draw_anomaly(p, r)),
+                         MAP("anomaly", WORD("type", draw_anomaly(p, r)), WORD("severity", "0.9"),
+                             WORD("confidence", "0.9"))),
                NOTE(LEADER_ELECTED), reported);
     const muster_dur dies = reported + draw_length(r, p->pace / 4, 3 * p->pace / 2);
     set_moment(add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, p->pace, 4 * p->pace, r),
-                         "crash: leader"),
+                         WORD("crash", "leader")),
                NOTE(LEADER_ELECTED), dies);
-    set_moment(add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 9 * p->pace, 0, "switchover: %s", first),
+    set_moment(add_entry(p, MUSTER_FAULT_SWITCHOVER, at + 9 * p->pace, 0,
+                         WORD("switchover", first)),
                NOTE(LEADER_ELECTED), draw_length(r, p->pace / 8, p->pace));
 }

@@ -12,10 +12,11 @@ void story_short_life(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     const char *who = draw_member(f, r);
     const muster_time at = draw_start(p, 4 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r), "crash: %s",
-              who);
+    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
+              WORD("crash", who));
     struct muster_plan_entry *stop =
-        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, 2 * p->pace, r), "stop: %s", who);
+        add_entry(p, MUSTER_FAULT_STOP, at, draw_stay(f, p->pace, 2 * p->pace, r),
+                  WORD("stop", who));
     set_own_moment(stop, MUSTER_EVENT_RESTART,
                    draw_length(r, 100 * MUSTER_MICROSECOND, p->pace / 50 + MUSTER_MILLISECOND));
 }
@@ -37,9 +38,9 @@ void story_missed_crashes(struct muster_plan *p, const struct muster_plan_frame 
     for (uint32_t i = 1; i < f->members; i++) {
         const char *other = f->names[(who + i) % f->members];
         if (ill)
-            add_entry(p, MUSTER_FAULT_HEALTH, at, stay, "health: {%s: {failed_components: 2}}",
-                      other);
-        add_entry(p, MUSTER_FAULT_CRASH, at + lives, stay, "crash: %s", other);
+            add_entry(p, MUSTER_FAULT_HEALTH, at, stay,
+                      MAP("health", MAP(other, WORD("failed_components", "2"))));
+        add_entry(p, MUSTER_FAULT_CRASH, at + lives, stay, WORD("crash", other));
     }
 }
 
@@ -48,5 +49,5 @@ void story_second_leader(struct muster_plan *p, const struct muster_plan_frame *
                          struct muster_random *r)
 {
     if (is_everybody(f) && has_room(p, FAULT(TWIN), 1))
-        add_entry(p, MUSTER_FAULT_TWIN, draw_start(p, 0, r), 0, "twin: leader");
+        add_entry(p, MUSTER_FAULT_TWIN, draw_start(p, 0, r), 0, WORD("twin", "leader"));
 }

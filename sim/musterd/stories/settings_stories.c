@@ -16,7 +16,7 @@ static const char *draw_other_config(const struct muster_plan *p, struct muster_
 static struct muster_plan_entry *add_restart(struct muster_plan *p, muster_time at, const char *who,
                                              const char *config)
 {
-    return add_entry(p, MUSTER_FAULT_RESTART, at, 0, "restart: %s, config: %s", who, config);
+    return add_entry(p, MUSTER_FAULT_RESTART, at, 0, WORD("restart", who), WORD("config", config));
 }
 
 /* Stop or crash one member, and restart it with a configuration. */
@@ -26,7 +26,7 @@ static void restart_member(struct muster_plan *p, muster_time at, const char *wh
     bool stops = p->allowed & FAULT(STOP) && !one_in(r, 3);
     muster_dur away = draw_length(r, MUSTER_MILLISECOND, p->pace);
     const uint32_t fault = stops ? MUSTER_FAULT_STOP : MUSTER_FAULT_CRASH;
-    add_entry(p, fault, at, 4 * p->pace, "%s: %s", muster_fault_names[fault], who);
+    add_entry(p, fault, at, 4 * p->pace, WORD(muster_fault_names[fault], who));
     set_own_moment(add_restart(p, at, who, config), stops ? NOTE(STOPPED) : MUSTER_EVENT_CRASH,
                    away);
 }
@@ -54,7 +54,7 @@ static muster_time change_in_turn(struct muster_plan *p, const struct muster_pla
 static void add_switchover(struct muster_plan *p, muster_time at, const char *who)
 {
     if (p->allowed & FAULT(SWITCHOVER))
-        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
 }
 
 /* A member leads, and crashes for good. The member before it, which is the last to be changed, is
@@ -69,9 +69,9 @@ static void lose_leader(struct muster_plan *p, const struct muster_plan_frame *f
         return;
     muster_time at = muster_time_since(p->calm, stay);
     add_switchover(p, muster_time_since(at, 3 * p->pace), f->names[who]);
-    add_entry(p, MUSTER_FAULT_CRASH, at, 0, "crash: %s", f->names[who]);
-    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s",
-              f->names[(who + f->members - 1) % f->members]);
+    add_entry(p, MUSTER_FAULT_CRASH, at, 0, WORD("crash", f->names[who]));
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay,
+              WORD("pause", f->names[(who + f->members - 1) % f->members]));
 }
 
 /* Pause the leader for about as long as its lease, and remove its record from Redis. Only what the
@@ -91,12 +91,12 @@ static void forget_leader(struct muster_plan *p, const struct muster_plan_frame 
     muster_time at = muster_random_between(r, muster_time_min(from + 6 * p->pace, last), last);
     if (switches)
         add_switchover(p, muster_time_since(at, 3 * p->pace), who);
-    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: leader");
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", "leader"));
     at += draw_length(r, MUSTER_MILLISECOND, p->pace);
-    add_entry(p, MUSTER_FAULT_STORE_EVICT, at, 0, "store: evict, key: leader");
+    add_entry(p, MUSTER_FAULT_STORE_EVICT, at, 0, WORD("store", "evict"), WORD("key", "leader"));
     if (!restarts)
         return;
-    add_entry(p, MUSTER_FAULT_CRASH, at, 2 * p->pace, "crash: followers");
+    add_entry(p, MUSTER_FAULT_CRASH, at, 2 * p->pace, WORD("crash", "followers"));
     at += draw_length(r, MUSTER_MILLISECOND, p->pace);
     add_restart(p, at, "all", config);
 }
@@ -127,10 +127,10 @@ static muster_time add_changed_leader(struct muster_plan *p, const struct muster
 {
     const char *who = draw_member(f, r);
     const char *config = draw_other_config(p, r);
-    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, "crash: %s", who);
+    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, WORD("crash", who));
     add_restart(p, at + MUSTER_MILLISECOND, who, config);
     at += draw_length(r, 3 * p->pace, 5 * p->pace);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
     return at + draw_length(r, p->pace, 3 * p->pace);
 }
 
@@ -148,13 +148,13 @@ void story_forgotten_leader(struct muster_plan *p, const struct muster_plan_fram
     at = muster_time_max(at, lease + 2 * p->pace); /* a new cluster has a leader by then */
     if (changes)
         at = add_changed_leader(p, f, at, r);
-    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: leader");
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", "leader"));
     add_entry(p, MUSTER_FAULT_STORE_EVICT, at + draw_length(r, MUSTER_MILLISECOND, p->pace), 0,
-              "store: evict, key: leader");
+              WORD("store", "evict"), WORD("key", "leader"));
     if (!changes || one_in(r, 2))
         return;
     at += draw_length(r, MUSTER_MILLISECOND, p->pace / 2);
-    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, "crash: followers");
+    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, WORD("crash", "followers"));
     add_restart(p, at + MUSTER_MILLISECOND, "all", "first");
 }
 
@@ -171,15 +171,16 @@ void story_short_ttl(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     const char *config = draw_other_config(p, r);
     muster_time at = muster_time_max(draw_start(p, 20 * p->pace, r), lease + 2 * p->pace);
-    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, "crash: followers");
+    add_entry(p, MUSTER_FAULT_CRASH, at, p->pace, WORD("crash", "followers"));
     add_restart(p, at + MUSTER_MILLISECOND, "all", config);
     at += draw_length(r, 3 * p->pace, 8 * p->pace);
     const muster_dur stay = draw_stay(f, p->pace, 5 * p->pace / 4, r);
-    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: followers");
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", "followers"));
     at += stay - MUSTER_MILLISECOND;
     add_entry(p, MUSTER_FAULT_PAUSE, at, draw_stay(f, 8 * p->pace, 12 * p->pace, r),
-              "pause: leader");
+              WORD("pause", "leader"));
     const muster_dur left = draw_length(r, p->pace, 7 * p->pace / 4);
-    add_entry(p, MUSTER_FAULT_CLOCK_STORE, at, 0, "clock: store, step: +%ums",
-              in_milliseconds(muster_time_max(muster_time_since(lease, left), p->pace)));
+    add_entry(p, MUSTER_FAULT_CLOCK_STORE, at, 0, WORD("clock", "store"),
+              FORMAT("step", "+%ums",
+                     in_milliseconds(muster_time_max(muster_time_since(lease, left), p->pace))));
 }

@@ -21,17 +21,17 @@ void story_failed_campaigns(struct muster_plan *p, const struct muster_plan_fram
         return;
     const muster_time at = draw_start(p, 8 * p->pace, r);
     add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
-              "crash: leader");
+              WORD("crash", "leader"));
     if (refused) {
         add_entry(p, MUSTER_FAULT_STORE_ANSWER, at, draw_stay(f, p->pace / 2, p->pace, r),
-                  "store: answer, error: READONLY")
-            ->event = NOTE(CAMPAIGN);
+                  WORD("store", "answer"), WORD("error", "READONLY"))
+            ->when.event = NOTE(CAMPAIGN);
         return;
     }
-    add_entry(p, MUSTER_FAULT_STORE_FORGET_SCRIPTS, at, 0, "store: forget_scripts");
+    add_entry(p, MUSTER_FAULT_STORE_FORGET_SCRIPTS, at, 0, WORD("store", "forget_scripts"));
     for (uint32_t i = 0; i < f->members; i++) {
         struct muster_plan_entry *reset =
-            add_entry(p, MUSTER_FAULT_RESET, at, 0, "reset: %s", f->names[i]);
+            add_entry(p, MUSTER_FAULT_RESET, at, 0, WORD("reset", f->names[i]));
         set_own_moment(reset, NOTE(CAMPAIGN), 0);
     }
 }
@@ -48,12 +48,12 @@ void story_late_release(struct muster_plan *p, const struct muster_plan_frame *f
     const muster_dur by = draw_length(r, 2 * p->pace, SLOWEST * p->pace);
     const muster_dur brief = draw_stay(f, p->pace / 100, p->pace / 8, r);
     const char *who = draw_member(f, r);
-    add_entry(p, MUSTER_FAULT_STORE_SLOW, at, brief, "store: slow, latency: %ums",
-              in_milliseconds(by));
-    add_entry(p, MUSTER_FAULT_STOP, at, brief, "stop: %s", who);
-    add_entry(p, MUSTER_FAULT_CRASH, at + brief, brief, "crash: %s", who);
+    add_entry(p, MUSTER_FAULT_STORE_SLOW, at, brief, WORD("store", "slow"),
+              FORMAT("latency", "%ums", in_milliseconds(by)));
+    add_entry(p, MUSTER_FAULT_STOP, at, brief, WORD("stop", who));
+    add_entry(p, MUSTER_FAULT_CRASH, at + brief, brief, WORD("crash", who));
     add_entry(p, MUSTER_FAULT_PAUSE, at + by - brief, draw_stay(f, p->pace, 4 * p->pace, r),
-              "pause: leader");
+              WORD("pause", "leader"));
 }
 
 /* A leader gets an order to step down. Redis crashes as it releases its record, and the connection
@@ -65,13 +65,14 @@ void story_failed_release(struct muster_plan *p, const struct muster_plan_frame 
     if (!is_everybody(f) || !has_room(p, needed, 3))
         return;
     muster_time at = draw_time(p, r);
-    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, WORD("step_down", "leader"));
     struct muster_plan_entry *crash =
-        add_entry(p, MUSTER_FAULT_STORE_CRASH, at, MUSTER_MILLISECOND, "store: crash");
+        add_entry(p, MUSTER_FAULT_STORE_CRASH, at, MUSTER_MILLISECOND, WORD("store", "crash"));
     set_moment(crash, NOTE(LEADER_LOST), STOP_TIME);
-    struct muster_plan_entry *reset = add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, "store: reset");
-    reset->event = NOTE(ZOMBIE_RELEASED);
-    reset->whenever = true;
+    struct muster_plan_entry *reset =
+        add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, WORD("store", "reset"));
+    reset->when.event = NOTE(ZOMBIE_RELEASED);
+    reset->when.whenever = true;
 }
 
 /* Redis delays one command after the other for long, and a member restarts meanwhile. So the
@@ -84,21 +85,22 @@ void story_late_heartbeats(struct muster_plan *p, const struct muster_plan_frame
         return;
     const muster_time at = draw_start(p, 2 * by, r);
     const muster_dur stay = draw_stay(f, p->pace / 5, p->pace / 2, r);
-    struct muster_plan_entry *slow = add_entry(p, MUSTER_FAULT_STORE_SLOW, at, stay,
-                                               "store: slow, latency: %ums", in_milliseconds(by));
+    struct muster_plan_entry *slow =
+        add_entry(p, MUSTER_FAULT_STORE_SLOW, at, stay, WORD("store", "slow"),
+                  FORMAT("latency", "%ums", in_milliseconds(by)));
     slow->every = 2 * stay;
     slow->count = (uint32_t)(by / slow->every);
     const muster_dur lives = slow->count * slow->every - stay;
     add_entry(p, MUSTER_FAULT_CRASH, at + lives,
-              muster_time_min(by - lives + stay, f->bounds.longest), "crash: %s",
-              draw_member(f, r));
+              muster_time_min(by - lives + stay, f->bounds.longest),
+              WORD("crash", draw_member(f, r)));
 }
 
 /* An operator repeats the order: it is refused while the successor's last heartbeat is unread. */
 static void add_repeated_switchover(struct muster_plan *p, muster_time at, const char *successor)
 {
     struct muster_plan_entry *order =
-        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", successor);
+        add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", successor));
     order->every = p->pace / 8;
     order->count = 4;
 }
@@ -119,23 +121,28 @@ void story_record_of_the_past(struct muster_plan *p, const struct muster_plan_fr
     const uint32_t who = draw_index(f, r);
     const char *leader = f->names[who];
     muster_time at = draw_start(p, 3 * p->pace + stay, r);
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace / 2, "store: failover, replica: 1");
+    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace / 2, WORD("store", "failover"),
+              WORD("replica", "1"));
     at = muster_time_max(at + p->pace, usual_lease(p) + p->pace / 2); /* there is a leader */
     add_repeated_switchover(p, at, leader);
-    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: followers")->event = NOTE(LEADER_ELECTED);
+    add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", "followers"))->when.event =
+        NOTE(LEADER_ELECTED);
     at += p->pace;
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[store.1], [store.2]]");
-    struct muster_plan_entry *release =
-        add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, "store: lose_reply, on: %s", leader);
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT("store.1", "store.2"));
+    struct muster_plan_entry *release = add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0,
+                                                  WORD("store", "lose_reply"), WORD("on", leader));
     set_moment(release, NOTE(LEADER_LOST), STOP_TIME);
-    add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, "store: lose_reply, on: %s", leader)->event =
-        NOTE(CAMPAIGN);
-    struct muster_plan_entry *stale = add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace,
-                                                "store: failover, replica: 2, stay: [%s, %s]",
-                                                f->names[(who + 1) % 3], f->names[(who + 2) % 3]);
+    add_entry(p, MUSTER_FAULT_STORE_LOSE_REPLY, at, 0, WORD("store", "lose_reply"),
+              WORD("on", leader))
+        ->when.event = NOTE(CAMPAIGN);
+    struct muster_plan_entry *stale =
+        add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace, WORD("store", "failover"),
+                  WORD("replica", "2"),
+                  NAMES("stay", f->names[(who + 1) % 3], f->names[(who + 2) % 3]));
     set_moment(stale, NOTE(CAMPAIGN), draw_length(r, p->pace / 50, p->pace / 5));
-    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace, "store: failover, replica: 1")->event =
-        NOTE(ZOMBIE_RELEASED);
+    add_entry(p, MUSTER_FAULT_STORE_FAILOVER, at, p->pace, WORD("store", "failover"),
+              WORD("replica", "1"))
+        ->when.event = NOTE(ZOMBIE_RELEASED);
 }
 
 /* A successor is named, leads, and gets an order to step down. Then Redis is restored to the moment
@@ -148,12 +155,14 @@ void story_restored_successor(struct muster_plan *p, const struct muster_plan_fr
     if (!is_everybody(f) || !has_room(p, needed, 4))
         return;
     muster_time at = draw_time(p, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", draw_member(f, r));
-    struct muster_plan_entry *dump = add_entry(p, MUSTER_FAULT_STORE_DUMP, at, 0, "store: dump");
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", draw_member(f, r)));
+    struct muster_plan_entry *dump =
+        add_entry(p, MUSTER_FAULT_STORE_DUMP, at, 0, WORD("store", "dump"));
     set_moment(dump, NOTE(RELEASED), MUSTER_MILLISECOND);
     at += muster_random_between(r, p->pace, 3 * p->pace); /* a tombstone expires after five */
-    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, "step_down: leader");
-    add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, "store: restore")->event = NOTE(CAMPAIGN);
+    add_entry(p, MUSTER_FAULT_STEP_DOWN, at, 0, WORD("step_down", "leader"));
+    add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, WORD("store", "restore"))->when.event =
+        NOTE(CAMPAIGN);
 }
 
 /* A planned failover behind a proxy. All connections are closed, and members that reconnect before
@@ -167,9 +176,9 @@ void story_stale_proxy(struct muster_plan *p, const struct muster_plan_frame *f,
         return;
     muster_time at = draw_time(p, r);
     add_entry(p, MUSTER_FAULT_STORE_STALE_ADDRESS, at, draw_stay(f, p->pace / 4, 8 * p->pace, r),
-              "store: stale_address");
-    add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, "store: reset");
-    add_entry(p, MUSTER_FAULT_STORE_DEMOTE, at, 0, "store: demote");
+              WORD("store", "stale_address"));
+    add_entry(p, MUSTER_FAULT_STORE_RESET, at, 0, WORD("store", "reset"));
+    add_entry(p, MUSTER_FAULT_STORE_DEMOTE, at, 0, WORD("store", "demote"));
 }
 
 /* Redis is short of memory from the time when faults may begin, and keeps evicting the settings or
@@ -181,8 +190,8 @@ void story_short_of_memory(struct muster_plan *p, const struct muster_plan_frame
         return;
     const char *key = one_in(r, 2) ? "settings" : "ledger";
     const muster_dur stay = draw_stay(f, 2 * usual_lease(p), 4 * usual_lease(p), r);
-    struct muster_plan_entry *evict =
-        add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0, "store: evict, key: %s", key);
+    struct muster_plan_entry *evict = add_entry(p, MUSTER_FAULT_STORE_EVICT, p->first, 0,
+                                                WORD("store", "evict"), WORD("key", key));
     evict->every = draw_length(r, p->pace / 50, p->pace / 10);
     evict->count = (uint32_t)(stay / evict->every);
 }
@@ -198,17 +207,19 @@ void story_foreign_cluster(struct muster_plan *p, const struct muster_plan_frame
     const muster_time at = draw_start(p, stay, r);
     const uint64_t life = muster_random_next(r);
     const unsigned epoch = (unsigned)draw_wide(r, 1, 100), lease = in_milliseconds(usual_lease(p));
-    add_entry(p, MUSTER_FAULT_STORE_SET, at, stay,
-              "store: set, key: \"" PREFIX "settings:x1\", value: \"M %032" PRIx64
-              " lease_ttl=%u longest=%u voter=x1:%016x voter=x2:%016x\"",
-              life, lease, lease, 1U, 2U);
-    add_entry(p, MUSTER_FAULT_STORE_SET, at, stay,
-              "store: set, key: \"" PREFIX "leader\", value: \"H %u %016" PRIx64 " 1 x1 %032" PRIx64
-              " 0 0\"",
-              epoch, muster_attempt_with_length(life, usual_lease(p)), life);
+    const struct plan_scalar settings =
+        plan_format("M %032" PRIx64 " lease_ttl=%u longest=%u voter=x1:%016x voter=x2:%016x", life,
+                    lease, lease, 1U, 2U);
+    const struct plan_scalar leader =
+        plan_format("H %u %016" PRIx64 " 1 x1 %032" PRIx64 " 0 0", epoch,
+                    muster_attempt_with_length(life, usual_lease(p)), life);
+    add_entry(p, MUSTER_FAULT_STORE_SET, at, stay, WORD("store", "set"),
+              QUOTED("key", PREFIX "settings:x1"), QUOTED("value", settings.text));
+    add_entry(p, MUSTER_FAULT_STORE_SET, at, stay, WORD("store", "set"),
+              QUOTED("key", PREFIX "leader"), QUOTED("value", leader.text));
     if (!one_in(r, 2))
         return;
     const char *who = draw_member(f, r);
-    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, stay, r), "crash: %s",
-              who);
+    add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, stay, r),
+              WORD("crash", who));
 }

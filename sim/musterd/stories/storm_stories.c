@@ -7,7 +7,8 @@
 /* One component of a member fails. That calls for no action, but counts for a storm. */
 static void add_sickness(struct muster_plan *p, const char *who, muster_time at, muster_dur stay)
 {
-    add_entry(p, MUSTER_FAULT_HEALTH, at, stay, "health: {%s: {failed_components: 1}}", who);
+    add_entry(p, MUSTER_FAULT_HEALTH, at, stay,
+              MAP("health", MAP(who, WORD("failed_components", "1"))));
 }
 
 /* A member is sick for a while, and a detector reports an anomaly once in that time. */
@@ -29,9 +30,9 @@ void story_acknowledged_storm(struct muster_plan *p, const struct muster_plan_fr
     const muster_time one = draw_led_start(p, 2 * p->pace, r);
     const muster_time at =
         muster_time_max(one, draw_led_start(p, 2 * p->pace, r)); /* operators come late */
-    add_entry(p, MUSTER_FAULT_ACKNOWLEDGE, at, 0, "acknowledge: leader");
+    add_entry(p, MUSTER_FAULT_ACKNOWLEDGE, at, 0, WORD("acknowledge", "leader"));
     add_entry(p, MUSTER_FAULT_SWITCHOVER, at + draw_length(r, p->pace / 8, 2 * p->pace), 0,
-              "switchover: follower");
+              WORD("switchover", "follower"));
 }
 
 /* A member is cut off, and dies before the partition ends. So its last heartbeats reach Redis long
@@ -42,9 +43,9 @@ void story_last_heartbeats(struct muster_plan *p, const struct muster_plan_frame
     const uint32_t dead = draw_index(f, r);
     const muster_time at = draw_led_start(p, 28 * p->pace, r);
     const muster_dur stay = draw_stay(f, 10 * p->pace, 16 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", f->names[dead]);
-    add_entry(p, MUSTER_FAULT_CRASH, at + draw_length(r, p->pace, 3 * p->pace), 0, "crash: %s",
-              f->names[dead]);
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(f->names[dead], "store"));
+    add_entry(p, MUSTER_FAULT_CRASH, at + draw_length(r, p->pace, 3 * p->pace), 0,
+              WORD("crash", f->names[dead]));
     const muster_time reported = at + draw_length(r, stay / 2, stay);
     add_report(p, draw_anomaly(p, r), "0.75", reported);
     if (one_in(r, 3))
@@ -67,12 +68,12 @@ void story_worse_storm(struct muster_plan *p, const struct muster_plan_frame *f,
         const char *who = f->names[(last + i) % f->members];
         add_sickness(p, who, at, 0);
         add_entry(p, MUSTER_FAULT_HEALTH, worse + 8 * p->pace, 0,
-                  "health: {%s: {failed_components: 0}}", who);
+                  MAP("health", MAP(who, WORD("failed_components", "0"))));
     }
     add_entry(p, MUSTER_FAULT_ACKNOWLEDGE, worse - draw_length(r, p->pace, 4 * p->pace), 0,
-              "acknowledge: leader");
+              WORD("acknowledge", "leader"));
     add_entry(p, MUSTER_FAULT_CRASH, worse, draw_stay(f, 5 * p->pace, 8 * p->pace, r),
-              "crash: leader");
+              WORD("crash", "leader"));
     const muster_dur stay = draw_stay(f, p->pace, 3 * p->pace, r);
     add_sickness(p, f->names[last], worse + draw_length(r, p->pace / 8, p->pace), stay);
 }

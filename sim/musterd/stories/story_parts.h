@@ -5,9 +5,6 @@
 
 #include "sim/musterd/stories/stories.h"
 
-#include <stdarg.h>
-#include <stdio.h>
-
 #define FIRST_LEADER 6 /* renewals, after which a new cluster mostly has a leader */
 
 /* Faults that keep a member from reading Redis. */
@@ -16,30 +13,24 @@
 /* ---- entries ---- */
 
 /* Add an entry: a fault, its time, its length, and its verb and keys. The plan must have room. */
-static inline struct muster_plan_entry *add_entry(struct muster_plan *p, uint32_t fault,
-                                                  muster_time at, muster_dur lasts,
-                                                  const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
-
-static inline struct muster_plan_entry *add_entry(struct muster_plan *p, uint32_t fault,
-                                                  muster_time at, muster_dur lasts,
-                                                  const char *format, ...)
+#define add_entry(p, fault, at, lasts, ...) add_values(p, fault, at, lasts, VALUES(__VA_ARGS__))
+static inline struct muster_plan_entry *add_values(struct muster_plan *p, uint32_t fault,
+                                                   muster_time at, muster_dur lasts,
+                                                   const struct plan_value *keys)
 {
-    struct muster_plan_entry e = {.fault = (uint8_t)fault, .at = at, .lasts = lasts};
-    va_list ap;
-    assert(p->count < MUSTER_PLAN_ENTRIES_MAX);
-    va_start(ap, format);
-    vsnprintf(e.what, sizeof e.what, format, ap);
-    va_end(ap);
-    p->entry[p->count] = e;
-    return &p->entry[p->count++];
+    assert(plan_room(p) > 0);
+    struct muster_plan_entry *e = &p->entry[p->count++];
+    *e = (struct muster_plan_entry){.fault = (uint8_t)fault, .when.at = at, .lasts = lasts};
+    const bool fits = entry_set(e, keys);
+    assert(fits);
+    return e;
 }
 
 /* Let an entry wait for an event, and happen `then` after it. */
 static inline void set_moment(struct muster_plan_entry *e, uint16_t event, muster_dur then)
 {
-    e->event = event;
-    e->then = then;
+    e->when.event = event;
+    e->when.then = then;
 }
 
 /* The same for an event of the member that the entry hits. */
@@ -52,7 +43,7 @@ static inline void set_own_moment(struct muster_plan_entry *e, uint16_t event, m
 /* Whether the plan allows all these faults, and has room for so many more entries. */
 static inline bool has_room(const struct muster_plan *p, muster_fault_set faults, uint32_t entries)
 {
-    return (p->allowed & faults) == faults && p->count + entries <= MUSTER_PLAN_ENTRIES_MAX;
+    return (p->allowed & faults) == faults && entries <= plan_room(p);
 }
 
 /* Draw any member but one. There must be two at least. */
@@ -104,9 +95,9 @@ static inline void add_absence(struct muster_plan *p, const char *who, muster_ti
                                muster_dur stay, struct muster_random *r)
 {
     if (draw_bit(r, p->allowed & AWAY) == MUSTER_FAULT_PAUSE)
-        add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s", who);
+        add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", who));
     else
-        add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", who);
+        add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(who, "store"));
 }
 
 static inline struct muster_plan_entry *add_leader_crash(struct muster_plan *p,
@@ -114,7 +105,7 @@ static inline struct muster_plan_entry *add_leader_crash(struct muster_plan *p,
                                                          muster_time at, struct muster_random *r)
 {
     return add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, p->pace, 12 * p->pace, r),
-                     "crash: leader");
+                     WORD("crash", "leader"));
 }
 
 /* Report an anomaly that is bad enough for an action to the leader. */
@@ -123,8 +114,9 @@ static inline struct muster_plan_entry *add_anomaly(struct muster_plan *p, muste
 {
     const char *type = draw_anomaly(p, r);
     return add_entry(p, MUSTER_FAULT_ANOMALY, at, 0,
-                     "anomaly: {type: %s, severity: %s, confidence: 0.9}", type,
-                     one_in(r, 2) ? "0.75" : "0.9");
+                     MAP("anomaly", WORD("type", type),
+                         WORD("severity", one_in(r, 2) ? "0.75" : "0.9"),
+                         WORD("confidence", "0.9")));
 }
 
 /* Report an anomaly to all members, so that the report survives a change of the leader. */
@@ -132,7 +124,9 @@ static inline struct muster_plan_entry *add_report(struct muster_plan *p, const 
                                                    const char *severity, muster_time at)
 {
     return add_entry(p, MUSTER_FAULT_ANOMALY, at, 0,
-                     "anomaly: {type: %s, severity: %s, confidence: 0.9}, on: all", type, severity);
+                     MAP("anomaly", WORD("type", type), WORD("severity", severity),
+                         WORD("confidence", "0.9")),
+                     WORD("on", "all"));
 }
 
 #endif

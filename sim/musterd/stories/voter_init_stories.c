@@ -13,22 +13,18 @@ struct init {
 static bool draw_init(struct init *ret, const struct muster_plan *p,
                       const struct muster_plan_frame *f, struct muster_random *r)
 {
-    static const char verb[] = "voter_init: ";
     const struct muster_plan_entry *found = NULL;
-    for (const struct muster_plan_entry *e = p->entry; e < p->entry + p->count; e++)
-        if (e->pinned && e->fault == MUSTER_FAULT_VOTER_INIT)
-            found = e;
-    const char *name = found ? strstr(found->what, verb) : NULL;
-    if (!name)
+    for (uint32_t i = 0; i < p->given.count; i++)
+        if (p->given.entry[i].fault == MUSTER_FAULT_VOTER_INIT)
+            found = &p->given.entry[i];
+    if (!found)
         return false;
-    name += strlen(verb);
-    const struct muster_bytes voter = {(const uint8_t *)name, strcspn(name, ",")};
     const uint64_t named = plan_members(f).word[0]; /* voters come first */
     for (uint32_t i = 0; i < p->voters; i++) {
         const uint64_t others = named & ((UINT64_C(1) << p->voters) - 1) & ~(UINT64_C(1) << i);
-        if (!(named >> i & 1) || others == 0 || !muster_text_equal(voter, f->names[i]))
+        if (!(named >> i & 1) || others == 0 || !entry_says(found, "voter_init", f->names[i]))
             continue;
-        *ret = (struct init){found->at, f->names[i], f->names[draw_bit(r, others)]};
+        *ret = (struct init){found->when.at, f->names[i], f->names[draw_bit(r, others)]};
         return true;
     }
     return false;
@@ -38,7 +34,7 @@ static void add_restart(struct muster_plan *p, const struct muster_plan_frame *f
                         muster_time at, struct muster_random *r)
 {
     add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace / 4, r),
-              "crash: %s", who);
+              WORD("crash", who));
 }
 
 /* The informant restarts after about one heartbeat, and the voter misses the beginning of its new
@@ -63,8 +59,8 @@ void story_evicted_settings(struct muster_plan *p, const struct muster_plan_fram
         return;
     const muster_time at = init.at + draw_length(r, 2 * p->pace, usual_lease(p) + 2 * p->pace);
     add_restart(p, f, init.informant, at, r);
-    struct muster_plan_entry *evict =
-        add_entry(p, MUSTER_FAULT_STORE_EVICT, at, 0, "store: evict, key: settings");
+    struct muster_plan_entry *evict = add_entry(p, MUSTER_FAULT_STORE_EVICT, at, 0,
+                                                WORD("store", "evict"), WORD("key", "settings"));
     evict->every = draw_length(r, p->pace / 50, p->pace / 10);
     evict->count = (uint32_t)(draw_length(r, 6 * p->pace, 12 * p->pace) / evict->every);
 }
@@ -80,5 +76,5 @@ void story_late_informant(struct muster_plan *p, const struct muster_plan_frame 
     const muster_dur lease = usual_lease(p);
     const muster_dur stay = draw_stay(f, lease + p->pace / 2, lease + 3 * p->pace / 2, r);
     const muster_time at = muster_time_since(init.at, draw_length(r, p->pace / 2, p->pace));
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [store]]", init.informant);
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(init.informant, "store"));
 }

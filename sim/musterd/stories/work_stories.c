@@ -10,8 +10,9 @@ static void add_items(struct muster_plan *p, const char *submitter, bool idempot
 {
     struct muster_plan_entry *work =
         add_entry(p, MUSTER_FAULT_WORK, at, 0,
-                  "work: {id: w%u, action: cache_purge, idempotent: %s}, on: %s",
-                  (unsigned)muster_random_below(r, 1000), idempotent ? "true" : "false", submitter);
+                  MAP("work", FORMAT("id", "w%u", below(r, 1000)), WORD("action", "cache_purge"),
+                      WORD("idempotent", idempotent ? "true" : "false")),
+                  WORD("on", submitter));
     work->every = MUSTER_MILLISECOND;
     work->count = ITEMS;
 }
@@ -27,16 +28,17 @@ void story_lost_grant(struct muster_plan *p, const struct muster_plan_frame *f,
     const muster_dur stay = draw_stay(f, p->pace, 3 * p->pace, r);
     const muster_dur lost = draw_length(r, p->pace / 16, p->pace / 2);
     muster_time at = draw_led_start(p, stay + 2 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", f->names[leader]);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", f->names[leader]));
     at += p->pace / 2;
     add_items(p, submitter, false, at, r);
-    add_entry(p, MUSTER_FAULT_STORE_DUMP, at, 0, "store: dump")->event = NOTE(WORK_GRANTED);
-    set_moment(add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s", submitter),
+    add_entry(p, MUSTER_FAULT_STORE_DUMP, at, 0, WORD("store", "dump"))->when.event =
+        NOTE(WORK_GRANTED);
+    set_moment(add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", submitter)),
                NOTE(WORK_GRANTED), lost);
-    set_moment(add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, "store: restore"),
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_RESTORE, at, 0, WORD("store", "restore")),
                NOTE(WORK_GRANTED), lost);
-    set_moment(add_entry(p, MUSTER_FAULT_STOP, at, stay, "stop: %s", assignee), NOTE(WORK_GRANTED),
-               lost + MUSTER_MILLISECOND);
+    set_moment(add_entry(p, MUSTER_FAULT_STOP, at, stay, WORD("stop", assignee)),
+               NOTE(WORK_GRANTED), lost + MUSTER_MILLISECOND);
 }
 
 /* A follower is cut off from its target, starts an idempotent item, and crashes. The effect
@@ -51,12 +53,12 @@ void story_late_run(struct muster_plan *p, const struct muster_plan_frame *f,
     const bool for_good = one_in(r, 2);
     const muster_dur stay = draw_stay(f, 7 * p->pace, 12 * p->pace, r);
     muster_time at = draw_led_start(p, stay + p->pace, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", f->names[leader]);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", f->names[leader]));
     at += p->pace / 2;
-    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, "partition: [[%s], [%s]]", who, p->target);
+    add_entry(p, MUSTER_FAULT_PARTITION, at, stay, CUT(who, p->target));
     add_items(p, f->names[leader], true, at, r);
     struct muster_plan_entry *crash =
-        add_entry(p, MUSTER_FAULT_CRASH, at, for_good ? 0 : stay, "crash: %s", who);
+        add_entry(p, MUSTER_FAULT_CRASH, at, for_good ? 0 : stay, WORD("crash", who));
     set_own_moment(crash, NOTE(WORK_STARTED), draw_length(r, p->pace / 100, p->pace / 2));
 }
 
@@ -68,12 +70,13 @@ void story_absent_submitter(struct muster_plan *p, const struct muster_plan_fram
     const char *who = draw_member(f, r);
     const muster_dur stay = draw_stay(f, 11 * p->pace, 13 * p->pace, r);
     muster_time at = draw_led_start(p, stay + 3 * p->pace, r);
-    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, "switchover: %s", who);
+    add_entry(p, MUSTER_FAULT_SWITCHOVER, at, 0, WORD("switchover", who));
     at += p->pace / 2;
     add_items(p, who, false, at, r);
-    struct muster_plan_entry *pause = add_entry(p, MUSTER_FAULT_PAUSE, at, stay, "pause: %s", who);
-    pause->event = NOTE(WORK_STARTED);
-    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, "store: flushall"),
+    struct muster_plan_entry *pause =
+        add_entry(p, MUSTER_FAULT_PAUSE, at, stay, WORD("pause", who));
+    pause->when.event = NOTE(WORK_STARTED);
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, WORD("store", "flushall")),
                MUSTER_EVENT_PAUSE, draw_length(r, p->pace / 4, 2 * p->pace));
 }
 
@@ -86,9 +89,9 @@ void story_absent_leader(struct muster_plan *p, const struct muster_plan_frame *
     const muster_dur paused = draw_length(r, p->pace / 32, p->pace / 4);
     const muster_dur lost = paused + draw_length(r, MUSTER_MILLISECOND, 2 * p->pace);
     set_moment(add_entry(p, MUSTER_FAULT_PAUSE, at, draw_stay(f, 18 * p->pace, 30 * p->pace, r),
-                         "pause: leader"),
+                         WORD("pause", "leader")),
                NOTE(WORK_STARTED), paused);
-    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, "store: flushall"),
+    set_moment(add_entry(p, MUSTER_FAULT_STORE_FLUSHALL, at, 0, WORD("store", "flushall")),
                NOTE(WORK_STARTED), lost);
 }
 
@@ -104,13 +107,13 @@ void story_orphaned_item(struct muster_plan *p, const struct muster_plan_frame *
     const muster_time at = draw_time(p, r);
     struct muster_plan_entry *dead =
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, 4 * p->pace, 16 * p->pace, r),
-                  "crash: %s", assignee);
+                  WORD("crash", assignee));
     set_own_moment(dead, NOTE(WORK_STARTED), 0);
     struct muster_plan_entry *back =
         add_entry(p, MUSTER_FAULT_CRASH, at, draw_stay(f, MUSTER_MILLISECOND, p->pace, r),
-                  "crash: %s", submitter);
-    back->event = MUSTER_EVENT_CRASH;
-    back->then = draw_length(r, MUSTER_MILLISECOND, 4 * p->pace);
+                  WORD("crash", submitter));
+    back->when.event = MUSTER_EVENT_CRASH;
+    back->when.then = draw_length(r, MUSTER_MILLISECOND, 4 * p->pace);
 }
 
 /* Early work items have just started when Redis loses its last second, and the leader is paused
@@ -123,18 +126,19 @@ void story_forgotten_items(struct muster_plan *p, const struct muster_plan_frame
         return;
     struct muster_plan_entry *work =
         add_entry(p, MUSTER_FAULT_WORK, p->first, 0, /* there is no leader yet */
-                  "work: {id: w%u, action: cache_purge}, on: any",
-                  (unsigned)muster_random_below(r, 1000));
+                  MAP("work", FORMAT("id", "w%u", below(r, 1000)), WORD("action", "cache_purge")),
+                  WORD("on", "any"));
     work->every = 50 * MUSTER_MILLISECOND;
     work->count = 4;
     struct muster_plan_entry *crash =
         add_entry(p, MUSTER_FAULT_STORE_CRASH, p->first, draw_stay(f, p->pace / 2, p->pace, r),
-                  "store: crash");
+                  WORD("store", "crash"));
     set_moment(crash, NOTE(WORK_STARTED), draw_length(r, MUSTER_MILLISECOND, p->pace / 10));
     struct muster_plan_entry *pause =
         add_entry(p, MUSTER_FAULT_PAUSE, p->first, draw_stay(f, 6 * p->pace, 10 * p->pace, r),
-                  "pause: leader");
-    set_moment(pause, crash->event, crash->then + draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
+                  WORD("pause", "leader"));
+    set_moment(pause, crash->when.event,
+               crash->when.then + draw_length(r, MUSTER_MILLISECOND, p->pace / 2));
 }
 
 /* Work items wait for the first leader, and have just started when Redis loses its last second.
@@ -145,16 +149,17 @@ void story_reassigned_items(struct muster_plan *p, const struct muster_plan_fram
     const char *who = draw_member(f, r);
     const muster_dur lost = draw_length(r, p->pace / 32, p->pace / 4);
     const muster_dur paused = lost + draw_length(r, MUSTER_MILLISECOND, p->pace / 16);
-    struct muster_plan_entry *work = add_entry(p, MUSTER_FAULT_WORK, PLAN_FIRST, 0,
-                                               "work: {id: w%u, action: cache_purge}, on: %s",
-                                               (unsigned)muster_random_below(r, 1000), who);
+    struct muster_plan_entry *work =
+        add_entry(p, MUSTER_FAULT_WORK, PLAN_FIRST, 0,
+                  MAP("work", FORMAT("id", "w%u", below(r, 1000)), WORD("action", "cache_purge")),
+                  WORD("on", who));
     work->every = 50 * MUSTER_MILLISECOND;
     work->count = 4;
     set_moment(add_entry(p, MUSTER_FAULT_STORE_CRASH, PLAN_FIRST,
-                         draw_stay(f, p->pace / 8, p->pace, r), "store: crash"),
+                         draw_stay(f, p->pace / 8, p->pace, r), WORD("store", "crash")),
                NOTE(WORK_STARTED), lost);
     set_moment(add_entry(p, MUSTER_FAULT_PAUSE, PLAN_FIRST,
-                         draw_stay(f, 4 * p->pace, 10 * p->pace, r), "pause: %s", who),
+                         draw_stay(f, 4 * p->pace, 10 * p->pace, r), WORD("pause", who)),
                NOTE(WORK_STARTED), paused);
 }
 
@@ -171,14 +176,17 @@ void story_overtaken_claim(struct muster_plan *p, const struct muster_plan_frame
     const unsigned id = (unsigned)muster_random_below(r, 1000);
     const muster_dur stay = draw_stay(f, p->pace, 16 * p->pace, r);
     const muster_time at = draw_led_start(p, stay + p->pace, r);
-    add_entry(p, MUSTER_FAULT_WORK, at, 0, "work: {id: c%u, action: %s%s}, on: %s", id,
-              MUSTER_WORK_CLAIM, one_in(r, 3) ? ", wait: 1ms" : "", who);
-    add_entry(p, MUSTER_FAULT_WORK, at + p->pace, 0, "work: {id: c%u, action: %s}, on: %s", id,
-              MUSTER_WORK_CLAIM, f->names[(first + 1) % f->members]);
+    add_entry(p, MUSTER_FAULT_WORK, at, 0,
+              MAP("work", FORMAT("id", "c%u", id), WORD("action", MUSTER_WORK_CLAIM),
+                  WORD("wait", one_in(r, 3) ? "1ms" : NULL)),
+              WORD("on", who));
+    add_entry(p, MUSTER_FAULT_WORK, at + p->pace, 0,
+              MAP("work", FORMAT("id", "c%u", id), WORD("action", MUSTER_WORK_CLAIM)),
+              WORD("on", f->names[(first + 1) % f->members]));
     const enum muster_fault kind = faults[muster_random_below(r, sizeof faults / sizeof *faults)];
     struct muster_plan_entry *lost =
         kind == MUSTER_FAULT_PARTITION
-            ? add_entry(p, kind, at, stay, "partition: [[%s], [store]]", who)
-            : add_entry(p, kind, at, stay, "%s: %s", muster_fault_names[kind], who);
+            ? add_entry(p, kind, at, stay, CUT(who, "store"))
+            : add_entry(p, kind, at, stay, WORD(muster_fault_names[kind], who));
     set_moment(lost, steps[muster_random_below(r, sizeof steps / sizeof *steps)], 0);
 }

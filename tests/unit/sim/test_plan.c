@@ -44,7 +44,7 @@ static void assert_round_trip(const struct muster_plan_frame *f)
     assert_int_equal(again.calm, plan.calm);
     for (uint32_t i = 0; i < plan.count; i++) {
         assert_int_equal(again.entry[i].fault, plan.entry[i].fault);
-        assert_int_equal(again.entry[i].pinned, plan.entry[i].pinned);
+        assert_int_equal(again.entry[i].given_after, plan.entry[i].given_after);
     }
     muster_scenario_free(s);
 }
@@ -126,7 +126,7 @@ TEST(neighbouring_seeds_share_no_faults)
             for (const struct muster_plan_entry *b = other.entry; b < other.entry + other.count;
                  b++)
                 shared += a->lasts % MUSTER_MILLISECOND != 0 && a->lasts == b->lasts &&
-                          strcmp(a->what, b->what) == 0;
+                          entry_same_keys(a, b);
     }
     assert_in_range(shared, 0, 2);
 }
@@ -134,20 +134,20 @@ TEST(neighbouring_seeds_share_no_faults)
 TEST(every_kind_of_fault_that_can_be_had_is_drawn)
 {
     struct muster_plan_frame f;
-    uint64_t seen = 0;
+    muster_fault_set seen = 0;
     muster_plan_frame_empty(&f, 3);
     for (uint64_t seed = 0; seed < 4000; seed++) {
         muster_plan_draw(&plan, &f, seed);
         for (uint32_t i = 0; i < plan.count; i++)
-            seen |= UINT64_C(1) << plan.entry[i].fault;
+            seen |= muster_fault_only(plan.entry[i].fault);
     }
-    const uint64_t never = MUSTER_FAULT_BIT(NONE) | MUSTER_FAULT_BIT(HEAL) |
-                           MUSTER_FAULT_BIT(STORE_RESTART) | MUSTER_FAULT_BIT(DISK_GOOD) |
-                           MUSTER_FAULT_BIT(COMMAND) | MUSTER_FAULT_BIT(ACKNOWLEDGE) |
-                           MUSTER_FAULT_BIT(PROGRAM) | MUSTER_FAULT_BIT(EXEC) |
-                           MUSTER_FAULT_BIT(DNS) | MUSTER_FAULT_BIT(STALL);
-    assert_int_equal(seen | never, (UINT64_C(1) << MUSTER_FAULT_COUNT) - 1);
-    assert_int_equal(seen & never, 0);
+    const muster_fault_set never = MUSTER_FAULT_SET(NONE) | MUSTER_FAULT_SET(HEAL) |
+                                   MUSTER_FAULT_SET(STORE_RESTART) | MUSTER_FAULT_SET(DISK_GOOD) |
+                                   MUSTER_FAULT_SET(COMMAND) | MUSTER_FAULT_SET(ACKNOWLEDGE) |
+                                   MUSTER_FAULT_SET(PROGRAM) | MUSTER_FAULT_SET(EXEC) |
+                                   MUSTER_FAULT_SET(DNS) | MUSTER_FAULT_SET(STALL);
+    assert_true((seen | never) == MUSTER_FAULT_SET_ALL);
+    assert_true((seen & never) == 0);
 }
 
 TEST(faults_end_before_it_is_calm)
@@ -158,9 +158,9 @@ TEST(faults_end_before_it_is_calm)
         muster_plan_draw(&plan, &f, seed);
         for (uint32_t i = 0; i < plan.count; i++) {
             const struct muster_plan_entry *e = &plan.entry[i];
-            muster_time last = e->event ? e->until : e->at;
-            assert_true(last >= 2 * MUSTER_SECOND || e->event);
-            assert_true(last + e->then + e->lasts <= plan.calm);
+            muster_time last = e->when.event ? e->when.until : e->when.at;
+            assert_true(last >= 2 * MUSTER_SECOND || e->when.event);
+            assert_true(last + e->when.then + e->lasts <= plan.calm);
         }
     }
 }
@@ -185,45 +185,36 @@ TEST(a_scenario_keeps_its_own_entries_and_its_bounds)
     static struct muster_plan base;
     struct muster_scenario *s = load(scenario);
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
-    assert_int_equal(base.count, 5);
+    assert_int_equal(base.given.count, 5);
     assert_int_equal(base.calm, 40 * MUSTER_SECOND);
     for (uint64_t seed = 1; seed < 300; seed++) {
         if (seed % 2)
             muster_plan_draw(&plan, &f, seed);
         else
             muster_plan_mutate(&plan, &f, &again, &again, seed);
-        uint32_t pinned = 0;
         for (uint32_t i = 0; i < plan.count; i++) {
             const struct muster_plan_entry *e = &plan.entry[i];
-            pinned += e->pinned;
-            if (e->pinned)
-                continue;
             assert_true(e->fault == MUSTER_FAULT_PAUSE || e->fault == MUSTER_FAULT_STORE_EVICT ||
                         e->fault == MUSTER_FAULT_STORE_RESET);
             if (e->fault == MUSTER_FAULT_PAUSE)
-                assert_string_equal(e->what, "pause: b");
+                assert_string_equal(entry_value(e, "pause"), "b");
         }
-        assert_int_equal(pinned, 5);
-        assert_round_trip(&f);
+        assert_round_trip(&f); /* which needs all five */
     }
     muster_plan_write(&plan, text);
     assert_non_null(strstr(text, "{at: 30s, crash: leader, as: old, for: 5s}"));
     assert_null(strstr(text, "expect:"));
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
 /* True if an entry names a member other than bee, or a role. The key `leader` of Redis is none. */
-static bool may_hit_another(const char *what)
+static bool may_hit_another(const struct muster_plan_entry *e)
 {
     static const char *const words[] = {"ant",       "cow", "leader", "follower",
-                                        "followers", "any", "all",    NULL};
-    char copy[MUSTER_PLAN_WHAT_MAX];
-    bool found = false;
-    snprintf(copy, sizeof copy, "%s", what);
-    for (char *word = strtok(copy, " ,[]-"); word; word = strtok(NULL, " ,[]-"))
-        for (const char *const *spared = words; *spared; spared++)
-            found |= strcmp(word, *spared) == 0;
-    return found && !strstr(what, "key: ");
+                                        "followers", "any", "all"};
+    const uint32_t count = sizeof words / sizeof *words;
+    return entry_first_name(e, words, count) < count && !entry_value(e, "key");
 }
 
 TEST(no_fault_and_no_story_hits_a_member_that_the_scenario_spares)
@@ -241,12 +232,14 @@ TEST(no_fault_and_no_story_hits_a_member_that_the_scenario_spares)
     for (uint64_t seed = 0; seed < DRAWS; seed++) {
         muster_plan_draw(&plan, &f, seed);
         for (uint32_t i = 0; i < plan.count; i++) {
-            if (may_hit_another(plan.entry[i].what))
-                fail_msg("{%s}", plan.entry[i].what);
-            restarts += strcmp(plan.entry[i].what, "restart: bee, config: longer") == 0;
+            if (may_hit_another(&plan.entry[i]))
+                fail_msg("entry %u of plan %u", (unsigned)i, (unsigned)seed);
+            restarts += entry_says(&plan.entry[i], "restart", "bee") &&
+                        entry_says(&plan.entry[i], "config", "longer");
         }
     }
     assert_true(restarts > DRAWS / 4);
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
@@ -264,6 +257,7 @@ TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
     assert_round_trip(&f);
     assert_non_null(strstr(text, "on: ~, reason: \"10 failures, then stop\"}"));
     assert_non_null(strstr(text, "reason: \"in $${HOME}\"}"));
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
@@ -281,14 +275,15 @@ TEST(crashes_and_restarts_do_not_both_repeat)
         bool crashes = false, restarts = false;
         muster_plan_draw(&plan, &f, seed);
         for (const struct muster_plan_entry *e = plan.entry; e < plan.entry + plan.count; e++) {
-            crashes |= e->whenever && e->fault == MUSTER_FAULT_CRASH;
-            restarts |= e->whenever && e->fault == MUSTER_FAULT_RESTART;
+            crashes |= e->when.whenever && e->fault == MUSTER_FAULT_CRASH;
+            restarts |= e->when.whenever && e->fault == MUSTER_FAULT_RESTART;
         }
         assert_false(crashes && restarts);
         with_crashes += crashes;
         with_restarts += restarts;
     }
     assert_true(with_crashes > 0 && with_restarts > 0);
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
@@ -319,6 +314,7 @@ TEST(what_surrounds_a_scenario_is_drawn_where_it_says_so)
     assert_in_range(networks, DRAWS / 2, DRAWS);
     muster_plan_write(&plan, text);
     assert_non_null(strstr(text, "name: stock-1499\n"));
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
@@ -341,6 +337,7 @@ static uint32_t count_hurried_switchovers(const char *often)
         muster_plan_write(&plan, text);
         count += strstr(text, "when: action_prepared, switchover: follower}") != NULL;
     }
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
     return count;
 }
@@ -378,8 +375,9 @@ TEST(every_compiler_draws_the_same_plans)
              "assumptions: {durable_voters: false}\n"
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
-    assert_true(base.possible & MUSTER_FAULT_BIT(ACKNOWLEDGE)); /* storms have stories */
+    assert_true(base.possible & MUSTER_FAULT_SET(ACKNOWLEDGE)); /* storms have stories */
     assert_int_equal(hash_plans(&f), UINT64_C(0x6a07e974bc77e3f8));
+    muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
     assert_int_equal(hash_plans(&f), UINT64_C(0xb04a72f1d303ad8e));
     muster_scenario_free(s);
@@ -401,9 +399,10 @@ TEST(no_fault_begins_before_the_scenario_allows_it)
         if (seed % 2)
             muster_plan_mutate(&plan, &f, &other, &other, seed);
         for (uint32_t i = 0; i < plan.count; i++)
-            assert_true(plan.entry[i].at >= 30 * MUSTER_SECOND);
+            assert_true(plan.entry[i].when.at >= 30 * MUSTER_SECOND);
         assert_round_trip(&f);
     }
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
 
@@ -431,10 +430,11 @@ TEST(no_entry_restarts_a_real_program_thousands_of_times)
     for (uint64_t seed = 0; seed < DRAWS; seed++) {
         muster_plan_draw(&plan, &f, seed);
         for (const struct muster_plan_entry *e = plan.entry; e < plan.entry + plan.count; e++) {
-            loops += e->whenever;
-            assert_true(!e->whenever || e->until - e->at < 300 * e->lasts);
+            loops += e->when.whenever;
+            assert_true(!e->when.whenever || e->when.until - e->when.at < 300 * e->lasts);
         }
     }
     assert_true(loops > 0);
+    muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }

@@ -190,6 +190,8 @@ void muster_fuzz_free_frames(struct muster_fuzz_command *c)
 {
     for (uint32_t i = 0; c->loaded && c->loaded[i]; i++)
         muster_scenario_free(c->loaded[i]);
+    for (uint32_t i = 0; i < c->campaign.frame_count; i++)
+        muster_plan_frame_free(&c->campaign.frames[i]);
     free(c->campaign.frames);
     free(c->bases);
     free(c->loaded);
