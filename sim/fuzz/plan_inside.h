@@ -78,7 +78,7 @@ static inline void plan_remove_entries(struct muster_plan *p, uint32_t from, uin
 /* How many more entries fit. */
 static inline uint32_t plan_room(const struct muster_plan *p)
 {
-    return (uint32_t)muster_time_since(MUSTER_PLAN_ENTRIES_MAX, p->count + p->given.count);
+    return MUSTER_PLAN_ENTRIES_MAX - p->count;
 }
 
 /* ---- plan_timeline.c: a position counts given and generated entries ---- */

@@ -69,7 +69,7 @@ bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc
                                           "duration",   "tags",     "include",     "env",
                                           "parameters", "timeline", "expect",      "expect_failure",
                                           "fuzz",       "lenient",  "assumptions", "must_reach",
-                                          NULL};
+                                          "finding",    NULL};
     if (strcmp(section->key, "luck") == 0 && s->luck_count == 0)
         return false; /* changes of luck belong to one seed */
     return !muster_word_is_one_of(section->key, dropped) && !muster_doc_is_null(section);

@@ -66,7 +66,6 @@ static const struct story of_recovery[] = {
     {story_reassigned_items, 5, WORK_ITEMS, 0, FAULT(PAUSE) | FAULT(STORE_CRASH) | FAULT(WORK)},
     {0},
 };
-#define RECOVERY_ENTRIES_MAX 7
 
 /* These test the rules that stop an action. Only a config with storms allows `acknowledge`. */
 static const struct story of_rules[] = {
@@ -81,7 +80,6 @@ static const struct story of_rules[] = {
     {story_given_up_action, 1, ACTIONS, FAULT(PARTITION) | FAULT(TRIGGER)},
     {0},
 };
-#define RULES_ENTRIES_MAX 4
 #define RULES_SHARES      80
 _Static_assert((sizeof of_rules / sizeof *of_rules - 1) * ASKED_MORE <= RULES_SHARES,
                "every story gets its shares");
@@ -189,10 +187,9 @@ static void tell_each(const struct story *table, uint32_t shares, struct muster_
 }
 
 /* Tell at most one story, in place of most other faults. Each has its shares of the plans, whether
- * the others are possible or not. entries: those of the longest story. */
-static void tell_by_share(const struct story *table, uint32_t shares, uint32_t entries,
-                          struct muster_plan *p, const struct muster_plan_frame *f,
-                          struct muster_random *r)
+ * the others are possible or not. */
+static void tell_by_share(const struct story *table, uint32_t shares, struct muster_plan *p,
+                          const struct muster_plan_frame *f, struct muster_random *r)
 {
     uint64_t share = muster_random_below(r, shares);
     const struct story *s = table;
@@ -203,8 +200,7 @@ static void tell_by_share(const struct story *table, uint32_t shares, uint32_t e
             break;
         share -= own;
     }
-    if (!s->tell || !is_possible(s, p, f) ||
-        p->given.count + KEPT_MAX + entries > MUSTER_PLAN_ENTRIES_MAX)
+    if (!s->tell || !is_possible(s, p, f))
         return;
     keep_few(p, p->count, r);
     s->tell(p, f, r);
@@ -262,9 +258,9 @@ void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
     }
     tell_each(robust, 8, p, aimed, r);
     /* Drawn clusters get many more inputs than a scenario. */
-    tell_by_share(of_recovery, f->base ? 16 : 48, RECOVERY_ENTRIES_MAX, p, f, r);
+    tell_by_share(of_recovery, f->base ? 16 : 48, p, f, r);
     struct muster_random own = side_generator(r, UINT64_C(0x8ebc6af09c88c6e3));
-    tell_by_share(of_rules, RULES_SHARES, RULES_ENTRIES_MAX, p, f, &own);
+    tell_by_share(of_rules, RULES_SHARES, p, f, &own);
     if (!tell_alone(p, f, r))
         story_changed_settings(p, f, r);
     own = side_generator(r, UINT64_C(0xe7037ed1a0b428db));

@@ -438,3 +438,46 @@ TEST(no_entry_restarts_a_real_program_thousands_of_times)
     muster_plan_frame_free(&f);
     muster_scenario_free(s);
 }
+
+TEST(a_long_timeline_stays_whole_and_gets_faults)
+{
+    static struct muster_plan base;
+    struct muster_plan_frame f;
+    const char *problem;
+    struct muster_text t = muster_text_in(second, sizeof second);
+    muster_text_add(&t,
+                    "version: 1\nduration: 300s\nfuzz: {faults: [crash], count: 3}\ntimeline:\n");
+    for (unsigned i = 200; i > 0; i--)
+        muster_text_add(&t, plan_format("  - {at: %us, pause: n1, for: 1ms}\n", i).text);
+    struct muster_scenario *s = load(second);
+    assert_true(muster_plan_frame_of(&f, &base, s, &problem));
+    for (uint64_t seed = 0; seed < 10; seed++) {
+        muster_plan_draw(&plan, &f, seed);
+        assert_int_equal(plan.count, 3);
+        assert_round_trip(&f);
+        struct muster_scenario *written = load(text);
+        assert_in_range(written->entry_count, 203, 205);
+        for (uint32_t i = 1; i < 203; i++)
+            assert_true(written->timeline[i - 1].at <= written->timeline[i].at);
+        muster_scenario_free(written);
+    }
+    *strstr(text, "1ms}") = '2'; /* the plan of an older timeline */
+    struct muster_scenario *stale = load(text);
+    assert_false(muster_plan_read(&again, &f, stale));
+    muster_scenario_free(stale);
+    muster_plan_frame_free(&f);
+    muster_scenario_free(s);
+}
+
+TEST(an_entry_matches_whole_names_and_its_own_keys_only)
+{
+    struct muster_plan_entry e = {0};
+    assert_true(ENTRY_SET(&e, WORD("link", "db-1-web"), MAP("tail", LENGTH("max", MUSTER_SECOND)),
+                          WORD("loss", NULL), FORMAT("reorder", "%d%%", 5)));
+    assert_true(entry_names(&e, "db-1") && entry_names(&e, "web"));
+    assert_false(entry_names(&e, "eb") || entry_names(&e, "tail"));
+    assert_false(entry_value(&e, "max") || entry_value(&e, "loss"));
+    assert_string_equal(entry_value(&e, "reorder"), "5%");
+    assert_false(ENTRY_ADD(&e, FORMAT("long", "%0999d", 0)));
+    assert_false(ENTRY_ADD(&e, WORD("a", "b")));
+}

@@ -154,6 +154,7 @@ TEST(the_fuzzer_uses_the_profile_and_the_fault_patterns)
         muster_plan_write(&plan, text);
         assert_non_null(strstr(text, "pause: [n3, n1]"));
     }
+    muster_plan_frame_free(&frame);
     muster_scenario_free(s);
     s = load(HEAD "cluster: {process: hooked, nodes: 1}\n");
     assert_false(muster_plan_frame_of(&frame, &base, s, &problem));
