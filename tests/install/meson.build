@@ -6,3 +6,7 @@ test('released-headers', find_program('compile-released-headers'),
 if has_supervisor and find_program('clang', required: false).found() # recorded on x86-64 Linux
   test('abi', find_program('check-abi'), args: abi_version, suite: 'install', timeout: 120)
 endif
+if has_supervisor # GNU linker flags
+  test('more-fault-kinds', find_program('test-more-fault-kinds'), args: meson.project_build_root(),
+    suite: 'ci', timeout: 240)
+endif
