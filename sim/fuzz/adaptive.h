@@ -9,30 +9,28 @@
 
 /* ---- adaptive.c ---- */
 
-/* Generate input number `seed`: varied network conditions, and faults just after events. */
-void muster_plan_adapt(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed);
-/* Mutate *from, whose run had these events. Mostly the run's seed is kept, so that it repeats up to
- * the event at which a new fault strikes. */
-void muster_plan_extend(struct muster_plan *p, const struct muster_plan_frame *f,
-                        const struct muster_plan *from, const struct muster_event_sample *events,
-                        uint64_t seed);
+#define FIRINGS_MAX 64 /* of an entry with `whenever`: a crash loop is slow to simulate */
+
+uint32_t draw_kind(muster_fault_set among, struct muster_random *r);
+/* The time from an event to a fault: up to a round trip. */
+muster_dur draw_lag(const struct muster_plan_frame *f, struct muster_random *r);
+/* Append a fault of the event's node or of its peer, just after the event. Null if none fits. */
+struct muster_plan_entry *plan_add_after(struct muster_plan *p, const struct muster_plan_frame *f,
+                                         uint32_t fault, struct muster_sampled_event event,
+                                         struct muster_random *r);
+/* Append a fault at an event like one of the baseline. */
+void plan_add_triggered(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
+                        struct muster_random *r);
 /* Make input number `seed` repeat the run of *from. */
 void plan_inherit(struct muster_plan *p, const struct muster_plan *from, uint64_t seed);
 /* Add faults of a few kinds at events like those of the baseline. */
 void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t count,
                     struct muster_random *r);
 
-/* ---- sweep.c ---- */
+/* ---- scaled_faults.c ---- */
 
 /* The nodes whose names differ from that of `node` only in a final number, and itself. */
 struct muster_member_set plan_kind_of(const struct muster_plan_frame *f, uint32_t node);
-/* Generate an input with one long fault. Consecutive steps isolate, pause and crash the leader and
- * each kind of node, then try each other kind of fault, and then start over. */
-void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed,
-                       uint64_t step);
-
-/* ---- scaled_faults.c ---- */
-
 /* The allowed faults that act on something the baseline used; all allowed ones if none does. */
 muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_plan_frame *f);
 muster_dur plan_round_trip(const struct muster_plan_frame *f);

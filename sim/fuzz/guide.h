@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Makes the inputs for real programs. Their runs are few, so it learns from every one: which kinds
+/* Runs of real programs are few, so the fuzzer learns from every one: which kinds
  * of operation there are, how rare each is, and how to reach it again.
  * Parameters are named as in plan_inside.h. */
 #ifndef MUSTER_SIM_FUZZ_GUIDE_H
@@ -27,7 +27,7 @@ struct muster_guide {
     uint16_t kind_of[MUSTER_MEMBERS_MAX];
     struct muster_operations routine; /* what the baseline did after start-up */
     struct muster_features routine_keys;
-    uint64_t made, runs;
+    uint64_t runs;
     muster_fault_set toured; /* the kinds of faults that the current pass of tours has had */
     /* A file that few runs touch says more than a new order of operations on a usual one. */
     struct muster_guide_site {
@@ -40,8 +40,7 @@ struct muster_guide {
 
 /* ---- guide.c ---- */
 
-/* made: the number of inputs that earlier campaigns have had, to continue their sweeps. */
-void muster_guide_open(struct muster_guide *g, const struct muster_plan_frame *f, uint64_t made);
+void muster_guide_open(struct muster_guide *g, const struct muster_plan_frame *f);
 /* Prepare to observe the run of a plan. */
 void muster_guide_watch(const struct muster_guide *g, const struct muster_plan *p,
                         struct muster_operation_watch *watch, struct muster_operations *result);
@@ -50,43 +49,18 @@ void muster_guide_watch(const struct muster_guide *g, const struct muster_plan *
 uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
                             const struct muster_plan *p, const struct muster_operations *seen,
                             bool passed);
-/* Repeat an earlier run, with a fault at one of its targets. False if none fits. */
-bool plan_make_follow_up(struct muster_guide *g, struct muster_plan *p,
-                         const struct muster_plan_frame *f, uint64_t seed);
+/* The plan that reaches a target; null if it is forgotten. */
+const struct muster_plan *muster_guide_plan(const struct muster_guide *g,
+                                            const struct muster_guide_target *t);
 
-/* ---- schedule.c ---- */
+/* ---- delays.c and series.c, for other strategies ---- */
 
-/* Make the next input of one of several shards, which divide the sweeps among them. False if it is
- * the turn of a corpus mutation; *p is then a valid substitute. */
-bool muster_guide_make(struct muster_guide *g, struct muster_plan *p,
-                       const struct muster_plan_frame *f, uint64_t seed, uint32_t shard,
-                       uint32_t shards);
-
-/* ---- aimed_faults.c ---- */
-
-/* Add a fault at an operation of the plan's own run. False if none fits. */
-bool plan_add_follow_up(struct muster_plan *p, const struct muster_plan_frame *f,
-                        const struct muster_guide *g, const struct muster_operation *op,
-                        bool is_first_try, struct muster_random *r);
 /* Delay the threads of one kind of node for as long as faults occur. */
 void plan_add_delays(struct muster_plan *p, const struct muster_plan_frame *f,
                      const struct muster_guide *g, struct muster_random *r);
 /* Add one kind of fault at routine operations of one family, with time to recover in between. */
 void plan_add_series(struct muster_plan *p, const struct muster_plan_frame *f,
                      const struct muster_guide *g, struct muster_random *r);
-
-/* ---- tour.c ---- */
-
-/* Add faults of several kinds that are not in *toured, and update that set. */
-void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
-                   muster_fault_set *toured,
-                   struct muster_random *r);
-
-/* ---- maintenance.c ---- */
-
-/* Add the restarts of one step of a sweep over upgrades, rollbacks and restarts, if any fits. */
-void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t step,
-                          struct muster_random *r);
 
 /* How many more entries the plan may get. */
 static inline uint32_t plan_spare(const struct muster_plan *p, const struct muster_plan_frame *f)

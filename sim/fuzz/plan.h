@@ -15,6 +15,7 @@
 
 #include "core/base/text.h"
 #include "core/random.h"
+#include "sim/arena.h"
 #include "sim/fuzz/plan_entry.h"
 #include "sim/luck.h"
 #include "sim/system.h"
@@ -59,6 +60,7 @@ struct muster_plan {
     uint64_t seed;       /* the number of the input; the seed of the run, or of its last change */
     uint64_t first_seed; /* the seed of the run, if its luck changes or `keeps_seed` */
     bool keeps_seed;
+    uint8_t strategy; /* that has generated it: see schedule.h */
     uint32_t depth;   /* how many follow-ups (guide.h) lead to it from a fresh input */
     uint32_t version; /* of its scenario; 0: there is none */
     const struct muster_doc *date; /* its `clocks.date` if the other clocks are drawn; else null */
@@ -138,6 +140,12 @@ static inline uint64_t muster_plan_first_seed(const struct muster_plan *p)
 
 /* Whether records of this kind have a name that `when` accepts. The frame must adapt. */
 bool muster_plan_can_wait_for(const struct muster_plan *p, uint16_t kind);
+
+/* A bit for each of p->entry that had an effect in the finished run in an arena. s: the scenario
+ * that was loaded from the plan's text. */
+uint64_t muster_plan_effective(const struct muster_plan *p, const struct muster_scenario *s,
+                               const struct muster_arena *a);
+_Static_assert(MUSTER_PLAN_ENTRIES_MAX <= 64, "a set of entries is a word");
 
 /* Write a plan as YAML. Every plan fits. Returns the length. */
 size_t muster_plan_write(const struct muster_plan *p, char text[MUSTER_PLAN_TEXT_MAX]);

@@ -213,8 +213,8 @@ struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_
 void plan_finish(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 /* draw.c: sometimes drop an assumption; then derive p->allowed from p->possible. */
 void draw_assumptions(struct muster_plan *p, struct muster_random *r);
-/* power_loss.c: sometimes crash one or all programs after a file operation, and again while they
- * recover. `most` limits p->count. */
+/* power_loss.c: crash one or all programs after a file operation, and again while they
+ * recover. `most` limits p->count. plan_loses_data must hold. */
 void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t most,
                          struct muster_random *r);
 

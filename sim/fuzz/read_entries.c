@@ -2,6 +2,8 @@
 /* Makes entries from YAML: the timeline of a scenario, that of a corpus file, or a hook's text. */
 #include "sim/fuzz/plan_inside.h"
 
+#include "sim/world/must_reach.h"
+
 #include <string.h>
 
 static void read_timing(struct muster_plan_entry *e, const struct muster_entry *from)
@@ -158,6 +160,24 @@ bool plan_read_entries(struct muster_plan *p, const struct muster_scenario *s)
         loaded += loaded_count(node);
     }
     return seen == p->given.count;
+}
+
+uint64_t muster_plan_effective(const struct muster_plan *p, const struct muster_scenario *s,
+                               const struct muster_arena *a)
+{
+    struct muster_memory m = {0};
+    uint8_t *deeds = muster_memory_take(&m, s->entry_count + 1);
+    const struct muster_doc *node = muster_doc_child(muster_doc_get(s->root, "timeline"), 0);
+    uint64_t effective = 0;
+    muster_world_entries(a, deeds);
+    for (uint32_t i = 0, position = 0, loaded = 0; i < p->count; position++, node = node->next) {
+        assert(node && loaded < s->entry_count);
+        if (plan_position(p, i) == position)
+            effective |= (uint64_t)muster_entry_took_effect(s, loaded, deeds[loaded]) << i++;
+        loaded += loaded_count(node);
+    }
+    muster_memory_free(&m);
+    return effective;
 }
 
 /* A text that is not YAML becomes an unknown key, so that the campaign reports it. */

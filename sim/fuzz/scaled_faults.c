@@ -22,6 +22,25 @@ muster_fault_set plan_relevant(const struct muster_plan *p, const struct muster_
     return relevant ? relevant : p->allowed;
 }
 
+/* Nodes are of one kind if their names differ only in a final number, as those of a group do. */
+static size_t stem_length(const char *name)
+{
+    size_t length = strlen(name);
+    while (length > 0 && name[length - 1] >= '0' && name[length - 1] <= '9')
+        length--;
+    return length;
+}
+
+struct muster_member_set plan_kind_of(const struct muster_plan_frame *f, uint32_t node)
+{
+    struct muster_member_set kind = {{0}};
+    const size_t length = stem_length(f->names[node]);
+    for (uint32_t i = 0; i < f->members; i++)
+        if (stem_length(f->names[i]) == length && memcmp(f->names[i], f->names[node], length) == 0)
+            muster_member_set_add(&kind, i);
+    return kind;
+}
+
 /* ---- time scales ---- */
 
 muster_dur plan_round_trip(const struct muster_plan_frame *f)

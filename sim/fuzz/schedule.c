@@ -1,42 +1,110 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides what each input for real programs tries. */
-#include "sim/fuzz/guide.h"
+/* Gives each strategy its share of a frame's inputs: see schedule.h. Whose turn it is follows from
+ * the number of the input, so a resumed campaign continues its sweeps. */
+#include "sim/fuzz/schedule.h"
 
-#include "sim/fuzz/plan_inside.h"
+#define EARLY_INPUTS 256 /* without mutation, because nearly every run still finds something new */
+#define NO_STRATEGY  MUSTER_STRATEGY_BASELINE
 
-enum input {
-    SWEEP = 's',
-    TOUR = 't',
-    MAINTENANCE = 'm',
-    SERIES = 'r',
-    DELAYS = 'd',
-    FOLLOW_UP = 'f',
-    CONDITIONS = 'c',
-    BLIND = 'b',
-    MUTATION = 'x',
+static const struct {
+    const char *name;
+    bool (*applies)(const struct muster_strategy_turn *t);
+    bool (*generate)(const struct muster_strategy_turn *t);
+    uint8_t share[MUSTER_STAGES];
+} strategies[] = {[MUSTER_STRATEGY_AVOIDANCE] = {"avoidance"},
+                  [MUSTER_STRATEGY_CORPUS] = {"corpus"},
+                  [MUSTER_STRATEGY_BASELINE] = {"baseline"},
+#define X(name, precondition, generator, ...) {name, precondition, generator, {__VA_ARGS__}},
+                  MUSTER_STRATEGIES(X)
+#undef X
 };
 
-/* A campaign may end within its first round. So that has plain faults, which expose most bugs, and
- * MUSTER_GUIDE_TOURS tours. Follow-ups need the results of an earlier round. */
-static enum input input_at(uint64_t number)
+const char *muster_strategy_name(uint32_t strategy)
 {
-    static const char rounds[][MUSTER_GUIDE_ROUND + 1] = {
-        "smtsdstrsmtsrsdb", /* the first */
-        "frsfcfdmfsrftfbs", /* up to MUSTER_GUIDE_YOUNG */
-        "frxfcfdmfsrftfbx",
-    };
-    const int age = (number >= MUSTER_GUIDE_ROUND) + (number >= MUSTER_GUIDE_YOUNG);
-    return (enum input)rounds[age][number % MUSTER_GUIDE_ROUND];
+    assert(strategy <= MUSTER_STRATEGY_AVOIDANCE);
+    return strategies[strategy].name;
 }
 
-/* How many inputs of its sweep precede this one. A later round has one input of each sweep. */
-static uint64_t step_at(uint64_t number)
+bool plan_always(const struct muster_strategy_turn *t)
 {
-    uint64_t step = muster_time_since(number, MUSTER_GUIDE_YOUNG) / MUSTER_GUIDE_ROUND;
-    for (uint64_t i = 0; i < number && i < MUSTER_GUIDE_YOUNG; i++)
-        step += input_at(i) == input_at(number);
-    return step;
+    (void)t;
+    return true;
 }
+
+/* ---- whose turn it is ---- */
+
+/* A cycle has `length` turns: as many for each strategy as its share. */
+struct cycle {
+    uint32_t share[MUSTER_STRATEGY_COUNT];
+    uint32_t length;
+};
+
+static struct cycle cycle_of(const struct muster_strategy_turn *t, enum muster_stage stage,
+                             uint64_t skipped)
+{
+    struct cycle c = {0};
+    for (uint32_t i = MUSTER_STRATEGY_FIRST_ROW; i < MUSTER_STRATEGY_COUNT; i++) {
+        if (strategies[i].share[stage] > 0 && !(skipped >> i & 1) && strategies[i].applies(t))
+            c.share[i] = strategies[i].share[stage];
+        c.length += c.share[i];
+    }
+    return c;
+}
+
+/* The turns of a strategy are evenly spaced, from the place of its row on. */
+static uint32_t next_due(const struct cycle *c, const uint32_t *taken)
+{
+    uint32_t next = NO_STRATEGY, soonest = UINT32_MAX;
+    for (uint32_t i = 0, place = 0; i < MUSTER_STRATEGY_COUNT; place += c->share[i++] > 0) {
+        if (taken[i] == c->share[i])
+            continue;
+        const uint32_t due = place + taken[i] * c->length / c->share[i];
+        if (due <= soonest) {
+            soonest = due;
+            next = i;
+        }
+    }
+    return next;
+}
+
+/* Add each strategy's part of the first `turns` to `steps`. Returns whose turn follows. */
+static uint32_t pass_turns(const struct cycle *c, uint64_t turns, uint64_t *steps)
+{
+    uint32_t taken[MUSTER_STRATEGY_COUNT] = {0};
+    if (c->length == 0)
+        return NO_STRATEGY;
+    for (uint64_t left = turns % c->length; left > 0; left--)
+        taken[next_due(c, taken)]++;
+    for (uint32_t i = 0; i < MUSTER_STRATEGY_COUNT; i++)
+        steps[i] += turns / c->length * c->share[i] + taken[i];
+    return next_due(c, taken);
+}
+
+/* Returns the strategy, and sets t->step and the current cycle. */
+static uint32_t find_turn(struct muster_strategy_turn *t, uint64_t skipped, struct cycle *c)
+{
+    static const uint32_t inputs[MUSTER_STAGES] = {
+        [MUSTER_STAGE_PROGRAM_FIRST] = MUSTER_GUIDE_ROUND,
+        [MUSTER_STAGE_PROGRAM_EARLY] = MUSTER_GUIDE_YOUNG - MUSTER_GUIDE_ROUND,
+        [MUSTER_STAGE_MODEL_EARLY] = EARLY_INPUTS,
+        [MUSTER_STAGE_BLIND_EARLY] = EARLY_INPUTS,
+    };
+    uint64_t steps[MUSTER_STRATEGY_COUNT] = {0}, left = t->number;
+    enum muster_stage stage = t->guide             ? MUSTER_STAGE_PROGRAM_FIRST
+                              : t->frame->baseline ? MUSTER_STAGE_MODEL_EARLY
+                                                   : MUSTER_STAGE_BLIND_EARLY;
+    for (; !t->frame->unguided && inputs[stage] > 0 && left >= inputs[stage]; stage++) {
+        *c = cycle_of(t, stage, skipped);
+        (void)pass_turns(c, inputs[stage], steps);
+        left -= inputs[stage];
+    }
+    *c = cycle_of(t, stage, skipped);
+    const uint32_t strategy = pass_turns(c, left, steps);
+    t->step = steps[strategy] * t->shards + t->shard;
+    return strategy;
+}
+
+/* ---- generating ---- */
 
 static void add_commands(struct muster_plan *p, const struct muster_plan_frame *f,
                          struct muster_random *r)
@@ -51,60 +119,54 @@ static void add_commands(struct muster_plan *p, const struct muster_plan_frame *
     }
 }
 
-/* Make an input that repeats no earlier run. A series replaces a kind that does not apply. */
-static void make_fresh(struct muster_guide *g, struct muster_plan *p,
-                       const struct muster_plan_frame *f, uint64_t seed, enum input input,
-                       uint64_t step)
+/* avoidance: null to keep every fault. */
+static bool generate(const struct muster_strategy_turn *t, uint32_t strategy,
+                     const struct muster_avoidance *avoidance, struct muster_random *r)
 {
-    struct muster_random r = plan_begin(p, f, seed);
-    switch (input) {
-    case SWEEP:
-        muster_plan_sweep(p, f, seed, step);
-        break;
-    case TOUR:
-        plan_add_tour(p, f, &g->toured, &r);
-        break;
-    case MAINTENANCE:
-        plan_add_maintenance(p, f, step, &r);
-        break;
-    case SERIES:
-        plan_add_power_loss(p, f, p->count + plan_spare(p, f), &r);
-        break;
-    case DELAYS:
-        plan_add_delays(p, f, g, &r);
-        if (!one_in(&r, 4))
-            plan_add_series(p, f, g, &r);
-        break;
-    case CONDITIONS:
-        muster_plan_adapt(p, f, seed);
-        return;
-    case BLIND:
-        muster_plan_draw(p, f, seed);
-        return;
-    case FOLLOW_UP:
-    case MUTATION:
-        break;
-    }
-    if (p->count == 0)
-        plan_add_series(p, f, g, &r);
+    struct muster_plan *p = t->plan;
+    if (!strategies[strategy].generate(t))
+        return false;
+    if (t->guide)
+        plan_add_aimed(p, t->frame, muster_time_since(t->frame->bounds.low, p->count), r);
+    if (t->guide && !p->keeps_seed)
+        add_commands(p, t->frame, r);
+    if (avoidance && !muster_avoidance_apply(avoidance, p, t->frame, r))
+        return false;
+    plan_repair(p);
+    p->strategy = (uint8_t)strategy;
+    return true;
 }
 
-bool muster_guide_make(struct muster_guide *g, struct muster_plan *p,
-                       const struct muster_plan_frame *f, uint64_t seed, uint32_t shard,
-                       uint32_t shards)
+/* Try a strategy, and then the others, at random by their shares. */
+static bool generate_any(struct muster_strategy_turn t, struct cycle c, uint32_t strategy,
+                         const struct muster_avoidance *avoidance, struct muster_random *r)
 {
-    assert(f->baseline && shard < shards);
-    const uint64_t number = g->made++;
-    const enum input input = input_at(number);
-    struct muster_random r = plan_generator(~seed);
-    const bool follows_up = input == FOLLOW_UP && plan_make_follow_up(g, p, f, seed);
-    if (!follows_up)
-        make_fresh(g, p, f, seed, input, step_at(number) * shards + shard);
-    plan_add_aimed(p, f, muster_time_since(f->bounds.low, p->count), &r);
-    if ((input == SWEEP || input == MAINTENANCE) && number >= MUSTER_GUIDE_ROUND && one_in(&r, 2))
-        plan_add_delays(p, f, g, &r);
-    if (!follows_up)
-        add_commands(p, f, &r);
-    plan_repair(p);
-    return input != MUTATION;
+    while (strategy != NO_STRATEGY && !generate(&t, strategy, avoidance, r)) {
+        uint64_t total = 0;
+        c.share[strategy] = 0;
+        strategy = NO_STRATEGY;
+        for (uint32_t i = 0; i < MUSTER_STRATEGY_COUNT; i++)
+            if (draw_replaces(r, c.share[i], &total))
+                strategy = i;
+        t.step = muster_random_next(r);
+    }
+    return strategy != NO_STRATEGY;
+}
+
+void muster_schedule_make(struct muster_strategy_turn t, uint64_t skipped,
+                          const struct muster_avoidance *avoidance)
+{
+    assert(t.shard < t.shards);
+    struct muster_random r = plan_generator(~t.seed),
+                         coin = side_generator(&r, UINT64_C(0x61766f6964));
+    struct cycle c;
+    const uint32_t strategy = find_turn(&t, skipped, &c);
+    /* The other half keeps every fault, because a second bug may need the same one. */
+    const bool avoids =
+        !t.frame->unguided && !(skipped >> MUSTER_STRATEGY_AVOIDANCE & 1) && one_in(&coin, 2);
+    if ((avoids && generate_any(t, c, strategy, avoidance, &r)) ||
+        generate_any(t, c, strategy, NULL, &r))
+        return;
+    (void)plan_begin(t.plan, t.frame, t.seed);
+    t.plan->strategy = MUSTER_STRATEGY_BASELINE;
 }

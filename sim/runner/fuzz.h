@@ -14,6 +14,7 @@
 #include "sim/fuzz/baseline.h"
 #include "sim/fuzz/guide.h"
 #include "sim/fuzz/plan.h"
+#include "sim/fuzz/schedule.h"
 #include "sim/fuzz/turns.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_pool.h"
@@ -22,7 +23,6 @@
 #include <string.h>
 
 #define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
-#define MUSTER_FUZZ_CORPUS_MAX   4096 /* plans kept in memory */
 #define MUSTER_FUZZ_FINDINGS_MAX 512
 #define MUSTER_FUZZ_VARIANTS_MAX 5    /* of one finding */
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
@@ -42,6 +42,7 @@ struct muster_fuzz_request {
     uint32_t jobs;
     bool stops_at_first; /* the first failure ends the campaign */
     bool unguided;       /* random inputs only: no baseline, patterns or mutation */
+    uint64_t skipped;    /* a bit for each strategy that is switched off */
 };
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
@@ -51,6 +52,7 @@ struct muster_fuzz_told {
     bool exercised;                              /* see muster_exercised_any */
     bool judged[MUSTER_JUDGED_MAX];              /* by property of the frame's scenario */
     muster_fault_set tried;                     /* see muster_coverage_tried */
+    uint64_t effective;                         /* see muster_plan_effective */
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
     /* Only if the frame adapts: */
     struct muster_features features;
@@ -58,15 +60,17 @@ struct muster_fuzz_told {
     struct muster_operations operations; /* only if the frame has a guide */
 };
 
-struct muster_fuzz_kept {
-    struct muster_plan *plan;
-    struct muster_event_sample *events; /* of its run, if the frame has a baseline */
-    uint32_t frame;
+struct muster_strategy_totals {
+    uint64_t runs, failed;             /* known failures too */
+    uint64_t faults, effective_faults; /* generated entries */
+    uint64_t new_coverage;             /* points of any kind that its runs reached first */
 };
 
 struct muster_fuzz_baseline {
     struct muster_baseline observed;
     struct muster_guide *guide; /* for real programs; else null */
+    struct muster_avoidance avoidance;
+    uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
 };
 
@@ -99,6 +103,7 @@ struct muster_fuzz_finding {
     uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
     bool tried;     /* write it to a file */
     uint32_t input; /* index in the round that found it */
+    uint8_t strategy; /* of that input */
     uint64_t count;
     int32_t code;
     enum muster_failure_kind kind;
@@ -147,6 +152,7 @@ struct muster_fuzz {
     uint64_t kept_count; /* in total; `kept` has the newest */
     struct muster_coverage coverage;
     uint32_t cells;
+    struct muster_strategy_totals strategies[MUSTER_STRATEGY_COUNT];
     struct muster_features features;
     struct muster_fuzz_baseline *baselines; /* of each frame */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];

@@ -134,6 +134,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                                       .frame = x->frame_of[input],
                                       .runs_needed = x->turns[x->frame_of[input]].runs,
                                       .seed = muster_plan_first_seed(&x->plans[input]),
+                                      .strategy = x->plans[input].strategy,
                                       .input = input};
     f->tried = is_wanted(x, result->property, x->finding_count);
     x->finding_count++;

@@ -122,6 +122,7 @@ static void clear_told(struct muster_fuzz_told *told)
     told->fresh_count = 0;
     memset(told->judged, 0, sizeof told->judged);
     told->tried = 0;
+    told->effective = 0;
 }
 
 /* start: null for a run from scratch. Returns whether the run is due for a repeat. */
@@ -158,6 +159,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (watch.world)
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);
+    told->effective = muster_plan_effective(&x->plans[input], s, arena);
     return watch.log && (is_checked(x, input) || v.code != MUSTER_RUN_PASSED);
 }
 

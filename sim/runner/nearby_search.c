@@ -141,6 +141,7 @@ enum muster_jobs_end muster_nearby_search_run(struct muster_nearby_search *n)
         end = run_campaign(n, c);
     else
         snprintf(n->problem, sizeof n->problem, "%s", problem);
+    muster_plan_frame_free(&c->frame);
     muster_scenario_free(base);
     muster_memory_free(&m);
     return end;

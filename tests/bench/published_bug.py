@@ -81,12 +81,16 @@ class Version:
     muster: Path
     bug: Bug
     env: dict[str, str]
+    skipped: tuple[str, ...] = ()  # strategies that campaigns do without
 
     def trace(self, scenario: Path) -> list[dict[str, str]]:
         """The records of the first failing seed, or else of a passing one."""
+        # Given its seeds, `run` only replays a finding, and does not search around it.
+        seeds = re.findall(r'^seeds: ([\d.]+)$', scenario.read_text(), re.M)
         with tempfile.TemporaryDirectory() as directory:
             done = subprocess.run(
-                [self.muster, 'run', scenario, '-j1', '--fail-fast', '--trace-dir', directory],
+                [self.muster, 'run', scenario, '-j1', '--fail-fast', '--trace-dir', directory,
+                 *(f'--seeds={each}' for each in seeds)],
                 env=self.env, cwd=directory, capture_output=True, text=True, errors='replace')
             traces = [[json.loads(line) for line in path.read_bytes().splitlines()]
                       for path in sorted(Path(directory).glob('*.jsonl'))]
@@ -159,7 +163,8 @@ class Version:
         seen: set[int] = set()
         result.seconds, code = run_limited(
             [self.muster, 'fuzz', self.bug.scenario_path(), '-j1', '--shrink-time', '0', '-o', out,
-             '--seeds', f'{first + 1}..{first + RANGE_SIZE}', *(['--unguided'] * unguided)],
+             '--seeds', f'{first + 1}..{first + RANGE_SIZE}', *(['--unguided'] * unguided),
+             *(f'--skip-strategy={name}' for name in self.skipped), '--json', out / 'totals.json'],
             self.env, log, limit, lambda: self.classify(out, seen, result))
         if code is not None:
             raise BenchError(f'muster fuzz exited with {code}:\n{log.read_text()}')

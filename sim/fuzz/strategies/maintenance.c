@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What operators do to real programs: upgrades, rollbacks and restarts. */
-#include "sim/fuzz/guide.h"
-
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/strategy.h"
 
 enum procedure {
     UPGRADE,  /* every node in turn */
@@ -128,7 +126,7 @@ static void roll(const struct writer *w, const struct step *s)
                 i < count ? s->config : "first", i * turn, draw_length(w->r, turn / 32, turn / 4));
 }
 
-void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t step,
+static void add_procedure(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t step,
                           struct muster_random *r)
 {
     const muster_fault_set ways = p->allowed & (FAULT(STOP) | FAULT(CRASH));
@@ -159,4 +157,24 @@ void plan_add_maintenance(struct muster_plan *p, const struct muster_plan_frame 
         (void)take_down(&w, plan_only(late), 0, w.span / 4 * 3);
     }
     (void)take_down(&w, nodes, w.span / 2, draw_length(r, w.span / 256, w.span / 16));
+}
+
+bool plan_can_roll(const struct muster_strategy_turn *t)
+{
+    struct cursor c = {0};
+    visit_all(&c, t->frame->base, t->frame);
+    return c.count > 0 && (t->frame->base->possible & (FAULT(STOP) | FAULT(CRASH)));
+}
+
+bool strategy_maintenance(const struct muster_strategy_turn *t)
+{
+    struct muster_plan *p = t->plan;
+    const struct muster_plan_frame *f = t->frame;
+    struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
+    add_procedure(p, f, t->step, r);
+    if (p->count == 0)
+        return false;
+    if (t->number >= MUSTER_GUIDE_ROUND && one_in(r, 2))
+        plan_add_delays(p, f, t->guide, r);
+    return true;
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Power failures of unmodified programs, aimed at their file operations. */
-#include "sim/fuzz/adaptive.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/strategy.h"
 
 #define POWER_LOSS (FAULT(CRASH) | FAULT(CRASH_TORN))
 
@@ -31,8 +30,7 @@ void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *
 {
     const struct muster_event_sample *events = &f->baseline->file_events;
     most = (uint32_t)muster_time_min(most, p->count + plan_room(p));
-    if (f->scenario->disk_model == MUSTER_MODEL_DURABLE || events->count == 0 ||
-        !(p->allowed & POWER_LOSS) || p->count >= most || !one_in(r, f->members > 1 ? 4 : 2))
+    if (!(p->allowed & POWER_LOSS) || p->count >= most)
         return;
     struct muster_sampled_event event = *muster_sample_pick(events, r);
     if (!muster_member_set_has(plan_members(f), event.node))
@@ -47,4 +45,20 @@ void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *
     struct muster_plan_entry *again = add_crash(p, f, event, hits_all, r);
     const muster_dur startup = muster_time_max(f->baseline->settled, 20 * MUSTER_MILLISECOND);
     again->when.then = draw_length(r, MUSTER_MILLISECOND, startup);
+}
+
+bool plan_loses_data(const struct muster_strategy_turn *t)
+{
+    const struct muster_plan_frame *f = t->frame;
+    return f->scenario->disk_model != MUSTER_MODEL_DURABLE && f->baseline->file_events.count > 0 &&
+           (f->base->possible & POWER_LOSS);
+}
+
+bool strategy_power_loss(const struct muster_strategy_turn *t)
+{
+    struct muster_plan *p = t->plan;
+    const struct muster_plan_frame *f = t->frame;
+    struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
+    plan_add_power_loss(p, f, plan_spare(p, f), r);
+    return p->count > 0;
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The first inputs of a campaign: the single faults that a person would try first. */
-#include "sim/fuzz/adaptive.h"
-#include "sim/fuzz/guide.h"
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/strategy.h"
 
 #define PER_KIND 3 /* nodes of one kind; any of them may have a role that muster cannot see */
 #define LEADER   MUSTER_MEMBERS_MAX /* in place of a node */
@@ -29,25 +27,6 @@ struct steps {
     uint32_t count;
     struct step at[(MUSTER_MEMBERS_MAX + 1) * OTHER + MUSTER_FAULT_COUNT];
 };
-
-/* Nodes are of one kind if their names differ only in a final number, as those of a group do. */
-static size_t stem_length(const char *name)
-{
-    size_t length = strlen(name);
-    while (length > 0 && name[length - 1] >= '0' && name[length - 1] <= '9')
-        length--;
-    return length;
-}
-
-struct muster_member_set plan_kind_of(const struct muster_plan_frame *f, uint32_t node)
-{
-    struct muster_member_set kind = {{0}};
-    const size_t length = stem_length(f->names[node]);
-    for (uint32_t i = 0; i < f->members; i++)
-        if (stem_length(f->names[i]) == length && memcmp(f->names[i], f->names[node], length) == 0)
-            muster_member_set_add(&kind, i);
-    return kind;
-}
 
 /* Groups are usually servers, and the nodes before them their clients. */
 static uint32_t first_server(const struct muster_plan_frame *f)
@@ -232,14 +211,20 @@ static void add_step(struct muster_plan *p, const struct muster_plan_frame *f, s
                               WORD("address", s.move == READDRESS ? "new" : NULL));
 }
 
-void muster_plan_sweep(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t seed,
-                       uint64_t step)
+/* Consecutive steps isolate, pause and crash the leader and each kind of node, then try each other
+ * kind of fault, and then start over. */
+bool strategy_sweep(const struct muster_strategy_turn *t)
 {
-    struct muster_random random = plan_begin(p, f, seed), *r = &random;
+    struct muster_plan *p = t->plan;
+    const struct muster_plan_frame *f = t->frame;
+    struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     struct steps steps = {0};
     list_steps(&steps, p, f);
     if (steps.count > 0 && plan_room(p) > 0)
-        add_step(p, f, steps.at[step % steps.count], r);
+        add_step(p, f, steps.at[t->step % steps.count], r);
     plan_add_aimed(p, f, muster_time_min(f->bounds.low - 1, plan_spare(p, f)), r);
     plan_finish(p, f, r);
+    if (t->guide && t->number >= MUSTER_GUIDE_ROUND && one_in(r, 2))
+        plan_add_delays(p, f, t->guide, r);
+    return true;
 }

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Several kinds of faults in one run, one after another. Runs of real programs cost too much to
  * start with one for each kind. */
-#include "sim/fuzz/guide.h"
-
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/strategy.h"
 
 /* Draw `count` kinds without replacement; fewer at the end of a pass. */
 static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toured, uint64_t count,
@@ -30,15 +28,17 @@ static bool write_fault(struct muster_plan_entry *e, const struct muster_plan *p
     return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
 }
 
-void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
-                   muster_fault_set *toured,
-                   struct muster_random *r)
+bool strategy_tour(const struct muster_strategy_turn *t)
 {
+    struct muster_plan *p = t->plan;
+    const struct muster_plan_frame *f = t->frame;
+    struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     const muster_fault_set all =
         p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
     const uint64_t share =
         (muster_fault_set_size(all) + MUSTER_GUIDE_TOURS - 1) / MUSTER_GUIDE_TOURS;
-    muster_fault_set kinds = draw_kinds(all, toured, muster_time_min(share, plan_spare(p, f)), r);
+    muster_fault_set kinds =
+        draw_kinds(all, &t->guide->toured, muster_time_min(share, plan_spare(p, f)), r);
     kinds |= (kinds & FAULT(STORE_RESTORE)) ? p->allowed & FAULT(STORE_DUMP) : 0;
     kinds |= (kinds & FAULT(DISK_RESTORE)) ? p->allowed & FAULT(DISK_DUMP) : 0;
     /* In the order of enum muster_fault, a dump precedes its restore, and crashes come first. A
@@ -54,4 +54,5 @@ void plan_add_tour(struct muster_plan *p, const struct muster_plan_frame *f,
         p->count += write_fault(e, p, f, r);
         from += turn / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     }
+    return p->count > 0;
 }

@@ -20,6 +20,7 @@ enum {
     OPT_CPU_TIME,
     OPT_FIRST,
     OPT_UNGUIDED,
+    OPT_SKIP_STRATEGY,
     OPT_NO_BRANCHES,
     OPT_JOBS,
     OPT_CORPUS,
@@ -52,6 +53,8 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
     [OPT_UNGUIDED] = {"--unguided", NULL,
                       "use purely random faults, without learning or mutation, for comparison"},
+    [OPT_SKIP_STRATEGY] = {"--skip-strategy", "NAME",
+                           "switch off a search strategy, to measure what it adds; repeatable"},
     [OPT_NO_BRANCHES] = {"--no-branches", NULL, "do nothing; accepted for compatibility"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]", "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage"},
@@ -94,6 +97,21 @@ static bool read_shard(const char *value, struct muster_fuzz_request *r)
     return true;
 }
 
+static int skip_strategy(const struct muster_options *o, const char *name, uint64_t *skipped)
+{
+    char expected[1024];
+    struct muster_text t = muster_text_in(expected, sizeof expected);
+    for (uint32_t i = MUSTER_STRATEGY_FIRST_ROW; i <= MUSTER_STRATEGY_AVOIDANCE; i++) {
+        if (strcmp(name, muster_strategy_name(i)) == 0) {
+            *skipped |= UINT64_C(1) << i;
+            return 0;
+        }
+        muster_text_add(&t, t.length > 0 ? ", " : "expected one of ");
+        muster_text_add(&t, muster_strategy_name(i));
+    }
+    return muster_options_invalid(o, OPT_SKIP_STRATEGY, name, expected);
+}
+
 static int read_value(const struct muster_options *o, int i, const char *value,
                       struct muster_fuzz_command *c)
 {
@@ -134,6 +152,8 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         return r->shrinks || strcmp(value, "0") == 0
                    ? 0
                    : muster_options_invalid(o, i, value, "expected a duration, such as 20s, or 0");
+    case OPT_SKIP_STRATEGY:
+        return skip_strategy(o, value, &r->skipped);
     case OPT_SHARD:
         return read_shard(value, r)
                    ? 0

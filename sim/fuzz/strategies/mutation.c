@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Mutates a plan: makes a few small changes, and sets another seed. */
-#include "sim/fuzz/plan_inside.h"
+#include "sim/fuzz/strategy.h"
 
 #include <string.h>
 
@@ -150,4 +150,32 @@ void muster_plan_mutate(struct muster_plan *p, const struct muster_plan_frame *f
     for (uint64_t left = 1 + muster_random_below(r, 5); left > 0; left--)
         change_once(p, f, other, r);
     plan_repair(p);
+}
+
+static const struct muster_fuzz_kept *kept_at(const struct muster_strategy_turn *t, uint64_t age)
+{
+    return &t->kept[(t->kept_count - 1 - age) % MUSTER_FUZZ_CORPUS_MAX];
+}
+
+const struct muster_fuzz_kept *draw_kept(const struct muster_strategy_turn *t,
+                                         struct muster_random *r)
+{
+    uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
+    uint32_t count = 0;
+    for (uint16_t age = 0; age < t->kept_count && age < MUSTER_FUZZ_CORPUS_MAX; age++)
+        if (kept_at(t, age)->frame == t->frame_index)
+            ages[count++] = age;
+    if (count == 0)
+        return NULL;
+    const bool is_recent = one_in(r, 2);
+    return kept_at(t, ages[below(r, is_recent ? count / 4 + 1 : count)]);
+}
+
+bool strategy_mutation(const struct muster_strategy_turn *t)
+{
+    struct muster_random r = plan_generator(t->seed);
+    const struct muster_fuzz_kept *from = draw_kept(t, &r);
+    if (from)
+        muster_plan_mutate(t->plan, t->frame, from->plan, draw_kept(t, &r)->plan, t->seed);
+    return from != NULL;
 }
