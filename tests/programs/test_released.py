@@ -88,3 +88,14 @@ class Scenarios(RealCase):
 class Version(RealCase):
     def test_packages_and_pages_have_the_version_of_the_build(self):
         self.assertEqual(subprocess.call([ROOT / "tools/sync-version", "--check"]), 0)
+
+
+class Recipes(RealCase):
+    @pytest.mark.ci
+    def test_ci_recipes_build_a_muster_that_runs_programs(self):
+        """tools/test-dependents runs the recipes whole, which takes minutes."""
+        options = re.findall(r"/tools/install(.*)", (ROOT / "docs/testing/ci.md").read_text())
+        self.assertEqual(options, options[:1] * 3)
+        build = self.folder / "build"
+        subprocess.check_call(["meson", "setup", build, ROOT, "-Dtests=false", *options[0].split()])
+        self.assertIn("-DMUSTER_RUNS_REAL", (build / "build.ninja").read_text())
