@@ -8,7 +8,7 @@
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
 #include "sim/scenario/finding_key.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/origin.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -23,13 +23,19 @@
 #define SEARCH_RUNS_MIN 10
 #define SEARCH_RUNS_MAX 50
 
+static const struct muster_sources *origin_of(const struct muster_plan *p)
+{
+    return p && p->scenario ? &p->scenario->sources : NULL;
+}
+
+/* p: the plan that the text derives from; may be null. */
 static int write_file(const struct muster_fuzz *x, const char *path, const char *comment,
-                      const char *text)
+                      const char *text, const struct muster_plan *p)
 {
     struct muster_memory memory = {0};
     FILE *out = muster_atomic_open(path);
     if (out)
-        fprintf(out, "%s%s", comment, muster_relocate_scenario(text, path, &memory));
+        fprintf(out, "%s%s", comment, muster_stored_scenario(text, path, origin_of(p), &memory));
     muster_memory_free(&memory);
     if (muster_atomic_commit(out, path, false))
         return 0;
@@ -55,7 +61,7 @@ int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan 
         return 0;
     muster_plan_write(p, text);
     snprintf(path, sizeof path, "%s/%016" PRIx64 ".yaml", x->request.corpus, hash_of(text));
-    return access(path, F_OK) == 0 ? 0 : write_file(x, path, "", text);
+    return access(path, F_OK) == 0 ? 0 : write_file(x, path, "", text, p);
 }
 
 static void next_path(const struct muster_fuzz *x, char path[PATH_SIZE])
@@ -70,7 +76,7 @@ int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next)
         return 0;
     next_path(x, path);
     snprintf(text, sizeof text, "%" PRIu64 "\n", next);
-    return write_file(x, path, "", text);
+    return write_file(x, path, "", text, NULL);
 }
 
 uint64_t muster_fuzz_load_next(const struct muster_fuzz *x)
@@ -134,7 +140,7 @@ static const char *load_as_is(struct muster_fuzz *x, const char *path,
         struct muster_memory memory = {0};
         size_t size;
         const char *pinned =
-            muster_document_write(alone->root, &(struct muster_document_style){0}, &memory, &size);
+            muster_document_write(s->root, &(struct muster_document_style){0}, &memory, &size);
         free(text);
         text = memcpy(muster_memory_need(size + 1), pinned, size + 1);
         muster_memory_free(&memory);
@@ -352,7 +358,7 @@ static int write_input(struct muster_fuzz *x, uint32_t input, uint64_t runs_need
     const char *text = readable_text(x, input, runs_needed, &memory);
     if (text[0] != '#') /* else the input is an earlier finding with a heading */
         write_comment(comment, sizeof comment, &x->results[input]);
-    const int error = write_file(x, path, comment, text);
+    const int error = write_file(x, path, comment, text, &x->plans[input]);
     muster_memory_free(&memory);
     return error;
 }
@@ -426,6 +432,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 {
     struct muster_memory memory = {0};
     struct muster_shrink_result small = {0};
+    const struct muster_plan *plan = &x->plans[f->input];
     const bool too_long =
         strcmp(f->property, MUSTER_LIMITS) == 0; /* hundreds of such runs are, too */
     int error = 0;
@@ -450,11 +457,11 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     if (f->same || f->known)
         muster_fuzz_drop_draft(f);
     else if (text == small.text)
-        error = write_file(x, f->path, "", text);
+        error = write_file(x, f->path, "", text, plan);
     if (f->path[0] && error == 0) {
         reuse_earlier_finding(x, f);
         if (!too_long && !muster_interrupted && !f->unrepeatable)
-            x->found(x, f, muster_relocate_scenario(text, f->path, &memory));
+            x->found(x, f, muster_stored_scenario(text, f->path, origin_of(plan), &memory));
     }
     muster_memory_free(&memory);
     return error;

@@ -346,6 +346,17 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     l->s->binding_count = l->bindings;
 }
 
+/* Many messages quote these texts, which the loader has rendered into its own memory. */
+static void mask_entries(const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        muster_redact_text(s->redaction, (char *)(uintptr_t)s->timeline[i].text);
+    for (uint32_t i = 0; i < s->final_count; i++)
+        muster_redact_text(s->redaction, (char *)(uintptr_t)s->finals[i].text);
+    for (uint32_t i = 0; i < s->expect_count; i++)
+        muster_redact_text(s->redaction, (char *)(uintptr_t)s->expect[i].text);
+}
+
 /* Keep secrets out of diagnostics and traces. Without a document, only the text can tell. */
 static void protect_sources(const struct muster_scenario *s, struct muster_sources *sources,
                             struct muster_diagnostics *d)
@@ -381,6 +392,7 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
         muster_host_of(s)->validate(s, d);
     protect_sources(s, sources, d);
     if (root && d->errors == errors) {
+        mask_entries(s);
         s->sources = *sources;
         *sources = (struct muster_sources){0};
         s->memory = l->memory.newest;

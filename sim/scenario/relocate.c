@@ -207,9 +207,3 @@ bool muster_locations_restore(struct muster_sources *to, const struct muster_sou
     muster_memory_free(&m);
     return d->errors == errors;
 }
-
-void muster_locations_resolve(struct muster_sources *to, const struct muster_sources *from,
-                              const char *trace)
-{
-    (void)muster_locations_restore(to, from, trace, &(struct muster_diagnostics){0});
-}

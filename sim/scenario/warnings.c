@@ -2,6 +2,7 @@
 /* Warnings: what loads, and yet does nothing. */
 #include "sim/scenario/scenario_inside.h"
 #include "sim/verb.h"
+#include "sim/world/redaction.h"
 
 #include <string.h>
 
@@ -165,4 +166,6 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
         muster_host_of(s)->lint(s, d);
     if (muster_system_of(s)->lint)
         muster_system_of(s)->lint(s, d);
+    for (uint32_t i = 0; i < d->count; i++)
+        muster_redact_text(s->redaction, d->at[i].text);
 }

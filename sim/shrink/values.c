@@ -32,7 +32,7 @@ static bool stays_whole(const struct muster_doc *node)
 /* The config of a real program says what runs and how it is observed. */
 static bool describes_program(const struct muster_doc *parent, const struct muster_doc *node)
 {
-    static const char *const keys[] = {"config", "configs", "groups", "commands", NULL};
+    static const char *const keys[] = {"config", "configs", "groups", "commands", "secrets", NULL};
     return muster_word_is_one_of(node->key, keys) && shrink_runs_programs(parent);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/musterd/incident/incident.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_snapshots.h"
+#include "sim/scenario/origin.h"
 #include "sim/scenario/relocate.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
@@ -88,7 +89,8 @@ static int open_trace(struct run_search *x)
         code = MUSTER_EXIT_INVALID;
     } else {
         x->path = muster_memory_copy(&x->memory, t->scenario, strlen(t->scenario));
-        muster_locations_resolve(&x->sources, &t->sources, t->path);
+        if (!muster_locations_restore(&x->sources, &t->sources, t->path, x->d))
+            code = MUSTER_EXIT_IO;
         if (!x->seeded)
             x->seed = t->seed;
         x->seeded = true;
@@ -292,7 +294,7 @@ static int print_result(struct run_search *x, muster_dur wall)
     const struct muster_shrink_result *r = &x->result;
     bool standard = strcmp(x->output, "-") == 0;
     FILE *out = standard ? stderr : stdout;
-    struct muster_sources sources = {.sealed = true};
+    struct muster_sources sources = {0};
     const size_t stem = strlen(x->output) - (muster_ends_with(x->output, ".yaml") ? 5 : 0);
     char *trace = muster_memory_take(&x->memory, stem + sizeof ".jsonl");
     memcpy(trace, x->output, stem);
@@ -386,14 +388,13 @@ static int run_search(struct run_search *x)
                                                   .ops = ops};
     int error = muster_shrink_with_snapshots(&x->pool, &request, &x->memory, &x->result);
     muster_search_progress_clear();
-    if (error)
+    if (error || x->pool.failed)
         return explain_no_failure(x, &x->result.outcome, x->seed);
     if (!muster_interrupted && (code = confirm(x)))
         return code;
-    if (!standard) {
-        x->result.text = muster_relocate_scenario(x->result.text, x->output, &x->memory);
-        x->result.size = strlen(x->result.text);
-    }
+    x->result.text =
+        muster_stored_scenario(x->result.text, request.output, &x->sources, &x->memory);
+    x->result.size = strlen(x->result.text);
     code = write_scenario(x);
     if (code == 0)
         code = print_result(x, muster_runner_now() - before);

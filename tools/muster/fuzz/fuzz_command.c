@@ -25,13 +25,16 @@ static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_fi
                         const char *text)
 {
     static struct muster_diagnostics d;
+    struct muster_sources sources = {0};
     char trace[PATH_MAX];
     muster_fuzz_trace_path(f, trace, sizeof trace);
     memset(&d, 0, sizeof d);
-    struct muster_scenario *s = muster_fuzz_load_text(x, f->path, text, &d);
+    muster_source_add(&sources, f->path, text, strlen(text));
+    struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &d);
     if (s)
         free(muster_repeat_run(s, f->seed, trace, false, NULL));
     muster_scenario_free(s);
+    muster_sources_free(&sources);
 }
 
 static bool is_only_counted(const struct muster_fuzz_finding *f)

@@ -30,6 +30,7 @@ struct session {
     struct muster_inspection wanted; /* first, so that one pointer serves for both */
     const struct muster_inspect_options *options;
     const struct muster_trace *trace;
+    const struct muster_redaction *redaction;
     bool has_printed;
     int code;
 };
@@ -187,8 +188,13 @@ static void look(struct muster_inspection *self, muster_time now, const char *pr
                         !processes[0]    ? ", and has no process"
                         : self->at_death ? ", just before the crash"
                                          : "");
-    for (const char *end; (end = strchr(processes, '\n')); processes = end + 1)
-        muster_inert_printf(stderr, "%.*s\n", (int)(end - processes), processes);
+    struct muster_memory m = {0};
+    for (const char *end; (end = strchr(processes, '\n')); processes = end + 1) {
+        char *line = muster_memory_copy(&m, processes, (size_t)(end - processes));
+        muster_redact_text(x->redaction, line);
+        muster_inert_printf(stderr, "%s\n", line);
+    }
+    muster_memory_free(&m);
     x->code = run_commands(x);
 }
 
@@ -233,6 +239,7 @@ int muster_replay_inspect(const struct muster_inspect_options *o, const struct m
                                    .signal = o->signal,
                                    .look = look},
                         .options = o,
+                        .redaction = s->redaction,
                         .trace = t,
                         .code = MUSTER_EXIT_INTERNAL};
     struct muster_arena arena;
