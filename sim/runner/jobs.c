@@ -34,6 +34,7 @@ struct worker {
 
 struct pool {
     const struct muster_jobs *jobs;
+    bool has_said_why; /* it fails */
     struct worker *worker;
     size_t next; /* index of the next range */
     sigset_t before;
@@ -227,6 +228,20 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     else
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
+    if (strcmp(said, "muster: out of memory") == 0)
+        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "machine", "the host lacks memory");
+}
+
+/* Returns false, after a message, if the host has left the run without a verdict. */
+static bool deliver(struct pool *p, const struct muster_run_result *result)
+{
+    p->has_said_why = result->code == MUSTER_REPORT_INTERNAL && !p->jobs->reports_host_trouble &&
+                      (!strcmp(result->property, "machine") || !strcmp(result->property, "worker"));
+    if (p->has_said_why)
+        p->jobs->say("stopped by a problem of this machine: %s", result->text);
+    else
+        p->jobs->done(p->jobs->cookie, result);
+    return !p->has_said_why;
 }
 
 /* A busy worker has died. Its run is a failure, and a new worker gets the rest of its range. If
@@ -245,7 +260,8 @@ static bool replace_worker(struct pool *p, struct worker *w)
     make_crash(w, status, &crash);
     close(w->said);
     w->busy = false;
-    p->jobs->done(p->jobs->cookie, &crash);
+    if (!deliver(p, &crash))
+        return false;
     bool more = rest.first < rest.last;
     rest.first++;
     if (!more || (p->jobs->wanted && !p->jobs->wanted(p->jobs->cookie, &rest)))
@@ -263,10 +279,9 @@ static bool receive(struct pool *p, struct worker *w)
     assert(result.seed == w->left.first);
     set_worker_cpu(w, result.worker_cpu);
     muster_snapshots_report();
-    p->jobs->done(p->jobs->cookie, &result);
     w->busy = w->left.first++ < w->left.last;
     w->again = false;
-    return true;
+    return deliver(p, &result);
 }
 
 /* Hand out ranges. Returns the number of busy workers, or -1 if none could be started. */
@@ -383,7 +398,7 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
     enum muster_jobs_end end = MUSTER_JOBS_FAILED;
     if (p.worker)
         end = run_loop(&p);
-    if (end == MUSTER_JOBS_FAILED)
+    if (end == MUSTER_JOBS_FAILED && !p.has_said_why)
         j->say("cannot keep workers running: %s", strerror(errno));
     if (p.worker)
         stop_workers(&p);

@@ -51,6 +51,9 @@ struct muster_jobs {
     void (*done)(void *cookie, const struct muster_run_result *result);
     /* In the parent, many times a second. May be null. */
     void (*tick)(void *cookie);
+    /* `done` also gets runs that have no verdict because of the host, such as a full disk. Else the
+     * first one ends all jobs: a search would take it for a finding, or for a pass. */
+    bool reports_host_trouble;
 };
 
 enum muster_jobs_end { MUSTER_JOBS_DONE, MUSTER_JOBS_INTERRUPTED, MUSTER_JOBS_FAILED };
@@ -59,7 +62,7 @@ enum muster_jobs_end { MUSTER_JOBS_DONE, MUSTER_JOBS_INTERRUPTED, MUSTER_JOBS_FA
  * signal and the first line of its standard error. If a worker is killed from outside (SIGKILL,
  * SIGTERM), its run is repeated; if that happens again, the run has the code INTERNAL. SIGINT or
  * SIGTERM to the parent stop everything: INTERRUPTED, even at the very end. FAILED, after a
- * message, if no process can be created. */
+ * message, if no process can be created or the host is in trouble. */
 enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j);
 
 #endif

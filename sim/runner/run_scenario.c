@@ -70,6 +70,13 @@ void muster_run_result_fail(struct muster_run_result *result, int code, const ch
     snprintf(result->text, sizeof result->text, "%s", text);
 }
 
+/* Other seeds would fare no better. */
+static bool cannot_run(const struct muster_verdict *v)
+{
+    return v->code == MUSTER_RUN_INTERNAL && v->property &&
+           (strcmp(v->property, "supervisor") == 0 || strcmp(v->property, "machine") == 0);
+}
+
 void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v)
 {
     result->code = (int32_t)v->code;
@@ -85,7 +92,7 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
         return;
     result->timed = true;
     result->cannot_start = v->cannot_start;
-    result->hung = v->property && strcmp(v->property, "supervisor") == 0;
+    result->hung = cannot_run(v);
     result->failed_at = v->failed_at;
     result->failed_record = v->failed_record;
     muster_run_result_fail(result, (int)v->code, v->property ? v->property : "internal", v->text);
@@ -150,6 +157,10 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
         return;
     if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
         return;
+    if (cannot_run(&again) && strcmp(again.property, "machine") == 0) {
+        muster_run_result_set(result, &again);
+        return;
+    }
     snprintf(text, sizeof text,
              "%s, seed %" PRIu64 ": two runs give two hashes, %016" PRIx64 " and %016" PRIx64,
              s->name, seed, result->hash, again.hash);

@@ -47,6 +47,9 @@ static void run_try(void *cookie, uint64_t seed, struct muster_run_result *resul
     muster_watchdog_begin(&p->arena);
     muster_shrink_run_in_pool(p, &p->tries[i], &p->outcomes[i]);
     muster_watchdog_end();
+    const struct muster_shrink_outcome *o = &p->outcomes[i];
+    if (o->code == MUSTER_RUN_INTERNAL && strcmp(o->property, "machine") == 0)
+        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, o->property, o->text);
 }
 
 /* ---- in the parent ---- */
@@ -54,7 +57,7 @@ static void run_try(void *cookie, uint64_t seed, struct muster_run_result *resul
 static bool is_needed(void *cookie, const struct muster_jobs_range *range)
 {
     struct muster_shrink_pool *p = cookie;
-    return range->scenario < p->found && (p->count == 1 || !is_over(p));
+    return !p->failed && range->scenario < p->found && (p->count == 1 || !is_over(p));
 }
 
 static void on_result(void *cookie, const struct muster_run_result *result)
@@ -66,9 +69,7 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     p->done[result->scenario] = true;
     if (strstr(result->text, "standing still"))
         muster_watchdog_shorten(); /* most of the next tries will hang, too */
-    if (result->code == MUSTER_REPORT_INTERNAL)
-        o->loaded = false; /* killed from outside, so there is no result */
-    else if (result->code != MUSTER_REPORT_PASSED && o->loaded)
+    if (result->code != MUSTER_REPORT_PASSED && o->loaded)
         muster_shrink_crashed(o, result->text);
     if (!p->is_sampling && result->scenario < p->found && p->wanted(p->goal, o))
         p->found = result->scenario;

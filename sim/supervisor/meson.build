@@ -28,6 +28,7 @@ if has_supervisor
     'fs/sys_path.c',
     'fs/sys_stat.c',
     'go_monitor.c',
+    'host_limits.c',
     'kernel/signal_driven_io.c',
     'kernel/sys_credentials.c',
     'kernel/sys_descriptor.c',

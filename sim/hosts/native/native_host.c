@@ -4,7 +4,9 @@
 
 #include "sim/hosts/command/checker.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/native/native_run.h"
+#include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/snapshot.h"
 #include "sim/trace/trace.h"
 #include "sim/world/world_inside.h"
@@ -59,7 +61,7 @@ static void write_renumbered(struct checked_run *x, struct muster_record r)
     const uint64_t *copied = (const void *)x->copied.at;
     const uint64_t *cause = bsearch(&r.cause, copied, r.number, sizeof *copied, compare_numbers);
     r.cause = cause ? (uint64_t)(cause - copied) + 1 : 0;
-    muster_trace_record(x->trace, x->run.world, &r);
+    muster_trace_record_whole(x->trace, x->run.world, &r);
 }
 
 /* A `check` of version 1 expects no activity, and no verdict may depend on `trace_payloads`. */
@@ -70,7 +72,7 @@ static void copy_record(void *cookie, const struct muster_world *w, const struct
     if (muster_event_is_net(r->kind))
         copy.data.size = 0;
     if (w->scenario->version > 1)
-        muster_trace_record(x->trace, w, &copy);
+        muster_trace_record_whole(x->trace, w, &copy);
     else if (!muster_event_is_activity(r->kind))
         write_renumbered(x, copy);
     if (x->sink)
@@ -260,6 +262,7 @@ static void close_run(void *self)
     struct native_run *run = &x->run;
     struct muster_world *w = run->world;
     char hash[17];
+    host_trouble_check(w, run->folder.path, muster_supervisor_host_error());
     (void)native_inspect_poll(run, true);
     native_collect_stop(run);
     for (uint32_t p = 0; p < run->scenario->members; p++) {

@@ -3,6 +3,7 @@
 #include "sim/hosts/real/conductor.h"
 
 #include "sim/hosts/command/checker.h"
+#include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/relay.h"
@@ -241,6 +242,7 @@ static void close_run(void *self)
     struct real_run *run = &c->run;
     for (uint32_t p = 0; p < run->scenario->members; p++)
         (void)child_kill(&run->member[p].child);
+    host_trouble_check(run->world, run->folder, NULL);
     if (!muster_outside_has_failed(run->world) && run->member_kind->finish)
         run->member_kind->finish(run->members);
     if (!muster_outside_has_failed(run->world) && c->trace &&
@@ -318,7 +320,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
         cannot_write_trace(&result->verdict, request->trace, errno);
         return;
     }
-    (void)snprintf(c->whole_path, sizeof c->whole_path, "%s/.whole.jsonl", folder);
+    (void)snprintf(c->whole_path, sizeof c->whole_path, "%s.whole.jsonl", folder);
     if (c->trace && c->scenario.redaction &&
         !(c->whole = muster_trace_create(c->whole_path, &c->scenario, run->seed))) {
         cannot_write_trace(&result->verdict, c->whole_path, errno);

@@ -8,6 +8,7 @@ endif
 real_lib = static_library('muster-real', files(
     '../command/checker.c',
     '../command/child.c',
+    '../command/host_trouble.c',
     '../command/leader_tracker.c',
     '../command/redis_commands.c',
     '../command/service_limits.c',

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ptrace: runs a thread to its next system call, and accesses its registers and memory. */
+#include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -95,11 +96,14 @@ long sv_kernel(struct sv_thread *t, long number, const uint64_t arg[6])
     sv_set_registers(t->real_id, &r);
     if (t->call.has_left_kernel)
         run_to_call_stop(t);
-    return sv_finish_call(t);
+    const long result = sv_finish_call(t);
+    sv_check_host_space(t, number, arg, result);
+    return result;
 }
 
 void sv_answer(struct sv_thread *t, long result)
 {
+    sv_check_host_limits(t, result);
     CALL_OF(t->regs) = NO_CALL;
     if (result == RESTART)
         sv_rewind_call(&t->regs, t->call.number);

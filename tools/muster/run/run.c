@@ -344,6 +344,7 @@ static int run_suite(struct run *x)
         .wanted = is_range_wanted,
         .done = on_result,
         .tick = show_progress,
+        .reports_host_trouble = true,
     };
     muster_time before = muster_runner_now();
     print_complete(x);
