@@ -67,6 +67,7 @@ if has_supervisor
     'scheduler.c',
     'seccomp_filter.c',
     'snapshot.c',
+    'node_files.c',
     'stalls.c',
     'syscall_table.c',
     'tracee/deferred_calls.c',

@@ -8,6 +8,7 @@ fuzz_targets = {
   'core_config': config_dep,
   'document': config_dep,
   'env_file': schema_dep,
+  'exit_quote': sim_dep,
   'flat': sim_dep,
   'health': core_dep,
   'history': sim_dep,

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/checker.h"
 
 #include "sim/hosts/command/child.h"
+#include "sim/hosts/command/command_exit_quote.h"
 #include "sim/hosts/command/service_limits.h"
 #include "sim/world/outside.h"
 
@@ -15,8 +16,13 @@
 #define CHECK_SECONDS 60
 #define POLL_MS       10
 
+static void take_line(void *quote, const char *line)
+{
+    service_exit_quote_add(quote, line, 0);
+}
+
 /* False if it takes too long. */
-static bool wait_for_end(struct child *c)
+static bool wait_for_end(struct child *c, struct service_exit_quote *quote)
 {
     const muster_time deadline = boot_time() + CHECK_SECONDS * MUSTER_SECOND;
     while (!child_has_ended(c)) {
@@ -24,10 +30,10 @@ static bool wait_for_end(struct child *c)
         if (boot_time() > deadline)
             return false;
         (void)poll(&output, 1, POLL_MS);
-        (void)child_read(c, NULL, NULL);
+        (void)child_read(c, take_line, quote);
     }
     child_signal(c, SIGKILL); /* the rest of its group */
-    while (child_read(c, NULL, NULL) > 0 && boot_time() < deadline)
+    while (child_read(c, take_line, quote) > 0 && boot_time() < deadline)
         continue;
     return true;
 }
@@ -50,6 +56,7 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     const char *words[MUSTER_SERVICE_WORDS_MAX + 2] = {0};
     char path[PATH_MAX], how[CHILD_END_ROOM];
     struct child child = {0};
+    struct service_exit_quote quote = {0};
     uint32_t count = 0;
     for (; config->check.word[count]; count++)
         words[count] = config->check.word[count];
@@ -65,10 +72,12 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
         fail(w, broken, "cannot start '%s': %s", words[0], strerror(-error));
         return;
     }
-    const bool has_ended = wait_for_end(&child);
+    const bool has_ended = wait_for_end(&child, &quote);
     const int status = child_kill(&child);
     if (!has_ended)
         fail(w, broken, "'%s' has not ended within %d s", words[0], CHECK_SECONDS);
+    else if (status != 0 && service_tests_failed(&quote.tests))
+        fail(w, MUSTER_RUN_SAFETY, "'%s' %s%s", words[0], child_end(status, how), quote.text);
     else if (status != 0)
         fail(w, MUSTER_RUN_SAFETY, "%s%s'%s' %s%s", child.last, child.last[0] ? " (" : "", words[0],
              child_end(status, how), child.last[0] ? ")" : "");

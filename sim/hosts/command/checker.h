@@ -6,7 +6,7 @@
 #include "sim/world.h"
 
 /* Does nothing if the scenario names no such program. Unless it exits with 0, the run fails with
- * the last line that it has printed. trace: the path of a file with all records. */
+ * its failed tests, or else its last line. trace: the path of a file with all records. */
 void run_checker(struct muster_world *w, const char *trace);
 
 #endif

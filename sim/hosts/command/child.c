@@ -3,6 +3,7 @@
 #include "sim/hosts/command/child.h"
 
 #include "config/yaml/memory.h"
+#include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/guard.h"
 
 #include <assert.h>
@@ -151,8 +152,10 @@ const char *child_end(int status, char room[CHILD_END_ROOM])
 static void end_line(struct child *c, void (*on_line)(void *cookie, const char *line), void *cookie)
 {
     c->line[c->used] = 0;
-    if (c->used > 0)
-        (void)snprintf(c->last, sizeof c->last, "%.*s", (int)sizeof c->last - 1, c->line);
+    if (c->used > 0) {
+        c->last[0] = 0;
+        service_text_append(c->last, sizeof c->last, c->line);
+    }
     c->used = 0;
     if (on_line)
         on_line(cookie, c->line);

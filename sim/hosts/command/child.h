@@ -15,7 +15,7 @@ struct child {
     struct watch *output; /* standard output and error; null: closed */
     size_t used;          /* bytes of `line` that have come without its end */
     char line[CHILD_LINE_MAX + 1];
-    char last[128]; /* the beginning of the last line that was not empty */
+    char last[400]; /* the last line that was not empty; a cut is marked */
 };
 
 struct child_options {

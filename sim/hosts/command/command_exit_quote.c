@@ -2,28 +2,10 @@
 /* See command_exit_quote.h. */
 #include "sim/hosts/command/command_exit_quote.h"
 
-#include <stdio.h>
-#include <string.h>
+#include "sim/hosts/command/command_excerpt.h"
 
 #define ERROR_KEPT (500 * MUSTER_MILLISECOND)
-
-static bool starts_with(const char *line, const char *prefix)
-{
-    return strncmp(line, prefix, strlen(prefix)) == 0;
-}
-
-/* "TypeError: …", "Error [ERR_X]: …", "java.io.IOException". */
-static bool names_exception(const char *line)
-{
-    static const char *const endings[] = {"Error", "Exception"};
-    const size_t name = strcspn(line, " \t:");
-    if (line[name] != 0 && line[name] != ':' && !starts_with(line + name, " ["))
-        return false;
-    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
-        if (name >= strlen(endings[i]) && starts_with(line + name - strlen(endings[i]), endings[i]))
-            return true;
-    return false;
-}
+#define LINE_SIZE  4096 /* bytes of a line that are searched */
 
 /* Where the error in a line begins; null if there is none. */
 static const char *find_error(const char *line)
@@ -34,9 +16,9 @@ static const char *find_error(const char *line)
     static const char *const markers[] = {"panicked at ", "Assertion `", "Assertion failed",
                                           "FATAL",        "PANIC",       "Fatal error"};
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-        if (starts_with(line, prefixes[i]))
+        if (service_text_after(line, prefixes[i]))
             return line + strspn(line, " ");
-    if (names_exception(line))
+    if (service_names_exception(line))
         return line;
     if (strstr(line, "\"level\":\"fatal\"") || strstr(line, "\"level\":\"panic\""))
         return strstr(line, "\"msg\":") ? strstr(line, "\"msg\":") : line;
@@ -46,31 +28,67 @@ static const char *find_error(const char *line)
     return NULL;
 }
 
-/* Replace the text from `at` on. A cut is marked, and falls between two characters. */
-static void set_text(struct service_exit_quote *q, size_t at, const char *label, const char *line)
+static void append(struct service_exit_quote *q, const char *label, const char *text)
 {
-    size_t kept = sizeof q->text - sizeof "…";
-    if (at + (size_t)snprintf(q->text + at, sizeof q->text - at, "%s%s", label, line) <= kept)
+    service_text_append(q->text, sizeof q->text, label);
+    service_text_append(q->text, sizeof q->text, text);
+}
+
+void service_exit_quote_tests(struct service_exit_quote *q)
+{
+    if (!service_tests_failed(&q->tests))
         return;
-    while ((q->text[kept] & 0xc0) == 0x80 && kept > 0)
-        kept--;
-    memcpy(q->text + kept, "…", sizeof "…");
+    q->text[0] = 0;
+    append(q, "; failed test: ", "");
+    service_tests_describe(&q->tests, q->text, sizeof q->text);
+}
+
+/* Cleanup after a failed test is not quoted, but a later error is, since it may be the cause of
+ * the exit. */
+static void quote_line(struct service_exit_quote *q, const char *line, muster_time now)
+{
+    const bool is_indented = line[0] == ' ' || line[0] == '\t';
+    const bool has_test = service_tests_failed(&q->tests);
+    const char *error = q->in_traceback && !is_indented ? line : find_error(line);
+    if (has_test && now < q->test_until)
+        error = NULL;
+    if (q->is_continued) {
+        append(q, " ", line);
+    } else if (error || (!has_test && now >= q->error_until)) {
+        q->text[0] = 0;
+        service_exit_quote_tests(q);
+        append(q, error ? "; its last error: " : "; its last line: ", error ? error : line);
+    }
+    if (error)
+        q->error_until = now + ERROR_KEPT;
+    q->is_continued =
+        error && service_text_after(error, "panicked at ") && line[strlen(line) - 1] == ':';
+    q->in_traceback =
+        service_text_after(line, "Traceback (most") || (q->in_traceback && is_indented);
+}
+
+/* A report that follows other output about failed tests would only repeat them. */
+static bool read_report(struct service_exit_quote *q, const char *line)
+{
+    if (q->junit.depth == 0) {
+        if (service_tests_failed(&q->tests) || !(line = strstr(line, "<testsuite")))
+            return false;
+        q->junit = (struct service_junit){0};
+    }
+    service_junit_add(&q->junit, &q->tests, line, strlen(line));
+    service_junit_add(&q->junit, &q->tests, "\n", 1);
+    return true;
 }
 
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now)
 {
-    if (!line[0])
-        return;
-    const bool is_indented = line[0] == ' ' || line[0] == '\t';
-    const char *error = q->in_traceback && !is_indented ? line : find_error(line);
-    if (q->is_continued)
-        set_text(q, strlen(q->text), " ", line);
-    else if (error)
-        set_text(q, 0, "; its last error: ", error);
-    else if (now >= q->error_until)
-        set_text(q, 0, "; its last line: ", line);
-    if (error)
-        q->error_until = now + ERROR_KEPT;
-    q->is_continued = error && starts_with(error, "panicked at ") && line[strlen(line) - 1] == ':';
-    q->in_traceback = starts_with(line, "Traceback (most") || (q->in_traceback && is_indented);
+    char plain[LINE_SIZE];
+    plain[0] = 0;
+    service_text_append(plain, sizeof plain, line);
+    if (plain[0])
+        quote_line(q, plain, now);
+    if (read_report(q, line) || service_test_output_add(&q->output, &q->tests, plain)) {
+        q->test_until = now + ERROR_KEPT;
+        service_exit_quote_tests(q);
+    }
 }

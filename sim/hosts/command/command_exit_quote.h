@@ -1,19 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Chooses the line to quote when a program exits: its panic or exception, else its last line. */
+/* Chooses what to quote when a program exits: its failed tests, else its panic or exception, else
+ * its last line. */
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_EXIT_QUOTE_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_EXIT_QUOTE_H
 
 #include "core/types.h"
+#include "sim/hosts/command/command_junit.h"
+#include "sim/hosts/command/command_test_output.h"
 
 /* Empty when zeroed. */
 struct service_exit_quote {
-    char text[200];          /* for the end of a message: "; its last line: …", or empty */
+    char text[360];          /* for the end of a message: "; its last line: …", or empty */
     muster_time error_until; /* an error is kept until then, while its stack is printed */
     bool in_traceback;       /* of Python, whose exception comes last */
     bool is_continued;       /* the error goes on in the next line */
+    muster_time test_until;  /* an error until then belongs to the report of a failed test */
+    struct service_tests tests;
+    struct service_test_output output;
+    struct service_junit junit; /* a report among the lines */
 };
 
 /* Take a line of output, printed at `now`. */
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now);
+/* Quote q->tests, if any has failed. Call this after adding to them from another source. */
+void service_exit_quote_tests(struct service_exit_quote *q);
 
 #endif

@@ -3,10 +3,10 @@
 #include "sim/hosts/command/command_output.h"
 
 #include "core/base/text.h"
+#include "sim/hosts/command/command_excerpt.h"
 #include "sim/hosts/command/pattern.h"
 
 #define BUILT_IN_PATTERNS 4
-#define ESCAPE            '\033'
 #define STUCK_AFTER       MUSTER_SECOND
 #define BUFFER_UNIT       1024 /* divides the size of every common output buffer */
 
@@ -132,20 +132,6 @@ static struct muster_record record_of(const struct service_matcher *m,
 
 /* ---- color codes ---- */
 
-/* The end of a terminal escape sequence (ECMA-48), which the end of the text may cut short. */
-static const char *skip_escape(const char *at)
-{
-    assert(*at == ESCAPE);
-    if (*++at == ']') { /* a title or hyperlink */
-        at += strcspn(at, "\a\033");
-        return at + (*at == '\a');
-    }
-    const bool has_parameters = *at == '[';
-    for (at += has_parameters; *at >= ' ' && *at <= (has_parameters ? '?' : '/');)
-        at++;
-    return at + (*at >= '0' && *at <= '~');
-}
-
 static void remove_escapes(struct scanned_line *line, struct muster_memory *memory)
 {
     const size_t size = strlen(line->raw);
@@ -155,8 +141,8 @@ static void remove_escapes(struct scanned_line *line, struct muster_memory *memo
     line->to_plain = muster_memory_take(memory, (size + 1) * sizeof *line->to_plain);
     for (const char *at = line->raw; at <= line->raw + size; at++) {
         line->to_plain[at - line->raw] = used;
-        if (*at == ESCAPE)
-            visible = skip_escape(at);
+        if (*at == SERVICE_ESCAPE)
+            visible = service_skip_escape(at);
         else if (at >= visible)
             plain[used++] = *at;
     }
@@ -254,7 +240,7 @@ static bool scan(struct service_matcher *m, const char *text, bool is_unfinished
 {
     struct muster_memory memory = {0};
     struct scanned_line line = {.raw = text, .plain = text, .is_unfinished = is_unfinished};
-    if (strchr(text, ESCAPE))
+    if (strchr(text, SERVICE_ESCAPE))
         remove_escapes(&line, &memory);
     report_matches(m, &line, found, cookie);
     muster_memory_free(&memory);

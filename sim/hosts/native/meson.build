@@ -34,6 +34,7 @@ native_lib = static_library('muster-native', files(
     'native_recovery.c',
     'native_redis.c',
     'native_stalls.c',
+    'native_test_reports.c',
     'native_verdicts.c',
   ),
   dependencies: [real_dep, supervisor_dep, images_dep, xxhash_dep])

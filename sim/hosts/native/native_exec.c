@@ -45,10 +45,11 @@ static void record(struct native_node *n, uint16_t kind, const struct muster_ent
 /* Record the result and free the slot. problem: null if it has succeeded. */
 static void conclude(struct native_node *n, struct native_command *c, const char *problem)
 {
-    char command[SHOWN_SIZE], text[512];
+    char command[SHOWN_SIZE], text[OVERTIME_TEXT_SIZE];
     const struct muster_entry *e = c->entry;
     assert(e);
     if (problem) {
+        native_test_reports_quote(n, c->program, &c->quote);
         (void)snprintf(text, sizeof text, "%s on %s %s%s", describe(e, command), n->name, problem,
                        c->quote.text);
         if (!e->exec.may_fail)

@@ -131,6 +131,8 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     else if (e->kind == MUSTER_SV_UNFINISHED &&
              !native_is_side_program(&run->node[e->node], e->output.program))
         native_unfinished(run, e->node, e->output.stream, e->data);
+    else if (e->kind == MUSTER_SV_WRITTEN || e->kind == MUSTER_SV_RENAMED)
+        native_test_reports_see(&run->node[e->node], e);
     else if (e->kind == MUSTER_SV_STALLED)
         native_stalled(&run->node[e->node], e);
     else if (e->kind == MUSTER_SV_WARNED)

@@ -72,6 +72,7 @@ struct native_incarnation {
     muster_time second_ends; /* of the second in which it has printed `lines` */
     uint32_t lines;
     struct service_exit_quote quote;
+    struct native_report_file *reports;
     struct {
         bool is_pending; /* it was opened or written, and no whole line or object has followed */
         size_t parsed;   /* bytes of its unfinished line */
@@ -262,6 +263,14 @@ void native_exec_interrupt(struct native_node *n);
 /* As `check_recovery` in struct muster_host. */
 void native_check_recovery(void *self, uint32_t node, struct recovery_status *status);
 
+/* ---- native_test_reports.c ---- */
+
+/* Take a write or a rename. */
+void native_test_reports_see(struct native_node *n, const struct muster_supervisor_event *e);
+/* Quote the failed tests in the XML files that a program has written, unless its output had any. */
+void native_test_reports_quote(const struct native_node *n, int program,
+                               struct service_exit_quote *quote);
+
 /* ---- native_ready.c ---- */
 
 void native_ready_tick(struct native_node *n);
@@ -364,6 +373,8 @@ void native_disk_options(const struct muster_world *w, struct muster_supervisor_
 bool native_has_read_faults(const struct muster_scenario *s);
 /* As `alter_disk` in struct muster_host. */
 void native_alter_disk(void *self, uint32_t node, const struct muster_entry *e);
+/* Whether a node is in its `setup` or an image's first start, where a crash resets its disk. */
+bool native_is_setting_up(const struct native_node *n);
 /* The node's processes have just been killed. */
 void native_disk_crash(struct native_node *n, enum muster_disk_crash how);
 bool native_disk_is_failing(const struct native_node *n);
