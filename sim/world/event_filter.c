@@ -3,7 +3,11 @@
 #include "sim/world/event_filter.h"
 
 #include "sim/redis/call.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/mistakes.h"
+
+#include <stdio.h>
+
+#define FILE_BIT(kind) (uint8_t)(1 << ((kind) - MUSTER_EVENT_FILE_CREATED))
 
 static bool has_path(uint16_t kind)
 {
@@ -32,7 +36,7 @@ bool event_path_matches(const char *pattern, const uint8_t *path, size_t size)
         pattern += 2;
     struct muster_bytes glob = muster_text_bytes(pattern);
     const bool is_tree = glob.size > 1 && pattern[glob.size - 1] == '/';
-    glob.size -= is_tree;
+    glob.size -= glob.size > 2 && strcmp(pattern + glob.size - 2, "/.") == 0 ? 2 : is_tree;
     for (size_t end = 1; is_tree && end < size; end++)
         if (path[end] == '/' && matches_tail(glob, path, end))
             return true;
@@ -84,4 +88,32 @@ bool event_filter_matches(struct muster_world *w, const struct muster_event_filt
     if (f->has_peer && !matches_peer(w, &f->peer, (uint32_t)r->net_sent.peer))
         return false;
     return !f->path || matches_either_path(w, f->path, r);
+}
+
+void event_path_watch(struct event_path_watch *x, struct muster_world *w,
+                      const struct muster_event_filter *f, const struct muster_record *r,
+                      bool is_wanted)
+{
+    char tree[512];
+    if (!f || !f->path || !muster_event_is_file(r->kind) ||
+        x->matched & (FILE_BIT(r->kind) | FILE_BIT(MUSTER_EVENT_FILE_WRITTEN)))
+        return;
+    (void)snprintf(tree, sizeof tree, "%s/", f->path);
+    if (matches_either_path(w, f->path, r))
+        x->matched |= FILE_BIT(r->kind);
+    else if (is_wanted && matches_either_path(w, tree, r))
+        x->missed |= FILE_BIT(r->kind);
+}
+
+void event_path_warn(const struct event_path_watch *x, struct muster_world *w,
+                     const struct muster_event_filter *f)
+{
+    char text[sizeof((struct muster_mistake *)0)->text];
+    /* What is written to is a file, even if a directory above it has the same name. */
+    if (!(x->missed & ~x->matched) || x->matched & FILE_BIT(MUSTER_EVENT_FILE_WRITTEN))
+        return;
+    (void)snprintf(text, sizeof text,
+                   "path '%.36s%s' is a directory; append '/' for its files, or '/.' for itself",
+                   f->path, strlen(f->path) > 36 ? "…" : "");
+    (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED, text, 0);
 }

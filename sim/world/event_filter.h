@@ -12,8 +12,8 @@ struct muster_event_filter {
     struct muster_selected peer; /* if it is an endpoint, one of Redis */
     uint16_t port;               /* of either end; 0: any */
     /* A glob whose `*` also matches `/`. It must match the whole path, or all that follows one of
-     * its slashes. With a final slash, it also matches all below that. For a rename, either path
-     * will do. Null: any. */
+     * its slashes. With a final slash, it also matches all below that. A final "/." stands for
+     * the directory itself. For a rename, either path will do. Null: any. */
     const char *path;
 };
 
@@ -25,5 +25,19 @@ bool event_path_matches(const char *pattern, const uint8_t *path, size_t size);
 /* A null filter matches every record. */
 bool event_filter_matches(struct muster_world *w, const struct muster_event_filter *f,
                           const struct muster_record *r);
+
+/* Notices `path: /data` where `/data/` was meant. Each field has a bit for each kind of file event.
+ * Empty when zeroed. */
+struct event_path_watch {
+    uint8_t matched, missed; /* at the path, and only below it */
+};
+
+/* Take any record. is_wanted: the owner of the filter, which may be null, asks for its kind. */
+void event_path_watch(struct event_path_watch *x, struct muster_world *w,
+                      const struct muster_event_filter *f, const struct muster_record *r,
+                      bool is_wanted);
+/* At the end of the run, warn if a wanted kind of event has occurred only below the path. */
+void event_path_warn(const struct event_path_watch *x, struct muster_world *w,
+                     const struct muster_event_filter *f);
 
 #endif

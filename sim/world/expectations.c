@@ -273,6 +273,8 @@ void expect_on_record(struct muster_world *w, const struct muster_record *r)
         note_fault(w);
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++) {
         const struct muster_expectation *x = &w->scenario->expect[i];
+        if (x->filter)
+            event_path_watch(&w->expect->at[i].path, w, x->filter, r, r->kind == x->event);
         if (x->filter && !w->expect->at[i].matched)
             w->expect->at[i].matched = event_filter_matches(w, x->filter, r);
         if (w->expect->at[i].done || w->now < x->from || w->now > x->at)
@@ -335,6 +337,8 @@ void expect_on_time(struct muster_world *w)
 
 void expect_finish(struct muster_world *w)
 {
+    for (uint32_t i = 0; i < w->scenario->expect_count; i++)
+        event_path_warn(&w->expect->at[i].path, w, w->scenario->expect[i].filter);
     for (uint32_t i = 0; i < w->scenario->expect_count && !w->failed; i++)
         close_window(w, i);
 }

@@ -3,6 +3,7 @@
 #ifndef MUSTER_SIM_WORLD_EXPECTATIONS_H
 #define MUSTER_SIM_WORLD_EXPECTATIONS_H
 
+#include "sim/world/event_filter.h"
 #include "sim/world/world_inside.h"
 
 /* Why a pass may mean nothing (vacuity.h). Bits. */
@@ -25,6 +26,7 @@ struct expect_state {
     uint32_t unlisted;   /* LEADERS: 1 + the first leader that the list does not name */
     uint64_t count;      /* of events, listed leaders or measured intervals */
     muster_dur measured; /* TIME: the longest interval so far, or their sum */
+    struct event_path_watch path;
 };
 
 struct expectations {

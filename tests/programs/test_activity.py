@@ -199,7 +199,7 @@ class Properties(ActivityCase):
 
     def test_older_properties_and_checks_see_no_activity(self):
         (self.folder / "check.sh").write_text('cp "$1" seen.jsonl')
-        self.check(0, 'always("p", function(e) return not e.event:find("^file"), e.event end)',
+        self.check(0, 'always("p", function(e) return not e.path, e.event end)',
                    config={"check": ["sh", "check.sh"]}, timeline=[TRUNCATED])
         seen = list(map(json.loads, (self.folder / "seen.jsonl").read_text().splitlines()[1:]))
         self.assertEqual([r["k"] for r in seen], [r["k"] for r in self.trace()[1:-1]

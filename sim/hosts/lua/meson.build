@@ -9,6 +9,7 @@ sim_sources += files(
   'member_calls.c',
   'node_variables.c',
   'script_config.c',
+  'mentioned_events.c',
   'property_filters.c',
   'script_load.c',
   'script_process.c',

@@ -2,19 +2,22 @@
 /* See property_filters.h. */
 #include "sim/hosts/lua/property_filters.h"
 
+#include "sim/hosts/lua/mentioned_events.h"
 #include "sim/redis/call.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/goals.h"
-#include "sim/world/world_inside.h"
+#include "sim/world/mistakes.h"
 
 #define FIRST_CUSTOM (MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM)
 
 struct property_filter {
+    const char *event; /* a glob */
     bool kinds[MUSTER_EVENT_KINDS];
     struct muster_selector of;
     bool has_of;
     struct muster_event_filter rest;
+    struct event_path_watch path;
     uint64_t nth, matches; /* nth 0: every match */
 };
 
@@ -65,6 +68,7 @@ static void read_kinds(const struct reading *x, struct property_filter *f)
     const bool has_activity =
         x->w->host->records_activity && (x->w->host->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     bool is_known = false, can_occur = false;
+    f->event = pattern;
     for (uint16_t kind = 1; kind < FIRST_CUSTOM || custom[kind - FIRST_CUSTOM]; kind++) {
         const struct muster_event_type *type = muster_event_type(kind);
         if (!type)
@@ -134,6 +138,49 @@ static void set_goal(struct muster_world *w, uint32_t index, bool reached)
     muster_goal(w, text, reached);
 }
 
+/* ---- the events that the function mentions ---- */
+
+struct mentions {
+    struct muster_world *w;
+    struct property_filters *all;
+};
+
+static void subscribe(void *cookie, const char *text)
+{
+    const struct mentions *x = cookie;
+    for (uint16_t kind = 1; kind < FIRST_CUSTOM; kind++)
+        if (muster_event_is_activity(kind))
+            x->all->mentioned[kind] |= script_string_mentions(text, muster_event_type(kind)->name);
+}
+
+/* Whether the script has `.event == "NAME"` or `~=`. A constant alone may be a field's name. */
+static bool is_compared(const struct muster_scenario *s, const char *name)
+{
+    const struct muster_doc *script = muster_doc_get(muster_doc_get(s->root, "cluster"), "script");
+    for (const char *at = script ? script->text : NULL; at && (at = strstr(at, ".event"));) {
+        at += strlen(".event");
+        at += strspn(at, " =~");
+        if ((*at == '"' || *at == '\'') && strncmp(at + 1, name, strlen(name)) == 0 &&
+            at[1 + strlen(name)] == *at)
+            return true;
+    }
+    return false;
+}
+
+static void warn_if_filtered_out(void *cookie, const char *name)
+{
+    const struct mentions *x = cookie;
+    char text[sizeof((struct muster_mistake *)0)->text];
+    for (uint32_t i = 0; i < x->all->count; i++)
+        if (muster_glob(muster_text_bytes(x->all->at[i].event), muster_text_bytes(name)))
+            return;
+    if (strcmp(name, "end") == 0 || !is_compared(x->w->scenario, name))
+        return;
+    snprintf(text, sizeof text, "a property tests for '%.40s', which its filters keep out; "
+                                "add one for it", name);
+    (void)mistake_add(x->w, MUSTER_MISTAKE_UNSUPPORTED, text, 0);
+}
+
 struct property_filters property_filters_read(lua_State *l, struct muster_world *w)
 {
     lua_pushfstring(l, SCRIPT_FILTERS, muster_world_judging(w)->name);
@@ -150,15 +197,21 @@ struct property_filters property_filters_read(lua_State *l, struct muster_world 
         set_goal(w, i, false);
     }
     lua_pop(l, 1);
+    if (all.count > 0)
+        script_function_strings(l, false, warn_if_filtered_out, &(struct mentions){w, &all});
+    else if (w->host->records_activity)
+        script_function_strings(l, true, subscribe, &(struct mentions){w, &all});
     return all;
 }
 
-bool property_filters_admit(struct property_filters filters, struct muster_world *w,
+bool property_filters_admit(struct property_filters *filters, struct muster_world *w,
                             const struct muster_record *r)
 {
-    bool admitted = filters.count == 0 && !muster_event_is_activity(r->kind);
-    for (uint32_t i = 0; i < filters.count; i++) {
-        struct property_filter *f = &filters.at[i];
+    bool admitted =
+        filters->count == 0 && (!muster_event_is_activity(r->kind) || filters->mentioned[r->kind]);
+    for (uint32_t i = 0; i < filters->count; i++) {
+        struct property_filter *f = &filters->at[i];
+        event_path_watch(&f->path, w, &f->rest, r, f->kinds[r->kind]);
         if (!f->kinds[r->kind] || (f->has_of && !select_matches_record(w, &f->of, r)) ||
             !event_filter_matches(w, &f->rest, r))
             continue;
@@ -167,4 +220,10 @@ bool property_filters_admit(struct property_filters filters, struct muster_world
         admitted |= f->nth == 0 || f->matches == f->nth;
     }
     return admitted;
+}
+
+void property_filters_finish(const struct property_filters *filters, struct muster_world *w)
+{
+    for (uint32_t i = 0; i < filters->count; i++)
+        event_path_warn(&filters->at[i].path, w, &filters->at[i].rest);
 }

@@ -175,11 +175,11 @@ static int begin_checking(lua_State *l)
 {
     struct judge *j = judge_of(l);
     j->machine.checks = j->w;
-    j->filters = property_filters_read(l, j->w);
     lua_getfield(l, LUA_REGISTRYINDEX, SCRIPT_PROPERTIES);
     lua_getfield(l, -1, muster_world_judging(j->w)->name);
     luaL_checktype(l, -1, LUA_TFUNCTION);
     j->line = (uint32_t)script_function_line(l, -1);
+    j->filters = property_filters_read(l, j->w);
     capture(l, j, 2);
     j->function = luaL_ref(l, LUA_REGISTRYINDEX);
     if (muster_process_is_script(j->w->scenario->process))
@@ -268,15 +268,17 @@ static void evaluate(struct judge *j, struct muster_world *w, const struct muste
     if (w->failed)
         return;
     const bool is_prepared = prepare(j, w);
-    if (is_prepared && r && !property_filters_admit(j->filters, w, r))
+    if (is_prepared && r && !property_filters_admit(&j->filters, w, r))
         return;
     if (!(is_prepared && script_machine_call(&j->machine, ask, &q)))
         report_failure(w, &j->machine);
     muster_memory_free(&q.scratch);
     if (w->failed && r)
         w->verdict.failed_record = r->number; /* not a line that the property has printed since */
-    if (!r)
+    if (!r) {
         warn_of_own_copies(j);
+        property_filters_finish(&j->filters, w);
+    }
 }
 
 static void see_always(void *self, struct muster_world *w, const struct muster_record *r)

@@ -182,12 +182,17 @@ void native_alter_disk(void *self, uint32_t node, const struct muster_entry *e)
     }
 }
 
+bool native_is_setting_up(const struct native_node *n)
+{
+    return n->now.phase == NATIVE_SETTING_UP ||
+           (n->now.phase == NATIVE_RUNNING && native_is_initializing(n) && !n->is_committed);
+}
+
 void native_disk_crash(struct native_node *n, enum muster_disk_crash how)
 {
     const struct muster_entry *e = n->run->entry;
     const bool keeps_metadata = e && e->verb == MUSTER_DO_CRASH && e->crash.keeps_metadata;
-    if (how == MUSTER_DISK_GONE || n->now.phase == NATIVE_SETTING_UP ||
-        (n->now.phase == NATIVE_RUNNING && native_is_initializing(n) && !n->is_committed))
+    if (how == MUSTER_DISK_GONE || native_is_setting_up(n))
         alter(n, MUSTER_SV_ERASE, NULL);
     else if (how == MUSTER_DISK_KEPT)
         muster_supervisor_lose_unsynced((int)n->index, MUSTER_SV_KEEP_SYNCED);

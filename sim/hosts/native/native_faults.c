@@ -40,9 +40,20 @@ int64_t native_latency(void *self, int from, int to, size_t size)
 
 /* ---- entries ---- */
 
+/* A fault that is spent on `setup` leaves the program untested. */
+static void warn_if_setting_up(const struct native_run *run, uint32_t node)
+{
+    const struct muster_entry *e = run->entry;
+    if (e && !e->optional && !e->whenever && e->count <= 1 &&
+        native_is_setting_up(&run->node[node]))
+        service_warn(run->world, "the fault in line %u hit a node's setup, not its program; "
+                                 "make it later, or add `optional: true`", e->mark.line);
+}
+
 void native_kill(void *self, uint32_t node, enum muster_disk_crash disk)
 {
     struct native_run *run = self;
+    warn_if_setting_up(run, node);
     native_crash(&run->node[node], disk);
 }
 
@@ -101,6 +112,10 @@ void native_on_record(void *self, const struct muster_record *r)
         native_faults_settle(run);
         run->entry = &run->scenario->timeline[r->fired.entry];
         run->trigger = r->cause;
+        for (uint32_t p = 0; r->cause && !run->entry->delay && p < run->scenario->members; p++)
+            if (run->node[p].last_call.record == r->cause && run->entry->verb != MUSTER_DO_NAME &&
+                run->entry->verb != MUSTER_DO_EXEC)
+                warn_if_setting_up(run, p);
         run->saw_fault |= run->entry->verb != MUSTER_DO_NAME;
     }
 }
