@@ -5,33 +5,56 @@
 
 #include "config/yaml/document_write.h"
 #include "config/yaml/fields.h"
+#include "sim/history/workload.h"
 #include "sim/runner/snapshots.h"
-#include "sim/scenario/document_parts.h"
+#include "sim/scenario/entry_trigger.h"
+#include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
+#include "sim/world/must_reach.h"
+#include "sim/world/redaction.h"
 
 #include <string.h>
 
 #define FILE_KINDS   (MUSTER_EVENT_FILE_REMOVED - MUSTER_EVENT_FILE_CREATED + 1)
-#define WAIT_MAX     (250 * MUSTER_MILLISECOND)
-#define WAIT_MARGIN  (100 * MUSTER_MICROSECOND)
+#define SOON_MAX     (250 * MUSTER_MILLISECOND)
+#define SOON_MARGIN  (100 * MUSTER_MICROSECOND)
 #define SNAPSHOT_EVERY 16 /* points */
 
-/* The states that are tried at each point, until one fails. */
-enum variant { ONLY_SYNCED, METADATA, METADATA_ON_EXT4, RANDOM, VARIANTS };
+/* Until the next operation the disk stays the same, but the node may acknowledge more. SOON comes
+ * before LAST because its findings survive small changes in the program's timing. */
+enum instant { AT_ONCE, SOON, LAST };
+enum file_system { XFS, EXT4, EITHER };
+
+/* The crashes that are tried at each point, until one fails. */
+static const struct variant {
+    enum instant instant;
+    const char *disk, *keeps; /* as in a `crash` entry; null: the default */
+    enum file_system file_system;
+    bool needs_loss; /* it adds nothing if all data is synced */
+} variants[] = {
+    {SOON},
+    {AT_ONCE, "torn", "metadata", .needs_loss = true},
+    {AT_ONCE, "torn", "metadata", EXT4, .needs_loss = true},
+    {AT_ONCE, "cached"},
+    {AT_ONCE, "torn", NULL, EITHER, .needs_loss = true},
+    {LAST, .needs_loss = true},
+    {LAST, "cached"},
+};
 
 struct point {
     struct muster_crash_operation operation;
     uint32_t nth;
     muster_time snapshot; /* from which it can run */
     uint32_t skipped;     /* of the `nth` operations, those before that */
-    muster_dur gap; /* until the node's next operation */
-    enum variant variant; /* the last one tried */
-    bool is_unexercised;  /* a property had nothing to judge */
+    muster_time end;      /* of the disk's state: the node's next operation, or a limit */
+    muster_time active;   /* the run's last event before that */
+    const struct variant *variant; /* the last one tried */
 };
 
 /* Written by the workers. */
 struct points {
     uint32_t count; /* may exceed MUSTER_CRASH_POINTS_MAX */
+    struct muster_crash_runs runs;
     struct point at[MUSTER_CRASH_POINTS_MAX];
 };
 
@@ -60,29 +83,36 @@ struct muster_crash_search {
 
 /* ---- scenarios ---- */
 
+/* From the operation to the crash. */
+static muster_dur delay_of(const struct muster_crash_search *x, const struct point *p,
+                           enum instant instant)
+{
+    const muster_dur gap = p->end - p->operation.time;
+    const muster_dur rest = x->scenario->duration - p->operation.time;
+    const muster_dur soon = muster_time_min(gap, muster_time_min(SOON_MAX, rest / 4));
+    if (instant != SOON)
+        return instant == LAST ? muster_time_since(gap, 1) : 0;
+    return muster_time_max(soon / 2, muster_time_since(soon, SOON_MARGIN)) / MUSTER_MICROSECOND *
+           MUSTER_MICROSECOND;
+}
+
 static const struct muster_doc *crash_entry(const struct muster_crash_search *x,
                                             const struct point *p, struct muster_memory *m)
 {
-    const struct muster_doc *node =
-        muster_doc_scalar(x->scenario->names[p->operation.node], false, m);
+    const char *node = x->scenario->names[p->operation.node];
     struct muster_doc *e = muster_doc_collection(MUSTER_NODE_MAPPING, m);
-    /* Just before the next operation, the disk is the same but more has been acknowledged. */
-    const muster_dur wait = muster_time_max(p->gap / 2, muster_time_since(p->gap, WAIT_MARGIN)) /
-                            MUSTER_MICROSECOND * MUSTER_MICROSECOND;
-    const muster_time after = x->counts_from_snapshot ? p->snapshot : x->options.from;
-    const uint32_t nth = p->nth - (x->counts_from_snapshot ? p->skipped : 0);
-    muster_doc_append_text(e, "when", muster_event_type(p->operation.kind)->name, m);
-    muster_doc_append(e, "of", node, m);
-    if (after > 0)
-        muster_doc_append(e, "after", muster_doc_of_duration(after, m), m);
-    muster_doc_append(e, "nth", muster_doc_of_number(nth, m), m);
-    if (p->variant == ONLY_SYNCED && wait > 0)
-        muster_doc_append(e, "then", muster_doc_of_duration(wait, m), m);
-    muster_doc_append(e, "crash", node, m);
-    if (p->variant != ONLY_SYNCED)
-        muster_doc_append_text(e, "disk", "torn", m);
-    if (p->variant == METADATA || p->variant == METADATA_ON_EXT4)
-        muster_doc_append_text(e, "keeps", "metadata", m);
+    const struct muster_entry_trigger trigger = {
+        .event = p->operation.kind,
+        .of = (uint16_t)(1 + p->operation.node),
+        .at = x->counts_from_snapshot ? p->snapshot : x->options.from,
+        .nth = p->nth - (x->counts_from_snapshot ? p->skipped : 0),
+        .then = delay_of(x, p, p->variant->instant)};
+    muster_trigger_append(e, &trigger, muster_event_type(trigger.event)->name, node, m);
+    muster_doc_append_text(e, "crash", node, m);
+    if (p->variant->disk)
+        muster_doc_append_text(e, "disk", p->variant->disk, m);
+    if (p->variant->keeps)
+        muster_doc_append_text(e, "keeps", p->variant->keeps, m);
     muster_doc_append(e, "for", muster_doc_of_duration(x->options.downtime, m), m);
     return e;
 }
@@ -108,7 +138,8 @@ static const char *scenario_text(const struct muster_crash_search *x, const stru
     muster_doc_append(root, "seeds", muster_doc_of_number(x->options.seed, m), m);
     if (picks_model) {
         struct muster_doc *disk = without(muster_doc_get(x->root, "disk"), "model", m);
-        const bool is_ext4 = p->variant == METADATA_ON_EXT4 || (p->variant == RANDOM && p->nth % 2);
+        const bool is_ext4 = p->variant->file_system == EXT4 ||
+                             (p->variant->file_system == EITHER && p->nth % 2);
         muster_doc_append_text(disk, "model", is_ext4 ? "ext4" : "xfs", m);
         muster_doc_append(root, "disk", disk, m);
     }
@@ -159,9 +190,32 @@ static void advance_snapshot(struct muster_crash_search *x, muster_time time)
     x->last_operation = time;
 }
 
+/* The latest crash after an operation that leaves time to recover, and precedes the final reads. */
+static muster_time latest_crash(const struct muster_crash_search *x, muster_time time)
+{
+    const struct muster_workload *load = x->scenario->workload;
+    const muster_time reads = load ? muster_time_add(load->until, load->settle) : 0;
+    const muster_time end = x->scenario->duration - x->options.downtime;
+    const muster_time latest = muster_time_max(muster_time_min(end, x->scenario->duration / 5 * 4),
+                                               time + (end - time) / 4);
+    return time < reads ? muster_time_min(latest, reads) : latest;
+}
+
+static void follow_last_points(struct muster_crash_search *x, const struct muster_record *r)
+{
+    const bool ends = muster_event_is_file(r->kind) || r->kind == MUSTER_EVENT_CRASH ||
+                      r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STOPPED;
+    for (uint32_t node = 0; node < x->scenario->members; node++) {
+        struct point *p = x->node[node].last;
+        if (p && r->time < p->end)
+            *(ends && node == r->process ? &p->end : &p->active) = r->time;
+    }
+}
+
 static void list_point(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct muster_crash_search *x = cookie;
+    follow_last_points(x, r);
     if (r->process >= x->scenario->members)
         return;
     struct node_watch *n = &x->node[r->process];
@@ -176,8 +230,6 @@ static void list_point(void *cookie, const struct muster_world *w, const struct 
         return;
     advance_snapshot(x, r->time);
     const uint32_t nth = ++n->seen[r->kind - MUSTER_EVENT_FILE_CREATED];
-    if (n->last)
-        n->last->gap = muster_time_min(n->last->gap, r->time - n->last->operation.time);
     if (!x->options.is_selected[r->process] || n->is_setting_up || r->time > x->options.until ||
         x->points->count++ >= MUSTER_CRASH_POINTS_MAX)
         return;
@@ -185,14 +237,15 @@ static void list_point(void *cookie, const struct muster_world *w, const struct 
     *n->last = (struct point){
         .operation = {.kind = r->kind, .node = r->process, .time = r->time}, .nth = nth,
         .snapshot = x->snapshot, .skipped = n->skipped[r->kind - MUSTER_EVENT_FILE_CREATED],
-        .gap = muster_time_min(WAIT_MAX, (x->scenario->duration - r->time) / 4)};
+        .end = latest_crash(x, r->time)};
     snprintf(n->last->operation.path, sizeof n->last->operation.path, "%.*s", (int)r->data.size,
              r->data.at);
+    muster_redact_text(x->scenario->redaction, n->last->operation.path);
 }
 
 struct aftermath {
-    bool has_lost;   /* anything, in any run of this point */
-    bool is_serving; /* an operation has succeeded since the last crash */
+    bool has_lost; /* anything, in any run of this point */
+    bool exercised[MUSTER_JUDGED_MAX]; /* by the last run; indexed as in the original scenario */
 };
 
 static void watch_crash(void *cookie, const struct muster_world *w, const struct muster_record *r)
@@ -200,23 +253,29 @@ static void watch_crash(void *cookie, const struct muster_world *w, const struct
     struct aftermath *a = cookie;
     (void)w;
     a->has_lost |= r->kind == MUSTER_EVENT_DISK_DAMAGED;
-    if (r->kind == MUSTER_EVENT_CRASH || r->kind == MUSTER_EVENT_OP_OK)
-        a->is_serving = r->kind == MUSTER_EVENT_OP_OK;
 }
 
 static void run_once(struct muster_crash_search *x, const struct point *p,
-                     struct muster_shared_start *start, muster_record_sink sink, void *cookie,
+                     struct muster_shared_start *start, struct aftermath *after,
                      struct muster_run_result *result)
 {
     struct muster_scenario *s = load_point(x, p);
     struct muster_mistakes earlier = result->mistakes;
     struct muster_verdict verdict;
+    const muster_record_sink sink = p ? watch_crash : list_point;
+    void *cookie = p ? (void *)after : x;
     struct muster_arena *a = start ? start->arena : &x->runner.first;
     struct muster_world *w =
         s ? muster_world_start(a, 0, s, x->options.seed, start, sink, cookie) : NULL;
     if (w) {
         muster_runner_finish(a, w, &verdict);
         muster_run_result_set(result, &verdict);
+        for (uint32_t i = 0; i < x->scenario->property_count; i++) {
+            const uint32_t own =
+                muster_scenario_property_index(s, x->scenario->properties[i].property->name);
+            after->exercised[i] =
+                own < s->property_count && muster_exercised_has(verdict.judged, own);
+        }
     } else {
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "scenario", "it cannot be run");
     }
@@ -236,7 +295,7 @@ static void run_in_branch(void *data, const char *text, struct muster_shared_sta
     struct branch_job *job = data;
     (void)text;
     job->search->counts_from_snapshot = true;
-    run_once(job->search, job->point, start, watch_crash, &job->after, &job->result);
+    run_once(job->search, job->point, start, &job->after, &job->result);
 }
 
 /* A failure counts only from scratch, with the entry that its finding will have. */
@@ -260,7 +319,7 @@ static void run_point(struct muster_crash_search *x, const struct point *p, stru
         *after = branch.after;
         *result = branch.result;
     } else {
-        run_once(x, p, NULL, watch_crash, after, result);
+        run_once(x, p, NULL, after, result);
         if (has_branched) /* the hashes differ, because the entries do */
             muster_snapshots_compared(s, memcmp(after, &branch.after, sizeof *after) == 0 &&
                                              result->code == branch.result.code &&
@@ -276,6 +335,29 @@ static bool open_worker(void *cookie)
     return muster_runner_open(&((struct muster_crash_search *)cookie)->runner);
 }
 
+/* Whether a variant can differ from those before it. */
+static bool is_new(const struct muster_crash_search *x, const struct point *p,
+                   const struct variant *v, const struct aftermath *after)
+{
+    const muster_time tried = p->operation.time + delay_of(x, p, v->disk ? AT_ONCE : SOON);
+    return (after->has_lost || !v->needs_loss) && (x->picks_model || v->file_system != EXT4) &&
+           (v->instant != LAST || p->active >= tried);
+}
+
+/* A run that checks nothing is no finding: the crash may have hit the only operation. */
+static void count_run(struct muster_crash_search *x, const struct aftermath *after,
+                      struct muster_run_result *result)
+{
+    struct muster_crash_runs *runs = &x->points->runs;
+    __atomic_fetch_add(&runs->all, 1, __ATOMIC_RELAXED);
+    for (uint32_t i = 0; i < x->scenario->property_count; i++)
+        __atomic_fetch_add(&runs->exercised[i], after->exercised[i], __ATOMIC_RELAXED);
+    if (result->kind == MUSTER_FAILURE_NOT_EXERCISED) {
+        __atomic_fetch_add(&runs->idle, 1, __ATOMIC_RELAXED);
+        *result = (struct muster_run_result){.mistakes = result->mistakes};
+    }
+}
+
 static void run_job(void *cookie, uint64_t job, struct muster_run_result *result)
 {
     struct muster_crash_search *x = cookie;
@@ -283,19 +365,14 @@ static void run_job(void *cookie, uint64_t job, struct muster_run_result *result
     *result = (struct muster_run_result){0};
     if (job == 0) {
         x->points->count = 0;
-        run_once(x, NULL, NULL, list_point, x, result);
+        run_once(x, NULL, NULL, &after, result);
     }
-    for (enum variant v = ONLY_SYNCED; job > 0 && v < VARIANTS && result->code == 0; v++) {
-        if ((v != ONLY_SYNCED && !after.has_lost) || (v == METADATA_ON_EXT4 && !x->picks_model))
+    for (size_t i = 0; job > 0 && i < sizeof variants / sizeof *variants && !result->code; i++) {
+        if (!is_new(x, &x->points->at[job - 1], &variants[i], &after))
             continue;
-        x->points->at[job - 1].variant = v;
+        x->points->at[job - 1].variant = &variants[i];
         run_point(x, &x->points->at[job - 1], &after, result);
-        /* The crash may have hit the only operation. A recovery that hangs still fails. */
-        if (result->kind == MUSTER_FAILURE_NOT_EXERCISED && after.is_serving &&
-            strcmp(result->property, "timeline") != 0) {
-            x->points->at[job - 1].is_unexercised = true;
-            *result = (struct muster_run_result){.mistakes = result->mistakes};
-        }
+        count_run(x, &after, result);
     }
     result->seed = job;
 }
@@ -316,7 +393,6 @@ static void take_result(void *cookie, const struct muster_run_result *result)
         return;
     x->totals.done++;
     x->totals.failed += result->code != 0;
-    x->totals.unexercised += result->code == 0 && x->points->at[result->seed - 1].is_unexercised;
     x->options.progress(x->options.cookie, &x->totals);
 }
 
@@ -386,6 +462,7 @@ bool muster_crash_search_run(struct muster_crash_search *x)
     const bool has_run = run_jobs(x, 1, x->totals.points);
     if (has_snapshots)
         muster_snapshots_close();
+    x->totals.runs = x->points->runs;
     return has_run;
 }
 

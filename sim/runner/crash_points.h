@@ -7,10 +7,16 @@
 
 #define MUSTER_CRASH_POINTS_MAX 50000
 
+struct muster_crash_runs {
+    uint32_t all;
+    uint32_t idle;                         /* a named property had nothing to check */
+    uint32_t exercised[MUSTER_JUDGED_MAX]; /* by property of the scenario */
+};
+
 struct muster_crash_totals {
     uint32_t points; /* may exceed MUSTER_CRASH_POINTS_MAX */
     uint32_t done, failed;
-    uint32_t unexercised;            /* points at which a property had nothing to check */
+    struct muster_crash_runs runs; /* set when the search ends */
     struct muster_mistakes mistakes; /* the warnings of all runs */
 };
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Crashes and disk faults of unmodified programs, rule by rule, and the searches that use them."""
 
+import json
 import re
 
 import pytest
@@ -202,6 +203,45 @@ class CrashPoints(DiskCase):
                    workload={"model": "set", "clients": "n1", "operations": {"add": 1},
                              "every": "1s", "until": "1500ms"})
         self.assertIn("1 crash point, 1 fails", self.explore(2))
+
+    @pytest.mark.ci
+    def test_the_state_after_a_kill_is_tried_with_every_seed(self):
+        self.write("""cd /tmp; exec 3>>f; sync; read -r text <f; [ "$text" = head ] && exit 1
+            printf head >&3; printf body >&3; sync; idle""", version=2)
+        for seed in 1, 2, 3:
+            self.explore(1, "--seed", seed, "-o", "found.yaml")
+            self.assertIn("disk: cached", (self.folder / "found.yaml").read_text())
+
+    @pytest.mark.ci
+    def test_the_last_instant_before_the_next_operation_is_tried(self):
+        for steps, code in (("put(); nap(); ack(); F->sync", 1), ("put(); nap(); ack()", 1),
+                            ("nap(); ack(); put(); F->sync", 1),
+                            ("put(); nap(); F->sync; ack()", 0)):
+            (self.folder / "store.pl").write_text(r"""use IO::Handle; use Fcntl; $| = 1;
+                sub put { syswrite F, $item = 1 } sub nap { select undef, undef, undef, 0.6 }
+                sub ack { print qq({"id":$id,"type":"ok","value":[$item]}\n) }
+                sysopen F, "/tmp/f", O_RDWR | O_CREAT | %s; F->sync; $item = <F>;
+                while (<STDIN>) { ($id) = /(\d+)/; if (/add/) { %s } else { ack() } }"""
+                                                  % ("O_SYNC" if steps[0] == "n" else 0, steps))
+            self.write("exec perl store.pl", version=2, duration="20s",
+                       workload={"model": "set", "clients": "n1", "operations": {"add": 1},
+                                 "every": "1s", "until": "1500ms"})
+            output = self.explore(code)
+            if steps[0] == "n":  # one system call lies between the reply and the write
+                self.assertIn("file.synced /tmp/f: no_lost_items", output)
+
+    @pytest.mark.ci
+    def test_warnings_reach_the_reports_and_fail_strict(self):
+        self.write("[ -e /tmp/f ] && sh -c 'kill -SEGV $$'; : >/tmp/f; idle", version=2)
+        reports = "--json", "r.json", "--junit", "r.xml"
+        self.assertRegex(self.explore(0, *reports), r"exercised each check:.* recovery [1-9]")
+        self.assertIn("SIGSEGV", (self.folder / "r.xml").read_text())
+        report = json.loads((self.folder / "r.json").read_text())
+        self.assertIn("SIGSEGV", report["warnings"][0]["text"])
+        self.explore(2, "--strict", "-o", "found.yaml", *reports)
+        self.assertIn("<failure", (self.folder / "r.xml").read_text())
+        self.assertIn("SIGSEGV", self.muster(2, "run", "found.yaml"))
+        self.assertIn("would replace", self.explore(64, "--json", "x.yaml"))
 
     def test_a_scenario_must_pass_without_a_crash(self):
         self.write("echo >/tmp/f; exit 1", version=2)

@@ -9,12 +9,12 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/search_keys.h"
+#include "sim/scenario/time_option.h"
 #include "sim/system.h"
 #include "tools/muster/explore_crashes.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/found_warnings.h"
 #include "tools/muster/paths.h"
 #include "tools/muster/run/run_real.h"
 #include "tools/muster/standard_input.h"
@@ -42,6 +42,7 @@ struct explorer {
     struct muster_exploration search;
     struct muster_explore_pool *pool;
     struct muster_search_identity identity;
+    struct muster_explore_results results;
     bool terminal; /* standard error is one */
     bool suggested; /* `--draw` */
 };
@@ -99,6 +100,20 @@ static int fit_to_model(struct muster_explore_options *x, const struct muster_op
     return muster_explore_options_fit(o, s, x);
 }
 
+/* Only programs must recover: the runs of a model are cut short, and have permanent faults. */
+static int open_program(struct explorer *x)
+{
+    struct muster_sources sources = {0};
+    const char *path = x->options.input;
+    muster_input_add(&sources, path);
+    if (muster_time_option_add(muster_search_option(x->options.is_strict), path, &sources, x->d))
+        x->scenario = muster_scenario_load(path, &sources, x->registry, x->d);
+    if (!x->scenario)
+        muster_diagnostics_print(x->d, stderr);
+    muster_sources_free(&sources);
+    return x->scenario ? 0 : MUSTER_EXIT_INVALID;
+}
+
 /* Load the file, and then the scenario that is made of it: a counterexample has that text. */
 static int open_scenario(struct explorer *x, const struct muster_options *o)
 {
@@ -108,6 +123,9 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     muster_watchdog_load(path);
     struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, x->d);
     muster_watchdog_end();
+    if (s && x->options.is_strict)
+        muster_scenario_lint(s, x->d);
+    muster_warnings_add(&x->results.warnings, x->d);
     muster_diagnostics_print(x->d, stderr);
     int code = x->d->io ? MUSTER_EXIT_IO : MUSTER_EXIT_INVALID;
     *x->d = (struct muster_diagnostics){.count = 0};
@@ -115,8 +133,8 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
     if (!s)
         return code;
     if (muster_host_of(s)->alter_disk) {
-        x->scenario = s;
-        return 0;
+        muster_scenario_free(s);
+        return open_program(x);
     }
     code = fit_to_model(&x->options, o, s);
     const struct muster_doc *root =
@@ -416,18 +434,7 @@ static bool write_file(const char *path, const char *text)
 static void print_story(struct explorer *x, const char *text, const struct muster_run_result *run)
 {
     struct muster_scenario *s = load_text(x, x->options.output, text);
-    const struct muster_failure_request request = {.scenario = s,
-                                                   .path = x->options.output,
-                                                   .program = x->program};
-    const struct muster_story_look look = {.width = muster_story_width(stdout)};
-    struct muster_report_failure *f = s ? muster_failure_make(run, &request) : NULL;
-    if (f)
-        muster_failure_repeat(f, run->seed, s, NULL, false, &look);
-    if (f && f->story[0])
-        printf("\n%s\n", f->story);
-    if (f)
-        printf("  again:  %s\n", f->command);
-    muster_failure_free(f);
+    muster_explore_add_finding(&x->results, run, s, x->options.output, x->program);
     muster_scenario_free(s);
 }
 
@@ -527,7 +534,7 @@ static int run_rounds(struct explorer *x)
         if (end == MUSTER_EXPLORE_DONE)
             begin_next_round(&x->search.totals);
     }
-    muster_mistakes_print(&x->search.totals.counts.mistakes);
+    muster_explore_add_mistakes(&x->results, &x->search.totals.counts.mistakes);
     if (end == MUSTER_EXPLORE_BROKEN)
         return MUSTER_EXIT_INTERNAL;
     if (end == MUSTER_EXPLORE_FOUND)
@@ -560,8 +567,9 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         code = open_scenario(&x, o);
     if (code == 0)
         code = muster_host_of(x.scenario)->alter_disk
-                   ? muster_explore_crash_points(o, &x.options, registry, x.scenario)
+                   ? muster_explore_crash_points(o, &x.options, registry, x.scenario, &x.results)
                    : explore_model(&x);
+    code = muster_explore_conclude(&x.results, &x.options, x.scenario, code);
     muster_explore_pool_close(x.pool);
     muster_subprocess_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
     muster_exploration_free(&x.search);

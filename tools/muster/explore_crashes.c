@@ -6,10 +6,8 @@
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/crash_points.h"
-#include "sim/scenario/relocate.h"
+#include "sim/scenario/origin.h"
 #include "sim/shrink/known_finding.h"
-#include "tools/muster/failure.h"
-#include "tools/muster/found_warnings.h"
 #include "tools/muster/paths.h"
 
 #include <errno.h>
@@ -17,7 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LISTED_MAX 10 /* failing points, and findings */
+#define LISTED_MAX MUSTER_EXPLORE_FINDINGS_MAX /* failing points, and findings */
 #define DOWNTIME   (100 * MUSTER_MILLISECOND)
 
 struct crash_explorer {
@@ -27,6 +25,7 @@ struct crash_explorer {
     bool *is_selected; /* by node */
     struct muster_memory memory;
     struct muster_crash_search *search;
+    struct muster_explore_results *results;
     muster_time shown_at;
 };
 
@@ -50,17 +49,9 @@ static void print_story(const struct crash_explorer *x, uint32_t point, const ch
 {
     const struct muster_run_result run = *muster_crash_failure(x->search, point);
     struct muster_scenario *s = muster_crash_scenario(x->search, point);
-    const struct muster_failure_request request = {
-        .scenario = s, .path = path, .program = x->program};
-    const struct muster_story_look look = {.width = muster_story_width(stdout)};
-    struct muster_report_failure *f = s ? muster_failure_make(&run, &request) : NULL;
     muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
                         muster_failure_kind_note(run.kind), run.text);
-    if (f) {
-        muster_failure_repeat(f, run.seed, s, NULL, false, &look);
-        printf("\n%s\n  again:  %s\n", f->story, f->command);
-    }
-    muster_failure_free(f);
+    muster_explore_add_finding(x->results, &run, s, path, x->program);
     muster_scenario_free(s);
 }
 
@@ -81,9 +72,10 @@ static bool save_finding(struct crash_explorer *x, uint32_t point, bool is_first
     snprintf(head, sizeof head, "Found by muster explore: %s.\n%s", run->property, run->text);
     muster_inert_comment(head);
     const char *text = muster_crash_text(x->search, point, head);
+    text = muster_stored_scenario(text, path, &x->scenario->sources, &x->memory);
     FILE *out = muster_atomic_open(path);
     if (out)
-        fputs(muster_relocate_scenario(text, path, &x->memory), out);
+        fputs(text, out);
     if (!muster_atomic_commit(out, path, false)) {
         muster_options_say("cannot write '%s': %s; the finding follows", path, strerror(errno));
         printf("\n%s", text);
@@ -115,13 +107,30 @@ static int save_findings(struct crash_explorer *x)
     return code;
 }
 
+static void print_checks(const struct muster_scenario *s, const struct muster_crash_runs *runs)
+{
+    uint32_t listed = 0;
+    printf("of %u runs, those that exercised each check:", runs->all);
+    for (uint32_t i = 0; i < s->property_count; i++)
+        if (s->properties[i].named || runs->exercised[i] > 0)
+            muster_inert_printf(stdout, "%s %s %u", listed++ > 0 ? "," : "",
+                                s->properties[i].property->name, runs->exercised[i]);
+    puts(listed > 0 ? "" : " none");
+    if (runs->idle > 0)
+        printf("in %u of them a property was not exercised; a longer workload would help\n",
+               runs->idle);
+    if (s->recovery == MUSTER_RECOVERY_WAIVED)
+        puts("not checked: `recovery`, which is false");
+}
+
 static int report(struct crash_explorer *x)
 {
     const struct muster_crash_totals *t = muster_crash_search_totals(x->search);
     const uint32_t total = t->points;
     const int code = save_findings(x);
     char time[32];
-    muster_mistakes_print(&t->mistakes);
+    x->results->crashes = *t;
+    muster_explore_add_mistakes(x->results, &t->mistakes);
     printf("\n%u crash point%s, %u fail%s\n", t->done, t->done == 1 ? "" : "s", t->failed,
            t->failed == 1 ? "s" : "");
     for (uint32_t point = 1, listed = 0; point <= total; point++) {
@@ -135,14 +144,12 @@ static int report(struct crash_explorer *x)
     }
     if (t->failed > LISTED_MAX)
         printf("  and %u more\n", t->failed - LISTED_MAX);
-    if (t->unexercised > 0)
-        printf("at %u of them a property was not exercised; a longer workload would help\n",
-               t->unexercised);
+    print_checks(x->scenario, &t->runs);
     if (t->done < total)
         printf("not exhausted: %u were not tried\n", total - t->done);
     if (muster_interrupted)
         return MUSTER_EXIT_INTERRUPTED;
-    return code ? code : t->done < total || t->unexercised == total ? MUSTER_REPORT_UNMET : 0;
+    return code ? code : t->done < total || t->runs.idle == t->runs.all ? MUSTER_REPORT_UNMET : 0;
 }
 
 static int search(struct crash_explorer *x, const struct muster_options *o,
@@ -151,8 +158,8 @@ static int search(struct crash_explorer *x, const struct muster_options *o,
     char from[32], until[32];
     muster_report_instant(x->options.bound.from, from, sizeof from);
     muster_report_instant(x->options.bound.until, until, sizeof until);
-    printf("%s: a power failure after each file operation from %s to %s\n", x->scenario->name,
-           from, until);
+    printf("%s: a power failure and a kill after each file operation from %s to %s\n",
+           x->scenario->name, from, until);
     x->search = muster_crash_search_open(bound);
     if (!x->search)
         return MUSTER_EXIT_INTERNAL;
@@ -211,10 +218,11 @@ static int fit_options(struct crash_explorer *x, const struct muster_options *o)
 
 int muster_explore_crash_points(const struct muster_options *o,
                                 const struct muster_explore_options *options,
-                                const struct muster_registry *registry, struct muster_scenario *s)
+                                const struct muster_registry *registry, struct muster_scenario *s,
+                                struct muster_explore_results *results)
 {
-    struct crash_explorer x = {
-        .options = *options, .scenario = s, .program = o->argv[0], .shown_at = muster_runner_now()};
+    struct crash_explorer x = {.options = *options, .scenario = s, .program = o->argv[0],
+                               .results = results, .shown_at = muster_runner_now()};
     x.is_selected = muster_memory_take(&x.memory, s->members * sizeof *x.is_selected);
     int code = fit_options(&x, o);
     const struct muster_crash_options bound = {

@@ -4,6 +4,7 @@
 
 #include "reports/report.h"
 #include "sim/runner/jobs.h"
+#include "tools/muster/paths.h"
 
 #include <string.h>
 
@@ -30,6 +31,9 @@ enum {
     OPT_NODE,
     OPT_JOBS,
     OPT_OUTPUT,
+    OPT_STRICT,
+    OPT_JSON,
+    OPT_JUNIT,
 };
 
 const struct muster_option muster_explore_option_list[] = {
@@ -60,6 +64,9 @@ const struct muster_option muster_explore_option_list[] = {
     [OPT_NODE] = {"--node", "NAME", "programs: crash only this node or group [each in turn]"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
     [OPT_OUTPUT] = {"-o", "FILE", "write a counterexample here [NAME-counterexample.yaml]"},
+    [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
+    [OPT_JSON] = {"--json", "FILE", "write the findings and warnings as JSON"},
+    [OPT_JUNIT] = {"--junit", "FILE", "write them as JUnit XML"},
     {NULL, NULL, NULL},
 };
 
@@ -120,6 +127,25 @@ static bool read_count(const char *value, uint32_t least, uint32_t most, uint32_
     return true;
 }
 
+static const char **file_of(int option, struct muster_explore_options *x)
+{
+    return option == OPT_PROGRESS ? &x->progress
+           : option == OPT_JSON   ? &x->json
+           : option == OPT_JUNIT  ? &x->junit
+                                  : &x->output;
+}
+
+static int check_reports(const struct muster_options *o, const struct muster_explore_options *x)
+{
+    const char *const files[] = {x->json, x->junit, x->input, x->output, x->progress};
+    for (size_t i = 0; i < 2; i++)
+        for (size_t k = i + 1; files[i] && k < sizeof files / sizeof *files; k++)
+            if (files[k] &&
+                (strcmp(files[i], files[k]) == 0 || muster_is_same_file(files[i], files[k])))
+                return muster_options_usage(o, "a report would replace '%s'", files[k]);
+    return 0;
+}
+
 /* Null, or what was expected. */
 static const char *read_value(int option, const char *value, struct muster_explore_options *x)
 {
@@ -175,8 +201,11 @@ static const char *read_value(int option, const char *value, struct muster_explo
     case OPT_NO_MERGE:
         x->merges = false;
         return NULL;
+    case OPT_STRICT:
+        x->is_strict = true;
+        return NULL;
     default:
-        *(option == OPT_PROGRESS ? &x->progress : &x->output) = value;
+        *file_of(option, x) = value;
         return *value && strcmp(value, "-") != 0 ? NULL : "expected the name of a file";
     }
 }
@@ -212,7 +241,7 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
         ret->jobs = 1;
         ret->merges = false;
     }
-    return ret->input ? 0 : muster_options_usage(o, "no scenario given");
+    return ret->input ? check_reports(o, ret) : muster_options_usage(o, "no scenario given");
 }
 
 int muster_explore_options_fit(const struct muster_options *o, const struct muster_scenario *s,

@@ -10,11 +10,12 @@
 struct muster_explore_options {
     const char *input;
     const char *output, *progress; /* null: not given */
+    const char *json, *junit;      /* likewise */
     const char *node;              /* likewise */
     const char *for_models;        /* an option that programs have no use for, or null */
     struct muster_bound bound;     /* `until` is MUSTER_NEVER where it was not given */
     uint32_t faults, jobs;
-    bool has_seed, has_faults, has_kinds, has_lengths, merges;
+    bool has_seed, has_faults, has_kinds, has_lengths, merges, is_strict;
     uint64_t seed;
     muster_dur time; /* MUSTER_NEVER: no limit */
     uint64_t states; /* UINT64_MAX: no limit */

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See explore_results.h. */
+#include "tools/muster/explore_results.h"
+
+#include "config/yaml/inert_text.h"
+#include "reports/json_text.h"
+#include "sim/world/merge_mistakes.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/found_warnings.h"
+#include "tools/muster/paths.h"
+
+void muster_explore_add_finding(struct muster_explore_results *x,
+                                const struct muster_run_result *run,
+                                const struct muster_scenario *s, const char *path,
+                                const char *program)
+{
+    const struct muster_failure_request request = {.scenario = s, .path = path, .program = program};
+    const struct muster_story_look look = {.width = muster_story_width(stdout)};
+    struct muster_report_failure *f = s ? muster_failure_make(run, &request) : NULL;
+    assert(x->finding_count < MUSTER_EXPLORE_FINDINGS_MAX);
+    if (!f)
+        return;
+    muster_failure_repeat(f, run->seed, s, NULL, false, &look);
+    if (f->story[0])
+        printf("\n%s\n", f->story);
+    printf("  again:  %s\n", f->command);
+    x->finding[x->finding_count++] = (struct muster_report_run){
+        .seed = run->seed, .code = run->code, .done = true, .failure = f};
+}
+
+void muster_explore_add_mistakes(struct muster_explore_results *x,
+                                 const struct muster_mistakes *all)
+{
+    char text[400];
+    muster_mistakes_print(all);
+    for (uint32_t i = 0; i < all->count; i++)
+        muster_warnings_put(&x->warnings, (struct muster_mark){0},
+                            muster_mistake_describe(&all->at[i], text, sizeof text), NULL);
+}
+
+/* ---- reports ---- */
+
+static void put_text(FILE *out, const char *before, const char *text)
+{
+    fputs(before, out);
+    muster_json_text(out, text);
+}
+
+static void write_json(FILE *out, const struct muster_explore_results *x,
+                       const struct muster_scenario *s, int code)
+{
+    const struct muster_crash_totals *t = &x->crashes;
+    fprintf(out, "{\"exit_code\": %d,\n \"findings\": [", code);
+    for (uint32_t i = 0; i < x->finding_count; i++) {
+        const struct muster_report_failure *f = x->finding[i].failure;
+        put_text(out, i > 0 ? ",\n  {\"property\": " : "\n  {\"property\": ", f->property);
+        put_text(out, ", \"text\": ", f->text);
+        put_text(out, ", \"reproduce\": ", f->command);
+        fputc('}', out);
+    }
+    fputs("],\n \"warnings\": [", out);
+    for (uint32_t i = 0; i < x->warnings.count; i++) {
+        put_text(out, i > 0 ? ",\n  {\"text\": " : "\n  {\"text\": ", x->warnings.at[i].text);
+        put_text(out, ", \"file\": ", x->warnings.at[i].file);
+        fprintf(out, ", \"line\": %u}", x->warnings.at[i].line);
+    }
+    fputc(']', out);
+    if (s && t->points > 0) {
+        fprintf(out, ",\n \"points\": %u, \"tried\": %u, \"failed\": %u, \"runs\": %u,\n"
+                     " \"exercised\": {", t->points, t->done, t->failed, t->runs.all);
+        for (uint32_t i = 0; i < s->property_count; i++) {
+            put_text(out, i > 0 ? ", " : "", s->properties[i].property->name);
+            fprintf(out, ": %u", t->runs.exercised[i]);
+        }
+        fputc('}', out);
+    }
+    fputs("}\n", out);
+}
+
+/* A test for each finding, or one for the whole search. */
+static void write_junit(FILE *out, struct muster_explore_results *x,
+                        const struct muster_explore_options *options, const char *name, int code)
+{
+    struct muster_report_scenario rows[MUSTER_EXPLORE_FINDINGS_MAX];
+    char names[MUSTER_EXPLORE_FINDINGS_MAX][256];
+    struct muster_report_run passed = {.seed = options->seed, .done = true};
+    const uint32_t count = x->finding_count ? x->finding_count : 1;
+    for (uint32_t i = 0; i < count; i++) {
+        snprintf(names[i], sizeof names[i], "%s: finding %u", name, i + 1);
+        rows[i] = (struct muster_report_scenario){
+            .name = x->finding_count ? names[i] : name,
+            .path = options->input,
+            .seed_first = options->seed,
+            .seed_last = options->seed,
+            .runs = x->finding_count ? &x->finding[i] : code == 0 ? &passed : NULL};
+    }
+    if (!rows[0].runs) {
+        rows[0].broken = code == MUSTER_EXIT_IO ? MUSTER_REPORT_IO : MUSTER_REPORT_INVALID;
+        rows[0].problem = options->is_strict && x->warnings.count > 0
+                              ? x->warnings.at[0].text
+                              : "the search was incomplete or had an error; see its output";
+    }
+    rows[0].warnings = x->warnings.at;
+    rows[0].warning_count = x->warnings.count;
+    muster_report_junit(out, &(struct muster_report_suite){.scenarios = rows, .count = count});
+}
+
+int muster_explore_conclude(struct muster_explore_results *x,
+                            const struct muster_explore_options *options,
+                            const struct muster_scenario *s, int code)
+{
+    const char *const paths[] = {options->json, options->junit};
+    if (code == 0 && options->is_strict && x->warnings.count > 0) {
+        muster_inert_printf(stdout, "FAILED  strict: %s\n", x->warnings.at[0].text);
+        code = MUSTER_REPORT_UNMET;
+    }
+    for (size_t i = 0; i < sizeof paths / sizeof *paths && code != MUSTER_EXIT_USAGE; i++) {
+        FILE *out = paths[i] ? muster_output_open(paths[i]) : NULL;
+        if (out && paths[i] == options->json)
+            write_json(out, x, s, code);
+        else if (out)
+            write_junit(out, x, options, s ? s->name : options->input, code);
+        if (paths[i] && (!out || muster_output_close(out, paths[i]) != 0))
+            code = muster_report_graver(code, MUSTER_EXIT_IO);
+    }
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        muster_failure_free(x->finding[i].failure);
+    muster_warnings_free(&x->warnings);
+    return code;
+}

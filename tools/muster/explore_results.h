@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What `muster explore` has found, in a model or a program, for --strict, --json and --junit. */
+#ifndef MUSTER_TOOLS_EXPLORE_RESULTS_H
+#define MUSTER_TOOLS_EXPLORE_RESULTS_H
+
+#include "sim/runner/crash_points.h"
+#include "tools/muster/explore_options.h"
+#include "tools/muster/warning_list.h"
+
+#define MUSTER_EXPLORE_FINDINGS_MAX 10
+
+/* Empty when zeroed. */
+struct muster_explore_results {
+    struct muster_warnings warnings;
+    struct muster_report_run finding[MUSTER_EXPLORE_FINDINGS_MAX]; /* own their failures */
+    uint32_t finding_count;
+    struct muster_crash_totals crashes; /* zero for a model */
+};
+
+/* Print a failure's summary and command, and keep it. `path` is the file of `s`, which may be null
+ * after an error. `program` is the name by which muster was called. */
+void muster_explore_add_finding(struct muster_explore_results *x,
+                                const struct muster_run_result *run,
+                                const struct muster_scenario *s, const char *path,
+                                const char *program);
+/* Print the warnings of all runs, and keep them. */
+void muster_explore_add_mistakes(struct muster_explore_results *x,
+                                 const struct muster_mistakes *all);
+
+/* Apply --strict to the search's exit code, write the reports, and free *x. `s` is null if it did
+ * not load. Returns the command's exit code. */
+int muster_explore_conclude(struct muster_explore_results *x,
+                            const struct muster_explore_options *options,
+                            const struct muster_scenario *s, int code);
+
+#endif
