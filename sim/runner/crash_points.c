@@ -8,6 +8,7 @@
 #include "sim/history/workload.h"
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/entry_trigger.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
@@ -124,9 +125,9 @@ static struct muster_doc *without(const struct muster_doc *mapping, const char *
                    : muster_doc_collection(MUSTER_NODE_MAPPING, m);
 }
 
-/* `p` null: the baseline. `head`: a comment, or null. */
-static const char *scenario_text(const struct muster_crash_search *x, const struct point *p,
-                                 const char *head, struct muster_memory *m)
+/* `p` null: the baseline. */
+static const struct muster_doc *document_of(const struct muster_crash_search *x,
+                                            const struct point *p, struct muster_memory *m)
 {
     const bool picks_model = p && x->picks_model;
     const char *const replaced[] = {"seeds", "timeline", "expect_failure",
@@ -134,7 +135,6 @@ static const char *scenario_text(const struct muster_crash_search *x, const stru
     const struct muster_doc *old = muster_doc_get(x->root, "timeline");
     struct muster_doc *root = muster_doc_without(x->root, replaced, m);
     struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
-    size_t size;
     muster_doc_append(root, "seeds", muster_doc_of_number(x->options.seed, m), m);
     if (picks_model) {
         struct muster_doc *disk = without(muster_doc_get(x->root, "disk"), "model", m);
@@ -153,7 +153,15 @@ static const char *scenario_text(const struct muster_crash_search *x, const stru
     if (p)
         muster_doc_append(timeline, NULL, crash_entry(x, p, m), m);
     muster_doc_append(root, "timeline", timeline, m);
-    return muster_document_write(root, &(struct muster_document_style){.head = head}, m, &size);
+    return root;
+}
+
+static const char *scenario_text(const struct muster_crash_search *x, const struct point *p,
+                                 struct muster_memory *m)
+{
+    size_t size;
+    return muster_document_write(document_of(x, p, m), &(struct muster_document_style){0}, m,
+                                 &size);
 }
 
 /* Null after a message. */
@@ -163,7 +171,7 @@ static struct muster_scenario *load_point(const struct muster_crash_search *x,
     struct muster_memory m = {0};
     struct muster_diagnostics *d = muster_memory_take(&m, sizeof *d);
     struct muster_sources sources = {.sealed = true};
-    const char *text = scenario_text(x, p, NULL, &m);
+    const char *text = scenario_text(x, p, &m);
     muster_source_add(&sources, x->options.path, text, strlen(text));
     struct muster_scenario *s =
         muster_scenario_load(x->options.path, &sources, x->options.registry, d);
@@ -307,7 +315,7 @@ static void run_point(struct muster_crash_search *x, const struct point *p, stru
     x->counts_from_snapshot = true;
     struct muster_scenario *s = p->snapshot ? load_point(x, p) : NULL;
     const struct muster_snapshot_job job = {.scenario = s,
-                                            .text = scenario_text(x, p, NULL, &m),
+                                            .text = scenario_text(x, p, &m),
                                             .seed = x->options.seed,
                                             .until = p->snapshot,
                                             .run = run_in_branch,
@@ -495,7 +503,15 @@ const struct muster_run_result *muster_crash_failure(const struct muster_crash_s
 
 const char *muster_crash_text(struct muster_crash_search *x, uint32_t point, const char *head)
 {
-    return scenario_text(x, point_of(x, point), head, &x->memory);
+    struct muster_memory *m = &x->memory;
+    const struct muster_run_result *run = muster_crash_failure(x, point);
+    size_t size;
+    assert(run);
+    const struct muster_finding identity = {
+        .scenario = x->scenario->name, .property = run->property, .message = run->text};
+    const struct muster_doc *root = muster_finding_set(
+        document_of(x, point_of(x, point), m), &identity, muster_doc_get(x->root, "timeline"), m);
+    return muster_document_write(root, &(struct muster_document_style){.head = head}, m, &size);
 }
 
 struct muster_scenario *muster_crash_scenario(const struct muster_crash_search *x, uint32_t point)
