@@ -2,9 +2,9 @@
 test('library-names', find_program('../../tools/library-names'), args: muster_archive,
   suite: 'style')
 test('released-headers', find_program('compile-released-headers'),
-  args: ['-I', meson.project_source_root()], suite: 'install', timeout: 120)
-if has_supervisor and find_program('clang', required: false).found() # recorded on x86-64 Linux
-  test('abi', find_program('check-abi'), args: abi_version, suite: 'install', timeout: 120)
+  args: ['-I', meson.project_source_root()], suite: ['install', 'ci'], timeout: 120)
+if has_supervisor # recorded on x86-64 Linux
+  test('abi', find_program('check-abi'), args: abi_version, suite: ['install', 'ci'], timeout: 120)
 endif
 if has_supervisor # GNU linker flags
   test('more-fault-kinds', find_program('test-more-fault-kinds'), args: meson.project_build_root(),
