@@ -17,6 +17,7 @@
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/trace/trace.h"
 #include "sim/world/ask_property.h"
+#include "sim/world/calm.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -199,6 +200,12 @@ muster_dur muster_world_round_trip(const struct muster_world *w, uint32_t proces
 bool muster_world_reaches(const struct muster_world *w, uint32_t process, uint32_t target)
 {
     (void)w, (void)process, (void)target;
+    return true;
+}
+
+bool world_is_disturbed(const struct muster_world *w)
+{
+    (void)w;
     return true;
 }
 
