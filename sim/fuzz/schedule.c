@@ -89,17 +89,18 @@ static uint32_t find_turn(struct muster_strategy_turn *t, uint64_t skipped, stru
         [MUSTER_STAGE_MODEL_EARLY] = EARLY_INPUTS,
         [MUSTER_STAGE_BLIND_EARLY] = EARLY_INPUTS,
     };
-    uint64_t steps[MUSTER_STRATEGY_COUNT] = {0}, left = t->number;
+    uint64_t steps[MUSTER_STRATEGY_COUNT] = {0}, left = t->number, offset = t->offset;
     enum muster_stage stage = t->guide             ? MUSTER_STAGE_PROGRAM_FIRST
                               : t->frame->baseline ? MUSTER_STAGE_MODEL_EARLY
                                                    : MUSTER_STAGE_BLIND_EARLY;
     for (; !t->frame->unguided && inputs[stage] > 0 && left >= inputs[stage]; stage++) {
         *c = cycle_of(t, stage, skipped);
-        (void)pass_turns(c, inputs[stage], steps);
+        (void)pass_turns(c, offset + inputs[stage], steps);
+        offset = 0;
         left -= inputs[stage];
     }
     *c = cycle_of(t, stage, skipped);
-    const uint32_t strategy = pass_turns(c, left, steps);
+    const uint32_t strategy = pass_turns(c, offset + left, steps);
     t->step = steps[strategy] * t->shards + t->shard;
     return strategy;
 }

@@ -49,6 +49,7 @@ struct muster_strategy_turn {
     struct muster_guide *guide; /* for real programs; else null */
     uint64_t seed;              /* the number of the input in its campaign */
     uint64_t number;            /* how many inputs the frame has had in this shard */
+    uint64_t offset;            /* the turn at which its first stage begins */
     uint32_t shard, shards;
     const struct muster_fuzz_kept *kept; /* the corpus: a ring of MUSTER_FUZZ_CORPUS_MAX */
     uint64_t kept_count;                 /* in total */

@@ -23,11 +23,14 @@ void muster_fuzz_make_input(struct muster_fuzz *x, uint32_t i, uint64_t seed)
         make_baseline(&x->plans[i], &x->frames[frame], seed);
         return;
     }
+    /* Real programs get so few runs that each campaign starts with the likeliest faults. */
+    const uint64_t offset = b->guide ? 0 : muster_time_since(x->request.first, 1);
     const struct muster_strategy_turn turn = {.plan = &x->plans[i],
                                               .frame = &x->frames[frame],
                                               .guide = b->guide,
                                               .seed = seed,
                                               .number = b->made++,
+                                              .offset = offset,
                                               .shard = x->request.shard,
                                               .shards = x->request.shards,
                                               .kept = x->kept,
