@@ -65,7 +65,8 @@ class Running(ImageCase):
                                       ("0.5s", True, "no /data/a")]:
             lines = self.lines(script, {"durable_start": durable,
                                         "mounts": {"/data": {"volume": "data"}}},
-                               timeline=[{"at": at, "crash": "n1", "disk": "kept", "for": "1s"}])
+                               timeline=[{"at": at, "crash": "n1", "disk": "kept", "for": "1s",
+                                          "optional": True}])
             self.assertEqual(lines[1], f"/data/seed=seed {expected} no /late")
 
     def test_an_exposed_port_gives_readiness(self):
