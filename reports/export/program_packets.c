@@ -16,7 +16,7 @@
 #define WRITE_MAX ((uint64_t)1 << 31) /* Linux sends no more in one call */
 
 /* What is known of one end of a connection. Counts of bytes wrap, as sequence numbers do. */
-enum counter { SENT, RECEIVED, IS_OPEN, SUBNET /* plus 1 */ };
+enum counter { SENT, RECEIVED, IS_OPEN, HAS_SENT_FIN, SUBNET /* plus 1 */ };
 
 struct capture {
     const struct muster_export *x;
@@ -148,6 +148,15 @@ static void emit_handshake(struct capture *c, struct end client, struct end serv
     *counter(c, server, IS_OPEN) = true;
 }
 
+static void emit_fin(struct capture *c, struct end from, struct end to)
+{
+    if (*counter(c, from, HAS_SENT_FIN))
+        return;
+    emit_flags(c, from, to, MUSTER_TCP_FIN | MUSTER_TCP_ACK);
+    *counter(c, from, HAS_SENT_FIN) = true;
+    ++*counter(c, from, SENT);
+}
+
 static void add_record(struct capture *c, const struct muster_record *r)
 {
     const struct end self = {r->process, r->net_sent.local_port};
@@ -167,8 +176,8 @@ static void add_record(struct capture *c, const struct muster_record *r)
         emit_flags(c, self, peer, MUSTER_TCP_ACK);
     } else if (r->kind == MUSTER_EVENT_NET_OPENED && !r->net_opened.accepted) {
         emit_handshake(c, self, peer);
-    } else if (r->kind == MUSTER_EVENT_NET_CLOSED) {
-        emit_flags(c, self, peer, MUSTER_TCP_FIN | MUSTER_TCP_ACK);
+    } else if (r->kind == MUSTER_EVENT_NET_CLOSED || r->kind == MUSTER_EVENT_NET_HALF_CLOSED) {
+        emit_fin(c, self, peer);
     } else if (r->kind == MUSTER_EVENT_NET_REFUSED || r->kind == MUSTER_EVENT_NET_RESET) {
         if (r->kind == MUSTER_EVENT_NET_REFUSED)
             emit_flags(c, self, peer, MUSTER_TCP_SYN);
@@ -194,6 +203,7 @@ bool muster_program_packets_write(struct muster_output *out, const struct muster
     for (uint32_t i = 0; i < t->members || i < t->endpoint_count; i++)
         name_node(&c, i);
     muster_kinds_add(&kinds, MUSTER_EVENT_DNS_CHANGED);
+    muster_kinds_add(&kinds, MUSTER_EVENT_NET_HALF_CLOSED);
     muster_export_range(x, &first, &end);
     for (size_t i = first; (i = muster_trace_find(t, &sends, i)) < end; i++)
         muster_deliveries_add(&c.deliveries, muster_trace_at(t, i));

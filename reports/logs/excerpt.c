@@ -94,7 +94,7 @@ static bool is_about(const struct excerpt *x, const struct muster_record *r, enu
     if (r->kind == MUSTER_EVENT_NET_SENT)
         return (is_own || r->net_sent.peer == node) && is_readable(r->data);
     return is_own && r->kind != MUSTER_EVENT_NET_LOST && r->kind != MUSTER_EVENT_NET_OPENED &&
-           r->kind != MUSTER_EVENT_NET_CLOSED;
+           r->kind != MUSTER_EVENT_NET_CLOSED && r->kind != MUSTER_EVENT_NET_HALF_CLOSED;
 }
 
 static void select_last(struct excerpt *x, struct range range, enum topic topic, uint32_t count)

@@ -14,6 +14,8 @@
 #define DNS_HEADER  12
 #define DNS_LABEL   63
 
+enum { TLS_HEADER = 5, TLS_FIRST = 20, TLS_HANDSHAKE = 22, TLS_DATA, TLS_LENGTH_MAX = 18432 };
+
 /* ---- reading: at the end of the data, each of these returns what is left ---- */
 
 static struct muster_bytes take(struct muster_bytes *rest, uint64_t size)
@@ -369,6 +371,38 @@ static bool label_dns(struct muster_text *t, struct muster_bytes rest)
     return true;
 }
 
+/* ---- TLS: the types of the records ---- */
+
+static const char *tls_record_name(uint32_t type, struct muster_bytes body)
+{
+    static const char *const types[] = {"ChangeCipherSpec", "Alert", "Handshake", "data"};
+    const uint32_t message = take_number(&body, 1);
+    take(&body, 3); /* its length */
+    /* The version tells a greeting from an encrypted message. */
+    if (type == TLS_HANDSHAKE && (message == 1 || message == 2) && take_number(&body, 2) == 0x303)
+        return message == 1 ? "ClientHello" : "ServerHello";
+    return types[type - TLS_FIRST];
+}
+
+static bool label_tls(struct muster_text *t, struct muster_bytes rest)
+{
+    while (rest.size >= TLS_HEADER && !muster_text_is_cut(t)) {
+        const uint32_t type = take_number(&rest, 1);
+        const uint32_t version = take_number(&rest, 2);
+        const uint32_t length = take_number(&rest, 2);
+        if (type < TLS_FIRST || type > TLS_DATA || version < 0x301 || version > 0x303 ||
+            length == 0 || length > TLS_LENGTH_MAX)
+            return false;
+        muster_text_add(t, t->length > 0 ? "; " : "TLS ");
+        muster_text_add(t, tls_record_name(type, take(&rest, length)));
+        if (type == TLS_DATA) {
+            muster_text_add_number(t, " (", length);
+            muster_text_add(t, " bytes)");
+        }
+    }
+    return t->length > 0;
+}
+
 static bool label_other(struct muster_text *t, struct muster_bytes payload)
 {
     add_printable(t, payload);
@@ -397,6 +431,7 @@ const char *muster_payload_label(struct muster_text *label, struct muster_bytes 
         const char *protocol;
         bool (*label)(struct muster_text *t, struct muster_bytes payload);
     } labelers[] = {{"DNS", label_dns},
+                    {"TLS", label_tls},
                     {"HTTP", label_http},
                     {"Redis", label_redis},
                     {"PostgreSQL", label_postgres},

@@ -9,7 +9,7 @@
 #define MUSTER_LABEL_MAX 320 /* bytes; a longer label loses its middle */
 
 /* Append the label, which is UTF-8 without control characters and may be empty. Returns "Redis",
- * "HTTP", "PostgreSQL" or "DNS"; or "" if the label is just the printable bytes. */
+ * "HTTP", "PostgreSQL", "DNS" or "TLS"; or "" if the label is just the printable bytes. */
 const char *muster_payload_label(struct muster_text *label, struct muster_bytes payload);
 
 #endif

@@ -9,6 +9,7 @@ const DELAY_MARGIN = 20e6;
 const BRIEF_LENGTH = 22;
 const EVENTS: Record<string, string | undefined> = { opened: 'connection opened',
     closed: 'connection closed', refused: 'connection refused', reset: 'connection reset',
+    half_closed: 'connection half-closed',
     timed_out: 'connection timed out', lost: 'packet without data (SYN, ACK, FIN or RST)' };
 
 export interface Transfer {

@@ -115,12 +115,14 @@ static struct muster_kinds kinds_between(uint16_t first, uint16_t last)
 static void put_table(const struct tables *t, const char *name, uint16_t first, uint16_t last,
                       void (*put_row)(const struct tables *t, const struct muster_record *r))
 {
-    const struct muster_kinds kinds = kinds_between(first, last);
+    struct muster_kinds kinds = kinds_between(first, last);
+    const uint16_t extra = muster_event_is_net(first) ? MUSTER_EVENT_NET_HALF_CLOSED : first;
     size_t all = 0, rows = 0;
+    muster_kinds_add(&kinds, extra);
     fprintf(t->out, ",\"%s\":{\"rows\":[", name);
     for (size_t i = 0; (i = muster_trace_find(t->trace, &kinds, i)) != MUSTER_NO_RECORD; i++) {
         const struct muster_record *r = muster_trace_at(t->trace, i);
-        if (r->kind < first || r->kind > last || !has_row(t->trace, r))
+        if (((r->kind < first || r->kind > last) && r->kind != extra) || !has_row(t->trace, r))
             continue;
         all++;
         const int64_t place = muster_record_place(t->choice, i);

@@ -174,7 +174,8 @@ static bool classify(struct muster_operation_watch *x, struct muster_operation *
         detail = *previous;
         *previous = (uint8_t)r->kind;
     } else if (muster_event_is_net(r->kind)) {
-        if (!has_peer || r->kind == MUSTER_EVENT_NET_LOST)
+        if (!has_peer || r->kind == MUSTER_EVENT_NET_LOST ||
+            r->kind == MUSTER_EVENT_NET_HALF_CLOSED)
             return false;
         op->family = MUSTER_FAMILY_NETWORK; /* the magnitude of the size stands for the type */
         detail = mix(x->kind_of[op->sample.peer], __builtin_clzll(2 * r->net_sent.size + 1));

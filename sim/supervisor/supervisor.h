@@ -56,6 +56,7 @@ enum muster_supervisor_event_kind {
     MUSTER_SV_RESET,
     MUSTER_SV_TIMED_OUT,
     MUSTER_SV_CLOSED,
+    MUSTER_SV_HALF_CLOSED, /* by shutdown; one of those four may follow */
     MUSTER_SV_SENT,     /* the payload, up to `payload_max`; a retransmission has no event */
     MUSTER_SV_RECEIVED, /* likewise; it has reached the socket, and the program has yet to read */
     MUSTER_SV_LOST,     /* a packet of this node */
@@ -169,6 +170,9 @@ struct muster_supervisor_callbacks {
     /* The errno of a disk fault, or 0. May be null with MUSTER_SV_DURABLE. */
     int (*disk_error)(void *cookie, int node, enum muster_supervisor_disk_operation operation,
                       const char *path);
+    /* A number that identifies the fault which has filled the disk for this path, or 0. Unlike
+     * `disk_error`, asking does not count as meeting the fault. May be null. */
+    uint64_t (*full_disk)(void *cookie, int node, const char *path);
     /* May be null, for 1 ms. `path` is null if the file is not on the node's disk. */
     int64_t (*sync_time)(void *cookie, int node, const char *path);
     /* Null: there is no DNS server, and /etc/hosts lists all names. */

@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     for (int i = 0; i < 40; i++) /* more than a datagram holds */
         muster_supervisor_add_alias(0, i == 0 ? "a" : "b");
     const struct sv_dns_reply *r =
-        sv_dns_answer(data, size, DNS_UDP_BYTES, (struct muster_supervisor_dns_fault){0});
+        sv_dns_answer(data, size, DNS_UDP_BYTES, (struct muster_supervisor_dns_fault){0}, size);
     if (r->size > 0) {
         assert(r->size <= DNS_UDP_BYTES && memcmp(r->data, data, NS_INT16SZ) == 0);
         assert(ns_initparse(r->data, (int)r->size, &message) == 0);

@@ -24,9 +24,9 @@ class Names(NetworkCase):
         for resolver in ("hosts", "dns"):
             self.lines("getent hosts db2 db MAIN.example 10.0.0.3 nobody", cluster=DB,
                        config={"resolver": resolver})
-            self.assertEqual([line.lower().split()[:2] for line in self.printed()],
-                             [["10.0.0.3", "db2"], ["10.0.0.2", "db"], ["10.0.0.3", "db"],
-                              ["10.0.0.2", "main.example"], ["10.0.0.3", "db2"]])
+            self.assertCountEqual([line.lower().split()[:2] for line in self.printed()],
+                                  [["10.0.0.3", "db2"], ["10.0.0.2", "db"], ["10.0.0.3", "db"],
+                                   ["10.0.0.2", "main.example"], ["10.0.0.3", "db2"]])
             self.assertEqual(bool(self.records("dns.lookup")), resolver == "dns")
         self.assertIn("nobody A: NXDOMAIN", [r["data"] for r in self.records("dns.lookup")])
         for kind in ("net.sent", "net.received"):
@@ -35,8 +35,28 @@ class Names(NetworkCase):
     def test_an_alias_of_all_nodes_of_several_groups(self):
         group = {"nodes": 2, "run": IDLE, "aliases": [{"all": "pool"}]}
         self.lines("getent hosts pool", cluster={"groups": {"a": group, "b": group}})
-        self.assertEqual([line.split()[0] for line in self.printed()],
+        self.assertEqual(sorted(line.split()[0] for line in self.printed()),
                          [f"10.0.0.{i}" for i in range(2, 6)])
+
+    def test_the_first_address_varies_by_lookup_and_seed(self):
+        self.write("""perl -le 'print "got ", map unpack("x3C", gethostbyname "db"), 1..30'; idle""",
+                   cluster={"groups": {"db": {"nodes": 3, "run": IDLE}}})
+        orders = {re.search(r"got (\d+)", self.muster(0, "logs", "x.yaml", "--seed", seed))[1]
+                  for seed in (1, 1, 2)}
+        self.assertEqual([set(order) for order in orders], [set("234")] * 2)
+
+    def test_negative_answers_have_a_ttl_and_deny_no_name_with_children(self):
+        self.lines(self.python(r"""
+            s = socket(AF_INET, SOCK_DGRAM)
+            for name in "main.example", "EXAMPLE", "10.in-addr.arpa", "ample", "a.main.example":
+                labels = b"".join(bytes([len(part)]) + part for part in name.encode().split(b"."))
+                query = b"id\1\0\0\1" + bytes(6) + labels + b"\0\0\x1c\0\1"
+                s.sendto(query, ("10.0.0.253", 53))
+                r = s.recv(512)
+                print(r[3] & 15, "answers", r[7], "authorities", r[9], r[len(query) + 2], r[-1])
+            """), cluster=DB)
+        self.assertEqual(self.printed(),
+                         [f"{code} answers 0 authorities 1 6 5" for code in (0, 0, 0, 3, 3)])
 
     def test_a_lua_property_gets_the_text_of_a_lookup(self):
         script = """always("no_answer", function(e)

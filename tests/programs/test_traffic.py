@@ -44,7 +44,13 @@ LABELS = {
         b"ab\x81\x83" + QUERY[4:]: "db.svc A: NXDOMAIN",
         b"ab\x81\x80\0\1\0\1\0\0\0\0" + QUESTION + b"\xc0\x0c\0\1\0\1\0\0\0\5\0\4\n\0\0\2":
             "db.svc A: 10.0.0.2"},
+    "TLS": {
+        b"\x16\3\1\2\0\1\0\1\xfc\3\3cut off": "TLS ClientHello",
+        b"\x16\3\3\0\6\2\0\0\2\3\3\x14\3\3\0\1\1\x17\3\3\0\6secret":
+            "TLS ServerHello; ChangeCipherSpec; data (6 bytes)",
+        b"\x16\3\3\0\7\1secret\x15\3\3\0\2\2\x2a": "TLS Handshake; Alert"},
     "": {
+        b"\x17\3\3\0\1not TLS": "not TLS",
         b"* not Redis\r\n": "* not Redis",
         b"\1x\2hello\xff\xfeworld\0": "hello·world",
         "left\u202eright".encode(): "left·right",
@@ -113,6 +119,16 @@ class Traffic(VirtualCase):
         self.assertEqual(routes("tcp.payload", b"+PONG\r\n".hex()), [("store", "n2")])
         self.assertEqual(routes("tcp.flags", "014"), [("n1", "n2")])
         self.assertEqual([p for p in packets if p["tcp.analysis.flags"]], [])
+
+    def test_a_half_close_comes_before_the_reply(self):
+        self.write("""perl -e 'socket $_, 2, 1, 0 for S, C; $a = pack "Snx12", 2, 5000; bind S, $a;
+            listen S, 1; connect C, $a; accept A, S; shutdown C, 1 for 1, 2; syswrite A, "reply";
+            sysread C, $_, 9; close C; close A'; idle""")
+        self.play(0)
+        self.assertEqual(len(self.records("net.half_closed")), 1)
+        self.export()
+        self.assertEqual([p["tcp.flags"][-2:] + p["tcp.analysis.flags"] for p in self.packets()],
+                         ["02", "12", "10", "11", "18", "10", "11"])
 
     def test_packets_follow_a_new_address(self):
         self.write(SINK + "for i in 1 2; do echo >/dev/tcp/n1/5432; sleep 5; done; idle",

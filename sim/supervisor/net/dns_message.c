@@ -73,13 +73,35 @@ static void put_pointer(struct writer *w, const char *name)
         put_record(w, packed, size, name);
 }
 
-static bool is_reverse_name(const char *name, uint32_t host)
+/* RFC 2308: the SOA record of the zone says how long a negative answer may be cached. */
+static void put_authority(struct sv_dns_reply *r)
 {
-    return strcasestr(name, ".arpa") &&
-           strcasecmp(name, sv_format("%s.in-addr.arpa", sv_host_text(htonl(host)))) == 0;
+    const uint16_t root_names = 0; /* of the server and the mailbox */
+    const uint16_t data[] = {root_names, 0, 1, 0, TTL_S, 0, TTL_S, 0, TTL_S, 0, TTL_S};
+    const uint16_t head[] = {ns_t_soa, ns_c_in, 0, TTL_S, sizeof data};
+    r->data[r->size++] = 0; /* the zone is the root */
+    put_words(r, head, COUNT(head));
+    put_words(r, data, COUNT(data));
 }
 
-/* Returns whether the name exists, with records of any type. */
+/* The records from `start` on have equal sizes. */
+static void rotate(struct sv_dns_reply *r, size_t start, unsigned count, uint64_t rotation)
+{
+    const size_t size = r->size - start, shift = rotation % count * (size / count);
+    const uint8_t *old = memcpy(sv_scratch(size), r->data + start, size);
+    for (size_t i = 0; i < size; i++)
+        r->data[start + i] = old[(i + shift) % size];
+}
+
+static bool is_ancestor(const char *name, const char *of)
+{
+    for (const char *dot = of; (dot = strchr(dot, '.'));)
+        if (strcasecmp(++dot, name) == 0)
+            return true;
+    return !name[0];
+}
+
+/* Returns whether the name exists. One with names below it does (RFC 8020). */
 static bool put_records(struct writer *w, const char *name, int64_t at)
 {
     const struct sv_host_name *row;
@@ -87,15 +109,18 @@ static bool put_records(struct writer *w, const char *name, int64_t at)
     STAILQ_FOREACH (row, &sv.names, in_table) {
         if (!sv_name_is_valid(row, at))
             continue;
-        if (is_reverse_name(name, row->host)) {
+        const char *reverse = strcasestr(name, "arpa")
+                                  ? sv_format("%s.in-addr.arpa", sv_host_text(htonl(row->host)))
+                                  : NULL;
+        if (reverse && strcasecmp(name, reverse) == 0) {
             if (w->type == ns_t_ptr)
                 put_pointer(w, row->node->name);
             return true;
         }
-        if (strcasecmp(name, row->name) != 0)
-            continue;
-        exists = true;
-        if (w->type == ns_t_a)
+        const bool matches = strcasecmp(name, row->name) == 0;
+        exists |= matches || is_ancestor(name, row->name) ||
+                  (reverse && is_ancestor(name, reverse));
+        if (matches && w->type == ns_t_a)
             put_address(w, row);
     }
     return exists;
@@ -118,7 +143,8 @@ static bool parse(const void *query, size_t size, ns_msg *message, ns_rr *questi
 }
 
 const struct sv_dns_reply *sv_dns_answer(const void *query, size_t size, size_t limit,
-                                         struct muster_supervisor_dns_fault fault)
+                                         struct muster_supervisor_dns_fault fault,
+                                         uint64_t rotation)
 {
     struct sv_dns_reply *r = memset(sv_scratch(sizeof *r), 0, sizeof *r);
     ns_msg message;
@@ -135,16 +161,23 @@ const struct sv_dns_reply *sv_dns_answer(const void *query, size_t size, size_t 
     r->summary = sv_format("%s %s:", r->name, type_name(w.type));
     r->size = NS_HFIXEDSZ + name_size;
     put_words(r, (uint16_t[]){question.type, question.rr_class}, 2);
-    if (!error && !put_records(&w, r->name, fault.is_stale ? fault.stale_since : CURRENT_ANSWER)) {
-        error = MUSTER_SV_DNS_NXDOMAIN;
-        r->is_unknown = w.type == ns_t_a;
+    const size_t answers = r->size;
+    if (!error) {
+        if (!put_records(&w, r->name, fault.is_stale ? fault.stale_since : CURRENT_ANSWER))
+            error = MUSTER_SV_DNS_NXDOMAIN;
+        r->is_unknown = w.type == ns_t_a && w.records == 0;
     }
+    const bool is_negative = w.records == 0 && (!error || error == MUSTER_SV_DNS_NXDOMAIN);
+    if (is_negative)
+        put_authority(r);
+    if (w.records > 1)
+        rotate(r, answers, w.records, rotation);
     if (w.records == 0)
         r->summary = sv_format("%s %s", r->summary, errors[error].text);
     w.flags |= RESPONSE | AUTHORITATIVE | RECURSION_AVAILABLE | errors[error].code |
                (ns_msg_getflag(message, ns_f_rd) ? RECURSION_DESIRED : 0);
     const uint16_t header[] = {htons(ns_msg_id(message)), htons(w.flags), htons(1),
-                               htons(w.records)};
+                               htons(w.records), htons(is_negative)};
     memcpy(r->data, header, sizeof header);
     return r;
 }

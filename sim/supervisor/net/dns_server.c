@@ -11,13 +11,16 @@ static const struct sv_dns_reply *serve(struct sv_node *client, const void *quer
 {
     struct muster_supervisor_dns_fault fault =
         sv.options.callbacks.dns_fault(sv.options.cookie, client->index);
-    const struct sv_dns_reply *reply = sv_dns_answer(query, size, limit, fault), *fresh = reply;
+    /* Hashed instead of drawn, so that a lookup shifts no other random choice. */
+    const uint64_t rotation = sv_hash(client->schedule.state ^ (uint64_t)sv_now(), query, size);
+    const struct sv_dns_reply *reply = sv_dns_answer(query, size, limit, fault, rotation);
+    const struct sv_dns_reply *fresh = reply;
     assert(fault.delay >= 0);
     if (reply->size == 0)
         return NULL;
     if (fault.is_stale) {
         fault.is_stale = false;
-        fresh = sv_dns_answer(query, size, limit, fault);
+        fresh = sv_dns_answer(query, size, limit, fault, rotation);
     }
     if (reply->is_unknown)
         sv_note_obstacle(client, sv_format("the host name '%s' is unknown; use a node's name, or "

@@ -34,9 +34,11 @@ struct sv_dns_reply {
     bool is_unknown;            /* an address was wanted, and the table lacks the name */
     int first, count;           /* as in MUSTER_SV_LOOKED_UP */
 };
-/* Answer a query, in scratch memory. A reply of more than `limit` bytes is marked as truncated. */
+/* Answer a query, in scratch memory. A reply of more than `limit` bytes is marked as truncated.
+ * `rotation`, any number, chooses the first address; the summary does not depend on it. */
 const struct sv_dns_reply *sv_dns_answer(const void *query, size_t size, size_t limit,
-                                         struct muster_supervisor_dns_fault fault);
+                                         struct muster_supervisor_dns_fault fault,
+                                         uint64_t rotation);
 
 /* ---- dns_server.c ---- */
 

@@ -11,6 +11,7 @@
 #include <sys/ioctl.h>
 
 #define INTERFACES 2
+#define GATEWAY    0x0a0000feU /* of the default route, as in /proc/net/route; it does not exist */
 
 struct interface {
     char name[IFNAMSIZ];
@@ -102,6 +103,46 @@ static void describe_address(struct sv_socket *s, struct reply r, int index, int
     send_reply(s, &r, RTM_NEWADDR);
 }
 
+/* The IPv4 route to a network or, with a prefix of 32, to one host. */
+static void describe_route(struct sv_socket *s, struct reply r, uint32_t to, uint8_t prefix)
+{
+    const struct sv_node *n = s->file.node;
+    const bool is_local = prefix == 32 && sv_is_local(n, to);
+    const bool is_direct = is_local || to >> 16 == FIRST_HOST >> 16;
+    const uint32_t source = sv_is_loopback(to) ? INADDR_LOOPBACK : sv_host_of(n);
+    const struct rtmsg route = {.rtm_family = AF_INET,
+                                .rtm_dst_len = prefix,
+                                .rtm_table = RT_TABLE_MAIN,
+                                .rtm_protocol = is_direct ? RTPROT_KERNEL : RTPROT_BOOT,
+                                .rtm_scope = is_direct ? RT_SCOPE_LINK : RT_SCOPE_UNIVERSE,
+                                .rtm_type = is_local ? RTN_LOCAL : RTN_UNICAST,
+                                .rtm_flags = prefix == 32 ? RTM_F_CLONED : 0};
+    append(&r, &route, sizeof route);
+    if (prefix) {
+        append_attribute(&r, RTA_DST, &(uint32_t){htonl(to)}, sizeof to);
+        append_attribute(&r, RTA_PREFSRC, &(uint32_t){htonl(source)}, sizeof to);
+    }
+    if (!is_direct)
+        append_attribute(&r, RTA_GATEWAY, &(uint32_t){htonl(GATEWAY)}, sizeof to);
+    append_attribute(&r, RTA_OIF, &(int){is_local ? 1 : INTERFACES}, sizeof(int));
+    send_reply(s, &r, RTM_NEWROUTE);
+}
+
+/* Whether the request is that of `ip route get`, whose first attribute is an IPv4 destination. */
+static bool asks_for_route(const struct sv_io *io, uint32_t *to)
+{
+    struct {
+        struct nlmsghdr header;
+        struct rtmsg route;
+        struct rtattr attribute;
+        uint32_t host;
+    } request = {0};
+    memcpy(&request, io->data, MIN(io->size, sizeof request));
+    *to = ntohl(request.host);
+    return request.header.nlmsg_type == RTM_GETROUTE && request.route.rtm_family == AF_INET &&
+           !(request.header.nlmsg_flags & NLM_F_DUMP) && request.attribute.rta_type == RTA_DST;
+}
+
 static long netlink_bind(struct sv_socket *s, const struct sv_name *name)
 {
     (void)name; /* the interfaces never change, so a subscriber misses nothing */
@@ -116,13 +157,22 @@ static long netlink_send(struct sv_socket *s, struct sv_io *io)
         return -EINVAL;
     memcpy(&request, io->data, sizeof request);
     const int type = request.nlmsg_type, family = (uint8_t)io->data[sizeof request];
-    /* The list of routes is empty: there is no gateway. */
+    struct reply r = {{sizeof r.header, 0, 0, request.nlmsg_seq, s->creator.pid}};
+    uint32_t to;
+    if (asks_for_route(io, &to)) {
+        describe_route(s, r, to, 32);
+        return (long)io->size;
+    }
     if ((type != RTM_GETLINK && type != RTM_GETADDR && type != RTM_GETROUTE) ||
         !(request.nlmsg_flags & NLM_F_DUMP))
         return sv_unsupported(sv.current,
                               "a netlink request other than a list of links, addresses or routes",
                               EOPNOTSUPP);
-    struct reply r = {{sizeof r.header, 0, NLM_F_MULTI, request.nlmsg_seq, s->creator.pid}};
+    r.header.nlmsg_flags = NLM_F_MULTI;
+    if (type == RTM_GETROUTE && family != AF_INET6) {
+        describe_route(s, r, INADDR_ANY, 0);
+        describe_route(s, r, FIRST_HOST - 1, 16);
+    }
     for (int index = 1; index <= INTERFACES; index++) {
         if (type == RTM_GETLINK)
             describe_link(s, r, index);

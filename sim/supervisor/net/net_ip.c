@@ -79,8 +79,7 @@ struct sv_address sv_address_of_ipv6(const struct in6_addr *ip, uint16_t port)
     return (struct sv_address){NO_HOST, port, true};
 }
 
-/* The node that has the address, or once had it. */
-static struct sv_node *node_at(struct sv_node *self, uint32_t host)
+struct sv_node *sv_node_with(struct sv_node *self, uint32_t host)
 {
     if (host == INADDR_ANY || sv_is_loopback(host))
         return self;
@@ -177,7 +176,7 @@ long sv_ip_bind(struct sv_socket *s, const struct sv_name *name)
 
 long sv_ip_route(struct sv_socket *s, struct sv_address to, struct sv_route *route)
 {
-    struct sv_node *n = s->file.node, *other = node_at(n, to.host);
+    struct sv_node *n = s->file.node, *other = sv_node_with(n, to.host);
     if (!other) {
         sv_warn(n, sv_format("%s is outside the simulated network and unreachable; run that "
                              "service as a node and use its name",

@@ -61,8 +61,12 @@ static long udp_connect(struct sv_socket *s, const struct sv_name *name)
         s->name = sv_name_of(s->family, s->local);
         return 0;
     }
-    const long result = sv_ip_route(s, sv_address_of(s, name), &route);
+    /* Programs connect to a public address to learn their own. Only sending there fails. */
+    const struct sv_address to = sv_address_of(s, name), own = {.host = sv_host_of(s->file.node)};
+    const bool is_outside = !to.is_v6 && !sv_node_with(s->file.node, to.host);
+    const long result = sv_ip_route(s, is_outside ? own : to, &route);
     if (result == 0) {
+        route.destination = is_outside ? to : route.destination;
         sv_ip_attach(s, &route);
         s->state = CONNECTED;
     }

@@ -200,6 +200,8 @@ static inline bool sv_is_loopback(uint32_t host)
 struct sv_node *sv_node_at(int index);        /* accepts MUSTER_SUPERVISOR_DNS; null: none */
 const char *sv_host_text(uint32_t host);      /* scratch memory */
 uint32_t sv_host_of(const struct sv_node *n); /* its current address */
+/* The node that has the address, or once had it, as seen from `self`. May be null. */
+struct sv_node *sv_node_with(struct sv_node *self, uint32_t host);
 bool sv_is_local(const struct sv_node *n, uint32_t host);
 struct sv_address sv_address_of_ipv6(const struct in6_addr *ip, uint16_t port);
 /* Keep the port of a connection for a minute. */
