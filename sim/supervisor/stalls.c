@@ -117,10 +117,7 @@ int64_t sv_stall_after(struct sv_thread *t, struct muster_supervisor_site *site,
 {
     if (site->call == MUSTER_CALL_OTHER || t->process->has_ended)
         return 0;
-    if (*result == NATIVE) {
-        *result = FORWARD(t);
-        t->call.is_free = true;
-    }
+    *result = sv_execute(t, *result);
     site->is_after = true;
     return *result < 0 || t->process->has_ended ? 0 : ask(t, site);
 }

@@ -19,6 +19,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/inotify.h>
 #include <sys/param.h>
 #include <sys/ptrace.h>
 #include <sys/queue.h>
@@ -223,6 +224,7 @@ struct sv_file {
     int references;
     bool is_nonblocking;
     uint64_t inode;
+    dev_t device; /* of a named pipe; else 0 */
     LIST_HEAD(, sv_interest) watchers;
     struct {
         bool is_on;  /* O_ASYNC */
@@ -285,10 +287,14 @@ struct sv_state {
     int node_count;
     struct sv_node *dns; /* the DNS server, which is not in `nodes`; may be null */
     STAILQ_HEAD(, sv_host_name) names;
+    struct sv_socket_index *socket_index; /* may be null */
     TAILQ_HEAD(, sv_node) run_queue; /* nodes that may have a runnable thread */
     struct sv_thread *current;
     struct sv_thread *suspended; /* by an event; the next step resumes its turn */
     bool ends_turn, has_lock_waiters, has_named_pipes, is_killing;
+    bool has_unreadable_files;
+    struct sv_watches *watches;           /* of inotify; null: none */
+    uint32_t watched_events, move_cookie; /* IN_* bits that some watch may want; of the last move */
     struct sv_event **heap;
     size_t heap_size, heap_capacity;
     uint64_t serial, connections, datagrams, inodes;
@@ -406,6 +412,8 @@ const struct sv_syscall *sv_syscall_of(const struct sv_thread *t); /* of its cur
 long sv_handle_call(struct sv_thread *t);
 /* The error of a call that this machine lacks, and that must not affect the schedule; else 0. */
 long sv_refuse_if_absent(struct sv_thread *t);
+/* If `result` is NATIVE, execute the call now, to learn its result. The schedule is the same. */
+long sv_execute(struct sv_thread *t, long result);
 long sv_succeed(struct sv_thread *t); /* a handler that does nothing */
 
 /* ---- seccomp_filter.c ---- */

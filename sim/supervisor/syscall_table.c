@@ -2,11 +2,17 @@
 /* The table of system calls. A call that seccomp_filter.c stops is given to the handler of its
  * family. Without one, it fails with ENOSYS and a warning. */
 #include "sim/supervisor/fs/disk_hooks.h"
-#include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define LAST_CALL 450 /* of Linux 6.1, the version that programs see */
+
+long sv_execute(struct sv_thread *t, long result)
+{
+    t->call.is_free |= result == NATIVE;
+    return result == NATIVE ? FORWARD(t) : result;
+}
 
 long sv_succeed(struct sv_thread *t)
 {
@@ -33,10 +39,22 @@ static const struct sv_syscall missing_calls[] = {
     {SYS(perf_event_open), absent, FREE}, {SYS(userfaultfd), absent, FREE},
     {SYS(personality), absent, FREE}, {SYS(keyctl), absent, FREE}, {SYS(adjtimex), absent, FREE},
     {SYS(clock_adjtime), absent, FREE}, {SYS(process_vm_readv), absent, FREE},
+    /* Kernels are built without these, or containers refuse them. */
+    {SYS(landlock_create_ruleset), absent, FREE}, {SYS(memfd_secret), absent, FREE},
+    {SYS(name_to_handle_at), absent, FREE}, {SYS(kcmp), absent, FREE}, {SYS(add_key), absent, FREE},
+    {SYS(request_key), absent, FREE}, {SYS(move_pages), absent, FREE}, {SYS(syslog), absent, FREE},
+    {SYS(migrate_pages), absent, FREE}, {SYS(quotactl), absent, FREE},
+    {SYS(futex_waitv), absent, FREE}, {SYS(process_madvise), absent, FREE},
+    {SYS(pidfd_send_signal), absent, FREE}, {SYS(pidfd_getfd), absent, FREE},
+    {SYS(io_uring_enter), absent, FREE}, {SYS(io_uring_register), absent, FREE},
+    {SYS(pkey_mprotect), absent, FREE}, {SYS(fanotify_init), absent, FREE},
     /* Listed so that the warning can name them. */
-    {SYS(inotify_init)}, {SYS(inotify_init1)}, {SYS(fanotify_init)},
-    {SYS(semget)}, {SYS(msgget)}, {SYS(mq_open)}, {SYS(tee)}, {SYS(vmsplice)}, {SYS(ptrace)},
-    {SYS(unshare)}, {SYS(setns)}, {SYS(mount)}, {SYS(utime)}, {SYS(utimes)},
+    {SYS(semop)}, {SYS(semtimedop)}, {SYS(semctl)}, {SYS(msgsnd)}, {SYS(msgrcv)}, {SYS(msgctl)},
+    {SYS(mq_unlink)}, {SYS(getdents)}, {SYS(sched_getattr)}, {SYS(sched_setattr)},
+    {SYS(sched_rr_get_interval)}, {SYS(get_robust_list)}, {SYS(process_vm_writev)}, {SYS(umount2)},
+    {SYS(pivot_root)}, {SYS(open_tree)}, {SYS(fsopen)}, {SYS(mount_setattr)}, {SYS(reboot)},
+    {SYS(semget)}, {SYS(msgget)}, {SYS(mq_open)}, {SYS(vmsplice)}, {SYS(ptrace)},
+    {SYS(unshare)}, {SYS(setns)}, {SYS(mount)},
     {0},
 };
 /* clang-format on */
@@ -47,7 +65,7 @@ static const struct sv_syscall *const families[] = {
     sv_shm_calls,        sv_signal_calls, sv_socket_calls,   sv_socket_option_calls,
     sv_stat_calls,       sv_time_calls,   sv_timer_calls,    sv_transfer_calls,
     sv_memory_calls,     sv_disk_calls,   sv_sync_calls,     missing_calls,
-    sv_credential_calls, sv_aio_calls,
+    sv_credential_calls, sv_aio_calls,    sv_inotify_calls,
 };
 
 const struct sv_syscall *sv_syscall_row(long number)

@@ -22,7 +22,7 @@ class Node:
 
 class Disk:
     def __init__(self, tree):
-        self.step = self.committed = 0
+        self.step = self.committed = self.committed_on_ext4 = 0
         self.journal = [0]
         self.root = self.load(tree, {})
 
@@ -54,7 +54,7 @@ class Disk:
             node.changed = self.step
             self.journal.append(self.step)
 
-    def apply(self, verb, path, at, size=0, byte=0):
+    def apply(self, verb, path, at, size=0, byte=0, only_data=False):
         self.step += 1
         node, other = self.find(path), at
         new = {"create": b"", "mkdir": {}, "symlink": "/nowhere/at-all"}
@@ -81,13 +81,18 @@ class Disk:
         if verb in ("fsync", "dsync", "msync"):
             node.syncs.append((self.step, *((0, 1 << 30) if verb == "fsync" else (at, at + size))))
             self.committed = max(self.committed, node.changed)
+            needed = node.changed
+            if only_data and isinstance(node.at(), bytes):  # its creation or last change of size
+                needed = (node.resizes[-1] if node.resizes else node.versions[0])[0]
+            self.committed_on_ext4 = max(self.committed_on_ext4, needed)
 
     def allows(self, model, tree):
         if model == "posix":
             return self.allows_unordered(self.root, tree)
         ends = [step - 1 for step in self.journal[1:]] + [self.step]
+        committed = self.committed_on_ext4 if model == "ext4" else self.committed
         return any(self.allows_prefix(model, self.root, tree, end, {})
-                   for end in ends if end >= self.committed)
+                   for end in ends if end >= committed)
 
     def allows_prefix(self, model, node, tree, end, inodes):
         content = node.at(end)

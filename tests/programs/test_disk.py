@@ -47,6 +47,11 @@ class Crashes(DiskCase):
             self.assertEqual(self.after(script, "show log f g", model=model), left.split())
         self.assertRegex(self.damage(), r"`f` was renamed at 0.\d+ s, but its 4 bytes were never")
 
+    def test_fdatasync_of_a_clean_file_does_not_save_its_rename_on_ext4(self):
+        script = "echo old >a; echo new >b; sync; mv b a; sync %s a"
+        for model, option, left in ("ext4", "-d", "old"), ("ext4", "", "new"), ("xfs", "-d", "new"):
+            self.assertEqual(self.after(script % option, "cat a", model=model), [left])
+
     def test_version_1_opts_in(self):
         self.assertEqual(self.after("echo a >f", "show f", version=1, disk={}), ["[a]"])
         self.assertEqual(self.after("echo a >f", "show f", version=1), ["-"])
@@ -95,6 +100,7 @@ class Crashes(DiskCase):
 d = os.open(".", 0); os.link(f"/proc/self/fd/{f}", "f", dst_dir_fd=d); os.fsync(d)''')
         self.assertEqual(self.after(script, "show f"), ["[]"])
 
+    @pytest.mark.ci
     def test_a_limit_is_reported_and_keeps_the_oldest_data(self):
         self.write(SCRIPT % ("for i in {1..600}; do echo a >$i; done", "show 1 600") + "\nidle",
                    version=2, timeline=[CRASH])
@@ -118,6 +124,13 @@ class Faults(DiskCase):
     except OSError as e: print(e.strerror)''')
         self.assertEqual(set(self.during(":", script, disk="full")),
                          {"4096", "No space left on device"})
+
+    def test_deleting_frees_space_once_the_file_is_closed(self):
+        self.assertEqual(self.during(
+            "head -c 8000 /dev/zero | tee early >f; ln f link; rm early",
+            "free() { stat -fc %a .; }; rm link; free; exec 7<f; rm f; free; exec 7<&-; free; "
+            "echo a >g; mkdir d; free; mkdir e; show g", disk="full"),
+            ["0", "0", "2", "0", "No space left on device", "[a]"])
 
     def test_a_pattern_limits_a_fault(self):
         self.assertEqual(self.during("mkdir wal; echo a >wal/f", "rm wal/f; : >>wal/f; echo b >g; "
@@ -149,6 +162,7 @@ class Faults(DiskCase):
         f, g = self.during("printf a | tee f >g", "od -An -tu1 f; show g", disk="rot", files="f")
         self.assertEqual([bin(int(f) ^ ord("a")).count("1"), g], [1, "[a]"])
 
+    @pytest.mark.ci
     def test_a_backup_has_the_synced_data(self):
         script = """printf a | tee f >g; sync; printf b >>f; mv g h; sleep .6; show f h
             echo c | tee f g >i; sync"""
@@ -185,6 +199,7 @@ class CrashPoints(DiskCase):
     def explore(self, code, *words):
         return self.muster(code, "explore", "x.yaml", "--jobs", 2, *words)
 
+    @pytest.mark.ci
     def test_a_finding_is_an_ordinary_scenario(self):
         self.write("cd /tmp; [ -e f ] && ! [ -s f ] && exit 1; echo a >t; mv t f; idle", version=2)
         output = self.explore(1)

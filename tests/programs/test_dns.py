@@ -3,6 +3,8 @@
 
 import re
 
+import pytest
+
 from test_virtual_network import NetworkCase
 from test_virtual_time import SERVER
 
@@ -39,7 +41,8 @@ class Names(NetworkCase):
                          [f"10.0.0.{i}" for i in range(2, 6)])
 
     def test_the_first_address_varies_by_lookup_and_seed(self):
-        self.write("""perl -le 'print "got ", map unpack("x3C", gethostbyname "db"), 1..30'; idle""",
+        self.write("""perl -le 'print "got ", map unpack("x3C", gethostbyname "db"), 1..30'
+                   idle""",
                    cluster={"groups": {"db": {"nodes": 3, "run": IDLE}}})
         orders = {re.search(r"got (\d+)", self.muster(0, "logs", "x.yaml", "--seed", seed))[1]
                   for seed in (1, 1, 2)}
@@ -143,6 +146,7 @@ class Faults(NetworkCase):
             self.assertIn(reason, output)
 
 
+@pytest.mark.ci
 class Fuzzing(NetworkCase):
     def finding(self, failure, faults):
         """The shrunk entries that make a client fail."""

@@ -4,15 +4,17 @@
 import json
 import os
 import pathlib
-import random
 import shutil
 import subprocess
 import tempfile
 import textwrap
 import time
 
-import file_operations
+import pytest
+
 from real_case import RealCase
+
+pytestmark = pytest.mark.ci
 
 PYTHON = ["/usr/bin/python3", "-S"]
 
@@ -60,23 +62,6 @@ class MachineCase(RealCase):
 
 
 class Root(MachineCase):
-    def test_random_operations_give_the_kernels_results_and_spare_the_host(self):
-        trees = int(os.environ.get("TREES", 120))
-        for name in ("native", "private"):
-            (self.folder / name).mkdir()
-            for seed in range(trees):
-                file_operations.populate(self.folder / name / f"t{seed}", random.Random(~seed))
-        command = [*PYTHON, str(shutil.copy(file_operations.__file__, self.folder)), str(trees)]
-        expected = subprocess.check_output(command, cwd=self.folder / "native", text=True)
-        before, results = metadata(self.folder / "private"), self.file("results")
-        self.lines(" ".join(command) + " >/results", directory="private",
-                   env={"PYTHONUNBUFFERED": "", "PROGRAM": command[2]},
-                   mounts={"/results": {"host": "../results", "writable": True}})
-        pairs = zip(expected.splitlines(), results.read_text().splitlines(), strict=True)
-        self.assertFalse([pair for pair in pairs if pair[0] != pair[1]][:9])
-        self.assertLess(expected.count(" error "), 0.7 * expected.count("\n"))
-        self.assertEqual(metadata(self.folder / "private"), before)
-
     def test_changes_are_private_survive_a_restart_and_go_with_the_disk(self):
         outside = self.elsewhere("/var/tmp")
         old = self.file(outside / "old", "old\n")

@@ -9,8 +9,12 @@ import re
 import struct
 import subprocess
 
+import pytest
+
 from test_activity import ECHO
 from test_virtual_time import VirtualCase
+
+pytestmark = pytest.mark.ci
 
 
 def pg(kind, body=b""):

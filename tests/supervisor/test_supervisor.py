@@ -14,6 +14,8 @@ import struct
 import subprocess
 import tempfile
 
+import pytest
+
 import probes
 from supervised import ENVIRONMENT, HERE, PYTHON, Case, Run, plan, python
 
@@ -280,10 +282,10 @@ def interactive():
 
 class Limits(Case):
     def test_unsupported_call_is_named_once(self):
-        run = Run(python('a', 'import ctypes; c = ctypes.CDLL(None).inotify_init; c(); c()'),
+        run = Run(python('a', 'import ctypes; c = ctypes.CDLL(None).vmsplice; c(); c()'),
                   'wait')
         (warning,) = (text for text in run.texts('warned') if 'ASLR' not in text)
-        self.assertRegex(warning, "system call inotify_init is not supported.*'time: real'")
+        self.assertRegex(warning, "system call vmsplice is not supported.*'time: real'")
 
     def test_endless_computation_is_an_error(self):
         run = Run(python('a', 'n = 0\nwhile True: n += 1'), 'wait',
@@ -340,6 +342,7 @@ class Limits(Case):
                 self.assertIn('error a: a process was killed from outside',
                               process.communicate('wait\n', timeout=60)[0])
 
+    @pytest.mark.ci
     def test_memory_does_not_grow_in_an_hour(self):
         worker = python('a', '''
             import _thread, select

@@ -8,7 +8,8 @@
 #include <stdio.h>
 
 /* Print the refused calls and missing special files of a verified trace, and a hint if its output
- * mentions a certificate that is not valid yet. Prints nothing for a run that passed. */
-void muster_program_obstacles_print(FILE *out, const struct muster_trace *t);
+ * has a certificate error that `date`, the scenario's, may explain. Prints nothing for a run that
+ * passed. */
+void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date);
 
 #endif

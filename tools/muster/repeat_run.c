@@ -118,7 +118,7 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         muster_story_free(story);
         free(baseline);
         muster_replay_print_backtrace(out, trace, s);
-        muster_program_obstacles_print(out, trace);
+        muster_program_obstacles_print(out, trace, s->date);
         (void)fclose(out);
     }
     muster_trace_free(trace);

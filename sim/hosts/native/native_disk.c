@@ -58,6 +58,18 @@ static int disk_error(void *self, int node, enum muster_supervisor_disk_operatio
     return error;
 }
 
+/* The end tells the repetitions of an entry apart. */
+static uint64_t full_disk(void *self, int node, const char *path)
+{
+    const struct native_run *run = self;
+    uint64_t fault = 0;
+    for (const struct layer *l = run->world->process[node].layers; l; l = l->above)
+        if (l->sets.parameter == NODE_DISK_FULL &&
+            covers(&run->scenario->timeline[l->by - 1], node, path))
+            fault = (uint64_t)l->ends << 16 ^ l->by;
+    return fault;
+}
+
 static int64_t sync_time(void *self, int node, const char *path)
 {
     struct native_run *run = self;
@@ -87,6 +99,7 @@ void native_disk_options(const struct muster_world *w, struct muster_supervisor_
         [MUSTER_MODEL_POSIX] = MUSTER_SV_POSIX};
     options->disk_model = models[s->disk_model];
     options->callbacks.disk_error = disk_error;
+    options->callbacks.full_disk = full_disk;
     options->callbacks.sync_time = s->disk_model == MUSTER_MODEL_DURABLE ? NULL : sync_time;
     options->has_read_faults = native_has_read_faults(s);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Calls that change files: they meet the disk's faults, and keep its undo log (disk_state.h). */
 #include "sim/supervisor/fs/disk_state.h"
+#include "sim/supervisor/fs/open_files.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -132,6 +133,17 @@ static off_t allocated_end(const struct sv_target *x)
     return page_end(MAX(x->status.st_size, *sv_inode_reserved(&x->status)));
 }
 
+/* Take the blocks from `low` to `high` that the file lacks. Returns 0, or a full disk's error. */
+static long allocate(const struct sv_thread *t, const struct sv_target *x, off_t low, off_t high)
+{
+    const off_t used = x->status.st_mode ? allocated_end(x) : 0;
+    const off_t bytes = page_end(high) - MAX(used, page_start(low));
+    if (!x->is_on_disk || sv_disk_space(t->node->disk, x->name) < bytes)
+        return sv_disk_refusal(t, x, MUSTER_SV_ALLOCATE);
+    sv_disk_use_space(t->node->disk, x->name, bytes);
+    return 0;
+}
+
 /* ---- Writing ---- */
 
 struct write {
@@ -145,13 +157,10 @@ static struct write describe_write(const struct sv_thread *t, const struct sv_ta
     const int fd = (int)t->arg[0];
     const uint64_t data_at = t->arg[1], count = t->arg[call == SYS_sendfile ? 3 : 2];
     const off_t offset = (off_t)t->arg[3];
-    char text[128] = "", *rest;
-    const int info = open(sv_format("/proc/%d/fdinfo/%d", t->real_id, fd), O_RDONLY | O_CLOEXEC);
-    sv_disk_require(info >= 0 && read(info, text, sizeof text - 1) > 0, "/proc/PID/fdinfo");
-    close(info);
-    struct write w = {.at = strtol(text + strlen("pos:"), &rest, 10),
-                      .size = (off_t)MIN(count, INT_MAX)};
-    w.flags = (unsigned)strtoul(rest + strlen("\nflags:"), NULL, 8) | t->call.write_flags;
+    const struct sv_file_position position = sv_position_of(t->real_id, fd);
+    struct write w = {.at = position.offset,
+                      .size = (off_t)MIN(count, INT_MAX),
+                      .flags = position.flags | t->call.write_flags};
     if (w.flags & O_APPEND)
         w.at = x->status.st_size;
     else if (call == SYS_pwrite64 || call == SYS_pwritev)
@@ -171,7 +180,9 @@ static struct write describe_write(const struct sv_thread *t, const struct sv_ta
  * middle of some write, so half of those that need several blocks still get one. */
 static off_t space_for(struct sv_disk *d, const struct sv_target *x, const struct write *w)
 {
-    const off_t space = MAX(allocated_end(x), page_start(w->at)) - w->at;
+    const off_t freed = sv_disk_space(d, x->name);
+    const off_t space = MAX(allocated_end(x), page_start(w->at)) - w->at + freed;
+    sv_disk_use_space(d, x->name, freed);
     const bool gets_block = w->size > space + DISK_PAGE_BYTES && muster_random_below(&d->random, 2);
     return gets_block ? space + DISK_PAGE_BYTES : space;
 }
@@ -182,7 +193,7 @@ static long admit_write(struct sv_thread *t, const struct sv_target *x, struct w
     long error = sv_disk_refusal(t, x, MUSTER_SV_CHANGE);
     if (error || w->size <= allocated_end(x) - w->at)
         return error;
-    error = sv_disk_refusal(t, x, MUSTER_SV_ALLOCATE);
+    error = allocate(t, x, w->at, w->at + w->size);
     if (!error || (t->call.number != SYS_write && t->call.number != SYS_pwrite64))
         return error;
     const off_t space = space_for(t->node->disk, x, w);
@@ -322,7 +333,7 @@ long sv_disk_truncate(struct sv_thread *t)
     return result;
 }
 
-static long call_fallocate(struct sv_thread *t)
+static long change_blocks(struct sv_thread *t)
 {
     const int fd = (int)t->arg[0], mode = (int)t->arg[1];
     const off_t at = (off_t)t->arg[2], size = (off_t)t->arg[3];
@@ -334,7 +345,7 @@ static long call_fallocate(struct sv_thread *t)
     const off_t end = at + size;
     const bool discards = mode & ~FALLOC_FL_KEEP_SIZE;
     const bool allocates = !(mode & FALLOC_FL_PUNCH_HOLE) && end > allocated_end(&x);
-    long result = allocates ? sv_disk_refusal(t, &x, MUSTER_SV_ALLOCATE) : 0;
+    long result = allocates ? allocate(t, &x, at, end) : 0;
     if (result == 0)
         result = resize(t, &x, discards ? at : 0, discards ? end : 0);
     if (result != 0)
@@ -346,6 +357,11 @@ static long call_fallocate(struct sv_thread *t)
     else if (mode == 0 && end > x.status.st_size)
         sv_notify_path(t, MUSTER_SV_TRUNCATED, x.name, (uint64_t)end);
     return 0;
+}
+
+static long call_fallocate(struct sv_thread *t)
+{
+    return sv_after_change(t, change_blocks(t), IN_MODIFY);
 }
 
 /* ---- Names ---- */
@@ -431,7 +447,7 @@ long sv_disk_change_entry(struct sv_thread *t)
         return FORWARD(t);
     long result = sv_disk_refusal(t, &to, MUSTER_SV_CHANGE);
     if (result == 0)
-        result = makes_directory ? sv_disk_refusal(t, &to, MUSTER_SV_ALLOCATE)
+        result = makes_directory ? allocate(t, &to, 0, 1)
                                  : sv_disk_refusal(t, &from, MUSTER_SV_CHANGE);
     if (result != 0)
         return result;
@@ -448,6 +464,8 @@ long sv_disk_change_entry(struct sv_thread *t)
              : renames     ? ENTRY_RENAMED
              : new.st_mode ? ENTRY_CREATED
                            : ENTRY_REMOVED;
+    if (S_ISDIR(c.old_mode) || (S_ISREG(c.old_mode) && to.status.st_nlink == 1))
+        sv_disk_free_space(d, &to, S_ISDIR(c.old_mode) ? page_end(1) : allocated_end(&to));
     if (renames && to.is_on_disk != from.is_on_disk) { /* the host's side cannot be undone */
         sv_warn(t->node, "a rename into or out of $MUSTER_STATE made unsynced data durable; "
                          "use `root: private`");

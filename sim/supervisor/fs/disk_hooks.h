@@ -15,6 +15,8 @@ void sv_disk_clear(struct sv_disk *d);
 /* The node is about to mount a volume. If another has it, it leaves that node's disk. */
 void sv_disk_share_volume(const struct sv_node *n, const char *source);
 bool sv_disk_is_full(const struct sv_node *n, const char *name);
+/* The bytes that deleting has freed, if a fault has filled the disk for this name; else 0. */
+off_t sv_disk_space(struct sv_disk *d, const char *name);
 /* The thread has mapped a file, shared and writable. */
 void sv_disk_mapped(const struct sv_thread *t, int fd);
 /* NATIVE, or the error of a read from this descriptor. */

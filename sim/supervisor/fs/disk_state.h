@@ -101,6 +101,7 @@ struct sv_disk {
     struct sv_disk_usage {
         size_t files, log_bytes, shadow_bytes;
     } usage;
+    struct sv_freed *freed; /* see disk_space.c */
     TAILQ_HEAD(, sv_disk_file) files;
     TAILQ_HEAD(sv_journal, sv_change) journal;
 };
@@ -163,6 +164,11 @@ long sv_disk_refusal(const struct sv_thread *t, const struct sv_target *x,
                      enum muster_supervisor_disk_operation operation);
 /* Block the current call for a sync. */
 long sv_sync_begin(struct sv_thread *t, const struct sv_target *x, struct sv_sync sync);
+
+/* ---- disk_space.c: in bytes; without effect unless the disk is full for that name ---- */
+
+void sv_disk_free_space(struct sv_disk *d, const struct sv_target *x, off_t bytes);
+void sv_disk_use_space(struct sv_disk *d, const char *name, off_t bytes);
 
 /* ---- disk_crash.c, disk_copy.c ---- */
 

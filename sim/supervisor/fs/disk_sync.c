@@ -63,8 +63,12 @@ static void sync_metadata(struct sv_disk *d, const struct sv_disk_file *f, const
     for (struct sv_change *c = TAILQ_FIRST(&d->journal); c && c->serial <= s->serial;
          c = TAILQ_NEXT(c, in_journal)) {
         const bool is_own = c->files[0] == s->inode || c->files[1] == s->inode;
+        /* ext4's fdatasync waits only for the transaction that has made or resized the file. */
+        const bool saves_name = sv.options.disk_model == MUSTER_SV_EXT4
+                                    ? s->has_times || c->kind == ENTRY_CREATED
+                                    : sv_has_journal();
         c->is_due = c->parents[0] == s->inode || c->parents[1] == s->inode ||
-                    (is_own && (sv_has_journal() || c->kind == RESIZED));
+                    (is_own && (saves_name || c->kind == RESIZED));
         needed = c->is_due ? MAX(needed, c->serial) : needed;
     }
     if (f && s->has_times && !TAILQ_EMPTY(&f->undos))

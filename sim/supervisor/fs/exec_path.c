@@ -17,7 +17,8 @@ static char *first_line(struct sv_node *n, struct sv_place *p)
     sv_prepare(n, p, READS_ENTRY);
     if (stat(p->real, &status) != 0 || access(p->real, X_OK) != 0)
         sv_reject(errno);
-    const int fd = S_ISREG(status.st_mode) ? open(p->real, O_RDONLY | O_CLOEXEC) : -1;
+    const bool may_run = S_ISREG(status.st_mode) && sv_may_access(sv.current, p->real, X_OK);
+    const int fd = may_run ? open(p->real, O_RDONLY | O_CLOEXEC) : -1;
     if (fd < 0)
         sv_reject(EACCES);
     const ssize_t size = read(fd, head, HEAD_BYTES - 1);

@@ -5,11 +5,18 @@
 
 #include "sim/supervisor/fs/mounts.h"
 
+/* The file that a call acts on. */
+struct sv_subject {
+    const char *real;
+    bool follows; /* a link at its end */
+};
+
 /* ---- special_files.c ---- */
 
 struct sv_file *sv_output_new(const struct sv_process *p, enum muster_supervisor_stream stream);
 /* End the lines that an exiting process has begun, although its children keep the streams open. */
 void sv_output_finish(const struct sv_process *p);
+bool sv_is_output(const struct sv_file *f);  /* accepts null */
 bool sv_is_channel(const struct sv_file *f); /* accepts null */
 /* Open a file that the supervisor serves or generates. NATIVE for any other. */
 long sv_open_special(struct sv_thread *t, const struct sv_place *p, uint64_t flags);
@@ -27,14 +34,20 @@ struct sv_exec_target {
 struct sv_exec_target sv_exec_find(struct sv_thread *t);
 long sv_list_directory(struct sv_thread *t); /* the handler of getdents64 */
 
+/* ---- file_ioctl.c ---- */
+
+long sv_file_ioctl(struct sv_thread *t); /* the handler for descriptors that the kernel serves */
+
 /* ---- permissions.c ---- */
 
 /* Call this once after a real file has got the mode that programs are to see. */
 void sv_mode_changed(const struct sv_node *n, const char *resolved);
-/* For a node with an image: false if the file is read-only, and the thread is not privileged. */
-bool sv_may_write(const struct sv_thread *t, const char *resolved);
+/* Whether the mode of a file in a private root grants R_OK, W_OK or X_OK. True if it is missing. */
+bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted);
+/* Whether a directory's mode forbids looking up its entries. */
+bool sv_is_unsearchable(const struct sv_node *n, const struct sv_place *p);
 
-/* ---- sys_path.c, sys_stat.c: returned strings are scratch memory ---- */
+/* ---- sys_path.c, inodes.c, sys_stat.c: returned strings are scratch memory ---- */
 
 /* Read and resolve the path arguments of the current call, and copy what it is going to change.
  * Returns whether t->arg now names other paths. */
@@ -45,6 +58,12 @@ uint64_t sv_open_flags(const struct sv_thread *t); /* O_*, of the current CALL_O
 const char *sv_path(int index);
 const struct sv_place *sv_place(int index);
 const char *sv_resolve_argument(const struct sv_thread *t, int index);
+/* Of the current call: its first path or, without one, its descriptor. */
+struct sv_subject sv_subject_of(const struct sv_thread *t);
+bool sv_subject_status(struct sv_subject x, struct stat *real); /* false, with errno, on errors */
+const char *sv_subject_path(struct sv_subject x); /* as the kernel describes it; null on errors */
+/* The thread has created the entry with this real path, and its file. */
+void sv_entry_created(const struct sv_thread *t, const char *real);
 /* The real path of any other path of a thread, such as a socket's. */
 const char *sv_real_path(const struct sv_thread *t, const char *path, enum sv_use use);
 void sv_log_file(const struct sv_place *p, enum sv_use use); /* to the `file_log`, if any */
@@ -62,6 +81,9 @@ struct sv_inode_move {
 /* Files have got other real inodes, possibly each other's. */
 void sv_inodes_move(const struct sv_inode_move *moves, size_t count);
 uint64_t sv_inode_number(const struct stat *real);
+uint64_t sv_inode_known_number(const struct stat *real); /* 0 if it has none yet */
+/* The st_dev of the file with this real status and path. */
+dev_t sv_inode_device(const struct sv_node *n, const struct stat *real, const char *resolved);
 /* As a node with an image sees it. On any other, the only user owns every file. */
 struct sv_owner sv_inode_owner(const struct sv_node *n, const struct stat *real);
 void sv_inode_set_owner(const struct stat *real, struct sv_owner owner);
@@ -84,8 +106,20 @@ void sv_inode_copied(const struct sv_node *n, const char *lower, const char *cop
 void sv_inode_generated(int fd, const char *name);
 /* A file is new, even if it has the real inode of one that was deleted from outside the run. */
 void sv_inode_created(const struct sv_thread *t, const char *resolved);
-/* Set the virtual modification time of a file, given by a resolved path, to now. */
-void sv_touch(const struct sv_thread *t, const char *resolved);
+/* Set a file's ctime to now and, if it `is_modified`, its mtime. */
+void sv_touch(const struct sv_thread *t, struct sv_subject x, bool is_modified);
+void sv_inode_touch(const struct sv_thread *t, const struct stat *real, const char *resolved,
+                    bool is_modified);
+/* Then set its atime and mtime, as utimensat does. */
+void sv_inode_set_times(const struct stat *real, const struct timespec times[2]);
+/* Turn a real status into the one that programs see. `f`: the file, if the supervisor serves it. */
+void sv_inode_virtualize(const struct sv_node *n, struct stat *s, const char *resolved,
+                         const struct sv_file *f);
+long sv_file_system_type(const struct sv_node *n, const char *name); /* the f_type of statfs */
+long sv_inode_file_system(const struct stat *real); /* likewise, of a generated file; else 0 */
+/* Finish a call that changes its subject, executing it if `result` is NATIVE. On success, update
+ * the times and report the event: IN_MODIFY, IN_ATTRIB or none. Returns the call's result. */
+long sv_after_change(struct sv_thread *t, long result, uint32_t event);
 /* The handler of a call that writes to the file on disk in its first argument. */
 long sv_modify_file(struct sv_thread *t);
 

@@ -72,6 +72,17 @@ const char *sv_name_of_real(const struct sv_node *n, const char *real)
     return sv_format("%s%s", best->name, sv_below(real, best->source));
 }
 
+static dev_t device_for(const struct sv_node *n, const struct sv_mount *m)
+{
+    dev_t last = CGROUP_DEVICE;
+    if (m == n->mounts || (m->kind != MOUNT_DIRECT && m->kind != MOUNT_MEMORY &&
+                           m->kind != MOUNT_PROCFS && strcmp(m->name, "/dev") != 0))
+        return ROOT_DEVICE;
+    for (const struct sv_mount *other = n->mounts; other; other = other->next)
+        last = MAX(last, other->device);
+    return m->device > ROOT_DEVICE ? m->device : last + 1;
+}
+
 /* Replaces a mount of the same name. */
 static struct sv_mount *add_mount(struct sv_node *n, enum sv_mount_kind kind, const char *name,
                                   const char *source)
@@ -84,6 +95,7 @@ static struct sv_mount *add_mount(struct sv_node *n, enum sv_mount_kind kind, co
         (*at)->name = sv_copy_text(name);
     }
     (*at)->kind = kind;
+    (*at)->device = device_for(n, *at);
     if (source && (!(*at)->source || strcmp((*at)->source, source) != 0))
         (*at)->source = strcmp(source, "/") == 0 ? "" : sv_copy_text(source);
     return *at;

@@ -9,12 +9,16 @@
 #include "sim/supervisor/fs/mount_table.h"
 #include "sim/supervisor/supervisor_state.h"
 
+/* Values of st_dev. Each further file system of a node takes the next number. */
+enum { ROOT_DEVICE = 1, PIPE_DEVICE, SOCKET_DEVICE, ANONYMOUS_DEVICE, CGROUP_DEVICE };
+
 struct sv_mount {
     struct sv_mount *next; /* a node's first is its root */
     enum sv_mount_kind kind;
     const char *name, *source; /* neither ends with a slash */
     bool is_unlisted;          /* it depends on where the host keeps things */
     bool is_project;
+    dev_t device; /* all overlays of a node but /dev are one file system */
 };
 
 /* A file whose content is made at each open, by the first of the three that is not null. */

@@ -16,6 +16,7 @@ struct walk {
     struct sv_place at;
     const char *path; /* as given */
     int links;
+    bool is_barred;  /* `at` may not be searched */
     bool saw_procfs; /* the result depends on the process */
 };
 
@@ -194,6 +195,8 @@ static void walk(struct walk *w, const char *rest, bool follows)
         require_directory(&w->at);
         if (strcmp(entry, ".") == 0)
             continue;
+        if (w->is_barred)
+            sv_reject(EACCES);
         if (strcmp(entry, "..") == 0) {
             rest = sv_format("%s%s", sv_parent_of(w->at.name), rest);
             w->at = root_of(w->node);
@@ -208,6 +211,7 @@ static void walk(struct walk *w, const char *rest, bool follows)
             provide_runtime_directory(w->node, &next);
         if (!enters || !next.target || next.is_opaque) {
             w->at = next;
+            w->is_barred = sv_is_unsearchable(w->node, &next);
             continue;
         }
         if (++w->links > LINKS_MAX)
@@ -235,8 +239,8 @@ static void walk_cached(struct walk *w, const char *path, const char *end)
         return;
     }
     walk(w, copy_of(path, (size_t)(end - path)), true);
-    if (w->saw_procfs || !S_ISDIR(w->at.mode) || strlen(w->at.name) >= sizeof d->name ||
-        strlen(w->at.real) >= sizeof d->real)
+    if (w->saw_procfs || w->is_barred || !S_ISDIR(w->at.mode) ||
+        strlen(w->at.name) >= sizeof d->name || strlen(w->at.real) >= sizeof d->real)
         return;
     d->key = key;
     d->is_lower = w->at.is_lower;

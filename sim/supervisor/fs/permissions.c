@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* File permissions on a node with an image.
+/* File permissions in a private root. The kernel would check them for the real user, who may or may
+ * not be root, so they are checked here.
  *
- * The kernel would check them for the real user, who may or may not be root. So a real file always
- * grants its owner full access, programs see the mode that they have set, and writes are checked
- * here. Reads are not, because the fast path opens files without the supervisor. */
+ * Without an image, the node's user owns every file, and the owner's bits decide. With one, a real
+ * file always grants its owner full access, for the virtual root's sake. Programs see the mode that
+ * they have set, and only writes are checked. */
 #include "sim/supervisor/fs/file_system.h"
 
 #include <linux/capability.h>
@@ -24,11 +25,26 @@ void sv_mode_changed(const struct sv_node *n, const char *resolved)
     if (missing)
         sv_require(chmod(resolved, s.st_mode | missing), "cannot change the mode of a file");
     sv_inode_hide_mode(&s, missing);
+    if (n->image || !n->has_private_root)
+        return;
+    /* The fast path checks nothing. */
+    sv.has_unreadable_files |= !(s.st_mode & S_IRUSR) && !S_ISSOCK(s.st_mode);
+    if (S_ISDIR(s.st_mode) && !(s.st_mode & S_IXUSR))
+        sv_paths_changed();
 }
 
-bool sv_may_write(const struct sv_thread *t, const char *resolved)
+bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted)
 {
     struct stat s;
-    return (t->process->user.effective >> CAP_DAC_OVERRIDE & 1) || lstat(resolved, &s) != 0 ||
-           (sv_inode_mode(&s) & WRITABLE);
+    if (!t->node->has_private_root || !(wanted & (t->node->image ? W_OK : ~0)) ||
+        (t->process->user.effective >> CAP_DAC_OVERRIDE & 1) || lstat(resolved, &s) != 0)
+        return true;
+    if (t->node->image)
+        return sv_inode_mode(&s) & WRITABLE;
+    return !((mode_t)wanted * S_IXUSR & S_IRWXU & ~s.st_mode);
+}
+
+bool sv_is_unsearchable(const struct sv_node *n, const struct sv_place *p)
+{
+    return n->has_private_root && S_ISDIR(p->mode) && !(p->mode & S_IXUSR) && !p->is_lower;
 }

@@ -103,6 +103,9 @@ static const struct sv_generated machine_files[] = {
     {"/proc/swaps", .text = "Filename\tType\tSize\tUsed\tPriority\n"},
     {"/proc/sys/fs/file-max", .text = "1048576\n"},
     {"/proc/sys/fs/file-nr", .text = "0\t0\t1048576\n"},
+    {"/proc/sys/fs/inotify/max_queued_events", .text = "16384\n"},
+    {"/proc/sys/fs/inotify/max_user_instances", .text = "1048576\n"},
+    {"/proc/sys/fs/inotify/max_user_watches", .text = "1048576\n"},
     {"/proc/sys/fs/nr_open", .text = "1048576\n"},
     {"/proc/sys/fs/pipe-max-size", .text = "1048576\n"},
     {"/proc/sys/kernel/cap_last_cap", .text = "40\n"},
@@ -228,6 +231,19 @@ static void find_open_file(struct sv_place *p, const char *link, int fd)
     p->is_opaque = !name || p->file || !status.st_nlink;
 }
 
+/* The kernel keeps the names of threads, and lets the others of the process change them. */
+static bool find_thread_name(const struct sv_node *n, struct sv_place *p)
+{
+    const pid_t id = (pid_t)strtol(basename(sv_parent_of(p->name)), NULL, 10);
+    const struct sv_thread *t = id ? sv_thread_of(n, id) : sv.current;
+    if (!t || !sv.current || t->process != sv.current->process)
+        return false;
+    p->real = sv_format("/proc/%d/task/%d/comm", t->process->real_pid, t->real_id);
+    p->mode = S_IFREG | 0644;
+    p->is_opaque = true;
+    return true;
+}
+
 static bool is_directory(const char *path)
 {
     for (size_t i = 0; i < COUNT(tables); i++)
@@ -242,7 +258,7 @@ void sv_procfs_find(struct sv_node *n, struct sv_place *p)
     const char *path = table_path(n, p->name, &p->process);
     int fd = -1;
     p->real = sv_source_path(p->mount, p->name);
-    if (!path)
+    if (!path || (strcmp(path, SELF "/comm") == 0 && find_thread_name(n, p)))
         return;
     for (size_t i = 0; i < COUNT(tables); i++)
         if (sv_generated_find(tables[i], path, p))

@@ -153,11 +153,11 @@ static void write_maps(FILE *out, const struct sv_process *p)
     (void)fclose(in);
 }
 
-static void write_mount(FILE *out, int id, const char *name, const char *type)
+static void write_mount(FILE *out, int id, dev_t number, const char *name, const char *type)
 {
     const char *device = strcmp(type, "ext4") == 0 ? "/dev/root" : type;
     if (id)
-        fprintf(out, "%d %d 0:1 / ", id, id > 1);
+        fprintf(out, "%d %d 0:%u / ", id, id > 1, (unsigned)number);
     else
         fprintf(out, "%s ", device);
     for (; *name; name++)
@@ -179,9 +179,9 @@ static void write_mount_table(FILE *out, const struct sv_node *n, bool has_ids)
         if (m->kind == MOUNT_PROCFS)
             type = strcmp(m->name, "/proc") == 0 ? "proc" : "sysfs";
         if (type && !m->is_unlisted)
-            write_mount(out, has_ids ? ++id : 0, m->name[0] ? m->name : "/", type);
+            write_mount(out, has_ids ? ++id : 0, m->device, m->name[0] ? m->name : "/", type);
     }
-    write_mount(out, has_ids ? id + 1 : 0, "/sys/fs/cgroup", "cgroup2");
+    write_mount(out, has_ids ? id + 1 : 0, CGROUP_DEVICE, "/sys/fs/cgroup", "cgroup2");
 }
 
 static void write_mounts(FILE *out, const struct sv_process *p)

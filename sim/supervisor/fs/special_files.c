@@ -109,10 +109,14 @@ void sv_output_finish(const struct sv_process *p)
     }
 }
 
+bool sv_is_output(const struct sv_file *f)
+{
+    return f && f->type == &output_type;
+}
+
 bool sv_is_channel(const struct sv_file *f)
 {
-    return f && f->type == &output_type &&
-           ((const struct output *)f)->stream == MUSTER_STREAM_CHANNEL;
+    return sv_is_output(f) && ((const struct output *)f)->stream == MUSTER_STREAM_CHANNEL;
 }
 
 /* ---- /dev/urandom ---- */

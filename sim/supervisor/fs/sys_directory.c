@@ -84,7 +84,7 @@ static bool describe(struct sv_node *n, const struct sv_place *parent, int real_
         return e->offset == 1;
     }
     const bool exists = fstatat(real_fd, e->name, &status, AT_SYMLINK_NOFOLLOW) == 0;
-    if (!exists && errno == EACCES) {
+    if ((!exists && errno == EACCES) || sv_is_unsearchable(n, parent)) {
         out->d_ino = sv_inode_number_by_name(name);
         return true;
     }

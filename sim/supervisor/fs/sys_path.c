@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Calls that take paths. The supervisor resolves each path on the node, the kernel serves the call
- * with the real path, and sys_stat.c learns what has changed. */
+ * with the real path, and inodes.c learns what has changed. */
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_events.h"
-#include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -22,6 +22,7 @@ struct intent {
 /* Of the current call. */
 static const char *paths[2];
 static struct sv_place places[2];
+static const char *lower_paths[2]; /* where they led before any copy; null: not to that layer */
 
 const char *sv_peek_path(const struct sv_thread *t, uint64_t from)
 {
@@ -102,6 +103,8 @@ static struct intent intent_of(const struct sv_thread *t, int index)
         return unless_nofollow(CHANGES_ENTRY, t->arg[call == SYS_fchownat ? 4 : 3]);
     case SYS_lchown: case SYS_lsetxattr: case SYS_lremovexattr:
         return (struct intent){.use = CHANGES_ENTRY};
+    case SYS_inotify_add_watch:
+        return (struct intent){.use = READS_ENTRY, .follows = !(t->arg[2] & IN_DONT_FOLLOW)};
     default: /* so a call that is missing above cannot change the lower layer */
         return (struct intent){.use = CHANGES_ENTRY, .follows = true};
     }
@@ -155,19 +158,44 @@ static struct sv_place find_argument(struct sv_thread *t, int index)
     return p;
 }
 
-/* All overlays of a node count as one file system. */
-static const struct sv_mount *file_system_of(const struct sv_place *p)
+/* What the call needs of an existing file. Other changes, such as chmod, need no permission. */
+/* clang-format off */
+static int access_needed(const struct sv_thread *t, const struct sv_place *p, enum sv_use use)
 {
-    return p->mount->kind == MOUNT_OVERLAY || p->mount->kind == MOUNT_GENERATED ? NULL : p->mount;
+    const uint64_t flags = is_open_call(t) ? sv_open_flags(t) : O_PATH;
+    const bool is_directory = S_ISDIR(p->mode);
+    switch (t->call.number) {
+    case SYS_truncate:
+        return is_directory ? 0 : W_OK;
+    case SYS_chdir:
+        return is_directory ? X_OK : 0;
+    case SYS_inotify_add_watch:
+        return R_OK;
+    case SYS_getxattr: case SYS_lgetxattr: case SYS_setxattr: case SYS_lsetxattr:
+    case SYS_removexattr: case SYS_lremovexattr:
+        if (strncmp(sv_peek_path(t, t->arg[1]), "user.", strlen("user.")) != 0)
+            return 0;
+        return use == READS_ENTRY ? R_OK : W_OK;
+    default:
+        if (is_directory && (flags & O_TMPFILE) == O_TMPFILE)
+            return W_OK | X_OK;
+        if (flags & (O_PATH | (is_directory ? WRITE_FLAGS | O_CREAT : O_DIRECTORY)))
+            return 0; /* or another error comes first */
+        return ((flags & WRITE_FLAGS) ? W_OK : 0) | ((flags & O_WRONLY) ? 0 : R_OK);
+    }
 }
+/* clang-format on */
 
-/* Other changes, such as chmod, need no write permission. */
 static void check_permission(const struct sv_thread *t, const struct sv_place *p, enum sv_use use)
 {
-    const bool writes = is_open_call(t) ? use != READS_ENTRY && (sv_open_flags(t) & WRITE_FLAGS)
-                                        : t->call.number == SYS_truncate;
-    if (!p->mode || unlinks(use) ? !sv_may_write(t, sv_parent_of(p->real))
-                                 : writes && !p->is_opaque && !sv_may_write(t, p->real))
+    /* A directory that moves to another one changes its "..". */
+    const bool leaves = use == MOVES_ENTRY && S_ISDIR(p->mode) && places[0].name &&
+                        places[1].name &&
+                        strcmp(sv_parent_of(places[0].name), sv_parent_of(places[1].name)) != 0;
+    if (p->is_lower || p->is_opaque)
+        return;
+    if (((!p->mode || unlinks(use)) && !sv_may_access(t, sv_parent_of(p->real), W_OK)) ||
+        (p->mode && !sv_may_access(t, p->real, leaves ? W_OK : access_needed(t, p, use))))
         sv_reject(EACCES);
 }
 
@@ -180,8 +208,7 @@ static bool redirect(struct sv_thread *t, int index)
     if (!p->mount)
         return false;
     sv_prepare(t->node, p, opens_device && use != CREATES_ENTRY ? READS_ENTRY : use);
-    if (t->node->image)
-        check_permission(t, p, use);
+    check_permission(t, p, use);
     const char *real = ends_with_slash(paths[index]) ? sv_join(p->real, "") : p->real;
     if (strcmp(real, paths[index]) == 0)
         return false;
@@ -197,9 +224,10 @@ bool sv_load_paths(struct sv_thread *t)
     for (int i = 0; i < count; i++) {
         paths[i] = sv_peek_path(t, t->arg[positions[i] - 1]);
         places[i] = find_argument(t, i);
+        lower_paths[i] = places[i].is_lower && !places[i].generated ? places[i].real : NULL;
     }
     if (count == 2 && t->node->has_private_root && places[0].mount && places[1].mount &&
-        !places[0].is_opaque && file_system_of(&places[0]) != file_system_of(&places[1]))
+        !places[0].is_opaque && places[0].mount->device != places[1].mount->device)
         sv_reject(EXDEV);
     for (int i = 0; i < count; i++)
         is_redirected |= redirect(t, i);
@@ -239,9 +267,38 @@ const char *sv_descriptor_link(const struct sv_thread *t, int fd)
                           : sv_format("/proc/%d/fd/%d", t->real_id, fd);
 }
 
-static void touch_parent(const struct sv_thread *t, int index)
+struct sv_subject sv_subject_of(const struct sv_thread *t)
 {
-    sv_touch(t, dirname(sv_format("%s", sv_resolve_argument(t, index))));
+    if (!sv_syscall_of(t)->paths[0])
+        return (struct sv_subject){sv_descriptor_link(t, (int)t->arg[0]), true};
+    return (struct sv_subject){places[0].real, !paths[0][0] || intent_of(t, 0).follows};
+}
+
+bool sv_subject_status(struct sv_subject x, struct stat *real)
+{
+    return fstatat(AT_FDCWD, x.real, real, x.follows ? 0 : AT_SYMLINK_NOFOLLOW) == 0;
+}
+
+const char *sv_subject_path(struct sv_subject x)
+{
+    const int fd = open(x.real, O_PATH | O_CLOEXEC | (x.follows ? 0 : O_NOFOLLOW));
+    if (fd < 0)
+        return NULL;
+    const char *real = sv_link_target(sv_format("/proc/self/fd/%d", fd));
+    close(fd);
+    return real;
+}
+
+static void touch_parent(const struct sv_thread *t, const char *real)
+{
+    sv_touch(t, (struct sv_subject){dirname(sv_format("%s", real)), true}, true);
+}
+
+void sv_entry_created(const struct sv_thread *t, const char *real)
+{
+    touch_parent(t, real);
+    sv_inode_created(t, real);
+    sv_report_creation(t->node, real);
 }
 
 static long open_unnamed(struct sv_thread *t)
@@ -268,15 +325,57 @@ static long call_open(struct sv_thread *t)
         return result;
     const bool is_new = (flags & O_CREAT) && access(sv_resolve_argument(t, 0), F_OK) != 0;
     result = sv_disk_open(t, flags, is_new);
-    if (result >= 0 && is_new) {
-        touch_parent(t, 0);
-        sv_inode_created(t, sv_resolve_argument(t, 0));
+    if (sv.watched_events & IN_OPEN)
+        result = sv_execute(t, result);
+    if (result < 0 || (flags & O_PATH))
+        return result;
+    if (is_new) {
+        sv_entry_created(t, sv_resolve_argument(t, 0));
         sv_notify_file(t, MUSTER_SV_CREATED, (int)result);
-    } else if (result >= 0 && (flags & O_TRUNC)) {
-        sv_touch(t, sv_resolve_argument(t, 0));
+    }
+    sv_report_use(t->node, sv_subject_of(t), IN_OPEN);
+    if (!is_new && (flags & O_TRUNC)) {
+        sv_after_change(t, result, IN_MODIFY);
         sv_notify_file(t, MUSTER_SV_TRUNCATED, (int)result);
     }
     return result;
+}
+
+/* After a link or rename. `old`: the file that the second path has named, or null. */
+static void entry_moved(const struct sv_thread *t, const struct stat *old)
+{
+    const char *from = places[0].real, *to = places[1].real;
+    const bool exchanges = intent_of(t, 1).use == MOVES_ENTRY;
+    touch_parent(t, to);
+    sv_touch(t, (struct sv_subject){to}, false);
+    if (intent_of(t, 0).use != MOVES_ENTRY) {
+        sv_report_creation(t->node, to);
+        return;
+    }
+    touch_parent(t, from);
+    sv_report_move(t->node, from, to, exchanges ? NULL : old);
+    if (exchanges)
+        sv_report_move(t->node, to, from, NULL);
+}
+
+/* `fd`: ours, for the file that the call's last path has named. */
+static void entry_replaced(const struct sv_thread *t, int last, int fd)
+{
+    struct stat old, now;
+    sv_require(fstat(fd, &old), "cannot examine a file");
+    if (last && lstat(places[1].real, &now) == 0 && now.st_ino == old.st_ino)
+        return; /* a rename between two names of one file does nothing */
+    if (old.st_nlink == 0)
+        sv_inode_deleted(&old);
+    sv_touch(t, (struct sv_subject){sv_format("/proc/self/fd/%d", fd), true}, false);
+    if (lower_paths[last] && lstat(lower_paths[last], &old) == 0) /* `fd` may be only its stub */
+        old.st_nlink = 0;
+    if (last) {
+        entry_moved(t, &old);
+    } else {
+        touch_parent(t, places[0].real);
+        sv_report_removal(t->node, places[0].real, &old);
+    }
 }
 
 /* A call that creates, replaces or removes the directory entry of its last path. */
@@ -284,26 +383,26 @@ static long call_change_entry(struct sv_thread *t)
 {
     const int last = sv_syscall_of(t)->paths[1] != 0;
     const char *entry = sv_resolve_argument(t, last);
-    struct stat old;
     const int fd = open(entry, O_PATH | O_NOFOLLOW | O_CLOEXEC);
     const long result = sv_disk_change_entry(t);
-    if (fd >= 0 && fstat(fd, &old) == 0 && old.st_nlink == 0)
-        sv_inode_deleted(&old);
+    if (result == 0) {
+        if (fd >= 0)
+            entry_replaced(t, last, fd);
+        else if (last)
+            entry_moved(t, NULL);
+        else
+            sv_entry_created(t, entry);
+        sv_notify_entry(t, fd >= 0);
+    }
     if (fd >= 0)
         close(fd);
-    for (int i = 0; i <= last && result == 0; i++)
-        touch_parent(t, i);
-    if (result == 0 && last == 0 && fd < 0)
-        sv_inode_created(t, entry);
-    if (result == 0)
-        sv_notify_entry(t, fd >= 0);
     return result;
 }
 
 static long call_mknod(struct sv_thread *t)
 {
     const mode_t mode = t->arg[sv_syscall_of(t)->paths[0]];
-    if (t->node->image && (S_ISCHR(mode) || S_ISBLK(mode))) /* only the real root could */
+    if (t->node->has_private_root && (S_ISCHR(mode) || S_ISBLK(mode))) /* needs the real root */
         return sv_refuse_probe(t, "a device", EPERM);
     sv.has_named_pipes = true; /* from now on, open must look at every file first */
     return call_change_entry(t);
@@ -351,8 +450,7 @@ static long call_in_kernel(struct sv_thread *t)
 {
     if (t->call.number != SYS_truncate)
         return NATIVE;
-    sv_touch(t, sv_resolve_argument(t, 0));
-    return sv_disk_truncate(t);
+    return sv_after_change(t, sv_disk_truncate(t), IN_MODIFY);
 }
 
 /* The node's user owns every file, and would write to a copy. */
@@ -360,19 +458,21 @@ static long call_access(struct sv_thread *t)
 {
     const int wanted = (int)t->arg[sv_syscall_of(t)->paths[0]];
     const struct sv_place *p = &places[0];
-    if (!t->node->has_private_root || !p->mount || p->target ||
-        (p->mount->kind == MOUNT_DIRECT && !t->node->image))
+    if (!t->node->has_private_root || !p->mount || p->target)
         return NATIVE;
-    const bool is_virtual = t->node->image && p->mount->kind != MOUNT_PROCFS;
-    if ((wanted & W_OK) && !(is_virtual ? sv_may_write(t, p->real) : p->mode & S_IWUSR))
+    if (p->mount->kind == MOUNT_PROCFS ? (wanted & W_OK) && !(p->mode & S_IWUSR)
+                                       : !sv_may_access(t, p->real, wanted))
         return -EACCES;
+    if (p->mount->kind == MOUNT_DIRECT && !t->node->image)
+        return NATIVE;
     return access(p->real, wanted & ~W_OK) == 0 ? 0 : -errno;
 }
 
-static long call_change_open_file(struct sv_thread *t)
+static long call_remove_attribute(struct sv_thread *t)
 {
-    sv_own_descriptor(t, (int)t->arg[0]);
-    return NATIVE;
+    if (t->call.number == SYS_fremovexattr)
+        sv_own_descriptor(t, (int)t->arg[0]);
+    return sv_after_change(t, NATIVE, IN_ATTRIB);
 }
 
 /* chmod or setxattr: `cp -p` and `sed -i` set the mode through an access control list. */
@@ -388,7 +488,7 @@ static long call_set_attribute(struct sv_thread *t)
     if (result == 0 && (call == SYS_chmod || call == SYS_fchmod || call == SYS_fchmodat ||
                         strcmp(sv_peek_path(t, name_at), "system.posix_acl_access") == 0))
         sv_mode_changed(t->node, has_path ? places[0].real : sv_descriptor_link(t, fd));
-    return result;
+    return sv_after_change(t, result, IN_ATTRIB);
 }
 
 const struct sv_syscall sv_path_calls[] = {
@@ -425,10 +525,10 @@ const struct sv_syscall sv_path_calls[] = {
     {SYS(llistxattr), call_in_kernel, FREE, {1}},
     {SYS(setxattr), call_set_attribute, FREE, {1}},
     {SYS(lsetxattr), call_set_attribute, FREE, {1}},
-    {SYS(removexattr), call_in_kernel, FREE, {1}},
-    {SYS(lremovexattr), call_in_kernel, FREE, {1}},
+    {SYS(removexattr), call_remove_attribute, FREE, {1}},
+    {SYS(lremovexattr), call_remove_attribute, FREE, {1}},
     {SYS(fchmod), call_set_attribute, FREE},
     {SYS(fsetxattr), call_set_attribute, FREE},
-    {SYS(fremovexattr), call_change_open_file, FREE},
+    {SYS(fremovexattr), call_remove_attribute, FREE},
     {0},
 };

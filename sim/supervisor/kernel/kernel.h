@@ -29,6 +29,7 @@ void sv_process_report(struct sv_process *p, int status);
 void sv_signal_send(struct sv_process *p, struct sv_thread *t, siginfo_t info);
 /* Discard the pending signals for one thread or, if it is null, all. */
 void sv_signals_discard(struct sv_process *p, const struct sv_thread *t);
+bool sv_timer_is_pending(const struct sv_process *p, const siginfo_t *signal); /* its signal */
 uint64_t sv_signals_pending(const struct sv_thread *t);
 /* Act on a pending, unblocked signal before the thread runs. This may end the process. */
 void sv_signal_deliver(struct sv_thread *t);
@@ -61,6 +62,8 @@ void sv_file_release(struct sv_file *f);
 struct sv_file *sv_file_of(const struct sv_thread *t, uint64_t fd);
 /* Null unless the descriptor has this type. */
 void *sv_file_as(const struct sv_thread *t, uint64_t fd, const struct sv_file_type *type);
+/* The file of the first argument; otherwise the handler returns EBADF or EINVAL. */
+void *sv_first_file_as(const struct sv_thread *t, const struct sv_file_type *type);
 /* Close what the descriptor was, and make it `f`, which may be null. Returns `fd`. If that is an
  * error, a file without references is closed. */
 long sv_install(struct sv_process *p, long fd, struct sv_file *f);

@@ -174,8 +174,8 @@ static bool is_in_group(const struct sv_credentials *c, uint32_t gid)
 }
 
 /* In a private root without an image, this succeeds without effect, because the node's user stands
- * for all users. */
-static long call_chown(struct sv_thread *t)
+ * for all users but root. */
+static long change_owner(struct sv_thread *t)
 {
     uint64_t *ids = &t->arg[t->call.number == SYS_fchownat ? 2 : 1];
     const uint32_t uid = ids[0], gid = ids[1];
@@ -187,7 +187,7 @@ static long call_chown(struct sv_thread *t)
         sv_own_descriptor(t, fd);
     ids[0] = ids[1] = UNCHANGED;
     const long result = FORWARD(t); /* for its errors, and to clear the setuid bit */
-    if (result < 0 || (t->node->has_private_root && !t->node->image) ||
+    if (result < 0 || (t->node->has_private_root && !t->node->image && uid != 0) ||
         (has_path ? sv_place(0)->file : sv_file_of(t, fd)))
         return result;
     if (has_path ? lstat(sv_place(0)->real, &status) : stat(sv_descriptor_link(t, fd), &status))
@@ -204,6 +204,11 @@ static long call_chown(struct sv_thread *t)
     if (t->node->image)
         sv_inode_set_owner(&status, next);
     return 0;
+}
+
+static long call_chown(struct sv_thread *t)
+{
+    return sv_after_change(t, change_owner(t), IN_ATTRIB);
 }
 
 /* Some entrypoints drop privileges with `chroot --userspec=USER /`. */

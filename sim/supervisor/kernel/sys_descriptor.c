@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Descriptors: closing, duplicating, flags, locks, and eventfd. The kernel numbers all
  * descriptors, and serves those of files on disk. */
-#include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -43,6 +43,14 @@ void *sv_file_as(const struct sv_thread *t, uint64_t fd, const struct sv_file_ty
 {
     struct sv_file *f = sv_file_of(t, fd);
     return f && f->type == type ? f : NULL;
+}
+
+void *sv_first_file_as(const struct sv_thread *t, const struct sv_file_type *type)
+{
+    void *f = sv_file_as(t, t->arg[0], type);
+    if (!f)
+        sv_reject(sv_is_open(t, (int)t->arg[0]) ? EINVAL : EBADF);
+    return f;
 }
 
 long sv_install(struct sv_process *p, long fd, struct sv_file *f)
@@ -146,14 +154,18 @@ static long call_close(struct sv_thread *t)
 {
     if (is_reserved(t->arg[0]))
         return 0;
+    const struct sv_closing *watched = sv_before_close(t->process, t->arg[0], t->arg[0]);
     sv_install(t->process, (int)t->arg[0], NULL);
     sv_locks_changed();
-    return NATIVE;
+    const long result = watched ? sv_execute(t, NATIVE) : NATIVE;
+    sv_report_closes(t->node, watched);
+    return result;
 }
 
 static long call_close_range(struct sv_thread *t)
 {
     const uint32_t first = t->arg[0], last = t->arg[1], flags = t->arg[2];
+    const struct sv_closing *watched = sv_before_close(t->process, first, last);
     long result = first > last ? -EINVAL : 0;
     if (result == 0 && first < SHARED_FD)
         result = KERNEL(t, close_range, first, MIN(last, SHARED_FD - 1), flags);
@@ -163,15 +175,21 @@ static long call_close_range(struct sv_thread *t)
         for (long fd = first; fd <= last && fd < t->process->file_slots; fd++)
             sv_install(t->process, fd, NULL);
     sv_locks_changed();
+    sv_report_closes(t->node, watched);
     return result;
 }
 
 static long call_dup(struct sv_thread *t)
 {
-    if ((t->call.number == SYS_dup2 || t->call.number == SYS_dup3) && is_reserved(t->arg[1]))
+    const bool replaces = t->call.number == SYS_dup2 || t->call.number == SYS_dup3;
+    if (replaces && is_reserved(t->arg[1]))
         return sv_unsupported(t, "descriptor 1021, 1022 or 1023", EBADF);
     sv_locks_changed();
-    return sv_install(t->process, FORWARD(t), sv_file_of(t, t->arg[0]));
+    const struct sv_closing *watched =
+        replaces ? sv_before_close(t->process, t->arg[1], t->arg[1]) : NULL;
+    const long fd = sv_install(t->process, FORWARD(t), sv_file_of(t, t->arg[0]));
+    sv_report_closes(t->node, watched);
+    return fd;
 }
 
 static bool can_signal(const struct sv_file *f)
@@ -227,17 +245,21 @@ static long call_ioctl(struct sv_thread *t)
     const unsigned request = t->arg[1];
     if (is_reserved(t->arg[0]))
         return request == FIOCLEX ? 0 : -ENOTTY;
-    if (f && request == FIONBIO) {
+    if (!f)
+        return sv_file_ioctl(t);
+    if (request == FIONBIO) {
         int on;
         PEEK(t, t->arg[2], on);
         f->is_nonblocking = on;
     }
-    if (!f || request == FIONBIO || request == FIOCLEX || request == FIONCLEX)
+    if (request == FIONBIO || request == FIOCLEX || request == FIONCLEX)
         return NATIVE;
     if (can_signal(f) && (request == FIOASYNC || request == FIOSETOWN || request == SIOCSPGRP))
         return sv_async_ioctl(t, f);
     if (f->type == &sv_pipe_type && request == FIONREAD)
         return sv_pipe_control(t, f);
+    if (request == FIONREAD && sv_inotify_unread(f) >= 0)
+        return POKE(t, t->arg[2], (int){sv_inotify_unread(f)});
     return f->type == &sv_socket_type ? sv_socket_ioctl(t, (struct sv_socket *)f) : -ENOTTY;
 }
 

@@ -185,6 +185,7 @@ long sv_open_named_pipe(struct sv_thread *t, uint64_t flags)
             stat(sv_resolve_argument(t, 0), &real) != 0 || !S_ISFIFO(real.st_mode))
             return NATIVE;
         t->call.file = end_new(t->node, sv_inode_number(&real), flags);
+        t->call.file->device = sv_inode_device(t->node, &real, sv_resolve_argument(t, 0));
         t->call.file->references++;
     }
     const struct end *e = (struct end *)t->call.file;
@@ -234,8 +235,38 @@ static long call_pipe(struct sv_thread *t)
     return 0;
 }
 
+/* Standard output counts as a pipe. */
+static long call_tee(struct sv_thread *t)
+{
+    const struct end *from = sv_file_as(t, t->arg[0], &sv_pipe_type);
+    const struct end *end = sv_file_as(t, t->arg[1], &sv_pipe_type);
+    struct sv_file *to = sv_file_of(t, t->arg[1]);
+    const unsigned flags = t->arg[3];
+    if (flags & ~(SPLICE_F_MOVE | SPLICE_F_NONBLOCK | SPLICE_F_MORE | SPLICE_F_GIFT))
+        return -EINVAL;
+    if (t->arg[2] == 0)
+        return 0;
+    if (!(from ? from->can[READS] : sv_is_open(t, (int)t->arg[0])) ||
+        !(end ? end->can[WRITES] : sv_is_open(t, (int)t->arg[1])))
+        return -EBADF;
+    if (!from || (end ? end->pipe == from->pipe : !sv_is_output(to)))
+        return -EINVAL;
+    const struct sv_bytes *data = &from->pipe->data;
+    long result = from->pipe->open[WRITES] ? -EAGAIN : end && !end->pipe->open[READS] ? -EPIPE : 0;
+    if (data->size)
+        result = to->type->write(
+            to, &(struct sv_io){data->at + data->start, MIN(data->size, t->arg[2])});
+    if (result == -EPIPE)
+        sv_signal_send(t->process, t, (siginfo_t){.si_signo = SIGPIPE});
+    if (result != -EAGAIN || (flags & SPLICE_F_NONBLOCK) || from->file.is_nonblocking ||
+        to->is_nonblocking)
+        return result;
+    return sv_block(t, FOR_CHANGE, FOREVER, 0);
+}
+
 const struct sv_syscall sv_pipe_calls[] = {
     {SYS(pipe), call_pipe},
     {SYS(pipe2), call_pipe},
+    {SYS(tee), call_tee, RESTARTS | HOLDS},
     {0},
 };

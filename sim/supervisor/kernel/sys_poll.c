@@ -7,6 +7,7 @@
 
 #define ALWAYS     (POLLERR | POLLHUP)
 #define EVENTS_MAX FDS_MAX /* of one epoll_wait */
+#define EXCLUSIVE_BITS (ALWAYS | EPOLLIN | EPOLLOUT | EPOLLWAKEUP | EPOLLET | EPOLLEXCLUSIVE)
 
 /* A file in an epoll set. */
 struct sv_interest {
@@ -106,14 +107,6 @@ static long call_epoll_create(struct sv_thread *t)
     return sv_install(t->process, FORWARD(t), &e->file);
 }
 
-static struct epoll *epoll_of(const struct sv_thread *t)
-{
-    struct epoll *e = sv_file_as(t, t->arg[0], &epoll_type);
-    if (!e)
-        sv_reject(sv_is_open(t, (int)t->arg[0]) ? EINVAL : EBADF);
-    return e;
-}
-
 static bool contains(const struct sv_file *outer, const struct sv_file *f)
 {
     const struct sv_interest *i;
@@ -126,14 +119,20 @@ static bool contains(const struct sv_file *outer, const struct sv_file *f)
 static long call_epoll_ctl(struct sv_thread *t)
 {
     const int operation = (int)t->arg[1], fd = (int)t->arg[2];
-    struct epoll *e = epoll_of(t);
     struct sv_file *f = sv_file_of(t, fd);
     struct sv_interest *i;
-    struct epoll_event event;
+    struct epoll_event event = {0};
+    if (operation != EPOLL_CTL_DEL)
+        PEEK(t, t->arg[3], event);
     if (!f)
-        return sv_is_open(t, fd) ? -EPERM : -EBADF;
-    if (contains(f, &e->file))
-        return f == &e->file ? -EINVAL : -ELOOP;
+        return sv_is_open(t, fd) && sv_is_open(t, (int)t->arg[0]) ? -EPERM : -EBADF;
+    struct epoll *e = sv_first_file_as(t, &epoll_type);
+    if (f == &e->file || operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD ||
+        ((event.events & EPOLLEXCLUSIVE) && (operation == EPOLL_CTL_MOD || f->type == &epoll_type ||
+                                             (event.events & ~EXCLUSIVE_BITS))))
+        return -EINVAL;
+    if (operation == EPOLL_CTL_ADD && contains(f, &e->file))
+        return -ELOOP;
     LIST_FOREACH (i, &f->watchers, in_file)
         if (i->epoll == e && i->fd == fd)
             break;
@@ -143,7 +142,8 @@ static long call_epoll_ctl(struct sv_thread *t)
         interest_free(i);
         return 0;
     }
-    PEEK(t, t->arg[3], event);
+    if (i && (i->event.events & EPOLLEXCLUSIVE))
+        return -EINVAL;
     if (!i) {
         i = sv_alloc(sizeof *i);
         *i = (struct sv_interest){.epoll = e, .file = f, .fd = fd};
@@ -161,7 +161,7 @@ static long call_epoll_ctl(struct sv_thread *t)
 
 static long call_epoll_wait(struct sv_thread *t)
 {
-    struct epoll *e = epoll_of(t);
+    struct epoll *e = sv_first_file_as(t, &epoll_type);
     static struct epoll_event ready[EVENTS_MAX];
     const int room = MIN((int)t->arg[2], EVENTS_MAX);
     const int64_t timeout = t->call.number == SYS_epoll_pwait2

@@ -2,6 +2,7 @@
 /* Processes and threads: creation, execve, exit and wait. Programs see only virtual ids. */
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -191,6 +192,7 @@ static void release_image(struct sv_process *p)
 
 void sv_process_end(struct sv_process *p, int status)
 {
+    const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
     if (waitid(P_PID, p->real_pid, &(siginfo_t){0}, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0)
         kill(p->real_pid, SIGKILL); /* the pid is still ours */
     for (struct sv_thread *t; (t = other_thread(p, NULL)); thread_free(t))
@@ -198,6 +200,7 @@ void sv_process_end(struct sv_process *p, int status)
             sv_reap(t->real_id);
     sv_reap(p->real_pid); /* the kernel reports the main thread last */
     p->has_ended = true;
+    sv_report_closes(p->node, watched);
     if (p->id == p->program && !sv.is_killing)
         sv_output_finish(p);
     for (int fd = 0; fd < p->file_slots; fd++)
@@ -258,6 +261,7 @@ static long call_clone(struct sv_thread *t)
 static long call_execve(struct sv_thread *t)
 {
     struct sv_process *p = t->process;
+    const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
     const long result = sv_exec(t);
     if (result < 0)
         return result == -ERESTARTNOINTR ? RESTART : result;
@@ -269,6 +273,7 @@ static long call_execve(struct sv_thread *t)
     for (int fd = 0; fd < p->file_slots; fd++) /* the kernel knows which had FD_CLOEXEC */
         if (p->files[fd] && !sv_is_open(t, fd))
             sv_install(p, fd, NULL);
+    sv_report_closes(p->node, watched);
     p->actions.caught = p->actions.no_stop = p->actions.no_wait = 0;
     release_image(p);
     return 0;

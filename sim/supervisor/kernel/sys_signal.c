@@ -42,6 +42,16 @@ static uint64_t ignored_by(const struct sv_process *p)
     return p->actions.ignored | (IGNORED_BY_DEFAULT & ~p->actions.caught);
 }
 
+bool sv_timer_is_pending(const struct sv_process *p, const siginfo_t *signal)
+{
+    const struct sv_signal *s;
+    TAILQ_FOREACH (s, &p->signals, in_process)
+        if (s->info.si_code == SI_TIMER && signal->si_code == SI_TIMER &&
+            s->info.si_timerid == signal->si_timerid)
+            return true;
+    return false;
+}
+
 uint64_t sv_signals_pending(const struct sv_thread *t)
 {
     uint64_t set = 0;

@@ -5,6 +5,8 @@
 
 #include <sys/time.h>
 
+#include <sys/timerfd.h>
+
 #define ALARM_ID (-1)
 
 struct sv_timer {
@@ -12,7 +14,7 @@ struct sv_timer {
     struct sv_event event;
     int clock;
     int64_t period;
-    uint64_t expirations;       /* of a timerfd, since it was read */
+    uint64_t expirations;       /* since it was read, or that its last signal stands for */
     struct sv_process *process; /* that it signals; null for a timerfd */
     LIST_ENTRY(sv_timer) in_process;
     int id;
@@ -29,10 +31,12 @@ static void on_expiry(struct sv_event *e)
     if (x->period)
         sv_event_at_reading(e, n, e->clock, e->reading + count * x->period);
     x->expirations += count;
-    if (x->process)
-        sv_signal_send(x->process, sv_thread_of(n, x->thread), x->signal);
-    else
+    if (!x->process) {
         sv_file_changed(&x->file, POLLIN);
+    } else if (!sv_timer_is_pending(x->process, &x->signal)) {
+        x->expirations = count;
+        sv_signal_send(x->process, sv_thread_of(n, x->thread), x->signal);
+    }
 }
 
 static unsigned timer_events(struct sv_file *f)
@@ -103,8 +107,8 @@ static struct sv_timer *timer_of(const struct sv_thread *t)
     const bool is_file =
         t->call.number == SYS_timerfd_settime || t->call.number == SYS_timerfd_gettime;
     struct sv_timer *x =
-        is_file ? sv_file_as(t, t->arg[0], &timer_type) : find(t->process, (int)t->arg[0]);
-    if (!x)
+        is_file ? sv_first_file_as(t, &timer_type) : find(t->process, (int)t->arg[0]);
+    if (!x || x->id == ALARM_ID)
         sv_reject(EINVAL);
     return x;
 }
@@ -113,7 +117,7 @@ static struct sv_timer *timer_of(const struct sv_thread *t)
 static void arm(struct sv_timer *x, int64_t time, int64_t period, bool is_absolute)
 {
     x->event.fire = on_expiry;
-    x->period = period;
+    x->period = time || !x->process ? period : 0;
     x->expirations = 0;
     if (time == 0)
         sv_event_cancel(&x->event);
@@ -169,6 +173,8 @@ static long call_timer_create(struct sv_thread *t)
     int id = 0;
     if (t->arg[1])
         PEEK(t, t->arg[1], event);
+    if ((int)t->arg[0] > CLOCK_TAI || (unsigned)event.notify > SIGEV_THREAD_ID)
+        return -EINVAL;
     if (event.notify != SIGEV_NONE && (event.number < 1 || event.number >= NSIG))
         return -EINVAL;
     while (find(t->process, id))
@@ -190,12 +196,21 @@ static long call_timer_delete(struct sv_thread *t)
 
 static long call_settime(struct sv_thread *t)
 {
+    const int known = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
+    if (t->call.number == SYS_timerfd_settime && ((int)t->arg[1] & ~known))
+        return -EINVAL;
     return set(t, timer_of(t), &t->arg[2], TIMESPEC, t->arg[1] & TIMER_ABSTIME);
 }
 
 static long call_gettime(struct sv_thread *t)
 {
     return get(t, timer_of(t), t->arg[1], TIMESPEC);
+}
+
+static long call_getoverrun(struct sv_thread *t)
+{
+    const uint64_t count = timer_of(t)->expirations;
+    return count ? (long)MIN(count - 1, INT_MAX) : 0;
 }
 
 static long call_timerfd_create(struct sv_thread *t)
@@ -213,7 +228,7 @@ const struct sv_syscall sv_timer_calls[] = {
     {SYS(timer_delete), call_timer_delete},
     {SYS(timer_settime), call_settime},
     {SYS(timer_gettime), call_gettime},
-    {SYS(timer_getoverrun)},
+    {SYS(timer_getoverrun), call_getoverrun},
     {SYS(timerfd_create), call_timerfd_create},
     {SYS(timerfd_settime), call_settime},
     {SYS(timerfd_gettime), call_gettime},

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reading and writing: moves data between a program's memory and the files that we serve. */
 #include "sim/supervisor/fs/disk_hooks.h"
-#include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -142,11 +142,16 @@ static long call_read_write(struct sv_thread *t)
     const long n = t->call.number;
     struct transfer x = {sv_file_of(t, t->arg[0]), n == SYS_write || n == SYS_writev};
     if (!x.file)
-        return x.sends ? sv_modify_file(t) : sv_disk_check_read(t, (int)t->arg[0]);
+        return x.sends ? sv_modify_file(t)
+                       : sv_report_read(t, sv_disk_check_read(t, (int)t->arg[0]));
     if (n == SYS_readv || n == SYS_writev)
         load_vector(t, &x, t->arg[1], (uint32_t)t->arg[2]);
     else
         load_buffer(&x, t->arg[1], t->arg[2]);
+    /* These do not reach the file. A pipe checks its direction, and then does the same. */
+    if (x.size == 0 && (n == SYS_read ? socket_of(&x) != NULL : n != SYS_write) &&
+        x.file->type != &sv_pipe_type && (x.sends ? x.file->type->write : x.file->type->read))
+        return 0;
     return transfer(t, &x);
 }
 

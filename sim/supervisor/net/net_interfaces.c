@@ -143,6 +143,19 @@ static bool asks_for_route(const struct sv_io *io, uint32_t *to)
            !(request.header.nlmsg_flags & NLM_F_DUMP) && request.attribute.rta_type == RTA_DST;
 }
 
+/* The index of the one link that the request asks for, or 0. */
+static int asks_for_link(const struct sv_io *io)
+{
+    struct {
+        struct nlmsghdr header;
+        struct ifinfomsg link;
+    } request = {0};
+    memcpy(&request, io->data, MIN(io->size, sizeof request));
+    const bool asks = request.header.nlmsg_type == RTM_GETLINK &&
+                      !(request.header.nlmsg_flags & NLM_F_DUMP);
+    return asks && (unsigned)request.link.ifi_index <= INTERFACES ? request.link.ifi_index : 0;
+}
+
 static long netlink_bind(struct sv_socket *s, const struct sv_name *name)
 {
     (void)name; /* the interfaces never change, so a subscriber misses nothing */
@@ -158,9 +171,17 @@ static long netlink_send(struct sv_socket *s, struct sv_io *io)
     memcpy(&request, io->data, sizeof request);
     const int type = request.nlmsg_type, family = (uint8_t)io->data[sizeof request];
     struct reply r = {{sizeof r.header, 0, 0, request.nlmsg_seq, s->creator.pid}};
-    uint32_t to;
-    if (asks_for_route(io, &to)) {
-        describe_route(s, r, to, 32);
+    uint32_t to = 0;
+    const int link = asks_for_link(io);
+    if (link || asks_for_route(io, &to)) {
+        if (link)
+            describe_link(s, r, link);
+        else
+            describe_route(s, r, to, 32);
+        if (request.nlmsg_flags & NLM_F_ACK) {
+            append(&r, &(struct nlmsgerr){.msg = request}, sizeof(struct nlmsgerr));
+            send_reply(s, &r, NLMSG_ERROR);
+        }
         return (long)io->size;
     }
     if ((type != RTM_GETLINK && type != RTM_GETADDR && type != RTM_GETROUTE) ||
@@ -236,6 +257,8 @@ long sv_socket_ioctl(struct sv_thread *t, struct sv_socket *s)
     const unsigned request = t->arg[1];
     const struct sv_message *first = STAILQ_FIRST(&s->input);
     struct ifreq r;
+    if (request == FIONREAD && s->state == LISTENING)
+        return -EINVAL;
     if (request == FIONREAD)
         return POKE(t, t->arg[2],
                     (int){first && s->type == SOCK_DGRAM ? first->size : s->input_bytes});

@@ -126,19 +126,25 @@ static bool is_in_time_wait(const struct sv_socket *s, struct sv_address a)
     return false;
 }
 
+static bool conflicts(const struct sv_socket *s, struct sv_address a, const struct sv_socket *o,
+                      bool may_share)
+{
+    if (o->file.node != s->file.node || o->protocol != s->protocol ||
+        (o->is_orphan && !sv.options.realistic_tcp) ||
+        (!covers(o, o->local, a) && !covers(s, a, o->local)))
+        return false;
+    const bool agree =
+        (o->options.reuses_port && s->options.reuses_port) ||
+        (o->options.reuses_address && s->options.reuses_address && o->state != LISTENING);
+    return !may_share || !agree;
+}
+
 static bool is_taken(const struct sv_socket *s, struct sv_address a, bool may_share)
 {
-    const struct sv_socket *o;
-    TAILQ_FOREACH (o, &s->file.node->sockets, in_node) {
-        if (o->protocol != s->protocol || (o->is_orphan && !sv.options.realistic_tcp) ||
-            (!covers(o, o->local, a) && !covers(s, a, o->local)))
-            continue;
-        const bool agree =
-            (o->options.reuses_port && s->options.reuses_port) ||
-            (o->options.reuses_address && s->options.reuses_address && o->state != LISTENING);
-        if (!may_share || !agree)
-            return true;
-    }
+    for (enum sv_socket_key key = BY_BOUND_PORT; key <= BY_INHERITED_PORT; key++)
+        FOR_EACH_CANDIDATE (other, key, a.port)
+            if (conflicts(s, a, other, may_share))
+                return true;
     return false;
 }
 
@@ -158,6 +164,7 @@ long sv_ip_bind_to(struct sv_socket *s, struct sv_address a)
         a.port = is_taken(s, a, false) ? 0 : a.port;
     }
     s->local = a;
+    sv_socket_index(s, BY_BOUND_PORT, a.port);
     s->bind_order = ++n->binds;
     s->name = sv_name_of(s->family, a);
     return 0;
@@ -217,10 +224,11 @@ static int specificity(const struct sv_socket *s)
 
 struct sv_socket *sv_ip_receiver(const struct sv_route *route, const struct sv_protocol *protocol)
 {
-    struct sv_socket *s, *chosen = NULL;
+    struct sv_socket *chosen = NULL;
     unsigned count = 0; /* with SO_REUSEPORT, the source port chooses among several */
-    TAILQ_FOREACH (s, &route->to->sockets, in_node) {
-        if (s->protocol != protocol || !covers(s, s->local, route->destination))
+    FOR_EACH_CANDIDATE (s, BY_BOUND_PORT, route->destination.port) {
+        if (s->file.node != route->to || s->protocol != protocol ||
+            !covers(s, s->local, route->destination))
             continue;
         if (protocol == &sv_udp ? s->state == CONNECTED && !covers(s, s->remote, route->source)
                                 : s->state != LISTENING)

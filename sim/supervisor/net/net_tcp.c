@@ -238,6 +238,7 @@ static void begin(struct sv_socket *s, const struct sv_route *route, uint64_t co
 {
     sv_ip_attach(s, route);
     s->tcp.connection = connection;
+    sv_socket_index(s, BY_CONNECTION, connection);
     s->tcp.remote_node = route->to;
     const int ends[] = {route->from->index, route->to->index, s->local.port, s->remote.port};
     s->tcp.random.state = sv_hash(sv.options.seed, ends, sizeof ends);
@@ -252,6 +253,7 @@ static void on_unknown_connection(const struct sv_packet *p)
     if (listener && listener->waiting < listener->backlog) {
         struct sv_socket *s = sv_socket_spawn(listener);
         s->tcp.echo = p->sent_at;
+        sv_socket_index(s, BY_INHERITED_PORT, back.source.port);
         begin(s, &back, p->connection);
     } else if (!listener && (p->size || (p->flags & (SYN | FIN | PROBE)))) {
         sv_ip_send(&(struct sv_packet){back, on_packet, .flags = RST | (~p->flags & FROM_CLIENT),
@@ -332,10 +334,10 @@ static void on_segment(struct sv_socket *s, const struct sv_packet *p, const cha
 
 static void on_packet(const struct sv_packet *p, const char *data)
 {
-    struct sv_socket *s;
-    TAILQ_FOREACH (s, &p->route.to->sockets, in_node)
-        if (s->tcp.connection == p->connection && s->tcp.is_client == !(p->flags & FROM_CLIENT))
-            break;
+    struct sv_socket *s = NULL;
+    FOR_EACH_CANDIDATE (end, BY_CONNECTION, p->connection) /* the last match is the oldest */
+        if (end->tcp.connection == p->connection && end->tcp.is_client == !(p->flags & FROM_CLIENT))
+            s = end;
     if (s && s->tcp.is_silenced) {
         sv_notify_packet(p, MUSTER_SV_LOST, NULL);
     } else if (!s || !is_active(s)) {
@@ -344,9 +346,10 @@ static void on_packet(const struct sv_packet *p, const char *data)
         on_reset(s);
     } else if (s->state == ACCEPTING && (p->flags & SYN)) {
         transmit(s, SYN, 0);
-    } else if (s->is_orphan && p->size && p->sequence + p->size > s->tcp.received) {
+    } else if ((s->is_orphan || (s->input_ended && s->output_ended)) && p->size &&
+               p->sequence + p->size > s->tcp.received) {
         transmit(s, RST, 0);
-        disconnect(s, 0);
+        disconnect(s, ECONNRESET);
     } else {
         on_segment(s, p, data);
     }
@@ -400,6 +403,7 @@ static long tcp_connect(struct sv_socket *s, const struct sv_name *name)
     if (s->state == CONNECTED)
         return 0;
     sv_free(s->tcp.output.at);
+    sv_socket_drop_input(s);
     s->tcp = (struct sv_tcp){0};
     s->state = FRESH;
     s->input_ended = s->output_ended = false;

@@ -78,8 +78,6 @@ static long udp_send(struct sv_socket *s, struct sv_io *io)
     const struct sv_name *name = &io->envelope->name;
     const struct sv_ancillary *a = &io->envelope->ancillary;
     struct sv_packet p = {.size = io->size};
-    if (!name->size && s->state != CONNECTED)
-        return -EDESTADDRREQ;
     if (io->size > DATAGRAM_MAX)
         return -EMSGSIZE;
     const struct sv_address to = name->size ? sv_address_of(s, name) : s->remote;

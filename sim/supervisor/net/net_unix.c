@@ -50,10 +50,12 @@ static long unix_bind(struct sv_socket *s, const struct sv_name *name)
         return 0;
     }
     const char *path = path_of(name), *real = sv_real_path(sv.current, path, WRITES_ENTRY);
+    if (!sv_may_access(sv.current, sv_parent_of(real), W_OK))
+        return -EACCES;
     const long result = KERNEL(sv.current, mknod, sv_share_path(0, real), S_IFSOCK | 0777);
     if (result < 0)
         return result == -EEXIST ? -EADDRINUSE : result;
-    sv_inode_created(sv.current, real);
+    sv_entry_created(sv.current, real);
     s->bound_inode = inode_at(name);
     s->name = *name;
     s->name.size = sizeof name->family + strlen(path) + 1;
@@ -74,6 +76,23 @@ void sv_unix_join(struct sv_socket *a, struct sv_socket *b)
     point(b, a);
 }
 
+static bool takes_datagrams_of(const struct sv_socket *s, const struct sv_socket *sender)
+{
+    return s->state != CONNECTED || s->peer == sender;
+}
+
+/* A datagram socket that leaves its peer discards what it has not read. */
+static void leave_peer(struct sv_socket *s)
+{
+    if (s->input_count && s->peer && s->peer->peer == s) {
+        s->peer->error = ECONNRESET;
+        sv_socket_changed(s->peer, POLLERR);
+    }
+    sv_socket_drop_input(s);
+    sv_unix.drained(s);
+    s->state = FRESH;
+}
+
 static long unix_connect(struct sv_socket *s, const struct sv_name *name)
 {
     if (name->family != AF_UNIX)
@@ -82,15 +101,19 @@ static long unix_connect(struct sv_socket *s, const struct sv_name *name)
     if (!other || other->type != s->type)
         return other ? -EPROTOTYPE : -ECONNREFUSED;
     if (s->type == SOCK_DGRAM) {
+        if (!takes_datagrams_of(other, s))
+            return -EPERM;
+        if (s->state == CONNECTED && s->peer != other)
+            leave_peer(s);
         point(s, other);
         return 0;
     }
     if (other->state != LISTENING)
         return -ECONNREFUSED;
-    if (s->state != FRESH)
-        return -EISCONN;
     if (other->waiting >= other->backlog)
         return -EAGAIN;
+    if (s->state != FRESH)
+        return s->state == CONNECTED ? -EISCONN : -EINVAL;
     sv_unix_join(s, sv_socket_spawn(other));
     return 0;
 }
@@ -113,8 +136,12 @@ static long unix_send(struct sv_socket *s, struct sv_io *io)
     struct sv_socket *to = is_addressed ? bound_to(s->file.node, &io->envelope->name) : s->peer;
     if (!is_addressed && s->state != CONNECTED)
         return -ENOTCONN;
+    if (s->type == SOCK_DGRAM && !to && !is_addressed)
+        leave_peer(s);
+    if (s->type == SOCK_DGRAM && (!to || !takes_datagrams_of(to, s)))
+        return to ? -EPERM : -ECONNREFUSED;
     if (!to || to->input_ended)
-        return s->type == SOCK_DGRAM ? -ECONNREFUSED : -EPIPE;
+        return -EPIPE;
     if (s->type != SOCK_STREAM && io->size > sv_socket_capacity(s, true))
         return -EMSGSIZE;
     if (s->type == SOCK_STREAM && io->size == 0)
@@ -124,7 +151,7 @@ static long unix_send(struct sv_socket *s, struct sv_io *io)
         return -EAGAIN;
     const size_t size = s->type == SOCK_STREAM ? MIN(io->size, room_in(to)) : io->size;
     struct sv_message *m = sv_socket_enqueue(to, io->data, size);
-    if (s->bound_inode)
+    if (s->name.size > sizeof s->name.family)
         m->envelope.name = s->name;
     m->envelope.ancillary.sender =
         (struct ucred){.pid = sv.current->process->id, .uid = sv.uid, .gid = sv.gid};
@@ -149,21 +176,25 @@ static void unix_end_output(struct sv_socket *s)
 {
     if (!s->peer || s->type == SOCK_DGRAM)
         return;
-    s->peer->input_ended = true;
+    s->peer->input_ended |= s->output_ended;
+    s->peer->output_ended |= s->input_ended;
     sv_socket_changed(s->peer, ANY_EVENT);
 }
 
 static void unix_close(struct sv_socket *s)
 {
     struct sv_socket *other;
+    s->input_ended = s->output_ended = true;
     unix_end_output(s);
-    if (s->peer && s->type != SOCK_DGRAM) {
-        s->peer->output_ended = true;
-        s->peer->error = s->input_bytes || s->listener ? ECONNRESET : 0;
+    if (s->type == SOCK_DGRAM) {
+        TAILQ_FOREACH (other, &s->file.node->sockets, in_node)
+            if (other->peer == s)
+                other->peer = NULL;
+    } else if (s->peer) {
+        /* Linux overlooks one empty message. */
+        s->peer->error = s->input_bytes || s->input_count > 1 || s->listener ? ECONNRESET : 0;
+        s->peer->peer = NULL;
     }
-    TAILQ_FOREACH (other, &s->file.node->sockets, in_node)
-        if (other->peer == s)
-            other->peer = NULL;
     sv_wake_all(s->file.node, FOR_CHANGE);
     sv_socket_free(s);
 }

@@ -18,6 +18,7 @@ struct sv_socket *sv_socket_new(struct sv_node *n, const struct sv_protocol *p, 
         s->creator = (struct ucred){.pid = sv.current->process->id, .uid = sv.uid, .gid = sv.gid};
     s->options = sv_default_socket_options();
     STAILQ_INIT(&s->input);
+    TAILQ_INIT(&s->unaccepted);
     TAILQ_INSERT_TAIL(&n->sockets, s, in_node);
     return s;
 }
@@ -28,6 +29,7 @@ struct sv_socket *sv_socket_spawn(struct sv_socket *listener)
         sv_socket_new(listener->file.node, listener->protocol, listener->family, listener->type);
     s->state = ACCEPTING;
     s->listener = listener;
+    TAILQ_INSERT_TAIL(&listener->unaccepted, s, in_listener);
     s->name = listener->name;
     s->options = listener->options;
     s->creator = listener->creator;
@@ -47,8 +49,9 @@ void sv_socket_establish(struct sv_socket *s)
 struct sv_socket *sv_socket_accept(struct sv_socket *listener)
 {
     struct sv_socket *s;
-    TAILQ_FOREACH (s, &listener->file.node->sockets, in_node) {
-        if (s->listener == listener && s->state != ACCEPTING) {
+    TAILQ_FOREACH (s, &listener->unaccepted, in_listener) {
+        if (s->state != ACCEPTING) {
+            TAILQ_REMOVE(&listener->unaccepted, s, in_listener);
             s->listener = NULL;
             listener->waiting--;
             sv_wake_all(s->file.node, FOR_CHANGE); /* a connect may wait for room */
@@ -88,13 +91,22 @@ static void dequeue(struct sv_socket *s)
     sv_free(m);
 }
 
-void sv_socket_free(struct sv_socket *s)
+void sv_socket_drop_input(struct sv_socket *s)
 {
     while (!STAILQ_EMPTY(&s->input))
         dequeue(s);
+}
+
+void sv_socket_free(struct sv_socket *s)
+{
+    sv_socket_drop_input(s);
     sv_event_cancel(&s->tcp.retransmission);
     sv_event_cancel(&s->tcp.keepalive);
     TAILQ_REMOVE(&s->file.node->sockets, s, in_node);
+    if (s->listener)
+        TAILQ_REMOVE(&s->listener->unaccepted, s, in_listener);
+    for (enum sv_socket_key key = 0; key < SOCKET_KEYS; key++)
+        sv_socket_unindex(s, key);
     sv_free(s->tcp.output.at);
     sv_free(s);
 }
@@ -133,7 +145,7 @@ static long read_nothing(struct sv_socket *s, const struct sv_io *io)
     if (s->error && !s->tcp.has_fin)
         return -sv_socket_take_error(s);
     if (s->type != SOCK_DGRAM && (s->state == FRESH || s->state == LISTENING))
-        return -ENOTCONN;
+        return s->family == AF_UNIX && s->type == SOCK_STREAM ? -EINVAL : -ENOTCONN;
     if (s->type == SOCK_DGRAM && (s->file.is_nonblocking || (io->flags & MSG_DONTWAIT)))
         return -EAGAIN; /* even after a shutdown */
     return s->input_ended || (io->size == 0 && s->type == SOCK_STREAM) ? 0 : -EAGAIN;
@@ -145,7 +157,7 @@ static long socket_read(struct sv_file *f, struct sv_io *io)
     const bool is_stream = s->type == SOCK_STREAM;
     struct sv_message *m;
     size_t done = 0;
-    if (STAILQ_EMPTY(&s->input) || (s->error && s->protocol == &sv_udp))
+    if (STAILQ_EMPTY(&s->input) || (s->error && !is_stream))
         return read_nothing(s, io);
     STAILQ_FOREACH (m, &s->input, in_queue) {
         const size_t size = MIN(m->size - m->taken, io->size - done);
@@ -173,7 +185,13 @@ static long socket_read(struct sv_file *f, struct sv_io *io)
 static long socket_write(struct sv_file *f, struct sv_io *io)
 {
     struct sv_socket *s = (struct sv_socket *)f;
-    if (s->error && s->protocol != &sv_unix)
+    const bool is_unix_stream = s->family == AF_UNIX && s->type == SOCK_STREAM;
+    const bool is_addressed = io->envelope->name.size > 0;
+    if (is_unix_stream && is_addressed)
+        return s->state == CONNECTED ? -EISCONN : -EOPNOTSUPP;
+    if (s->protocol == &sv_udp && !is_addressed && s->state != CONNECTED)
+        return -EDESTADDRREQ;
+    if (s->error && !is_unix_stream)
         return -sv_socket_take_error(s);
     if (s->output_ended)
         return -EPIPE;
@@ -183,9 +201,8 @@ static long socket_write(struct sv_file *f, struct sv_io *io)
 void sv_socket_drop_waiting(struct sv_socket *listener)
 {
     struct sv_socket *s;
-    TAILQ_FOREACH (s, &listener->file.node->sockets, in_node)
-        if (s->listener == listener)
-            s->protocol->close(s);
+    TAILQ_FOREACH (s, &listener->unaccepted, in_listener)
+        s->protocol->close(s);
     listener->waiting = 0;
 }
 

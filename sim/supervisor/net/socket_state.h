@@ -99,10 +99,19 @@ struct sv_socket_options {
     int hints[40];       /* options without effect, by their row in sys_socket_option.c */
 };
 
+enum sv_socket_key {
+    BY_BOUND_PORT,     /* the oldest socket comes first */
+    BY_INHERITED_PORT, /* of a listener's connections */
+    BY_CONNECTION,
+    SOCKET_KEYS
+};
+
 struct sv_socket {
     struct sv_file file;
     const struct sv_protocol *protocol;
-    TAILQ_ENTRY(sv_socket) in_node;
+    TAILQ_ENTRY(sv_socket) in_node, in_listener;
+    LIST_ENTRY(sv_socket) in_index[SOCKET_KEYS];
+    TAILQ_HEAD(, sv_socket) unaccepted; /* of a listener */
     int family, type;
     enum sv_socket_state state;
     int error;
@@ -145,7 +154,7 @@ struct sv_protocol {
     /* The rest may be null. */
     bool (*is_full)(const struct sv_socket *s);
     void (*drained)(struct sv_socket *s); /* input was read */
-    void (*end_output)(struct sv_socket *s);
+    void (*end_output)(struct sv_socket *s); /* for Unix sockets, also the end of input */
     void (*close)(struct sv_socket *s); /* calls sv_socket_free, now or later */
 };
 extern const struct sv_protocol sv_tcp, sv_udp, sv_unix, sv_netlink;
@@ -160,6 +169,7 @@ struct sv_socket *sv_socket_spawn(struct sv_socket *listener);
 /* It is connected, and its listener, if any, can accept it. */
 void sv_socket_establish(struct sv_socket *s);
 struct sv_socket *sv_socket_accept(struct sv_socket *listener); /* null: none is waiting */
+void sv_socket_drop_input(struct sv_socket *s);
 void sv_socket_free(struct sv_socket *s);
 void sv_socket_changed(struct sv_socket *s, unsigned events);
 struct sv_message *sv_socket_enqueue(struct sv_socket *s, const void *data, size_t size);
@@ -167,6 +177,16 @@ int sv_socket_take_error(struct sv_socket *s);
 void sv_sockets_power_off(struct sv_node *n);
 /* Reset the connections that a listener has not accepted. */
 void sv_socket_drop_waiting(struct sv_socket *listener);
+
+/* ---- socket_index.c ---- */
+
+void sv_socket_index(struct sv_socket *s, enum sv_socket_key key, uint64_t value);
+void sv_socket_unindex(struct sv_socket *s, enum sv_socket_key key); /* it need not be indexed */
+/* The first of a list with all sockets that were indexed by this value, and some others. */
+struct sv_socket *sv_socket_candidates(enum sv_socket_key key, uint64_t value);
+#define FOR_EACH_CANDIDATE(s, key, value)                                                          \
+    for (struct sv_socket *(s) = sv_socket_candidates(key, value); (s);                            \
+         (s) = LIST_NEXT(s, in_index[key]))
 
 /* ---- sys_socket_option.c ---- */
 

@@ -154,7 +154,7 @@ static long call_accept(struct sv_thread *t)
     struct sv_socket *listener = sv_socket_of(t);
     const uint64_t flags = t->call.number == SYS_accept4 ? t->arg[3] : 0;
     if (listener->state != LISTENING)
-        return -EINVAL;
+        return listener->type == SOCK_DGRAM ? -EOPNOTSUPP : -EINVAL;
     if (!listener->waiting)
         return sv_block(t, FOR_CHANGE, sv_socket_timeout(listener, false), -EAGAIN);
     const long fd = open_placeholder(t, flags);
@@ -182,10 +182,11 @@ static long call_shutdown(struct sv_thread *t)
             sv_notify_stream(s, MUSTER_SV_HALF_CLOSED, NULL, 0);
         s->input_ended |= how != SHUT_WR;
         s->output_ended |= how != SHUT_RD;
-        if (how != SHUT_RD && s->protocol->end_output)
+        s->tcp.is_connect_pending = false;
+        if ((how != SHUT_RD || s->family == AF_UNIX) && s->protocol->end_output)
             s->protocol->end_output(s);
     } else {
-        return -ENOTCONN;
+        return s->family == AF_UNIX ? 0 : -ENOTCONN;
     }
     sv_socket_changed(s, ANY_EVENT);
     return s->protocol == &sv_udp && s->state != CONNECTED ? -ENOTCONN : 0;

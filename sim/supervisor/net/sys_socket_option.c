@@ -49,17 +49,18 @@ static const struct setting {
 /* Options of type int that tune what the virtual network does not model. They are only stored. */
 static const struct {
     int level, name, usual;
+    bool is_flag;
 } hints[] = {
-    {SOL_SOCKET, SO_BROADCAST},
+    {SOL_SOCKET, SO_BROADCAST, .is_flag = true},
     {SOL_SOCKET, SO_PRIORITY},
-    {SOL_SOCKET, SO_OOBINLINE},
-    {SOL_SOCKET, SO_DONTROUTE},
+    {SOL_SOCKET, SO_OOBINLINE, .is_flag = true},
+    {SOL_SOCKET, SO_DONTROUTE, .is_flag = true},
     {SOL_SOCKET, SO_DEBUG},
     {SOL_SOCKET, SO_BUSY_POLL},
     {SOL_SOCKET, SO_INCOMING_CPU},
     {SOL_SOCKET, SO_INCOMING_NAPI_ID},
     {SOL_SOCKET, SO_MAX_PACING_RATE, -1},
-    {SOL_TCP, TCP_CORK},
+    {SOL_TCP, TCP_CORK, .is_flag = true},
     {SOL_TCP, TCP_QUICKACK, 1},
     {SOL_TCP, TCP_DEFER_ACCEPT},
     {SOL_TCP, TCP_FASTOPEN},
@@ -133,7 +134,8 @@ static struct setting setting_of(const struct sv_thread *t, const struct sv_sock
             return settings[i];
     for (size_t i = 0; i < COUNT(hints); i++)
         if (hints[i].level == level && hints[i].name == name)
-            return (struct setting){level, name, FIELD(hints) + i * sizeof(int), INT_MIN, INT_MAX};
+            return (struct setting){level, name, FIELD(hints) + i * sizeof(int),
+                                    hints[i].is_flag ? 0 : INT_MIN, hints[i].is_flag ? 0 : INT_MAX};
     sv_reject((int)-sv_refuse_option(t, level, name, ENOPROTOOPT));
 }
 
@@ -152,6 +154,7 @@ static long call_setsockopt(struct sv_thread *t)
     if (is_option(t, SOL_TCP, TCP_CONGESTION) && s->protocol == &sv_tcp)
         return 0;
     if (size < (level == SOL_IP ? 1 : sizeof value) ||
+        (name == SO_LINGER && size < sizeof(struct linger)) ||
         (is_option(t, SOL_IPV6, IPV6_V6ONLY) && s->family == AF_INET6 && s->local.port))
         return -EINVAL;
     sv_peek(t, value_at, &value, size < sizeof value ? 1 : sizeof value);

@@ -58,8 +58,9 @@ static void publish(const struct sv_thread *t, struct sv_fast_path *fast)
     fast->budget = FAST_BUDGET;
     fast->is_used = false;
     fast->valid_until = sv_signals_pending(t) ? 0 : sv.heap_size ? sv.heap[1]->due : INT64_MAX;
-    fast->can_open = !sv.has_named_pipes;
-    fast->can_close = !sv.has_lock_waiters;
+    fast->can_open =
+        !sv.has_named_pipes && !sv.has_unreadable_files && !(sv.watched_events & IN_OPEN);
+    fast->can_close = !sv.has_lock_waiters && !(sv.watched_events & IN_CLOSE);
     fast->pid = t->process->id;
     fast->tid = t->id;
     fast->can_poll = t->empty_polls == 0;

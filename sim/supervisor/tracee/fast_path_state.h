@@ -99,6 +99,12 @@ static inline struct sv_fast_inode *sv_fast_inode_of(struct sv_fast_path *f, con
     }
 }
 
+/* A request for terminals or any descriptor, such as TCGETS and FIONREAD. It changes no file. */
+static inline bool sv_is_generic_ioctl(unsigned request)
+{
+    return (request & 0xff80) == 'T' << 8;
+}
+
 /* Replace the real metadata that differs between runs. */
 static inline void sv_virtualize_stat(const struct sv_fast_path *f, struct stat *s, uint64_t number,
                                       int64_t time, struct sv_owner owner)
@@ -123,7 +129,6 @@ static inline void sv_virtualize_stat(const struct sv_fast_path *f, struct stat 
 
 static inline struct statx sv_statx_of(const struct stat *s)
 {
-    const struct statx_timestamp time = {s->st_mtim.tv_sec, s->st_mtim.tv_nsec};
     return (struct statx){
         .stx_mask = STATX_BASIC_STATS,
         .stx_blksize = s->st_blksize,
@@ -135,8 +140,8 @@ static inline struct statx sv_statx_of(const struct stat *s)
         .stx_size = s->st_size,
         .stx_blocks = s->st_blocks,
         .stx_atime = {s->st_atim.tv_sec, s->st_atim.tv_nsec},
-        .stx_ctime = time,
-        .stx_mtime = time,
+        .stx_ctime = {s->st_ctim.tv_sec, s->st_ctim.tv_nsec},
+        .stx_mtime = {s->st_mtim.tv_sec, s->st_mtim.tv_nsec},
         .stx_rdev_major = major(s->st_rdev),
         .stx_rdev_minor = minor(s->st_rdev),
         .stx_dev_major = major(s->st_dev),

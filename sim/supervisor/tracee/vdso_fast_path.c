@@ -112,7 +112,7 @@ static long fast_ioctl(const struct call *c)
 {
     struct sv_fast_fd *s = socket_of(c->arg[0]);
     if (is_kernels(c->arg[0]))
-        return forward(c);
+        return sv_is_generic_ioctl(c->arg[1]) ? forward(c) : DECLINED;
     if (!s || (unsigned)c->arg[1] != FIONBIO || forward(c) != 0)
         return DECLINED;
     s->is_nonblocking = *(const int *)c->arg[2];

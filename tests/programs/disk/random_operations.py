@@ -76,9 +76,11 @@ def perform(verb, path):
         fd = os.open(path, os.O_RDONLY if verb == "fsync" else os.O_RDWR | flags)
         try:
             if verb == "fsync":
-                choice([os.fsync, os.fdatasync])(fd)
-            elif verb not in ("create", "empty"):
-                return on_file(verb, fd, bytes([1 + below(255)]) * (1 + below(choice([300, 6000]))))
+                (sync := choice([os.fsync, os.fdatasync]))(fd)
+                return other, 0, 0, sync is os.fdatasync
+            if verb not in ("create", "empty"):
+                data = bytes([1 + below(255)]) * (1 + below(choice([300, 6000])))
+                return *on_file(verb, fd, data), flags != os.O_SYNC
         finally:
             os.close(fd)
     return (other,)
