@@ -86,6 +86,8 @@ struct muster_fuzz_variant {
 /* A campaign that looks for one symptom. It makes no findings. */
 struct muster_fuzz_target {
     struct muster_failure_key key;
+    bool aims_at_files; /* otherwise an input that does is only counted, under `deeper` */
+    uint64_t deeper;
     char *text; /* the input that showed it, for the caller to free; null: none did */
     struct muster_run_result result; /* of that input */
     uint64_t others;                 /* failures with other symptoms */

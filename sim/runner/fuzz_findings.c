@@ -179,6 +179,9 @@ void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input)
     } else if (strcmp(failure.symptom, x->target->key.message) != 0 &&
                result->code != MUSTER_REPORT_INTERNAL) {
         x->target->others++;
+    } else if (result->code != MUSTER_REPORT_INTERNAL && !x->target->aims_at_files && s &&
+               muster_aims_at_files(s)) {
+        x->target->deeper++;
     } else if (x->failed++ == 0) {
         x->target->text = memcpy(muster_memory_need(strlen(text) + 1), text, strlen(text) + 1);
         x->target->result = *result;

@@ -102,6 +102,7 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     struct muster_fuzz *x = &c->fuzz;
     const struct muster_finding stored = muster_finding_of(n->finding->root);
     muster_failure_key_make(n->finding, stored.property, stored.message, &c->target.key);
+    c->target.aims_at_files = muster_aims_at_files(n->finding);
     c->turns.weight = 1;
     x->request = (struct muster_fuzz_request){.first = 1,
                                               .last = stored.search_runs,
@@ -116,6 +117,7 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     const enum muster_jobs_end end = muster_fuzz_campaign(x, NULL, 0);
     n->runs = x->runs - x->invalid;
     n->others = c->target.others;
+    n->deeper = c->target.deeper;
     n->result = c->target.result;
     if (c->target.text)
         n->found = muster_fuzz_load_text(x, n->finding->path, c->target.text, &c->diagnostics);

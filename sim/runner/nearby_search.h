@@ -17,6 +17,9 @@ struct muster_nearby_search {
     struct muster_scenario *found;   /* fails with its first seed; the caller frees it; or null */
     struct muster_run_result result; /* of that run */
     char problem[512];               /* why the search could not be made; else empty */
+    /* Runs with the symptom, but with faults aimed at file operations, which the finding did not
+     * need. A store has many ways to lose data, and these probably show another one. */
+    uint64_t deeper;
 };
 
 /* Whether a scenario is a finding that asks for such a search, and has faults to vary. */

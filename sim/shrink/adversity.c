@@ -216,7 +216,7 @@ bool shrink_is_milder_without(const struct muster_doc *key, const struct muster_
     if (strcmp(key->key, "disk") == 0)
         return muster_word_is_one_of(key->text, WORDS("torn", "lost"));
     return muster_word_is_one_of(key->key,
-                                 WORDS("as", "optional", "address", "keeps", "loss", "duplicate",
+                                 WORDS("as", "address", "keeps", "loss", "duplicate",
                                        "reorder", "tail", "bandwidth", "step", "drift"));
 }
 

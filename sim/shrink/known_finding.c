@@ -77,6 +77,14 @@ bool muster_finding_comes_from(const struct muster_scenario *finding, const char
                   : strcmp(finding->name, name) == 0 || comes_from(finding->name, name);
 }
 
+bool muster_aims_at_files(const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (muster_event_is_file(s->timeline[i].when))
+            return true;
+    return false;
+}
+
 muster_fault_set muster_added_faults(const struct muster_scenario *s, const struct muster_doc *own)
 {
     muster_fault_set kinds = 0;

@@ -26,6 +26,8 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
                              struct muster_failure_key *key);
 /* Whether a finding comes from the scenario with this name. */
 bool muster_finding_comes_from(const struct muster_scenario *finding, const char *name);
+/* Whether a file operation triggers any entry of the timeline. */
+bool muster_aims_at_files(const struct muster_scenario *s);
 /* The kinds of faults in a timeline, apart from healing and from the entries of the fuzzed
  * scenario. own: its timeline; null: the `finding` of s names them, if there are any. */
 muster_fault_set muster_added_faults(const struct muster_scenario *s, const struct muster_doc *own);

@@ -3,10 +3,12 @@
 
 import json
 import re
+import shutil
 from xml.etree import ElementTree
 
 import pytest
 
+from real_case import ROOT
 from test_regressions import JOBS, FindingCase
 
 pytestmark = pytest.mark.ci
@@ -113,10 +115,27 @@ class Edits(Campaign):
         self.scenario("echo job 1; nap 99", JOBS, finding=finding, lenient=True,
                       must_reach=["no_job_twice", "timeline"],
                       timeline=[{"when": "file.renamed", "pause": "n1", "for": "1s"}])
-        self.assertIn("only the search", self.play(0))
+        self.assertIn("replay tests nothing", self.play(0))
         self.play(2, "--strict")
         self.edit("nap 99")
         self.assertIn("never exercised", self.play(2))
+
+    def test_a_fix_may_remove_the_file_operation_of_a_shrunk_scenario(self):
+        for keys, strict_code in ({}, 2), ({"optional": True}, 0):
+            crash = {"when": "file.created", "crash": "n1", "for": "1s", "disk": "cached", **keys}
+            self.scenario("[ -e /tmp/f ] && exit 1; : >/tmp/f; nap 99", timeline=[crash])
+            self.shrink()
+            self.edit("nap 99")
+            self.muster(0, "run", "small.yaml", "-j1")
+            self.rerun(strict_code)
+
+    def test_a_deeper_bug_with_the_same_symptom_is_a_warning(self):
+        finding = {"scenario": "x", "property": "service_runs", "search_runs": 16,
+                   "message": "n1 exited with status 1 by itself"}
+        self.scenario("cd /tmp; [ -e f -a ! -s f ] && exit 1; while echo >f; do nap 1; done",
+                      finding=finding, duration="6s", disk={"model": "durable"},
+                      timeline=[{"at": "1500ms", "crash": "n1", "for": "1s"}])
+        self.assertIn("another bug", self.play(2, "--strict", "-j1"))
 
     def test_a_bad_identity_is_an_error(self):
         good = {"scenario": "x", "property": "p", "message": ""}
@@ -158,3 +177,24 @@ class Identity(Campaign):
         known, = self.fuzz(1, "--known", "findings", "--shrink-time", 0, "--first")["known"]
         self.assertEqual((known["still_fails"], known["count"]), (False, 0))
         self.assertIn("now passes", self.said)
+
+
+class Tutorial(Campaign):
+    def night(self, code, *words):
+        return self.fuzz(code, "--corpus", "corpus", "--runs", 12, *words)
+
+    @pytest.mark.slow
+    def test_a_nightly_job_fails_only_on_a_new_bug(self):
+        shutil.copytree(ROOT / "examples/tutorial", self.folder, dirs_exist_ok=True)
+        (self.folder / "shop.yaml").rename(self.folder / "x.yaml")
+        (self.folder / "known").mkdir()
+        finding, = self.night(1, "--known", "known")["findings"]
+        shutil.move(self.folder / finding["path"], self.folder / "known")
+        for _ in range(3):
+            known, = self.night(0, "--known", "known")["known"]
+            self.assertGreater(known["count"], 0)
+        server = self.folder / "payments.py"
+        server.write_text(server.read_text().replace("= EXTRA", "= OFF"))
+        report = self.night(1, "--known", "known", "--runs", 100, "--first", "--shrink-time", 0)
+        self.assertTrue(report["known"][0]["still_fails"])
+        self.assertIn("sqlite3", report["findings"][0]["text"])

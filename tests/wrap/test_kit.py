@@ -197,13 +197,13 @@ class DrawnConfig(Case):
                    "cluster: {process: puppet, nodes: 1, config: {memory_kib: 64, batch: 2}}\n"
                    f"fuzz:\n  faults: [pause]\n  config: {drawn}\n")
 
-    def test_a_bug_behind_two_settings_is_found_and_only_they_are_left(self):
+    def test_a_bug_behind_two_settings_is_found_and_the_finding_has_them(self):
         self.scenario("{batch: 1..64, eager: [false, true], patience: 1ms..1m}")
         self.call("run", "s.yaml")
         self.call("fuzz", "s.yaml", "--runs", "200", "--first", code=1)
         name, = self.files("findings/*.yaml")
-        self.assertRegex(self.read(name), r"config: \{(memory_kib: 64, )?(batch: [4-6]\d|, |"
-                         r"eager: true|memory_kib: 64)+\}")
+        self.assertRegex(self.read(name), r"batch: [4-6]\d.*eager: true")
+        self.call("run", name, code=1)
 
     def test_values_stay_in_their_ranges_and_a_corpus_is_read_back(self):
         self.scenario("{batch: 3..9, patience: 150ms..250ms}")

@@ -190,6 +190,7 @@ static void check_all_seeds(struct run *x, uint32_t i)
     struct muster_suite_entry *e = &x->suite.at[i];
     const struct muster_failure_request request = failure_request(x, i);
     muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
+    muster_finding_excuse_triggers(&x->searches[i], e, &x->scenarios[i]);
     muster_all_seeds_check_reached(&x->scenarios[i], request);
     const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
     muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->deeds.goals[i], &x->scenarios[i],

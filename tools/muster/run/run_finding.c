@@ -18,24 +18,27 @@ bool muster_finding_needs_search(const struct muster_run_request *request,
            s->seed_first == e->scenario->seed_first && s->seed_last == e->scenario->seed_last;
 }
 
-/* A fix often removes the operation that triggered a fault. The search has aimed at the new ones,
- * so that is no reason to fail. */
-static void excuse_triggers(struct muster_suite_entry *e, struct muster_report_scenario *s)
+void muster_finding_excuse_triggers(const struct muster_nearby_search *n,
+                                    struct muster_suite_entry *e, struct muster_report_scenario *s)
 {
     struct muster_report_run *missed = NULL;
+    const bool has_searched = n->others < n->runs;
+    if (!s->runs || !muster_doc_get(e->scenario->root, "finding"))
+        return;
     for (uint64_t k = 0; k <= s->seed_last - s->seed_first; k++) {
         struct muster_report_run *r = &s->runs[k];
-        if (r->unreached == 0)
+        if (r->unreached == 0 || r->failure)
             return;
-        if (r->unreached <= e->scenario->entry_count)
+        if (r->unreached <= e->scenario->entry_count &&
+            (has_searched || muster_event_is_file(e->scenario->timeline[r->unreached - 1].when)))
             missed = r;
     }
     if (!missed)
         return;
     const struct muster_entry *entry = &e->scenario->timeline[missed->unreached - 1];
     muster_warnings_put(&e->warnings, entry->mark,
-                        "this fault never fired or had no effect, so only the search tests the "
-                        "finding; aim it again, or add `optional: true`:",
+                        "this fault never fired or had no effect, so its replay tests nothing; "
+                        "aim it again, or add `optional: true`:",
                         entry->text);
     missed->unreached = 0;
 }
@@ -56,8 +59,11 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
         muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "finding", text);
         result.kind = MUSTER_FAILURE_NOT_EXERCISED;
     } else {
-        if (n->others < n->runs)
-            excuse_triggers(e, s);
+        if (n->deeper > 0)
+            muster_warnings_put(&e->warnings, muster_doc_get(e->scenario->root, "finding")->mark,
+                                "faults aimed at file operations still cause this failure, "
+                                "probably through another bug; fuzz the scenario again",
+                                NULL);
         return;
     }
     request.needs_search = true;
@@ -70,7 +76,7 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
 
 void muster_finding_print(FILE *out, const struct muster_nearby_search *n)
 {
-    if (n->runs == 0 || n->found)
+    if (n->runs == 0 || n->found || n->deeper > 0)
         return;
     fprintf(out, "  %" PRIu64 " %s with similar faults did not show the failure either", n->runs,
             n->runs == 1 ? "run" : "runs");
