@@ -13,7 +13,7 @@ libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-de
 esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev dpkg-dev"
 PYTEST_PACKAGES="python3-pytest python3-pytest-xdist python3-pytest-timeout python3-yaml \
 python3-jsonschema"
-SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools"
+SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
 # shellcheck disable=SC2034
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
 systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
