@@ -68,6 +68,9 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     const bool is_expected = muster_world_scenario(w)->expect_failure == &muster_service_check;
     const enum muster_outcome_code broken = is_expected ? MUSTER_RUN_UNMET : MUSTER_RUN_SAFETY;
     const int error = child_start(&child, loop, &options);
+    if (error == -EAGAIN || error == -EMFILE || error == -ENFILE || error == -ENOMEM)
+        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "machine",
+                            "the host lacks processes, descriptors or memory to start `check`");
     if (error) {
         fail(w, broken, "cannot start '%s': %s", words[0], strerror(-error));
         return;
