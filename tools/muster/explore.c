@@ -9,6 +9,7 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/origin.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/time_option.h"
 #include "sim/system.h"
@@ -35,6 +36,7 @@ struct explorer {
     const struct muster_registry *registry;
     const char *program;
     struct muster_memory memory;
+    struct muster_sources sources; /* of the input */
     struct muster_diagnostics *d;
     const char *text; /* of the scenario that is explored */
     struct muster_scenario *scenario;
@@ -144,6 +146,8 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
         x->text = write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
         x->scenario = load_text(x, path, x->text);
     }
+    x->sources = s->sources;
+    s->sources = (struct muster_sources){0};
     muster_scenario_free(s);
     return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
@@ -447,6 +451,7 @@ static int report_finding(struct explorer *x)
     snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
     muster_inert_comment(head);
     const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
+    text = muster_stored_scenario(text, x->options.output, &x->sources, &x->memory);
     muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
                         muster_failure_kind_note(run.kind), run.text);
     fflush(stdout);
@@ -574,6 +579,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     muster_subprocess_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
     muster_exploration_free(&x.search);
     muster_scenario_free(x.scenario);
+    muster_sources_free(&x.sources);
     muster_memory_free(&x.memory);
     return code;
 }
