@@ -166,17 +166,17 @@ static const struct muster_doc *follow_programs(struct loader *l, const struct m
     struct muster_memory *m = &l->memory;
     const char *path = linked_path(link, m);
     const bool is_needed = secrets_are_hidden(root);
-    if (!muster_source_open(l->sources, path, &(struct muster_diagnostics){0}, link->mark)) {
+    const struct origin o = read_origin(path, l->sources, m, &(struct muster_diagnostics){0});
+    if (!o.root) {
         if (!l->sources->sealed)
             muster_complain(l->d, MUSTER_SEVERITY_NOTE, link->key_mark,
-                            "cannot read '%.100s', so this finding lacks its %s; correct 'origin'",
+                            "cannot load '%.100s', so this finding lacks its %s; check that file "
+                            "with 'muster lint', or correct 'origin'",
                             path, is_needed ? "secrets" : "later changes");
         return root;
     }
-    const struct origin o = read_origin(path, l->sources, m, l->d);
-    if (o.root)
-        root = secrets_restore(root, o.root, m);
-    if (!o.root || strcmp(o.hash, text_of(link, "hash")) == 0)
+    root = secrets_restore(root, o.root, m);
+    if (strcmp(o.hash, text_of(link, "hash")) == 0)
         return root;
     struct update u = {link, muster_doc_collection(MUSTER_NODE_SEQUENCE, m), m};
     root = updated(&u, "", muster_host_named("command")->pin_paths(root, m), o.root);

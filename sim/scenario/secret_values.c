@@ -177,7 +177,8 @@ const struct muster_redaction *secrets_load(const struct muster_scenario *s,
     const struct needles n = {s, muster_redaction_new(m), m};
     for (const struct secret *x = secrets_of(root, m); x; x = x->next) {
         const struct muster_source *from = x->node->mark.source;
-        add_value(&n, x->node->text);
+        if (!starts_with(x->node->text, OPENING)) /* an error must be able to name it */
+            add_value(&n, x->node->text);
         if (from && starts_with(from->path, MUSTER_SOURCE_WITH "env") && strchr(from->path, '='))
             muster_note_once(d, (struct muster_mark){0},
                              "reports show the command line; pass secrets with '--with FILE'");

@@ -83,11 +83,11 @@ class Origin(RealCase):
     def test_a_missing_or_broken_origin_is_reported(self):
         self.explore()
         (self.folder / "x.yaml").write_text("cluster: [")
-        self.assertIn("x.yaml:", self.rerun(65))
+        self.assertIn("cannot load 'x.yaml'", self.rerun(1))
         shutil.copy(self.folder / "f.yaml", self.folder / "x.yaml")  # its own origin
         self.rerun(1, "x.yaml")
         (self.folder / "x.yaml").unlink()
-        self.assertIn("cannot read 'x.yaml'", self.rerun(1))
+        self.assertIn("cannot load 'x.yaml'", self.rerun(1))
         for link in "7", "{}", "{file: []}", "{file: a, except: 1}", "{file: a, hsah: 1}":
             (self.folder / "f.yaml").write_text(f"origin: {link}\n{FILES['x.yaml']}")
             self.assertIn("f.yaml:1:", self.rerun(65))

@@ -1,0 +1,171 @@
+# SPDX-License-Identifier: Apache-2.0
+"""With `trace_payloads: 0`, no output has a secret, and findings and traces still work."""
+
+import base64
+import json
+import re
+import shutil
+import zlib
+
+import pytest
+
+from real_case import RealCase
+
+# Sends and prints every secret, and fails after a restart if it has all of them.
+PROGRAM = r'''use Socket; $| = 1;
+socket $r, PF_INET, SOCK_STREAM, 0;
+connect $r, sockaddr_in($ENV{REDIS_PORT}, inet_aton($ENV{REDIS_HOST})) or die "no Redis\n";
+$s = uc "redis_leak";
+for ("AUTH $s", "SET $s $s PX 100", "GET $s", "NOSUCH $s") {
+    syswrite $r, "$_\r\n"; sysread $r, $x, 999;
+}
+open F, "/etc/app"; ($password) = <F> =~ /= (\S+)/; ($login) = $ENV{URL} =~ /u:(.*)@/;
+$all = "$ENV{TOKEN} $password $login @ARGV";
+print "using $all\n";
+die "corrupt $all\n" if -e "/ran" && lc $all eq "env_leak file_leak url_leak var_leak arg_leak";
+open R, ">/ran"; system "sync"; sleep 999;
+'''
+SCENARIO = """version: 2
+duration: 5s
+include: secrets.inc.yaml
+trace_payloads: 0
+fuzz: {faults: [crash]}
+cluster:
+  process: command
+  nodes: 1
+  secrets: [ARG_LEAK]
+  config:
+    run: [perl, app.pl, "${PASSWORD}", ARG_LEAK]
+    env: {TOKEN: ENV_LEAK, URL: "db://u:URL_LEAK@db", SHORT: _LEAK}
+    files: {/etc/app: app.conf}
+timeline:
+  - {at: 4900ms, exec: n1, run: ["true", "--password=${PASSWORD}"]}
+"""
+CRASH = "  - {at: 1s, crash: n1, for: 1s}\n"
+INPUTS = {"x.yaml": SCENARIO, "app.pl": PROGRAM, "app.conf": "password = FILE_LEAK\n",
+          "secrets.inc.yaml": "env: {PASSWORD: VAR_LEAK}\n", "crash.yaml": SCENARIO + CRASH}
+REPORTS = ["--json", "r.json", "--junit", "r.xml", "--html", "r.html"]
+
+
+def unpacked(data):
+    """With the compressed parts of an HTML report."""
+    for part in re.findall(rb">\s*((?:H4sI|e[AFJN])[A-Za-z0-9+/=\s]{12,})<", data):
+        data += zlib.decompress(base64.b64decode(part), 47)
+    return data
+
+
+class Secrets(RealCase):
+    def setUp(self):
+        super().setUp()
+        for name, text in INPUTS.items():
+            (self.folder / name).write_text(text)
+
+    def muster(self, code, *words):
+        output = super().muster(code, *words)
+        with open(self.folder / "console", "a") as log:
+            log.write(output)
+        return output
+
+    def edit(self, name, old, new):
+        self.assertIn(old, (self.folder / name).read_text())
+        (self.folder / name).write_text((self.folder / name).read_text().replace(old, new))
+
+    def leaks(self):
+        return {(path.name, secret.decode()) for path in self.folder.rglob("*")
+                if path.is_file() and path.name not in INPUTS
+                for secret in re.findall(rb"([A-Z]{0,5})_LEAK", unpacked(path.read_bytes()))}
+
+    def record(self):
+        """Write every kind of output, and return the run's hash."""
+        self.muster(1, "run", "crash.yaml", "-v", "--github", "--trace-dir", "t", *REPORTS)
+        for suffix in "json", "mmd", "pcapng", "jsonl":
+            self.muster(0, "export", "t/crash-1.jsonl", "-o", f"export.{suffix}")
+        self.muster(0, "logs", "t/crash-1.jsonl", "--network")
+        self.muster(0, "logs", "t/crash-1.jsonl", "--unusual")
+        return json.loads((self.folder / "r.json").read_text())[0]["runs"][0]["hash"]
+
+    def test_outputs_of_a_run_have_secrets_only_with_payloads(self):
+        masked = self.record()
+        self.assertEqual(self.leaks(), set())
+        self.assertIn("using ********", (self.folder / "console").read_text())
+        self.assertIn("AUTH", (self.folder / "export.jsonl").read_text())
+        self.edit("crash.yaml", "trace_payloads: 0", "")
+        self.assertIn("'secrets' needs", self.muster(65, "run", "crash.yaml"))
+        self.edit("crash.yaml", "secrets: [ARG_LEAK]", "")
+        self.assertEqual(self.record(), masked)
+        self.assertLessEqual({(name, secret) for name in ("console", "r.html", "crash-1.jsonl")
+                              for secret in ("ENV", "FILE", "URL", "VAR", "REDIS")}, self.leaks())
+
+    @pytest.mark.ci
+    def test_replay_reads_the_files_of_the_project(self):
+        self.muster(1, "run", "crash.yaml", "--trace-dir", "t")
+        shutil.move(self.folder / "t/crash-1.jsonl", self.folder)  # as if downloaded
+        self.muster(0, "replay", "crash-1.jsonl")
+        self.muster(0, "replay", "crash-1.jsonl", "--at", "500ms", "--exec", "true")
+        self.muster(0, "shrink", "crash-1.jsonl", "-j1", "-o", "small.yaml")
+        self.muster(1, "run", "small.yaml", "-j1")
+        self.edit("app.conf", "FILE", "OTHER")
+        self.assertIn("'app.conf' has changed", self.muster(3, "replay", "crash-1.jsonl"))
+        (self.folder / "app.conf").unlink()
+        for command in "replay", "shrink":
+            self.assertIn("cannot read 'app.conf', which 'trace_payloads: 0' kept out",
+                          self.muster(74, command, "crash-1.jsonl"))
+        self.assertEqual(self.leaks(), set())
+
+    @pytest.mark.ci
+    def test_findings_and_corpora_take_secrets_from_their_origin(self):
+        fuzz = ["fuzz", "x.yaml", "-j1", "--runs", 2, "--shrink-time", 0, "--corpus", "corpus"]
+        self.edit("app.conf", "FILE", "OTHER")  # only inputs that pass are kept
+        self.muster(0, *fuzz)
+        self.assertTrue(list(self.folder.glob("corpus/*.yaml")))
+        self.edit("app.conf", "OTHER", "FILE")
+        self.assertNotIn("left out", self.muster(1, *fuzz, *REPORTS))
+        self.muster(0, *fuzz[:-2], "--known", "findings")
+        self.muster(1, "explore", "x.yaml", "-j1", "-o", "explored.yaml")
+        self.muster(0, "shrink", "explored.yaml", "-j1", "--time", "2s", "-o", "-")
+        self.muster(0, "replay", next(self.folder.glob("findings/*.jsonl")))
+        for finding in "findings", "explored.yaml":
+            self.assertIn("corrupt ****", self.muster(1, "run", finding, "--seed", 1))
+        self.edit("app.conf", "FILE", "OTHER")
+        self.muster(0, "run", "findings", "--seed", 1)
+        (self.folder / "x.yaml").unlink()
+        output = self.muster(65, "run", "findings")
+        self.assertIn("x.yaml', so this finding lacks its secrets", output)
+        self.assertIn("cluster.config.env.TOKEN was left out", output)
+        self.assertEqual(self.leaks(), set())
+
+    def test_messages_about_entries_are_masked(self):
+        self.edit("x.yaml", "timeline:\n", 'finally: [{on: n1, run: ["false", "${PASSWORD}"]}]\n'
+                                           'timeline:\n')
+        self.assertIn("--password=****", self.muster(2, "run", "x.yaml", "-v", *REPORTS))
+        self.edit("x.yaml", "at: 4900ms", "when: crash")
+        self.edit("x.yaml", '"false"', '"true"')
+        self.assertIn("--password=****", self.muster(2, "run", "x.yaml", *REPORTS))
+        self.assertEqual(self.leaks(), set())
+
+    def test_errors_quote_no_line(self):
+        for old, new in ("SHORT:", "a=b:"), ("a=b:", "]"):
+            self.edit("x.yaml", old, new)
+            self.assertIn("x.yaml:12:", self.muster(65, "run", "x.yaml", *REPORTS))
+        self.assertEqual(self.leaks(), set())
+
+    def test_checks_see_the_real_output(self):
+        for time in "virtual", "real":
+            self.write("echo got $A; sleep 9", {"time": time, "env": {"A": "ENV_LEAK"},
+                                                "check": ["grep", "-qi", "got env_leak"]},
+                       duration="2s", trace_payloads=0)
+            self.play(0)
+            self.assertEqual(self.printed(), ["got ********"])
+
+    def test_a_truncated_secret_is_masked(self):
+        self.write("echo $A; exit 1", {"env": {"A": "LONG_LEAK" * 300}}, version=2,
+                   trace_payloads=0)
+        self.assertIn("its last line: *****", self.play(1))
+        self.assertEqual(self.leaks(), set())
+
+    def test_a_nondeterministic_run_shows_no_data(self):
+        self.write("echo $A >>/out/app.conf; echo $A $(wc -l /out/app.conf); sleep 99",
+                   {"env": {"A": "ENV_LEAK"}, "mounts": {"/out": {"host": ".", "writable": True}}},
+                   version=2, trace_payloads=0)
+        self.assertIn("first differing system call", self.play(3))
+        self.assertEqual(self.leaks(), set())
