@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The end of a run with `recovery` or `finally`. No timeline entry fires after `duration`, but the
  * run goes on until the system has recovered and the final checks have ended, or until it has
- * waited several times as long. overtime.c and final_checks.c are one mechanism.
+ * waited several times as long. It is one mechanism with final_checks.c, and with the final reads
+ * of workload.c, op_recorder.c and recorder_inside.h.
  *
  * The two properties report the outcome only when the run ends, and after all others: a system
  * that has lost data and also hangs fails for the lost data. */

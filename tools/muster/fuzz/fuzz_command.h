@@ -39,7 +39,7 @@ void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, siz
 /* fuzz_checks.c: print a warning, and keep it for the reports. */
 void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* After the campaign: add its warnings, and fail it if it has checked too little, or by --strict. */
+/* Add the warnings of a finished campaign. Fail it if it has checked too little, or by --strict. */
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c);
 /* The same and the warnings, as further members of an open JSON object. */
