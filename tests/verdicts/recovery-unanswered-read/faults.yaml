@@ -1,0 +1,7 @@
+# failure: recovery.*final
+version: 2
+include: [scenario.yaml]
+recovery: true
+timeline:
+  - {at: 500ms, pause: n1, for: 200ms}
+  - {at: 1500ms, crash: n1, for: 1s}
