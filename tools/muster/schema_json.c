@@ -37,7 +37,8 @@ static json_t *number(const char *type, uint64_t least, uint64_t most, const cha
 {
     json_t *schema = text(type, pattern);
     json_object_set_new(schema, "minimum", json_integer((json_int_t)least));
-    json_object_set_new(schema, "maximum", json_integer((json_int_t)most));
+    if (most <= INT64_MAX) /* the largest integer of the JSON library */
+        json_object_set_new(schema, "maximum", json_integer((json_int_t)most));
     return schema;
 }
 
