@@ -74,6 +74,7 @@ bool muster_scenario_replace_process(const char *path, const char *script,
     struct muster_sources read = {0}, scripts = {0};
     struct muster_memory memory = {0};
     struct loader *l = muster_memory_take(&memory, sizeof *l);
+    const struct muster_diagnostics before = *d;
     *l = (struct loader){.d = d};
     const struct muster_doc *root = read_files(l, path, &read);
     const struct muster_doc *process =
@@ -94,6 +95,7 @@ bool muster_scenario_replace_process(const char *path, const char *script,
             muster_source_add(sources, muster_path_beside(&memory, beside, m->path), m->text,
                               m->size);
         add_option(sources, script, &memory);
+        *d = before; /* they would point into `read`; the load repeats those that still apply */
     }
     muster_memory_join(&memory, &l->memory);
     if (good)
