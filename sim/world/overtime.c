@@ -135,7 +135,10 @@ static void await_recovery(struct muster_world *w)
     if (heals > 0 && heals <= s->duration + overtime_patience(s))
         return;
     if (has_lasting_fault(w)) {
-        conclude(w->overtime, OVERTIME_RULED_OUT, "a fault never ends; give it a `for`", NULL);
+        conclude(w->overtime, OVERTIME_RULED_OUT,
+                 heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
+                           : "a fault never ends; give it a `for`",
+                 NULL);
         return;
     }
     if (w->now < calm + QUIET_MIN)

@@ -166,6 +166,12 @@ class Finally(FinalCase):
                    timeline=[{"at": "1s", "crash": "n1"}])
         self.assertIn("on n2 exited with status 1", self.verdict(2))
 
+    def test_a_periodic_job_goes_on_between_attempts(self):
+        self.write("echo >>/runs", {"restart_after": "3s"},
+                   checks=[check("sleep 5; test $(wc -l </runs) -ge 7", within="1m")])
+        self.play(0, "--strict")
+        self.assertNotEqual(self.records("finally.failed"), [])
+
     def test_mistakes_are_refused(self):
         for checks, error in (([{"on": "n1"}], "'run'"), ([check("", on="n9")], "n9"),
                               ([check("", on="leader")], "not on a role"),

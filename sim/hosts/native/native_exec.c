@@ -168,9 +168,17 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
     }
 }
 
-void native_exec_interrupt(struct native_node *n)
+struct native_command *native_final_check(struct native_node *n)
 {
     for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++)
         if (c->entry && final_check_is(n->run->world, c->entry))
-            conclude(n, c, "ended because the node's program exited");
+            return c;
+    return NULL;
+}
+
+void native_exec_interrupt(struct native_node *n)
+{
+    struct native_command *c = native_final_check(n);
+    if (c)
+        conclude(n, c, "ended because the node's program exited");
 }

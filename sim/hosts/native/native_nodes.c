@@ -226,6 +226,15 @@ static void exit_on_disk_fault(struct native_node *n)
         n->now.restart_at = deadline(n, muster_time_max(n->config->restart_after, DISK_POLL));
 }
 
+/* A program only has to last for `duration`, and final checks may need the node of a periodic job
+ * between two of its runs. */
+static bool stays_up_after_exit(const struct native_node *n)
+{
+    const struct muster_world *w = n->run->world;
+    return overtime_has_begun(w) &&
+           (!n->config->restart_after || w->overtime->stage == OVERTIME_CHECKING);
+}
+
 void native_ended(void *self, int node, int program, int status)
 {
     struct native_node *n = node_of(self, (uint32_t)node);
@@ -251,8 +260,9 @@ void native_ended(void *self, int node, int program, int status)
         n->now.phase = NATIVE_FINISHED;
         leader_set(&n->run->leaders, n->index, false, 0);
         native_set_ready(n);
-    } else if (status == 0 && overtime_has_begun(n->run->world) && !n->config->restart_after) {
-        n->now.phase = NATIVE_FINISHED; /* it only had to last for `duration` */
+    } else if (status == 0 && stays_up_after_exit(n)) {
+        n->now.phase = NATIVE_FINISHED;
+        n->now.restart_at = n->config->restart_after ? deadline(n, n->config->restart_after) : 0;
         leader_set(&n->run->leaders, n->index, false, 0);
     } else if (!sets_up && native_disk_excuses(n, status)) {
         exit_on_disk_fault(n);
@@ -325,16 +335,23 @@ static void end_slow_stop(struct native_node *n)
     finish_stop(n);
 }
 
+static void restart(struct native_node *n)
+{
+    if ((n->now.has_met_disk_error && native_disk_is_failing(n)) || native_final_check(n)) {
+        n->now.restart_at = deadline(n, DISK_POLL);
+        return;
+    }
+    if (n->now.phase == NATIVE_FINISHED)
+        muster_outside_died(n->run->world, n->index);
+    muster_outside_restart(n->run->world, n->index);
+}
+
 void native_node_tick(struct native_node *n)
 {
     if (native_stall_tick(n))
         n->now.awake_at = deadline(n, WAKING_MAX);
-    if (expires(n, &n->now.restart_at)) {
-        if (n->now.has_met_disk_error && native_disk_is_failing(n))
-            n->now.restart_at = deadline(n, DISK_POLL);
-        else
-            muster_outside_restart(n->run->world, n->index);
-    }
+    if (expires(n, &n->now.restart_at))
+        restart(n);
     if (n->now.phase == NATIVE_DOWN || n->now.is_paused)
         return;
     if (n->now.kill_at && n->now.phase != NATIVE_RUNNING)

@@ -255,6 +255,7 @@ void native_exec_ended(struct native_node *n, int program, int status);
 void native_exec_finish(struct native_node *n);
 /* Report such a command as a reason to wait instead. */
 void native_exec_check_recovery(const struct native_node *n, struct recovery_status *status);
+struct native_command *native_final_check(struct native_node *n); /* in progress, or null */
 /* The node's program has exited by itself: fail its final check, which ends with it. */
 void native_exec_interrupt(struct native_node *n);
 
