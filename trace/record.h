@@ -224,6 +224,11 @@ static inline bool muster_event_is_file(uint16_t kind)
     return kind >= MUSTER_EVENT_FILE_CREATED && kind <= MUSTER_EVENT_FILE_REMOVED;
 }
 
+/* Pads a list of names. An initializer of a shorter member would leave the rest of `arg` undefined,
+ * and all of that is hashed. */
+#define MUSTER_FOUR_NAMES(...)            MUSTER_ONLY_FOUR(__VA_ARGS__, pad_1, pad_2, pad_3, )
+#define MUSTER_ONLY_FOUR(a, b, c, d, ...) a, b, c, d
+
 struct muster_record {
     uint64_t number;   /* i: 1, 2, … without gaps */
     muster_time time;  /* t: true (virtual) time */
@@ -250,7 +255,7 @@ struct muster_record {
         /* The same four by their names: `r->crash.disk`, `r->leader_lost.reason`. */
 #define X(id, name, member, integers, ...)                                                         \
     struct {                                                                                       \
-        uint64_t MUSTER_EXPAND integers;                                                           \
+        uint64_t MUSTER_FOUR_NAMES integers;                                                       \
     } member;
         MUSTER_INPUT_TABLE(X, MUSTER_EXPAND, unused)
         MUSTER_EFFECT_TABLE(X, MUSTER_EXPAND, unused)
@@ -258,7 +263,7 @@ struct muster_record {
 #undef X
 #define X(id, name, integers, what)                                                                \
     struct {                                                                                       \
-        uint64_t MUSTER_EXPAND integers;                                                           \
+        uint64_t MUSTER_FOUR_NAMES integers;                                                       \
     } name;
         MUSTER_NOTE_TABLE(X, MUSTER_EXPAND, unused)
 #undef X
