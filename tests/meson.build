@@ -78,13 +78,16 @@ test('pytest', python, args: ['-m', 'pytest', '--numprocesses=4', '-m', 'not too
 # By name: the suites, the script, and its arguments.
 tooling_tests = {
   'report': ['browser', '../tools/test-report', []],
-  'clang-sanitizers': [['sanitizers', 'sample'], 'matrix/compare-builds',
-    ['--only', 'clang ASan+UBSan', '--seeds', '2..2', '--every', '4']],
+  'clang-sanitizers': [['sanitizers', 'sample'], '../tools/test-sanitizers', []],
   'compilers': ['slow', 'matrix/compare-builds', ['--seeds', '1..3']],
   'known-bugs': ['slow', 'known-bugs/find-with-scenarios', '--quick'],
   'without-legacy-wire': ['slow', 'matrix/without-legacy-wire', []],
   'mutation-tool': ['slow', '../tools/test-mutate', []],
-  'mutation': ['slow', '../tools/mutate', ['--changed', '--build', meson.project_build_root()]],
+  # A fixed sample, so that mutants are tried whatever the last commit has changed.
+  'mutation': ['slow', '../tools/mutate', ['core/health/breaker.c', 'core/health/retry.c',
+    'core/lease/voter.c', '--sample', '12', '--build', meson.project_build_root()]],
+  'mutation-changed': ['slow', '../tools/mutate', ['--changed', '--build',
+    meson.project_build_root(), '--work', meson.project_build_root() / 'mutate-changed']],
   'clients': [['slow', 'realtime'], '../tools/test-clients', []],
   'monitoring': [['slow', 'realtime'], '../tools/test-monitoring', []],
   'services': [['slow', 'realtime'], '../tools/test-services', []],
@@ -97,7 +100,12 @@ tooling_tests = {
   'lint-scripts': ['lint', '../tools/lint-scripts', []],
 }
 if has_supervisor
-  tooling_tests += {'runtimes': ['slow', '../tools/test-runtimes', []]}
+  tooling_tests += {
+    'runtimes': ['slow', '../tools/test-runtimes', []],
+    'sanitized-programs': ['slow', '../tools/test-sanitizers', '--all'],
+    'framework-bugs': ['slow', '../tools/known-bugs', '--framework'],
+    'framework-coverage': ['slow', '../tools/coverage', '--framework'],
+  }
 endif
 foreach name, entry : tooling_tests
   test(name, find_program(entry[1]), args: entry[2], suite: ['tooling', entry[0]],

@@ -27,7 +27,7 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 # shellcheck disable=SC2034
 LINT_PACKAGES="flake8 mypy shellcheck python3-redis python3-typeshed"
 # shellcheck disable=SC2034
-SLOW_TEST_PACKAGES="musl-tools skopeo umoci default-jdk-headless"
+SLOW_TEST_PACKAGES="gcovr musl-tools skopeo umoci default-jdk-headless"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {

@@ -101,6 +101,14 @@ class Adapts(ScriptCase):
                       "crash: app1"):
             self.assertRegex(found, r"for: [2-5](\.\d+s|\d{3}ms|s), " + re.escape(fault))
 
+    def test_shards_sweep_different_faults(self):
+        self.model(PINGS)
+        faults = set()
+        for shard in 1, 2, 3:
+            self.said(f"fuzz x.yaml -j1 --seeds 1..3 --shard {shard}/3 --corpus c{shard}")
+            faults.add(re.search(r"for: \S+, (.*)", "".join(self.texts(f"c{shard}")))[1])
+        self.assertEqual(len(faults), 3, faults)
+
     def test_a_failure_without_faults_is_reported_as_such(self):
         self.model("sleep(9000) error('no')")
         self.find(1)

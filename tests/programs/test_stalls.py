@@ -26,6 +26,15 @@ class Stalls(KeysCase):
                     self.assertEqual(self.seconds("printed"), [2] * i + [5] * (len(NAMES) - i))
                     self.assertEqual(self.seconds("thread.resumed"), [5])
 
+    def test_the_variants_of_a_call(self):
+        for call, code in (("write", "truncate F, 1"), ("create", "link 'a', 'b'"),
+                           ("create", "mkdir 'b'"), ("remove", "rmdir 'd'")):
+            with self.subTest(code):
+                script = ("chdir $ENV{MUSTER_STATE}; open F, '>a'; mkdir 'd'; sleep 2; "
+                          f"{code}; sleep 99")
+                self.lines({"run": ["perl", "-e", script]}, {**STALL, "call": call})
+                self.assertEqual(self.seconds("thread.resumed"), [5])
+
     def test_the_point_decides_when_the_call_takes_effect(self):
         for point, file, root, second in (("before", "a", "private", 5),
                                           ("after", "b", "shared", 2)):

@@ -221,6 +221,10 @@ class Nodes(VirtualCase):
                        config={"setup": ["sh", "-c", "printf s >>$MUSTER_STATE/f"]}),
             [(0, "sx"), (2, "sxx"), (4, "sxxx"), (6, "sx")])
 
+    def test_initial_clocks(self):
+        self.assertEqual(self.lines("sleep 10; echo $((EPOCHSECONDS % 86400))",
+                                    clocks={"n1": {"wall_offset": "+1h"}}), [(10, "3610")])
+
     def test_clock_faults_and_slowness(self):
         script = "sleep 10; echo $((EPOCHSECONDS % 86400))"
         for fault, line in (({"clock": "n1", "which": "wall", "step": "+1h"}, (10, "3610")),

@@ -11,8 +11,11 @@ import unittest
 HERE = pathlib.Path(__file__).resolve().parent
 NOBODY = {'user': 65534, 'group': 65534, 'extra_groups': []} if os.geteuid() == 0 else {}
 PYTHON = (sys.executable, '-BSu')
+# Where an instrumented build writes its reports.
+INSTRUMENTATION = {name: os.environ[name] for name in ('ASAN_OPTIONS', 'UBSAN_OPTIONS')
+                   if name in os.environ}
 ENVIRONMENT = {'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8',
-               'TMPDIR': '/proc/thread-self/fd/1023'}
+               'TMPDIR': '/proc/thread-self/fd/1023', **INSTRUMENTATION}
 
 
 def python(node, source):

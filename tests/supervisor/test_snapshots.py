@@ -18,6 +18,14 @@ FALLBACK = 'runs are slower without a start-up snapshot: '
 # Fails if it restarts while its file is empty.
 REWRITE = {'run': ['sh', '-c', 'cd; [ ! -e f -o -s f ] || exit 7; sleep 1; for i in 1 2 3; do '
                    ': >f; sync f; sleep 0.9; echo x >>f; sync f; sleep 0.1; done; sleep 99']}
+ROUNDING = r"""#include <fenv.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <unistd.h>
+void *show(void *up) {
+    for (fesetround(up ? FE_UPWARD : FE_DOWNWARD);; sleep(1)) dprintf(1, "%d\n", fegetround());
+}
+int main(void) { pthread_t t; pthread_create(&t, NULL, show, &t); show(NULL); }"""
 
 
 def stall(node, at, call='write'):
@@ -44,6 +52,13 @@ class SnapshotCase(Unprivileged):
 class Quick(SnapshotCase):
     def test_state_that_fork_does_not_copy(self):
         self.write(PROBE, timeline=[stall('n1', '900ms')])
+        self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
+
+    @pytest.mark.ci
+    def test_each_thread_keeps_its_rounding_mode(self):
+        (self.work / 'round.c').write_text(ROUNDING)
+        self.sh('cc -pthread round.c -lm -o round')
+        self.write({'run': ['./round']}, faults=['pause'])
         self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
 
     def test_a_pending_aio_request(self):

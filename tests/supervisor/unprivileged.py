@@ -11,7 +11,7 @@ import unittest
 
 import pytest
 
-from supervised import HERE, NOBODY
+from supervised import HERE, INSTRUMENTATION, NOBODY
 
 
 def page(name):
@@ -39,7 +39,8 @@ class Unprivileged(unittest.TestCase):
     def sh(self, command, code=0):
         done = subprocess.run(
             [self.bin / 'contained', 'sh', '-c', command], cwd=self.work, text=True, timeout=900,
-            env={'PATH': f'{self.bin}:/usr/bin:/bin', 'HOME': str(self.work.parent)},
+            env={'PATH': f'{self.bin}:/usr/bin:/bin', 'HOME': str(self.work.parent),
+                 **INSTRUMENTATION},
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             start_new_session=True, **NOBODY)
         if code is not None:
