@@ -5,6 +5,7 @@
 #include "sim/history/workload.h"
 #include "sim/verb.h"
 #include "sim/world/calm.h"
+#include "sim/world/goals.h"
 #include "sim/world/world_inside.h"
 
 #include <inttypes.h>
@@ -181,8 +182,12 @@ const char *overtime_unexercised(const struct muster_world *w, const struct must
 
 static void judge_recovery(void *self, struct muster_world *w)
 {
+    const bool is_decided = w->overtime && w->overtime->stage >= OVERTIME_NOT_RECOVERED;
     (void)self;
-    if (!w->overtime || w->overtime->stage < OVERTIME_NOT_RECOVERED)
+    /* In a finding, the search wrote the key, and the user does not rely on it. */
+    if (!w->scenario->lenient && !muster_doc_get(w->scenario->root, "finding"))
+        muster_goal(w, "the faults end, so that `recovery` can be checked", is_decided);
+    if (!is_decided)
         return;
     muster_judged(w);
     if (w->overtime->stage == OVERTIME_NOT_RECOVERED)
