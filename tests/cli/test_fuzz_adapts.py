@@ -101,6 +101,12 @@ class Adapts(ScriptCase):
                       "crash: app1"):
             self.assertRegex(found, r"for: [2-5](\.\d+s|\d{3}ms|s), " + re.escape(fault))
 
+    def test_faults_hit_only_the_listed_nodes(self):
+        self.model(PINGS, "fuzz: {faults: [pause, crash], nodes: [n2]}")
+        self.find(30, "--corpus c", 0)
+        hit = re.findall(r"\b(?:pause|crash): (\w+)", "".join(self.texts("c")))
+        self.assertEqual(set(hit), {"n2"})
+
     def test_shards_sweep_different_faults(self):
         self.model(PINGS)
         faults = set()

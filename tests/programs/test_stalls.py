@@ -56,6 +56,14 @@ class Stalls(KeysCase):
                          ["other", "stalled"])
         self.assertEqual(self.seconds("printed"), [2, 5])
 
+    def test_another_thread_that_calls_first_does_not_wait(self):
+        script = r"""$| = 1; $SIG{USR1} = sub { $done = 1 };
+if (fork) { sleep 1; mkdir "/tmp/a"; 1 until $done; print "stalled\n" }
+else { select undef, undef, undef, 1.002; print "other\n"; kill USR1, getppid } sleep 99"""
+        self.lines({"run": ["perl", "-e", script]},
+                   {"when": "file.created", "stall": "n1", "by": "20ms"})
+        self.assertLess(self.records("printed")[0]["t"], self.records("thread.stalled")[0]["t"])
+
     def test_stalls_repeat_until_for_ends(self):
         self.lines({"run": shell("sleep 1; for f in a b c d; do : >/tmp/$f; done")},
                    {**STALL, "call": "create", "by": "2s", "for": "5s"})
