@@ -172,6 +172,10 @@ class Finally(FinalCase):
         self.play(0, "--strict")
         self.assertNotEqual(self.records("finally.failed"), [])
 
+    def test_an_sql_error_is_quoted_instead_of_its_caret(self):
+        self.write(IDLE, checks=[check(r"printf 'ERROR:  no table\nLINE 1: x\n  ^\n'; false")])
+        self.assertIn("its last error: ERROR: no table", self.verdict(2))
+
     def test_mistakes_are_refused(self):
         for checks, error in (([{"on": "n1"}], "'run'"), ([check("", on="n9")], "n9"),
                               ([check("", on="leader")], "not on a role"),

@@ -12,7 +12,8 @@ static const char *find_error(const char *line)
 {
     static const char *const prefixes[] = {
         "panic: ",          "fatal error: ", "Exception in thread ", "Unhandled exception",
-        "terminate called", "  what():  ",   "Fatal Python error: ", "SUMMARY: "};
+        "terminate called", "  what():  ",   "Fatal Python error: ", "SUMMARY: ",
+        "ERROR:  "};
     static const char *const markers[] = {"panicked at ", "Assertion `", "Assertion failed",
                                           "FATAL",        "PANIC",       "Fatal error"};
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
