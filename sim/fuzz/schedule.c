@@ -4,6 +4,7 @@
 #include "sim/fuzz/schedule.h"
 
 #define EARLY_INPUTS 256 /* without mutation, because nearly every run still finds something new */
+#define TURN         256 /* in fixed point, so that rounding does not reorder the turns */
 #define NO_STRATEGY  MUSTER_STRATEGY_BASELINE
 
 static const struct {
@@ -58,7 +59,7 @@ static uint32_t next_due(const struct cycle *c, const uint32_t *taken)
     for (uint32_t i = 0, place = 0; i < MUSTER_STRATEGY_COUNT; place += c->share[i++] > 0) {
         if (taken[i] == c->share[i])
             continue;
-        const uint32_t due = place + taken[i] * c->length / c->share[i];
+        const uint32_t due = place * TURN + taken[i] * c->length * TURN / c->share[i];
         if (due <= soonest) {
             soonest = due;
             next = i;
