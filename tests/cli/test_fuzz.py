@@ -226,7 +226,7 @@ always: [blast_radius_kept, voter_waits]
 """
         self.write("idle.yaml", text)
         done = self.run_("fuzz", "idle.yaml", "--runs", "9", "-o", "found", program="muster")
-        self.assertIn("warning: idle: blast_radius_kept was never exercised", done.stderr)
+        self.assertIn("warning: base: blast_radius_kept was never exercised", done.stderr)
         self.assertRegex(done.stdout, r"exercised each check:.* blast_radius_kept 0")
 
     def test_an_interrupt_leaves_whole_files(self):

@@ -12,7 +12,7 @@ from test_outcomes import ScriptCase
 WORD = "Köln 大阪"
 SCRIPT = r'''local text = "Köln 大阪\27[2J\r\n ::error::a ##[error]\194\155\255</script>"
 local spoke = event "spoke"
-always("p", function(e) if e.event == "spoke" then return text .. ("é"):rep(200) end end)
+always("p", function(e) if e.event == "spoke" then return text .. ("é"):rep(400) end end)
 sleep(5) redis("SET", text, text) print(text) spoke()'''
 
 

@@ -184,7 +184,7 @@ class Patterns(VerdictCase):
             "cluster: {config: {events: {promoted: unpromoted}}}")
         (self.folder / "p.lua").write_text(
             'always("calm", function(e) return e.event ~= "promoted" end)')
-        self.write("echo job 1; idle", JOBS, include="db.inc.yaml")
+        self.write("echo job 1; idle", JOBS, include="db.inc.yaml", fuzz={"faults": ["pause"]})
         self.play(0, "--strict")
         self.assertIn("never seen: promoted", self.muster(None, "fuzz", "x.yaml", "--runs", 2))
         for keys in ({"expect": [{"event": "promoted", "count": 0}]},

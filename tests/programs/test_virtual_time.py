@@ -80,7 +80,7 @@ class Commands(VirtualCase):
         self.write("connect; while ask PING; do echo $reply; sleep 3; done; echo lost; idle",
                    {"events": {"gone": "lost"}}, cluster={"script": script + "end)"},
                    fuzz={"faults": ["store_crash", "store_reset"], "count": 1})
-        self.muster(2, "fuzz", "x.yaml", "--runs", 3, "--shrink-time", 0, "--jobs", 1)
+        self.muster(2, "fuzz", "x.yaml", "--runs", 8, "--shrink-time", 0, "--jobs", 1)
         found = [re.search(r"store: (\w+)", path.read_text())[1]
                  for path in self.folder.glob("findings/**/*.yaml")]
         self.assertCountEqual(found, ["crash", "reset"])

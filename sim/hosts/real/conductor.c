@@ -286,7 +286,7 @@ static void set_up(struct conductor *c)
 static void cannot_write_trace(struct muster_verdict *v, const char *path, int error)
 {
     *v = (struct muster_verdict){.code = MUSTER_RUN_INTERNAL, .property = "trace"};
-    (void)snprintf(v->text, sizeof v->text, "cannot write '%s': %s", path, strerror(error));
+    (void)snprintf(v->text, sizeof v->text, "cannot write '%.400s': %s", path, strerror(error));
 }
 
 /* `judged` is to count the properties that real_adapt has left out, too. */
