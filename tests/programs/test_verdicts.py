@@ -186,7 +186,8 @@ class Patterns(VerdictCase):
             'always("calm", function(e) return e.event ~= "promoted" end)')
         self.write("echo job 1; idle", JOBS, include="db.inc.yaml", fuzz={"faults": ["pause"]})
         self.play(0, "--strict")
-        self.assertIn("never seen: promoted", self.muster(None, "fuzz", "x.yaml", "--runs", 2))
+        self.assertIn("never seen: promoted",
+                      self.muster(0, "fuzz", "x.yaml", "--runs", 2, "--strict"))
         for keys in ({"expect": [{"event": "promoted", "count": 0}]},
                      {"cluster": {"script": "require 'p'"}}, {"config": {"check": ["true"]}},
                      {"config": {"events": {"own": "x"}}}):

@@ -119,13 +119,13 @@ static const struct muster_doc *find_key(const struct muster_scenario *s, uint32
     for (const struct muster_doc *one = mapping ? mapping->first : NULL; one; one = one->next) {
         char text[GOAL_SIZE];
         describe(s, config, prefix, one->key, text);
-        if (strcmp(text, goal) == 0)
+        if (strncmp(text, goal, strlen(text)) == 0)
             return one;
     }
     return NULL;
 }
 
-struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal)
+static const struct muster_doc *find_pattern(const struct muster_scenario *s, const char *goal)
 {
     const bool is_pattern =
         strstr(goal, SERVICE_UNMATCHED) && strcmp(s->process->name, "command") == 0;
@@ -133,7 +133,19 @@ struct muster_mark service_matches_locate(const struct muster_scenario *s, const
     for (uint32_t i = 0; is_pattern && (c = muster_service_config_at(s, i)); i++) {
         const struct muster_doc *found = find_key(s, i, "", c->keys, goal);
         if (found || (found = find_key(s, i, "events.", c->events, goal)))
-            return found->key_mark;
+            return found;
     }
-    return s->root->mark;
+    return NULL;
+}
+
+struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal)
+{
+    const struct muster_doc *pattern = find_pattern(s, goal);
+    return pattern ? pattern->key_mark : s->root->mark;
+}
+
+bool service_matches_is_unused(const struct muster_scenario *s, const char *goal)
+{
+    const struct muster_doc *pattern = strstr(goal, "`events.") ? find_pattern(s, goal) : NULL;
+    return pattern && is_only_offered(s, pattern, pattern->key);
 }

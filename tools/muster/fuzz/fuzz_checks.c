@@ -7,6 +7,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
 #include "sim/builtin/registry.h"
+#include "sim/hosts/command/command_matches.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
 #include "tools/muster/found_warnings.h"
@@ -103,8 +104,14 @@ static void warn_of_goals(struct muster_fuzz_command *c)
 {
     struct muster_warnings missed = {0};
     muster_goals_list(c->campaign.runner.goals, &missed);
-    for (uint32_t i = 0; i < missed.count; i++)
-        muster_fuzz_warn(c, "%s", missed.at[i].text);
+    for (uint32_t i = 0; i < missed.count; i++) {
+        bool is_unused = count_scenarios(c) > 0;
+        for (uint32_t k = 0; is_unused && k < count_scenarios(c); k++)
+            is_unused =
+                service_matches_is_unused(c->campaign.frames[k].scenario, missed.at[i].text);
+        if (!is_unused)
+            muster_fuzz_warn(c, "%s", missed.at[i].text);
+    }
     muster_warnings_free(&missed);
 }
 
