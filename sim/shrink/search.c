@@ -456,7 +456,7 @@ int muster_shrink(const struct muster_shrink_request *request, struct muster_mem
             keep_stages(s, &own);
         for (uint32_t round = 0; more && round < ROUNDS_MAX && !s->over; round++)
             more = is_slow ? few_steps(s) : round_of_steps(s);
-        s->stats.complete = !s->over;
+        s->stats.complete = !s->over && !request->ops->over(request->ops->cookie);
         s->goal.until = 0; /* other seeds may fail later */
         if (is_slow && request->ops->sample && !is_duplicate(s))
             shrink_make_regression(s);
