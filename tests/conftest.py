@@ -68,6 +68,13 @@ def isolated_module():
         unittest.case.doModuleCleanups()
 
 
+@pytest.fixture(autouse=True)
+def working_directory(request):
+    """A test may enter a directory that it then deletes."""
+    yield
+    os.chdir(request.config.invocation_params.dir)
+
+
 def obstacles(item):
     """Yields the reasons why a test does not apply to this build."""
     target = DIRECTORY_NEEDS.get(item.path.parent.name)

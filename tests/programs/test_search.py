@@ -59,6 +59,9 @@ class Aiming(SearchCase):
     def test_a_stall_exposes_a_race_and_shrinks(self):
         self.write(LOST_UPDATE, duration="3s", fuzz={"faults": ["stall"]})
         self.play(0)
+        self.fuzz(1, 32, "--first", "--shrink-time", 0, "-o", "any-length")
+        # Short stalls may all be needed, because they add up. One long stall is enough.
+        self.write(LOST_UPDATE, duration="3s", fuzz={"faults": ["stall"], "length": "340ms..400ms"})
         self.assertEqual(self.finding(32, "60s").count("stall:"), 1)
         self.muster(None, "replay", next(self.folder.glob("findings/*.jsonl")))
 

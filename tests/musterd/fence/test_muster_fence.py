@@ -476,8 +476,8 @@ class Injecting(Case):
                 self.once(intent)
 
     def test_what_becomes_late_while_the_state_is_written_is_not_run(self):
-        code, _, err = self.inject("fsync:delay_enter=400000:when=1", "echo ran >>$LOG",
-                                   not_after=now() + 300_000_000)
+        code, _, err = self.inject("fsync:delay_enter=3100000:when=1", "echo ran >>$LOG",
+                                   not_after=now() + 3_000_000_000)
         self.assertEqual(code, 76)
         self.assertIn("became too late while the state was written", err)
         self.assertEqual(self.read("log"), "")
