@@ -117,6 +117,13 @@ static bool is_healed_before(const struct search *s, const struct muster_doc *fa
     return false;
 }
 
+static bool steps_further(const struct muster_doc *item, const struct muster_doc *fault)
+{
+    const char *step = text_of(item, "step"), *earlier = text_of(fault, "step");
+    return step && earlier && (step[0] == '-') == (earlier[0] == '-') &&
+           !muster_doc_get(item, "drift");
+}
+
 /* Whether `healer` may end `fault`, with any seed. In doubt it does. */
 static bool may_heal(const struct search *s, const struct muster_doc *healer,
                      const struct muster_doc *fault)
@@ -124,7 +131,7 @@ static bool may_heal(const struct search *s, const struct muster_doc *healer,
     muster_time at;
     const muster_dur lasts = shrink_duration_of(fault, "for");
     /* With `for`, a fault needs a healer only if that cuts it short. */
-    if (healer == fault ||
+    if (healer == fault || steps_further(healer, fault) ||
         (lasts > 0 && shrink_start_of(healer) >= shrink_start_of(fault) + lasts))
         return false;
     for (const struct remedy *r = remedies; r < remedies + sizeof remedies / sizeof *r; r++) {
