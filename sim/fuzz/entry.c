@@ -53,7 +53,8 @@ struct plan_names plan_names(const struct muster_plan_frame *f, struct muster_me
 
 struct plan_names plan_all_names(const struct muster_plan_frame *f)
 {
-    return is_everybody(f) ? (struct plan_names){{"all"}} : plan_names(f, plan_members(f), NULL);
+    const struct plan_names all = {{"all"}};
+    return is_everybody(f) ? all : plan_names(f, plan_members(f), NULL);
 }
 
 /* Draw about half of the members that may be named, and one at least. */

@@ -302,7 +302,8 @@ static void offer_milder(struct search *s, const struct muster_doc *node,
     static const char *const keys[] = {"at", "after", "until", "then", "for", "by", "latency",
                                        NULL};
     muster_dur value = 0, least = 1, last = 0;
-    if (!muster_word_is_one_of(node->key, keys) || !shrink_read_duration(node, &value))
+    if (!node->key || !muster_word_is_one_of(node->key, keys) ||
+        !shrink_read_duration(node, &value))
         return;
     if (strcmp(node->key, "at") == 0 || strcmp(node->key, "after") == 0)
         least = shrink_earliest(s, item, value);

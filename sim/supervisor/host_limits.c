@@ -5,6 +5,7 @@
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 
+#include <fcntl.h>
 #include <sys/resource.h>
 #include <sys/statvfs.h>
 
@@ -69,7 +70,8 @@ static struct rlimit own_limit(int resource)
 static bool lacks_descriptors(const struct sv_thread *t)
 {
     const rlim_t most = own_limit(RLIMIT_NOFILE).rlim_max;
-    const int spare = dup(sv.shared_fd); /* we serve some calls with descriptors of our own */
+    /* We serve some calls with descriptors of our own. */
+    const int spare = fcntl(sv.shared_fd, F_DUPFD_CLOEXEC, 0);
     if (spare >= 0)
         close(spare);
     return spare < 0 || (most < FDS_MAX && inherits_limit(t, RLIMIT_NOFILE, most));

@@ -81,7 +81,7 @@ static void write_json(FILE *out, const struct muster_explore_results *x,
 static void write_junit(FILE *out, struct muster_explore_results *x,
                         const struct muster_explore_options *options, const char *name, int code)
 {
-    struct muster_report_scenario rows[MUSTER_EXPLORE_FINDINGS_MAX];
+    struct muster_report_scenario rows[MUSTER_EXPLORE_FINDINGS_MAX] = {0};
     char names[MUSTER_EXPLORE_FINDINGS_MAX][256];
     struct muster_report_run passed = {.seed = options->seed, .done = true};
     const uint32_t count = x->finding_count ? x->finding_count : 1;

@@ -148,7 +148,7 @@ struct mentions {
 static void subscribe(void *cookie, const char *text)
 {
     const struct mentions *x = cookie;
-    for (uint16_t kind = 1; kind < FIRST_CUSTOM; kind++)
+    for (uint16_t kind = 1; kind < (uint16_t)FIRST_CUSTOM; kind++)
         if (muster_event_is_activity(kind))
             x->all->mentioned[kind] |= script_string_mentions(text, muster_event_type(kind)->name);
 }
@@ -157,7 +157,8 @@ static void subscribe(void *cookie, const char *text)
 static bool is_compared(const struct muster_scenario *s, const char *name)
 {
     const struct muster_doc *script = muster_doc_get(muster_doc_get(s->root, "cluster"), "script");
-    for (const char *at = script ? script->text : NULL; at && (at = strstr(at, ".event"));) {
+    const char *at = script && script->text ? script->text : "";
+    while ((at = strstr(at, ".event")) != NULL) {
         at += strlen(".event");
         at += strspn(at, " =~");
         if ((*at == '"' || *at == '\'') && strncmp(at + 1, name, strlen(name)) == 0 &&
