@@ -124,7 +124,8 @@ static void describe_route(struct sv_socket *s, struct reply r, uint32_t to, uin
     }
     if (!is_direct)
         append_attribute(&r, RTA_GATEWAY, &(uint32_t){htonl(GATEWAY)}, sizeof to);
-    append_attribute(&r, RTA_OIF, &(int){is_local ? 1 : INTERFACES}, sizeof(int));
+    const int interface = is_local ? 1 : INTERFACES;
+    append_attribute(&r, RTA_OIF, &interface, sizeof interface);
     send_reply(s, &r, RTM_NEWROUTE);
 }
 
