@@ -188,6 +188,16 @@ extern "C" {
       "a command under `finally` exited with 0 (data: the command)")                               \
     X(FINAL_FAILED, "finally.failed", final_failed, (check),                                       \
       "an attempt of a command under `finally` failed (data: what happened)")        \
+    X(OP_DEPENDENCY, "op_dependency", op_dependency, (op, next, relation),                         \
+      "an edge of a forbidden cycle of transactions (0 ww, 1 wr, 2 rw, 3 real time; data: why)")   \
+    X(WORKLOAD_STARTED, "workload.started", workload_started, (command),                           \
+      "a command of the workload started (data: the command)")                                     \
+    X(WORKLOAD_SUCCEEDED, "workload.succeeded", workload_succeeded, (command),                     \
+      "a command of the workload exited with 0 (data: the command)")                               \
+    X(WORKLOAD_FAILED, "workload.failed", workload_failed, (command, allowed),                     \
+      "a command of the workload failed or was killed (data: what happened)")                      \
+    X(FAULTS_PAUSED, "faults_paused", faults_paused, (duration),                                   \
+      "a program asked for a quiet period: faults end, and timeline entries wait")                 \
     X(NET_HALF_CLOSED, "net.half_closed", net_half_closed, (peer, local_port, peer_port),          \
       "the node ended its output on a connection with `shutdown`, and may still receive")
 

@@ -84,7 +84,8 @@ void final_checks_advance(struct muster_world *w)
         }
         memset(&x->check.passed, 0, sizeof x->check.passed);
     }
-    x->stage = OVERTIME_PASSED;
+    if (!x->awaits_host)
+        x->stage = OVERTIME_PASSED;
 }
 
 static void judge_checks(void *self, struct muster_world *w)

@@ -36,7 +36,13 @@ void recovery_report(struct recovery_status *status, enum recovery_level level, 
 
 bool overtime_create(struct muster_world *w)
 {
-    if (w->scenario->recovery != MUSTER_RECOVERY_REQUIRED && w->scenario->final_count == 0)
+    return (w->scenario->recovery != MUSTER_RECOVERY_REQUIRED && w->scenario->final_count == 0) ||
+           overtime_require(w);
+}
+
+bool overtime_require(struct muster_world *w)
+{
+    if (w->overtime)
         return true;
     w->overtime = muster_arena_take(w->arena, sizeof *w->overtime);
     if (w->overtime)

@@ -52,6 +52,7 @@ struct overtime {
         muster_time next_attempt;
         bool is_running;
     } check; /* the current one of `finally` */
+    bool awaits_host; /* it runs a check of its own after those, and then clears this */
 };
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
@@ -60,6 +61,8 @@ extern const struct muster_property muster_recovery_property, muster_finally_pro
 
 /* Sets w->overtime if the scenario needs it. False if the arena is full. */
 bool overtime_create(struct muster_world *w);
+/* The same for a host that needs it regardless. Call this before the run begins. */
+bool overtime_require(struct muster_world *w);
 /* Call this when the run reaches w->end. Returns true if it has moved that further. */
 bool overtime_extend(struct muster_world *w);
 bool overtime_has_begun(const struct muster_world *w);

@@ -218,6 +218,7 @@ struct entry_state {
     uint32_t count;
     uint32_t rounds, matches; /* times that it has fired; events counted towards `nth` */
     bool cut_short, skipped; /* enum muster_entry_deed */
+    bool postponed, undone;  /* by a quiet period (calm.h) */
 };
 
 /* The state of one direction of a link. */
@@ -304,6 +305,7 @@ struct muster_world {
     void *cache; /* muster_world_cache */
     struct recorder *recorder; /* of client operations; null without a workload */
     struct overtime *overtime; /* overtime.h; null: the run ends at `duration` */
+    muster_time quiet_until;   /* no timeline entry fires before this */
     const struct muster_host *host;
     void *outside; /* the state of a host that runs the members itself; null: they run here */
     muster_record_sink sink;

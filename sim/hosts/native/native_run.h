@@ -131,6 +131,7 @@ struct native_run {
     struct muster_random *random; /* for the packets that each supervisor node sends */
     struct native_redis *redis;
     struct native_move *moves;
+    struct native_workload *workload; /* null: the run has no workload commands */
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
     struct muster_buffer requests;    /* see native_maelstrom.c */
     const struct muster_entry *entry; /* it has just begun or ended; null: none has */
