@@ -31,6 +31,7 @@ sim_sources += files(
   'strategies/series.c',
   'strategies/sweep.c',
   'strategies/tour.c',
+  'tally.c',
   'turns.c',
   'write_plan.c',
 )

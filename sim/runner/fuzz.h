@@ -15,6 +15,7 @@
 #include "sim/fuzz/guide.h"
 #include "sim/fuzz/plan.h"
 #include "sim/fuzz/schedule.h"
+#include "sim/fuzz/tally.h"
 #include "sim/fuzz/turns.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_pool.h"
@@ -155,6 +156,7 @@ struct muster_fuzz {
     struct muster_coverage coverage;
     uint32_t cells;
     struct muster_strategy_totals strategies[MUSTER_STRATEGY_COUNT];
+    struct muster_tally tally;
     struct muster_features features;
     struct muster_fuzz_baseline *baselines; /* of each frame */
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];

@@ -87,6 +87,7 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
     totals->faults += p->count;
     totals->effective_faults += (uint64_t)__builtin_popcountll(told->effective);
     totals->new_coverage += fresh;
+    muster_tally_add(&x->tally, p, told->effective, fresh);
     muster_avoidance_learn(&x->baselines[x->frame_of[i]].avoidance, p, &x->frames[x->frame_of[i]],
                            told->effective, failed);
     if (!failed && fresh > 0)

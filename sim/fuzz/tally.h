@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a campaign has tried, what had an effect, and how its coverage grew. */
+#ifndef MUSTER_SIM_FUZZ_TALLY_H
+#define MUSTER_SIM_FUZZ_TALLY_H
+
+#include "sim/fuzz/plan.h"
+
+#define MUSTER_TALLY_SAMPLES 128
+
+/* Empty when zeroed. A behavior is a coverage point of any sort: a cell, an order of events, or a
+ * kind of operation. */
+struct muster_tally {
+    uint64_t runs;      /* of generated inputs */
+    uint64_t idle_runs; /* that had faults, none of them with an effect */
+    uint64_t generated[MUSTER_FAULT_COUNT], effective[MUSTER_FAULT_COUNT]; /* entries */
+    uint64_t behaviors; /* including those of stored inputs */
+    uint32_t shift;
+    uint64_t sample[MUSTER_TALLY_SAMPLES]; /* [i]: the behaviors after i << shift runs */
+};
+
+/* Count a run. effective: a bit for each of p->entry. fresh: the behaviors that it showed first. */
+void muster_tally_add(struct muster_tally *t, const struct muster_plan *p, uint64_t effective,
+                      uint32_t fresh);
+
+#endif
