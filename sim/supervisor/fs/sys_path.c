@@ -492,7 +492,7 @@ static long call_set_attribute(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_path_calls[] = {
-    {SYS(open), call_open, RESTARTS | FREE, {1}, CALL_OPEN},
+    {SYS(open), call_open, RESTARTS | FREE | FAST_PATH, {1}, CALL_OPEN},
     {SYS(creat), call_open, RESTARTS | FREE, {1}, CALL_OPEN},
     {SYS(openat), call_open, RESTARTS | FREE | AT | FAST_PATH, {2}, CALL_OPEN},
     {SYS(mkdir), call_change_entry, FREE, {1}, CALL_CREATE},

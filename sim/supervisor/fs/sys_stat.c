@@ -153,8 +153,8 @@ long sv_modify_file(struct sv_thread *t)
 }
 
 const struct sv_syscall sv_stat_calls[] = {
-    {SYS(stat), call_stat, FREE, {1}},
-    {SYS(lstat), call_stat, FREE, {1}},
+    {SYS(stat), call_stat, FREE | FAST_PATH, {1}},
+    {SYS(lstat), call_stat, FREE | FAST_PATH, {1}},
     {SYS(fstat), call_stat, FREE | FAST_PATH},
     {SYS(newfstatat), call_fstatat, FREE | AT | FAST_PATH, {2}},
     {SYS(statx), call_statx, FREE | AT | FAST_PATH, {2}},

@@ -17,8 +17,9 @@
 #define FAST_FUTEXES 128
 #define FAST_BUDGET  32 /* calls from one stop or deferred call to the next */
 #define DEFERRED_MAX 16 /* calls between two stops */
-/* A flag in the address that a stub passes: threads must be able to switch at these calls. */
-#define ONLY_DEFERRED (UINT64_C(1) << 63)
+/* A flag in the address that a stub passes: threads must be able to switch at a read or an
+ * epoll_pwait from this site, so those can only be deferred. */
+#define CANCELLABLE (UINT64_C(1) << 63)
 
 struct sv_owner {
     uint32_t uid, gid;

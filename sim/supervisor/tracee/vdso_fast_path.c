@@ -228,6 +228,19 @@ static long answer(const struct call *c)
     }
 }
 
+/* musl, and programs built against glibc before 2.33, use the calls without a directory. */
+static long answer_any_form(const struct call *c)
+{
+    if (c->number != SYS_open && c->number != SYS_stat && c->number != SYS_lstat)
+        return answer(c);
+    struct call at = {SYS_openat, .arg = {AT_FDCWD, c->arg[0], c->arg[1], c->arg[2]}};
+    if (c->number != SYS_open) {
+        at.number = SYS_newfstatat;
+        at.arg[3] = c->number == SYS_lstat ? AT_SYMLINK_NOFOLLOW : 0;
+    }
+    return answer(&at);
+}
+
 /* ---- Deferred calls ---- */
 
 static long defer(const struct call *c, long result, bool is_timed)
@@ -311,11 +324,13 @@ static long answer_deferred(const struct call *c)
 
 static __attribute__((used)) void try_call(struct call *c)
 {
-    const bool may_be_free = FAST->budget > 0 && !(c->continue_at & ONLY_DEFERRED);
-    c->continue_at &= ~ONLY_DEFERRED;
+    const bool may_switch =
+        (c->continue_at & CANCELLABLE) && (c->number == SYS_read || c->number == SYS_epoll_pwait);
+    const bool may_be_free = FAST->budget > 0 && !may_switch;
+    c->continue_at &= ~CANCELLABLE;
     if (SHARED->now >= FAST->valid_until)
         return;
-    long result = may_be_free ? answer(c) : DECLINED;
+    long result = may_be_free ? answer_any_form(c) : DECLINED;
     if (result != DECLINED) {
         FAST->budget--;
         FAST->is_used = true;
