@@ -17,7 +17,7 @@ SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
 # shellcheck disable=SC2034
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
 systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
-e2fsprogs"
+e2fsprogs musl-tools"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"
 # shellcheck disable=SC2034
@@ -27,7 +27,7 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 # shellcheck disable=SC2034
 LINT_PACKAGES="flake8 mypy shellcheck python3-redis python3-typeshed"
 # shellcheck disable=SC2034
-SLOW_TEST_PACKAGES="gcovr musl-tools skopeo umoci default-jdk-headless"
+SLOW_TEST_PACKAGES="gcovr skopeo umoci default-jdk-headless"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {

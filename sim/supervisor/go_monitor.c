@@ -25,7 +25,7 @@ int64_t sv_monitor_sleep(struct sv_thread *t, int64_t time)
     const struct sv_thread *other;
     if (!p->go.monitor && time == FIRST_SLEEP && sv_is_go_sleep(t)) {
         p->go.monitor = t->id;
-        sv_map_program_stubs(t);
+        sv_map_program_stubs(t, PC_OF(t->regs));
     }
     if (t->id != p->go.monitor)
         return time;

@@ -92,6 +92,7 @@ struct sv_node {
     uint64_t binds;
     unsigned address_changes;
     LIST_HEAD(, sv_segment) segments;
+    LIST_HEAD(, sv_ipc_object) ipc_objects;
     LIST_HEAD(, sv_pipe) pipes;
 };
 
@@ -115,10 +116,10 @@ struct sv_process {
     struct sv_file *input; /* the caller's end of its standard input, or null */
     bool has_ended, is_stopped, is_subreaper;
     uint64_t stubs;  /* the address of a second mapping of sv_shared.stubs; 0: none */
+    uint64_t program_stubs; /* a third, near the program's own code; 0: none */
     struct sv_go_runtime {
         pid_t monitor;  /* see go_monitor.c; 0: this is no Go program */
         bool oversleeps;
-        uint64_t stubs; /* a third mapping, near the program's own code; 0: none */
     } go;
     uint64_t call_sites[61]; /* a cache of those that fast_path.c has looked at */
     bool has_spun;   /* in a loop that is cheap to detect */
@@ -194,6 +195,9 @@ struct sv_thread {
     } call;
     siginfo_t delivering; /* the signal on its way through the kernel; si_signo 0: none */
     uint64_t clear_tid;
+    struct {
+        int policy, nice, io_priority;
+    } scheduling; /* only reported back: the seed chooses the thread that runs */
     unsigned calls, free_calls, preemptions, spins; /* since it last blocked */
     int64_t busy_time;                              /* likewise; the sum of its preemptions */
     unsigned empty_polls;                           /* consecutive calls that found nothing */

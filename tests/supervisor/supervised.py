@@ -9,6 +9,7 @@ import textwrap
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
+CC = os.environ.get('CC', 'cc').split()
 NOBODY = {'user': 65534, 'group': 65534, 'extra_groups': []} if os.geteuid() == 0 else {}
 PYTHON = (sys.executable, '-BSu')
 # Where an instrumented build writes its reports.
@@ -87,3 +88,17 @@ class Case(unittest.TestCase):
         run = self.assert_repeats(('start', 'a', *command), 'wait')
         self.assertEqual(run.texts('printed', 'stderr', 'ended'),
                          native.stdout.splitlines() + ['0'])
+
+
+class Compiled(Case):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def build(self, source, *flags, compiler=CC):
+        subprocess.run([*compiler, '-O1', '-D_GNU_SOURCE', '-pthread', source, *flags, '-o',
+                        self.work / 'probe'], check=True)
+        return self.work / 'probe'
+
+    def assert_same_success(self, first, second):
+        self.assertEqual(first.texts('stderr', 'warned', 'error', 'ended'), ['0'])
+        self.assertEqual(first.events, second.events)

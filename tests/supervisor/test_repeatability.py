@@ -6,31 +6,15 @@ import re
 import resource
 import shutil
 import subprocess
-import tempfile
 import unittest
 
 import pytest
 
-from supervised import HERE, Case, Run, python
+from supervised import HERE, Compiled, Run, python
 
 pytestmark = pytest.mark.ci
 
-CC = os.environ.get('CC', 'cc').split()
 CONTAINED = (os.environ['CONTAINED'],)
-
-
-class Compiled(Case):
-    def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-
-    def build(self, source, *flags, compiler=CC):
-        subprocess.run([*compiler, '-O1', '-D_GNU_SOURCE', '-pthread', source, *flags, '-o',
-                        self.work / 'probe'], check=True)
-        return self.work / 'probe'
-
-    def assert_same_success(self, first, second):
-        self.assertEqual(first.texts('stderr', 'warned', 'error', 'ended'), ['0'])
-        self.assertEqual(first.events, second.events)
 
 
 class Layout(Compiled):

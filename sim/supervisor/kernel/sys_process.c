@@ -103,6 +103,7 @@ struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, p
         p->group = parent->group;
         p->session = parent->session;
         p->stubs = parent->stubs;
+        p->program_stubs = parent->program_stubs;
         p->auxiliary_vector = parent->auxiliary_vector;
         p->actions = parent->actions;
         p->user = parent->user;

@@ -66,6 +66,10 @@ void sv_divert_call(const struct sv_thread *t);
 /* Rewrite the library functions that would spin for ever or read hardware randomness. */
 void sv_patch_code(const struct sv_thread *t, const struct sv_mapping *m); /* a new mapping */
 void sv_patch_program(const struct sv_thread *t, const char *real);        /* a new image */
+/* Make the loops of a new mapping of Go code yield. sv_patch_code calls this. */
+void sv_patch_go(const struct sv_thread *t, const struct sv_mapping *m);
+/* If such a yield has just got its result in t->regs, move those back to the Go code. */
+void sv_return_to_go(struct sv_thread *t);
 /* Trap the processor's clock in the supervisor too, which makes context switches cheaper. */
 void sv_tsc_trap(void); /* before each turn */
 void sv_tsc_untrap(void);

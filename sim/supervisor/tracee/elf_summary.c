@@ -59,6 +59,78 @@ static void read_symbols(const struct elf_file *f, Elf64_Shdr table, struct sv_e
     }
 }
 
+/* ---- Go: see pcHeader and moduledata in its runtime/symtab.go ---- */
+
+#define GO_MAGIC_1_18  0xfffffff0
+#define GO_MAGIC_1_20  0xfffffff1
+#define GO_MODULE_TEXT 176 /* the offset of moduledata.text */
+
+struct go_header {
+    uint32_t magic, sizes;
+    uint64_t count, files, text, names, other_tables[3], entries;
+};
+
+static bool read_at(const struct elf_file *f, uint64_t offset, void *to, size_t size)
+{
+    return contains(f, offset, size) && memcpy(to, f->data + offset, size);
+}
+
+static const char *string_at(const struct elf_file *f, uint64_t offset)
+{
+    const bool is_valid = offset < f->size && memchr(f->data + offset, 0, f->size - offset);
+    return is_valid ? (const char *)f->data + offset : "";
+}
+
+/* Go puts ".data.rel.ro" before some names in a position-independent program. */
+static Elf64_Shdr section_named(const struct elf_file *f, const char *wanted)
+{
+    static const char prefix[] = ".data.rel.ro";
+    const uint64_t names = section_at(f, f->header.e_shstrndx).sh_offset;
+    for (size_t i = 0; i < f->header.e_shnum; i++) {
+        const char *name = string_at(f, names + section_at(f, i).sh_name);
+        name += strncmp(name, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
+        if (strcmp(name, wanted) == 0)
+            return section_at(f, i);
+    }
+    return (Elf64_Shdr){0};
+}
+
+static struct sv_go_table read_go_table(const struct elf_file *f)
+{
+    const Elf64_Shdr table = section_named(f, ".gopclntab");
+    struct go_header h;
+    if (!read_at(f, table.sh_offset, &h, sizeof h) || h.count >= table.sh_size ||
+        (h.magic != GO_MAGIC_1_18 && h.magic != GO_MAGIC_1_20))
+        return (struct sv_go_table){0};
+    const Elf64_Shdr text = section_named(f, ".text"), module = section_named(f, ".go.module");
+    if (module.sh_size) /* since Go 1.26 */
+        read_at(f, module.sh_offset + GO_MODULE_TEXT, &h.text, sizeof h.text);
+    if (h.text - text.sh_addr >= text.sh_size)
+        return (struct sv_go_table){0};
+    return (struct sv_go_table){.count = h.count,
+                                .entries = table.sh_offset + h.entries,
+                                .names = table.sh_offset + h.names,
+                                .code = text.sh_offset + h.text - text.sh_addr};
+}
+
+struct sv_function sv_go_function(const uint8_t *data, size_t size, const struct sv_go_table *go,
+                                  uint64_t index)
+{
+    const struct elf_file f = {.data = data, .size = size};
+    struct {
+        uint32_t start, details;
+    } entry[2];
+    uint32_t name;
+    if (!read_at(&f, go->entries + index * sizeof *entry, entry, sizeof entry) ||
+        !read_at(&f, go->entries + entry->details + sizeof entry->start, &name, sizeof name) ||
+        !contains(&f, go->code + entry->start, entry[1].start - entry->start))
+        return (struct sv_function){.name = ""};
+    return (struct sv_function){string_at(&f, go->names + name), go->code + entry->start,
+                                entry[1].start - entry->start};
+}
+
+/* ---- The summary ---- */
+
 struct sv_elf_summary sv_elf_parse(const uint8_t *data, size_t size)
 {
     struct elf_file f = {.data = data, .size = size};
@@ -67,6 +139,7 @@ struct sv_elf_summary sv_elf_parse(const uint8_t *data, size_t size)
         return summary;
     memcpy(&f.header, data, sizeof f.header);
     summary.is_position_independent = f.header.e_type == ET_DYN;
+    summary.go = read_go_table(&f);
     for (size_t i = 0; i < f.header.e_shnum; i++) {
         const Elf64_Shdr s = section_at(&f, i);
         if (s.sh_type == SHT_DYNSYM || s.sh_type == SHT_SYMTAB)

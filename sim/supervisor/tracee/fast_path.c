@@ -13,7 +13,9 @@
 uint64_t sv_stubs_near(const struct sv_process *p, uint64_t from)
 {
     const uint64_t reach = JUMP_REACH - sizeof sv.shared->stubs;
-    return p->stubs - from <= reach ? p->stubs : p->go.stubs - from <= reach ? p->go.stubs : 0;
+    if (p->stubs - from <= reach)
+        return p->stubs;
+    return p->program_stubs - from <= reach ? p->program_stubs : 0;
 }
 
 /* Compiled code would have a return address where this has its timespec. */
@@ -23,15 +25,15 @@ bool sv_is_go_sleep(const struct sv_thread *t)
            (t->process->actions.caught & SIGNAL_BIT(SIGURG));
 }
 
-void sv_map_program_stubs(struct sv_thread *t)
+void sv_map_program_stubs(struct sv_thread *t, uint64_t code)
 {
-    const uint64_t at = (PC_OF(t->regs) + STUBS_GAP) & -PAGE_BYTES;
-    if (!t->process->stubs || sv_stubs_near(t->process, PC_OF(t->regs)))
+    const uint64_t at = (code + STUBS_GAP) & -PAGE_BYTES;
+    if (!t->process->stubs || sv_stubs_near(t->process, code))
         return;
     const long result =
         KERNEL(t, mmap, at, sizeof sv.shared->stubs, PROT_READ | PROT_EXEC,
                MAP_SHARED | MAP_FIXED_NOREPLACE, SHARED_FD, offsetof(struct sv_shared, stubs));
-    t->process->go.stubs = (uint64_t)result == at ? at : 0;
+    t->process->program_stubs = (uint64_t)result == at ? at : 0;
 }
 
 static void divert(struct sv_thread *t)

@@ -81,11 +81,11 @@ void sv_check_progress(const struct sv_thread *t)
         sv_fail(
             t, "a thread waits for something outside the simulation, such as a terminal or a named "
                "pipe made before the run; use a file instead, or 'time: real'");
-    sv_fail(t,
-            sv_format("a thread has used %ld ms of CPU time without a system call, so virtual "
-                      "time cannot advance; if this is a spin loop, make it sleep or yield, or use "
-                      "'time: real'",
-                      sv.options.spin_limit / MILLISECOND));
+    sv_watch(NULL);
+    sv_fail(t, sv_format("no verdict: muster cannot preempt a thread that has used %ld ms of CPU "
+                         "time without a system call, %s; if this is a spin loop, make it sleep "
+                         "or yield, or use 'time: real'",
+                         sv.options.spin_limit / MILLISECOND, sv_code_location(t)));
 }
 
 void sv_watchdog_open(void)

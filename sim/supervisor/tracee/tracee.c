@@ -109,6 +109,8 @@ void sv_answer(struct sv_thread *t, long result)
         sv_rewind_call(&t->regs, t->call.number);
     else
         RESULT_OF(t->regs) = result;
+    if (t->call.number == SYS_sched_yield)
+        sv_return_to_go(t);
     sv_set_registers(t->real_id, &t->regs);
 }
 

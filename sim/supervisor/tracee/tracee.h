@@ -58,6 +58,11 @@ char *sv_real_proc(const struct sv_thread *t, const char *name);
 /* A value of the real /proc/ID/status, or "". */
 const char *sv_real_status(pid_t real_id, const char *key);
 
+/* ---- code_location.c ---- */
+
+/* Where a stopped thread is, for a message: with function and line if addr2line finds them. */
+const char *sv_code_location(const struct sv_thread *t); /* scratch memory */
+
 /* ---- detach.c, and ../debugger.c ---- */
 
 /* Returns false, and does nothing, for a process before its first execve or inside vfork. */
@@ -108,8 +113,8 @@ void sv_deferred_serve(struct sv_thread *t);
 enum sv_stop sv_run_with_fast_path(struct sv_thread *t);
 /* Whether the current nanosleep is that of Go's runtime. */
 bool sv_is_go_sleep(const struct sv_thread *t);
-/* Bring the stubs within reach of the current call: Go makes its calls without a library. */
-void sv_map_program_stubs(struct sv_thread *t);
+/* Bring the stubs within reach of this code, which makes its calls without a shared library. */
+void sv_map_program_stubs(struct sv_thread *t, uint64_t code);
 /* The address of stubs that a jump can reach, or 0. */
 uint64_t sv_stubs_near(const struct sv_process *p, uint64_t from);
 

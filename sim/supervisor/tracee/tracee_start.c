@@ -2,6 +2,7 @@
 /* Starts programs under ptrace, and gives each new executable image the virtual clock. */
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/tracee/elf_summary.h"
 #include "sim/supervisor/tracee/program_mapping.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -99,6 +100,20 @@ static void hide_redirection(struct sv_thread *t, const struct sv_exec_target *x
     }
 }
 
+/* Static programs and Go have the code that we patch far from the libraries' stubs. */
+static void patch_image(struct sv_thread *t, const char *real)
+{
+    const uint64_t first = PC_OF(t->regs);
+    uint64_t at = t->process->auxiliary_vector;
+    t->process->program_stubs = 0;
+    PC_OF(t->regs) = AFTER_GATE;
+    for (Elf64_auxv_t entry; PEEK(t, at, entry), entry.a_type != AT_NULL; at += sizeof entry)
+        if (entry.a_type == AT_ENTRY && (entry.a_un.a_val == first || sv_elf_of(real).go.count))
+            sv_map_program_stubs(t, entry.a_un.a_val);
+    PC_OF(t->regs) = first;
+    sv_patch_program(t, real);
+}
+
 long sv_exec(struct sv_thread *t)
 {
     char path[PATH_MAX] = "";
@@ -131,7 +146,7 @@ long sv_exec(struct sv_thread *t)
     sv_free(t->process->executable);
     t->process->executable = sv_copy_text(name ? name : path);
     sv_layout_publish(t, layout);
-    sv_patch_program(t, target.program ? path : sv_real_proc(t, "exe"));
+    patch_image(t, target.program ? path : sv_real_proc(t, "exe"));
     const bool is_unnamed = strncmp(target.given, "/proc/", strlen("/proc/")) == 0 ||
                             strncmp(target.given, "/dev/fd/", strlen("/dev/fd/")) == 0;
     sv_notify_process(t->process, MUSTER_SV_EXECUTED,

@@ -81,11 +81,13 @@ void sv_patch_code(const struct sv_thread *t, const struct sv_mapping *m)
         count_locks(t, m->start + elf.mutex_lock - m->offset);
     if (has_function(m, elf.random_device))
         replace_random_device(t, m->start + elf.random_device - m->offset);
+    if (elf.go.count && (m->access & PROT_EXEC))
+        sv_patch_go(t, m);
 }
 
 void sv_patch_program(const struct sv_thread *t, const char *real)
 {
-    if (!sv_elf_of(real).random_device) /* the stubs are out of its reach */
+    if (!t->process->program_stubs && !sv_elf_of(real).random_device) /* which needs no stub */
         return;
     for (const struct sv_mapping *m = sv_mappings(t); m; m = m->next)
         if (m->name[0] == '/')

@@ -8,8 +8,10 @@
 #define JUMP_BYTES 5
 #define NOP        0x90
 
-/* Overwrite code with a jump to a copy of `stub`, which must work at any address. Does nothing if
+/* Overwrite code with a jump to a copy of `stub`, which must work at any address. Returns false if
  * the stubs are out of reach or full. */
-void sv_jump_to_stub(const struct sv_thread *t, uint64_t from, const void *stub, size_t size);
+bool sv_jump_to_stub(const struct sv_thread *t, uint64_t from, const void *stub, size_t size);
+/* Likewise with a call, so that many places can share a stub. It uses the thread's stack. */
+bool sv_call_stub(const struct sv_thread *t, uint64_t from, const void *stub, size_t size);
 
 #endif
