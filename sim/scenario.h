@@ -352,6 +352,11 @@ struct muster_entry {
             uint32_t call;    /* in the order of the words of the key; 0: any */
             uint32_t point;   /* 0: before the call; 1: after it */
             const char *file; /* a glob; null: any */
+            /* At places in the code instead of calls; see sim/world/stall_places.h. */
+            const char *place; /* null: none is named */
+            uint32_t pass;
+            uint32_t places; /* how many are sampled; MUSTER_ANY: the sample decides; 0: none */
+            uint32_t draw;   /* the seed of the sample; MUSTER_ANY: that of the run */
         } stall;
     };
     const struct muster_event_filter *filter; /* of `when`; null: none */

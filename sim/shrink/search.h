@@ -109,6 +109,8 @@ struct muster_shrink_outcome {
     struct muster_shrink_context context[MUSTER_SHRINK_CONTEXTS_MAX]; /* for real programs */
     uint32_t symptom;       /* a checksum of the property, and of the message without its data */
     bool knows_its_limits; /* the system has `bounded_liveness` and `shrink_constraints` */
+    /* The stalls at sampled places, as far as they fit: "ITEM NODE DELAY PASS PLACE" per line. */
+    char stalls[32768];
 };
 
 /* A scenario and a seed to run it with. */

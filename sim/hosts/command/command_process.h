@@ -54,6 +54,7 @@ struct muster_service_config {
     } ready;
     const struct muster_doc *files; /* {PATH: {text: TEMPLATE}} */
     bool sets_port;                 /* the program gets PORT */
+    bool is_test;                   /* `test`, which implies `ready.exits` */
     uint32_t port;                  /* its value; 0: the host gives each node another */
     uint32_t stop_signal;           /* an index for muster_service_stop_signal */
     struct {
@@ -111,6 +112,10 @@ extern const struct muster_property muster_service_no_stale_holder;
 extern const struct muster_property muster_service_no_fatal_signal, muster_services_recover;
 /* The arg[0] of a MUSTER_SERVICE_FAILED note that violates services_recover, not service_runs. */
 #define SERVICE_NOT_RECOVERED 1
+/* Bits in the arg[0] of a test's MUSTER_SERVICE_PRINTED note. */
+#define SERVICE_LINE_IS_STDERR 1
+#define SERVICE_LINE_CONTINUES 2 /* in the next note */
+#define SERVICE_LINE_IS_STACK  4 /* part of the report of a test that hangs */
 
 /* Whether a scenario has that process, with `time: virtual`. */
 bool muster_service_is_virtual(const struct muster_scenario *s);

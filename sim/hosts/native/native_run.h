@@ -107,6 +107,7 @@ struct native_node {
     struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     bool needs_address; /* a new one, at its next start */
     struct native_trap *traps;
+    struct place_stalls *place_stalls; /* see native_place_stalls.h; may be null */
     struct {
         uint64_t record;
         int thread;
