@@ -307,21 +307,26 @@ const char *muster_supervisor_mount_project(int node, const char *real);
 /* If an existing path is below the host's /tmp or /run, show the entry there that contains it. */
 void muster_supervisor_expose(int node, const char *path);
 
-enum muster_supervisor_mount {
-    MUSTER_MOUNT_COPY,     /* of a real path; changes are private */
-    MUSTER_MOUNT_WRITABLE, /* of a real path; changes reach the host */
-    MUSTER_MOUNT_VOLUME,   /* the source is the name of a directory that lasts for the run */
-    MUSTER_MOUNT_OUTPUT,   /* an empty directory without faults and events; it has no source */
+struct muster_supervisor_source {
+    enum muster_supervisor_mount {
+        MUSTER_MOUNT_COPY,     /* of `host`; changes are private */
+        MUSTER_MOUNT_WRITABLE, /* of `host`; changes reach it */
+        MUSTER_MOUNT_VOLUME,   /* lasts for the run, and starts as a copy of `host`, if any */
+        MUSTER_MOUNT_OUTPUT,   /* an empty directory without faults and events */
+        MUSTER_MOUNT_TMPFS,    /* like /dev/shm */
+    } kind;
+    const char *host, *volume; /* a real path and a name; either may be null */
+    bool is_shared;            /* the volume never becomes part of the node's disk */
+    uint32_t uid, gid;         /* of the host's files, as an image sees them */
 };
 /* Mount a file or directory in a private root. Creates the parents. Returns 0 or an errno. */
-int muster_supervisor_mount(int node, const char *path, enum muster_supervisor_mount kind,
-                            const char *source);
+int muster_supervisor_mount(int node, const char *path, const struct muster_supervisor_source *s);
 /* Write a file at an absolute path on the node, and create its parents. Without `replace`, a file
  * stays unless it comes from a lower layer. Returns 0 or an errno. */
 int muster_supervisor_write_file(int node, const char *path, const void *data, size_t size,
                                  bool replace);
 
-/* ---- Disks: a node's directory, and the volumes that it alone mounts ---- */
+/* ---- Disks: a node's directory, and the volumes that it alone uses ---- */
 
 /* While a disk is not logged, as at first, changes are durable at once and no fault applies.
  * Programs may be running. */

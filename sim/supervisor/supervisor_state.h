@@ -91,6 +91,7 @@ struct sv_node {
     TAILQ_HEAD(, sv_time_wait) time_waits;
     uint64_t binds;
     unsigned address_changes;
+    struct sv_node *network; /* the owner of a network stack that it shares, even itself; or null */
     LIST_HEAD(, sv_segment) segments;
     LIST_HEAD(, sv_ipc_object) ipc_objects;
     LIST_HEAD(, sv_pipe) pipes;

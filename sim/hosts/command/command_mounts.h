@@ -14,8 +14,9 @@ struct muster_service_root {
     const char *lower; /* the directory that the node gets a private view of; null: shared */
     struct muster_service_mount {
         const char *path;
-        const char *host, *volume; /* exactly one is set, unless it is collected */
-        bool is_writable, is_collected;
+        const char *host, *volume; /* with both, the volume starts as a copy */
+        bool is_writable, is_collected, is_tmpfs, is_shared;
+        uint32_t uid, gid; /* of the files from the host */
     } mount[MUSTER_SERVICE_MOUNTS_MAX];
     uint32_t mount_count;
 };

@@ -30,6 +30,7 @@ enum muster_service_note {
 struct muster_service_command {
     const char *word[MUSTER_SERVICE_WORDS_MAX + 1]; /* ends with null; empty: none is given */
     const char *file; /* that names it; the command runs in the folder of this file */
+    uint32_t literal; /* so many of the first words come from an image, and have no variables */
 };
 
 /* What `process: command` makes of `cluster.config`. A text that was not given is null. */
@@ -74,7 +75,7 @@ struct muster_service_config {
     struct {
         const struct muster_doc *name, *id, *user, *workdir;
         struct muster_service_command args;
-        bool has_durable_start;
+        bool has_durable_start, recreates;
         /* Set before the first run, when the image also completes `run`, `ready` and `root`. */
         const struct muster_image *loaded;
         bool has_own_command;
@@ -87,6 +88,12 @@ struct muster_service_config {
     muster_dur stop_timeout;
     uint32_t allows_slow_stop, warns_of_children;
     muster_dur restart_after; /* 0: a member that exits by itself fails the run */
+    struct {
+        enum { RESTART_UNSTATED, RESTART_NO, RESTART_ON_FAILURE, RESTART_ALWAYS } policy;
+        uint32_t attempts; /* 0: no limit */
+    } restart;
+    const struct muster_doc *post_start, *network;
+    bool keeps_stdin_open;
     uint32_t timing;          /* enum muster_service_timing */
     uint32_t protocol;        /* enum muster_service_protocol */
     uint32_t group, variant; /* of a group's config: the indexes of its group and of its name */

@@ -2,8 +2,10 @@
 /* Starts a command with its node's environment. */
 #include "sim/hosts/native/native_run.h"
 
+#include "config/yaml/fields.h"
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
+#include "sim/hosts/images/image.h"
 #include "sim/runner/external_tool.h"
 
 #include <errno.h>
@@ -141,6 +143,32 @@ static void write_files(struct service_environment *e, struct native_node *n,
 
 int native_launch(struct native_node *n, const struct muster_service_command *command)
 {
+    return native_launch_as(n, command, NULL);
+}
+
+/* Returns the user. */
+static const struct muster_supervisor_user *
+override(struct service_environment *e, struct native_node *n, const struct muster_doc *keys,
+         const struct muster_supervisor_user *usual)
+{
+    const struct muster_doc *name = muster_field_value(keys, "user");
+    const struct muster_doc *env = muster_field_value(keys, "env");
+    if (name && n->image) {
+        struct muster_supervisor_user *user = muster_memory_take(&e->memory, sizeof *user);
+        if (!muster_image_user(n->image, name->text, user, &e->memory))
+            native_fail(n, "'%.60s' is not in /etc/passwd or /etc/group of %s", name->text,
+                        n->name);
+        usual = user;
+    }
+    for (const struct muster_doc *one = env ? env->first : NULL; one; one = one->next)
+        set(e, one->key, service_expand(e, one->text));
+    return usual;
+}
+
+int native_launch_as(struct native_node *n, const struct muster_service_command *command,
+                     const struct muster_doc *overrides)
+{
+    const struct muster_doc *workdir = muster_field_value(overrides, "workdir");
     struct service_environment e = {0};
     char directory[PATH_MAX];
     int program = 0;
@@ -149,7 +177,8 @@ int native_launch(struct native_node *n, const struct muster_service_command *co
     if (!realpath(given, directory)) {
         native_fail(n, "cannot start '%s' in '%s': %s", command->word[0], given, strerror(errno));
     } else if (native_mount(n, command, directory, &view, &e.memory)) {
-        const struct muster_supervisor_user *user = fill(&e, n, &view);
+        const struct muster_supervisor_user *user = override(&e, n, overrides, fill(&e, n, &view));
+        view.directory = workdir ? workdir->text : view.directory;
         const char *const *words = service_expand_command(&e, command);
         for (const char *const *word = words + 1; *word && !n->image; word++) /* such as a script */
             native_record_file(n, **word == '/' ? *word : TEXT(&e, "%s/%s", directory, *word));

@@ -128,6 +128,7 @@ static bool add_mount(struct native_node *n, const struct muster_service_mount *
     }
     n->collects |= mount->is_collected;
     const enum muster_supervisor_mount kind = mount->is_collected  ? MUSTER_MOUNT_OUTPUT
+                                              : mount->is_tmpfs    ? MUSTER_MOUNT_TMPFS
                                               : mount->volume      ? MUSTER_MOUNT_VOLUME
                                               : mount->is_writable ? MUSTER_MOUNT_WRITABLE
                                                                    : MUSTER_MOUNT_COPY;
@@ -135,8 +136,13 @@ static bool add_mount(struct native_node *n, const struct muster_service_mount *
     while (path[1] && path[strlen(path) - 1] == '/')
         path = parent_of(path, m);
     const char *volume = mount->volume ? volume_of(n, mount->volume, m) : NULL;
-    const int error =
-        muster_supervisor_mount((int)n->index, path, kind, mount->host ? real : volume);
+    const struct muster_supervisor_source source = {.kind = kind,
+                                                    .host = mount->host ? real : NULL,
+                                                    .volume = volume,
+                                                    .is_shared = mount->is_shared,
+                                                    .uid = mount->uid,
+                                                    .gid = mount->gid};
+    const int error = muster_supervisor_mount((int)n->index, path, &source);
     if (error)
         native_fail(n, "cannot mount anything at '%s': %s", mount->path, strerror(error));
     return !error;

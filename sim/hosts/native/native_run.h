@@ -81,6 +81,7 @@ struct native_incarnation {
         const struct native_trap *trap;
         muster_time until;
     } stall; /* of one thread */
+    struct native_command hook; /* of `post_start`; it has no entry */
     struct native_probe probe;
     struct native_readiness readiness;
     struct native_command command[NATIVE_COMMANDS];
@@ -98,6 +99,17 @@ struct native_node {
     bool is_initialized, is_committed; /* since its disk was new; see native_is_initializing */
     bool has_listened;
     muster_time passed_at; /* its latest successful probe */
+    muster_dur probe_time; /* that the slowest successful one took */
+    int first_program;     /* the pid that `run` first had, or 0 */
+    uint32_t hooks_done;   /* of `post_start` */
+    muster_time started_up; /* when its first start was complete, hooks included; 0: not yet */
+    struct {
+        uint32_t count;     /* since the timeline last started the node */
+        muster_dur backoff; /* of the latest */
+        muster_time exited_at;
+        bool is_automatic;                            /* the next start */
+        const struct muster_service_config *finished; /* whose program is done; may be null */
+    } restarts;
     bool collects; /* it has had a `collect` mount */
     bool is_set_up, has_launched, was_ready;
     muster_dur first_startup; /* from launch to ready */
@@ -226,6 +238,9 @@ bool native_inspect_poll(struct native_run *run, bool is_end);
 
 /* Start a command on a node, with the node's environment. Returns the supervisor's program. */
 int native_launch(struct native_node *n, const struct muster_service_command *command);
+/* Likewise, with the `user`, `workdir` and `env` of a mapping, which may be null. */
+int native_launch_as(struct native_node *n, const struct muster_service_command *command,
+                     const struct muster_doc *overrides);
 /* The value of a node's PORT, also if its program does not get it. */
 uint16_t native_port(const struct native_node *n);
 

@@ -293,9 +293,10 @@ void muster_supervisor_discard_volumes(int node)
     }
 }
 
-static int mount_at(struct sv_node *n, const char *path, enum muster_supervisor_mount kind,
-                    const char *source)
+static int mount_at(struct sv_node *n, const char *path, const struct muster_supervisor_source *s)
 {
+    const enum muster_supervisor_mount kind = s->kind;
+    const char *source = s->volume ? s->volume : s->host;
     assert(n->has_private_root && path[0] == '/');
     sv_make_parents(n, path);
     const struct sv_place point = sv_find(n, path, true);
@@ -322,8 +323,7 @@ static int mount_at(struct sv_node *n, const char *path, enum muster_supervisor_
     return 0;
 }
 
-int muster_supervisor_mount(int node, const char *path, enum muster_supervisor_mount kind,
-                            const char *source)
+int muster_supervisor_mount(int node, const char *path, const struct muster_supervisor_source *s)
 {
     if (sv.error[0])
         return EIO;
@@ -331,7 +331,7 @@ int muster_supervisor_mount(int node, const char *path, enum muster_supervisor_m
         return EIO;
     if (setjmp(sv.on_rejection))
         return sv.rejection;
-    return mount_at(sv.nodes[node], path, kind, source);
+    return mount_at(sv.nodes[node], path, s);
 }
 
 static int write_file(struct sv_node *n, const char *path, const void *data, size_t size,

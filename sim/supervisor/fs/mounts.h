@@ -19,6 +19,8 @@ struct sv_mount {
     bool is_unlisted;          /* it depends on where the host keeps things */
     bool is_project;
     dev_t device; /* all overlays of a node but /dev are one file system */
+    struct sv_volume_use *volume; /* see volumes.h; null: it is no volume */
+    struct sv_owner owner;        /* of the files that it has from the host */
 };
 
 /* A file whose content is made at each open, by the first of the three that is not null. */

@@ -132,6 +132,7 @@ struct sv_socket {
     /* Unix */
     struct sv_socket *peer;
     bool was_full;
+    bool has_guests;      /* other nodes have connected or sent to it */
     uint64_t bound_inode; /* UINT64_MAX: an abstract name */
     struct ucred creator, peer_creator;
 };
