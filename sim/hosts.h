@@ -144,6 +144,10 @@ struct muster_host {
      * to the file itself. May be null. */
     bool (*path_matches)(uint32_t node, const char *pattern, struct muster_bytes path,
                          bool follows);
+    /* The call stack at which the crash or pause that is being recorded has hit a node, or null. */
+    const char *(*fault_stack)(void *self, uint32_t node);
+    /* During a run: the number of places in a node's compiled code at which a thread can stall. */
+    uint64_t (*count_places)(int node);
     bool records_activity;  /* see muster_event_is_activity */
     uint32_t store_clients; /* client numbers of Redis that it uses, after the world's own */
     /* Like log_calls, for each host path that programs use: 'r' or 'w', the path and a NUL. Such a

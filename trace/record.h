@@ -199,7 +199,9 @@ extern "C" {
     X(FAULTS_PAUSED, "faults_paused", faults_paused, (duration),                                   \
       "a program asked for a quiet period: faults end, and timeline entries wait")                 \
     X(NET_HALF_CLOSED, "net.half_closed", net_half_closed, (peer, local_port, peer_port),          \
-      "the node ended its output on a connection with `shutdown`, and may still receive")
+      "the node ended its output on a connection with `shutdown`, and may still receive")          \
+    X(CODE_ENTERED, "code.entered", code_entered, (NONE),                                          \
+      "a thread reached a `function` or `line` that the scenario waits for (data: which)")
 
 /* The same table as texts, as MUSTER_NOTES. */
 #define MUSTER_WORLD_EVENTS(X)                                                                     \
@@ -219,7 +221,8 @@ enum muster_world_event {
 static inline bool muster_event_is_activity(uint16_t kind)
 {
     return (kind >= MUSTER_EVENT_NET_OPENED && kind <= MUSTER_EVENT_PROCESS_EXITED) ||
-           kind == MUSTER_EVENT_DNS_LOOKUP || kind == MUSTER_EVENT_NET_HALF_CLOSED;
+           kind == MUSTER_EVENT_DNS_LOOKUP || kind == MUSTER_EVENT_NET_HALF_CLOSED ||
+           kind == MUSTER_EVENT_CODE_ENTERED;
 }
 
 /* All of these have the first three integers of `net_sent`. `peer` is an endpoint. */
@@ -282,6 +285,9 @@ struct muster_record {
     uint16_t process; /* index of the process, or MUSTER_NOBODY */
     uint16_t status;
     struct muster_bytes data; /* valid during the call that shows the record */
+    /* Of a compiled program: "FUNCTION (FILE:LINE) < CALLER (FILE:LINE) < …", or null. Valid as
+     * long as `data`. Not part of the run hash. */
+    const char *stack;
 };
 
 /* How the data of a kind is written and read. */

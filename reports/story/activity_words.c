@@ -57,6 +57,7 @@ static const char *const verbs[MUSTER_EVENT_WORLD_END] = {
     [MUSTER_EVENT_PROCESS_EXECUTED] = "executes",
     [MUSTER_EVENT_PROCESS_EXITED] = "ends process",
     [MUSTER_EVENT_DNS_LOOKUP] = "looks up",
+    [MUSTER_EVENT_CODE_ENTERED] = "reaches",
 };
 
 void append_activity(struct teller *t, struct muster_text *text, const struct muster_record *r)

@@ -72,6 +72,7 @@ enum muster_supervisor_event_kind {
     MUSTER_SV_DISK_DAMAGED, /* a sentence about what a crash or rot has done */
     MUSTER_SV_LOOKED_UP, /* `lookup`. A query of the node: "NAME TYPE: ANSWER". */
     MUSTER_SV_BUSY, /* a sentence: a thread has not waited for a second. Once for each process */
+    MUSTER_SV_ENTERED, /* `code`. A thread is about to execute a failpoint; see code/failpoints.h */
 };
 
 struct muster_supervisor_event {
@@ -81,7 +82,12 @@ struct muster_supervisor_event {
     int thread;       /* the virtual id of the thread whose call has caused it, or 0 */
     const char *data; /* null-terminated, and valid during the callback */
     size_t size;
+    const char *stack; /* of `thread`, or at a fatal signal, as in code/stacks.h; may be null */
     union {
+        struct {
+            const struct sv_code_map *map;
+            uint32_t point;
+        } code;
         struct {
             int program; /* a result of muster_supervisor_start */
             enum muster_supervisor_stream stream;

@@ -78,6 +78,7 @@ struct sv_node {
     bool is_paused, is_off, is_queued;
     int64_t delay; /* of every wake-up */
     unsigned watched_calls; /* see muster_supervisor_watch_calls */
+    struct sv_node_code *code; /* see code/breakpoints.h; may be null */
     struct sv_clock clock;
     struct muster_random entropy, schedule;
     pid_t next_id;
@@ -141,6 +142,15 @@ struct sv_process {
     LIST_HEAD(, sv_aio_context) aio_contexts;
     struct sv_file **files; /* by descriptor; null: closed, or served by the kernel */
     int file_slots;
+    struct sv_process_code { /* see code/; a child inherits it */
+        struct sv_module *modules; /* null: they must be read again */
+        unsigned generation;       /* of the node's breakpoints, as far as set; 0: none are */
+        uint64_t armed_binaries;   /* a bit for each one with coverage breakpoints */
+        struct sv_trap_action {
+            uint64_t handler, flags, restorer, mask;
+        } trap_action; /* for SIGTRAP, as the program has set it */
+        const char *fatal_stack;
+    } code;
 };
 
 enum sv_wait {
@@ -204,6 +214,9 @@ struct sv_thread {
     unsigned empty_polls;                           /* consecutive calls that found nothing */
     bool found_nothing;                             /* in the current call */
     unsigned sleeps; /* in a row, without another call between them */
+    uint64_t breakpoint;  /* the address of the one at which it has stopped; 0: none */
+    int64_t place_delay;  /* its stall there, which has yet to begin */
+    bool is_at_failpoint; /* a stall that its event has fired can still begin there */
 };
 
 /* One read or write. */
@@ -398,6 +411,7 @@ struct muster_supervisor_site *sv_watched_site(struct sv_thread *t);
 /* These return how long to delay the thread, or 0. The second executes a NATIVE call. */
 int64_t sv_stall_before(struct sv_thread *t, const struct muster_supervisor_site *site);
 int64_t sv_stall_after(struct sv_thread *t, struct muster_supervisor_site *site, long *result);
+int64_t sv_stall_at_failpoint(struct sv_thread *t);
 
 /* ---- go_monitor.c ---- */
 

@@ -15,9 +15,11 @@ struct muster_event_filter {
      * its slashes. With a final slash, it also matches all below that. A final "/." stands for
      * the directory itself. For a rename, either path will do. Null: any. */
     const char *path;
+    const char *place; /* the `function` or `line` of code.entered; see call_stack.h */
+    const char *stack; /* a list of places; null: any */
 };
 
-/* Null if the filter key "peer", "port" or "path" applies to a kind of event. Otherwise the events
+/* Null if a filter key such as "peer" or "path" applies to a kind of event. Otherwise the events
  * that it does apply to, for an error message. */
 const char *event_filter_misfit(const char *key, uint16_t kind);
 /* Whether a path matches a glob like that of a filter. */

@@ -123,7 +123,9 @@ struct native_node {
     struct {
         uint64_t record;
         int thread;
+        const char *stack;
     } last_call; /* the latest event that a thread has caused */
+    const char *fault_stack; /* where its latest crash, pause or fatal signal has hit, or null */
     struct {
         bool is_damaged;                 /* by `rot`, or by a fault for some of its files */
         struct muster_buffer waiting;    /* `lost` and `restore` entries, as uint32_t indexes */
@@ -144,6 +146,7 @@ struct native_run {
     struct muster_random *random; /* for the packets that each supervisor node sends */
     struct native_redis *redis;
     struct native_move *moves;
+    struct native_failpoint *failpoints;
     struct native_workload *workload; /* null: the run has no workload commands */
     struct muster_buffer files;       /* an identifier of each file whose hash is recorded */
     struct muster_buffer requests;    /* see native_maelstrom.c */

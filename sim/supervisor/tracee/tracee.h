@@ -15,7 +15,7 @@
 #define CALL_STOP          (SIGTRAP | 0x80)
 #define STOP_EVENT(status) ((status) >> 16)
 #define AFTER_GATE         (IN_PROGRAM(sv.shared->gate) + SYSCALL_BYTES)
-enum sv_stop { AT_CALL, SPINNING, DIED };
+enum sv_stop { AT_CALL, SPINNING, DIED, AT_BREAKPOINT };
 enum sv_stop sv_run(struct sv_thread *t);
 /* Resume with this ptrace request. Returns the wait status of the next stop. */
 int sv_resume(struct sv_thread *t, int request);
@@ -60,7 +60,7 @@ const char *sv_real_status(pid_t real_id, const char *key);
 
 /* ---- code_location.c ---- */
 
-/* Where a stopped thread is, for a message: with function and line if addr2line finds them. */
+/* Where a stopped thread is, for a message: with function and line if they are known. */
 const char *sv_code_location(const struct sv_thread *t); /* scratch memory */
 
 /* ---- detach.c, and ../debugger.c ---- */

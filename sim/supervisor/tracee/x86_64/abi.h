@@ -17,6 +17,13 @@
 #define GATE_CODE          "\x0f\x05\xc3" /* syscall; ret */
 #define CLONE_CHILD_ID_ARG 3              /* the position of clone's child_tid, from 0 */
 
+#define TRAP_WORD    uint8_t /* the type of TRAP_CODE */
+#define TRAP_CODE    0xcc    /* int3 */
+#define TRAP_ADVANCE 1       /* of the program counter, when the thread has stopped there */
+#define DWARF_FP     6       /* the numbers of registers in call frame information */
+#define DWARF_SP     7
+#define CALL_PUSHES  8 /* bytes, for the return address */
+
 /* ---- The address space ---- */
 
 #define PAGE_BYTES 4096 /* of memory; the simulated disk has DISK_PAGE_BYTES */
@@ -38,6 +45,7 @@ struct sv_registers {
 
 #define PC_OF(r)     ((r).user.rip)
 #define SP_OF(r)     ((r).user.rsp)
+#define FP_OF(r)     ((r).user.rbp)
 #define NUMBER_OF(r) ((r).user.rax)      /* what a system call instruction reads */
 #define RESULT_OF(r) ((r).user.rax)      /* and what it writes */
 #define CALL_OF(r)   ((r).user.orig_rax) /* the number of the call in progress */
