@@ -292,6 +292,22 @@ static void put_messages(FILE *out, const struct muster_story *s,
     fputc(']', out);
 }
 
+static void put_cycle(FILE *out, const struct muster_story *s,
+                      const struct muster_record_choice *choice)
+{
+    const struct muster_kinds kinds = muster_kinds_of(MUSTER_EVENT_OP_DEPENDENCY);
+    size_t count = 0;
+    for (size_t i = 0; (i = muster_trace_find(s->trace, &kinds, i)) != MUSTER_NO_RECORD; i++) {
+        const struct muster_record *r = muster_trace_at(s->trace, i);
+        fprintf(out,
+                "%s{\"from\":%" PRIu64 ",\"to\":%" PRIu64 ",\"relation\":%" PRIu64
+                ",\"record\":%" PRId64 "}",
+                count++ > 0 ? "," : ",\"cycle\":[", r->op_dependency.op, r->op_dependency.next,
+                r->op_dependency.relation, muster_record_place(choice, i));
+    }
+    fputs(count > 0 ? "]" : "", out);
+}
+
 static void put_history(FILE *out, const struct muster_story *s,
                         const struct muster_record_choice *choice)
 {
@@ -312,7 +328,9 @@ static void put_history(FILE *out, const struct muster_story *s,
         put_text(out, "key", x->key);
         fputc('}', out);
     }
-    fputs("]}", out);
+    fputc(']', out);
+    put_cycle(out, s, choice);
+    fputc('}', out);
 }
 
 static void put_failure(FILE *out, const struct muster_run_json *r)

@@ -395,6 +395,7 @@ static const char *property_title(struct teller *t)
         {"no_duplicate_items", "An item was duplicated"},
         {"no_unexpected_items", "An item appeared that was never added"},
         {"linearizable", "The history is not linearizable"},
+        {"isolation", "Transactions violated their isolation level"},
         {"service_runs", "A program failed"},
         {"assertions_hold", "An assertion failed"},
     };

@@ -2,7 +2,9 @@
 /* The client operations of a trace. */
 #include "reports/printable.h"
 #include "reports/story/teller.h"
+#include "sim/history/transaction_steps.h"
 
+#include <inttypes.h>
 #include <jansson.h>
 #include <stdlib.h>
 
@@ -21,6 +23,19 @@ static const char *value_words(struct teller *t, const json_t *value, bool quote
     return tell(t, "%s%s", room, muster_text_is_cut(&text) ? "…" : "");
 }
 
+/* Null unless the value is a list-append transaction. */
+static const char *transaction_words(struct teller *t, const struct muster_record *r,
+                                     const json_t *value)
+{
+    char room[400];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    char *json = json_dumps(value, JSON_COMPACT | JSON_ENSURE_ASCII);
+    if (json && !transaction_validate(json, NULL))
+        transaction_describe(json, r->kind == MUSTER_EVENT_OP_OK, &text);
+    free(json);
+    return text.length > 0 ? tell(t, "T%" PRIu64 ": %s", r->op_ok.op, room) : NULL;
+}
+
 const char *operation_words(struct teller *t, const struct muster_record *r, const char **ret_key)
 {
     json_t *data = json_loadb((const char *)r->data.at, r->data.size, 0, NULL);
@@ -29,7 +44,10 @@ const char *operation_words(struct teller *t, const struct muster_record *r, con
     *ret_key = value_words(t, json_object_get(data, "key"), false);
     const char *words = **ret_key ? tell(t, "%s %s", f, *ret_key) : f;
     const bool reads = strcmp(f, "read") == 0 || strcmp(f, "get") == 0 || strcmp(f, "dequeue") == 0;
-    if (reads && r->kind == MUSTER_EVENT_OP_OK)
+    const char *steps = strcmp(f, "txn") == 0 ? transaction_words(t, r, value) : NULL;
+    if (steps)
+        words = steps;
+    else if (reads && r->kind == MUSTER_EVENT_OP_OK)
         words = tell(t, "%s → %s", words, value ? value_words(t, value, true) : "null");
     else if (value && !json_is_null(value))
         words = tell(t, "%s %s", words, value_words(t, value, true));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The client operations as bars, one row per client. Only the order of their beginnings and ends
  * matters for linearizability, so that is all the horizontal position shows. */
+import { cycleDiagram } from './cycle_diagram';
 import { button, element } from './element';
 import type { Operation } from './report_data';
 import type { Scene } from './scene';
@@ -35,7 +36,7 @@ export class HistoryView {
         }, 'Show all in view');
         toggle.hidden = !this.showsConflict;
         this.root.hidden = !operations.length;
-        this.root.append(element('h2', '', this.heading, toggle), this.grid,
+        this.root.append(element('h2', '', this.heading, toggle), ...cycleDiagram(scene), this.grid,
                          ...this.lostItems());
     }
 

@@ -43,6 +43,14 @@ export interface Message {
     type?: string;
 }
 
+/* Transaction `from` must precede `to`; the words of the record say why. */
+export interface Dependency {
+    from: number;
+    to: number;
+    relation: number; /* enum muster_relation */
+    record: number;
+}
+
 /* A client operation. Its times count from the run's beginning. */
 export interface Operation {
     client: number;
@@ -121,7 +129,7 @@ export interface RunData extends RunHead {
     steps: Step[];
     unusual?: number[]; /* the records of log lines whose wording a fault-free run never prints */
     messages: Message[];
-    history: { all: number; operations: Operation[] };
+    history: { all: number; operations: Operation[]; cycle?: Dependency[] };
     latencies: Rows<LatencyRow>;
     programs?: Programs;
     records: {

@@ -10,7 +10,8 @@
 #define X(name)     &muster_check_##name,
 #define SCRIPT_RUNS &muster_script_runs,
 #define RULE(name)  &muster_history_properties[MUSTER_RULE_##name],
-#define HISTORY     RULE(LINEARIZABLE) RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
+#define ITEMS       RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
+#define HISTORY     RULE(LINEARIZABLE) ITEMS RULE(ISOLATION)
 #define PROGRESS    &muster_clients_progress, &muster_recovery_property, &muster_finally_property,
 const struct muster_property *const muster_builtin_properties[] = {
     MUSTER_SAFETY_PROPERTIES(X) SCRIPT_RUNS HISTORY MUSTER_LIVENESS_PROPERTIES(X) PROGRESS NULL};

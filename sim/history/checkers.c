@@ -3,6 +3,7 @@
  * (Herlihy and Wing 1990), so that loses nothing. */
 #include "sim/history/checkers.h"
 
+#include "sim/history/models.h"
 #include "sim/history/trie.h"
 
 void history_conclude(struct key_check *c, enum muster_history_verdict verdict, const char *format,
@@ -36,17 +37,10 @@ static void describe_conflict(struct muster_history_result *r)
     muster_op_describe(r->culprit, &t);
 }
 
-static void check_key(struct key_check *c, enum muster_history_rule rule)
+static void check_key(struct key_check *c)
 {
-    if (rule != MUSTER_RULE_LINEARIZABLE)
-        history_check_items(c, rule);
-    else if (c->model->kind == MUSTER_MODEL_LUA)
-        history_check_lua(c);
-    else if (c->model->kind == MUSTER_MODEL_MUTEX)
-        history_check_mutex(c);
-    else
-        history_check_register(c);
-    if (rule == MUSTER_RULE_LINEARIZABLE && c->result.verdict == MUSTER_HISTORY_VIOLATED)
+    muster_models[c->model->kind].check(c);
+    if (c->rule == MUSTER_RULE_LINEARIZABLE && c->result.verdict == MUSTER_HISTORY_VIOLATED)
         describe_conflict(&c->result);
     muster_memory_free(&c->memory);
 }
@@ -64,7 +58,7 @@ static const char *find_gap(const struct muster_op_history *h, enum muster_model
     }
     if (!succeeded)
         return "no operation succeeded";
-    if (model != MUSTER_MODEL_REGISTER && model != MUSTER_MODEL_KV)
+    if (!muster_models[model].has_values)
         return NULL;
     return !observed ? "no read succeeded" : !has_value ? "no write succeeded" : NULL;
 }
@@ -95,10 +89,10 @@ struct muster_history_result muster_history_check(const struct muster_op_history
         if (follows[i])
             continue;
         struct key_check c = {
-            .model = model, .op = part, .marks_final = h->marks_final, .history = h};
+            .model = model, .rule = rule, .op = part, .marks_final = h->marks_final, .history = h};
         for (uint32_t k = i; c.count == 0 || k > 0; k = next[k])
             part[c.count++] = &h->op[k];
-        check_key(&c, rule);
+        check_key(&c);
         if (c.result.verdict > result.verdict)
             result = c.result;
     }

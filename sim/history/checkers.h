@@ -7,6 +7,7 @@
 
 struct key_check {
     const struct muster_model *model;
+    enum muster_history_rule rule;
     const struct muster_op **op; /* in order of invocation */
     uint32_t count;
     bool marks_final;
@@ -48,6 +49,7 @@ static inline bool history_names_owner(const struct muster_op *op)
 void history_check_register(struct key_check *c);
 void history_check_mutex(struct key_check *c);
 void history_check_lua(struct key_check *c);
-void history_check_items(struct key_check *c, enum muster_history_rule rule);
+void history_check_items(struct key_check *c);
+void history_check_transactions(struct key_check *c); /* they have no key, so it gets them all */
 
 #endif

@@ -102,6 +102,11 @@ static const char *read_flags(struct parser *p, struct muster_op *op)
 
 static const char *add_event(struct parser *p)
 {
+    if (p->model == MUSTER_MODEL_TRANSACTIONS) { /* Elle needs neither field */
+        const char **field = p->n.field;
+        field[MUSTER_OP_F] = field[MUSTER_OP_F] ? field[MUSTER_OP_F] : "txn";
+        field[MUSTER_OP_PROCESS] = field[MUSTER_OP_PROCESS] ? field[MUSTER_OP_PROCESS] : "0";
+    }
     const char *process = p->n.field[MUSTER_OP_PROCESS];
     const enum muster_op_type type = muster_op_type_named(p->n.field[MUSTER_OP_TYPE]);
     if (type == MUSTER_OP_TYPES)

@@ -2,6 +2,7 @@
 /* See history_properties.h. */
 #include "sim/history/history_properties.h"
 
+#include "sim/history/anomaly.h"
 #include "sim/history/recorder_inside.h"
 #include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
@@ -28,6 +29,14 @@ static void emit_conflict(struct muster_world *w, const struct muster_history_re
         (void)world_say(w, MUSTER_EVENT_OP_CONFLICT, (uint16_t)w->recorder->client[op->client].node,
                         (uint64_t)(op - w->recorder->history.op) + 1, op == result->culprit, 0, 0,
                         room);
+    }
+    for (uint32_t i = 0; i < result->cycle_length; i++) {
+        const struct muster_dependency *d = &result->cycle[i];
+        char room[320];
+        struct muster_text t = muster_text_in(room, sizeof room);
+        muster_dependency_describe(d, &t);
+        (void)world_say(w, MUSTER_EVENT_OP_DEPENDENCY, MUSTER_NOBODY, d->from + 1, d->to + 1,
+                        d->relation, 0, room);
     }
     w->judging = judging; /* other properties have seen the records */
 }
@@ -92,8 +101,8 @@ static void check_history(void *self, struct muster_world *w)
     struct muster_history_result result =
         muster_history_check(&w->recorder->history, &w->scenario->workload->model, rule);
     w->recorder->checking = false;
-    if (result.verdict == MUSTER_HISTORY_VALID && w->recorder->lua && w->now >= w->end &&
-        workload_lacks_final_reads(w))
+    if (result.verdict == MUSTER_HISTORY_VALID && w->now >= w->end &&
+        (w->recorder->lua || rule == MUSTER_RULE_ISOLATION) && workload_lacks_final_reads(w))
         result = (struct muster_history_result){.verdict = MUSTER_HISTORY_UNEXERCISED,
                                                 .text = "no client completed the final operations"};
     declare_goals(w);
@@ -199,6 +208,15 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
             "Checked if `workload` has a set or queue model. An addition that was reported "
             "as failed does not count: report a timeout as `info`. A violation means that the "
             "system invented an item, or applied a request that it had rejected.",
+        CHECKS_HISTORY,
+    },
+    {
+        .name = "isolation",
+        .rule = "transactions keep their isolation level, and no commit is lost",
+        .explain = "Checked if `workload` has the transactions model. The lists that were read "
+                   "show how transactions depend on each other, and each level forbids some cycles "
+                   "among them. A violation names the anomaly in Adya's terms, with its shortest "
+                   "cycle. A commit that no final read shows violates every level.",
         CHECKS_HISTORY,
     },
 };

@@ -174,8 +174,9 @@ static const struct muster_op *find_unanswered_final(const struct key_check *c)
     return unanswered;
 }
 
-void history_check_items(struct key_check *c, enum muster_history_rule rule)
+void history_check_items(struct key_check *c)
 {
+    const enum muster_history_rule rule = c->rule;
     struct items s = {.c = c, .is_queue = c->model->kind == MUSTER_MODEL_QUEUE};
     const bool each_final = !s.is_queue && c->marks_final;
     const struct muster_op *last = NULL;

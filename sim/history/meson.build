@@ -1,19 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 # Client workloads, their histories, and the checkers.
 sim_sources += files(
+  'anomaly.c',
   'checkers.c',
+  'dependency_graph.c',
+  'generators.c',
   'history_file.c',
   'history_properties.c',
   'item_models.c',
   'linearize.c',
   'lua_model.c',
   'lua_values.c',
+  'models.c',
   'mutex_model.c',
   'notation.c',
   'op_recorder.c',
   'operation.c',
   'operations.c',
   'register_model.c',
+  'transaction_model.c',
+  'transaction_steps.c',
   'trie.c',
   'workload.c',
 )

@@ -186,7 +186,7 @@ static bool echoes(const struct muster_op *op)
     if (f == MUSTER_F_ACQUIRE)
         return op->value[0] == '"';
     return f != MUSTER_F_READ && f != MUSTER_F_DEQUEUE && f != MUSTER_F_DRAIN &&
-           f != MUSTER_F_COUNT;
+           f != MUSTER_F_TXN && f != MUSTER_F_COUNT;
 }
 
 static const char *report_completion(struct muster_world *w, struct muster_op *op,
@@ -331,6 +331,7 @@ bool muster_history_create(struct muster_world *w)
     /* Hosts do not see these events, which also occur in a host's call, and after it closes. */
     for (uint32_t kind = MUSTER_EVENT_OP_INVOKE; kind <= MUSTER_EVENT_OP_CONFLICT; kind++)
         w->interest[kind] &= ~INTEREST_FACTS;
+    w->interest[MUSTER_EVENT_OP_DEPENDENCY] &= ~INTEREST_FACTS;
     w->recorder = muster_arena_take(w->arena, sizeof *w->recorder);
     return w->recorder && workload_start(w);
 }

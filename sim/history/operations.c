@@ -1,32 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The vocabulary of the built-in models: their functions, values and rules. */
+#include "sim/history/models.h"
 #include "sim/history/notation.h"
 #include "sim/history/operations.h"
+#include "sim/history/transaction_steps.h"
 
 #define VALUE_SHOWN 40
-#define BIT(f)      (1U << MUSTER_F_##f)
 
-const char *const muster_model_names[] = {"register", "kv",  "mutex", "set",
-                                          "queue",    "lua", "none",  NULL};
+const char *const muster_isolation_names[] = {
+    "read-uncommitted", "read-committed",      "snapshot", "serializable",
+    "strict-snapshot",  "strict-serializable", NULL};
 const char *const muster_function_names[] = {"read",    "write",   "cas",     "append",
                                              "delete",  "acquire", "release", "add",
-                                             "enqueue", "dequeue", "drain",   NULL};
+                                             "enqueue", "dequeue", "drain",   "txn", NULL};
 const char *const muster_op_type_names[MUSTER_OP_TYPES] = {"invoke", "ok", "fail", "info"};
-
-static const struct {
-    uint32_t functions;
-    const char *unknown;
-} models[MUSTER_MODEL_NONE + 1] = {
-    [MUSTER_MODEL_REGISTER] = {BIT(READ) | BIT(WRITE) | BIT(CAS),
-                               "the register model has only read, write and cas"},
-    [MUSTER_MODEL_KV] = {BIT(READ) | BIT(WRITE) | BIT(CAS) | BIT(APPEND) | BIT(DELETE),
-                         "the kv model has only read, write, cas, append and delete"},
-    [MUSTER_MODEL_MUTEX] = {BIT(ACQUIRE) | BIT(RELEASE),
-                            "the mutex model has only acquire and release"},
-    [MUSTER_MODEL_SET] = {BIT(ADD) | BIT(READ), "the set model has only add and read"},
-    [MUSTER_MODEL_QUEUE] = {BIT(ENQUEUE) | BIT(DEQUEUE) | BIT(DRAIN),
-                            "the queue model has only enqueue, dequeue and drain"},
-};
 
 enum muster_op_type muster_op_type_named(const char *name)
 {
@@ -41,16 +28,16 @@ enum muster_function muster_model_function(enum muster_model_kind kind, const ch
     static const char *const aliases[MUSTER_F_COUNT] = {
         [MUSTER_F_READ] = "get", [MUSTER_F_WRITE] = "put", [MUSTER_F_ADD] = "broadcast"};
     for (enum muster_function f = MUSTER_F_READ; f < MUSTER_F_COUNT; f++)
-        if ((models[kind].functions >> f & 1) && (strcmp(name, muster_function_names[f]) == 0 ||
-                                                  (aliases[f] && strcmp(name, aliases[f]) == 0)))
+        if ((muster_models[kind].functions >> f & 1) &&
+            (strcmp(name, muster_function_names[f]) == 0 ||
+             (aliases[f] && strcmp(name, aliases[f]) == 0)))
             return f;
     return MUSTER_F_COUNT;
 }
 
 bool muster_model_has_rule(enum muster_model_kind model, enum muster_history_rule rule)
 {
-    const bool has_items = model == MUSTER_MODEL_SET || model == MUSTER_MODEL_QUEUE;
-    return model != MUSTER_MODEL_NONE && has_items == (rule != MUSTER_RULE_LINEARIZABLE);
+    return muster_models[model].rules >> rule & 1;
 }
 
 const char *muster_op_validate(struct muster_op *op, enum muster_model_kind model)
@@ -59,7 +46,10 @@ const char *muster_op_validate(struct muster_op *op, enum muster_model_kind mode
     uint64_t token;
     const enum muster_function f = op->function = muster_model_function(model, op->f);
     if (f == MUSTER_F_COUNT)
-        return models[model].unknown;
+        return muster_models[model].unknown;
+    if (f == MUSTER_F_TXN)
+        return op->key ? "a transaction has its keys in its steps, and no 'key'"
+                       : transaction_validate(op->value, op->result);
     if (model == MUSTER_MODEL_KV && !op->key)
         return "the kv model needs a 'key'";
     if (f == MUSTER_F_CAS && !muster_notation_pair(op->value, pair))
@@ -108,14 +98,21 @@ static void add_value(struct muster_text *t, const char *before, const char *val
 void muster_op_describe(const struct muster_op *op, struct muster_text *t)
 {
     const bool reads = op->function == MUSTER_F_READ;
+    const char *outcome = op->type == MUSTER_OP_FAIL ? " (failed)" : " (outcome unknown)";
     add_value(t, "", op->who);
+    if (op->function == MUSTER_F_TXN) {
+        muster_text_add(t, ": ");
+        transaction_describe(op->result ? op->result : op->value, op->result, t);
+        muster_text_add(t, op->result ? "" : outcome);
+        return;
+    }
     add_value(t, " ", op->f);
     if (op->key)
         add_value(t, " ", op->key);
     if (!reads && strcmp(op->value, "null") != 0)
         add_value(t, " ", op->value);
     if (!op->result)
-        muster_text_add(t, op->type == MUSTER_OP_FAIL ? " (failed)" : " (outcome unknown)");
+        muster_text_add(t, outcome);
     else if (reads || (strcmp(op->result, op->value) != 0 && strcmp(op->result, "null") != 0))
         add_value(t, " -> ", op->result);
 }

@@ -68,6 +68,7 @@ enum muster_history_rule {
     MUSTER_RULE_NO_LOST,
     MUSTER_RULE_NO_DUPLICATE,
     MUSTER_RULE_NO_UNEXPECTED,
+    MUSTER_RULE_ISOLATION,
     MUSTER_HISTORY_RULES,
 };
 bool muster_model_has_rule(enum muster_model_kind model, enum muster_history_rule rule);
@@ -82,13 +83,31 @@ enum muster_history_verdict {
 };
 
 #define MUSTER_CONFLICTS_MAX 8
+#define MUSTER_CYCLE_MAX     24
+
+/* Why one transaction must precede another. Traces store these numbers. */
+enum muster_relation {
+    MUSTER_WRITE_WRITE, /* the second appended after it */
+    MUSTER_WRITE_READ,  /* the second read its append */
+    MUSTER_READ_WRITE,  /* it missed an append of the second */
+    MUSTER_REAL_TIME,   /* it committed before the second began */
+    MUSTER_RELATIONS,
+};
+
+struct muster_dependency {
+    uint32_t from, to; /* indexes in the history */
+    enum muster_relation relation;
+    struct muster_bytes key, item; /* of that append; they point into the history */
+};
 
 struct muster_history_result {
     enum muster_history_verdict verdict;
-    char text[256];                                         /* the reason, unless it is valid */
+    char text[480];                                         /* the reason, unless it is valid */
     const struct muster_op *culprit;                        /* of a violation */
     const struct muster_op *conflict[MUSTER_CONFLICTS_MAX]; /* with it, in order of invocation */
     uint32_t conflicts;
+    struct muster_dependency cycle[MUSTER_CYCLE_MAX]; /* of a longer one, its start */
+    uint32_t cycle_length;
 };
 
 /* Check validated operations against one of the model's rules, each key on its own. */

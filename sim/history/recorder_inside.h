@@ -36,6 +36,8 @@ struct recorder {
     volatile bool checking;
     struct muster_digest digest;  /* of all events */
     struct key_values *values;    /* by key */
+    uint32_t finals;              /* final operations of each client node */
+    uint32_t commits;             /* transactions that have not failed */
     struct muster_lua_model *lua; /* the generator of a Lua model */
     char unexercised[MUSTER_HISTORY_RULES][64]; /* for muster_history_unexercised */
 };
@@ -53,6 +55,14 @@ const char *recorder_invoke(struct muster_world *w, uint32_t client, struct must
 void recorder_deliver(struct muster_world *w, uint32_t client);
 /* Complete a client's open operation as `info`, if it has one. error: JSON. */
 void recorder_abandon(struct muster_world *w, uint32_t client, const char *error);
+
+/* generators.c: as `generate` in models.h */
+void workload_generate_mix(struct muster_world *w, uint32_t client, bool final);
+void workload_generate_lock(struct muster_world *w, uint32_t client, bool final);
+void workload_generate_transaction(struct muster_world *w, uint32_t client, bool final);
+void workload_generate_lua(struct muster_world *w, uint32_t client, bool final);
+/* A new generator for each decision of a client. */
+struct muster_random workload_random(struct muster_world *w, uint32_t client);
 
 /* workload.c */
 bool workload_start(struct muster_world *w);

@@ -1,20 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Generates the operations of a workload. Each written value is the id of its operation: unique
- * values expose stale reads, and keep the search short. */
+/* Decides when each client of a workload gets its next operation. */
 #include "sim/history/lua_model.h"
-#include "sim/history/notation.h"
+#include "sim/history/models.h"
 #include "sim/history/recorder_inside.h"
 #include "sim/world/overtime.h"
 
-#define WRONG_ONE_IN 8 /* for each kind of request that a correct system must reject */
 #define BACKOFF_DIVISOR 16
-
-static struct muster_random next_random(struct muster_world *w, uint32_t client)
-{
-    struct history_client *c = &w->recorder->client[client];
-    const uint64_t slot = client % w->scenario->workload->concurrency;
-    return muster_random_named(w->seed, w->process[c->node].name, (slot + 1) << 32 | c->draws++);
-}
 
 static void wake_at(struct muster_world *w, uint32_t client, muster_time at)
 {
@@ -27,7 +18,7 @@ static void wake_at(struct muster_world *w, uint32_t client, muster_time at)
 static void pause_from(struct muster_world *w, uint32_t client, muster_time from)
 {
     const struct muster_workload *load = w->scenario->workload;
-    struct muster_random r = next_random(w, client);
+    struct muster_random r = workload_random(w, client);
     wake_at(w, client, from + muster_random_between(&r, load->pause_min, load->pause_max));
 }
 
@@ -43,93 +34,13 @@ bool workload_start(struct muster_world *w)
         }
     }
     r->history.marks_final = r->clients > 0;
+    r->finals = load->model.kind == MUSTER_MODEL_TRANSACTIONS ? 1 : load->keys;
     r->values = muster_arena_take(w->arena, load->keys * sizeof *r->values);
     if (!r->values || r->clients == 0 || load->model.kind != MUSTER_MODEL_LUA)
         return r->values;
     r->lua = muster_arena_take(w->arena, sizeof *r->lua);
     void *span = muster_arena_take(w->arena, MUSTER_LUA_GENERATOR_SIZE);
     return r->lua && muster_lua_model_open(r->lua, &load->model, span, MUSTER_LUA_GENERATOR_SIZE);
-}
-
-/* ---- choosing an operation ---- */
-
-static enum muster_function draw_function(const struct muster_workload *load,
-                                          struct muster_random *r)
-{
-    uint64_t total = 0;
-    for (size_t i = 0; i < MUSTER_F_COUNT; i++)
-        total += load->weight[i];
-    enum muster_function f = MUSTER_F_READ;
-    for (uint64_t left = muster_random_below(r, total); left >= load->weight[f]; f++)
-        left -= load->weight[f];
-    return f;
-}
-
-/* A store that does not compare shows only when the expected value is stale, or never existed. */
-static uint64_t draw_expected(const struct key_values *v, uint32_t id, struct muster_random *r)
-{
-    const uint64_t choice = muster_random_below(r, WRONG_ONE_IN);
-    return choice == 0 ? v->previous : choice == 1 ? id : v->latest;
-}
-
-/* A lock that does not check its owner shows only when someone else releases it. */
-static enum muster_function draw_lock_function(const struct history_client *c,
-                                               struct muster_random *r)
-{
-    const bool acquires = c->lock == LOCK_FREE && muster_random_below(r, WRONG_ONE_IN) > 0;
-    return acquires ? MUSTER_F_ACQUIRE : MUSTER_F_RELEASE;
-}
-
-static void invoke_builtin(struct muster_world *w, uint32_t client, bool final)
-{
-    const struct muster_workload *load = w->scenario->workload;
-    const enum muster_model_kind model = load->model.kind;
-    const uint32_t id = w->recorder->history.count + 1;
-    struct history_client *c = &w->recorder->client[client];
-    struct muster_random r = next_random(w, client);
-    char key[16], value[MUSTER_NODE_NAME_MAX + 48] = "null";
-    enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
-    if (model == MUSTER_MODEL_MUTEX)
-        f = draw_lock_function(c, &r);
-    else if (!final)
-        f = draw_function(load, &r);
-    c->key = final ? c->finals_done : (uint32_t)muster_random_below(&r, load->keys);
-    snprintf(key, sizeof key, "\"k%" PRIu32 "\"", c->key + 1);
-    if (model == MUSTER_MODEL_MUTEX)
-        snprintf(value, sizeof value, "\"%s/%" PRIu32 "\"", w->process[c->node].name,
-                 client % load->concurrency + 1);
-    else if (f == MUSTER_F_CAS)
-        snprintf(value, sizeof value, "[%" PRIu64 ",%" PRIu32 "]",
-                 draw_expected(&w->recorder->values[c->key], id, &r), id);
-    else if (f == MUSTER_F_APPEND || (f == MUSTER_F_WRITE && load->weight[MUSTER_F_APPEND] > 0))
-        snprintf(value, sizeof value, "\"%" PRIu32 ";\"", id);
-    else if (f == MUSTER_F_WRITE || f == MUSTER_F_ADD || f == MUSTER_F_ENQUEUE)
-        snprintf(value, sizeof value, "%" PRIu32, id);
-    const struct muster_op op = {.f = muster_function_names[f],
-                                 .key = model == MUSTER_MODEL_KV ? key : NULL,
-                                 .value = value,
-                                 .final = final};
-    (void)recorder_invoke(w, client, op, 0); /* fails only with the run */
-}
-
-static void invoke_lua(struct muster_world *w, uint32_t client, bool final)
-{
-    struct recorder *r = w->recorder;
-    struct muster_random random = next_random(w, client);
-    const char *json =
-        muster_lua_model_generate(r->lua, r->history.count + 1,
-                                  final ? r->client[client].finals_done + 1 : 0, &random);
-    if (!json) {
-        recorder_reject(w, "%s", r->lua->error);
-        return;
-    }
-    struct muster_notation n = muster_notation_open(muster_text_bytes(json));
-    const bool is_map = muster_notation_map(&n);
-    const struct muster_op op = {n.field[MUSTER_OP_F], n.field[MUSTER_OP_KEY],
-                                 n.field[MUSTER_OP_VALUE], .final = final};
-    if (!is_map || recorder_invoke(w, client, op, 0))
-        recorder_reject(w, "the model generated %.80s; expected {f = NAME, value = ...}", json);
-    muster_notation_close(&n);
 }
 
 /* ---- the life of a client ---- */
@@ -142,7 +53,7 @@ static bool has_final_work(const struct muster_world *w, uint32_t client)
     if (load->model.kind == MUSTER_MODEL_MUTEX)
         return r->client[client].lock != LOCK_FREE;
     return client % load->concurrency == 0 &&
-           r->client[client].finals_done < (r->lua ? r->lua->finals : load->keys);
+           r->client[client].finals_done < (r->lua ? r->lua->finals : r->finals);
 }
 
 void muster_workload_wake(struct muster_world *w, uint32_t client)
@@ -165,7 +76,7 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
     } else if (!w->process[c->node].running) {
         pause_from(w, client, w->now + MUSTER_MILLISECOND);
     } else {
-        (w->recorder->lua ? invoke_lua : invoke_builtin)(w, client, final);
+        muster_models[load->model.kind].generate(w, client, final);
         if (c->open > 0)
             recorder_deliver(w, client);
         wake_at(w, client, w->now + load->timeout);
@@ -193,6 +104,8 @@ void workload_completed(struct muster_world *w, const struct muster_op *op)
         c->lock = ok ? LOCK_HELD : LOCK_UNKNOWN;
     else if (op->function == MUSTER_F_RELEASE && !(failed && c->lock == LOCK_HELD))
         c->lock = LOCK_FREE;
+    else if (op->function == MUSTER_F_TXN)
+        r->commits += !failed;
     else if (ok)
         remember_value(r, op);
     if (ok && w->overtime && w->overtime->first_fault == MUSTER_NEVER) {
@@ -215,7 +128,7 @@ void workload_orphan(struct muster_world *w, uint32_t client)
 {
     if (w->recorder->client[client].lock == LOCK_FREE)
         return;
-    invoke_builtin(w, client, false);
+    workload_generate_lock(w, client, false);
     recorder_abandon(w, client, "\"the node went down\"");
 }
 
@@ -267,7 +180,7 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
         }
     }
     const bool must_succeed = workload_lacks_final_reads(w) || do_all_serve(w, readers);
-    const bool must_answer = muster_model_has_rule(load->model.kind, MUSTER_RULE_NO_LOST);
+    const bool must_answer = muster_models[load->model.kind].has_items;
     for (uint32_t i = 0; i < readers; i += load->concurrency) {
         const struct history_client *c = &w->recorder->client[i];
         if (has_final_work(w, i) && (must_succeed || (must_answer && !c->is_answered)) &&

@@ -5,16 +5,19 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
 #include "sim/history/lua_model.h"
+#include "sim/history/models.h"
 #include "sim/history/notation.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
 
-#define KV_KEYS 3
-
 const struct muster_field muster_workload_fields[] = {
     FIELD("model", TEXT,
-          "`register`, `kv`, `mutex`, `set`, `queue`, a Lua file, or `none` to only record",
+          "`register`, `kv`, `mutex`, `set`, `queue`, `transactions`, a Lua file, or `none` to "
+          "only record",
           .required = true, .example = "register"),
+    FIELD("isolation", WORD, "the level that `transactions` must keep",
+          INTO(muster_workload, model.isolation), .words = muster_isolation_names,
+          .usual = MUSTER_SERIALIZABLE),
     FIELD("script", TEXT, "with `model: lua`: the model itself"),
     FIELD("initial", ANY, "initial value of a register or of each key", .otherwise = "null"),
     FIELD("clients", WHO, "nodes or groups that are given operations",
@@ -23,8 +26,8 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, concurrency), .usual = 1, .least = 1, .most = 64),
     FIELD("operations", NUMBER, "relative frequency of each function", .form = MUSTER_FIELD_BY_NAME,
           .otherwise = "depends on the model", .example = "{read: 2, write: 1}"),
-    FIELD("keys", NUMBER, "number of keys of `kv`", INTO(muster_workload, keys), .usual = KV_KEYS,
-          .least = 1, .most = 10000),
+    FIELD("keys", NUMBER, "number of keys in use at a time", INTO(muster_workload, keys),
+          .least = 1, .most = 10000, .otherwise = "3 for kv, 5 for transactions"),
     FIELD("every", RANGE, "a client's pause between operations", .otherwise = "10ms..100ms"),
     FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
@@ -33,7 +36,7 @@ const struct muster_field muster_workload_fields[] = {
           .most = TIME_MAX, .otherwise = "after 80% of the available time"),
     FIELD("settle", TIME, "wait between `until` or the last fault and the final reads",
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
-          .otherwise = "1s for set and queue, else 1ms"),
+          .otherwise = "1s for set, queue and transactions, else 1ms"),
     FIELD("steps", NUMBER, "step budget of the linearizability search, per key",
           INTO(muster_workload, model.steps), .usual = MUSTER_MODEL_STEPS, .least = 1,
           .most = MUSTER_INTEGER_MAX),
@@ -70,8 +73,11 @@ static bool load_model(struct loader *l, const struct muster_doc *section,
                        struct muster_model *model)
 {
     const struct muster_doc *name = muster_field_value(section, "model");
+    const char *names[MUSTER_MODEL_NONE + 2] = {0};
     uint32_t kind = MUSTER_MODEL_LUA;
-    if (!name || (!names_file(name) && muster_doc_word(name, muster_model_names, &kind, l->d) != 0))
+    for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
+        names[i] = muster_models[i].name;
+    if (!name || (!names_file(name) && muster_doc_word(name, names, &kind, l->d) != 0))
         return false;
     model->kind = kind;
     const struct muster_doc *script =
@@ -137,17 +143,13 @@ static void load_clients(struct loader *l, const struct muster_doc *node,
 static void load_weights(struct loader *l, const struct muster_doc *mapping,
                          struct muster_workload *load)
 {
-    static const uint32_t usual[MUSTER_MODEL_NONE + 1][MUSTER_F_COUNT] = {
-        [MUSTER_MODEL_REGISTER] = {[MUSTER_F_READ] = 2, [MUSTER_F_WRITE] = 1, [MUSTER_F_CAS] = 1},
-        [MUSTER_MODEL_KV] = {[MUSTER_F_READ] = 2, [MUSTER_F_WRITE] = 1, [MUSTER_F_CAS] = 1},
-        [MUSTER_MODEL_SET] = {[MUSTER_F_ADD] = 1},
-        [MUSTER_MODEL_QUEUE] = {[MUSTER_F_ENQUEUE] = 1, [MUSTER_F_DEQUEUE] = 1},
-    };
+    const uint32_t *usual = muster_models[load->model.kind].weight;
     const char *names[MUSTER_F_COUNT + 1] = {0};
     const uint32_t errors = l->d->errors;
     uint32_t count = 0, total = 0;
     if (!mapping) {
-        memcpy(load->weight, usual[load->model.kind], sizeof load->weight);
+        if (usual)
+            memcpy(load->weight, usual, sizeof load->weight);
         return;
     }
     if (muster_doc_expect(mapping, MUSTER_NODE_MAPPING, "weights such as {read: 2}", l->d) != 0)
@@ -177,7 +179,7 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
         load->pause_max == 0)
         COMPLAIN(l, every->mark, "'every' must allow a pause, or time may never advance");
     /* Not a share of the duration: shrinking that would turn slow replication into lost items. */
-    const bool has_items = muster_model_has_rule(load->model.kind, MUSTER_RULE_NO_LOST);
+    const bool has_items = muster_models[load->model.kind].has_items;
     if (load->settle == 0)
         load->settle = has_items ? MUSTER_SECOND : MUSTER_MILLISECOND;
     const muster_dur span = muster_time_since(duration, load->from + load->settle);
@@ -206,23 +208,25 @@ void load_workload(struct loader *l, const struct muster_doc *root)
         !load_model(l, section, &load->model))
         return;
     const enum muster_model_kind kind = load->model.kind;
-    const bool is_kv = kind == MUSTER_MODEL_KV, has_values = is_kv || kind == MUSTER_MODEL_REGISTER;
+    const struct muster_model_row *row = &muster_models[kind];
     l->s->workload = load;
     load->mark = section->key_mark;
-    load->keys = is_kv ? load->keys : 1;
-    load_initial(l, value_if(l, section, "initial", has_values, "the model register or kv"),
+    if (load->keys == 0)
+        load->keys = row->keys > 0 ? row->keys : 1;
+    (void)value_if(l, section, "isolation", muster_model_has_rule(kind, MUSTER_RULE_ISOLATION),
+                   "'model: transactions'");
+    load_initial(l, value_if(l, section, "initial", row->has_values, "the model register or kv"),
                  &load->model);
     const struct muster_doc *clients =
-        value_if(l, section, "clients", kind != MUSTER_MODEL_NONE, "a model other than 'none'");
+        value_if(l, section, "clients", row->generate, "a model other than 'none'");
     for (const char *const *key = for_clients; *key; key++)
         (void)value_if(l, section, *key, clients, "'clients'");
     if (!clients)
         return;
-    const bool has_mix = kind != MUSTER_MODEL_MUTEX && kind != MUSTER_MODEL_LUA;
-    (void)value_if(l, section, "keys", is_kv, "'model: kv'");
+    (void)value_if(l, section, "keys", row->keys > 0, "'model: kv' or 'model: transactions'");
     load_clients(l, clients, load);
     load_weights(l,
-                 value_if(l, section, "operations", has_mix,
+                 value_if(l, section, "operations", row->weight,
                           "the model register, kv, set or queue"),
                  load);
     load_schedule(l, section, load);

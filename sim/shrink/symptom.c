@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "sim/coverage/word_class.h"
+#include "sim/history/anomaly.h"
 #include "sim/history/history_properties.h"
 
 #include <stdio.h>
@@ -129,7 +130,7 @@ static void drop_example(const char *property, char *message)
         message[strcspn(message, "'")] = 0;
     for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
         if (strcmp(property, muster_history_properties[i].name) == 0)
-            message[0] = 0;
+            message[name_at(message, MUSTER_LOST_WRITE)] = 0;
     if (strcmp(property, "determinism") == 0)
         message[0] = 0;
 }

@@ -29,7 +29,8 @@ static void check_model(struct muster_bytes text, enum muster_model_kind kind)
         "return {step = function(s, op) return s ~= op.result, op.value end}",
         "model.lua",
         .steps = 500,
-        .memory_mib = 1};
+        .memory_mib = 1,
+        .isolation = text.size % (MUSTER_STRICT_SERIALIZABLE + 1)};
     struct muster_memory memory = {0};
     struct muster_op_history h;
     uint32_t line;

@@ -3,7 +3,9 @@
 #include "config/yaml/path_beside.h"
 #include "config/yaml/saved_text.h"
 #include "reports/report.h"
+#include "sim/history/anomaly.h"
 #include "sim/history/history_properties.h"
+#include "sim/history/models.h"
 #include "sim/history/notation.h"
 #include "tools/muster/options.h"
 #include "tools/muster/paths.h"
@@ -12,24 +14,27 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
+#include <unistd.h>
+#include <zlib.h>
 
 #define FILE_MAX ((size_t)1 << 30)
 
-enum { OPT_MODEL, OPT_INITIAL, OPT_STEPS, OPT_MEMORY, OPTIONS };
+enum { OPT_MODEL, OPT_ISOLATION, OPT_INITIAL, OPT_STEPS, OPT_MEMORY, OPTIONS };
 
 static const struct muster_option options[] = {
-    [OPT_MODEL] = {"--model", "MODEL", "register, kv, mutex, set, queue, or a Lua file"},
+    [OPT_MODEL] = {"--model", "MODEL", "register, kv, mutex, set, queue, transactions, or a Lua file"},
+    [OPT_ISOLATION] = {"--isolation", "LEVEL", "level that transactions must keep [serializable]"},
     [OPT_INITIAL] = {"--initial", "JSON", "initial value of the register or of each key [null]"},
     [OPT_STEPS] = {"--steps", "N", "step budget of the search, per key [50000000]"},
     [OPT_MEMORY] = {"--memory-mib", "N", "memory budget of the search [512]"},
     {NULL, NULL, NULL},
 };
 
-/* A whole file or "-", null-terminated, on the heap. Null after a message. */
+/* A whole file or "-", decompressed, null-terminated, on the heap. Null after a message. */
 static char *read_file(const char *path, size_t *ret_size)
 {
-    FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rbe");
-    int error = in ? 0 : errno;
+    gzFile in = strcmp(path, "-") == 0 ? gzdopen(dup(STDIN_FILENO), "rb") : gzopen(path, "rbe");
+    int error = in ? 0 : errno, status = Z_OK;
     char *text = NULL;
     size_t size = 0;
     for (size_t room = 65536; in && error == 0; room *= 2) {
@@ -37,18 +42,20 @@ static char *read_file(const char *path, size_t *ret_size)
         if (!larger)
             muster_memory_short();
         text = larger;
-        size += fread(text + size, 1, room - size, in);
+        size += gzfread(text + size, 1, room - size, in);
         text[size] = 0;
-        error = ferror(in) ? errno : size == FILE_MAX ? EFBIG : 0;
+        (void)gzerror(in, &status);
+        error = status == Z_ERRNO ? errno : status != Z_OK ? EBADMSG : size == FILE_MAX ? EFBIG : 0;
         if (size < room)
             break;
     }
-    if (in && in != stdin)
-        (void)fclose(in);
+    if (in)
+        (void)gzclose(in);
     *ret_size = size;
     const struct muster_bytes saved = {(const uint8_t *)text, size};
     if (error != 0)
-        muster_options_say("cannot read '%s': %s", path, strerror(error));
+        muster_options_say("cannot read '%s': %s", path,
+                           error == EBADMSG ? "its gzip data is damaged" : strerror(error));
     else if (muster_saved_text_is_plain(saved))
         return text;
     char *plain = error == 0 ? muster_saved_text_copy(saved, ret_size) : NULL;
@@ -56,17 +63,29 @@ static char *read_file(const char *path, size_t *ret_size)
     return plain;
 }
 
-static void print_conflict(const struct muster_history_result *result)
+static void print_conflict(const struct muster_op_history *h,
+                           const struct muster_history_result *result)
 {
     for (uint32_t i = 0; i < result->conflicts; i++) {
         const struct muster_op *op = result->conflict[i];
-        char text[256];
+        char text[400];
         struct muster_text t = muster_text_in(text, sizeof text);
+        if (op->function == MUSTER_F_TXN) {
+            muster_text_add_number(&t, "T", (uint64_t)(op - h->op) + 1);
+            muster_text_add(&t, " of ");
+        }
         muster_op_describe(op, &t);
         printf("  %c line %" PRIu64, op == result->culprit ? '>' : ' ', op->began);
         if (op->type == MUSTER_OP_OK)
             printf(" to %" PRIu64, op->ended);
         printf(": %s\n", text);
+    }
+    for (uint32_t i = 0; i < result->cycle_length; i++) {
+        const struct muster_dependency *d = &result->cycle[i];
+        if (i == 0)
+            printf("    cycle: T%" PRIu32, d->from + 1);
+        printf(" -%s-> T%" PRIu32 "%s", muster_relation_names[d->relation], d->to + 1,
+               i + 1 < result->cycle_length ? "" : "\n");
     }
 }
 
@@ -74,7 +93,8 @@ static int check_rule(const char *path, const struct muster_op_history *h,
                       const struct muster_model *model, enum muster_history_rule rule)
 {
     const struct muster_history_result result = muster_history_check(h, model, rule);
-    const char *name = muster_history_properties[rule].name;
+    const char *name = rule == MUSTER_RULE_ISOLATION ? muster_isolation_names[model->isolation]
+                                                     : muster_history_properties[rule].name;
     switch (result.verdict) {
     case MUSTER_HISTORY_VALID:
         printf("%s: %s (%" PRIu32 " operation%s)\n", path, name, h->count,
@@ -89,12 +109,15 @@ static int check_rule(const char *path, const struct muster_op_history *h,
     case MUSTER_HISTORY_VIOLATED:
         printf("%s: %s %s: %s\n", path, rule == MUSTER_RULE_LINEARIZABLE ? "not" : "violates", name,
                result.text);
-        print_conflict(&result);
+        print_conflict(h, &result);
         return MUSTER_RUN_SAFETY;
     case MUSTER_HISTORY_MODEL_ERROR:
         break;
     }
-    muster_options_say("%s", result.text);
+    if (result.culprit)
+        fprintf(stderr, "%s:%" PRIu64 ": error: %s\n", path, result.culprit->began, result.text);
+    else
+        muster_options_say("%s", result.text);
     return MUSTER_EXIT_INVALID;
 }
 
@@ -125,7 +148,7 @@ static int check_file(const char *path, const struct muster_model *model)
 static int read_initial(struct muster_options *o, const char *value, struct muster_model *model,
                         struct muster_memory *memory)
 {
-    if (model->kind != MUSTER_MODEL_REGISTER && model->kind != MUSTER_MODEL_KV)
+    if (!muster_models[model->kind].has_values)
         return muster_options_usage(o, "'--initial' needs the model register or kv");
     struct muster_notation n = muster_notation_open(muster_text_bytes(value));
     if (muster_notation_value(&n) && muster_notation_peek(&n) < 0)
@@ -133,6 +156,16 @@ static int read_initial(struct muster_options *o, const char *value, struct must
             muster_memory_copy(memory, n.field[MUSTER_OP_VALUE], strlen(n.field[MUSTER_OP_VALUE]));
     muster_notation_close(&n);
     return model->initial ? 0 : muster_options_invalid(o, OPT_INITIAL, value, "expected JSON");
+}
+
+static int read_isolation(struct muster_options *o, const char *value, struct muster_model *model)
+{
+    if (!muster_model_has_rule(model->kind, MUSTER_RULE_ISOLATION))
+        return muster_options_usage(o, "'--isolation' needs '--model transactions'");
+    for (model->isolation = 0; muster_isolation_names[model->isolation]; model->isolation++)
+        if (strcmp(value, muster_isolation_names[model->isolation]) == 0)
+            return 0;
+    return muster_options_invalid(o, OPT_ISOLATION, value, "expected " MUSTER_ISOLATION_LEVELS);
 }
 
 static int read_model(struct muster_options *o, const char *const value[OPTIONS],
@@ -147,13 +180,14 @@ static int read_model(struct muster_options *o, const char *const value[OPTIONS]
         !muster_options_number(value[OPT_MEMORY], 1, MUSTER_MODEL_MEMORY_MIB_MAX,
                                &model->memory_mib))
         return muster_options_invalid(o, OPT_MEMORY, value[OPT_MEMORY], "expected 1 to 16384");
-    while (model->kind < MUSTER_MODEL_LUA && strcmp(name, muster_model_names[model->kind]) != 0)
+    while (model->kind < MUSTER_MODEL_LUA && strcmp(name, muster_models[model->kind].name) != 0)
         model->kind++;
     if (model->kind == MUSTER_MODEL_LUA) {
         size_t size;
         if (!muster_ends_with(name, ".lua"))
             return muster_options_invalid(o, OPT_MODEL, name,
-                                          "expected register, kv, mutex, set, queue or FILE.lua");
+                                          "expected register, kv, mutex, set, queue, transactions "
+                                          "or FILE.lua");
         char *text = read_file(name, &size);
         if (!text)
             return MUSTER_EXIT_IO;
@@ -167,7 +201,8 @@ static int read_model(struct muster_options *o, const char *const value[OPTIONS]
 static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct muster_model model = {.steps = MUSTER_MODEL_STEPS,
-                                 .memory_mib = MUSTER_MODEL_MEMORY_MIB};
+                                 .memory_mib = MUSTER_MODEL_MEMORY_MIB,
+                                 .isolation = MUSTER_SERIALIZABLE};
     struct muster_memory memory = {0};
     const char **paths = muster_memory_take(&memory, (size_t)o->argc * sizeof *paths);
     const char *values[OPTIONS] = {0}, *value;
@@ -184,6 +219,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (code == 0)
         code = count > 0 ? read_model(o, values, &model, &memory)
                          : muster_options_usage(o, "no history given");
+    if (code == 0 && values[OPT_ISOLATION])
+        code = read_isolation(o, values[OPT_ISOLATION], &model);
     if (code == 0)
         for (i = 0; i < count; i++)
             code = muster_report_graver(code, check_file(paths[i], &model));

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Generates the operations of a workload. Each written value is the id of its operation: unique
+ * values expose stale reads, and keep the search short. */
+#include "sim/history/lua_model.h"
+#include "sim/history/notation.h"
+#include "sim/history/recorder_inside.h"
+
+#define WRONG_ONE_IN 8 /* for each kind of request that a correct system must reject */
+#define STEPS_MAX       4
+#define COMMITS_PER_KEY 8
+#define FINAL_STEPS     16
+
+struct muster_random workload_random(struct muster_world *w, uint32_t client)
+{
+    struct history_client *c = &w->recorder->client[client];
+    const uint64_t slot = client % w->scenario->workload->concurrency;
+    return muster_random_named(w->seed, w->process[c->node].name, (slot + 1) << 32 | c->draws++);
+}
+
+static enum muster_function draw_function(const struct muster_workload *load,
+                                          struct muster_random *r)
+{
+    uint64_t total = 0;
+    for (size_t i = 0; i < MUSTER_F_COUNT; i++)
+        total += load->weight[i];
+    enum muster_function f = MUSTER_F_READ;
+    for (uint64_t left = muster_random_below(r, total); left >= load->weight[f]; f++)
+        left -= load->weight[f];
+    return f;
+}
+
+/* A store that does not compare shows only when the expected value is stale, or never existed. */
+static uint64_t draw_expected(const struct key_values *v, uint32_t id, struct muster_random *r)
+{
+    const uint64_t choice = muster_random_below(r, WRONG_ONE_IN);
+    return choice == 0 ? v->previous : choice == 1 ? id : v->latest;
+}
+
+/* A lock that does not check its owner shows only when someone else releases it. */
+void workload_generate_lock(struct muster_world *w, uint32_t client, bool final)
+{
+    const struct history_client *c = &w->recorder->client[client];
+    struct muster_random r = workload_random(w, client);
+    const bool acquires = c->lock == LOCK_FREE && muster_random_below(&r, WRONG_ONE_IN) > 0;
+    char owner[MUSTER_NODE_NAME_MAX + 48];
+    snprintf(owner, sizeof owner, "\"%s/%" PRIu32 "\"", w->process[c->node].name,
+             client % w->scenario->workload->concurrency + 1);
+    const struct muster_op op = {acquires ? "acquire" : "release", .value = owner, .final = final};
+    (void)recorder_invoke(w, client, op, 0);
+}
+
+void workload_generate_mix(struct muster_world *w, uint32_t client, bool final)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    const enum muster_model_kind model = load->model.kind;
+    const uint32_t id = w->recorder->history.count + 1;
+    struct history_client *c = &w->recorder->client[client];
+    struct muster_random r = workload_random(w, client);
+    char key[16], value[48] = "null";
+    enum muster_function f = model == MUSTER_MODEL_QUEUE ? MUSTER_F_DRAIN : MUSTER_F_READ;
+    if (!final)
+        f = draw_function(load, &r);
+    c->key = final ? c->finals_done : (uint32_t)muster_random_below(&r, load->keys);
+    snprintf(key, sizeof key, "\"k%" PRIu32 "\"", c->key + 1);
+    if (f == MUSTER_F_CAS)
+        snprintf(value, sizeof value, "[%" PRIu64 ",%" PRIu32 "]",
+                 draw_expected(&w->recorder->values[c->key], id, &r), id);
+    else if (f == MUSTER_F_APPEND || (f == MUSTER_F_WRITE && load->weight[MUSTER_F_APPEND] > 0))
+        snprintf(value, sizeof value, "\"%" PRIu32 ";\"", id);
+    else if (f == MUSTER_F_WRITE || f == MUSTER_F_ADD || f == MUSTER_F_ENQUEUE)
+        snprintf(value, sizeof value, "%" PRIu32, id);
+    const struct muster_op op = {.f = muster_function_names[f],
+                                 .key = model == MUSTER_MODEL_KV ? key : NULL,
+                                 .value = value,
+                                 .final = final};
+    (void)recorder_invoke(w, client, op, 0); /* fails only with the run */
+}
+
+/* The keys in use move on, so that lists stay short and first inserts keep racing. */
+void workload_generate_transaction(struct muster_world *w, uint32_t client, bool final)
+{
+    struct recorder *r = w->recorder;
+    struct muster_random random = workload_random(w, client);
+    char value[FINAL_STEPS * 32];
+    struct muster_text t = muster_text_in(value, sizeof value);
+    const uint64_t steps = final ? FINAL_STEPS : muster_random_between(&random, 1, STEPS_MAX);
+    for (uint32_t i = 0; i < steps; i++) {
+        const uint32_t offset = (uint32_t)muster_random_below(&random, w->scenario->workload->keys);
+        const uint32_t key = final ? r->client[client].finals_done * FINAL_STEPS + i
+                                   : r->commits / COMMITS_PER_KEY + offset;
+        const bool appends = !final && muster_random_below(&random, 2) == 0;
+        r->finals = key / FINAL_STEPS < r->finals ? r->finals : key / FINAL_STEPS + 1;
+        muster_text_add(&t, i == 0 ? "[" : "],");
+        muster_text_add_number(&t, appends ? "[\"append\"," : "[\"r\",", key + 1);
+        if (appends)
+            muster_text_add_number(&t, ",", (r->history.count + UINT64_C(1)) * 10 + i);
+        else
+            muster_text_add(&t, ",null");
+    }
+    muster_text_add(&t, "]]");
+    assert(!muster_text_is_cut(&t));
+    (void)recorder_invoke(w, client, (struct muster_op){"txn", .value = value, .final = final}, 0);
+}
+
+void workload_generate_lua(struct muster_world *w, uint32_t client, bool final)
+{
+    struct recorder *r = w->recorder;
+    struct muster_random random = workload_random(w, client);
+    const char *json =
+        muster_lua_model_generate(r->lua, r->history.count + 1,
+                                  final ? r->client[client].finals_done + 1 : 0, &random);
+    if (!json) {
+        recorder_reject(w, "%s", r->lua->error);
+        return;
+    }
+    struct muster_notation n = muster_notation_open(muster_text_bytes(json));
+    const bool is_map = muster_notation_map(&n);
+    const struct muster_op op = {n.field[MUSTER_OP_F], n.field[MUSTER_OP_KEY],
+                                 n.field[MUSTER_OP_VALUE], .final = final};
+    if (!is_map || recorder_invoke(w, client, op, 0))
+        recorder_reject(w, "the model generated %.80s; expected {f = NAME, value = ...}", json);
+    muster_notation_close(&n);
+}
