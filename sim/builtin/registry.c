@@ -3,6 +3,7 @@
 #include "sim/builtin/registry.h"
 
 #include "sim/history/history_properties.h"
+#include "sim/history/workload.h"
 #include "sim/hosts/lua/script.h"
 #include "sim/musterd/check/check.h"
 #include "sim/world/overtime.h"
@@ -12,7 +13,8 @@
 #define RULE(name)  &muster_history_properties[MUSTER_RULE_##name],
 #define ITEMS       RULE(NO_LOST) RULE(NO_DUPLICATE) RULE(NO_UNEXPECTED)
 #define HISTORY     RULE(LINEARIZABLE) ITEMS RULE(ISOLATION)
-#define PROGRESS    &muster_clients_progress, &muster_recovery_property, &muster_finally_property,
+#define AT_THE_END  &muster_recovery_property, &muster_finally_property, &muster_workload_runs,
+#define PROGRESS    &muster_clients_progress, AT_THE_END
 const struct muster_property *const muster_builtin_properties[] = {
     MUSTER_SAFETY_PROPERTIES(X) SCRIPT_RUNS HISTORY MUSTER_LIVENESS_PROPERTIES(X) PROGRESS NULL};
 

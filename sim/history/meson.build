@@ -3,6 +3,7 @@
 sim_sources += files(
   'anomaly.c',
   'checkers.c',
+  'command_property.c',
   'dependency_graph.c',
   'generators.c',
   'history_file.c',

@@ -7,7 +7,22 @@
 #include "sim/history/model.h"
 #include "sim/scenario.h"
 
+#define MUSTER_WORKLOAD_COMMANDS_MAX 32
+#define MUSTER_WORKLOAD_COPIES_MAX   12 /* commands that run on one node at a time */
+#define MUSTER_COMMAND_PAUSE_MIN     (100 * MUSTER_MILLISECOND)
+#define MUSTER_COMMAND_PAUSE_MAX     MUSTER_SECOND
+#define MUSTER_COMMAND_COPIES        2
+
+/* One of `workload.commands`. */
+struct muster_workload_command {
+    struct muster_entry entry; /* as for `exec` */
+    bool runs_on[MUSTER_MEMBERS_MAX];
+    uint32_t concurrency; /* on each of these nodes */
+    muster_dur pause_min, pause_max;
+};
+
 struct muster_workload {
+    bool has_model; /* otherwise no history is recorded */
     struct muster_model model;
     struct muster_mark mark;
     bool is_client[MUSTER_MEMBERS_MAX]; /* by node: it is handed operations */
@@ -18,7 +33,15 @@ struct muster_workload {
     muster_dur timeout;
     muster_time from, until; /* when operations are generated */
     muster_dur settle;       /* from `until` or the last fault to the final reads */
+    const struct muster_workload_command *commands;
+    uint32_t command_count;
+    const char *test_template; /* the name of one, or "none"; null: any */
 };
+
+/* command_property.c: it is exercised once each of `commands` has succeeded. */
+extern const struct muster_property muster_workload_runs;
+/* Why it was not. self: its state. */
+const char *muster_workload_runs_unexercised(const void *self);
 
 /* Handle an EV_WORKLOAD. */
 void muster_workload_wake(struct muster_world *w, uint32_t client);

@@ -20,6 +20,10 @@ static bool can_occur(const struct muster_scenario *s, uint16_t kind)
     case MUSTER_EVENT_EXEC_STARTED:
     case MUSTER_EVENT_EXEC_SUCCEEDED:
     case MUSTER_EVENT_EXEC_FAILED:
+    case MUSTER_EVENT_WORKLOAD_STARTED:
+    case MUSTER_EVENT_WORKLOAD_SUCCEEDED:
+    case MUSTER_EVENT_WORKLOAD_FAILED:
+    case MUSTER_EVENT_FAULTS_PAUSED:
     case MUSTER_EVENT_OBSTACLE:
         return host->exec != NULL;
     case MUSTER_EVENT_THREAD_STALLED:

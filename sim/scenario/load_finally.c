@@ -2,6 +2,7 @@
 /* Loads the keys `finally` and `recovery`. */
 #include "sim/scenario/load_finally.h"
 
+#include "sim/history/workload.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/world/overtime.h"
 
@@ -61,8 +62,10 @@ static void load_check(struct loader *l, const struct muster_doc *item, struct m
 static void load_recovery(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *node = muster_field_value(root, "recovery");
+    const bool is_implied =
+        l->s->final_count > 0 || (l->s->workload && l->s->workload->command_count > 0);
     bool is_required = true;
-    if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : l->s->final_count == 0)
+    if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : !is_implied)
         return;
     l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
     if (node && is_required && !muster_recovery_applies(root))

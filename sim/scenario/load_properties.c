@@ -221,6 +221,8 @@ static void use_final_checks(struct loader *l, const struct muster_doc *root,
         use(l, all, &muster_recovery_property);
     if (s->final_count > 0)
         use(l, all, &muster_finally_property)->named = true;
+    if (s->workload && s->workload->command_count > 0)
+        use(l, all, &muster_workload_runs)->named = true;
 }
 
 static void check_must_reach(struct loader *l, const struct muster_doc *root)
@@ -239,7 +241,7 @@ static void check_must_reach(struct loader *l, const struct muster_doc *root)
 
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
-    const size_t implied = MUSTER_HISTORY_RULES + 2; /* a registry need not list these */
+    const size_t implied = MUSTER_HISTORY_RULES + 3; /* a registry need not list these */
     struct muster_property_use *all =
         muster_memory_take(&l->memory, (count_properties(l) + implied) * sizeof *all);
     l->s->properties = all;

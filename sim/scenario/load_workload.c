@@ -9,12 +9,34 @@
 #include "sim/history/notation.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
+#include "sim/scenario/load_finally.h"
+
+static const struct muster_field command_fields[] = {
+    FIELD("on", WHO, "nodes or groups that run the command", .otherwise = "the first node",
+          .example = "n1"),
+    FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
+          .required = true, .example = "[sh, order.sh]"),
+    FIELD("run", TEXT, "the name of one of `cluster.commands`"),
+    FIELD("concurrency", NUMBER, "copies that run at a time on each of these nodes",
+          INTO(muster_workload_command, concurrency), .least = 1,
+          .most = MUSTER_WORKLOAD_COPIES_MAX, .otherwise = "that of `workload` if given, or 2"),
+    FIELD("every", RANGE, "the pause before a copy runs again",
+          .otherwise = "that of `workload` if given, or 100ms..1s"),
+    FIELD("timeout", TIME, "a copy is killed after this time",
+          INTO(muster_workload_command, entry.exec.timeout), .least = 1, .most = TIME_MAX,
+          .otherwise = "that of `workload` if given, or none"),
+    {0},
+};
 
 const struct muster_field muster_workload_fields[] = {
+    FIELD("commands", MAPPING, "programs that run repeatedly during the faults, and may fail",
+          .form = MUSTER_FIELD_LIST, .fields = command_fields),
+    FIELD("template", TEXT, "the Antithesis test template to run, or `none`",
+          .otherwise = "the seed chooses among those on the nodes"),
     FIELD("model", TEXT,
           "`register`, `kv`, `mutex`, `set`, `queue`, `transactions`, a Lua file, or `none` to "
           "only record",
-          .required = true, .example = "register"),
+          .example = "register"),
     FIELD("isolation", WORD, "the level that `transactions` must keep",
           INTO(muster_workload, model.isolation), .words = muster_isolation_names,
           .usual = MUSTER_SERIALIZABLE),
@@ -33,7 +55,7 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
     FIELD("until", TIME, "when they stop", INTO(muster_workload, until), .least = 1,
-          .most = TIME_MAX, .otherwise = "after 80% of the available time"),
+          .most = TIME_MAX, .otherwise = "after 80% of the time; without `clients`, at its end"),
     FIELD("settle", TIME, "wait between `until` or the last fault and the final reads",
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "1s for set, queue and transactions, else 1ms"),
@@ -74,14 +96,21 @@ static bool load_model(struct loader *l, const struct muster_doc *section,
 {
     const struct muster_doc *name = muster_field_value(section, "model");
     const char *names[MUSTER_MODEL_NONE + 2] = {0};
-    uint32_t kind = MUSTER_MODEL_LUA;
+    uint32_t kind = name ? MUSTER_MODEL_LUA : MUSTER_MODEL_NONE;
     for (size_t i = 0; i <= MUSTER_MODEL_NONE; i++)
         names[i] = muster_models[i].name;
-    if (!name || (!names_file(name) && muster_doc_word(name, names, &kind, l->d) != 0))
+    if (!name && !muster_field_value(section, "commands") &&
+        !muster_field_value(section, "template")) {
+        COMPLAIN(l, section->key_mark, "'workload' needs 'model' or 'commands'");
+        return false;
+    }
+    if (name && !names_file(name) && muster_doc_word(name, names, &kind, l->d) != 0)
         return false;
     model->kind = kind;
     const struct muster_doc *script =
-        value_if(l, section, "script", strcmp(name->text, "lua") == 0, "'model: lua'");
+        value_if(l, section, "script", name && strcmp(name->text, "lua") == 0, "'model: lua'");
+    if (!name)
+        return true;
     if (names_file(name)) {
         const struct muster_source *file = open_model(name, l->sources, &l->memory, l->d);
         model->script = file ? file->text : NULL;
@@ -120,8 +149,8 @@ static void load_initial(struct loader *l, const struct muster_doc *node,
     muster_notation_close(&n);
 }
 
-static void load_clients(struct loader *l, const struct muster_doc *node,
-                         struct muster_workload *load)
+static void load_nodes(struct loader *l, const struct muster_doc *node,
+                       bool is_selected[MUSTER_MEMBERS_MAX])
 {
     struct muster_selection who;
     if (!load_selection(l, node, false, &who))
@@ -136,7 +165,7 @@ static void load_clients(struct loader *l, const struct muster_doc *node,
         else if (one->kind != MUSTER_SELECT_ALL)
             COMPLAIN(l, node->mark, "clients are fixed: name nodes, groups or 'all', not a role");
         for (uint32_t k = 0; k < range.count; k++)
-            load->is_client[range.first + k] = true;
+            is_selected[range.first + k] = true;
     }
 }
 
@@ -168,16 +197,95 @@ static void load_weights(struct loader *l, const struct muster_doc *mapping,
         COMPLAIN(l, mapping->mark, "cas uses integers and append uses strings: choose one");
 }
 
+static void load_pause(struct loader *l, const struct muster_doc *mapping, muster_dur *least,
+                       muster_dur *most)
+{
+    const struct muster_doc *every = muster_field_value(mapping, "every");
+    if (every && load_times(l, every, TIME_MAX, least, most) && *most == 0)
+        COMPLAIN(l, every->mark, "'every' must allow a pause, or time may never advance");
+}
+
+/* *c holds the defaults. */
+static void load_command(struct loader *l, const struct muster_doc *item,
+                         struct muster_workload_command *c)
+{
+    c->entry.mark = item->mark;
+    c->entry.text = render(l, item);
+    if (!muster_fields_read(command_fields, item, "a mapping such as {on: n1, run: [./load]}", c,
+                            l->d))
+        return;
+    const struct muster_doc *run = muster_field_value(item, "run");
+    const struct muster_doc *on = muster_field_value(item, "on");
+    c->entry.exec.words = run ? load_command_words(l, run) : NULL;
+    load_pause(l, item, &c->pause_min, &c->pause_max);
+    if (on)
+        load_nodes(l, on, c->runs_on);
+    else
+        c->runs_on[0] = true;
+}
+
+static void load_commands(struct loader *l, const struct muster_doc *section,
+                          struct muster_workload *load)
+{
+    const struct muster_doc *list =
+        muster_field_part(muster_workload_fields, section, "commands", l->d);
+    if (!list)
+        return;
+    if (list->children == 0 || list->children > MUSTER_WORKLOAD_COMMANDS_MAX) {
+        COMPLAIN(l, list->key_mark, "'commands' needs 1 to %d items", MUSTER_WORKLOAD_COMMANDS_MAX);
+        return;
+    }
+    struct muster_workload_command usual = {
+        .entry = {.verb = MUSTER_DO_EXEC, .exec.may_fail = true},
+        .concurrency =
+            muster_field_value(section, "concurrency") ? load->concurrency : MUSTER_COMMAND_COPIES,
+        .pause_min = MUSTER_COMMAND_PAUSE_MIN,
+        .pause_max = MUSTER_COMMAND_PAUSE_MAX};
+    usual.entry.exec.timeout = muster_field_value(section, "timeout") ? load->timeout : 0;
+    load_pause(l, section, &usual.pause_min, &usual.pause_max);
+    struct muster_workload_command *c = muster_memory_take(&l->memory, list->children * sizeof *c);
+    uint32_t copies[MUSTER_MEMBERS_MAX] = {0};
+    load->commands = c;
+    load->command_count = list->children;
+    for (const struct muster_doc *item = list->first; item; item = item->next, c++) {
+        *c = usual;
+        load_command(l, item, c);
+        for (uint32_t p = 0; p < l->s->members; p++) {
+            copies[p] += c->runs_on[p] ? c->concurrency : 0;
+            if (c->runs_on[p] && copies[p] > MUSTER_WORKLOAD_COPIES_MAX)
+                COMPLAIN(l, item->mark,
+                         "%s would run more than %d commands at a time; lower 'concurrency', or "
+                         "use more nodes",
+                         l->s->names[p], MUSTER_WORKLOAD_COPIES_MAX);
+        }
+    }
+}
+
+static void load_programs(struct loader *l, const struct muster_doc *section,
+                          struct muster_workload *load)
+{
+    static const char needs[] = "'process: command' with 'time: virtual'";
+    const bool can_run = muster_host_of(l->s)->check_recovery;
+    const struct muster_doc *name = value_if(l, section, "template", can_run, needs);
+    if (name && muster_doc_expect(name, MUSTER_NODE_SCALAR, "a name such as main", l->d) == 0)
+        load->test_template = name->text;
+    if (value_if(l, section, "commands", can_run, needs))
+        load_commands(l, section, load);
+    if (load->command_count == 0 || muster_field_value(section, "clients"))
+        return;
+    if (load->until == 0)
+        load->until = l->s->duration;
+    if (load->from >= load->until || load->until > l->s->duration)
+        COMPLAIN(l, section->key_mark, "'from' must be before 'until', and that within 'duration'");
+}
+
 static void load_schedule(struct loader *l, const struct muster_doc *section,
                           struct muster_workload *load)
 {
-    const struct muster_doc *every = muster_field_value(section, "every");
     const muster_dur duration = l->s->duration;
     load->pause_min = 10 * MUSTER_MILLISECOND;
     load->pause_max = 100 * MUSTER_MILLISECOND;
-    if (every && load_times(l, every, TIME_MAX, &load->pause_min, &load->pause_max) &&
-        load->pause_max == 0)
-        COMPLAIN(l, every->mark, "'every' must allow a pause, or time may never advance");
+    load_pause(l, section, &load->pause_min, &load->pause_max);
     /* Not a share of the duration: shrinking that would turn slow replication into lost items. */
     const bool has_items = muster_models[load->model.kind].has_items;
     if (load->settle == 0)
@@ -195,9 +303,9 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
 
 void load_workload(struct loader *l, const struct muster_doc *root)
 {
-    static const char *const for_clients[] = {"concurrency", "operations", "keys",
-                                              "every",       "timeout",    "from",
-                                              "until",       "settle",     NULL};
+    static const char *const for_clients[] = {"operations", "keys", "settle", NULL};
+    static const char *const for_both[] = {"concurrency", "every", "timeout", "from",
+                                           "until",       NULL};
     const struct muster_doc *section = muster_field_value(root, "workload");
     if (!section)
         return;
@@ -210,6 +318,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     const enum muster_model_kind kind = load->model.kind;
     const struct muster_model_row *row = &muster_models[kind];
     l->s->workload = load;
+    load->has_model = muster_field_value(section, "model");
     load->mark = section->key_mark;
     if (load->keys == 0)
         load->keys = row->keys > 0 ? row->keys : 1;
@@ -221,10 +330,14 @@ void load_workload(struct loader *l, const struct muster_doc *root)
         value_if(l, section, "clients", row->generate, "a model other than 'none'");
     for (const char *const *key = for_clients; *key; key++)
         (void)value_if(l, section, *key, clients, "'clients'");
+    for (const char *const *key = for_both; *key; key++)
+        (void)value_if(l, section, *key, clients || muster_field_value(section, "commands"),
+                       "'clients' or 'commands'");
+    load_programs(l, section, load);
     if (!clients)
         return;
     (void)value_if(l, section, "keys", row->keys > 0, "'model: kv' or 'model: transactions'");
-    load_clients(l, clients, load);
+    load_nodes(l, clients, load->is_client);
     load_weights(l,
                  value_if(l, section, "operations", row->weight,
                           "the model register, kv, set or queue"),

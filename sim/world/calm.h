@@ -6,6 +6,9 @@
 #include "sim/world.h"
 
 void timeline_fault_is_over(struct muster_world *w); /* one of the `active_faults` */
+/* End every fault that can end, and postpone timeline entries until a time, which may be
+ * MUSTER_NEVER. A later call replaces that time. */
+void timeline_keep_quiet(struct muster_world *w, muster_time until);
 bool world_is_disturbed(const struct muster_world *w); /* a fault is in effect now */
 /* As muster_world_calm_since, but an `exec` entry counts only when it first fires. */
 muster_time world_undisturbed_since(const struct muster_world *w);

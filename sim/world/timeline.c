@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fires the entries of the timeline, at a time or on an event, and ends them. */
+#include "sim/verb.h"
 #include "sim/world/calm.h"
 #include "sim/world/event_filter.h"
 #include "sim/world/overtime.h"
@@ -74,6 +75,12 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
     struct entry_state *state = &w->entry[entry];
     if (overtime_has_begun(w))
         return;
+    state->postponed = w->now < w->quiet_until;
+    if (state->postponed) {
+        schedule_entry(w, entry, w->quiet_until, EV_ENTRY, cause);
+        return;
+    }
+    state->undone = false;
     if (w->overtime && e->verb != MUSTER_DO_NAME)
         w->overtime->first_fault = muster_time_min(w->overtime->first_fault, w->now);
     state->skipped |= state->active;
@@ -143,16 +150,57 @@ void timeline_end(struct muster_world *w, uint32_t entry)
     timeline_fault_is_over(w);
 }
 
+/* Postponed entries keep their order. */
+static void reschedule(struct muster_world *w, muster_time until)
+{
+    struct muster_memory memory = {0};
+    const uint32_t count = w->queue.count;
+    struct muster_queue_entry *all = muster_memory_take(&memory, count * sizeof *all);
+    for (uint32_t i = 0; i < count; i++)
+        all[i] = muster_queue_pop(&w->queue);
+    for (uint32_t i = 0; i < count; i++) {
+        const uint32_t slot = muster_queue_slot(all[i]);
+        const struct event *e = world_at(w, slot);
+        if (e->type == EV_ENTRY_END)
+            world_release(w, slot);
+        else
+            world_push(w, e->type == EV_ENTRY && w->entry[e->tag].postponed ? until : all[i].time,
+                       all[i].order >> (MUSTER_QUEUE_SLOT_BITS + MUSTER_QUEUE_SEQUENCE_BITS), slot);
+    }
+    muster_memory_free(&memory);
+}
+
+void timeline_keep_quiet(struct muster_world *w, muster_time until)
+{
+    assert(w->outside && until >= w->now); /* so the queue has no timers */
+    w->quiet_until = until;
+    reschedule(w, until);
+    for (uint32_t i = 0; i < w->scenario->entry_count && !w->failed; i++) {
+        const struct muster_entry *e = &w->scenario->timeline[i];
+        struct entry_state *state = &w->entry[i];
+        const bool can_end = muster_verbs[e->verb]->end || muster_verbs[e->verb]->undo;
+        if (e->lasts == 0 && state->fired && !state->undone && can_end) {
+            state->active = state->undone = true;
+            w->active_faults++;
+        }
+        if (state->active)
+            timeline_end(w, i);
+    }
+}
+
 /* Fail the run if an entry never fired: the scenario has not tested its fault. */
 void timeline_finish(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     for (uint32_t i = 0; i < s->entry_count && !w->failed; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (e->when == 0 || e->whenever || e->optional || w->entry[i].fired)
+        if ((e->when == 0 && !w->entry[i].postponed) || e->whenever || e->optional ||
+            w->entry[i].fired)
             continue;
         char text[256], seen[48] = "";
-        if (w->entry[i].matches < e->nth)
+        if (w->entry[i].postponed)
+            snprintf(seen, sizeof seen, " (the test template held it back)");
+        else if (w->entry[i].matches < e->nth)
             snprintf(seen, sizeof seen, " (matching events: %u)", w->entry[i].matches);
         snprintf(text, sizeof text,
                  "this entry never fired%s; say `optional: true` if that may be: %s", seen,

@@ -3,6 +3,7 @@
  * search demands in addition, it writes into the scenario (sim/scenario/search_keys.h). */
 #include "sim/history/history_properties.h"
 #include "sim/history/op_recorder.h"
+#include "sim/history/workload.h"
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/overtime.h"
@@ -39,6 +40,8 @@ static void fail_unexercised(struct muster_world *w, const struct use *u)
 {
     char text[sizeof w->verdict.text];
     const char *name = u->property->name, *reason = overtime_unexercised(w, u->property);
+    if (u->property == &muster_workload_runs)
+        reason = muster_workload_runs_unexercised(u->self);
     if (reason)
         (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
     else

@@ -348,7 +348,7 @@ struct muster_world *muster_world_create(struct muster_arena *a, const struct mu
         return NULL;
     health_create(w);
     start_members(w);
-    return !s->workload || muster_history_create(w) ? w : NULL;
+    return !s->workload || !s->workload->has_model || muster_history_create(w) ? w : NULL;
 }
 
 void muster_world_sink(struct muster_world *w, muster_record_sink sink, void *cookie)

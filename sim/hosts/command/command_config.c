@@ -81,6 +81,8 @@ static const struct muster_field alias_fields[] = {
 static const struct muster_field fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
           .example = "[node, worker.js]"),
+    FIELD("run", WORD, "in a group: no program, so that its nodes only run commands",
+          .words = (const char *const[]){"none", NULL}),
     FIELD("image", TEXT, "a container image: a name, an OCI layout or an archive",
           .example = "redis:7"),
     FIELD("image_id", TEXT, "the image that a finding was recorded with"),
@@ -230,6 +232,22 @@ void muster_service_command_load(const struct muster_doc *list, struct muster_se
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "an argument", d) == 0)
             c->word[count++] = one->text;
     c->file = muster_service_file_of(list);
+}
+
+static void load_run(struct muster_service_config *c, const struct muster_doc *mapping,
+                     struct muster_diagnostics *d)
+{
+    static const char *const of_programs[] = {"args", "ready", "leads", "protocol", NULL};
+    const struct muster_doc *run = muster_field_value(mapping, "run");
+    c->is_idle = run && run->text && strcmp(run->text, "none") == 0;
+    if (!c->is_idle) {
+        muster_service_command_load(run, &c->run, d);
+        return;
+    }
+    c->run.file = muster_service_file_of(run);
+    for (const char *const *key = of_programs; *key; key++)
+        if (muster_field_value(mapping, *key))
+            muster_refuse(d, run->mark, "'%s' needs a program; remove it, or give one", *key);
 }
 
 static void load_env(const struct muster_doc *env, struct muster_service_config *c,
@@ -384,7 +402,7 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
     muster_fields_load(more, mapping, c, d);
-    muster_service_command_load(muster_field_value(mapping, "run"), &c->run, d);
+    load_run(c, mapping, d);
     muster_service_command_load(muster_field_value(mapping, "setup"), &c->setup, d);
     load_env(muster_field_value(mapping, "env"), c, d);
     muster_service_root_load(&c->root, mapping, d);

@@ -175,15 +175,16 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
     (void)self;
     if (r->kind == MUSTER_EVENT_EXEC_SUCCEEDED)
         muster_judged(w);
-    if (r->kind == MUSTER_EVENT_EXEC_FAILED && !r->exec_failed.allowed)
+    else if (!r->exec_failed.allowed) /* `workload_failed` has the same fields */
         muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
 }
 
-static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVENT_EXEC_FAILED, 0};
+static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVENT_EXEC_FAILED,
+                                        MUSTER_EVENT_WORKLOAD_FAILED, 0};
 
 static const struct muster_property commands_succeed = {
     .name = "commands_succeed",
-    .rule = "the command of every `exec` entry exits with 0",
+    .rule = "every command of an `exec` entry or a test template exits with 0",
     .explain = "A one-off command failed or timed out. `may_fail: true` allows that.",
     .class = MUSTER_SAFETY,
     .by_default = true,

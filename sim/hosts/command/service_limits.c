@@ -4,6 +4,7 @@
 
 #include "sim/check/handlers.h"
 #include "sim/history/history_properties.h"
+#include "sim/history/workload.h"
 #include "sim/world/overtime.h"
 
 const struct muster_service_config *service_config_of(const struct muster_scenario *s)
@@ -22,7 +23,8 @@ static bool can_judge_service(const struct muster_scenario *s,
         if (property == &muster_history_properties[i])
             return true;
     return property == &muster_check_one_leader || property == &muster_clients_progress ||
-           property == &muster_recovery_property || property == &muster_finally_property;
+           property == &muster_recovery_property || property == &muster_finally_property ||
+           property == &muster_workload_runs;
 }
 
 const char *why_not_service(const struct muster_scenario *s)

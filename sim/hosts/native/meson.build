@@ -36,6 +36,8 @@ native_lib = static_library('muster-native', files(
     'native_stalls.c',
     'native_test_reports.c',
     'native_verdicts.c',
+  'native_template.c',
+  'native_workload.c',
   ),
   dependencies: [real_dep, supervisor_dep, images_dep, xxhash_dep])
 native_dep = declare_dependency(link_with: native_lib, dependencies: [real_dep, supervisor_dep],

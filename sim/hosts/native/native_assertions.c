@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the JSON lines that Antithesis SDKs write to ANTITHESIS_SDK_LOCAL_OUTPUT. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_workload.h"
 
 #include "config/yaml/path_beside.h"
 #include "sim/world/goals.h"
@@ -90,6 +90,7 @@ static void read_object(struct native_node *n, const json_t *root)
     struct assertion a = {0};
     json_error_t error;
     json_t *body = json_object_get(root, "antithesis_assert");
+    native_template_read(n, root);
     if (!body)
         return; /* it announces the SDK, an event or guidance */
     if (json_unpack_ex(body, &error, 0, "{s:s, s:s, s:b, s:b, s:b, s?o}", "assert_type", &a.type,

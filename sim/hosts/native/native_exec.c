@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs the commands of `exec` entries and of `finally`. One starts once the node's own program has,
- * with the same environment, directory and files. If the node goes down, its `exec` commands end
- * without a result. */
-#include "sim/hosts/native/native_run.h"
+/* Runs the commands of `exec` entries, `workload` and `finally`. One starts once the node's own
+ * program has, with the same environment, directory and files. If the node goes down, its commands
+ * end without a result. */
+#include "sim/hosts/native/native_workload.h"
 
+#include "config/yaml/path_beside.h"
 #include "sim/hosts/command/child.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
@@ -18,9 +19,11 @@ static const char *describe(const struct muster_entry *e, char text[SHOWN_SIZE])
 {
     struct muster_text t = muster_text_in(text, SHOWN_SIZE);
     for (const struct muster_doc *word = e->exec.words->first; word; word = word->next) {
-        const bool fits = t.length + strlen(word->text) + sizeof "  ...'" <= SHOWN_SIZE;
+        const bool is_long = t.length == 0 && strlen(word->text) + sizeof "  ...'" > SHOWN_SIZE;
+        const char *shown = is_long ? muster_path_name(word->text) : word->text;
+        const bool fits = t.length + strlen(shown) + sizeof "  ...'" <= SHOWN_SIZE;
         muster_text_add(&t, t.length == 0 ? "'" : " ");
-        muster_text_add(&t, fits ? word->text : "...");
+        muster_text_add(&t, fits ? shown : "...");
         if (!fits)
             break;
     }
@@ -32,7 +35,12 @@ static void record(struct native_node *n, uint16_t kind, const struct muster_ent
                    const char *text)
 {
     struct muster_record r = {.kind = kind, .data = muster_text_bytes(text)};
-    if (final_check_is(n->run->world, e)) { /* its three events are in the same order */
+    const struct native_worker *worker = native_worker_of(n->run, e);
+    if (worker) { /* each has three events in the same order */
+        r.kind += MUSTER_EVENT_WORKLOAD_STARTED - MUSTER_EVENT_EXEC_STARTED;
+        r.workload_failed.command = worker->command;
+        r.workload_failed.allowed = kind == MUSTER_EVENT_EXEC_FAILED && e->exec.may_fail;
+    } else if (final_check_is(n->run->world, e)) {
         r.kind += MUSTER_EVENT_FINAL_STARTED - MUSTER_EVENT_EXEC_STARTED;
         r.final_started.check = (uint64_t)(e - n->run->scenario->finals);
     } else {
@@ -60,7 +68,27 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     }
     if (final_check_is(n->run->world, e))
         final_check_ended(n->run->world, n->index, problem ? text : NULL);
+    if (native_worker_of(n->run, e))
+        native_worker_ended(n->run, native_worker_of(n->run, e), !problem);
     *c = (struct native_command){0};
+}
+
+bool native_exec_has(const struct native_node *n, const struct muster_entry *e)
+{
+    for (size_t i = 0; i < NATIVE_COMMANDS; i++)
+        if (n->now.command[i].entry == e)
+            return true;
+    return false;
+}
+
+void native_exec_kill(struct native_node *n, const struct muster_entry *e, const char *reason)
+{
+    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
+        if (c->entry == e && c->program)
+            muster_supervisor_kill_program((int)n->index, c->program);
+        if (c->entry == e)
+            conclude(n, c, reason);
+    }
 }
 
 void native_exec(void *self, uint32_t node, const struct muster_entry *e)
@@ -146,7 +174,7 @@ void native_exec_finish(struct native_node *n)
     const struct overtime *overtime = n->run->world->overtime;
     for (size_t i = 0; i < NATIVE_COMMANDS && !n->run->world->failed; i++) {
         const struct muster_entry *e = n->now.command[i].entry;
-        if (!e || e->exec.may_fail || e->optional ||
+        if (!e || e->exec.may_fail || e->optional || native_worker_of(n->run, e) ||
             (overtime && overtime->stage != OVERTIME_RULED_OUT))
             continue;
         (void)snprintf(text, sizeof text,
@@ -162,7 +190,8 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
     char command[SHOWN_SIZE];
     for (size_t i = 0; i < NATIVE_COMMANDS; i++) {
         const struct muster_entry *e = n->now.command[i].entry;
-        if (e && !e->exec.may_fail && !muster_entry_says_optional(n->run->scenario, e))
+        if (e && !e->exec.may_fail && !native_worker_of(n->run, e) &&
+            !muster_entry_says_optional(n->run->scenario, e))
             recovery_report(status, RECOVERY_STUCK, "%s on %s has still not finished",
                             describe(e, command), n->name);
     }

@@ -5,7 +5,7 @@
 #include "sim/hosts/command/checker.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/host_trouble.h"
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_workload.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/snapshot.h"
 #include "sim/trace/trace.h"
@@ -162,6 +162,7 @@ static void open_run(struct muster_world *w)
     native_redis_open(&x->run);
     native_dns_open(&x->run);
     native_faults_open(&x->run);
+    native_workload_open(&x->run);
     check_supervisor(w);
     if (config->check.word[0])
         open_trace(x);
@@ -175,6 +176,8 @@ static void tick(struct native_run *run)
     native_redis_tick(run);
     for (uint32_t p = 0; p < run->scenario->members; p++)
         native_node_tick(&run->node[p]);
+    if (run->workload)
+        native_workload_tick(run);
 }
 
 static void run_until(void *self, muster_time until)
@@ -274,6 +277,8 @@ static void close_run(void *self)
     }
     for (uint32_t p = 0; p < run->scenario->members && w->now == w->end; p++)
         native_exec_finish(&run->node[p]);
+    if (w->now == w->end)
+        native_template_finish(run);
     service_matches_declare(&run->leaders.matches, w);
     /* This makes the run hash cover all system calls, even after a failure. */
     (void)snprintf(hash, sizeof hash, "%016" PRIx64, muster_supervisor_close().hash);

@@ -52,11 +52,12 @@ static const char *complete(struct muster_service_config *config, struct muster_
     if (!image)
         return error;
     c.image.has_own_command = c.run.word[0] || muster_field_value(c.keys, "args");
-    if ((!c.run.word[0] && !append_words(&c.run, image->entrypoint)) ||
-        !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command) ||
-        !infer_readiness(&c, image))
+    if (!c.is_idle &&
+        ((!c.run.word[0] && !append_words(&c.run, image->entrypoint)) ||
+         !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command) ||
+         !infer_readiness(&c, image)))
         return muster_tool_format(m, "a command has more than %d words", MUSTER_SERVICE_WORDS_MAX);
-    if (!c.run.word[0])
+    if (!c.run.word[0] && !c.is_idle)
         return "it has no entrypoint or command; add 'run'";
     if (!muster_image_user(image, user_of(&c, image), &user, m))
         return muster_tool_format(m, "'%.60s' is not in its /etc/passwd or /etc/group; set 'user'",

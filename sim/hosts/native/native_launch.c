@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Starts a command with its node's environment. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_workload.h"
 
 #include "config/yaml/fields.h"
 #include "sim/history/workload.h"
@@ -101,6 +101,7 @@ fill(struct service_environment *e, const struct native_node *n, const struct na
     set(e, "TMPDIR", view->project ? "/tmp" : view->state);
     set(e, "HOME", view->state);
     set(e, "ANTITHESIS_SDK_LOCAL_OUTPUT", MUSTER_SUPERVISOR_CHANNEL);
+    native_template_environment(n, e);
     set(e, "PYTHONUNBUFFERED", "1");
     set(e, "PYTHONDONTWRITEBYTECODE", "1"); /* or the first run would differ from the second */
     const struct muster_supervisor_user *user = n->image ? native_image_environment(n, e) : NULL;
@@ -180,7 +181,7 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
         const struct muster_supervisor_user *user = override(&e, n, overrides, fill(&e, n, &view));
         view.directory = workdir ? workdir->text : view.directory;
         const char *const *words = service_expand_command(&e, command);
-        for (const char *const *word = words + 1; *word && !n->image; word++) /* such as a script */
+        for (const char *const *word = words + 1; *words && *word && !n->image; word++)
             native_record_file(n, **word == '/' ? *word : TEXT(&e, "%s/%s", directory, *word));
         const struct muster_supervisor_program p = {words, e.variable, view.directory,
                                                     has_input(n, command), user};
@@ -189,7 +190,8 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
             write_files(&e, n, &view);
         if (e.is_too_long)
             native_fail(n, "cannot start '%s': " SERVICE_TOO_LONG, command->word[0]);
-        program = muster_supervisor_start((int)n->index, &p);
+        if (words[0]) /* an idle node needs only its files */
+            program = muster_supervisor_start((int)n->index, &p);
     }
     muster_memory_free(&e.memory);
     return program;

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/fields.h"
+#include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/service_limits.h"
 #include "sim/system.h"
@@ -86,6 +87,8 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
                       "'luck' cannot schedule an unmodified program; try other seeds");
     for (uint32_t i = 0; i < s->final_count; i++)
         check_command(s, &s->finals[i], d);
+    for (uint32_t i = 0; s->workload && i < s->workload->command_count; i++)
+        check_command(s, &s->workload->commands[i].entry, d);
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         if (e->verb == MUSTER_DO_EXEC)

@@ -57,12 +57,13 @@ static struct native_node *find_blocker(const struct native_node *n)
 static void launch(struct native_node *n)
 {
     const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
-    n->now.phase = sets_up ? NATIVE_SETTING_UP : NATIVE_RUNNING;
+    const bool is_idle = n->config->is_idle; /* what its commands write down must last */
+    n->now.phase = sets_up ? NATIVE_SETTING_UP : is_idle ? NATIVE_FINISHED : NATIVE_RUNNING;
     n->now.quote = (struct service_exit_quote){0};
     n->has_launched = true;
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
-    muster_supervisor_log_disk((int)n->index, !sets_up && !native_is_initializing(n));
+    muster_supervisor_log_disk((int)n->index, !sets_up && !is_idle && !native_is_initializing(n));
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
     native_wake_at(n->run, 0);
     if (!sets_up && n->config->protocol == MUSTER_SERVICE_MAELSTROM)

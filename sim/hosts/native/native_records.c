@@ -72,7 +72,7 @@ void native_set_ready(struct native_node *n)
     if (!n->was_ready)
         n->first_startup = muster_time_since(native_now(), n->incarnations.started);
     if (native_is_initializing(n))
-        muster_supervisor_log_disk((int)n->index, true);
+        muster_supervisor_log_disk((int)n->index, !n->config->is_idle);
     n->now.is_ready = n->was_ready = n->is_initialized = true;
     native_wake_at(n->run, 0);
     if (n->config->ready.is_given)

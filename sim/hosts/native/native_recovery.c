@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decides whether a node has recovered, for sim/world/overtime.h. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_workload.h"
 
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -36,6 +36,8 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
     assert(n->run->world->overtime);
+    if (n->run->workload)
+        native_workload_check_recovery(n, status);
     /* A periodic job is down most of the time. */
     if (n->incarnations.succeeded > muster_world_calm_since(n->run->world))
         return;

@@ -5,6 +5,7 @@
  * a listing needs no state here, and skips nothing if entries are removed while it is read. */
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/node_files.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <dirent.h>
@@ -160,4 +161,27 @@ long sv_list_directory(struct sv_thread *t)
     sv_poke(t, buffer, records, size);
     const long result = KERNEL(t, lseek, fd, e->offset, SEEK_SET);
     return result < 0 ? result : (long)size;
+}
+
+static unsigned mode_of(struct sv_node *n, const char *directory, const char *name)
+{
+    if (setjmp(sv.on_rejection))
+        return 0;
+    return sv_find(n, sv_join(directory, name), true).mode;
+}
+
+void muster_supervisor_list(int node, const char *path,
+                            void (*visit)(void *cookie, const char *name, unsigned mode),
+                            void *cookie)
+{
+    if (sv.error[0])
+        return;
+    if (setjmp(sv.on_error))
+        return;
+    if (setjmp(sv.on_rejection))
+        return;
+    const struct sv_place p = sv_find(sv.nodes[node], path, true);
+    for (const struct entry *e = entries_of(sv.nodes[node], &p, 2); e->name[0]; e++)
+        if (strcmp(e->name, e[1].name) != 0)
+            visit(cookie, e->name, mode_of(sv.nodes[node], p.name, e->name));
 }
