@@ -12,7 +12,7 @@ class WorkloadCase(FinalCase):
         """For each start, the sorted names of the commands that are then running."""
         running, found = [], []
         kinds = ["workload.started", "workload.succeeded", "workload.failed"]
-        for r in sorted((r for kind in kinds for r in self.records(kind)), key=lambda r: r["n"]):
+        for r in sorted((r for kind in kinds for r in self.records(kind)), key=lambda r: r["i"]):
             name = r["data"].split("'")[1].split("/")[-1]
             if r["k"] == kinds[0]:
                 running.append(name)
@@ -38,10 +38,12 @@ class Commands(WorkloadCase):
         self.load(check("sleep 1; rm /f || ! : >/f"),
                   timeline=[CRASH])
         self.play(0, "--strict")
-        self.assertGreater(min(self.seconds(f"workload.{x}")[-1] for x in ("failed", "succeeded")), 4)
+        self.assertGreater(self.seconds("workload.failed")[-1], 4)
+        self.assertGreater(self.seconds("workload.succeeded")[-1], 4)
 
     def test_one_that_never_succeeds_is_not_exercised(self):
-        self.load(check("true"), check("echo error: refused; exit 7"), checks=[check("true")])
+        self.load(check("true"), check("echo error: refused; exit 7"), checks=[check("true")],
+                  more={"every": "4s"})
         self.assertRegex(self.verdict(2), "a command never succeeded: .*7.*error: refused")
         self.assertIn("workload_runs", self.fuzz(2)[0])
 
@@ -65,7 +67,7 @@ version: 2
 duration: 5s
 cluster: {process: command, groups: {tests: {run: none}}, commands: {note: [sh, -c, echo 1 >/a]}}
 workload: {commands: [{on: tests, run: note}], until: 1s}
-timeline: [{at: 2s, crash: tests, disk: synced, for: 1s}, {at: 3.5s, stop: tests, for: 1s}]
+timeline: [{at: 2s, crash: tests, disk: kept, for: 1s}, {at: 3.5s, stop: tests, for: 1s}]
 finally: [{run: [grep, 1, /a]}]
 """)
         self.play(0, "--strict")
@@ -93,7 +95,8 @@ class Templates(WorkloadCase):
 
     def runs(self, count):
         for seed in range(1, count + 1):
-            self.muster(0, "run", "x.yaml", "--seed", seed, "--trace", "t.jsonl")
+            self.play(0, "--seed", seed)
+            (self.folder / f"traces/x-{seed}.jsonl").rename(self.folder / "traces/x-1.jsonl")
             yield self.overlaps()
 
     def test_a_command_that_fails_fails_the_run(self):
@@ -135,9 +138,11 @@ class Templates(WorkloadCase):
 
     def test_faults_wait_for_first_and_pause_on_request(self):
         self.template({"first_a": "sleep 1", "eventually_a": "true", "singleton_driver_a":
-                       'sleep 1; "$ANTITHESIS_STOP_FAULTS" 4; "$ANTITHESIS_STOP_FAULTS" 1'}, nodes=2,
-                      timeline=[{"at": "100ms", "isolate": "n1", "for": "3s"},
-                                {"at": "200ms", "isolate": "n2"}, {"at": "4s", "crash": "n2"}])
+                       'sleep 1; "$ANTITHESIS_STOP_FAULTS" 4; "$ANTITHESIS_STOP_FAULTS" 1'},
+                      nodes=2,
+                      timeline=[{"at": "100ms", "partition": [["n1"], ["n2"]], "for": "3s"},
+                                {"at": "200ms", "partition": [["n1"], ["n2"]]},
+                                {"at": "4s", "crash": "n2"}])
         self.play(0, "--check-determinism")
         self.assertEqual(self.seconds("fired"), [2, 2, 7])
         self.assertEqual(self.seconds("ended"), [3, 3, 10])

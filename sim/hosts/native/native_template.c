@@ -93,8 +93,8 @@ void native_template_environment(const struct native_node *n, struct service_env
     const struct native_workload *all = n->run->workload;
     if (!all || !all->test.is_present || !n->has_private_root)
         return;
-    const int error =
-        muster_supervisor_mount((int)n->index, SUPPORT, MUSTER_MOUNT_COPY, all->test.support);
+    const struct muster_supervisor_source source = {MUSTER_MOUNT_COPY, .host = all->test.support};
+    const int error = muster_supervisor_mount((int)n->index, SUPPORT, &source);
     if (error)
         reject(n->run, TEXT(n->run, "cannot mount " SUPPORT " on %s: %s", n->name,
                             strerror(error)));
