@@ -168,6 +168,8 @@ bool overtime_extend(struct muster_world *w)
     assert(w->now == w->end && !w->failed);
     if (w->outside && !w->host->check_recovery)
         conclude(x, OVERTIME_RULED_OUT, "it needs virtual time", NULL);
+    if (x->awaits_host && !overtime_has_begun(w)) /* a test template expects all faults to end */
+        timeline_keep_quiet(w, MUSTER_NEVER);
     if (x->stage == OVERTIME_RECOVERING)
         await_recovery(w);
     if (x->stage == OVERTIME_CHECKING)

@@ -57,7 +57,7 @@ local function serve()
     workload.ok(op, op.value)
   end
 end
-function main() spawn(serve) spawn(serve) serve() end
+for _ = 1, 3 do task(serve) end
 """
 
 

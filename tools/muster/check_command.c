@@ -22,7 +22,8 @@
 enum { OPT_MODEL, OPT_ISOLATION, OPT_INITIAL, OPT_STEPS, OPT_MEMORY, OPTIONS };
 
 static const struct muster_option options[] = {
-    [OPT_MODEL] = {"--model", "MODEL", "register, kv, mutex, set, queue, transactions, or a Lua file"},
+    [OPT_MODEL] = {"--model", "MODEL",
+                   "register, kv, mutex, set, queue, transactions, or a Lua file"},
     [OPT_ISOLATION] = {"--isolation", "LEVEL", "the level for transactions [serializable]"},
     [OPT_INITIAL] = {"--initial", "JSON", "initial value of the register or of each key [null]"},
     [OPT_STEPS] = {"--steps", "N", "step budget of the search, per key [50000000]"},

@@ -265,7 +265,6 @@ static void advance_check(struct native_run *run)
     struct native_worker *check = all->test.check;
     if (all->stage == WORKLOAD_RUNNING) {
         all->stage = WORKLOAD_DRAINING;
-        timeline_keep_quiet(run->world, MUSTER_NEVER);
         all->test.check = choose(run, allowed_checks(run));
         if (all->test.check && all->test.check->role == WORKER_EVENTUALLY)
             native_workers_kill(run, WORKER_DRIVERS | WORKER_BIT(ANYTIME));

@@ -6,6 +6,7 @@
 #include "config/yaml/fields.h"
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
+#include "sim/history/workload.h"
 #include "sim/builtin/registry.h"
 #include "sim/hosts/command/command_matches.h"
 #include "sim/world/merge_mistakes.h"
@@ -89,6 +90,9 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
             continue;
         if (p == &muster_finally_property && would_pass && t->exercised)
             fail(c, "%s%s: `finally` could start in no run; `muster run` says why", s->name, note);
+        else if (p == &muster_workload_runs && would_pass && t->exercised)
+            fail(c, "%s%s: a workload command never succeeded; `muster run` says why", s->name,
+                 note);
         else
             muster_fuzz_warn(c, "%s: %s was never exercised", s->name, p->name);
     }
