@@ -376,6 +376,14 @@ static struct cycle_rule forbidden_by(enum muster_isolation level, bool is_stric
                                level == MUSTER_SNAPSHOT};
 }
 
+static bool is_lost_update(struct graph_cycle cycle)
+{
+    const struct append *x = cycle.edge[0]->reason, *y = cycle.edge[1]->reason;
+    const uint32_t relations = 1U << cycle.edge[0]->relation | 1U << cycle.edge[1]->relation;
+    return cycle.length == 2 && relations == (1U << MUSTER_WRITE_WRITE | 1U << MUSTER_READ_WRITE) &&
+           x->key.size == y->key.size && memcmp(x->key.at, y->key.at, x->key.size) == 0;
+}
+
 /* Of several anomalies, report the one that the weakest level forbids. */
 static void check_cycles(struct analysis *a)
 {
@@ -389,7 +397,7 @@ static void check_cycles(struct analysis *a)
             const struct graph_cycle cycle = dependency_graph_find_cycle(
                 &a->graph, forbidden_by(level, strict), a->c->model->steps);
             if (cycle.length > 0)
-                blame_cycle(a, cycle, "");
+                blame_cycle(a, cycle, is_lost_update(cycle) ? " (lost update)" : "");
         }
     }
     assert(is_decided(a));

@@ -33,6 +33,8 @@ ANOMALIES = [
     ("G-single (read skew)", "info x+1; x= x=1", 2),
     ("G-single (lost update)", "x= x+1; x= x+2; x=21", 2),
     ("G-single (lost update, in either order)", "x+1; x=1 x+2; x=1 x+3", 2),
+    ("G-single (lost update)", "x+1; x= x+2; x=12", 2),
+    ("G-single", "x+1 y+1; y= x+2; x=12", 2),
     ("G-nonadjacent", "x+1; y+1; x=1 y=; x= y=1", 2),
     ("G2-item (write skew)", "x= y+1; y= x+1; x=1", 3),
     ("G-single-realtime (stale read)", "x+1; y+1; y=1; y=1; x=", 4),
