@@ -205,7 +205,7 @@ class Generated(Case):
         self.write("s.yaml", "version: 2\nduration: 8s\n"
                    f"cluster: {{process: store.lua, nodes: 1, config: {{locks: {locks}}}}}\n"
                    f"workload: {{model: transactions, isolation: {level}, clients: all,"
-                   f" concurrency: 3}}\n{more}")
+                   f" concurrency: 3, keys: 2, every: 1ms..9ms}}\n{more}")
         said = self.run_("run", "s.yaml", "--seed", "1", "--strict", "--trace-dir", ".",
                          code=code).stdout
         if code:
