@@ -10,7 +10,7 @@ root=$(dirname -- "$tools")
 # shellcheck disable=SC2034 # all are for the scripts that source this
 BUILD_PACKAGES="gcc libc6-dev meson ninja-build pkg-config libyaml-dev libjansson-dev \
 libxxhash-dev liblua5.1-0-dev libuv1-dev libhiredis-dev libsqlite3-dev zlib1g-dev \
-esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev dpkg-dev"
+esbuild libssl-dev libmicrohttpd-dev libcurl4-openssl-dev libarchive-dev libdw-dev dpkg-dev"
 PYTEST_PACKAGES="python3-pytest python3-pytest-xdist python3-pytest-timeout python3-yaml \
 python3-jsonschema"
 SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
@@ -116,6 +116,10 @@ servers_need() (
 # Print the packages of Node.js, unless it is already installed in some way.
 node_packages() {
     command -v npm >/dev/null || echo nodejs npm
+}
+
+rust_packages() {
+    command -v rustc >/dev/null || echo rustc
 }
 
 go_packages() {

@@ -224,6 +224,7 @@ static char *put_kind(char *at, const struct muster_record *r, const struct must
 size_t muster_line_bound(const struct muster_record *r, const char *name, const char *note)
 {
     size_t texts = r->data.size + (name ? strlen(name) : 0) + (note ? strlen(note) : 0);
+    texts += r->stack ? strlen(r->stack) + sizeof "stack" : 0;
     return FIXED_ROOM + MUSTER_LINE_ESCAPED * texts;
 }
 
@@ -268,6 +269,8 @@ char *muster_line_record(char *at, const struct muster_record *r, const char *na
     if (r->data.size > 0)
         at = put_data(at, type->form, r->data);
     at = put_nonzero(at, ",\"ends\":", r->ends);
+    if (r->stack)
+        at = put_string(muster_line_put(at, ",\"stack\":"), r->stack);
     *at++ = '}';
     return at;
 }

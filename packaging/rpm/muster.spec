@@ -16,6 +16,7 @@ BuildRequires:  compat-lua-devel
 BuildRequires:  pkgconfig(hiredis)
 BuildRequires:  pkgconfig(jansson)
 BuildRequires:  pkgconfig(libarchive)
+BuildRequires:  pkgconfig(libdw)
 BuildRequires:  pkgconfig(libcurl)
 BuildRequires:  pkgconfig(libmicrohttpd) >= 0.9.74
 BuildRequires:  pkgconfig(libuv) >= 1.41

@@ -42,7 +42,8 @@ static bool is_common_key(const char *key)
     static const char *const common[] = {"at",       "after", "when",  "whenever",
                                          "of",       "then",  "until", "for",
                                          "optional", "as",    "count", "every",
-                                         "peer",     "port",  "path",  "nth"};
+                                         "peer",     "port",  "path",  "nth",
+                                         "function", "line",  "stack"};
     for (size_t i = 0; i < sizeof common / sizeof *common; i++)
         if (strcmp(key, common[i]) == 0)
             return true;

@@ -5,12 +5,15 @@
 #include "core/flat.h"
 #include "reports/printable.h"
 #include "reports/story/teller.h"
+#include "sim/world/call_stack.h"
 #include "trace/message_type.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#define FRAMES_SHOWN 3
+#define STACK_SHOWN 160
 #define DATA_SHOWN  90  /* bytes of a record's text that are shown */
 #define CAUSE_SHOWN 400 /* the same for {cause}, an explanation that ends with its result */
 #define VALUE_SHOWN 32  /* bytes of one value of a command or a reply */
@@ -516,6 +519,11 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
     } else if (!append_traffic(t, &text, r)) {
         muster_text_add(&text, " ");
         muster_text_add(&text, muster_event_type(r->kind)->name);
+    }
+    if (r->stack && r->kind != MUSTER_EVENT_THREAD_STALLED) {
+        const int frames = muster_event_is_file(r->kind) ? 1 : FRAMES_SHOWN;
+        muster_text_add(&text, " in ");
+        append(&text, r->stack, muster_stack_length(r->stack, frames, STACK_SHOWN), STACK_SHOWN);
     }
 }
 

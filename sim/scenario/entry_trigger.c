@@ -5,7 +5,8 @@
 #include <assert.h>
 
 const char *const muster_trigger_keys[] = {"at",   "after", "until", "when", "whenever", "of",
-                                           "then", "peer",  "path",  "port", "nth",      NULL};
+                                           "then", "peer",  "path",  "port", "nth",      "function",
+                                           "line", "stack", NULL};
 
 static void append_unless_zero(struct muster_doc *entry, const char *key, muster_dur value,
                                struct muster_memory *m)

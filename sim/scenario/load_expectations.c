@@ -296,12 +296,12 @@ struct kind {
     const char *name;
     kind_reader read;
     bool counted;
-    const char *keys[5];
+    const char *keys[8];
 };
 
 static const struct kind kinds[] = {
     {"leader", read_leader, false, {0}},
-    {"event", read_event, true, {"of", "peer", "port", "path"}},
+    {"event", read_event, true, {"of", "peer", "port", "path", "function", "line", "stack"}},
     {"mode", read_mode, false, {"of"}},          {"result", read_result, true, {"action", "of"}},
     {"target", read_target, true, {"accepted"}}, {"state", read_state, false, {"of"}},
     {"counter", read_counter, true, {"of"}},     {"leaderless", load_time_limits, false, {0}},

@@ -2,6 +2,7 @@
 /* See load_filter.h. */
 #include "sim/scenario/load_filter.h"
 
+#include "sim/world/call_stack.h"
 #include "sim/world/event_filter.h"
 
 /* Null if the key is absent, or after an error. */
@@ -21,6 +22,40 @@ static const struct muster_doc *value_of(struct loader *l, const struct muster_d
     return NULL;
 }
 
+static const char *load_place(struct loader *l, const struct muster_doc *node, uint16_t kind)
+{
+    const struct muster_doc *function = value_of(l, node, "function", kind);
+    const struct muster_doc *line = value_of(l, node, "line", kind);
+    const struct muster_doc *given = function ? function : line;
+    struct muster_code_place place;
+    if (kind == MUSTER_EVENT_CODE_ENTERED && !function == !line)
+        COMPLAIN(l, node->mark, "code.entered needs either 'function' or 'line'");
+    if (!given)
+        return NULL;
+    if (muster_place_read(given->text, &place) || !place.name[0])
+        COMPLAIN(l, given->mark, "'%s' needs one name, without type arguments; callers go under "
+                                 "'stack'", given->key);
+    else if (given == line && !place.line)
+        COMPLAIN(l, given->mark, "'line' needs FILE:LINE, such as wal.go:612");
+    else if (given == function && place.line)
+        COMPLAIN(l, given->mark, "this is a line; write 'line' in place of 'function'");
+    return given->text;
+}
+
+static const char *load_stack(struct loader *l, const struct muster_doc *node, uint16_t kind)
+{
+    const struct muster_doc *stack = value_of(l, node, "stack", kind);
+    struct muster_code_place place;
+    if (!stack)
+        return NULL;
+    const char *rest = muster_place_read(stack->text, &place);
+    while (rest && place.name[0])
+        rest = muster_place_read(rest, &place);
+    if (!place.name[0])
+        COMPLAIN(l, stack->mark, "'stack' needs functions or lines, such as 'inner < outer'");
+    return stack->text;
+}
+
 const struct muster_event_filter *load_filter(struct loader *l, const struct muster_doc *node,
                                               uint16_t kind)
 {
@@ -31,7 +66,8 @@ const struct muster_event_filter *load_filter(struct loader *l, const struct mus
     const struct muster_doc *peer = value_of(l, node, "peer", kind);
     const struct muster_doc *port = value_of(l, node, "port", kind);
     const struct muster_doc *path = value_of(l, node, "path", kind);
-    if (!peer && !port && !path)
+    const char *place = load_place(l, node, kind), *stack = load_stack(l, node, kind);
+    if (!peer && !port && !path && !place && !stack)
         return NULL;
     if (path && kind == MUSTER_EVENT_PROCESS_EXECUTED && strchr(path->text, '/'))
         COMPLAIN(l, path->mark, "process.executed has only a name; leave out the directory");
@@ -41,6 +77,8 @@ const struct muster_event_filter *load_filter(struct loader *l, const struct mus
     if (port)
         take_count(l, node, "port", 1, UINT16_MAX, &number);
     *f = (struct muster_event_filter){.port = (uint16_t)number, .path = path ? path->text : NULL};
+    f->place = place;
+    f->stack = stack;
     if (peer && load_selection(l, peer, true, &peers)) {
         f->has_peer = true;
         f->peer = peers.at[0];

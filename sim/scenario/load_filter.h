@@ -9,6 +9,13 @@
     FIELD("peer", WHO, "with a `net.*` event: the node at the other end, or `store`"),             \
         FIELD("port", NUMBER, "with a `net.*` event: the port of either end", .least = 1,          \
               .most = UINT16_MAX),                                                                 \
+        FIELD("function", TEXT, "with `code.entered`: a glob for a function of compiled code",     \
+              .example = "wal.cut"),                                                               \
+        FIELD("line", TEXT, "with `code.entered`: FILE:LINE", .example = "wal.go:612"),            \
+        FIELD("stack", TEXT,                                                                       \
+              "with a `file.*` event or `code.entered`: functions or lines in the call stack, "    \
+              "innermost first",                                                                   \
+              .example = "wal.sync < wal.cut"),                                                    \
         FIELD("path", TEXT, "with a `file.*` event or `process.executed`: a glob for the path",    \
               .example = "snap/*.db")
 

@@ -128,7 +128,8 @@ static void load_timing(struct loader *l, const struct muster_doc *node, struct 
     const struct muster_doc *at = muster_field_value(node, "at"),
                             *when = muster_field_value(node, "when");
     const struct muster_doc *whenever = muster_field_value(node, "whenever");
-    static const char *const only_events[] = {"after", "then", "peer", "port", "path", "nth"};
+    static const char *const only_events[] = {"after", "then", "peer", "port", "path", "nth",
+                                              "function", "line", "stack"};
     if (when && whenever)
         COMPLAIN(l, whenever->key_mark, "'when' and 'whenever' exclude each other");
     if (when || whenever) {

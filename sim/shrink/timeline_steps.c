@@ -291,7 +291,7 @@ bool shrink_earlier(struct search *s)
 static void offer_at(struct search *s, const struct muster_doc *item, muster_time at)
 {
     static const char *const timing[] = {"when", "whenever", "after", "of", "then", "at",
-                                         "nth", NULL};
+                                         "nth", "function", "line", "stack", NULL};
     struct muster_memory m = {0};
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     muster_doc_append(one, "at", muster_doc_of_duration(at, &m), &m);

@@ -21,9 +21,10 @@ void muster_supervisor_stop_before_death(int pid)
 
 void sv_before_fatal_signal(const struct sv_thread *t, int number)
 {
+    const uint64_t marker = SIGNAL_BIT(SIGTRAP) & ~t->process->actions.caught; /* trap_signal.c */
     /* Only the kernel knows whether a fault has reset the handler. */
     if (t->process->id == dying &&
-        !(strtoull(sv_real_status(t->real_id, "SigCgt"), NULL, 16) & SIGNAL_BIT(number)))
+        !(strtoull(sv_real_status(t->real_id, "SigCgt"), NULL, 16) & SIGNAL_BIT(number) & ~marker))
         sv_fail(t, "a process is about to die of a signal");
 }
 

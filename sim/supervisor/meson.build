@@ -3,6 +3,12 @@
 has_supervisor = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
 if has_supervisor
   supervisor_sources = files(
+    'code/breakpoints.c',
+    'code/covered_code.c',
+    'code/modules.c',
+    'code/stacks.c',
+    'code/trap_signal.c',
+    'code/traps.c',
     'debugger.c',
     'event_heap.c',
     'fs/disk_calls.c',
@@ -76,8 +82,16 @@ if has_supervisor
     'snapshot.c',
     'node_files.c',
     'stalls.c',
+    'symbols/code_map.c',
+    'symbols/code_names.c',
+    'symbols/code_points.c',
+    'symbols/elf_file.c',
+    'symbols/frame_rules.c',
+    'symbols/go_table.c',
+    'symbols/map_builder.c',
+    'symbols/read_dwarf.c',
+    'symbols/read_go.c',
     'syscall_table.c',
-    'tracee/code_location.c',
     'tracee/deferred_calls.c',
     'tracee/detach.c',
     'tracee/elf_summary.c',
@@ -94,6 +108,7 @@ if has_supervisor
     'tracee/tracee_start.c',
     'tracee/x86_64/call_sites.c',
     'tracee/x86_64/code_patches.c',
+    'tracee/x86_64/decoder.c',
     'tracee/x86_64/go_loops.c',
     'tracee/x86_64/instructions.c',
     'tracee/x86_64/registers.c',
@@ -108,6 +123,6 @@ if has_supervisor
       cc.cmd_array()])
   supervisor_lib = static_library('muster-supervisor', supervisor_sources,
     include_directories: root_inc, dependencies: [xxhash_dep, dependency('threads'),
-    cc.find_library('resolv')])
+    cc.find_library('resolv'), dependency('libdw', version: '>=0.176'), dependency('libelf')])
   supervisor_dep = declare_dependency(link_with: supervisor_lib, include_directories: root_inc)
 endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the caller learns: errors, events, the hash and the call log. Events are queued until
  * the end of the step, when no handler is active and the caller can safely change anything. */
+#include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define XXH_INLINE_ALL
@@ -88,6 +89,9 @@ void sv_notify(struct muster_supervisor_event event)
     n->event.data = n->data;
     if (event.size)
         memcpy(n->data, event.data, event.size);
+    /* A writer loop makes most sends, so their stacks would tell little. */
+    if (sv.current && sv.current->id == event.thread && event.kind != MUSTER_SV_SENT)
+        n->event.stack = sv_stack_of(sv.current, USER_FRAMES);
     STAILQ_INSERT_TAIL(&sv.notices, n, in_queue);
 }
 
@@ -98,6 +102,7 @@ void sv_notify_process(const struct sv_process *p, enum muster_supervisor_event_
                                                .node = p->node->index,
                                                .data = text,
                                                .size = strlen(text),
+                                               .stack = p->code.fatal_stack,
                                                .process = {.id = p->id,
                                                            .parent = p->parent ? p->parent->id : 0,
                                                            .program = p->program,

@@ -112,13 +112,31 @@ void sv_preempt(struct sv_thread *t)
     t->calls = 0;
 }
 
+/* The caller has seen the events of a breakpoint. Returns whether the thread stalls there. */
+static bool stalls_at_breakpoint(struct sv_thread *t)
+{
+    const int64_t fired = t->is_at_failpoint ? sv_stall_at_failpoint(t) : 0;
+    const int64_t stall = MAX(fired, t->place_delay);
+    t->is_at_failpoint = false;
+    t->place_delay = 0;
+    if (stall > 0)
+        delay(t, stall);
+    return stall > 0;
+}
+
 /* Returns false if the turn is over. */
 static bool run_to_call(struct sv_thread *t)
 {
+    if (t->breakpoint && stalls_at_breakpoint(t))
+        return false;
     sv.shared->free_readings = READINGS_MAX;
     sv.shared->free_locks = LOCKS_MAX;
     const enum sv_stop stop = sv_run_with_fast_path(t);
     t->in_call = stop == AT_CALL;
+    if (stop == AT_BREAKPOINT) { /* as in suspend_for_events */
+        sv.suspended = t;
+        return false;
+    }
     if (stop == DIED || (stop == AT_CALL && t->free_calls < FREE_CALLS_MAX))
         return t->in_call;
     /* These loops are expensive to detect, so they wait longer than in sv_preempt. */

@@ -2,6 +2,7 @@
 /* Freezes a run and branches it: see snapshot.h. */
 #include "sim/supervisor/snapshot.h"
 
+#include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/fs/saved_files.h"
 #include "sim/supervisor/tracee/frozen_process.h"
 
@@ -65,6 +66,7 @@ static void run_branch(void (*run)(void *cookie), void *cookie, uint64_t *cpu)
         continue;
     sv_files_roll_back();
     sv_pin_to_processor();
+    sv_breakpoints_prune();
     sv_processes_fork();
     const pid_t branch = (pid_t)sv_require(fork(), "fork");
     if (branch == 0)

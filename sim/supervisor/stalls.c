@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Classifies system calls, and asks the caller whether to delay a thread at one. */
+#include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/fs/file_events.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
@@ -97,8 +98,10 @@ static int64_t ask(struct sv_thread *t, const struct muster_supervisor_site *sit
     if (delay == 0)
         return 0;
     const char *path = site->path[site->path[1] != NULL];
-    const char *text = sv_format("%s %s%s%s", site->is_after ? "after" : "before",
-                                 sv_syscall_of(t)->name, path ? " " : "", path ? path : "");
+    const char *text = t->breakpoint
+                           ? sv_code_location(t)
+                           : sv_format("%s %s%s%s", site->is_after ? "after" : "before",
+                                       sv_syscall_of(t)->name, path ? " " : "", path ? path : "");
     t->call.has_stalled = true;
     sv_notify((struct muster_supervisor_event){.kind = MUSTER_SV_STALLED,
                                                .node = site->node,
@@ -120,4 +123,10 @@ int64_t sv_stall_after(struct sv_thread *t, struct muster_supervisor_site *site,
     *result = sv_execute(t, *result);
     site->is_after = true;
     return *result < 0 || t->process->has_ended ? 0 : ask(t, site);
+}
+
+int64_t sv_stall_at_failpoint(struct sv_thread *t)
+{
+    const struct muster_supervisor_site site = {.node = t->node->index, .thread = t->id};
+    return t->node->watched_calls >> MUSTER_CALL_OTHER & 1 ? ask(t, &site) : 0;
 }

@@ -143,9 +143,8 @@ struct sv_process {
     struct sv_file **files; /* by descriptor; null: closed, or served by the kernel */
     int file_slots;
     struct sv_process_code { /* see code/; a child inherits it */
-        struct sv_module *modules; /* null: they must be read again */
+        struct sv_module *modules; /* see sv_modules */
         unsigned generation;       /* of the node's breakpoints, as far as set; 0: none are */
-        uint64_t armed_binaries;   /* a bit for each one with coverage breakpoints */
         struct sv_trap_action {
             uint64_t handler, flags, restorer, mask;
         } trap_action; /* for SIGTRAP, as the program has set it */

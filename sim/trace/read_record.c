@@ -123,6 +123,15 @@ static void read_data(struct muster_reader *r, const json_t *json, const char *k
         line->record->data = (struct muster_bytes){memcpy(kept, r->scratch, size), size};
 }
 
+void muster_reader_stack(struct muster_reader *r, struct muster_record_line *line, size_t size)
+{
+    char *kept = muster_reader_take(r, line->data, size + 1);
+    if (!kept)
+        return;
+    kept[size] = 0;
+    line->record->stack = memcpy(kept, r->scratch, size);
+}
+
 /* The number with this key; null if the key is not one of a number. Arguments may have the names of
  * fields that only inputs have. */
 static uint64_t *number_at(struct muster_record *record, const char *key)
@@ -177,6 +186,12 @@ static void read_field(struct muster_reader *r, struct muster_record_line *line,
         read_data(r, value, key, muster_event_type(record->kind)->form, line);
     } else if (strcmp(key, "text") == 0) {
         read_data(r, value, key, MUSTER_DATA_TEXT, line);
+    } else if (strcmp(key, "stack") == 0) {
+        size_t size = 0;
+        if (decode(r, value, MUSTER_DATA_TEXT, &size))
+            muster_reader_stack(r, line, size);
+        else
+            muster_reader_fail(r, "'stack' is not a string");
     } else if ((number = number_at(record, key))) {
         if (!muster_line_read_number(value, number))
             muster_reader_fail(r, "'%s' is not a number", key);

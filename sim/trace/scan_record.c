@@ -486,6 +486,11 @@ bool muster_scanner_record(struct muster_reader *r, struct muster_record_line *l
     at = at ? scan_data(r, at, found->form, line) : NULL;
     if (line->record->kind >= MUSTER_EVENT_EFFECT)
         at = scan_optional(at, ",\"ends\":", &line->record->ends);
+    if (skip(at, ",\"stack\":")) {
+        uint8_t *end = r->scratch;
+        at = scan_text(skip(at, ",\"stack\":"), &end);
+        muster_reader_stack(r, line, (size_t)(end - r->scratch));
+    }
     if (r->trace->format != MUSTER_TRACE_FORMAT && skip(at, ",\"as\":"))
         at = scan_repeated(r, skip(at, ",\"as\":"), line);
     /* Reading an earlier line for `as` may have given the place to another kind. */

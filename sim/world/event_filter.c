@@ -3,6 +3,7 @@
 #include "sim/world/event_filter.h"
 
 #include "sim/redis/call.h"
+#include "sim/world/call_stack.h"
 #include "sim/world/mistakes.h"
 
 #include <stdio.h>
@@ -16,6 +17,11 @@ static bool has_path(uint16_t kind)
 
 const char *event_filter_misfit(const char *key, uint16_t kind)
 {
+    const bool is_code = kind == MUSTER_EVENT_CODE_ENTERED;
+    if (strcmp(key, "function") == 0 || strcmp(key, "line") == 0)
+        return is_code ? NULL : "code.entered";
+    if (strcmp(key, "stack") == 0)
+        return is_code || muster_event_is_file(kind) ? NULL : "file.* events and code.entered";
     if (strcmp(key, "path") == 0)
         return has_path(kind) ? NULL : "file.* events and process.executed";
     return muster_event_is_net(kind) ? NULL : "net.* events";
@@ -81,6 +87,11 @@ bool event_filter_matches(struct muster_world *w, const struct muster_event_filt
 {
     if (!f)
         return true;
+    if (f->place &&
+        (r->data.size != strlen(f->place) || memcmp(r->data.at, f->place, r->data.size) != 0))
+        return false;
+    if (f->stack && !muster_stack_matches(f->stack, r->stack))
+        return false;
     if ((f->port || f->has_peer) && !muster_event_is_net(r->kind))
         return false;
     if (f->port && f->port != r->net_sent.local_port && f->port != r->net_sent.peer_port)

@@ -3,6 +3,7 @@
 sim_sources += files(
   'ask_property.c',
   'audience.c',
+  'call_stack.c',
   'change_luck.c',
   'entry_effects.c',
   'event_filter.c',

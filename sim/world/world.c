@@ -134,6 +134,9 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
                               .arg = {a, b, c, d}};
     if (kind == MUSTER_EVENT_CLOCK && process != MUSTER_NOBODY)
         r.ends = world_lease_end(w, process);
+    if ((kind == MUSTER_EVENT_CRASH || kind == MUSTER_EVENT_PAUSE) && w->outside &&
+        w->host->fault_stack)
+        r.stack = w->host->fault_stack(w->outside, process);
     if (text)
         r.data = (struct muster_bytes){(const uint8_t *)text, strlen(text)};
     return world_emit(w, &r);

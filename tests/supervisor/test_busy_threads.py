@@ -39,11 +39,11 @@ class Threads(Compiled):
 
     def test_a_loop_that_only_counts_is_named(self):
         (self.work / 'my loop.c').write_text(COUNTING)
-        for flags, environment, place in (
-                (['-g'], {}, r'in count \(my loop.c:2\)'),
-                (['-no-pie'], {}, r'near count, at 0x4\w{5} of probe'),
-                (['-g'], {'PATH': '/nonexistent'}, r'at 0x\w+ of probe')):
+        for flags, place in (
+                (['-g'], r'in count \(my loop.c:2\)'),
+                (['-no-pie'], r'in count, at 0x4\w{5} of probe'),
+                (['-s'], r'at 0x\w+ of probe')):
             with self.subTest(place):
                 run = Run(('start', 'a', self.build(self.work / 'my loop.c', '-O0', *flags)),
-                          'wait', environment={'SPIN_LIMIT_NS': '50000000', **environment})
+                          'wait', environment={'SPIN_LIMIT_NS': '50000000'})
                 self.assertRegex(run.texts('error')[0], f'^a: no verdict: .* call, {place}; if')

@@ -101,6 +101,9 @@ static void read_key(const struct reading *x, struct property_filter *f)
     } else if (strcmp(x->key, "path") == 0) {
         check_fit(x, f);
         f->rest.path = read_text(x);
+    } else if (strcmp(x->key, "stack") == 0) {
+        check_fit(x, f);
+        f->rest.stack = read_text(x);
     } else if (strcmp(x->key, "port") == 0) {
         check_fit(x, f);
         f->rest.port = (uint16_t)read_number(x, UINT16_MAX);
@@ -113,7 +116,7 @@ static void read_key(const struct reading *x, struct property_filter *f)
         else
             f->rest.peer.selector = read_selector(x);
     } else if (strcmp(x->key, "event") != 0) {
-        reject(x, "is unknown; the keys are event, of, peer, port, path and nth", "");
+        reject(x, "is unknown; the keys are event, of, peer, port, path, stack and nth", "");
     }
 }
 

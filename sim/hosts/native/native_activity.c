@@ -29,6 +29,7 @@ static const uint16_t record_kinds[] = {
     [MUSTER_SV_DISK_REFUSED] = MUSTER_EVENT_DISK_REFUSED,
     [MUSTER_SV_DISK_DAMAGED] = MUSTER_EVENT_DISK_DAMAGED,
     [MUSTER_SV_LOOKED_UP] = MUSTER_EVENT_DNS_LOOKUP,
+    [MUSTER_SV_ENTERED] = MUSTER_EVENT_CODE_ENTERED,
 };
 
 static void describe_net(struct native_run *run, const struct muster_supervisor_event *e,
@@ -80,6 +81,7 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
     struct muster_record r = {.kind = record_kinds[e->kind],
                               .process = (uint16_t)e->node,
                               .thread = (uint64_t)e->thread,
+                              .stack = e->stack,
                               .data = {(const uint8_t *)e->data, e->size}};
     if (muster_event_is_net(r.kind))
         describe_net(run, e, &r);
@@ -89,12 +91,13 @@ void native_record_activity(struct native_run *run, const struct muster_supervis
         native_describe_lookup(run, e, &r);
     else if (e->kind == MUSTER_SV_DISK_REFUSED)
         r.disk_refused.error = e->file.size;
-    else if (e->kind != MUSTER_SV_DISK_DAMAGED)
+    else if (e->kind != MUSTER_SV_DISK_DAMAGED && e->kind != MUSTER_SV_ENTERED)
         describe_process(e, &r);
     muster_outside_advance(run->world, (muster_time)e->time);
     const uint64_t number = muster_outside_record(run->world, &r);
     if (e->thread) {
         run->node[e->node].last_call.record = number;
         run->node[e->node].last_call.thread = e->thread;
+        run->node[e->node].last_call.stack = e->stack;
     }
 }

@@ -2,6 +2,7 @@
 /* Applies the world's faults to the supervisor's nodes and packets. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/supervisor/code/stacks.h"
 #include "sim/world/network.h"
 
 /* ---- packets ---- */
@@ -50,10 +51,27 @@ static void warn_if_setting_up(const struct native_run *run, uint32_t node)
                                  "make it later, or add `optional: true`", e->mark.line);
 }
 
+void native_locate_fault(struct native_node *n)
+{
+    const struct native_run *run = n->run;
+    if (!run->entry)
+        n->fault_stack = NULL;
+    else if (run->trigger && run->trigger == n->last_call.record && !run->entry->delay)
+        n->fault_stack = n->last_call.stack;
+    else
+        n->fault_stack = muster_supervisor_busy_stack((int)n->index);
+}
+
+const char *native_fault_stack(void *self, uint32_t node)
+{
+    return ((struct native_run *)self)->node[node].fault_stack;
+}
+
 void native_kill(void *self, uint32_t node, enum muster_disk_crash disk)
 {
     struct native_run *run = self;
     warn_if_setting_up(run, node);
+    native_locate_fault(&run->node[node]);
     native_crash(&run->node[node], disk);
 }
 

@@ -5,7 +5,10 @@
 #include "sim/hosts/command/checker.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/host_trouble.h"
+#include "sim/hosts/native/native_failpoints.h"
+#include "sim/hosts/native/native_run.h"
 #include "sim/hosts/native/native_workload.h"
+#include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/snapshot.h"
 #include "sim/trace/trace.h"
@@ -163,6 +166,7 @@ static void open_run(struct muster_world *w)
     native_dns_open(&x->run);
     native_faults_open(&x->run);
     native_workload_open(&x->run);
+    native_failpoints_open(&x->run);
     check_supervisor(w);
     if (config->check.word[0])
         open_trace(x);
@@ -188,6 +192,7 @@ static void run_until(void *self, muster_time until)
            muster_outside_run(w, muster_time_min(native_now(), until)) && native_now() < until &&
            !native_inspect_poll(run, false)) {
         native_faults_settle(run);
+        native_failpoints_update(run);
         native_redis_acknowledge(run);
         const muster_time next =
             muster_time_min(muster_time_min(until, native_inspect_time()), muster_outside_next(w));
@@ -237,6 +242,7 @@ static void resume(void *self)
 {
     struct checked_run *x = self;
     x->is_branch = true;
+    native_failpoints_open(&x->run);
     if (!x->trace)
         return;
     (void)muster_trace_writer_close(x->trace, NULL);
@@ -275,6 +281,8 @@ static void close_run(void *self)
         free(run->node[p].early_messages.at);
         free(run->node[p].disk.waiting.at);
     }
+    if (w->now == w->end)
+        native_failpoints_finish(run);
     for (uint32_t p = 0; p < run->scenario->members && w->now == w->end; p++)
         native_exec_finish(&run->node[p]);
     if (w->now == w->end)
@@ -335,6 +343,8 @@ void muster_native_register(void)
     host.exec = native_exec;
     host.check_recovery = native_check_recovery;
     host.path_matches = native_path_matches;
+    host.fault_stack = native_fault_stack;
+    host.count_places = muster_supervisor_count_places;
     host.log_calls = log_calls;
     host.collect = native_collect;
     host.inspect = native_inspect;

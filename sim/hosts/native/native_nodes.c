@@ -295,6 +295,7 @@ void native_pause(void *self, uint32_t node, bool paused)
 {
     struct native_node *n = node_of(self, node);
     native_probe_cancel(n);
+    native_locate_fault(n);
     muster_supervisor_pause((int)node, paused);
     n->now.is_paused = paused;
     n->run->leaders.node[n->index].is_waking = true;

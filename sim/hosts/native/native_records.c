@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/native_failpoints.h"
 #include "sim/world/mistakes.h"
 
 #include <inttypes.h>
@@ -125,7 +126,10 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     if (e->kind == MUSTER_SV_SENT && (uint32_t)e->node < run->scenario->members)
         run->node[e->node].is_committed |=
             e->net.peer != e->node && e->net.peer != MUSTER_SUPERVISOR_DNS;
-    native_record_activity(run, e);
+    if (e->kind == MUSTER_SV_ENTERED)
+        native_failpoint_entered(run, e);
+    else
+        native_record_activity(run, e);
     if (e->kind == MUSTER_SV_PRINTED)
         native_printed(run, e->node, e->output.program, e->output.stream, e->data, e->size);
     else if (e->kind == MUSTER_SV_UNFINISHED &&

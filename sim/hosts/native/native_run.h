@@ -125,7 +125,7 @@ struct native_node {
         int thread;
         const char *stack;
     } last_call; /* the latest event that a thread has caused */
-    const char *fault_stack; /* where its latest crash, pause or fatal signal has hit, or null */
+    const char *fault_stack; /* where its latest crash or pause has hit, or null */
     struct {
         bool is_damaged;                 /* by `rot`, or by a fault for some of its files */
         struct muster_buffer waiting;    /* `lost` and `restore` entries, as uint32_t indexes */
@@ -405,7 +405,9 @@ bool native_disk_excuses(const struct native_node *n, int status);
 /* ---- native_faults.c ---- */
 
 void native_faults_open(struct native_run *run);
+void native_locate_fault(struct native_node *n); /* set its `fault_stack` for run->entry */
 /* As in struct muster_host. */
+const char *native_fault_stack(void *self, uint32_t node);
 void native_kill(void *self, uint32_t node, enum muster_disk_crash disk);
 void native_slow(void *self, uint32_t node, muster_dur delay);
 void native_change_clock(void *self, uint32_t node, enum muster_clock_which which, int64_t step,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The memory calls that stop: those that load code, and those that would reveal the address range
  * that memory_layout.c reserves. */
+#include "sim/supervisor/code/modules.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -28,6 +29,8 @@ static long call_mmap(struct sv_thread *t)
                                               .offset = offset,
                                               .access = access,
                                               .name = sv_real_proc(t, sv_format("fd/%d", fd))});
+    if (start > 0 && (access & PROT_EXEC))
+        sv_modules_changed(t->process, start, start + size);
     return start;
 }
 

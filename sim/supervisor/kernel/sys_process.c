@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Processes and threads: creation, execve, exit and wait. Programs see only virtual ids. */
+#include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/fs/file_watches.h"
@@ -105,6 +106,7 @@ struct sv_thread *sv_process_new(struct sv_node *n, struct sv_process *parent, p
         p->stubs = parent->stubs;
         p->program_stubs = parent->program_stubs;
         p->auxiliary_vector = parent->auxiliary_vector;
+        p->code = parent->code;
         p->actions = parent->actions;
         p->user = parent->user;
         p->executable = sv_copy_text(parent->executable);
@@ -194,6 +196,8 @@ static void release_image(struct sv_process *p)
 void sv_process_end(struct sv_process *p, int status)
 {
     const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
+    if (WIFSIGNALED(status) && status != SIGKILL && sv.current && sv.current->process == p)
+        p->code.fatal_stack = sv_stack_of(sv.current, USER_FRAMES);
     if (waitid(P_PID, p->real_pid, &(siginfo_t){0}, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0)
         kill(p->real_pid, SIGKILL); /* the pid is still ours */
     for (struct sv_thread *t; (t = other_thread(p, NULL)); thread_free(t))

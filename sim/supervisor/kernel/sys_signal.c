@@ -2,6 +2,7 @@
 /* Signals. They stay pending in the supervisor, which also takes the default actions. The kernel
  * gets a signal only to run its handler, while the thread is stopped, so that the handler runs at
  * a known point. A process can signal only its own node. */
+#include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -208,7 +209,7 @@ static long call_sigaction(struct sv_thread *t)
     struct sv_process *p = t->process;
     const int number = (int)t->arg[0];
     if (!t->arg[1] || number < 1 || number >= NSIG)
-        return NATIVE;
+        return number == SIGTRAP ? sv_trap_signal_action(t) : NATIVE;
     PEEK(t, t->arg[1], action);
     set_bit(&p->actions.ignored, number, action.handler == SIG_IGN);
     set_bit(&p->actions.caught, number, action.handler != SIG_IGN && action.handler != SIG_DFL);
@@ -218,7 +219,7 @@ static long call_sigaction(struct sv_thread *t)
     set_bit(&p->actions.no_wait, number, action.flags & SA_NOCLDWAIT);
     while (take(t, SIGNAL_BIT(number) & ignored_by(p)))
         continue;
-    return NATIVE;
+    return number == SIGTRAP ? sv_trap_signal_action(t) : NATIVE;
 }
 
 /* `arg`: the signal's number and, for SI_QUEUE, the address of its siginfo. */

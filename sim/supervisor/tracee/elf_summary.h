@@ -14,23 +14,13 @@ struct sv_elf_summary {
     bool has_sanitizer; /* MemorySanitizer or ThreadSanitizer */
     /* File offsets of functions; 0: not defined in this file. */
     uint64_t mutex_lock, random_device;
-    /* The function table of Go 1.18 or later, which stripping keeps; `count` 0: there is none. */
-    struct sv_go_table {
-        uint64_t count, entries, names, code; /* the last three are file offsets */
-    } go;
+    bool is_go; /* 1.18 or later */
 };
 
-struct sv_function {
-    const char *name;      /* points into the file */
-    uint64_t offset, size; /* within the file */
-};
-
-/* Accepts any bytes. Whatever is missing or malformed is reported as zero. */
-struct sv_elf_summary sv_elf_parse(const uint8_t *data, size_t size);
+struct sv_elf;
+/* Whatever is missing or malformed is reported as zero. */
+struct sv_elf_summary sv_elf_summarize(const struct sv_elf *file);
 /* Likewise for the file at a real path. Results are cached until the file changes. */
 struct sv_elf_summary sv_elf_of(const char *path);
-/* A function of the Go program in data[0..size). If it is malformed, it is empty and named "". */
-struct sv_function sv_go_function(const uint8_t *data, size_t size, const struct sv_go_table *go,
-                                  uint64_t index);
 
 #endif

@@ -4,6 +4,7 @@
  * A real timer decides when we look at such a thread, so looking must not change the run. It does
  * not if one iteration leaves registers and memory as they were: then the number of iterations
  * cannot matter, and another thread may run. Any other endless loop is an error. */
+#include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sys/mman.h>
@@ -93,17 +94,13 @@ static bool find_loop(struct search *s)
 bool sv_is_spinning(struct sv_thread *t, int *status)
 {
     struct search s = {.thread = t, .steps_max = sv_has_run_long() ? STEPS_MAX : EARLY_STEPS};
-    uint64_t mask = 0;
     *status = 0;
     if (t->delivering.si_signo) /* it is about to enter a handler */
         return false;
     /* If SIGTRAP is blocked, a step makes the kernel unblock it and remove its handler. */
-    ptrace(PTRACE_GETSIGMASK, t->real_id, sizeof mask, &mask);
-    ptrace(PTRACE_SETSIGMASK, t->real_id, sizeof mask, &(uint64_t){mask & ~SIGNAL_BIT(SIGTRAP)});
-    const uint64_t blocked_trap = mask & SIGNAL_BIT(SIGTRAP);
-    const bool is_spinning = find_loop(&s);
-    ptrace(PTRACE_GETSIGMASK, t->real_id, sizeof mask, &mask); /* a fault may have changed it */
-    ptrace(PTRACE_SETSIGMASK, t->real_id, sizeof mask, &(uint64_t){mask | blocked_trap});
+    const bool was_blocked = sv_trap_signal_block(t, false), is_spinning = find_loop(&s);
+    if (was_blocked)
+        (void)sv_trap_signal_block(t, true);
     *status = s.status;
     return is_spinning;
 }

@@ -3,6 +3,7 @@
  *
  * A real timer decides when, so an interrupt must leave no trace in the program. The kernel treats
  * it like a signal, which cuts a few system calls short. Those are made again. */
+#include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <stdatomic.h>

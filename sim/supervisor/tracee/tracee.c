@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ptrace: runs a thread to its next system call, and accesses its registers and memory. */
+#include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -150,11 +151,25 @@ static void on_fatal_fault(struct sv_thread *t)
     sv_process_end(t->process, WTERMSIG(status));
 }
 
+/* Like filter_signal. The kernel always has a SIGTRAP handler, so the default action is ours. */
+static int take_signal(struct sv_thread *t, int number)
+{
+    number = filter_signal(t, number);
+    if (number != SIGTRAP || sv_trap_signal_deliver(t->process))
+        return number;
+    sv_deferred_serve(t);
+    sv_process_end(t->process, SIGTRAP);
+    return 0;
+}
+
 static enum sv_stop run_watched(struct sv_thread *t)
 {
-    if (!t->call.is_native)
+    /* Before any handler runs, which would return to the breakpoint. */
+    const int fault = t->breakpoint ? sv_trap_leave(t) : 0;
+    int signal = fault ? take_signal(t, WSTOPSIG(fault)) : 0;
+    if (!t->call.is_native && !signal)
         sv_signal_deliver(t);
-    for (int signal = 0; !t->process->has_ended;) {
+    while (!t->process->has_ended) {
         /* Changes of the signal mask do not stop. So while a signal is pending, all calls do. */
         int status =
             sv_resume_watched(t, sv_signals_pending(t) ? PTRACE_SYSCALL : PTRACE_CONT, signal);
@@ -164,6 +179,10 @@ static enum sv_stop run_watched(struct sv_thread *t)
             t->call.is_native = false;
             return SPINNING;
         }
+        if (status >> 8 == SIGTRAP)
+            status = sv_trap_take(t, status);
+        if (t->breakpoint)
+            return AT_BREAKPOINT;
         if (STOP_EVENT(status) == PTRACE_EVENT_SECCOMP) {
             sv_deferred_serve(t);
             load_call(t);
@@ -176,7 +195,7 @@ static enum sv_stop run_watched(struct sv_thread *t)
         if (STOP_EVENT(status) == PTRACE_EVENT_EXIT)
             on_fatal_fault(t);
         else if (status && WSTOPSIG(status) != CALL_STOP)
-            signal = filter_signal(t, WSTOPSIG(status));
+            signal = take_signal(t, WSTOPSIG(status));
         else if (status && sv_is_call_end(t))
             sv_signal_deliver(t);
     }
@@ -185,6 +204,7 @@ static enum sv_stop run_watched(struct sv_thread *t)
 
 enum sv_stop sv_run(struct sv_thread *t)
 {
+    sv_breakpoints_arm(t);
     sv_watch(t);
     const enum sv_stop stop = run_watched(t);
     sv_watch(NULL);

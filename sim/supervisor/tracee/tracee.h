@@ -58,11 +58,6 @@ char *sv_real_proc(const struct sv_thread *t, const char *name);
 /* A value of the real /proc/ID/status, or "". */
 const char *sv_real_status(pid_t real_id, const char *key);
 
-/* ---- code_location.c ---- */
-
-/* Where a stopped thread is, for a message: with function and line if they are known. */
-const char *sv_code_location(const struct sv_thread *t); /* scratch memory */
-
 /* ---- detach.c, and ../debugger.c ---- */
 
 /* Returns false, and does nothing, for a process before its first execve or inside vfork. */

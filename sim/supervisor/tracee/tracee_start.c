@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Starts programs under ptrace, and gives each new executable image the virtual clock. */
+#include "sim/supervisor/code/breakpoints.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/elf_summary.h"
@@ -106,9 +107,11 @@ static void patch_image(struct sv_thread *t, const char *real)
     const uint64_t first = PC_OF(t->regs);
     uint64_t at = t->process->auxiliary_vector;
     t->process->program_stubs = 0;
+    t->process->code = (struct sv_process_code){0};
     PC_OF(t->regs) = AFTER_GATE;
+    sv_trap_signal_exec(t);
     for (Elf64_auxv_t entry; PEEK(t, at, entry), entry.a_type != AT_NULL; at += sizeof entry)
-        if (entry.a_type == AT_ENTRY && (entry.a_un.a_val == first || sv_elf_of(real).go.count))
+        if (entry.a_type == AT_ENTRY && (entry.a_un.a_val == first || sv_elf_of(real).is_go))
             sv_map_program_stubs(t, entry.a_un.a_val);
     PC_OF(t->regs) = first;
     sv_patch_program(t, real);

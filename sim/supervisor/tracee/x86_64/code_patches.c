@@ -81,7 +81,7 @@ void sv_patch_code(const struct sv_thread *t, const struct sv_mapping *m)
         count_locks(t, m->start + elf.mutex_lock - m->offset);
     if (has_function(m, elf.random_device))
         replace_random_device(t, m->start + elf.random_device - m->offset);
-    if (elf.go.count && (m->access & PROT_EXEC))
+    if (elf.is_go && (m->access & PROT_EXEC))
         sv_patch_go(t, m);
 }
 

@@ -3,10 +3,8 @@
  *
  * Go preempts a goroutine after 10 ms, but computing takes no virtual time. So we count the
  * operations with which a loop usually checks whether to stop, and yield after a fixed number. */
-#include "sim/supervisor/tracee/elf_summary.h"
+#include "sim/supervisor/symbols/go_table.h"
 #include "sim/supervisor/tracee/x86_64/stubs.h"
-
-#include <sys/mman.h>
 
 #define LOCK         0xf0
 #define MOV_CONSTANT 0xb8 /* plus the register */
@@ -101,29 +99,30 @@ static bool is_ordinary(const char *name)
 }
 
 static void patch_function(const struct sv_thread *t, const struct sv_mapping *m,
-                           const uint8_t *file, struct sv_function f)
+                           const struct sv_elf *file, struct sv_go_function f)
 {
-    const uint64_t at = m->start + f.offset - m->offset;
-    if (f.offset < m->offset || at + f.size > m->end)
+    const uint8_t *code = sv_elf_bytes(file, f.start, f.size);
+    if (!code)
+        return;
+    const uint64_t offset = code - file->data, at = m->start + offset - m->offset;
+    if (offset < m->offset || at + f.size > m->end)
         return;
     for (size_t i = 0; i < COUNT(counted_functions); i++)
         if (strcmp(f.name, counted_functions[i]) == 0)
-            count_calls(t, at, file + f.offset, f.size);
+            count_calls(t, at, code, f.size);
     if (is_ordinary(f.name))
-        count_atomics(t, at, file + f.offset, f.size);
+        count_atomics(t, at, code, f.size);
 }
 
 void sv_patch_go(const struct sv_thread *t, const struct sv_mapping *m)
 {
-    const struct sv_go_table go = sv_elf_of(m->name).go;
-    const int fd = (int)sv_require(open(m->name, O_RDONLY | O_CLOEXEC), m->name);
-    const size_t size = lseek(fd, 0, SEEK_END);
-    uint8_t *file = mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
-    close(fd);
-    sv_require(file == MAP_FAILED ? -1 : 0, m->name);
-    for (uint64_t i = 0; i < go.count; i++)
-        patch_function(t, m, file, sv_go_function(file, size, &go, i));
-    munmap(file, size);
+    struct sv_elf file;
+    struct sv_go_table go;
+    sv_require(sv_elf_open(&file, m->name) ? 0 : -1, m->name);
+    if (sv_go_open(&go, &file))
+        for (uint32_t i = 0; i < go.count; i++)
+            patch_function(t, m, &file, sv_go_function(&go, i));
+    sv_elf_close(&file);
 }
 
 /* Go ignores its preemption signal unless that finds the thread in Go code. */

@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See stacks.h. Every file operation takes a stack, so rules and texts are cached. */
+#include "sim/supervisor/code/stacks.h"
+
+#include "sim/supervisor/code/modules.h"
+#include "sim/supervisor/symbols/frame_rules.h"
+
+#include <search.h>
+
+#define FRAMES_MAX   64
+#define CACHED_RULES 16381
+#define NAME_SHOWN   80
+
+struct unwinding {
+    const struct sv_thread *thread;
+    uint64_t base[FRAME_BASES];
+    struct {
+        const struct sv_module *module;
+        uint64_t address; /* as linked, and within the call */
+    } frame[FRAMES_MAX];
+    unsigned count;
+    const struct sv_binary *opened; /* as `file`, or null */
+    struct sv_elf file;
+    uint64_t read_at, read_size; /* of `memory` */
+    uint8_t memory[PAGE_BYTES];
+};
+
+struct stack_text {
+    uint64_t hash; /* of its frames */
+    char text[];
+};
+
+static struct sv_frame_rule rule_at(struct unwinding *u, const struct sv_module *m,
+                                    uint64_t address)
+{
+    static struct cached_rule {
+        uint64_t key;
+        struct sv_frame_rule rule;
+    } cache[CACHED_RULES];
+    const uint64_t key = m->binary->key + address;
+    struct cached_rule *slot = &cache[key % CACHED_RULES];
+    if (slot->key == key)
+        return slot->rule;
+    if (u->opened != m->binary) {
+        sv_elf_close(&u->file);
+        if (!sv_elf_open(&u->file, sv_module_file(m)))
+            return (struct sv_frame_rule){0};
+        u->opened = m->binary;
+    }
+    *slot = (struct cached_rule){key, sv_frame_rule_at(&u->file, address)};
+    return slot->rule;
+}
+
+/* 0 if it is unknown. */
+static uint64_t evaluate(struct unwinding *u, struct sv_frame_value v)
+{
+    const uint64_t at = u->base[v.base] + v.offset;
+    uint64_t word = 0;
+    if (!u->base[v.base] || !v.is_loaded)
+        return u->base[v.base] ? at : 0;
+    if (u->read_size < sizeof word || at - u->read_at > u->read_size - sizeof word) {
+        u->read_at = at;
+        u->read_size = sv_try_peek(u->thread, at, u->memory, sizeof u->memory);
+    }
+    if (u->read_size >= sizeof word)
+        memcpy(&word, u->memory + (at - u->read_at), sizeof word);
+    return word;
+}
+
+static void unwind(struct unwinding *u, uint64_t pc)
+{
+    for (const struct sv_module *m; u->count < FRAMES_MAX && (m = sv_module_at(u->thread, pc));) {
+        const struct sv_frame_rule rule = rule_at(u, m, pc - m->bias);
+        u->frame[u->count].module = m;
+        u->frame[u->count++].address = pc - m->bias;
+        u->base[BASE_CFA] = evaluate(u, rule.cfa);
+        const uint64_t fp = evaluate(u, rule.fp);
+        pc = evaluate(u, rule.pc) - !rule.is_signal;
+        u->base[BASE_FP] = fp;
+        u->base[BASE_SP] = u->base[BASE_CFA];
+    }
+    sv_elf_close(&u->file);
+}
+
+static bool is_shown(const struct sv_module *m, enum sv_frames which)
+{
+    return which == ALL_FRAMES || !m->binary->is_runtime;
+}
+
+static const char *frame_text(const struct sv_code_map *map, struct sv_code_frame f)
+{
+    const char *name = map->text + sv_code_function(map, f.scope)->name;
+    const char *file = basename(map->text + f.file);
+    return f.line && !strchr(file, '<') ? sv_format("%s (%s:%u)", name, file, f.line) : name;
+}
+
+static const char *describe(const struct unwinding *u, enum sv_frames which)
+{
+    const char *text = "";
+    for (unsigned i = 0; i < u->count; i++) {
+        if (!is_shown(u->frame[i].module, which))
+            continue;
+        const struct sv_code_map *map = sv_module_map(u->frame[i].module);
+        for (struct sv_code_frame f = sv_code_frame_at(map, u->frame[i].address); f.scope;
+             f = sv_code_caller(map, f)) {
+            const struct sv_code_function *function = sv_code_function(map, f.scope);
+            if (function->is_user || (which == ALL_FRAMES && function->name))
+                text = sv_format("%s%s%s", text, text[0] ? " < " : "", frame_text(map, f));
+        }
+    }
+    return text;
+}
+
+static int compare_hashes(const void *left, const void *right)
+{
+    return memcmp(left, right, sizeof(uint64_t));
+}
+
+static const char *stack_at(const struct sv_thread *t, const struct sv_registers *r,
+                            enum sv_frames which)
+{
+    static void *texts;
+    struct unwinding u = {.thread = t, .base = {[BASE_SP] = SP_OF(*r), [BASE_FP] = FP_OF(*r)}};
+    uint64_t hash = which;
+    unwind(&u, PC_OF(*r));
+    for (unsigned i = 0; i < u.count; i++)
+        if (is_shown(u.frame[i].module, which))
+            hash = sv_hash(hash + u.frame[i].module->binary->key, &u.frame[i].address, sizeof hash);
+    struct stack_text **known = tfind(&hash, &texts, compare_hashes), *s = known ? *known : NULL;
+    if (!s) {
+        const char *text = describe(&u, which);
+        s = sv_keep(sizeof *s + strlen(text) + 1);
+        s->hash = hash;
+        stpcpy(s->text, text);
+        (void)tsearch(s, &texts, compare_hashes);
+    }
+    return s->text[0] ? s->text : NULL;
+}
+
+const char *sv_stack_of(const struct sv_thread *t, enum sv_frames which)
+{
+    struct sv_registers r = t->regs;
+    return t->in_call || sv_get_registers(t->real_id, &r) == 0 ? stack_at(t, &r, which) : NULL;
+}
+
+const char *muster_supervisor_busy_stack(int node)
+{
+    if (setjmp(sv.on_error))
+        return NULL;
+    const struct sv_thread *t;
+    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+        if (t->wait == FOR_DISK || (t->wait == FOR_CPU && (t->breakpoint || t->call.has_stalled)))
+            return sv_stack_of(t, USER_FRAMES);
+    return NULL;
+}
+
+const char *sv_code_location(const struct sv_thread *t)
+{
+    struct sv_registers r = {0};
+    sv_get_registers(t->real_id, &r);
+    const struct sv_module *m = sv_module_at(t, PC_OF(r));
+    if (!m)
+        return "in generated code";
+    const struct sv_code_map *map = sv_module_map(m);
+    const uint64_t address = PC_OF(r) - m->bias;
+    const struct sv_code_frame f = sv_code_frame_at(map, address);
+    const char *place = sv_format("at %#lx of %.*s", address, NAME_SHOWN, m->binary->name);
+    if (f.line)
+        return sv_format("in %.*s", 2 * NAME_SHOWN, frame_text(map, f));
+    return f.scope ? sv_format("in %.*s, %s", NAME_SHOWN, frame_text(map, f), place) : place;
+}
