@@ -21,6 +21,7 @@ sim_sources += files(
   'hosts/command/command_config.c',
   'hosts/command/command_directory.c',
   'hosts/command/command_image.c',
+  'hosts/command/command_lifecycle.c',
   'hosts/command/command_mounts.c',
   'hosts/command/command_recovery.c',
   'hosts/command/command_expectations.c',

@@ -20,6 +20,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
   files(
     'muster/all_seeds.c',
   'muster/completion.c',
+    'muster/new/compose_host_files.c',
     'muster/new/compose_mounts.c',
     'muster/new/compose_scenario.c',
     'muster/new/compose_secrets.c',

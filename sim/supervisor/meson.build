@@ -39,6 +39,7 @@ if has_supervisor
     'fs/sys_inotify.c',
     'fs/sys_path.c',
     'fs/sys_stat.c',
+    'fs/volumes.c',
     'go_monitor.c',
     'host_limits.c',
     'kernel/signal_driven_io.c',

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The run, its nodes and their faults. */
+#include "sim/supervisor/containers.h"
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/disk_state.h"
 #include "sim/supervisor/fs/file_system.h"
@@ -220,6 +221,16 @@ void muster_supervisor_kill(int node, bool power_off)
         sv_mounts_power_off(n);
     }
     sv.is_killing = false;
+}
+
+void muster_supervisor_restart_container(int node, int first_pid)
+{
+    struct sv_node *n = sv.nodes[node];
+    if (!TAILQ_EMPTY(&n->processes))
+        return;
+    n->next_id = first_pid;
+    sv_shm_power_off(n);
+    sv_mounts_power_off(n);
 }
 
 void muster_supervisor_pause(int node, bool paused)

@@ -2,6 +2,7 @@
 """`muster new --compose`, on the JSON that Compose writes."""
 
 import json
+import os
 
 import yaml
 
@@ -40,26 +41,29 @@ class Compose(ImageCase):
                     "volumes": [{"type": "volume", "target": "/own"}],
                     "depends_on": {"job": {"condition": "service_completed_successfully"}}},
             "leader": {"healthcheck": {"disable": True}}}, configs={"motd": {"content": "hi"}})
+        self.assertEqual({group.pop("recreate") for group in groups.values()}, {"true"})
+        owner = {"uid": str(os.getuid()), "gid": str(os.getgid())} if os.getuid() else {}
         self.assertEqual(groups, {
             "db": {"image": "db", "nodes": ["pg"], "aliases": ["shop_db", "sql", "main"],
                    "user": "70", "workdir": "/w", "stop_signal": "SIGINT", "stop_timeout": "90s",
                    "env": {"A": "", "B": "null"},
                    "ready": {"command": ["/bin/sh", "-c", "ok $A $${B}"], "timeout": "1500ms"},
-                   "mounts": {"/data": {"volume": "data"}, "/c": {"host": "conf"}}},
+                   "mounts": {"/data": {"volume": "data"}, "/c": {"host": "conf", **owner}}},
             "job": {"image": "job", "run": ["sh", "a\nb"], "after": ["db"],
+                    "aliases": ["shop-job-1"], "restart": "no",
                     "ready": {"exits": "true"}, "files": {"/motd": {"text": "hi"}}},
             "web": {"image": "shop-web", "args": ["-v"], "nodes": ["web-1", "web-2"],
-                    "after": ["job"], "restart_after": "1s",
+                    "after": ["job"], "restart": "always", "aliases": [{"each": "shop-web-"}],
                     "mounts": {"/own": {"volume": "$(MUSTER_NODE).1"}}},
-            "service-leader": {"image": "leader", "aliases": ["leader"],
-                               "ready": {"at_once": "true"}}})
+            "service-leader": {"image": "leader", "aliases": ["leader", "shop-leader-1"],
+                               "restart": "no", "ready": {"at_once": "true"}}})
         self.assertIn("docker compose build web", self.output)
 
     def test_aliases_reach_all_replicas_and_services_that_have_them(self):
         pool = {"networks": {"x": {"aliases": ["pool"]}, "y": {"aliases": ["pool"]}}}
         groups = self.convert({"a": pool, "b": pool,
                                "c": {"scale": 2, "networks": {"x": {"aliases": ["web"]}}}})
-        self.assertEqual([group["aliases"] for group in groups.values()],
+        self.assertEqual([group["aliases"][:-1] for group in groups.values()],
                          [[{"all": name}] for name in ("pool", "pool", "web")])
         self.assertNotIn("warning", self.output)
 
@@ -73,6 +77,22 @@ class Compose(ImageCase):
         self.assertEqual(self.output.count("warning"), 1)
         for key in "on-failure", "required", "volume.subpath", "read_only", "bind.selinux":
             self.assertIn(key, self.text)
+        self.assertRegex(self.output, "note: service 'a': Dropped: .*read_only")
+
+    def test_replacements_are_reported(self):
+        (self.folder / "sql").mkdir()
+        (self.folder / "sql/init.sql").write_text("PASSWORD 'hunter2';")
+        self.convert({"a": {"environment": {"DB_PASSWORD": "hunter2", "API_TOKEN": "abc123"},
+                            "command": ["$$(HOME)"], "tty": True, "tmpfs": ["/t:size=1m"],
+                            "post_start": [{"command": ["x"], "privileged": True,
+                                            "environment": {"MY_TOKEN": "hunter3"}}],
+                            "volumes": [{"type": "bind", "source": "sql", "target": "/sql"}]}},
+                     networks={"front": {}, "back": {}})
+        for line in ["warning: DB_PASSWORD .* sql/init.sql", "note: API_TOKEN gets a placeholder",
+                     r"replaces \$\(HOME\)", "no terminal", "size=1m", "post_start.privileged",
+                     "networks are merged"]:
+            self.assertRegex(self.output, line)
+        self.assertNotIn("hunter", self.output + self.text)
 
     def test_the_longest_start_period_lengthens_the_run(self):
         self.convert({name: {"healthcheck": {"test": ["CMD", "ok"], "start_period": period}}

@@ -85,10 +85,13 @@ class Crashes(DiskCase):
     def test_only_unshared_volumes_lose_data(self):
         (self.folder / "out").mkdir()
         mounts = {"/v": {"volume": "v"}, "/h": {"host": "out", "writable": True}}
+        script = SCRIPT % ("echo a | tee /v/f >/h/f", "show /v/f /h/f")
         for nodes, left in (1, "-"), (2, "[a]"):
-            self.assertEqual(self.after("echo a | tee /v/f >/h/f", "show /v/f /h/f", nodes=nodes,
-                                        config={"mounts": mounts}), [left, "[a]"])
-            self.assertEqual(self.play(0).count("nodes share the volume 'v'"), nodes - 1)
+            self.write(script + "\nidle", {"mounts": mounts}, nodes, timeline=[CRASH], version=2)
+            output = self.play(0)
+            self.assertEqual(self.printed(), [left, "[a]"])
+            for text in "nodes share the volume 'v'", "a crash spared the volume 'v'":
+                self.assertEqual(output.count(text), nodes - 1)
 
     def test_direct_writes_wait_for_any_sync(self):
         script = ": >f >g; sync; dd if=/dev/urandom of=f bs=4k count=1 oflag=direct status=none;"

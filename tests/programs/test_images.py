@@ -83,7 +83,8 @@ class Running(ImageCase):
                        name=version + ".tar")
         lines = self.lines(
             SHOW + "cd /app; [ -e db ] || { chown -R app .; echo x >db; echo x >conf; rm gone; }\n"
-            "echo $(show *)", {"image": "./1.tar"}, {"configs": {"v2": {"image": "./2.tar"}}},
+            "echo $(show *)", {"image": "./1.tar", "recreate": False},
+            {"configs": {"v2": {"image": "./2.tar"}}},
             timeline=[{"at": "1s", "stop": "n1"}, {"at": "2s", "restart": "n1", "config": "v2"}])
         self.assertEqual(lines, ["code=1 conf=x db=x old=1", "code=2 conf=x db=x new=2"])
 

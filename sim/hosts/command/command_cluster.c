@@ -5,6 +5,7 @@
 
 #include "config/node/include.h"
 #include "config/yaml/fields.h"
+#include "sim/hosts/command/command_lifecycle.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/world.h"
 
@@ -84,15 +85,17 @@ static void mark_awaited(const struct muster_scenario *s, uint32_t g, bool *awai
     awaited[g] = true;
     const struct muster_doc *after = muster_service_config_at(s, s->config_count + g)->after;
     for (const struct muster_doc *name = after ? after->first : NULL; name; name = name->next)
-        mark_awaited(s, group_named(s, name), awaited);
+        mark_awaited(s, group_named(s, muster_service_awaited(name)), awaited);
 }
 
 /* `own` is the group that waits, or group_count for a config. */
 static void check_after(const struct muster_scenario *s, const struct muster_doc *after,
                         uint32_t own, struct muster_memory *memory, struct muster_diagnostics *d)
 {
-    for (const struct muster_doc *name = after ? after->first : NULL; name; name = name->next) {
-        if (muster_doc_expect(name, MUSTER_NODE_SCALAR, "the name of a group", d) != 0)
+    for (const struct muster_doc *item = after ? after->first : NULL; item; item = item->next) {
+        const struct muster_doc *name = muster_service_awaited(item);
+        if (muster_doc_expect(name, MUSTER_NODE_SCALAR, "the name of a group or {started: NAME}",
+                              d) != 0)
             continue;
         bool *awaited = muster_memory_take(memory, (s->group_count + 1) * sizeof *awaited);
         const uint32_t g = group_named(s, name);
@@ -149,7 +152,7 @@ static const struct muster_doc *overridden(const struct muster_doc *group, const
                                            struct muster_memory *memory,
                                            struct muster_diagnostics *d)
 {
-    static const char *const fixed[] = {"nodes", "configs", "aliases", NULL};
+    static const char *const fixed[] = {"nodes", "configs", "aliases", "network", NULL};
     const struct muster_doc *over = muster_field_value(muster_doc_get(group, "configs"), name);
     if (!over || muster_doc_expect(over, MUSTER_NODE_MAPPING, "keys such as {run: [./v2]}", d))
         return NULL;

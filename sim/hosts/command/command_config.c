@@ -4,6 +4,7 @@
 
 #include "config/yaml/fields.h"
 #include "sim/hosts/command/command_image.h"
+#include "sim/hosts/command/command_lifecycle.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/pattern.h"
 #include "sim/scenario.h"
@@ -71,7 +72,8 @@ static const struct muster_field ready_fields[] = {
 };
 
 static const struct muster_field alias_fields[] = {
-    FIELD("all", TEXT, "a host name that resolves to all nodes", .required = true),
+    FIELD("all", TEXT, "a host name that resolves to all nodes"),
+    FIELD("each", TEXT, "a prefix that, followed by its position from 1, names each node"),
     {0},
 };
 
@@ -92,6 +94,12 @@ static const struct muster_field fields[] = {
     FIELD("workdir", TEXT, "the working directory in the image"),
     FIELD("durable_start", BOOLEAN, "what an image writes until it is first ready is durable",
           INTO(muster_service_config, image.has_durable_start), .usual = 1),
+    FIELD("recreate", BOOLEAN, "a change of the image discards the files outside volumes",
+          INTO(muster_service_config, image.recreates), .otherwise = "they stay, with a warning"),
+    FIELD("post_start", MAPPING, "commands that run in order once the program has started",
+          .form = MUSTER_FIELD_LIST, .fields = muster_service_hook_fields),
+    FIELD("stdin_open", BOOLEAN, "standard input stays open, without data",
+          INTO(muster_service_config, keeps_stdin_open)),
     FIELD("setup", SCALAR, "a command that prepares an empty state directory",
           .form = MUSTER_FIELD_LIST),
     FIELD("directory", TEXT, "the working directory, relative to this file", .otherwise = "`.`"),
@@ -104,6 +112,8 @@ static const struct muster_field fields[] = {
     FIELD("protocol", WORD, "the protocol on standard input and output",
           INTO(muster_service_config, protocol), .words = protocols),
     FIELD("after", TEXT, "the groups that must be ready first", .form = MUSTER_FIELD_LIST),
+    FIELD("after", MAPPING, "… or only have started", .form = MUSTER_FIELD_LIST,
+          .fields = muster_service_after_fields),
     FIELD("aliases", TEXT, "more host names for the first node", .form = MUSTER_FIELD_LIST,
           .example = "[db.example.com]"),
     FIELD("aliases", MAPPING, "… or for all nodes", .form = MUSTER_FIELD_LIST,
@@ -133,6 +143,8 @@ static const struct muster_field fields[] = {
     FIELD("child_crash", WORD, "whether a fatal signal of a child process causes a warning",
           INTO(muster_service_config, warns_of_children), .words = child_crashes,
           BY_VERSION("warn", "ignore")),
+    FIELD("restart", TEXT, "a Docker restart policy: `no`, `always` or `on-failure[:COUNT]`",
+          .pattern = "no|always|unless-stopped|on-failure(:[0-9]+)?"),
     FIELD("restart_after", TIME, "restart a program this long after it exits",
           INTO(muster_service_config, restart_after), .most = WAIT_MAX,
           .otherwise = "an exit fails the run"),
@@ -159,6 +171,7 @@ static const struct muster_field group_fields[] = {
     FIELD("nodes", NUMBER, "number of nodes, named GROUP1, GROUP2, …", .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
+    FIELD("network", TEXT, "a group whose first node shares its address and localhost with these"),
     FIELD("configs", MAPPING, "named overrides of the group's keys, for `restart`",
           .form = MUSTER_FIELD_BY_NAME, .fields = fields),
     {0},
@@ -424,6 +437,8 @@ static void load_program(struct muster_service_config *c, const struct muster_do
     if (directory && muster_doc_expect(directory, MUSTER_NODE_SCALAR, "a path", d) == 0)
         c->directory = directory;
     c->after = muster_field_part(fields, mapping, "after", d);
+    c->post_start = muster_field_part(fields, mapping, "post_start", d);
+    muster_service_lifecycle_load(c, d);
     c->aliases = muster_field_part(fields, mapping, "aliases", d);
     c->events = muster_field_part(fields, mapping, "events", d);
     for (const struct muster_doc *e = c->events ? c->events->first : NULL; e; e = e->next)
@@ -434,6 +449,7 @@ void muster_service_group_load(struct muster_service_config *c, const struct mus
                                struct muster_diagnostics *d)
 {
     load_program(c, mapping, group_fields, d);
+    c->network = muster_field_value(mapping, "network");
     if (!muster_field_value(mapping, "run") && !muster_field_value(mapping, "image"))
         muster_refuse(d, mapping->mark, "a group needs 'run', such as run: [etcd], or 'image'");
     if (c->leads.key)
@@ -445,6 +461,7 @@ static void check_timing(const struct muster_service_config *c, const struct mus
 {
     static const char *const virtual_only[] = {"setup", "ready", "after", "protocol",
                                                "files", "tcp", "resolver", "aliases",
+                                               "restart", "post_start", "stdin_open",
                                                "root", "mounts", "image", NULL};
     const bool is_virtual = c->timing == MUSTER_SERVICE_VIRTUAL_TIME;
     for (const char *const *key = virtual_only; *key && !is_virtual; key++)

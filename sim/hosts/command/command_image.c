@@ -14,8 +14,8 @@ static const struct muster_doc *load_scalar(const struct muster_doc *mapping, co
 void muster_service_image_load(struct muster_service_config *c, const struct muster_doc *mapping,
                                struct muster_diagnostics *d)
 {
-    static const char *const dependent[] = {"image_id", "args",          "user",
-                                            "workdir",  "durable_start", NULL};
+    static const char *const dependent[] = {"image_id",      "args",     "user", "workdir",
+                                            "durable_start", "recreate", NULL};
     const struct muster_doc *name = load_scalar(mapping, "image", "a name or a path", d);
     const struct muster_doc *args = muster_field_value(mapping, "args");
     for (const char *const *key = dependent; *key && !muster_field_value(mapping, "image"); key++)

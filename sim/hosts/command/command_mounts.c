@@ -15,6 +15,13 @@ const struct muster_field muster_service_mount_fields[] = {
     FIELD("writable", BOOLEAN, "changes reach the host", INTO(muster_service_mount, is_writable)),
     FIELD("collect", BOOLEAN, "an empty directory that `muster run --collect` saves",
           INTO(muster_service_mount, is_collected)),
+    FIELD("tmpfs", BOOLEAN, "an empty directory in memory", INTO(muster_service_mount, is_tmpfs)),
+    FIELD("shared", BOOLEAN, "the volume is on a file server, which crashes and disk faults spare",
+          INTO(muster_service_mount, is_shared)),
+    FIELD("uid", NUMBER, "in an image: the user who owns the files from `host`",
+          INTO(muster_service_mount, uid), .most = UINT32_MAX - 1),
+    FIELD("gid", NUMBER, "… and their group", INTO(muster_service_mount, gid),
+          .most = UINT32_MAX - 1),
     {0},
 };
 
@@ -30,7 +37,7 @@ static const char *load_string(const struct muster_doc *mapping, const char *key
 }
 
 static void load_mount(struct muster_service_mount *m, const struct muster_doc *node,
-                       struct muster_diagnostics *d)
+                       bool has_image, struct muster_diagnostics *d)
 {
     *m = (struct muster_service_mount){.path = node->key};
     if (!muster_fields_read(muster_service_mount_fields, node,
@@ -40,12 +47,17 @@ static void load_mount(struct muster_service_mount *m, const struct muster_doc *
     m->volume = load_string(node, "volume", "a name", d);
     if (!m->path[strspn(m->path, "/")])
         muster_refuse(d, node->key_mark, "a mount needs a path such as /data; for /, use 'root'");
-    else if (!!m->host + !!m->volume + m->is_collected != 1)
+    else if ((m->host || m->volume) + m->is_collected + m->is_tmpfs != 1)
         muster_refuse(d, node->mark,
-                      "a mount needs exactly one of 'volume', 'host' and 'collect: true'");
-    else if (!m->host && muster_field_value(node, "writable"))
+                      "a mount needs exactly one of 'volume', 'host', 'tmpfs: true' and "
+                      "'collect: true', or a 'volume' with a 'host' to copy");
+    else if ((!m->host || m->volume) && muster_field_value(node, "writable"))
         muster_refuse(d, node->mark, "a %s is always writable; remove 'writable'",
-                      m->volume ? "volume" : "collected directory");
+                      m->volume ? "volume" : m->is_tmpfs ? "tmpfs" : "collected directory");
+    else if (m->is_shared && !m->volume)
+        muster_refuse(d, node->mark, "'shared' belongs to 'volume'");
+    else if ((m->uid || m->gid) && !(m->host && has_image))
+        muster_refuse(d, node->mark, "'uid' and 'gid' need 'host' and an 'image'");
     else if (m->volume &&
              (m->volume[0] == '.' || strchr(m->volume, '/') || strlen(m->volume) > VOLUME_NAME_MAX))
         muster_refuse(d, node->mark,
@@ -83,6 +95,6 @@ void muster_service_root_load(struct muster_service_root *root, const struct mus
         uint32_t at = root->mount_count++;
         for (; at > 0 && strlen(root->mount[at - 1].path) > strlen(one->key); at--)
             root->mount[at] = root->mount[at - 1];
-        load_mount(&root->mount[at], one, d);
+        load_mount(&root->mount[at], one, muster_field_value(mapping, "image"), d);
     }
 }

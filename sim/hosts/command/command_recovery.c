@@ -3,7 +3,7 @@
 #include "sim/hosts/command/command_recovery.h"
 
 #include "sim/hosts/command/command_verdicts.h"
-#include "sim/world.h"
+#include "sim/world/world_inside.h"
 
 #define FAILED (MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED)
 
@@ -51,11 +51,18 @@ static void on_failure(void *self, struct muster_world *w, const struct muster_r
         muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
 }
 
+/* A job with `restart: always` is down most of the time. */
+static bool awaits_restart(const struct muster_world *w, uint32_t node)
+{
+    return muster_service_config_of(w, node)->restart.policy > RESTART_NO &&
+           !layers_value(w->process[node].layers, NODE_DOWN, false);
+}
+
 static void judge_recovery(void *self, struct muster_world *w)
 {
     (void)self;
     for (uint32_t p = 0; p < muster_world_scenario(w)->members; p++)
-        if (!muster_world_running(w, p))
+        if (!muster_world_running(w, p) && !awaits_restart(w, p))
             return;
     if (service_had_time_to_recover(w))
         muster_judged(w);

@@ -183,7 +183,7 @@ const char *const *service_expand_command(struct service_environment *e,
 {
     const char **words = muster_memory_take(&e->memory, sizeof command->word);
     for (size_t i = 0; command->word[i]; i++)
-        words[i] = service_expand(e, command->word[i]);
+        words[i] = i < command->literal ? command->word[i] : service_expand(e, command->word[i]);
     return words;
 }
 

@@ -78,8 +78,9 @@ void service_incarnation_exit(struct service_incarnations *x, struct muster_worl
     const bool has_failed = status != 0 || !was_ready;
     assert(x->started <= w->now);
     if (service_is_fatal(status))
-        service_warn(w, "%s died of %s; `restart_after` restarts it",
-                     muster_world_name(w, node), service_fatal_signal(status));
+        service_warn(w, "%s died of %s; `restart%s` restarts it", muster_world_name(w, node),
+                     service_fatal_signal(status),
+                     muster_service_config_of(w, node)->restart_after ? "_after" : "");
     if (!has_failed || service_has_outlived_failures(x, w))
         x->longest = x->failures = 0;
     if (has_failed && x->faults == count_faults(w)) {

@@ -12,6 +12,7 @@ struct muster_inspection {
     muster_time time; /* or MUSTER_NEVER */
     uint64_t record;  /* or UINT64_MAX */
     bool at_death;    /* just before `pid` dies of a signal */
+    muster_time born; /* of that process; a container may have used its pid before */
     int signal;       /* is then sent, and the run continues for a second; 0: none */
     /* Called once, while the node's processes are stopped and untraced. The environment then has
      * the variables of docs/testing/debuggers.md. `processes` has a line for each. */

@@ -7,6 +7,7 @@
 
 #include <archive.h>
 #include <archive_entry.h>
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 
 #define BLOCK_BYTES (1 << 16)
@@ -48,6 +49,8 @@ void image_progress_end(struct image_import *x)
 
 static EVP_MD_CTX *digest_begin(void)
 {
+    /* The host's OpenSSL configuration may ask for a provider that is not installed. */
+    (void)OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, NULL);
     EVP_MD_CTX *state = EVP_MD_CTX_new();
     if (!state || !EVP_DigestInit_ex(state, EVP_sha256(), NULL))
         muster_memory_short();

@@ -2,6 +2,7 @@
 /* Applies crashes and the `disk` verb to the supervisor's disks. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/supervisor/containers.h"
 #include "sim/world/calm.h"
 #include "sim/world/draws.h"
 
@@ -205,6 +206,10 @@ void native_disk_crash(struct native_node *n, enum muster_disk_crash how)
 {
     const struct muster_entry *e = n->run->entry;
     const bool keeps_metadata = e && e->verb == MUSTER_DO_CRASH && e->crash.keeps_metadata;
+    const char *spared = muster_supervisor_spared_volume((int)n->index);
+    if (spared && how != MUSTER_DISK_CACHED)
+        service_warn(n->run->world, "a crash spared the volume '%.24s', which has other users; to "
+                                    "accept that: `shared: true`", spared);
     if (how == MUSTER_DISK_GONE || native_is_setting_up(n))
         alter(n, MUSTER_SV_ERASE, NULL);
     else if (how == MUSTER_DISK_KEPT)

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Aliases, address changes and DNS faults. */
+/* Aliases, shared networks, address changes and DNS faults. */
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/fields.h"
+#include "sim/hosts/native/native_lifecycle.h"
+#include "sim/runner/external_tool.h"
+#include "sim/supervisor/containers.h"
 #include "sim/world/entry_effects.h"
 
 #include <strings.h>
@@ -34,11 +37,31 @@ static bool is_first_of_group(const struct muster_scenario *s, uint32_t node)
     return node == 0 || muster_service_group_of(s, node) != muster_service_group_of(s, node - 1);
 }
 
-/* Of NAME or {all: NAME}; else null. */
-static const char *name_of(const struct muster_doc *alias)
+/* The name that NAME, {all: NAME} or {each: PREFIX} gives a node; else null. It may live in *m. */
+static const char *name_of(const struct muster_scenario *s, const struct muster_doc *alias,
+                           uint32_t node, struct muster_memory *m)
 {
-    const struct muster_doc *all = alias->children == 1 ? muster_doc_get(alias, "all") : NULL;
-    return all ? all->text : alias->text;
+    const struct muster_doc *all = muster_doc_get(alias, "all");
+    const struct muster_doc *each = muster_doc_get(alias, "each");
+    const uint32_t group = muster_service_group_of(s, node);
+    if (alias->children != 1)
+        return alias->text;
+    if (each && each->text)
+        return muster_tool_format(m, "%s%u", each->text,
+                                  node + 1 - (group == MUSTER_ANY ? 0 : s->groups[group].first));
+    return all ? all->text : NULL;
+}
+
+bool native_has_store_alias(const struct muster_scenario *s)
+{
+    for (uint32_t p = 0; p < s->members; p++) {
+        for (const struct muster_doc *alias = aliases_of(s, p); alias; alias = alias->next) {
+            const struct muster_doc *name = alias->text ? alias : muster_doc_get(alias, "all");
+            if (name && strcasecmp(name->text, "store") == 0)
+                return true;
+        }
+    }
+    return false;
 }
 
 /* The first declaration of a movable alias, and its node. Without one: null, and s->members. */
@@ -54,7 +77,7 @@ static const struct muster_doc *find_alias(const struct muster_scenario *s, cons
 
 static bool is_host_name(const char *name)
 {
-    if (!name || strlen(name) > HOST_NAME_BYTES || !name[strspn(name, "0123456789.")])
+    if (strlen(name) > HOST_NAME_BYTES || !name[strspn(name, "0123456789.")])
         return false;
     for (;; name++) {
         const size_t size = strspn(name, LABEL_CHARS);
@@ -67,18 +90,49 @@ static bool is_host_name(const char *name)
 }
 
 /* Several groups may share an {all: NAME}. */
-static bool is_taken(const struct muster_scenario *s, const struct muster_doc *alias)
+static bool is_taken(const struct muster_scenario *s, const struct muster_doc *alias,
+                     const char *name)
 {
-    const char *name = name_of(alias);
-    assert(name);
     uint32_t node;
     bool taken = find_alias(s, name, &node) != (alias->text ? alias : NULL) ||
-                 strcasecmp(name, "localhost") == 0 || strcasecmp(name, "store") == 0;
+                 strcasecmp(name, "localhost") == 0;
     for (uint32_t p = 0; p < s->members; p++)
         taken |= strcasecmp(name, s->names[p]) == 0;
     for (uint32_t g = 0; g < s->group_count; g++)
         taken |= strcasecmp(name, s->groups[g].name) == 0;
     return taken;
+}
+
+static void check_aliases(const struct muster_scenario *s, uint32_t node,
+                          struct muster_diagnostics *d)
+{
+    struct muster_memory m = {0};
+    for (const struct muster_doc *alias = aliases_of(s, node); alias; alias = alias->next) {
+        const char *name = name_of(s, alias, node, &m);
+        if (!is_first_of_group(s, node) && !muster_doc_get(alias, "each"))
+            continue;
+        if (!name || !is_host_name(name))
+            muster_refuse(d, alias->mark, "an alias is a host name, such as db.example.com, or "
+                                          "{all: NAME}, or {each: PREFIX}");
+        else if (is_taken(s, alias, name))
+            muster_refuse(d, alias->mark, "the name '%s' is taken; choose another alias", name);
+    }
+    muster_memory_free(&m);
+}
+
+/* The node that a group's `network` leads to; MUSTER_ANY for an unknown name or a cycle. */
+static uint32_t network_owner(const struct muster_scenario *s, uint32_t group)
+{
+    const struct muster_service_config *config = s->config;
+    for (uint32_t steps = 0; steps < s->group_count && group < s->group_count; steps++) {
+        const struct muster_doc *name = config->groups[group].network;
+        if (!name)
+            return s->groups[group].first;
+        for (group = 0; group < s->group_count; group++)
+            if (name->text && strcmp(name->text, s->groups[group].name) == 0)
+                break;
+    }
+    return MUSTER_ANY;
 }
 
 void native_dns_validate(const struct muster_scenario *s, struct muster_diagnostics *d)
@@ -87,18 +141,12 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
     uint32_t node;
     if (config->aliases && muster_service_group_of(s, 0) != MUSTER_ANY)
         muster_refuse(d, config->aliases->mark, "all nodes are in groups; move 'aliases' to one");
-    for (uint32_t p = 0; p < s->members; p++) {
-        if (!is_first_of_group(s, p))
-            continue;
-        for (const struct muster_doc *alias = aliases_of(s, p); alias; alias = alias->next) {
-            if (!is_host_name(name_of(alias)))
-                muster_refuse(d, alias->mark,
-                              "an alias is a host name, such as db.example.com, or {all: NAME}");
-            else if (is_taken(s, alias))
-                muster_refuse(d, alias->mark, "the name '%s' is taken; choose another alias",
-                              name_of(alias));
-        }
-    }
+    for (uint32_t p = 0; p < s->members; p++)
+        check_aliases(s, p, d);
+    for (uint32_t g = 0; g < s->group_count; g++)
+        if (config->groups[g].network && network_owner(s, g) == MUSTER_ANY)
+            muster_refuse(d, config->groups[g].network->mark,
+                          "'network' names another group, whose own 'network' does not lead back");
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
         if (e->verb != MUSTER_DO_DNS)
@@ -114,10 +162,15 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
 
 void native_dns_open(struct native_run *run)
 {
-    for (uint32_t p = 0; p < run->scenario->members; p++)
-        for (const struct muster_doc *one = aliases_of(run->scenario, p); one; one = one->next)
-            if (!one->text || is_first_of_group(run->scenario, p))
-                muster_supervisor_add_alias((int)p, name_of(one));
+    const struct muster_scenario *s = run->scenario;
+    for (uint32_t p = 0; p < s->members; p++) {
+        for (const struct muster_doc *one = aliases_of(s, p); one; one = one->next)
+            if (!one->text || is_first_of_group(s, p))
+                muster_supervisor_add_alias((int)p, name_of(s, one, p, &run->memory));
+        if (run->node[p].config->network)
+            muster_supervisor_share_network((int)p,
+                                            (int)network_owner(s, run->node[p].config->group));
+    }
 }
 
 /* ---- changes ---- */

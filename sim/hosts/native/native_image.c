@@ -6,21 +6,26 @@
 #include "config/yaml/fields.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/images/image.h"
+#include "sim/hosts/native/native_lifecycle.h"
 #include "sim/runner/external_tool.h"
+#include "sim/supervisor/containers.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define DEFAULT_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 /* ---- before the first run ---- */
 
-static bool append_words(struct muster_service_command *to, const char *const *words)
+static bool append_words(struct muster_service_command *to, const char *const *words,
+                         bool is_literal)
 {
     size_t count = 0;
     while (to->word[count])
         count++;
     while (*words && count < MUSTER_SERVICE_WORDS_MAX)
         to->word[count++] = *words++;
+    to->literal = is_literal ? (uint32_t)count : to->literal;
     return !*words;
 }
 
@@ -33,7 +38,7 @@ static bool infer_readiness(struct muster_service_config *c, const struct muster
     c->ready.every = MUSTER_SERVICE_COMMAND_EVERY;
     c->ready.timeout = image->health_timeout;
     c->ready.command.file = c->run.file;
-    return append_words(&c->ready.command, image->health_check);
+    return append_words(&c->ready.command, image->health_check, true);
 }
 
 static const char *user_of(const struct muster_service_config *c, const struct muster_image *image)
@@ -53,8 +58,9 @@ static const char *complete(struct muster_service_config *config, struct muster_
         return error;
     c.image.has_own_command = c.run.word[0] || muster_field_value(c.keys, "args");
     if (!c.is_idle &&
-        ((!c.run.word[0] && !append_words(&c.run, image->entrypoint)) ||
-         !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command) ||
+        ((!c.run.word[0] && !append_words(&c.run, image->entrypoint, true)) ||
+         !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command,
+                       !c.image.has_own_command) ||
          !infer_readiness(&c, image)))
         return muster_tool_format(m, "a command has more than %d words", MUSTER_SERVICE_WORDS_MAX);
     if (!c.run.word[0] && !c.is_idle)
@@ -175,6 +181,42 @@ const struct muster_supervisor_user *native_image_environment(const struct nativ
         if (strchr(*variable, '='))
             service_environment_put(e, *variable);
     return user;
+}
+
+/* ---- later starts ---- */
+
+/* Compose hands the anonymous volumes of an image on to the next container. `files` are the
+ * scenario's, not the program's data. */
+static void replace_container(struct native_node *n)
+{
+    const struct muster_service_config *c = n->config;
+    const struct muster_doc *files = n->rendered && !c->image.recreates ? n->rendered->files : NULL;
+    struct muster_buffer spared = {0};
+    const char *end = NULL;
+    for (const char *const *volume = n->image->volumes; *volume; volume++)
+        if (**volume == '/')
+            muster_buffer_append(&spared, volume, sizeof *volume);
+    for (const struct muster_doc *file = files ? files->first : NULL; file; file = file->next)
+        if (file->key[0] == '/')
+            muster_buffer_append(&spared, &file->key, sizeof file->key);
+    muster_buffer_append(&spared, &end, sizeof end);
+    const char *example = muster_supervisor_container_changes(
+        (int)n->index, (const void *)spared.at, c->image.recreates);
+    if (example && !muster_field_value(c->keys, "recreate"))
+        service_warn(n->run->world, "unlike in Docker, %.38s%s outlived its image; use a volume, "
+                                    "or set `recreate`", example, strlen(example) > 38 ? "…" : "");
+    free(spared.at);
+}
+
+void native_container_start(struct native_node *n)
+{
+    const struct muster_image *next = n->config->image.loaded;
+    if (!n->image || !next)
+        return;
+    if (n->first_program)
+        muster_supervisor_restart_container((int)n->index, n->first_program);
+    if (strcmp(n->image->id, next->id) != 0)
+        replace_container(n);
 }
 
 /* ---- the first start ---- */

@@ -13,7 +13,7 @@ static struct muster_inspection *wanted;
 void native_inspect(struct muster_inspection *inspection)
 {
     wanted = inspection;
-    muster_supervisor_stop_before_death(wanted && wanted->at_death ? wanted->pid : 0);
+    muster_supervisor_stop_before_death(0);
 }
 
 muster_time native_inspect_time(void)
@@ -38,6 +38,8 @@ bool native_inspect_poll(struct native_run *run, bool is_end)
 {
     if (!wanted)
         return false;
+    if (wanted->at_death && native_now() >= wanted->born)
+        muster_supervisor_stop_before_death(wanted->pid);
     if (!wanted->is_over) {
         if (!is_end && native_now() < wanted->time && run->world->numbers < wanted->record)
             return false;

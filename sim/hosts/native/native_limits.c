@@ -121,7 +121,8 @@ static void note_shared_volumes(const struct muster_scenario *s, struct muster_m
     for (uint32_t p = 1; p < s->members; p++) {
         const struct muster_service_root *root = first_root_of(s, p);
         for (uint32_t i = 0; root == first_root_of(s, p - 1) && i < root->mount_count; i++)
-            if (root->mount[i].volume && !strstr(root->mount[i].volume, "$(MUSTER_NODE)"))
+            if (root->mount[i].volume && !root->mount[i].is_shared &&
+                !strstr(root->mount[i].volume, "$(MUSTER_NODE)"))
                 muster_note_once(d, fault,
                                  "nodes share the volume '%s', so crashes and disk faults spare "
                                  "it; a node's own data needs no mount",

@@ -5,6 +5,8 @@
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
+#include "sim/hosts/native/native_lifecycle.h"
+#include "sim/supervisor/containers.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -32,30 +34,28 @@ static muster_time deadline(const struct native_node *n, muster_dur after)
 
 /* ---- starting ---- */
 
-static bool waits_for(const struct native_node *n, uint32_t group)
+/* The program has succeeded. Its node stays up for commands. */
+static void complete(struct native_node *n)
 {
-    const struct muster_scenario *s = n->run->scenario;
-    if (!n->config->after)
-        return muster_service_group_of(s, n->index) == MUSTER_ANY;
-    for (const struct muster_doc *name = n->config->after->first; name; name = name->next)
-        if (strcmp(name->text, s->groups[group].name) == 0)
-            return true;
-    return false;
-}
-
-/* A node that must become ready before this one starts; null: none. */
-static struct native_node *find_blocker(const struct native_node *n)
-{
-    const struct muster_scenario *s = n->run->scenario;
-    for (uint32_t g = 0; g < s->group_count; g++)
-        for (uint32_t i = 0; i < s->groups[g].count; i++)
-            if (!n->run->node[s->groups[g].first + i].was_ready && waits_for(n, g))
-                return &n->run->node[s->groups[g].first + i];
-    return NULL;
+    n->now.phase = NATIVE_FINISHED;
+    if (native_may_finish(n)) { /* as a container, it ends with its first process */
+        n->restarts.finished = n->config;
+        n->incarnations.failures = 0;
+        muster_supervisor_kill_program((int)n->index, n->now.program);
+    }
+    muster_supervisor_release_volumes((int)n->index);
+    leader_set(&n->run->leaders, n->index, false, 0);
+    native_set_ready(n);
 }
 
 static void launch(struct native_node *n)
 {
+    if (n->restarts.finished == n->config) { /* Docker does not run it again after a reboot */
+        complete(n);
+        return;
+    }
+    if (n->now.phase == NATIVE_WAITING)
+        native_container_start(n);
     const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
     const bool is_idle = n->config->is_idle; /* what its commands write down must last */
     n->now.phase = sets_up ? NATIVE_SETTING_UP : is_idle ? NATIVE_FINISHED : NATIVE_RUNNING;
@@ -63,8 +63,11 @@ static void launch(struct native_node *n)
     n->has_launched = true;
     muster_outside_advance(n->run->world, native_now());
     service_incarnation_begin(&n->incarnations, n->run->world);
+    n->restarts.finished = NULL;
     muster_supervisor_log_disk((int)n->index, !sets_up && !is_idle && !native_is_initializing(n));
     n->now.program = native_launch(n, sets_up ? &n->config->setup : &n->config->run);
+    if (!sets_up && !n->first_program)
+        n->first_program = n->now.program;
     native_wake_at(n->run, 0);
     if (!sets_up && n->config->protocol == MUSTER_SERVICE_MAELSTROM)
         native_maelstrom_start(n);
@@ -79,6 +82,9 @@ void native_start(void *self, uint32_t node, const struct muster_input *in)
     n->config = muster_service_config_of(n->run->world, node);
     n->now = (struct native_incarnation){.phase = NATIVE_WAITING};
     n->early_messages.used = 0;
+    if (!n->restarts.is_automatic && n->restarts.finished != n->config)
+        n->restarts.count = n->hooks_done = 0;
+    n->restarts.is_automatic = false;
     service_matches_see(&n->run->leaders.matches, n->run->world, node, MUSTER_IN_START);
     service_matcher_open(&n->matcher, n->config, s->process);
     (void)native_record(n, (struct muster_record){.kind = MUSTER_IN_START,
@@ -168,6 +174,7 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
     }
     if (is_side) {
         native_exec_printed(n, program, line);
+        native_hook_printed(n, program, line);
         service_matcher_read(&n->matcher, (struct service_line){.text = line}, on_side_match, n);
         n->matcher.is_ambiguous = false;
         return;
@@ -191,6 +198,7 @@ void native_crash(struct native_node *n, enum muster_disk_crash how)
     native_disk_crash(n, how);
     n->now = (struct native_incarnation){0};
     leader_forget(&n->run->leaders, n->index);
+    native_wake_at(n->run, 0);
 }
 
 static void finish_stop(struct native_node *n)
@@ -216,15 +224,16 @@ void native_stop(void *self, uint32_t node, const struct muster_input *in)
 }
 
 /* Stopping is a correct answer to an I/O error, and to data that cannot be trusted. */
-static void exit_on_disk_fault(struct native_node *n)
+static void exit_on_disk_fault(struct native_node *n, int status)
 {
+    const muster_dur delay = native_restarts(n, status) ? native_restart_delay(n) : 0;
     const bool can_recover = n->now.has_met_disk_error;
     native_exec_interrupt(n);
     muster_outside_advance(n->run->world, native_now());
     muster_outside_died(n->run->world, n->index);
     n->now.has_met_disk_error = can_recover;
-    if (can_recover || n->config->restart_after > 0)
-        n->now.restart_at = deadline(n, muster_time_max(n->config->restart_after, DISK_POLL));
+    if (can_recover || delay > 0)
+        n->now.restart_at = deadline(n, muster_time_max(delay, DISK_POLL));
 }
 
 /* A program only has to last for `duration`, and final checks may need the node of a periodic job
@@ -233,7 +242,24 @@ static bool stays_up_after_exit(const struct native_node *n)
 {
     const struct muster_world *w = n->run->world;
     return overtime_has_begun(w) &&
-           (!n->config->restart_after || w->overtime->stage == OVERTIME_CHECKING);
+           (!native_restarts(n, 0) || w->overtime->stage == OVERTIME_CHECKING);
+}
+
+static void schedule_restart(struct native_node *n, int status)
+{
+    char how[CHILD_END_ROOM];
+    const muster_dur delay = native_restart_delay(n);
+    if (status == 0 && native_is_job(n))
+        native_set_ready(n);
+    const bool was_ready = n->now.is_ready;
+    (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
+                   n->now.quote.text);
+    native_exec_interrupt(n);
+    n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
+    muster_outside_advance(n->run->world, native_now());
+    muster_outside_died(n->run->world, n->index);
+    service_incarnation_exit(&n->incarnations, n->run->world, n->index, status, was_ready);
+    n->now.restart_at = deadline(n, delay);
 }
 
 void native_ended(void *self, int node, int program, int status)
@@ -243,6 +269,9 @@ void native_ended(void *self, int node, int program, int status)
     char how[CHILD_END_ROOM];
     native_ready_ended(n, program, status);
     native_exec_ended(n, program, status);
+    native_hook_ended(n, program, status);
+    if (n->now.phase == NATIVE_FINISHED && !n->config->is_idle)
+        muster_supervisor_release_volumes(node);
     if (program != n->now.program)
         return;
     if (status == 0) /* it has flushed its buffers */
@@ -257,34 +286,28 @@ void native_ended(void *self, int node, int program, int status)
     } else if (sets_up && status == 0) {
         n->is_set_up = true;
         launch(n);
-    } else if (status == 0 && n->config->ready.exits) {
-        n->now.phase = NATIVE_FINISHED;
-        leader_set(&n->run->leaders, n->index, false, 0);
-        native_set_ready(n);
+    } else if (status == 0 && (n->config->ready.exits || native_may_finish(n))) {
+        complete(n);
     } else if (status == 0 && stays_up_after_exit(n)) {
         n->now.phase = NATIVE_FINISHED;
-        n->now.restart_at = n->config->restart_after ? deadline(n, n->config->restart_after) : 0;
+        n->now.restart_at = native_restarts(n, 0) ? deadline(n, native_restart_delay(n)) : 0;
         leader_set(&n->run->leaders, n->index, false, 0);
     } else if (!sets_up && native_disk_excuses(n, status)) {
-        exit_on_disk_fault(n);
-    } else if (status != 0 && !n->run->saw_fault && ++n->early_failures == SERVICE_CRASH_LOOP) {
+        exit_on_disk_fault(n, status);
+    } else if (status != 0 && !n->run->saw_fault && n->config->restart.policy == RESTART_UNSTATED &&
+               ++n->early_failures == SERVICE_CRASH_LOOP) {
         native_fail(n, "%s is in a crash loop: it %s, its third failure without a fault%s",
                     n->name, child_end(status, how), n->now.quote.text);
-    } else if (!sets_up && n->config->restart_after > 0 && status != SERVICE_NOT_EXECUTED) {
-        const bool was_ready = n->now.is_ready;
-        (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
-                       n->now.quote.text);
-        native_exec_interrupt(n);
-        n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
-        muster_outside_advance(n->run->world, native_now());
-        muster_outside_died(n->run->world, n->index);
-        service_incarnation_exit(&n->incarnations, n->run->world, n->index, status, was_ready);
-        n->now.restart_at = deadline(n, n->config->restart_after);
+    } else if (!sets_up && native_restarts(n, status) && status != SERVICE_NOT_EXECUTED) {
+        schedule_restart(n, status);
     } else {
         if (status == SERVICE_NOT_EXECUTED)
             service_not_executed(n->run->world, n->index, "service_runs");
+        const bool is_exhausted = status != 0 && n->restarts.count > 0 &&
+                                  n->restarts.count == n->config->restart.attempts;
         native_fail(n, "%s%s %s%s%s", sets_up ? "the setup of " : "", n->name,
-                    child_end(status, how), sets_up ? "" : " by itself",
+                    child_end(status, how),
+                    sets_up ? "" : is_exhausted ? " and has no restarts left" : " by itself",
                     n->now.quote.text);
     }
 }
@@ -345,7 +368,16 @@ static void restart(struct native_node *n)
     }
     if (n->now.phase == NATIVE_FINISHED)
         muster_outside_died(n->run->world, n->index);
+    n->restarts.is_automatic = true;
     muster_outside_restart(n->run->world, n->index);
+}
+
+/* A node that is only down for a while keeps its claim to its volumes. */
+static bool has_left(const struct native_node *n)
+{
+    const struct layer *layers = n->run->world->process[n->index].layers;
+    return n->now.phase == NATIVE_DOWN && layers_value(layers, NODE_DOWN, false) &&
+           layers_end(layers, NODE_DOWN) == MUSTER_NEVER;
 }
 
 void native_node_tick(struct native_node *n)
@@ -354,6 +386,8 @@ void native_node_tick(struct native_node *n)
         n->now.awake_at = deadline(n, WAKING_MAX);
     if (expires(n, &n->now.restart_at))
         restart(n);
+    if (has_left(n))
+        muster_supervisor_release_volumes((int)n->index);
     if (n->now.phase == NATIVE_DOWN || n->now.is_paused)
         return;
     if (n->now.kill_at && n->now.phase != NATIVE_RUNNING)
@@ -362,9 +396,10 @@ void native_node_tick(struct native_node *n)
         end_slow_stop(n);
     if (n->run->leaders.node[n->index].is_waking && !n->config->leads.url && !n->now.stall.trap)
         watch_waking(n);
-    if (n->now.phase == NATIVE_WAITING && !find_blocker(n))
+    if (n->now.phase == NATIVE_WAITING && !native_find_blocker(n))
         launch(n);
     if (n->now.phase >= NATIVE_RUNNING) {
+        native_hooks_tick(n);
         native_ready_tick(n);
         native_exec_tick(n);
     }
@@ -380,18 +415,22 @@ void native_node_finish(struct native_node *n)
         if (line)
             record_line(n, line, strlen(line));
     }
+    native_restarts_finish(n);
+    if (n->now.hook.program && !n->started_up && !native_skips_readiness(n->run))
+        native_fail(n, "`post_start` hook %u of %s did not finish", n->hooks_done + 1, n->name);
     native_judge_last_incarnation(n);
     if (n->now.phase == NATIVE_RUNNING && !n->now.is_paused)
         service_matcher_flush(&n->matcher, native_now(), on_match, n);
     if (n->was_ready || n->now.phase == NATIVE_DOWN || native_skips_readiness(n->run))
         return;
-    const struct native_node *blocker = find_blocker(n);
+    const struct native_node *blocker = native_find_blocker(n);
     if (is_message(n, MUSTER_STREAM_STDOUT)) {
         native_fail(n, "%s did not answer `init` or `topology`; does it flush its output?",
                     n->name);
-    } else if (!blocker) {
+    } else if (!blocker || (blocker->was_ready && blocker->started_up)) {
         native_fail(n, "%s never became ready: %s%s%s", n->name,
                     n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
+                    : blocker                      ? "the run ended before its start"
                                                    : "its setup did not finish",
                     n->now.readiness.problem,
                     n->run->saw_fault ? "; if faults delayed it, raise `duration`" : "");

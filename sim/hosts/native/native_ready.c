@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Polls a node until it is ready: `ready.port`, `ready.url` and `ready.command`. A probe comes from
  * the node itself, so no network fault applies to it. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_lifecycle.h"
 
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_recovery.h"
@@ -41,6 +41,8 @@ static void conclude(struct native_node *n, const char *problem, const char *det
     r->connection = NULL;
     r->program = 0;
     native_wake_at(n->run, r->next);
+    if (!problem)
+        n->probe_time = muster_time_max(n->probe_time, native_now() - r->asked);
     if (problem)
         (void)snprintf(r->problem, sizeof r->problem, "; the last probe %.50s%s%.119s", problem,
                        detail[0] ? ": " : "", detail);
@@ -142,8 +144,9 @@ static bool has_probe(const struct muster_service_config *c)
 static muster_time final_probes_begin(const struct native_node *n)
 {
     const struct muster_world *w = n->run->world;
+    const muster_dur slowness = n->probe_time / MUSTER_SECOND * MUSTER_SECOND;
     if (!w->overtime)
-        return muster_time_since(w->end, SERVICE_FINAL_PROBES);
+        return muster_time_since(w->end, SERVICE_FINAL_PROBES + slowness);
     return overtime_has_begun(w) && !world_is_disturbed(w)
                ? muster_time_max(w->scenario->duration, muster_world_calm_since(w))
                : MUSTER_NEVER;
@@ -151,7 +154,7 @@ static muster_time final_probes_begin(const struct native_node *n)
 
 bool native_owes_probe(const struct native_node *n)
 {
-    return has_probe(n->config) && n->passed_at < final_probes_begin(n) &&
+    return has_probe(n->config) && !native_is_job(n) && n->passed_at < final_probes_begin(n) &&
            (n->run->world->overtime || service_checks_recovery(n->run->scenario));
 }
 

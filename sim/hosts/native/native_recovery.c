@@ -13,7 +13,8 @@ static void check_restarts(const struct native_node *n, struct recovery_status *
                         n->last_exit);
     else if (n->now.phase == NATIVE_DOWN || n->now.kill_at)
         recovery_report(status, RECOVERY_UNCERTAIN, "%s has not started again", n->name);
-    else if (n->last_exit[0] && !service_has_outlived_failures(&n->incarnations, w))
+    else if (n->last_exit[0] && !n->restarts.finished &&
+             !service_has_outlived_failures(&n->incarnations, w))
         recovery_report(status, RECOVERY_UNCERTAIN, "%s has failed too recently", n->name);
 }
 
@@ -26,6 +27,8 @@ static void check_readiness(struct native_node *n, struct recovery_status *statu
         recovery_report(status, RECOVERY_STUCK, "%s %s%s", n->name,
                         n->config->ready.exits ? "has still not finished" : "is still not ready",
                         probe);
+    } else if (n->now.hook.program) {
+        recovery_report(status, RECOVERY_STUCK, "%s still runs a `post_start` hook", n->name);
     } else if (native_owes_probe(n)) {
         recovery_report(status, RECOVERY_STUCK, "%s is still unhealthy%s", n->name, probe);
         native_wake_at(n->run, 0);

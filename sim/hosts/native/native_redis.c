@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Serves the world's own Redis instances over virtual TCP, so that programs meet the same
  * replication, persistence and faults as models do. A master and its replicas share one address. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_lifecycle.h"
 
 #include "sim/hosts/command/redis_commands.h"
 #include "sim/redis/identity.h"
@@ -457,10 +457,11 @@ void native_redis_open(struct native_run *run)
     for (uint32_t m = 0; m < run->scenario->store.masters; m++) {
         char name[32];
         (void)snprintf(name, sizeof name, "master.%u", m + 1);
-        const int node = muster_supervisor_add_node(m == 0 ? "store" : name);
+        const bool is_store = m == 0 && !native_has_store_alias(run->scenario);
+        const int node = muster_supervisor_add_node(is_store ? "store" : name);
         run->random[run->scenario->members + m] = muster_random_named(run->seed, name, 1);
         s->listener[m] = (struct listener){.server = s, .master = m};
-        if (m == 0)
+        if (is_store)
             muster_supervisor_add_alias(node, name);
     }
     native_redis_follow(run);

@@ -102,7 +102,7 @@ struct native_node {
     muster_dur probe_time; /* that the slowest successful one took */
     int first_program;     /* the pid that `run` first had, or 0 */
     uint32_t hooks_done;   /* of `post_start` */
-    muster_time started_up; /* when its first start was complete, hooks included; 0: not yet */
+    muster_time started_up; /* from when `after: started` is met; 0: not known yet */
     struct {
         uint32_t count;     /* since the timeline last started the node */
         muster_dur backoff; /* of the latest */

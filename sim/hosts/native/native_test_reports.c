@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the JUnit reports of a command that has failed. They are found by its file events, so no
  * key has to name them, and a stale report is never read. */
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_lifecycle.h"
 
 #include "sim/supervisor/node_files.h"
 
@@ -20,7 +20,7 @@ void native_test_reports_see(struct native_node *n, const struct muster_supervis
     if (n->now.phase == NATIVE_DOWN || !suffix || strcmp(suffix, ".xml") != 0)
         return;
     const int program = muster_supervisor_program_of(e->node, e->thread);
-    if (!native_is_side_program(n, program) && !n->config->ready.exits)
+    if (!native_is_side_program(n, program) && !n->config->ready.exits && !native_may_finish(n))
         return; /* a server may store any number of XML files */
     struct native_report_file **f = &n->now.reports;
     for (; *f; f = &(*f)->next) {

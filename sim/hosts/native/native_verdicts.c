@@ -4,6 +4,7 @@
 
 #include "sim/history/op_recorder.h"
 #include "sim/hosts/command/command_recovery.h"
+#include "sim/hosts/native/native_lifecycle.h"
 #include "sim/world/calm.h"
 #include "sim/world/world_inside.h"
 
@@ -80,6 +81,13 @@ static void judge_recovery(struct native_node *n)
     for (uint32_t p = 0; p < run->scenario->members; p++)
         if (run->node[p].now.phase == NATIVE_DOWN && !run->node[p].now.restart_at)
             return;
+    for (uint32_t p = 0; p < run->scenario->members; p++) {
+        if (native_is_backing_off(&run->node[p])) {
+            service_warn(run->world, "the restart back-off of %s left no time to recover; add "
+                                     "`recovery: true`", run->node[p].name);
+            return;
+        }
+    }
     if (service_is_in_crash_loop(&n->incarnations, run->world))
         (void)snprintf(text, sizeof text, "%s is still in a crash loop after the faults", n->name);
     else if (n->was_ready && native_owes_probe(n))

@@ -11,34 +11,6 @@
 
 /* ---- What is on the disk ---- */
 
-static const struct sv_mount *mount_with_source(const struct sv_node *n, const char *source)
-{
-    const struct sv_mount *m = n->mounts;
-    while (m && !(m->kind == MOUNT_DIRECT && strcmp(m->source, source) == 0))
-        m = m->next;
-    return m;
-}
-
-bool sv_is_own_volume(const struct sv_node *n, const struct sv_mount *m)
-{
-    if (m->kind != MOUNT_DIRECT || !n->has_private_root || !sv_below(m->source, sv.directory) ||
-        sv_below(sv_below(m->source, sv.directory), MUSTER_SUPERVISOR_OUTPUT))
-        return false;
-    for (int i = 0; i < sv.node_count; i++)
-        if (mount_with_source(sv.nodes[i], m->source) != (sv.nodes[i] == n ? m : NULL))
-            return false;
-    return true;
-}
-
-void sv_disk_share_volume(const struct sv_node *n, const char *source)
-{
-    for (int i = 0; i < sv.node_count; i++) {
-        const struct sv_mount *m = mount_with_source(sv.nodes[i], source);
-        if (sv.nodes[i] != n && m && sv_is_own_volume(sv.nodes[i], m))
-            sv_disk_release(sv.nodes[i]->disk, source);
-    }
-}
-
 static bool is_on_disk(const struct sv_node *n, const char *real)
 {
     if (sv.options.disk_model == MUSTER_SV_DURABLE || !real || !sv_below(real, sv.directory))
@@ -46,7 +18,7 @@ static bool is_on_disk(const struct sv_node *n, const char *real)
     if (sv_below(real, n->directory))
         return true;
     for (const struct sv_mount *m = n->mounts; m; m = m->next)
-        if (m->source && sv_below(real, m->source) && sv_is_own_volume(n, m))
+        if (sv_is_own_volume(m) && sv_below(real, m->source))
             return true;
     return false;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Faults that walk a whole disk: bit rot, erasing, and backups, which live in .backup-INDEX. */
 #include "sim/supervisor/fs/disk_state.h"
+#include "sim/supervisor/fs/volumes.h"
 
 #include <dirent.h>
 #include <sys/xattr.h>
@@ -17,6 +18,8 @@ struct walk {
     struct sv_node *node;
     const struct muster_supervisor_files *files; /* null: all */
     bool reads_backup;
+    bool is_prepared; /* the copy is that of a VOLUME_PREPARED, not the backup */
+    bool (*includes)(const struct sv_node *n, const struct sv_mount *volume); /* null: all */
     /* Called for a directory before its entries. `real` is the path on the disk itself. */
     void (*visit)(struct walk *w, const char *real, const struct stat *status);
     const struct linked_file *links;
@@ -86,9 +89,15 @@ static int compare_names(const struct dirent **a, const struct dirent **b)
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
+static const char *copy_path(const struct walk *w, const char *real)
+{
+    return w->is_prepared ? sv_format("%s/.prepared%s", sv.directory, sv_below(real, sv.directory))
+                          : sv_backup_path(w->node, real);
+}
+
 static void walk_tree(struct walk *w, const char *real)
 {
-    const char *source = w->reads_backup ? sv_backup_path(w->node, real) : real;
+    const char *source = w->reads_backup ? copy_path(w, real) : real;
     struct dirent **entries = NULL;
     struct stat status;
     if (lstat(source, &status) != 0)
@@ -107,7 +116,7 @@ static int walk_disk(struct walk w)
 {
     walk_tree(&w, w.node->directory);
     for (const struct sv_mount *m = w.node->mounts; m; m = m->next)
-        if (sv_is_own_volume(w.node, m))
+        if (sv_is_own_volume(m) && (!w.includes || w.includes(w.node, m)))
             walk_tree(&w, m->source);
     return w.count;
 }
@@ -177,7 +186,7 @@ static void copy_regular(struct walk *w, const char *from, const char *to, const
 
 static void copy_entry(struct walk *w, const char *real, const struct stat *status)
 {
-    const char *backup = sv_backup_path(w->node, real);
+    const char *backup = copy_path(w, real);
     const char *from = w->reads_backup ? backup : real, *to = w->reads_backup ? real : backup;
     if (w->files && w->node->has_private_root) { /* its directory may be a stub by now */
         const char *name = sv_name_of_real(w->node, real);
@@ -198,6 +207,36 @@ static void copy_entry(struct walk *w, const char *real, const struct stat *stat
     sv_free(metadata);
 }
 
+/* ---- Volumes that did not start empty ---- */
+
+void sv_volume_save(struct sv_node *n, const char *real)
+{
+    walk_tree(&(struct walk){.node = n, .is_prepared = true, .visit = copy_entry}, real);
+}
+
+static bool is_new(const struct sv_node *n, const struct sv_mount *m)
+{
+    (void)n;
+    return m->volume->origin == VOLUME_NEW;
+}
+
+/* One that was shared at the time of the backup is not in it. */
+static bool is_restorable(const struct sv_node *n, const struct sv_mount *m)
+{
+    return is_new(n, m) || access(sv_backup_path(n, m->source), F_OK) == 0;
+}
+
+static void reset_volumes(struct sv_node *n)
+{
+    struct walk w = {.node = n, .reads_backup = true, .is_prepared = true, .visit = copy_entry};
+    for (const struct sv_mount *m = n->mounts; m; m = m->next) {
+        if (sv_is_own_volume(m) && m->volume->origin == VOLUME_PREPARED)
+            walk_tree(&w, m->source);
+        else if (sv_is_own_volume(m) && m->volume->origin == VOLUME_OF_HOST)
+            sv_remove_tree(m->source);
+    }
+}
+
 /* ---- The interface ---- */
 
 static int alter_disk(struct sv_node *n, enum muster_supervisor_alteration how,
@@ -213,7 +252,14 @@ static int alter_disk(struct sv_node *n, enum muster_supervisor_alteration how,
     }
     assert(TAILQ_EMPTY(&n->processes));
     sv_disk_clear(n->disk);
-    int count = walk_disk((struct walk){.node = n, .files = files, .visit = erase_entry});
+    struct walk erasing = {.node = n, .files = files, .visit = erase_entry};
+    if (how == MUSTER_SV_RESTORE) {
+        erasing.includes = is_restorable;
+    } else if (!files) {
+        erasing.includes = is_new;
+        reset_volumes(n);
+    }
+    int count = walk_disk(erasing);
     if (!files && n->has_private_root)
         sv_format_root(n);
     sv_paths_changed();

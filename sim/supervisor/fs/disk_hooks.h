@@ -12,8 +12,6 @@ extern const struct sv_syscall sv_disk_calls[], sv_sync_calls[], sv_aio_calls[];
 struct sv_disk *sv_disk_new(struct sv_node *n, uint64_t seed);
 /* Make everything durable, and close the log's descriptors. */
 void sv_disk_clear(struct sv_disk *d);
-/* The node is about to mount a volume. If another has it, it leaves that node's disk. */
-void sv_disk_share_volume(const struct sv_node *n, const char *source);
 bool sv_disk_is_full(const struct sv_node *n, const char *name);
 /* The bytes that deleting has freed, if a fault has filled the disk for this name; else 0. */
 off_t sv_disk_space(struct sv_disk *d, const char *name);
@@ -35,6 +33,6 @@ long sv_disk_change_entry(struct sv_thread *t);
 
 /* A real path leaves the disk: make everything durable, and stop tracking the files there. */
 void sv_disk_release(struct sv_disk *d, const char *real);
-bool sv_is_own_volume(const struct sv_node *n, const struct sv_mount *m);
+bool sv_is_own_volume(const struct sv_mount *m);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A node's disk: its directory, and the volumes that no other node mounts.
+/* A node's disk: its directory, and the volumes that no other node uses.
  *
  * The real files act as the page cache, so reads cost nothing extra. An undo log holds what it
  * takes to get back to the durable state: a sync drops records, and a power failure applies some

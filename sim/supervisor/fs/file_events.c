@@ -3,6 +3,7 @@
 #include "sim/supervisor/fs/file_events.h"
 
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/volumes.h"
 
 #include <assert.h>
 #include <libgen.h>
@@ -52,6 +53,8 @@ void sv_notify_path(const struct sv_thread *t, enum muster_supervisor_event_kind
                     const char *path, uint64_t size)
 {
     assert(kind >= MUSTER_SV_CREATED && kind <= MUSTER_SV_DISK_REFUSED);
+    if (path && kind <= MUSTER_SV_REMOVED && kind != MUSTER_SV_SYNCED)
+        sv_volume_note_change(t->node, path);
     if (path)
         sv_notify((struct muster_supervisor_event){.kind = kind,
                                                    .node = t->node->index,

@@ -309,6 +309,23 @@ static bool hides_time(const struct sv_node *n, const char *resolved)
            !(extension && strcmp(extension, ".py") == 0);
 }
 
+/* An inode has one owner for all nodes, so the mounts of all count. */
+static void take_owner_of_mount(struct inode *i, const char *resolved)
+{
+    const char *real = NULL;
+    for (int node = 0; node < sv.node_count; node++) {
+        for (const struct sv_mount *m = sv.nodes[node]->mounts; m && !i->has_owner; m = m->next) {
+            if (!m->owner.uid && !m->owner.gid)
+                continue;
+            if (!real)
+                real = sv_below(resolved, "/proc") ? sv_link_target(resolved) : resolved;
+            i->has_owner = real && sv_below(real, m->source);
+            if (i->has_owner)
+                i->owner = m->owner;
+        }
+    }
+}
+
 static int64_t time_of(const struct sv_node *n, const struct stat *real, const char *resolved)
 {
     struct inode *i = inode_of(real);
@@ -319,6 +336,7 @@ static int64_t time_of(const struct sv_node *n, const struct stat *real, const c
                           : sv.options.epoch;
         i->changed = i->accessed = i->modified;
         i->has_time = true;
+        take_owner_of_mount(i, resolved);
     }
     return i->modified;
 }

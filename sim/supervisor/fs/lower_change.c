@@ -3,8 +3,12 @@
  *
  * What the node has created, edited or deleted stays so. Everything else comes from the new layer.
  * That includes copies with unchanged content: after `chown -R /app`, they would otherwise keep the
- * old version running. */
+ * old version running. A container that is recreated first loses its changes. */
+#include "sim/supervisor/containers.h"
+#include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
+
+#include <assert.h>
 
 /* Real paths of one entry. A lower one is "" if that layer has no such directory. */
 struct layers {
@@ -102,4 +106,84 @@ static void change_directory(const struct sv_node *n, struct layers directory)
 void sv_change_lower(const struct sv_node *n, const char *old, const char *next)
 {
     change_directory(n, (struct layers){.upper = n->directory, .old = old, .next = next});
+}
+
+/* ---- The changes of a container ---- */
+
+struct changes {
+    struct sv_node *node;
+    struct sv_bytes spared; /* a list of names */
+    bool discards;
+    const char *example; /* the first by name, whatever the order of the host's directories */
+};
+
+static bool is_temporary(const char *name)
+{
+    static const char *const places[] = {"/tmp", "/run", "/var/tmp", "/var/cache", "/var/log"};
+    for (size_t i = 0; i < COUNT(places); i++)
+        if (sv_below(name, places[i]))
+            return true;
+    return false;
+}
+
+static void visit_change(struct changes *x, const char *name)
+{
+    const struct sv_node *n = x->node;
+    const struct sv_mount *m = sv_mount_of(n, name);
+    const char *upper = sv_upper_path(n, name), *lower = sv_source_path(n->mounts, name);
+    const mode_t type = type_of(upper);
+    bool stays = sv_holds_mount(n, name); /* as a directory above something that is spared */
+    struct sv_bytes list = {0};
+    if ((m != n->mounts && m->kind != MOUNT_GENERATED) || sv_is_stub(sv_link_target(upper)))
+        return;
+    FOR_EACH_ENTRY (spared, x->spared) {
+        if (sv_below(name, spared))
+            return;
+        stays |= sv_below(spared, name) != NULL;
+    }
+    if (type == S_IFREG && !is_temporary(name) && (!x->example || strcmp(name, x->example) < 0) &&
+        !have_same_content(upper, lower))
+        x->example = name;
+    if (type == S_IFDIR)
+        sv_list_real(&list, upper);
+    FOR_EACH_ENTRY (entry, list)
+        visit_change(x, sv_join(name, entry));
+    sv_free(list.at);
+    if (x->discards && (type != S_IFDIR || !stays))
+        sv_remove_tree(upper);
+    else if (x->discards && type_of(lower) == S_IFDIR)
+        sv_fill_with_stubs(upper, lower);
+}
+
+/* A path that leads nowhere has nothing to spare. */
+static void spare(struct changes *x, const char *path)
+{
+    if (setjmp(sv.on_rejection) == 0)
+        sv_list_add(&x->spared, sv_find(x->node, path, true).name);
+}
+
+static const char *find_changes(struct sv_node *n, const char *const *spared, bool discards)
+{
+    struct changes x = {.node = n, .discards = discards};
+    assert(n->image && (!discards || TAILQ_EMPTY(&n->processes)));
+    spare(&x, MUSTER_SUPERVISOR_STATE);
+    while (*spared)
+        spare(&x, *spared++);
+    if (discards)
+        sv_disk_release(n->disk, n->directory);
+    visit_change(&x, "");
+    sv_free(x.spared.at);
+    if (discards)
+        sv_format_root(n);
+    sv_paths_changed();
+    return x.example;
+}
+
+const char *muster_supervisor_container_changes(int node, const char *const *spared, bool discards)
+{
+    if (sv.error[0])
+        return NULL;
+    if (setjmp(sv.on_error))
+        return NULL;
+    return find_changes(sv.nodes[node], spared, discards);
 }

@@ -6,6 +6,7 @@
  * for the directories of /proc and /sys, and .volumes the volumes. */
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/fs/volumes.h"
 #include "sim/supervisor/kernel/kernel.h"
 
 #include <assert.h>
@@ -267,37 +268,18 @@ int muster_supervisor_make_directory(int node, const char *path)
     return 0;
 }
 
-/* As in a container, a new volume starts with the image's directory, owners included. */
-static void seed_volume(struct sv_node *n, struct sv_place point, const char *real)
-{
-    if (!n->image || point.mount != n->mounts || !S_ISDIR(point.mode) ||
-        sv_holds_mount(n, point.name) || access(real, F_OK) == 0)
-        return;
-    sv_prepare(n, &point, MOVES_ENTRY);
-    sv_disk_release(n->disk, point.real);
-    sv_make_directories(sv_parent_of(real), 0755);
-    if (rename(point.real, real) != 0)
-        sv_reject(errno);
-}
-
-void muster_supervisor_discard_volumes(int node)
-{
-    struct sv_node *n = sv.nodes[node];
-    for (struct sv_mount **at = &n->mounts; *at;) {
-        if (sv_is_own_volume(n, *at)) {
-            sv_remove_tree((*at)->source);
-            *at = (*at)->next;
-        } else {
-            at = &(*at)->next;
-        }
-    }
-}
-
 static int mount_at(struct sv_node *n, const char *path, const struct muster_supervisor_source *s)
 {
-    const enum muster_supervisor_mount kind = s->kind;
-    const char *source = s->volume ? s->volume : s->host;
     assert(n->has_private_root && path[0] == '/');
+    const char *source = s->host;
+    struct sv_volume_use *volume = NULL;
+    enum sv_mount_kind kind = s->kind == MUSTER_MOUNT_COPY ? MOUNT_OVERLAY : MOUNT_DIRECT;
+    if (s->kind == MUSTER_MOUNT_TMPFS) { /* first, or the lookup would choose the mode */
+        kind = MOUNT_MEMORY;
+        source = sv_format("%s/.memory-%d/%016lx", sv.directory, n->index,
+                           sv_hash(0, path, strlen(path)));
+        sv_make_directories(source, 01777);
+    }
     sv_make_parents(n, path);
     const struct sv_place point = sv_find(n, path, true);
     if (!point.name[0] || point.mount->kind == MOUNT_PROCFS)
@@ -305,20 +287,22 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
     /* The fast path would not notice a mount point in a directory of the lower layer. */
     struct sv_place parent = sv_find(n, sv_join(sv_parent_of(point.name), ""), true);
     sv_prepare(n, &parent, CHANGES_ENTRY);
-    if (kind == MUSTER_MOUNT_VOLUME) {
-        source = sv_format("%s/.volumes/%s", sv.directory, source);
-        seed_volume(n, point, source);
-        sv_make_directories(source, 0755);
-        sv_disk_share_volume(n, source);
-    } else if (kind == MUSTER_MOUNT_OUTPUT) {
+    if (s->kind == MUSTER_MOUNT_VOLUME) {
+        source = sv_volume_path(s->volume);
+        volume = sv_volume_open(n, point, s);
+    } else if (s->kind == MUSTER_MOUNT_OUTPUT) {
         source = sv_format("%s" MUSTER_SUPERVISOR_OUTPUT "/%s%s", sv.directory, n->name,
                            point.name);
         sv_make_directories(source, 0755);
     }
     if (strcmp(point.name, point.mount->name) != 0 && !sv_holds_mount(n, point.name))
         rmdir(sv_upper_path(n, point.name)); /* such as the empty /tmp */
-    add_mount(n, kind == MUSTER_MOUNT_COPY ? MOUNT_OVERLAY : MOUNT_DIRECT, point.name, source)
-        ->is_unlisted = false;
+    struct sv_mount *m = add_mount(n, kind, point.name, source);
+    m->is_unlisted = false;
+    m->owner = (struct sv_owner){.uid = s->uid, .gid = s->gid};
+    m->volume = volume;
+    if (volume)
+        sv_volume_mounted(m);
     sv_paths_changed();
     return 0;
 }

@@ -114,7 +114,7 @@ static bool put_records(struct writer *w, const char *name, int64_t at)
                                   : NULL;
         if (reverse && strcasecmp(name, reverse) == 0) {
             if (w->type == ns_t_ptr)
-                put_pointer(w, row->node->name);
+                put_pointer(w, sv_network_of(row->node)->name);
             return true;
         }
         const bool matches = strcasecmp(name, row->name) == 0;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names and addresses of nodes, and the files in /etc that tell resolvers where to find them. */
 #include "sim/supervisor/net/host_names.h"
+
+#include "sim/supervisor/containers.h"
 #include "sim/supervisor/net/network_files.h"
 
 #include <assert.h>
@@ -35,11 +37,24 @@ void muster_supervisor_move_alias(int node, const char *name)
     add_row(sv.nodes[node], name, sv_now());
 }
 
+void muster_supervisor_share_network(int node, int owner)
+{
+    struct sv_node *n = sv.nodes[node];
+    struct sv_host_name *row;
+    assert(node != owner && sv_network_of(sv.nodes[owner]) == sv.nodes[owner]);
+    n->network = sv.nodes[owner]->network = sv.nodes[owner];
+    STAILQ_FOREACH (row, &sv.names, in_table)
+        if (row->node == n)
+            row->host = sv_host_of(n);
+}
+
 void muster_supervisor_change_address(int node)
 {
     struct sv_node *n = sv.nodes[node];
     const uint32_t old = sv_host_of(n);
     struct sv_host_name *row;
+    if (n->network)
+        return;
     sv_sockets_power_off(n);
     n->address_changes++;
     assert(sv_host_of(n) != old); /* or the loop would not end */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* IPv4 and IPv6: addresses, ports, routes, and packets between nodes. */
 #include "sim/supervisor/kernel/kernel.h"
-#include "sim/supervisor/net/socket_state.h"
+#include "sim/supervisor/net/host_names.h"
 
 #include <arpa/inet.h>
 
@@ -11,6 +11,7 @@
 #define NO_HOST    UINT32_MAX /* an IPv6 address outside the simulation */
 
 #define DNS_LATENCY (100 * MICROSECOND)
+#define DOCKER_DNS  0x7f00000bU /* 127.0.0.11 */
 
 struct sv_node *sv_node_at(int index)
 {
@@ -26,6 +27,7 @@ const char *sv_host_text(uint32_t host)
 
 uint32_t sv_host_of(const struct sv_node *n)
 {
+    n = sv_network_of(n);
     return FIRST_HOST + (n->address_changes % 256 << 8) + n->index;
 }
 
@@ -85,7 +87,7 @@ struct sv_node *sv_node_with(struct sv_node *self, uint32_t host)
         return self;
     const uint32_t offset = host - FIRST_HOST;
     struct sv_node *n = offset <= UINT16_MAX ? sv_node_at((uint8_t)offset) : NULL;
-    return n && offset >> 8 <= n->address_changes ? n : NULL;
+    return n && sv_network_of(n) == n && offset >> 8 <= n->address_changes ? n : NULL;
 }
 
 /* Whether the socket, if it is bound to `bound`, receives what is sent to `a`. */
@@ -129,7 +131,7 @@ static bool is_in_time_wait(const struct sv_socket *s, struct sv_address a)
 static bool conflicts(const struct sv_socket *s, struct sv_address a, const struct sv_socket *o,
                       bool may_share)
 {
-    if (o->file.node != s->file.node || o->protocol != s->protocol ||
+    if (!sv_share_network(o->file.node, s->file.node) || o->protocol != s->protocol ||
         (o->is_orphan && !sv.options.realistic_tcp) ||
         (!covers(o, o->local, a) && !covers(s, a, o->local)))
         return false;
@@ -192,7 +194,7 @@ long sv_ip_route(struct sv_socket *s, struct sv_address to, struct sv_route *rou
     }
     if (!s->local.port && sv_ip_bind_to(s, s->local) != 0)
         return -EADDRNOTAVAIL;
-    if (other != n && sv_is_loopback(s->local.host))
+    if (!sv_share_network(other, n) && sv_is_loopback(s->local.host))
         return -EINVAL;
     to.host = to.host ? to.host : INADDR_LOOPBACK;
     const uint32_t own = sv_is_loopback(to.host) ? INADDR_LOOPBACK : sv_host_of(n);
@@ -200,6 +202,11 @@ long sv_ip_route(struct sv_socket *s, struct sv_address to, struct sv_route *rou
                                other,
                                {s->local.host ? s->local.host : own, s->local.port, to.is_v6},
                                to};
+    const struct sv_socket *receiver = other->network ? sv_ip_receiver(route, s->protocol) : NULL;
+    if (n->image && sv.dns && to.host == DOCKER_DNS && to.port == DNS_PORT)
+        route->to = sv.dns;
+    else if (receiver)
+        route->to = receiver->file.node;
     return 0;
 }
 
@@ -227,7 +234,7 @@ struct sv_socket *sv_ip_receiver(const struct sv_route *route, const struct sv_p
     struct sv_socket *chosen = NULL;
     unsigned count = 0; /* with SO_REUSEPORT, the source port chooses among several */
     FOR_EACH_CANDIDATE (s, BY_BOUND_PORT, route->destination.port) {
-        if (s->file.node != route->to || s->protocol != protocol ||
+        if (!sv_share_network(s->file.node, route->to) || s->protocol != protocol ||
             !covers(s, s->local, route->destination))
             continue;
         if (protocol == &sv_udp ? s->state == CONNECTED && !covers(s, s->remote, route->source)
@@ -245,10 +252,19 @@ struct sv_socket *sv_ip_receiver(const struct sv_route *route, const struct sv_p
     return chosen;
 }
 
+/* Whether one end of a route is silent. Nodes that share a network stack also share the kernel
+ * that closes the connections between them. */
+static bool is_off(const struct sv_route *route, const struct sv_node *end)
+{
+    if (sv_share_network(route->from, route->to))
+        return route->from == route->to && end->is_off;
+    return end->is_off || sv_network_of(end)->is_off;
+}
+
 static void on_arrival(struct sv_event *e)
 {
     struct sv_packet *p = OWNER(e, sv_packet, arrival);
-    if (!p->route.to->is_off && sv_is_local(p->route.to, p->route.destination.host))
+    if (!is_off(&p->route, p->route.to) && sv_is_local(p->route.to, p->route.destination.host))
         p->arrive(p, (const char *)(p + 1));
     else
         sv_notify_packet(p, MUSTER_SV_LOST, NULL);
@@ -258,10 +274,10 @@ static void on_arrival(struct sv_event *e)
 int64_t sv_ip_send(const struct sv_packet *p, const void *data, int64_t not_before)
 {
     const struct muster_supervisor_callbacks *c = &sv.options.callbacks;
-    const int from = p->route.from->index, to = p->route.to->index;
+    const int from = sv_network_of(p->route.from)->index, to = sv_network_of(p->route.to)->index;
     const bool is_dns = from == MUSTER_SUPERVISOR_DNS || to == MUSTER_SUPERVISOR_DNS;
     const bool has_link = from != to && !is_dns;
-    if (p->route.from->is_off || (has_link && c->is_cut(sv.options.cookie, from, to))) {
+    if (is_off(&p->route, p->route.from) || (has_link && c->is_cut(sv.options.cookie, from, to))) {
         sv_notify_packet(p, MUSTER_SV_LOST, NULL);
         return not_before;
     }

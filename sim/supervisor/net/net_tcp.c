@@ -80,7 +80,7 @@ static void transmit(struct sv_socket *s, unsigned flags, size_t size)
 
 static bool is_segmented(const struct sv_socket *s)
 {
-    return sv.options.realistic_tcp && s->tcp.remote_node != s->file.node;
+    return sv.options.realistic_tcp && !sv_share_network(s->tcp.remote_node, s->file.node);
 }
 
 /* Send some of the next `size` bytes ahead, and return how many are left. A network splits data
@@ -314,6 +314,7 @@ static void take_data(struct sv_socket *s, const struct sv_packet *p, const char
 static void on_segment(struct sv_socket *s, const struct sv_packet *p, const char *data)
 {
     if (is_opening(s)) {
+        s->tcp.remote_node = p->route.from; /* another may share the address that it has dialed */
         sv_notify_stream(s, MUSTER_SV_OPENED, NULL, 0);
         sv_socket_establish(s);
     }

@@ -88,7 +88,7 @@ static long udp_send(struct sv_socket *s, struct sv_io *io)
     const long result = sv_ip_route(s, to, &p.route);
     if (result < 0)
         return result;
-    if (sv_is_loopback(a->local.host) && p.route.to != p.route.from)
+    if (sv_is_loopback(a->local.host) && !sv_share_network(p.route.to, p.route.from))
         return -EINVAL;
     if (a->local.host)
         p.route.source.host = a->local.host;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Unix sockets. They connect only processes of one node. A socket's file is real, but
- * no real socket is bound to it. */
+/* Unix sockets. A socket's file is real, but no real socket is bound to it. Nodes that share a
+ * volume reach each other's sockets there, as containers on one machine do. */
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
@@ -24,9 +24,9 @@ static uint64_t inode_at(const struct sv_name *name)
     return sv_inode_number(&real);
 }
 
-static struct sv_socket *bound_to(const struct sv_node *n, const struct sv_name *name)
+static struct sv_socket *bound_on(const struct sv_node *n, const struct sv_name *name,
+                                  uint64_t inode)
 {
-    const uint64_t inode = is_abstract(name) ? UINT64_MAX : inode_at(name);
     struct sv_socket *s;
     TAILQ_FOREACH (s, &n->sockets, in_node)
         if (s->bound_inode == inode &&
@@ -34,6 +34,34 @@ static struct sv_socket *bound_to(const struct sv_node *n, const struct sv_name 
              (s->name.size == name->size && memcmp(&s->name.un, &name->un, name->size) == 0)))
             break;
     return s;
+}
+
+static struct sv_socket *bound_to(const struct sv_node *n, const struct sv_name *name)
+{
+    const uint64_t inode = is_abstract(name) ? UINT64_MAX : inode_at(name);
+    struct sv_socket *s = bound_on(n, name, inode);
+    for (int i = 0; !s && i < sv.node_count; i++) {
+        if (is_abstract(name) ? sv_share_network(n, sv.nodes[i]) : n->has_private_root)
+            s = bound_on(sv.nodes[i], name, inode);
+        if (s)
+            s->has_guests = true;
+    }
+    return s;
+}
+
+/* The nodes that may have a socket which refers to `s`, from i = 0 until the result is null. */
+static struct sv_node *caller_at(const struct sv_socket *s, int i)
+{
+    if (s->has_guests)
+        return i < sv.node_count ? sv.nodes[i] : NULL;
+    return i == 0 ? s->file.node : NULL;
+}
+
+void sv_socket_wake_callers(const struct sv_socket *s)
+{
+    struct sv_node *n;
+    for (int i = 0; (n = caller_at(s, i)); i++)
+        sv_wake_all(n, FOR_CHANGE);
 }
 
 static long unix_bind(struct sv_socket *s, const struct sv_name *name)
@@ -65,6 +93,7 @@ static long unix_bind(struct sv_socket *s, const struct sv_name *name)
 static void point(struct sv_socket *s, struct sv_socket *peer)
 {
     s->peer = peer;
+    peer->has_guests |= peer->file.node != s->file.node;
     s->peer_name = peer->name;
     s->peer_creator = peer->creator;
     sv_socket_establish(s);
@@ -142,6 +171,8 @@ static long unix_send(struct sv_socket *s, struct sv_io *io)
         return to ? -EPERM : -ECONNREFUSED;
     if (!to || to->input_ended)
         return -EPIPE;
+    if (io->envelope->rights && to->file.node != s->file.node)
+        return sv_unsupported(sv.current, "descriptors for another node", EOPNOTSUPP);
     if (s->type != SOCK_STREAM && io->size > sv_socket_capacity(s, true))
         return -EMSGSIZE;
     if (s->type == SOCK_STREAM && io->size == 0)
@@ -167,9 +198,11 @@ static void unix_drained(struct sv_socket *s)
     if (!s->was_full || !room_in(s))
         return;
     s->was_full = false;
-    TAILQ_FOREACH (other, &s->file.node->sockets, in_node)
-        if (other->peer == s || other->type == SOCK_DGRAM)
-            sv_socket_changed(other, POLLOUT);
+    const struct sv_node *n;
+    for (int i = 0; (n = caller_at(s, i)); i++)
+        TAILQ_FOREACH (other, &n->sockets, in_node)
+            if (other->peer == s || other->type == SOCK_DGRAM)
+                sv_socket_changed(other, POLLOUT);
 }
 
 static void unix_end_output(struct sv_socket *s)
@@ -187,15 +220,17 @@ static void unix_close(struct sv_socket *s)
     s->input_ended = s->output_ended = true;
     unix_end_output(s);
     if (s->type == SOCK_DGRAM) {
-        TAILQ_FOREACH (other, &s->file.node->sockets, in_node)
-            if (other->peer == s)
-                other->peer = NULL;
+        const struct sv_node *n;
+        for (int i = 0; (n = caller_at(s, i)); i++)
+            TAILQ_FOREACH (other, &n->sockets, in_node)
+                if (other->peer == s)
+                    other->peer = NULL;
     } else if (s->peer) {
         /* Linux overlooks one empty message. */
         s->peer->error = s->input_bytes || s->input_count > 1 || s->listener ? ECONNRESET : 0;
         s->peer->peer = NULL;
     }
-    sv_wake_all(s->file.node, FOR_CHANGE);
+    sv_socket_wake_callers(s);
     sv_socket_free(s);
 }
 

@@ -54,7 +54,7 @@ struct sv_socket *sv_socket_accept(struct sv_socket *listener)
             TAILQ_REMOVE(&listener->unaccepted, s, in_listener);
             s->listener = NULL;
             listener->waiting--;
-            sv_wake_all(s->file.node, FOR_CHANGE); /* a connect may wait for room */
+            sv_socket_wake_callers(listener); /* a connect may wait for room */
             break;
         }
     }

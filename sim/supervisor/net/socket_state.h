@@ -218,6 +218,17 @@ static inline bool sv_is_loopback(uint32_t host)
     return host >> 24 == IN_LOOPBACKNET;
 }
 
+/* The node whose addresses, ports and links `n` uses. Its sockets remain its own. */
+static inline const struct sv_node *sv_network_of(const struct sv_node *n)
+{
+    return n->network ? n->network : n;
+}
+
+static inline bool sv_share_network(const struct sv_node *a, const struct sv_node *b)
+{
+    return sv_network_of(a) == sv_network_of(b);
+}
+
 struct sv_node *sv_node_at(int index);        /* accepts MUSTER_SUPERVISOR_DNS; null: none */
 const char *sv_host_text(uint32_t host);      /* scratch memory */
 uint32_t sv_host_of(const struct sv_node *n); /* its current address */
@@ -268,6 +279,8 @@ void sv_tcp_cancel_connect(struct sv_socket *s);
 /* Reset or silence a node's ends of its connections with another. Returns how many. */
 int sv_tcp_break(struct sv_node *n, const struct sv_node *other, bool is_silent);
 void sv_udp_send(struct sv_packet p, const void *data, int64_t not_before);
+/* Wake the threads that may wait to connect or send to a socket. */
+void sv_socket_wake_callers(const struct sv_socket *s);
 void sv_unix_join(struct sv_socket *a, struct sv_socket *b);
 long sv_socket_ioctl(struct sv_thread *t, struct sv_socket *s);
 

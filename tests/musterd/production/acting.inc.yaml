@@ -2,7 +2,7 @@
 cluster:
   script: require "promises" {stop = 5000}; require "actions" (${cooldown_ms})
   config:
-    mounts: {/target: {volume: target}}
+    mounts: {/target: {volume: target, shared: true}}
     files:
       /etc/muster/acting.yaml:
         text: |

@@ -6,6 +6,6 @@ cluster:
   nodes: 2
   config:
     run: [perl, leader.pl]
-    mounts: {/shared: {volume: shared}}
+    mounts: {/shared: {volume: shared, shared: true}}
     leads: {output: leading}
 always: [one_leader]

@@ -24,6 +24,7 @@ struct compose {
     struct compose_secret {
         struct compose_secret *next;
         const char *name, *value;
+        const char *file; /* a mounted one that has the value, too; may be null */
         bool is_used;
     } *secrets;
     struct muster_doc *targets; /* the nodes that faults may hit */
@@ -56,7 +57,7 @@ static inline json_t *compose_take(struct compose_service *s, const char *key)
 
 /* The scenario's text, which the caller frees. */
 char *compose_convert(struct compose *c);
-/* Write a comment above the service's group; a warning is also printed. */
+/* Write a comment above the service's group, and print it as a note or a warning. */
 void compose_comment(struct compose_service *s, const char *text);
 void compose_warn(struct compose_service *s, const char *text);
 struct muster_doc *compose_scalar(struct compose *c, const char *text);
@@ -75,6 +76,13 @@ long compose_milliseconds(const char *at); /* of a duration such as "1m30s"; at 
 void compose_service_convert(struct compose_service *s);
 void compose_mounts_convert(struct compose_service *s);
 
+/* ---- compose_host_files.c ---- */
+
+/* Whether a file or tree of the host is small enough to be copied for each run. */
+bool compose_is_small(struct compose *c, const char *real);
+/* Set `file` in the secrets that occur there. Of a large tree, only the upper levels are read. */
+void compose_search_secrets(struct compose *c, const char *real);
+
 /* ---- compose_secrets.c ---- */
 
 /* Remember the value of "NAME=VALUE", or the password of a URL in it, if it looks like a secret and
@@ -83,6 +91,8 @@ void compose_consider(struct compose *c, const char *assignment);
 /* The same for a variable that the project may not use at all, and for each in a .env file. */
 void compose_consider_outside(struct compose *c, const char *name, const char *value);
 void compose_consider_env_file(struct compose *c, const char *text);
+/* Whether a secret value is in a string. A short one counts only as a whole word. */
+bool compose_occurs(const char *text, const char *value);
 /* A reference to the secret variable `name`. */
 const char *compose_reference(struct compose *c, const char *name);
 /* Compose writes "$$" for "$". Null gives "". */

@@ -6,6 +6,7 @@
 #include "sim/scenario/relocate.h"
 
 #include <limits.h>
+#include <sys/stat.h>
 
 static void put_entry(struct compose *c, struct muster_doc *to, const char *target, const char *key,
                       const char *value)
@@ -21,16 +22,34 @@ static void put_own_volume(struct compose *c, struct muster_doc *mounts, const c
     put_entry(c, mounts, target, "volume", TEXT(c, "$(MUSTER_NODE).%u", mounts->children + 1));
 }
 
-/* As seen from the scenario; null if it does not exist. */
-static const char *host_path(struct compose *c, const char *source)
+/* Null if it does not exist. */
+static const char *real_path(struct compose *c, const char *source)
 {
     char real[PATH_MAX];
     return realpath(muster_path_beside(&c->memory, c->file, compose_unescape(c, source)), real)
-               ? muster_path_from(c->path, real, &c->memory)
+               ? TEXT(c, "%s", real)
                : NULL;
 }
 
-/* Each source that does not exist is one volume, as Docker would create one directory. */
+/* The owner goes into the scenario, so that runs do not depend on who has checked the files out.
+ * `volume` may be null. */
+static void put_host(struct compose *c, struct muster_doc *mounts, const char *target,
+                     const char *real, const char *volume)
+{
+    struct muster_doc *entry = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+    struct stat status;
+    compose_put(c, entry, "volume", volume);
+    compose_put(c, entry, "host", muster_path_from(c->path, real, &c->memory));
+    if (stat(real, &status) == 0 && (status.st_uid || status.st_gid)) {
+        compose_put(c, entry, "uid", TEXT(c, "%u", (unsigned)status.st_uid));
+        compose_put(c, entry, "gid", TEXT(c, "%u", (unsigned)status.st_gid));
+    }
+    if (!muster_doc_get(mounts, target))
+        compose_put_all(c, mounts, target, entry);
+    compose_search_secrets(c, real);
+}
+
+/* The same name for all mounts of one source. */
 static const char *volume_for(struct compose *c, const char *source)
 {
     const char *key = TEXT(c, "/%s", source); /* which is no host name */
@@ -40,23 +59,83 @@ static const char *volume_for(struct compose *c, const char *source)
     return compose_string(c->host_names, key);
 }
 
+static bool contains(const char *directory, const char *path)
+{
+    const size_t size = directory[1] ? strlen(directory) : 0;
+    return strncmp(path, directory, size) == 0 && (!path[size] || path[size] == '/');
+}
+
+/* How the project binds a path of the host. */
+struct binds {
+    int count;          /* of mounts with this source; at most 2 for a service's replicas */
+    bool is_written;    /* one of them is not read-only */
+    const char *nested; /* another service that may write to it through a parent or a part */
+};
+
+static struct binds find_binds(const struct compose_service *s, const char *real)
+{
+    struct binds b = {0};
+    json_t *service, *volume;
+    const char *name;
+    size_t i;
+    json_object_foreach (s->c->services, name, service) {
+        json_array_foreach (json_object_get(service, "volumes"), i, volume) {
+            const bool writes = !json_is_true(json_object_get(volume, "read_only"));
+            if (strcmp(compose_string(volume, "type"), "bind") != 0)
+                continue;
+            const char *source = compose_string(volume, "source"), *other = real_path(s->c, source);
+            other = other ? other : source;
+            if (strcmp(other, real) == 0) {
+                b.count += (compose_replicas(service) > 0) + (compose_replicas(service) > 1);
+                b.is_written |= writes;
+            } else if (writes && service != s->keys && other[0] && real[0] &&
+                       (contains(other, real) || contains(real, other))) {
+                b.nested = name;
+            }
+        }
+    }
+    return b;
+}
+
+/* Why a copy of this tree cannot serve as a volume, or null. Findings beside the scenario would
+ * change it from run to run. */
+static const char *why_not_copied(struct compose *c, const char *real)
+{
+    char directory[PATH_MAX];
+    struct stat status;
+    if (stat(real, &status) != 0 || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)))
+        return "is a special file";
+    if (realpath(muster_path_beside(&c->memory, c->path, "."), directory) &&
+        contains(real, directory))
+        return "contains the scenario";
+    return compose_is_small(c, real) ? NULL : "is too large to copy for each run";
+}
+
 static void convert_bind(struct compose_service *s, const json_t *volume, struct muster_doc *mounts)
 {
     struct compose *c = s->c;
     const char *source = compose_string(volume, "source"), *suffix = strrchr(source, '.');
-    const char *target = compose_string(volume, "target");
+    const char *target = compose_string(volume, "target"), *real = real_path(c, source);
+    const struct binds binds = find_binds(s, real ? real : source);
+    if (binds.nested)
+        compose_warn(s, TEXT(c, "'volumes': %s does not show what %s writes through an overlapping "
+                                "mount; if it must, give both one volume", target, binds.nested));
     if (suffix && strcmp(suffix, ".sock") == 0) {
         compose_warn(s, TEXT(c, "'volumes': dropped %s; nodes cannot reach sockets of the host",
                              target));
-    } else if (!host_path(c, source)) {
-        compose_warn(s, TEXT(c, "'volumes': the source of %s does not exist, so it is an empty "
+    } else if (!real) {
+        compose_warn(s, TEXT(c, "'volumes': the source of %s does not exist, so it is a new "
                                 "volume", target));
         put_entry(c, mounts, target, "volume", volume_for(c, source));
     } else {
-        if (!json_is_true(json_object_get(volume, "read_only")))
-            compose_comment(s, TEXT(c, "Writes to %s stay on the node; a volume would share them.",
-                                    target));
-        put_entry(c, mounts, target, "host", host_path(c, source));
+        const bool is_shared = binds.count > 1 && binds.is_written;
+        const char *problem = is_shared ? why_not_copied(c, real) : NULL;
+        if (problem)
+            compose_warn(s, TEXT(c, "'volumes': writes to %s are not shared, because its source %s;"
+                                    " mount a volume where they must be", target, problem));
+        else if (binds.is_written)
+            compose_comment(s, TEXT(c, "Writes to %s do not reach the host.", target));
+        put_host(c, mounts, target, real, is_shared && !problem ? volume_for(c, real) : NULL);
     }
 }
 
@@ -83,14 +162,14 @@ static void convert_volume(struct compose_service *s, json_t *volume, struct mus
                                 "one-letter volume name as a Windows drive", target));
     if (strcmp(type, "bind") == 0)
         convert_bind(s, volume, mounts);
-    else if (!compose_is_one_of(c, type, " volume tmpfs "))
+    else if (strcmp(type, "tmpfs") == 0)
+        put_entry(c, mounts, target, "tmpfs", "true");
+    else if (strcmp(type, "volume") != 0)
         compose_warn(s, TEXT(c, "'volumes': dropped %s of type '%s'", target, type));
     else if (source[0])
         put_entry(c, mounts, target, "volume", source);
     else
         put_own_volume(c, mounts, target);
-    if (strcmp(type, "tmpfs") == 0)
-        compose_warn(s, TEXT(c, "'tmpfs': %s keeps its files across restarts", target));
     leave_options(s, volume);
     json_t *declared = json_object_get(json_object_get(c->project, "volumes"), source);
     json_object_foreach (declared, key, value)
@@ -112,8 +191,9 @@ static void convert_files(struct compose_service *s, const char *kind, const cha
         const char *variable = compose_string(source, "environment");
         if (target[0] != '/')
             target = TEXT(c, "%s/%s", directory, target[0] ? target : name);
-        if (file[0] && host_path(c, file))
-            put_entry(c, mounts, target, "host", host_path(c, file));
+        const char *real = file[0] ? real_path(c, file) : NULL;
+        if (real)
+            put_host(c, mounts, target, real, NULL);
         else if (variable[0])
             put_entry(c, files, target, "text", compose_reference(c, variable));
         else if (json_object_get(source, "content"))
@@ -139,6 +219,8 @@ void compose_mounts_convert(struct compose_service *s)
         json_t *volume = json_pack("{ss,ss%}", "type", "tmpfs", "target", path, strcspn(path, ":"));
         convert_volume(s, volume, mounts);
         json_decref(volume);
+        if (strchr(path, ':'))
+            compose_comment(s, TEXT(c, "Dropped the options of tmpfs %s.", path));
     }
     convert_files(s, "configs", "", mounts, files);
     convert_files(s, "secrets", "/run/secrets", mounts, files);

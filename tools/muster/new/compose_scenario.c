@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
+#include "sim/scenario/relocate.h"
 
 #define FAULTS_UNTIL_S 35
 #define QUICK_START_S  10
@@ -22,7 +23,7 @@ static const char head[] =
     "  groups:\n";
 
 static const char checks[] =
-    "    # A service without `restart_after` must not exit, unless it has `ready: {exits: true}`.\n"
+    "    # With `restart: no`, a service may exit with 0. Remove it from those that must not.\n"
     "    # To check your own invariants, add patterns for its output to a group:\n"
     "    #   leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
     "    #   acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"
@@ -70,6 +71,7 @@ static void write_comment(struct compose *c, int indent, const char *text)
 
 void compose_comment(struct compose_service *s, const char *text)
 {
+    muster_inert_printf(s->c->warnings, "%s: note: service '%s': %s\n", s->c->file, s->name, text);
     write_comment(s->c, 4, text);
 }
 
@@ -77,7 +79,14 @@ void compose_warn(struct compose_service *s, const char *text)
 {
     muster_inert_printf(s->c->warnings, "%s: warning: service '%s': %s\n", s->c->file, s->name,
                         text);
-    compose_comment(s, TEXT(s->c, "Warning: %s", text));
+    write_comment(s->c, 4, TEXT(s->c, "Warning: %s", text));
+}
+
+/* About the whole project. `severity`: "note" or "warning". */
+static void report(struct compose *c, const char *severity, const char *text)
+{
+    muster_inert_printf(c->warnings, "%s: %s: %s\n", c->file, severity, text);
+    write_comment(c, 0, text);
 }
 
 static void write_keys(struct compose *c, int indent, const struct muster_doc *mapping)
@@ -115,6 +124,14 @@ static void write_secrets(struct compose *c)
             fputs("# Placeholders for secrets. Nodes reach only each other, so any value that they "
                   "share will do.\n# Traces and findings contain what you write here.\nenv:\n",
                   c->out);
+        if (s->file)
+            report(c, "warning",
+                   TEXT(c, "%s gets a placeholder, but the mounted %s has its real value; if they "
+                           "must agree, set it under `env`",
+                        s->name, muster_path_from(c->path, s->file, &c->memory)));
+        else
+            muster_inert_printf(c->warnings, "%s: note: %s gets a placeholder under `env`.\n",
+                                c->file, s->name);
         fprintf(c->out, "  %s: PlaceholderForTheSecretNumber%03d\n", s->name, count);
     }
 }
@@ -126,29 +143,40 @@ static void write_dropped(struct compose *c)
     json_object_foreach (c->project, key, value)
         if (!compose_is_one_of(c, key, " name services networks volumes configs secrets ") &&
             strncmp(key, "x-", 2) != 0)
-            write_comment(c, 0, TEXT(c, "Dropped the top-level key '%s'.", key));
+            report(c, "note", TEXT(c, "Dropped the top-level key '%s'.", key));
     json_object_foreach (json_object_get(c->project, "networks"), name, network)
         json_object_foreach (network, key, value)
             if (strcmp(key, "name") != 0 && (!json_is_object(value) || json_object_size(value)))
-                write_comment(c, 0, TEXT(c, "Dropped '%s' of network %s.", key, name));
+                report(c, "note", TEXT(c, "Dropped '%s' of network %s.", key, name));
+    if (json_object_size(json_object_get(c->project, "networks")) > 1)
+        report(c, "note", "The networks are merged, so every service can reach every other.");
     if (strstr(c->source, "profiles:"))
-        write_comment(c, 0, "Services with 'profiles' are converted only if COMPOSE_PROFILES "
-                            "selects them.");
+        report(c, "note", "Services with 'profiles' are converted only if COMPOSE_PROFILES "
+                          "selects them.");
+}
+
+static void consider_environment(struct compose *c, const json_t *owner)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach (json_object_get(owner, "environment"), key, value)
+        compose_consider(c, TEXT(c, "%s=%s", key, compose_unescape(c, json_string_value(value))));
 }
 
 /* What the conversion of one service must know about all others. */
 static void survey(struct compose *c)
 {
-    const char *name, *key;
-    json_t *service, *value;
+    const char *name;
+    json_t *service, *hook;
+    size_t i;
     c->services = json_object_get(c->project, "services");
     c->targets = muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
-    c->host_names = json_pack("{ss,ss}", "store", "muster's Redis", "localhost", "each node");
+    c->host_names = json_pack("{ss}", "localhost", "each node");
     json_object_foreach (c->services, name, service) {
         json_object_set_new(c->host_names, compose_group_name(c, name), json_string(name));
-        json_object_foreach (json_object_get(service, "environment"), key, value)
-            compose_consider(c,
-                             TEXT(c, "%s=%s", key, compose_unescape(c, json_string_value(value))));
+        consider_environment(c, service);
+        json_array_foreach (json_object_get(service, "post_start"), i, hook)
+            consider_environment(c, hook);
     }
 }
 
@@ -184,7 +212,7 @@ char *compose_convert(struct compose *c)
     fprintf(c->out, checks, until);
     compose_put_all(c, fuzz, "nodes", c->targets);
     if (c->has_one_shots && fuzz->first) {
-        write_comment(c, 2, "A restart would run a one-shot service again.");
+        write_comment(c, 2, "Services that others wait for to complete get no faults.");
         write_keys(c, 2, fuzz);
     }
     write_secrets(c);

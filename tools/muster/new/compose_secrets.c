@@ -57,7 +57,7 @@ static bool occurs_at(const char *text, const char *at, const char *value)
            (size >= DISTINCTIVE || (starts_word && !is_word_character(at[size])));
 }
 
-static bool occurs(const char *text, const char *value)
+bool compose_occurs(const char *text, const char *value)
 {
     for (const char *at = text; (at = strstr(at, value)); at++)
         if (occurs_at(text, at, value))
@@ -70,11 +70,11 @@ static bool is_public(struct compose *c, const char *value)
 {
     const char *name, *key;
     json_t *service, *other;
-    if (!value[0] || occurs(c->source, value) ||
+    if (!value[0] || compose_occurs(c->source, value) ||
         compose_is_one_of(c, value, " 0 1 yes no true false on off none root admin user "))
         return true;
     json_object_foreach (json_object_get(c->project, "services"), name, service) {
-        if (occurs(name, value) || occurs(compose_string(service, "image"), value))
+        if (compose_occurs(name, value) || compose_occurs(compose_string(service, "image"), value))
             return true;
         json_object_foreach (json_object_get(service, "environment"), key, other)
             if (strcmp(compose_unescape(c, json_string_value(other)), value) == 0 &&

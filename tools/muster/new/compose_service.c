@@ -5,18 +5,21 @@
 #include "config/node/member_names.h"
 #include "sim/hosts/command/command_process.h"
 
+#define LABEL_BYTES 63 /* of a host name */
+
 /* Keys that mean nothing in a simulation. Dropping any other gets a warning. */
 static const char harmless[] =
-    " ports expose labels annotations logging init tty stdin_open platform pull_policy profiles "
+    " ports expose labels annotations logging init platform pull_policy profiles "
     "develop attach cpus cpu_shares cpuset mem_limit mem_reservation memswap_limit shm_size "
     "ulimits security_opt cap_drop read_only deploy.resources deploy.placement deploy.labels "
     "deploy.mode deploy.update_config healthcheck.interval healthcheck.retries "
+    "deploy.restart_policy.window deploy.restart_policy.max_attempts "
     "healthcheck.start_interval volumes.read_only volumes.consistency volumes.bind.selinux "
     "volumes.bind.propagation volumes.tmpfs.size volumes.tmpfs.mode ";
 
 /* Mappings whose keys are reported one by one. */
 static const char nested[] =
-    " deploy healthcheck volumes volumes.bind volumes.volume volumes.tmpfs ";
+    " deploy deploy.restart_policy healthcheck volumes volumes.bind volumes.volume volumes.tmpfs ";
 
 static const char *take_text(struct compose_service *s, const char *key)
 {
@@ -69,26 +72,12 @@ static const char *duration_of(struct compose *c, const json_t *value)
 
 /* ---- the program ---- */
 
-static void convert_program(struct compose_service *s)
+static void convert_environment(struct compose_service *s, struct muster_doc *to, json_t *variables)
 {
     struct compose *c = s->c;
-    const json_t *entrypoint = compose_take(s, "entrypoint"), *command = compose_take(s, "command");
-    const char *image = take_text(s, "image"), *name;
     struct muster_doc *env = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
-    json_t *variables = compose_take(s, "environment"), *value;
-    if (compose_take(s, "build")) {
-        image = image[0] ? image : TEXT(c, "%s-%s", compose_string(c->project, "name"), s->name);
-        compose_warn(s, TEXT(c, "'build': first run `docker compose %sbuild %s`",
-                             c->source[0] ? TEXT(c, "-f '%s' ", c->file) : "", s->name));
-    }
-    compose_put(c, s->group, "image", image);
-    if (json_is_array(entrypoint))
-        compose_put_all(c, s->group, "run",
-                        add_words(c, add_words(c, new_list(c), entrypoint, 0), command, 0));
-    else if (json_is_array(command))
-        muster_doc_append(s->group, "args", add_words(c, new_list(c), command, 0), &c->memory);
-    compose_put(c, s->group, "user", take_text(s, "user"));
-    compose_put(c, s->group, "workdir", take_text(s, "working_dir"));
+    const char *name;
+    json_t *value;
     json_object_foreach (variables, name, value) {
         if (json_is_string(value))
             muster_doc_append(env, name,
@@ -97,7 +86,58 @@ static void convert_program(struct compose_service *s)
         else
             compose_comment(s, TEXT(c, "%s has no value, and is left out.", name));
     }
-    compose_put_all(c, s->group, "env", env);
+    compose_put_all(c, to, "env", env);
+}
+
+static void convert_program(struct compose_service *s)
+{
+    struct compose *c = s->c;
+    const json_t *entrypoint = compose_take(s, "entrypoint"), *command = compose_take(s, "command");
+    const char *image = take_text(s, "image");
+    if (compose_take(s, "build")) {
+        image = image[0] ? image : TEXT(c, "%s-%s", compose_string(c->project, "name"), s->name);
+        compose_warn(s, TEXT(c, "'build': first run `docker compose %sbuild %s`",
+                             c->source[0] ? TEXT(c, "-f '%s' ", c->file) : "", s->name));
+    }
+    compose_put(c, s->group, "image", image);
+    compose_put(c, s->group, "recreate", "true");
+    if (json_is_array(entrypoint))
+        compose_put_all(c, s->group, "run",
+                        add_words(c, add_words(c, new_list(c), entrypoint, 0), command, 0));
+    else if (json_is_array(command))
+        muster_doc_append(s->group, "args", add_words(c, new_list(c), command, 0), &c->memory);
+    compose_put(c, s->group, "user", take_text(s, "user"));
+    compose_put(c, s->group, "workdir", take_text(s, "working_dir"));
+    convert_environment(s, s->group, compose_take(s, "environment"));
+    /* A read from a terminal waits, too. */
+    const bool has_terminal = json_is_true(compose_take(s, "tty"));
+    if (json_is_true(compose_take(s, "stdin_open")) || has_terminal)
+        compose_put(c, s->group, "stdin_open", "true");
+    if (has_terminal)
+        compose_comment(s, "'tty' keeps standard input open, but there is no terminal.");
+}
+
+static void convert_hooks(struct compose_service *s)
+{
+    struct compose *c = s->c;
+    struct muster_doc *hooks = new_list(c);
+    json_t *list = compose_take(s, "post_start"), *keys, *value;
+    const char *key;
+    size_t i;
+    json_array_foreach (list, i, keys) {
+        struct muster_doc *hook = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+        muster_doc_append(hook, "run",
+                          add_words(c, new_list(c), json_object_get(keys, "command"), 0),
+                          &c->memory);
+        compose_put(c, hook, "user", compose_unescape(c, compose_string(keys, "user")));
+        compose_put(c, hook, "workdir", compose_unescape(c, compose_string(keys, "working_dir")));
+        convert_environment(s, hook, json_object_get(keys, "environment"));
+        compose_put_all(c, hooks, NULL, hook);
+        json_object_foreach (keys, key, value)
+            if (!compose_is_one_of(c, key, " command user working_dir environment "))
+                compose_warn(s, TEXT(c, "dropped the unsupported key 'post_start.%s'", key));
+    }
+    compose_put_all(c, s->group, "post_start", hooks);
 }
 
 /* ---- names ---- */
@@ -190,6 +230,47 @@ static void convert_networks(struct compose_service *s, struct muster_doc *alias
     }
 }
 
+/* Docker also resolves PROJECT-SERVICE-NUMBER and SERVICE.NETWORK. */
+static void add_generated_names(struct compose_service *s, struct muster_doc *aliases)
+{
+    struct compose *c = s->c;
+    const char *project = compose_string(c->project, "name"), *name;
+    const char *prefix = TEXT(c, "%s-%s-", project, s->name);
+    json_t *use;
+    if (project[0] && !compose_string(s->keys, "container_name")[0] &&
+        strlen(prefix) + strlen("256") <= LABEL_BYTES) {
+        struct muster_doc *each = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+        compose_put(c, each, "each", prefix);
+        if (compose_replicas(s->keys) > 1)
+            compose_put_all(c, aliases, NULL, each);
+        else
+            add_alias(s, aliases, "name", TEXT(c, "%s1", prefix));
+    }
+    json_object_foreach (json_object_get(s->keys, "networks"), name, use) {
+        const char *network =
+            compose_string(json_object_get(json_object_get(c->project, "networks"), name), "name");
+        if (network[0] && strlen(network) <= LABEL_BYTES)
+            add_alias(s, aliases, "networks", TEXT(c, "%s.%s", s->name, network));
+    }
+}
+
+/* Other modes remain among the dropped keys. */
+static void convert_network_mode(struct compose_service *s)
+{
+    struct compose *c = s->c;
+    const char *mode = compose_string(s->keys, "network_mode"), *name;
+    json_t *other;
+    json_object_foreach (c->services, name, other) {
+        const char *container = TEXT(c, "container:%s", compose_string(other, "container_name"));
+        if (compose_replicas(other) > 0 &&
+            (strcmp(mode, TEXT(c, "service:%s", name)) == 0 || strcmp(mode, container) == 0)) {
+            compose_take(s, "network_mode");
+            compose_put(c, s->group, "network", compose_group_name(c, name));
+            return;
+        }
+    }
+}
+
 static void convert_names(struct compose_service *s, bool is_one_shot)
 {
     struct compose *c = s->c;
@@ -205,6 +286,13 @@ static void convert_names(struct compose_service *s, bool is_one_shot)
     add_alias(s, aliases, "services", s->name);
     add_alias(s, aliases, "container_name", take_text(s, "container_name"));
     convert_networks(s, aliases);
+    add_generated_names(s, aliases);
+    convert_network_mode(s);
+    if (muster_member_names_reserved(s->name))
+        compose_comment(s, TEXT(c, "'%s' is reserved, so timelines call it %s.", s->name,
+                                compose_group_name(c, s->name)));
+    if (replicas > 1 && hostname[0])
+        compose_comment(s, "'hostname' resolves to all replicas, but each has a name of its own.");
     compose_put_all(c, s->group, "nodes", nodes);
     compose_put_all(c, s->group, "aliases", aliases);
     c->has_one_shots |= is_one_shot;
@@ -216,25 +304,14 @@ static void convert_names(struct compose_service *s, bool is_one_shot)
 
 /* ---- starting and stopping ---- */
 
-static bool is_one_shot_service(struct compose_service *s)
+static bool is_awaited(const struct compose_service *s, const char *condition)
 {
-    static const char *const hints[] = {"init", "setup", "migrat", "seed", "create", NULL};
     const char *name;
     json_t *other;
     json_object_foreach (s->c->services, name, other) {
         const json_t *need = json_object_get(json_object_get(other, "depends_on"), s->name);
-        if (strcmp(compose_string(need, "condition"), "service_completed_successfully") == 0)
+        if (strcmp(compose_string(need, "condition"), condition) == 0)
             return true;
-    }
-    if (json_object_get(s->keys, "healthcheck") || json_object_get(s->keys, "ports") ||
-        !json_object_get(s->keys, "depends_on") ||
-        compose_is_one_of(s->c, compose_string(s->keys, "restart"), " always unless-stopped "))
-        return false;
-    for (const char *const *hint = hints; *hint; hint++) {
-        if (strstr(s->name, *hint)) {
-            compose_comment(s, "Its name suggests that it exits; if not, remove `ready`.");
-            return true;
-        }
     }
     return false;
 }
@@ -262,46 +339,63 @@ static void convert_health(struct compose_service *s, bool is_one_shot)
     compose_put_all(c, s->group, "ready", ready);
 }
 
-/* `after` waits for readiness, which members of one cluster may reach only together. */
-static void convert_dependencies(struct compose_service *s, bool is_one_shot)
+static void convert_dependencies(struct compose_service *s)
 {
     struct compose *c = s->c;
     struct muster_doc *after = new_list(c);
     json_t *needs = compose_take(s, "depends_on"), *need;
-    const char *name, *image = compose_string(s->keys, "image");
+    const char *name;
     json_object_foreach (needs, name, need) {
         const json_t *other = json_object_get(c->services, name);
+        struct muster_doc *started = muster_doc_collection(MUSTER_NODE_MAPPING, &c->memory);
+        compose_put(c, started, "started", compose_group_name(c, name));
         if (json_is_true(json_object_get(need, "restart")))
             compose_comment(s, TEXT(c, "Dropped 'restart' of its dependency on %s.", name));
         if (json_is_false(json_object_get(need, "required")))
             compose_comment(s, TEXT(c, "Dropped 'required' of its dependency on %s.", name));
         if (!other || compose_replicas(other) < 1)
             compose_warn(s, TEXT(c, "'depends_on': %s is not in the scenario", name));
-        else if (strcmp(compose_string(need, "condition"), "service_started") == 0 && image[0] &&
-                 !is_one_shot && strcmp(image, compose_string(other, "image")) == 0)
-            compose_comment(s, TEXT(c, "Starts together with %s, which may need it.", name));
+        else if (strcmp(compose_string(need, "condition"), "service_started") == 0)
+            compose_put_all(c, after, NULL, started);
         else
             compose_put(c, after, NULL, compose_group_name(c, name));
     }
     compose_put_all(c, s->group, "after", after);
 }
 
+/* `deploy.restart_policy` takes precedence over `restart`. */
+static const char *restart_policy_of(struct compose_service *s)
+{
+    const json_t *policy = json_object_get(json_object_get(s->keys, "deploy"), "restart_policy");
+    json_t *rest = json_object_get(json_object_get(s->rest, "deploy"), "restart_policy");
+    const char *restart = take_text(s, "restart"), *when = compose_string(policy, "condition");
+    const long long attempts = json_integer_value(json_object_get(policy, "max_attempts"));
+    if (!json_is_object(policy))
+        return restart[0] && strcmp(restart, "none") != 0 ? restart : "no";
+    json_object_del(rest, "condition");
+    json_object_del(rest, "delay");
+    if (compose_is_one_of(s->c, when, " none no "))
+        return "no";
+    compose_put(s->c, s->group, "restart_after",
+                duration_of(s->c, json_object_get(policy, "delay")));
+    if (strcmp(when, "on-failure") != 0)
+        return when[0] && strcmp(when, "any") != 0 ? when : "always";
+    json_object_del(rest, "max_attempts");
+    return attempts > 0 ? TEXT(s->c, "on-failure:%lld", attempts) : when;
+}
+
 static void convert_ending(struct compose_service *s, bool is_one_shot)
 {
     struct compose *c = s->c;
     struct muster_service_config config = {0};
-    const json_t *policy = take_inner(s, "deploy", "restart_policy");
-    const char *restart = take_text(s, "restart"), *signal = take_text(s, "stop_signal");
-    const char *delay = duration_of(c, json_object_get(policy, "delay"));
-    if (policy ? strcmp(compose_string(policy, "condition"), "none") != 0
-               : restart[0] && strcmp(restart, "no") != 0)
-        compose_put(c, s->group, "restart_after", delay ? delay : "1s");
-    if (strstr(policy ? compose_string(policy, "condition") : restart, "on-failure") &&
-        !is_one_shot)
-        compose_comment(s, "Unlike 'on-failure', `restart_after` also follows exit status 0.");
-    if (strchr(restart, ':') || json_object_get(policy, "max_attempts") ||
-        json_object_get(policy, "window"))
-        compose_comment(s, "Dropped the limit on restarts.");
+    const char *policy = restart_policy_of(s), *signal = take_text(s, "stop_signal");
+    /* Without any policy, even an exit with 0 fails the run. */
+    const bool is_server = json_array_size(json_object_get(s->keys, "ports")) ||
+                           json_array_size(json_object_get(s->keys, "expose")) ||
+                           muster_doc_get(muster_doc_get(s->group, "ready"), "command") ||
+                           is_awaited(s, "service_healthy");
+    if (is_one_shot || !is_server || strcmp(policy, "no") != 0)
+        compose_put(c, s->group, "restart", policy);
     if (muster_service_set_stop_signal(&config, signal))
         compose_put(c, s->group, "stop_signal", muster_service_stop_signal_name(&config));
     else if (signal[0])
@@ -334,15 +428,30 @@ static const char *report_dropped(struct compose_service *s, json_t *rest, const
     return list;
 }
 
+/* No escape would do: whether muster replaces $(NAME) depends on the variables of the image. */
+static void report_references(struct compose_service *s, const struct muster_doc *node)
+{
+    for (const char *at = node->text; at && (at = strstr(at, "$(")); at++) {
+        const int size = (int)strspn(at + 2, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+        if (size > 0 && at[2 + size] == ')' && strncmp(at, "$(MUSTER_", strlen("$(MUSTER_")) != 0)
+            compose_warn(s, TEXT(s->c, "unlike Docker, muster replaces %.*s if that variable is "
+                                       "set; to keep it then, double the $", size + 3, at));
+    }
+    for (const struct muster_doc *child = node->first; child; child = child->next)
+        report_references(s, child);
+}
+
 void compose_service_convert(struct compose_service *s)
 {
-    const bool is_one_shot = is_one_shot_service(s);
+    const bool is_one_shot = is_awaited(s, "service_completed_successfully");
     convert_program(s);
     convert_names(s, is_one_shot);
     compose_mounts_convert(s);
-    convert_dependencies(s, is_one_shot);
+    convert_dependencies(s);
+    convert_hooks(s);
     convert_health(s, is_one_shot);
     convert_ending(s, is_one_shot);
+    report_references(s, s->group);
     const char *dropped = report_dropped(s, s->rest, "");
     if (dropped[0])
         compose_comment(s, TEXT(s->c, "Dropped:%s", dropped + 1));

@@ -20,7 +20,7 @@ static bool is_count(const json_t *value)
 
 static bool has_long_syntax(struct compose *c, const char *key, const json_t *value)
 {
-    const bool is_mounts = compose_is_one_of(c, key, " volumes secrets configs ");
+    const bool is_mounts = compose_is_one_of(c, key, " volumes secrets configs post_start ");
     for (size_t i = 0; i < json_array_size(value); i++)
         if (is_mounts && !json_is_object(json_array_get(value, i)))
             return false;

@@ -72,6 +72,18 @@ struct muster_record muster_replay_last_crash(const struct muster_trace *t, uint
     return last;
 }
 
+/* When the process that ends in this record started, if its pid had been used before; else 0. */
+static muster_time reuse_of_pid(const struct muster_trace *t, const struct muster_record *end)
+{
+    const struct muster_record *r;
+    muster_time time = 0;
+    for (size_t i = 0, uses = 0; (r = muster_trace_at(t, i)) && r->number < end->number; i++)
+        if (r->kind == MUSTER_EVENT_PROCESS_STARTED &&
+            r->process_started.pid == end->process_exited.pid && uses++ > 0)
+            time = r->time;
+    return time;
+}
+
 static bool choose_instant(struct session *x, const struct muster_scenario *s)
 {
     const struct muster_trace *t = x->trace;
@@ -87,6 +99,7 @@ static bool choose_instant(struct session *x, const struct muster_scenario *s)
         if (!crash.number)
             muster_options_say("'--at crash': no such process dies of a signal in this run");
         w->at_death = true;
+        w->born = reuse_of_pid(t, &crash);
         w->node = crash.process;
         w->pid = (int)crash.process_exited.pid;
         return crash.number != 0;

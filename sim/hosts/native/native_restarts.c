@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Restart policies, with the back-off of Docker's restart manager. */
+#include "sim/hosts/native/native_lifecycle.h"
+
+#include "config/yaml/fields.h"
+#include "sim/world/calm.h"
+
+#define BACKOFF_MIN (100 * MUSTER_MILLISECOND)
+#define BACKOFF_MAX (60 * MUSTER_SECOND)
+#define STABLE_TIME (10 * MUSTER_SECOND) /* a program that has run so long gets the minimum again */
+
+bool native_restarts(const struct native_node *n, int status)
+{
+    const uint32_t attempts = n->config->restart.attempts;
+    switch (n->config->restart.policy) {
+    case RESTART_UNSTATED:
+        return n->config->restart_after > 0;
+    case RESTART_ON_FAILURE:
+        return status != 0 && (attempts == 0 || n->restarts.count < attempts);
+    case RESTART_ALWAYS:
+        return true;
+    case RESTART_NO:
+        break;
+    }
+    return false;
+}
+
+muster_dur native_restart_delay(struct native_node *n)
+{
+    assert(n->incarnations.started != MUSTER_NEVER);
+    const bool was_stable = native_now() >= n->incarnations.started + STABLE_TIME;
+    n->restarts.backoff = n->restarts.count++ == 0 || was_stable
+                              ? BACKOFF_MIN
+                              : muster_time_min(2 * n->restarts.backoff, BACKOFF_MAX);
+    n->restarts.exited_at = native_now();
+    return n->config->restart_after ? n->config->restart_after : n->restarts.backoff;
+}
+
+/* A migration often runs in the image of its server, so that image's health check and ports make a
+ * server only of a node that has lived up to them. */
+bool native_is_job(const struct native_node *n)
+{
+    const struct muster_service_config *c = n->config;
+    if (n->restarts.finished == c)
+        return true;
+    if (c->restart.policy == RESTART_UNSTATED)
+        return false;
+    if (muster_field_value(c->keys, "ready"))
+        return c->ready.at_once || c->ready.exits;
+    return !n->has_listened && !(c->ready.command.word[0] && n->passed_at);
+}
+
+bool native_may_finish(const struct native_node *n)
+{
+    return native_is_job(n) && !native_restarts(n, 0);
+}
+
+/* Its last failure may have come while the others were still recovering. */
+bool native_is_backing_off(const struct native_node *n)
+{
+    const muster_time calm = muster_world_calm_since(n->run->world);
+    return n->run->saw_fault && !n->config->restart_after && n->restarts.count > 0 &&
+           n->restarts.backoff > STABLE_TIME && n->restarts.exited_at < calm + STABLE_TIME &&
+           native_now() < n->restarts.exited_at + n->restarts.backoff + STABLE_TIME;
+}
+
+void native_restarts_finish(struct native_node *n)
+{
+    if (n->config->restart.policy != RESTART_UNSTATED && !n->run->saw_fault &&
+        service_is_in_crash_loop(&n->incarnations, n->run->world))
+        native_fail(n, "%s is in a crash loop without a fault: it %s", n->name, n->last_exit);
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What containers need of the supervisor beyond an image as their root. The conventions of
+ * supervisor.h apply. */
+#ifndef MUSTER_SIM_SUPERVISOR_CONTAINERS_H
+#define MUSTER_SIM_SUPERVISOR_CONTAINERS_H
+
+#include <stdbool.h>
+
+/* Give a node the addresses, ports and links of another, which has its own. Call this before the
+ * first start. Neither can change its address afterwards. */
+void muster_supervisor_share_network(int node, int owner);
+
+/* Empty the node's tmpfs mounts and shared memory, and count its pids from `first_pid` again. Does
+ * nothing while the node has a process. */
+void muster_supervisor_restart_container(int node, int first_pid);
+
+/* Find what the node has changed outside its mounts and the null-terminated absolute paths in
+ * `spared`. With `discards`, undo it all; the node must then have no processes. Returns the path of
+ * one new or edited file, valid until the next step, or null. Temporary files do not count. */
+const char *muster_supervisor_container_changes(int node, const char *const *spared, bool discards);
+
+/* Unless the node has a process, it no longer uses its volumes, until it mounts them again. */
+void muster_supervisor_release_volumes(int node);
+/* The name of a volume that the node has changed recently, and that a power failure spares only
+ * because another mount uses it; or null. Valid during the run. */
+const char *muster_supervisor_spared_volume(int node);
+
+#endif
