@@ -2,6 +2,7 @@
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
  * failures. */
 #include "sim/runner/fuzz.h"
+#include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/merge_mistakes.h"
 
@@ -9,31 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SLOW_ROUND 32 /* inputs in a round with real programs */
+#define CHECKED_EVERY    64 /* one input in so many is run twice */
+#define DEFAULT_JOBS_MAX 32 /* more would wait for the window; shards scale further */
+#define RUNS_PER_JOB     3  /* in memory: the one that runs, and its share of the snapshots */
 
 /* The default time may allow only a few runs of real programs, so their campaign is extended. */
-#define EXTENDED_RUNS        100
-#define EXTENDED_TIME        (600 * MUSTER_SECOND)
-#define EXTENDED_SHRINK_TIME (300 * MUSTER_SECOND)
+#define EXTENDED_RUNS 100
+#define EXTENDED_TIME (600 * MUSTER_SECOND)
 
-#define NOTED_EVERY (MUSTER_SECOND / 2)
-
-/* ---- making a round ---- */
-
-static uint64_t shard_of(const struct muster_fuzz *x, uint64_t seed)
-{
-    return (seed - x->request.first) % x->request.shards;
-}
-
-static void clear_round(struct muster_fuzz *x)
-{
-    for (; x->count > 0; x->count--) {
-        free(x->text[x->count - 1]);
-        x->text[x->count - 1] = NULL;
-    }
-}
-
-static bool has_real_programs(const struct muster_fuzz *x)
+bool muster_fuzz_has_real_programs(const struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < x->frame_count; i++)
         if (x->frames[i].real_programs)
@@ -41,31 +26,46 @@ static bool has_real_programs(const struct muster_fuzz *x)
     return false;
 }
 
-static bool is_extended(const struct muster_fuzz *x)
+bool muster_fuzz_is_extended(const struct muster_fuzz *x)
 {
-    return x->draws && x->request.is_default_time && has_real_programs(x);
+    return x->draws && x->request.is_default_time && muster_fuzz_has_real_programs(x);
 }
 
-/* Create the next inputs of this shard. False if none are left. */
-static bool make_round(struct muster_fuzz *x)
+/* ---- inputs ---- */
+
+uint64_t muster_fuzz_position(const struct muster_fuzz *x, uint64_t seed)
 {
-    uint32_t size = has_real_programs(x) ? SLOW_ROUND : MUSTER_FUZZ_ROUND;
-    for (uint32_t i = 0; i < x->frame_count; i++)
-        if (x->baselines[i].guide && x->runs < MUSTER_GUIDE_YOUNG)
-            size = MUSTER_GUIDE_ROUND;
-    clear_round(x);
-    while (x->count < size && x->next <= x->request.last) {
-        uint64_t seed = x->next++;
-        if (shard_of(x, seed) != x->request.shard)
-            continue;
-        if (x->request.runs > 0 && x->runs + x->count == x->request.runs) {
-            x->next--;
-            break;
-        }
-        muster_fuzz_make_input(x, x->count, seed);
-        muster_fuzz_share_start(x, x->count++);
-    }
-    return x->count > 0;
+    return (seed - x->request.first) / x->request.shards;
+}
+
+static bool generate_input(struct muster_fuzz *x, uint32_t input)
+{
+    const struct muster_fuzz_request *r = &x->request;
+    if (r->runs > 0 && x->entered == r->runs)
+        return false;
+    while (x->next <= r->last && (x->next - r->first) % r->shards != r->shard)
+        x->next++;
+    if (x->next > r->last)
+        return false;
+    x->orders[input].is_checked = muster_fuzz_position(x, x->next) % CHECKED_EVERY == 0;
+    muster_fuzz_make_input(x, input, x->next++);
+    muster_fuzz_share_start(x, input);
+    x->orders[input].early_end = muster_fuzz_early_end(x, input);
+    return true;
+}
+
+bool muster_fuzz_next_input(struct muster_fuzz *x, uint32_t input)
+{
+    free(x->text[input]);
+    x->text[input] = NULL;
+    x->orders[input] = (struct muster_fuzz_order){.is_checked = x->entered % CHECKED_EVERY == 0};
+    x->sources[input] = (struct muster_fuzz_source){0};
+    if (x->draws)
+        return generate_input(x, input);
+    bool is_loaded = false;
+    for (; x->file_count > 0 && !is_loaded; x->file_count--)
+        is_loaded = muster_fuzz_load_input(x, input, *x->files++);
+    return is_loaded;
 }
 
 /* ---- results ---- */
@@ -85,9 +85,27 @@ static void count_checks(struct muster_fuzz *x, uint32_t input)
     }
 }
 
-static void merge_input(struct muster_fuzz *x, uint32_t i)
+/* A rare difference between runs, or a failure on another machine, need not show again. */
+static void uphold_report(struct muster_fuzz *x, uint32_t input)
+{
+    struct muster_fuzz_source *source = &x->sources[input];
+    source->has_passed = source->reported && x->results[input].code == MUSTER_REPORT_PASSED;
+    if (!source->has_passed)
+        return;
+    x->say("'%s' passes here, but a shard has seen it fail; delete it if the bug is fixed",
+           source->path);
+    muster_run_result_fail(&x->results[input], source->reported, source->property, source->message);
+}
+
+void muster_fuzz_merge(struct muster_fuzz *x, uint32_t i)
 {
     const struct muster_fuzz_told *told = &x->told[i];
+    x->runs++;
+    x->events += x->results[i].events;
+    x->simulated += x->results[i].simulated;
+    x->baselines[x->frame_of[i]].ended_early += x->orders[i].early_end > 0;
+    x->baselines[x->frame_of[i]].repeated_in_full += told->needs_full_length;
+    uphold_report(x, i);
     if (x->results[i].code == MUSTER_REPORT_INVALID) {
         if (x->invalid++ == 0)
             x->say("input %" PRIu64 " is not a valid scenario: %s", x->plans[i].seed,
@@ -115,42 +133,6 @@ static void merge_input(struct muster_fuzz *x, uint32_t i)
         muster_fuzz_add_failure(x, i);
 }
 
-static void save_next(struct muster_fuzz *x)
-{
-    uint64_t next = x->merged < x->count ? x->plans[x->merged].seed : x->next;
-    if (x->draws)
-        x->code = muster_report_graver(x->code, muster_fuzz_save_next(x, next));
-    x->noted = muster_runner_now();
-}
-
-static bool has_first_failure(const struct muster_fuzz *x)
-{
-    return x->problem[0] || (x->request.stops_at_first && x->failed > 0);
-}
-
-/* Merge results in the order of the inputs, whichever worker was faster. Inputs after the first one
- * without a result do not count: they are created again. */
-void muster_fuzz_merge(struct muster_fuzz *x)
-{
-    while (x->merged < x->count && x->done[x->merged] && !has_first_failure(x))
-        merge_input(x, x->merged++);
-    if (x->merged > 0 && muster_runner_now() - x->noted >= NOTED_EVERY)
-        save_next(x);
-}
-
-static enum muster_jobs_end run_round(struct muster_fuzz *x)
-{
-    enum muster_jobs_end end = muster_fuzz_run(x);
-    for (uint32_t i = x->merged; has_first_failure(x) && i < x->count; i++) {
-        /* Later inputs do not count: how many of them ran depends on the workers. */
-        x->runs -= x->done[i];
-        x->simulated -= x->done[i] ? x->results[i].simulated : 0;
-    }
-    save_next(x);
-    muster_fuzz_settle_findings(x, is_extended(x) ? EXTENDED_SHRINK_TIME : 0);
-    return end == MUSTER_JOBS_DONE && muster_interrupted ? MUSTER_JOBS_INTERRUPTED : end;
-}
-
 /* ---- a campaign ---- */
 
 /* Run each scenario that needs a baseline, as it is and with its own first seed. */
@@ -165,7 +147,7 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
             continue;
         muster_fuzz_make_baseline(x, i);
         memset(&x->told[0], 0, sizeof x->told[0]);
-        end = muster_fuzz_run(x);
+        end = muster_fuzz_run_baseline(x);
         if (end == MUSTER_JOBS_DONE && x->results[0].cannot_start) {
             snprintf(x->problem, sizeof x->problem, "%s cannot start: %s", f->name,
                      x->results[0].text);
@@ -173,6 +155,7 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
             break;
         }
         x->baselines[i].observed = x->told[0].observed;
+        x->baselines[i].profile = x->told[0].profile;
         x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
         if (x->baselines[i].failed && f->real_programs && end == MUSTER_JOBS_DONE)
             x->say("%s fails without added faults; see why with `muster run`", f->name);
@@ -185,14 +168,12 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
 /* Run the inputs and findings of earlier campaigns once, before anything else. */
 static enum muster_jobs_end run_files(struct muster_fuzz *x, char *const *paths, size_t count)
 {
-    for (size_t i = 0; i < count && !has_first_failure(x);) {
-        clear_round(x);
-        for (; i < count && x->count < MUSTER_FUZZ_ROUND; i++)
-            muster_fuzz_load_input(x, paths[i]);
-        enum muster_jobs_end end = run_round(x);
-        if (end != MUSTER_JOBS_DONE)
-            return end;
-    }
+    x->files = paths;
+    x->file_count = count;
+    const enum muster_jobs_end end = muster_fuzz_run_window(x);
+    x->failed_files = x->failed;
+    if (end != MUSTER_JOBS_DONE)
+        return end;
     if (x->left_out == 1)
         x->say("%s", x->left_out_first);
     if (x->left_out > 1)
@@ -202,47 +183,83 @@ static enum muster_jobs_end run_files(struct muster_fuzz *x, char *const *paths,
     return MUSTER_JOBS_DONE;
 }
 
+bool muster_fuzz_has_first_failure(const struct muster_fuzz *x)
+{
+    return x->problem[0] || (x->request.stops_at_first && x->failed > 0);
+}
+
+muster_dur muster_fuzz_cpu(const struct muster_fuzz *x)
+{
+    const muster_dur shrinking = x->is_shrinking ? x->shrinker->cpu : 0;
+    return muster_time_since(muster_jobs_cpu() + shrinking, x->cpu_before);
+}
+
 /* Time is never up while the inputs from files run: the campaign builds on them. */
 bool muster_fuzz_is_over(const struct muster_fuzz *x)
 {
     const struct muster_fuzz_request *r = &x->request;
-    const bool needs_more = is_extended(x) && x->runs < EXTENDED_RUNS && x->finding_count == 0;
+    const bool needs_more =
+        muster_fuzz_is_extended(x) && x->runs < EXTENDED_RUNS && x->finding_count == 0;
     const muster_dur time = needs_more ? EXTENDED_TIME : r->time;
-    return has_first_failure(x) ||
+    return muster_fuzz_has_first_failure(x) ||
            (x->draws && time > 0 && muster_runner_now() - x->started >= time) ||
-           (x->draws && r->cpu_time > 0 && muster_jobs_cpu() >= x->cpu_before + r->cpu_time);
+           (x->draws && r->cpu_time > 0 && muster_fuzz_cpu(x) >= r->cpu_time);
 }
+
+static uint32_t default_jobs(const struct muster_fuzz *x, struct muster_host_capacity host)
+{
+    const uint64_t wanted = muster_time_min(host.processors, DEFAULT_JOBS_MAX);
+    const uint64_t each =
+        muster_fuzz_run_memory(x) * (muster_fuzz_has_real_programs(x) ? RUNS_PER_JOB : 1);
+    const uint64_t fitting = muster_time_max(host.memory / each, 1);
+    if (fitting < wanted)
+        x->say("using %" PRIu64 " of %" PRIu64 " CPUs: a job needs about %" PRIu64
+               " MiB of the %" PRIu64 " MiB available; '--jobs' overrides this",
+               fitting, wanted, each >> 20, host.memory >> 20);
+    return (uint32_t)muster_time_min(wanted, fitting);
+}
+
+struct shared_memory {
+    struct muster_plan plans[MUSTER_FUZZ_WINDOW];
+    uint32_t frame_of[MUSTER_FUZZ_WINDOW];
+    struct muster_fuzz_order orders[MUSTER_FUZZ_WINDOW];
+    struct muster_fuzz_told told[MUSTER_FUZZ_WINDOW];
+    struct muster_fuzz_shrinker shrinker;
+};
 
 enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *paths, size_t count)
 {
-    /* Shared memory is not copied for each fork, although each round writes it anew. */
-    x->plans = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->plans);
-    x->results = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->results);
-    x->told = muster_subprocess_share(MUSTER_FUZZ_ROUND * sizeof *x->told);
-    if (!x->plans || !x->results || !x->told)
+    const struct muster_host_capacity host = muster_host_capacity("");
+    struct shared_memory *shared = muster_subprocess_share(sizeof *shared);
+    if (!shared)
         muster_memory_short();
-    const uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
-    x->next = next > x->request.first ? next : x->request.first;
+    x->plans = shared->plans;
+    x->frame_of = shared->frame_of;
+    x->orders = shared->orders;
+    x->told = shared->told;
+    x->shrinker = &shared->shrinker;
     x->started = muster_runner_now();
+    muster_fuzz_resume(x);
     muster_fuzz_open_inputs(x);
     enum muster_jobs_end end = muster_fuzz_rerun_known(x);
     if (end == MUSTER_JOBS_DONE)
         end = run_baselines(x);
-    const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x);
+    if (x->request.jobs == 0)
+        x->request.jobs = default_jobs(x, host);
+    const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x, host.memory / 4);
     if (end == MUSTER_JOBS_DONE)
         end = run_files(x, paths, count);
-    x->runs = x->events = x->simulated = 0;
+    x->runs = x->noted_runs = x->events = x->simulated = 0;
     x->started = muster_runner_now();
     x->cpu_before = muster_jobs_cpu();
     x->draws = true;
-    while (end == MUSTER_JOBS_DONE && !muster_fuzz_is_over(x) && make_round(x))
-        end = run_round(x);
+    if (end == MUSTER_JOBS_DONE)
+        end = muster_fuzz_run_window(x);
     if (has_snapshots)
         muster_snapshots_close();
     muster_fuzz_close_inputs(x);
-    clear_round(x);
-    muster_subprocess_unshare(x->told, MUSTER_FUZZ_ROUND * sizeof *x->told);
-    muster_subprocess_unshare(x->plans, MUSTER_FUZZ_ROUND * sizeof *x->plans);
-    muster_subprocess_unshare(x->results, MUSTER_FUZZ_ROUND * sizeof *x->results);
+    for (uint32_t i = 0; i < MUSTER_FUZZ_WINDOW; i++)
+        free(x->text[i]);
+    muster_subprocess_unshare(shared, sizeof *shared);
     return end;
 }

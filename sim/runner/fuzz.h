@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster fuzz`: a campaign of random plans and mutations, in rounds.
+/* `muster fuzz`: a campaign of random plans and mutations.
  *
- * Input n of a campaign depends only on its number and on the results of the previous rounds. The
- * results of a round are merged in the order of its inputs. So the number of workers does not
- * matter.
- */
+ * Inputs pass through a sliding window. Workers finish them in any order, but results are merged in
+ * the order of the inputs, and the window is refilled after each. So an input depends only on its
+ * number and on the results before its window, and the number of workers does not matter.
+ *
+ * An `input` parameter is a slot of the window. */
 #ifndef MUSTER_SIM_RUNNER_FUZZ_H
 #define MUSTER_SIM_RUNNER_FUZZ_H
 
@@ -18,12 +19,14 @@
 #include "sim/fuzz/tally.h"
 #include "sim/fuzz/turns.h"
 #include "sim/runner/jobs.h"
+#include "sim/runner/run_profile.h"
+#include "sim/runner/shard_state.h"
 #include "sim/runner/shrink_pool.h"
 #include "sim/shrink/known_finding.h"
 
 #include <string.h>
 
-#define MUSTER_FUZZ_ROUND        256  /* inputs in a round */
+#define MUSTER_FUZZ_WINDOW       256  /* slots */
 #define MUSTER_FUZZ_FINDINGS_MAX 512
 #define MUSTER_FUZZ_VARIANTS_MAX 5    /* of one finding */
 #define MUSTER_FUZZ_FOLDER_MAX   200  /* bytes of the path of the folder for findings */
@@ -40,10 +43,25 @@ struct muster_fuzz_request {
     bool shrinks;
     muster_dur shrink_time; /* for each finding; 0: limited by a number of runs */
     uint32_t shard, shards;
-    uint32_t jobs;
+    bool is_shard;       /* it keeps its state in `out` */
+    uint32_t jobs;       /* 0: the campaign sets it to what fits the machine */
     bool stops_at_first; /* the first failure ends the campaign */
     bool unguided;       /* random inputs only: no baseline, patterns or mutation */
     uint64_t skipped;    /* a bit for each strategy that is switched off */
+};
+
+/* How to run an input. */
+struct muster_fuzz_order {
+    bool is_checked;       /* twice, for determinism */
+    muster_time early_end; /* when it may end if all is well; 0: at its duration */
+};
+
+/* Where a stored input comes from. Zero for a generated one. */
+struct muster_fuzz_source {
+    const char *path;
+    int32_t reported; /* the code with which a shard has reported it as a finding; else 0 */
+    bool has_passed;  /* here, nevertheless */
+    char property[64], message[512]; /* of that report */
 };
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
@@ -55,10 +73,12 @@ struct muster_fuzz_told {
     muster_fault_set tried;                     /* see muster_coverage_tried */
     uint64_t effective;                         /* see muster_plan_effective */
     bool notes[MUSTER_TURNS_NOTES];     /* custom notes that were emitted */
+    bool needs_full_length;             /* its early end has given no verdict */
     /* Only if the frame adapts: */
     struct muster_features features;
     struct muster_baseline observed; /* only `events`, unless the run is the baseline */
     struct muster_operations operations; /* only if the frame has a guide */
+    struct muster_run_profile profile;   /* only for a baseline of real programs */
 };
 
 struct muster_strategy_totals {
@@ -71,6 +91,9 @@ struct muster_fuzz_baseline {
     struct muster_baseline observed;
     struct muster_guide *guide; /* for real programs; else null */
     struct muster_avoidance avoidance;
+    struct muster_run_profile profile;
+    uint64_t ended_early, repeated_in_full; /* inputs */
+    bool owes_own_start;                    /* see muster_fuzz_share_start */
     uint64_t made; /* inputs, including those of a campaign that this one resumes */
     bool failed; /* and has yet to be repeated as an input, which reports it */
 };
@@ -80,7 +103,6 @@ struct muster_fuzz_baseline {
 struct muster_fuzz_variant {
     muster_fault_set faults;
     uint64_t count; /* part of the finding's */
-    uint32_t input; /* index in the round that found it */
     char path[512]; /* in OUT/unshrunk; empty: not written */
 };
 
@@ -94,18 +116,29 @@ struct muster_fuzz_target {
     uint64_t others;                 /* failures with other symptoms */
 };
 
-/* Failures of one scenario with one symptom. The first input is written at once, and shrunk after
- * the round. */
+/* A failed input that has left the window, and waits until earlier findings are shrunk. */
+struct muster_fuzz_failure {
+    struct muster_fuzz_failure *next;
+    uint32_t finding, frame;
+    muster_fault_set faults;
+    uint64_t count; /* with later ones of the same finding and faults; 0: it made the finding */
+    char *text;     /* as in the window; owned */
+    struct muster_fuzz_source source;
+    struct muster_run_result result;
+    struct muster_plan plan;
+};
+
+/* Failures of one scenario with one symptom. The first input is written at once, and shrunk while
+ * the search goes on. */
 struct muster_fuzz_finding {
     char scenario[256], symptom[MUSTER_SYMPTOM_SIZE];
     char shrunk[MUSTER_SIGNATURE_SIZE]; /* the signature after shrinking; empty: not shrunk */
     muster_fault_set faults;            /* that its file adds to the scenario */
     struct muster_fuzz_variant variants[MUSTER_FUZZ_VARIANTS_MAX];
-    uint32_t variant_count, variants_settled;
+    uint32_t variant_count;
     uint64_t runs_needed; /* of its frame, up to the first failure */
     uint32_t same;  /* 0, or 1 + index of a finding that shrank to the same */
     bool tried;     /* write it to a file */
-    uint32_t input; /* index in the round that found it */
     uint8_t strategy; /* of that input */
     uint64_t count;
     int32_t code;
@@ -122,6 +155,19 @@ struct muster_fuzz_finding {
     char difference[MUSTER_DIFFERENCE_SIZE]; /* where two runs differ; else empty */
 };
 
+/* What the parent shares with the worker that shrinks a finding. */
+struct muster_fuzz_shrinker {
+    /* From the parent: */
+    _Atomic uint32_t jobs;
+    _Atomic muster_dur others_cpu; /* its muster_jobs_cpu() */
+    /* From the worker: */
+    _Atomic muster_dur cpu;
+    struct muster_shrink_pool progress; /* a copy, only for display */
+    bool is_done;                       /* the next two are valid */
+    int error;
+    struct muster_fuzz_finding finding;
+};
+
 struct muster_fuzz {
     /* Set and owned by the caller. */
     struct muster_fuzz_request request;
@@ -134,22 +180,26 @@ struct muster_fuzz {
     struct muster_known_finding *known; /* failures like these are only counted there */
     uint32_t known_count;
     struct muster_fuzz_target *target; /* null: any failure is a finding */
-    /* Called after each run. shrinking: the pool that works on findings[settled], or null. May be
+    /* Called frequently. shrinking: the pool that works on findings[settled], or null. May be
      * null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_shrink_pool *shrinking);
-    /* Called when a finding that is worth repeating has been written: `text` is its scenario. */
+    /* Called in a worker that has written a finding worth repeating: `text` is its scenario. */
     void (*found)(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
                   const char *text);
 
-    /* The current round. */
-    struct muster_plan *plans; /* MUSTER_FUZZ_ROUND entries */
-    uint32_t frame_of[MUSTER_FUZZ_ROUND];
-    char *text[MUSTER_FUZZ_ROUND]; /* of a scenario that matches no frame; else null */
-    uint32_t count;
-    struct muster_fuzz_told *told;     /* for each plan, in shared memory */
-    struct muster_run_result *results; /* for each plan, in shared memory; `seed` is the index */
-    bool done[MUSTER_FUZZ_ROUND];
-    uint32_t merged; /* number of merged results: all before the first missing one */
+    /* The window, by slot. The first four are in shared memory. */
+    struct muster_plan *plans;
+    uint32_t *frame_of;
+    struct muster_fuzz_order *orders;
+    struct muster_fuzz_told *told;
+    struct muster_run_result results[MUSTER_FUZZ_WINDOW];
+    char *text[MUSTER_FUZZ_WINDOW]; /* of a scenario that matches no frame; else null */
+    struct muster_fuzz_source sources[MUSTER_FUZZ_WINDOW];
+    bool done[MUSTER_FUZZ_WINDOW];
+    uint64_t entered, assigned, merged; /* inputs so far; modulo the size, each is a slot */
+    uint64_t generation;                /* raise it when workers must see a change: jobs.h */
+    char *const *files;                 /* that have yet to enter */
+    size_t file_count;
 
     struct muster_fuzz_kept kept[MUSTER_FUZZ_CORPUS_MAX];
     uint64_t kept_count; /* in total; `kept` has the newest */
@@ -162,6 +212,10 @@ struct muster_fuzz {
     struct muster_fuzz_finding findings[MUSTER_FUZZ_FINDINGS_MAX];
     uint32_t finding_count, ways; /* ways: findings that differ after shrinking */
     uint32_t settled;             /* findings that have been shrunk */
+    struct muster_fuzz_failure *queue; /* oldest first; that one has made findings[settled] */
+    uint32_t queued;
+    bool is_shrinking;
+    struct muster_fuzz_shrinker *shrinker; /* in shared memory */
 
     struct muster_runner runner; /* used by a worker */
     muster_time started;
@@ -175,9 +229,12 @@ struct muster_fuzz {
     uint64_t others; /* files with other clusters that passed */
     muster_dur simulated;
     uint64_t next;     /* number of the next input to create */
-    bool learns;       /* the round has baselines, whose results are not merged */
-    bool draws;        /* the round has new inputs, not files */
-    muster_time noted; /* when `next` was last written to the corpus */
+    bool learns;       /* baselines run, whose results are not merged */
+    bool draws;        /* new inputs run, not files */
+    muster_time noted; /* when the position was last saved … */
+    uint64_t noted_runs;               /* … and `runs` at that time */
+    uint64_t failed_files;             /* part of `failed` */
+    struct muster_shard_state resumed; /* what earlier attempts of this shard have done */
     int code;
 };
 
@@ -188,19 +245,27 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
 /* fuzz_inputs.c: allocate and free what a campaign learns. */
 void muster_fuzz_open_inputs(struct muster_fuzz *x);
 void muster_fuzz_close_inputs(struct muster_fuzz *x);
-/* Make the baseline of frame i the only input of the round, and learn from its run. */
+/* Make the baseline of frame i the input in slot 0, and learn from its run. */
 void muster_fuzz_make_baseline(struct muster_fuzz *x, uint32_t i);
 void muster_fuzz_learn_baseline(struct muster_fuzz *x, uint32_t i);
-/* Generate input number `seed` in place i of the round, and learn from its run. */
+/* Generate input number `seed` in slot i, and learn from its run. */
 void muster_fuzz_make_input(struct muster_fuzz *x, uint32_t i, uint64_t seed);
 void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i);
 
-/* fuzz_start.c: after the baselines. True: call muster_snapshots_close. */
-bool muster_fuzz_open_snapshots(const struct muster_fuzz *x);
-/* Give a new plan of the round a start-up that others share, if it can have one. */
+/* fuzz_start.c: after the baselines. memory: that they may take, in bytes. True: call
+ * muster_snapshots_close. */
+bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory);
+/* An estimate in bytes for one run of the largest scenario, from the baselines. */
+uint64_t muster_fuzz_run_memory(const struct muster_fuzz *x);
+/* Give a new plan a start-up that others share, if it can have one. */
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input);
-/* The time up to which an input runs like others; 0: its start-up is its own. */
-muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input);
+/* The time of the latest snapshot that an input can use; 0: none. *ret_slack: how much earlier an
+ * existing one may be. */
+muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,
+                                     muster_dur *ret_slack);
+
+/* fuzz_early_end.c: the `early_end` of a new plan. */
+muster_time muster_fuzz_early_end(const struct muster_fuzz *x, uint32_t input);
 
 /* fuzz_findings.c: count the failure of an input as known, or towards a finding, new or not. */
 void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input);
@@ -208,22 +273,44 @@ void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input);
 bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
                               const struct muster_scenario *s,
                               const struct muster_run_result *result);
-/* After a round: shrink its findings and save its variants. shared_time: how long all findings of
- * the campaign may take together; 0: each has its own budget. */
-void muster_fuzz_settle_findings(struct muster_fuzz *x, muster_dur shared_time);
+/* Work through the queue, up to a finding that a worker must shrink. True: there is one. */
+bool muster_fuzz_settle_findings(struct muster_fuzz *x);
+/* Take that finding as the worker has left it, or as a draft if none has finished it. */
+void muster_fuzz_finish_finding(struct muster_fuzz *x);
 /* The known finding that excuses a symptom in the scenario of this name, or null. */
 struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
                                                     const char *scenario, const char *symptom);
 /* The user's timeline, to which an input adds faults; null if there is none. */
-const struct muster_doc *muster_fuzz_own_entries(const struct muster_fuzz *x, uint32_t input);
+const struct muster_doc *muster_fuzz_own_entries(const struct muster_plan_frame *frame);
 
-/* fuzz_run.c: run the plans of the round, and fill results and told. */
-enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x);
-/* fuzz.c: merge the results that are complete, and write them at once, so that a killed campaign
- * loses little. */
-void muster_fuzz_merge(struct muster_fuzz *x);
+/* fuzz_run.c: in a worker, run an input, and fill its `told`. */
+void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result);
+/* fuzz_window.c: keep the workers busy until all inputs have run and all findings are settled. */
+enum muster_jobs_end muster_fuzz_run_window(struct muster_fuzz *x);
+/* Run slot 0 alone, without merging it. */
+enum muster_jobs_end muster_fuzz_run_baseline(struct muster_fuzz *x);
+
+/* fuzz.c: put the next file or new input into a free slot. False if none is left. */
+bool muster_fuzz_next_input(struct muster_fuzz *x, uint32_t input);
+/* Count a result, and write its files at once, so that a killed campaign loses little. */
+void muster_fuzz_merge(struct muster_fuzz *x, uint32_t input);
+/* How many inputs this shard has before the one with this number. */
+uint64_t muster_fuzz_position(const struct muster_fuzz *x, uint64_t seed);
+bool muster_fuzz_has_real_programs(const struct muster_fuzz *x);
+/* Whether the campaign may outlast its default time. */
+bool muster_fuzz_is_extended(const struct muster_fuzz *x);
+/* Whether the one failure that was asked for is found, so that later results do not count. */
+bool muster_fuzz_has_first_failure(const struct muster_fuzz *x);
+/* The CPU time since `started`, in ns. */
+muster_dur muster_fuzz_cpu(const struct muster_fuzz *x);
 /* True if time is up, or if the one failure that was asked for is found. */
 bool muster_fuzz_is_over(const struct muster_fuzz *x);
+
+/* fuzz_resume.c: set `next`, and take what an unfinished shard has spent from its budget. */
+void muster_fuzz_resume(struct muster_fuzz *x);
+/* Save where a restart continues. is_finished: x->code is final, and a restart gets a new budget.
+ * An error goes to `say` and x->code. */
+void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished);
 
 /* fuzz_files.c. Errors go to `say`; functions that return int return an exit code.
  * Write a plan into the corpus folder, unless it is there already. */
@@ -232,15 +319,15 @@ int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan 
 int muster_fuzz_save_next(const struct muster_fuzz *x, uint64_t next);
 uint64_t muster_fuzz_load_next(const struct muster_fuzz *x);
 /* Write the input that failed into the folder of findings, and its path into *f. */
-int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f);
-/* Shrink the finding and write it in place of the draft. If it shrinks to the same
- * as an earlier finding, delete the draft and set f->same. */
+int muster_fuzz_save_draft(const struct muster_fuzz *x, const struct muster_fuzz_failure *failure,
+                           struct muster_fuzz_finding *f);
+/* The next three are for the first failure in the queue. Shrink it and write it in place of the
+ * draft. If it shrinks to the same as an earlier finding, delete the draft and set f->same. */
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f);
-void muster_fuzz_drop_draft(struct muster_fuzz_finding *f);
 /* Keep a finding that will not be shrunk in OUT/unshrunk instead. Returns 0 or MUSTER_EXIT_IO. */
-int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f);
+int muster_fuzz_set_aside(const struct muster_fuzz *x, struct muster_fuzz_finding *f);
 /* Write a variant there, too. */
-int muster_fuzz_save_variant(struct muster_fuzz *x, struct muster_fuzz_variant *v);
+int muster_fuzz_save_variant(const struct muster_fuzz *x, struct muster_fuzz_variant *v);
 /* fuzz_shrink.c: shrink a scenario that violates `property`, within the budget. *result lives in
  * *memory. False if the scenario should stay as it is. */
 bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
@@ -251,9 +338,19 @@ bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding
                          const char *text);
 /* Run each known finding, and set its `still_fails`. */
 enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x);
-/* fuzz_files.c: use a file as the next input of the round: as a plan, or as it stands if it matches
- * no frame. A file that cannot be used is counted. */
-void muster_fuzz_load_input(struct muster_fuzz *x, const char *path);
+/* fuzz_stored.c: put a file into a slot: as a plan, or as it stands if it matches no frame. False
+ * if it cannot be used, which is counted. */
+bool muster_fuzz_load_input(struct muster_fuzz *x, uint32_t input, const char *path);
+/* Whether a scenario is a finding that has been shrunk. */
+static inline bool muster_fuzz_is_shrunk(const char *text)
+{
+    return strncmp(text, "# Fails: ", strlen("# Fails: ")) == 0;
+}
+/* The document of a finding with the Lua code that its scenario has now, in *m: with its own copy
+ * it would fail forever. finding->root if it comes from no fuzzed scenario with a script. */
+const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuzz *x,
+                                                         const struct muster_scenario *finding,
+                                                         struct muster_memory *m);
 /* The scenario of an input as text. room: used for a plan. */
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);

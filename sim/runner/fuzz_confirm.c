@@ -4,7 +4,6 @@
 #include "config/yaml/document_write.h"
 #include "sim/runner/fuzz.h"
 #include "sim/runner/watchdog.h"
-#include "sim/scenario/document_parts.h"
 
 #define SEEDS_MAX 200 /* of a known finding; the shrinker lists no more */
 
@@ -64,7 +63,7 @@ bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding
     if (!s)
         return false;
     struct confirmation c = {
-        .fuzz = x, .scenario = s, .property = f->property, .hangs = x->results[f->input].hung};
+        .fuzz = x, .scenario = s, .property = f->property, .hangs = x->queue->result.hung};
     const enum muster_jobs_end end = run_alone(&c, s->seed_first);
     muster_scenario_free(s);
     return c.fails || end != MUSTER_JOBS_DONE;
@@ -72,45 +71,19 @@ bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding
 
 /* ---- known findings ---- */
 
-/* The `cluster` of the fuzzed scenario that a finding comes from, if that has a script. */
-static const struct muster_doc *find_scripted_cluster(const struct muster_fuzz *x,
-                                                      const struct muster_scenario *finding)
-{
-    for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++)
-        if (muster_doc_get(f->cluster, "script") && muster_finding_comes_from(finding, f->name))
-            return f->cluster;
-    return NULL;
-}
-
-/* A finding embeds its Lua code, and with that it would fail forever. Null if it does not load with
- * the current code. */
-static struct muster_scenario *with_script_of(const struct muster_fuzz *x,
-                                              const struct muster_known_finding *known,
-                                              const struct muster_doc *current)
-{
-    static const char *const code[] = {"script", "modules", NULL};
-    struct muster_memory m = {0};
-    struct muster_diagnostics unheard = {0};
-    size_t size;
-    const struct muster_doc *root = known->scenario->root, *old = muster_doc_get(root, "cluster");
-    if (!old)
-        return NULL;
-    struct muster_doc *cluster = muster_doc_without(old, code, &m);
-    for (const struct muster_doc *one = current->first; one; one = one->next)
-        if (muster_word_is_one_of(one->key, code))
-            muster_doc_append(cluster, one->key, one, &m);
-    root = muster_doc_copy(root, &(struct muster_doc_edit){old, cluster}, 1, &m);
-    const char *text = muster_document_write(root, &(struct muster_document_style){0}, &m, &size);
-    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
-    muster_memory_free(&m);
-    return s;
-}
-
 static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_finding *known)
 {
-    const struct muster_doc *cluster = find_scripted_cluster(x, known->scenario);
-    struct muster_scenario *updated = cluster ? with_script_of(x, known, cluster) : NULL;
-    const struct muster_scenario *s = cluster ? updated : known->scenario;
+    struct muster_memory m = {0};
+    const struct muster_scenario *s = known->scenario;
+    struct muster_scenario *updated = NULL;
+    const struct muster_doc *root = muster_fuzz_with_current_script(x, s, &m);
+    if (root != s->root) {
+        struct muster_diagnostics unheard = {0};
+        const char *text =
+            muster_document_write(root, &(struct muster_document_style){0}, &m, &(size_t){0});
+        s = updated = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
+    }
+    muster_memory_free(&m);
     struct confirmation c = {
         .fuzz = x, .scenario = s, .property = known->key.property, .symptom = known->key.message};
     const uint64_t seeds = s ? muster_time_min(s->seed_last - s->seed_first + 1, SEEDS_MAX) : 0;

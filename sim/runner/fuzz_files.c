@@ -4,13 +4,11 @@
 #include "config/yaml/inert_text.h"
 #include "core/base/text.h"
 #include "sim/history/history_properties.h"
-#include "sim/hosts.h"
 #include "sim/runner/atomic_file.h"
 #include "sim/runner/fuzz.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/origin.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -23,19 +21,14 @@
 #define SEARCH_RUNS_MIN 10
 #define SEARCH_RUNS_MAX 50
 
-static const struct muster_sources *origin_of(const struct muster_plan *p)
-{
-    return p && p->scenario ? &p->scenario->sources : NULL;
-}
-
-/* p: the plan that the text derives from; may be null. */
+/* origin: the scenario that the text derives from; may be null. */
 static int write_file(const struct muster_fuzz *x, const char *path, const char *comment,
-                      const char *text, const struct muster_plan *p)
+                      const char *text, const struct muster_sources *origin)
 {
     struct muster_memory memory = {0};
     FILE *out = muster_atomic_open(path);
     if (out)
-        fprintf(out, "%s%s", comment, muster_stored_scenario(text, path, origin_of(p), &memory));
+        fprintf(out, "%s%s", comment, muster_stored_scenario(text, path, origin, &memory));
     muster_memory_free(&memory);
     if (muster_atomic_commit(out, path, false))
         return 0;
@@ -61,7 +54,9 @@ int muster_fuzz_save_plan(const struct muster_fuzz *x, const struct muster_plan 
         return 0;
     muster_plan_write(p, text);
     snprintf(path, sizeof path, "%s/%016" PRIx64 ".yaml", x->request.corpus, hash_of(text));
-    return access(path, F_OK) == 0 ? 0 : write_file(x, path, "", text, p);
+    if (access(path, F_OK) == 0)
+        return 0;
+    return write_file(x, path, "", text, p->scenario ? &p->scenario->sources : NULL);
 }
 
 static void next_path(const struct muster_fuzz *x, char path[PATH_SIZE])
@@ -94,19 +89,7 @@ uint64_t muster_fuzz_load_next(const struct muster_fuzz *x)
     return next <= MUSTER_INTEGER_MAX ? next : 0;
 }
 
-/* ---- scenarios ---- */
-
-struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
-                                              const char *text, struct muster_diagnostics *d)
-{
-    struct muster_sources sources = {.sealed = true};
-    assert(text);
-    muster_source_add(&sources, path, text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, d);
-    if (!s)
-        muster_sources_free(&sources);
-    return s;
-}
+/* ---- findings ---- */
 
 /* Read a whole file. Null if that fails. The caller frees the text. */
 static char *read_file(const char *path)
@@ -123,70 +106,13 @@ static char *read_file(const char *path)
     return text;
 }
 
-/* Take a scenario that matches no frame as an input as it stands. Returns null, or why that is
- * impossible. */
-static const char *load_as_is(struct muster_fuzz *x, const char *path,
-                              const struct muster_scenario *s, struct muster_diagnostics *d)
+static const struct muster_sources *origin_of(const struct muster_fuzz *x,
+                                              const struct muster_fuzz_failure *failure)
 {
-    if (s->expect_failure)
-        return "it expects a failure";
-    char *text = read_file(path);
-    struct muster_scenario *alone = text ? muster_fuzz_load_text(x, path, text, d) : NULL;
-    if (!alone) {
-        free(text);
-        return "it has another cluster and needs other files";
-    }
-    if (muster_host_of(alone)->pin_paths) { /* it runs under another path */
-        struct muster_memory memory = {0};
-        size_t size;
-        const char *pinned =
-            muster_document_write(s->root, &(struct muster_document_style){0}, &memory, &size);
-        free(text);
-        text = memcpy(muster_memory_need(size + 1), pinned, size + 1);
-        muster_memory_free(&memory);
-    }
-    muster_scenario_free(alone);
-    memset(&x->plans[x->count], 0, sizeof x->plans[x->count]);
-    x->plans[x->count].seed = s->seed_first;
-    x->text[x->count] = text;
-    return NULL;
+    const struct muster_plan_frame *frame = &x->frames[failure->frame];
+    const bool is_ours = strcmp(x->findings[failure->finding].scenario, frame->name) == 0;
+    return is_ours && frame->adapts ? &frame->scenario->sources : NULL;
 }
-
-void muster_fuzz_load_input(struct muster_fuzz *x, const char *path)
-{
-    struct muster_sources sources = {0};
-    const char *problem = "it does not load";
-    struct muster_diagnostics *d = calloc(1, sizeof *d);
-    struct muster_scenario *s = d ? muster_scenario_load(path, &sources, x->registry, d) : NULL;
-    for (uint32_t i = 0; s && i < x->frame_count && problem; i++) {
-        x->frame_of[x->count] = i;
-        if (muster_plan_read(&x->plans[x->count], &x->frames[i], s))
-            problem = NULL;
-    }
-    if (s && problem)
-        problem = load_as_is(x, path, s, d);
-    if (!problem)
-        x->count++;
-    else if (x->left_out++ == 0)
-        snprintf(x->left_out_first, sizeof x->left_out_first, "'%s' is left out: %s", path,
-                 problem);
-    if (s)
-        muster_scenario_free(s);
-    else
-        muster_sources_free(&sources);
-    free(d);
-}
-
-const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
-                                char room[static MUSTER_PLAN_TEXT_MAX])
-{
-    if (x->text[input])
-        return x->text[input];
-    muster_plan_write(&x->plans[input], room);
-    return room;
-}
-
-/* ---- findings ---- */
 
 /* After a timeout has grown, the bug needs longer faults. But a run may only get longer if the
  * scenario sets no time for the end of the faults or for a check, as a script or a test may. */
@@ -214,12 +140,13 @@ static const struct muster_doc *with_bounds(const struct muster_doc *plan,
     return muster_doc_copy(plan, &(struct muster_doc_edit){old, bounds}, 1, m);
 }
 
-static const struct muster_doc *as_finding(const struct muster_fuzz *x, uint32_t input,
+static const struct muster_doc *as_finding(const struct muster_fuzz *x,
+                                           const struct muster_fuzz_failure *failure,
                                            uint64_t runs_needed, const struct muster_doc *plan,
                                            struct muster_memory *m)
 {
-    const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
-    const struct muster_run_result *result = &x->results[input];
+    const struct muster_plan_frame *frame = &x->frames[failure->frame];
+    const struct muster_run_result *result = &failure->result;
     struct muster_finding f = {.scenario = frame->name,
                                .property = result->property,
                                .message = result->text};
@@ -229,25 +156,25 @@ static const struct muster_doc *as_finding(const struct muster_fuzz *x, uint32_t
                                                   SEARCH_RUNS_MAX);
         f.search_duration = may_run_longer(frame, f.property) ? 2 * frame->scenario->duration : 0;
     }
-    return muster_finding_set(with_bounds(plan, frame, m), &f, muster_fuzz_own_entries(x, input),
-                              m);
+    return muster_finding_set(with_bounds(plan, frame, m), &f, muster_fuzz_own_entries(frame), m);
 }
 
 /* The scenario of a failed input, with its identity and in block style. Plans have a line for each
  * section, for speed. runs_needed: 0 if it gets no search of its own. */
-static const char *readable_text(const struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
+static const char *readable_text(const struct muster_fuzz *x,
+                                 const struct muster_fuzz_failure *failure, uint64_t runs_needed,
                                  struct muster_memory *m)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
     struct muster_sources sources = {.sealed = true};
     struct muster_document doc;
-    const char *text = muster_fuzz_text_of(x, input, room);
-    size_t size = strlen(text);
-    if (x->text[input])
-        return text;
+    if (failure->text)
+        return failure->text;
+    const char *text = room;
+    size_t size = muster_plan_write(&failure->plan, room);
     if (muster_document_parse(&doc, muster_source_add(&sources, "plan.yaml", text, size), NULL,
                               muster_memory_take(m, sizeof(struct muster_diagnostics))) == 0)
-        text = muster_document_write(as_finding(x, input, runs_needed, doc.root, m),
+        text = muster_document_write(as_finding(x, failure, runs_needed, doc.root, m),
                                      &(struct muster_document_style){0}, m, &size);
     muster_document_free(&doc);
     muster_sources_free(&sources);
@@ -306,13 +233,30 @@ static uint32_t find_same(const struct muster_fuzz *x, const struct muster_fuzz_
 
 /* Write the n-th path for a finding: PROPERTY-SEED.yaml, PROPERTY-SEED-2.yaml, … */
 static void name_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                         uint32_t n, char path[static sizeof f->path])
+                         uint64_t seed, uint32_t n, char path[static sizeof f->path])
 {
     char more[16] = "";
     if (n > 1)
         snprintf(more, sizeof more, "-%u", (unsigned)n);
     snprintf(path, sizeof f->path, "%.*s/%.32s-%" PRIu64 "%s.yaml", MUSTER_FUZZ_FOLDER_MAX,
-             x->request.out, f->property, x->plans[f->input].seed, more);
+             x->request.out, f->property, seed, more);
+}
+
+static void drop_draft(struct muster_fuzz_finding *f)
+{
+    if (f->path[0])
+        unlink(f->path);
+    f->path[0] = 0;
+}
+
+/* A restarted shard finds its own findings again. They stay where they are. */
+static bool is_in_place(const struct muster_fuzz *x, const struct muster_fuzz_failure *failure)
+{
+    const char *path = failure->source.path;
+    const size_t size = strlen(x->request.out);
+    return x->request.is_shard && path && strlen(path) < sizeof x->findings->path &&
+           strncmp(path, x->request.out, size) == 0 &&
+           strrchr(path, '/') == path + size - (path[size - 1] == '/');
 }
 
 /* Read a finding without the line that contains its own path. Null if it cannot be read. */
@@ -332,9 +276,9 @@ static char *read_nameless(const char *path)
 static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
     char path[sizeof f->path];
-    char *text = read_nameless(f->path);
+    char *text = is_in_place(x, x->queue) ? NULL : read_nameless(f->path);
     for (uint32_t n = 1; text; n++) {
-        name_finding(x, f, n, path);
+        name_finding(x, f, x->queue->plan.seed, n, path);
         if (strcmp(path, f->path) == 0)
             break;
         char *earlier = read_nameless(path);
@@ -342,7 +286,7 @@ static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuz
         free(earlier);
         if (!alike)
             continue;
-        muster_fuzz_drop_draft(f);
+        drop_draft(f);
         memcpy(f->path, path, sizeof path);
         break;
     }
@@ -350,69 +294,68 @@ static void reuse_earlier_finding(const struct muster_fuzz *x, struct muster_fuz
 }
 
 /* Write the input of a finding as it is, under a heading. */
-static int write_input(struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
-                       const char *path)
+static int write_input(const struct muster_fuzz *x, const struct muster_fuzz_failure *failure,
+                       uint64_t runs_needed, const char *path)
 {
     struct muster_memory memory = {0};
     char comment[1024 + MUSTER_DIFFERENCE_SIZE] = "";
-    const char *text = readable_text(x, input, runs_needed, &memory);
+    const char *text = readable_text(x, failure, runs_needed, &memory);
     if (text[0] != '#') /* else the input is an earlier finding with a heading */
-        write_comment(comment, sizeof comment, &x->results[input]);
-    const int error = write_file(x, path, comment, text, &x->plans[input]);
+        write_comment(comment, sizeof comment, &failure->result);
+    const int error = write_file(x, path, comment, text, origin_of(x, failure));
     muster_memory_free(&memory);
     return error;
 }
 
-int muster_fuzz_save_draft(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+int muster_fuzz_save_draft(const struct muster_fuzz *x, const struct muster_fuzz_failure *failure,
+                           struct muster_fuzz_finding *f)
 {
     if (!x->request.out)
         return 0;
+    if (is_in_place(x, failure)) {
+        snprintf(f->path, sizeof f->path, "%s", failure->source.path);
+        return 0;
+    }
     uint32_t n = 1;
     do
-        name_finding(x, f, n++, f->path);
+        name_finding(x, f, failure->plan.seed, n++, f->path);
     while (access(f->path, F_OK) == 0);
-    int error = write_input(x, f->input, f->runs_needed, f->path);
+    int error = write_input(x, failure, f->runs_needed, f->path);
     if (error)
         f->path[0] = 0;
     return error;
 }
 
-void muster_fuzz_drop_draft(struct muster_fuzz_finding *f)
-{
-    if (f->path[0])
-        unlink(f->path);
-    f->path[0] = 0;
-}
-
-/* Write an input into OUT/unshrunk. On errors, `path` is empty. */
-static int write_unshrunk(struct muster_fuzz *x, uint32_t input, uint64_t runs_needed,
+/* Write the first failure of the queue into OUT/unshrunk. On errors, `path` is empty. */
+static int write_unshrunk(const struct muster_fuzz *x, uint64_t runs_needed,
                           char path[static PATH_SIZE])
 {
+    const struct muster_fuzz_failure *failure = x->queue;
     struct muster_memory memory = {0};
     if (!x->request.out)
         return 0;
     const int size = snprintf(path, PATH_SIZE, "%s/unshrunk", x->request.out);
     (void)mkdir(path, 0777); /* if this fails, so does the write */
     snprintf(path + size, PATH_SIZE - (size_t)size, "/%.32s-%016" PRIx64 ".yaml",
-             x->results[input].property, hash_of(readable_text(x, input, 0, &memory)));
+             failure->result.property, hash_of(readable_text(x, failure, 0, &memory)));
     muster_memory_free(&memory);
-    const int error = write_input(x, input, runs_needed, path);
+    const int error = write_input(x, failure, runs_needed, path);
     if (error)
         path[0] = 0;
     return error;
 }
 
-int muster_fuzz_set_aside(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+int muster_fuzz_set_aside(const struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
-    const int error = write_unshrunk(x, f->input, f->runs_needed, f->aside);
+    const int error = write_unshrunk(x, f->runs_needed, f->aside);
     if (error == 0)
-        muster_fuzz_drop_draft(f);
+        drop_draft(f);
     return error;
 }
 
-int muster_fuzz_save_variant(struct muster_fuzz *x, struct muster_fuzz_variant *v)
+int muster_fuzz_save_variant(const struct muster_fuzz *x, struct muster_fuzz_variant *v)
 {
-    return write_unshrunk(x, v->input, 0, v->path);
+    return write_unshrunk(x, 0, v->path);
 }
 
 static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_finding *f,
@@ -432,15 +375,16 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 {
     struct muster_memory memory = {0};
     struct muster_shrink_result small = {0};
-    const struct muster_plan *plan = &x->plans[f->input];
+    const struct muster_sources *origin = origin_of(x, x->queue);
     const bool too_long =
         strcmp(f->property, MUSTER_LIMITS) == 0; /* hundreds of such runs are, too */
     int error = 0;
     if (!f->path[0])
         return 0;
-    const char *text = readable_text(x, f->input, f->runs_needed, &memory);
-    if (x->text[f->input] && strncmp(text, "# Fails: ", 9) == 0) {
-        /* An earlier campaign has shrunk it. */
+    const char *text = readable_text(x, x->queue, f->runs_needed, &memory);
+    if (x->queue->source.has_passed) {
+        f->unrepeatable = true;
+    } else if (muster_fuzz_is_shrunk(text)) {
         snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
     } else if (!too_long && shrink_plan(x, text, f->seed, f, &memory, &small) &&
                (muster_interrupted || muster_fuzz_confirm(x, f, small.text))) {
@@ -455,13 +399,13 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     }
     f->same = f->shrunk[0] && !f->known && !x->frames[f->frame].adapts ? find_same(x, f) : 0;
     if (f->same || f->known)
-        muster_fuzz_drop_draft(f);
+        drop_draft(f);
     else if (text == small.text)
-        error = write_file(x, f->path, "", text, plan);
+        error = write_file(x, f->path, "", text, origin);
     if (f->path[0] && error == 0) {
         reuse_earlier_finding(x, f);
         if (!too_long && !muster_interrupted && !f->unrepeatable)
-            x->found(x, f, muster_stored_scenario(text, f->path, origin_of(plan), &memory));
+            x->found(x, f, muster_stored_scenario(text, f->path, origin, &memory));
     }
     muster_memory_free(&memory);
     return error;

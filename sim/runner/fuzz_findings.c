@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sorts the failures of a campaign into known ones, findings and their variants. */
+/* Sorts the failures of a campaign into known ones, findings and their variants.
+ *
+ * What counts as a variant depends on the shrunk finding. So failures pass through a queue, in the
+ * order of their inputs, and the result does not depend on how long shrinking takes. */
 #include "sim/runner/fuzz.h"
 #include "sim/scenario/finding_key.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #define SAME_MAX  5  /* findings of one property that are reported … */
 #define TRIED_MAX 12 /* … and findings that are shrunk for them: some shrink to the same */
+
+#define EXTENDED_SHRINK_TIME (300 * MUSTER_SECOND) /* for all findings together */
 
 struct failure {
     const char *scenario;
@@ -14,11 +20,9 @@ struct failure {
     muster_fault_set faults;
 };
 
-const struct muster_doc *muster_fuzz_own_entries(const struct muster_fuzz *x, uint32_t input)
+const struct muster_doc *muster_fuzz_own_entries(const struct muster_plan_frame *frame)
 {
-    const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
-    return frame->adapts && !x->text[input] ? muster_doc_get(frame->scenario->root, "timeline")
-                                            : NULL;
+    return frame->adapts ? muster_doc_get(frame->scenario->root, "timeline") : NULL;
 }
 
 /* s: the input's scenario, which must outlive the result; null if it no longer loads. */
@@ -26,7 +30,8 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
                                const struct muster_scenario *s,
                                const struct muster_run_result *result)
 {
-    struct failure f = {.scenario = x->frames[x->frame_of[input]].name};
+    const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
+    struct failure f = {.scenario = frame->name};
     if (s && x->text[input]) {
         const struct muster_finding stored = muster_finding_of(s->root);
         f.scenario = stored.scenario ? stored.scenario : s->name;
@@ -35,7 +40,8 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
                 f.scenario = x->frames[i].name;
     }
     muster_symptom_write(s, result->property, result->text, f.symptom);
-    f.faults = s ? muster_added_faults(s, muster_fuzz_own_entries(x, input)) : 0;
+    if (s)
+        f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
     return f;
 }
 
@@ -86,34 +92,37 @@ bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
         return strcmp(failure.symptom, x->target->key.message) != 0;
     if (i == x->finding_count)
         return muster_fuzz_find_known(x, failure.scenario, failure.symptom);
+    for (const struct muster_fuzz_failure *earlier = x->queue; earlier; earlier = earlier->next)
+        if (earlier->finding == i && includes(failure.faults, earlier->faults))
+            return true;
     const uint32_t variant = find_variant(&x->findings[i], failure.faults);
     return variant < x->findings[i].variant_count || variant == MUSTER_FUZZ_VARIANTS_MAX;
 }
 
-static void add_to_finding(struct muster_fuzz_finding *f, uint32_t input, muster_fault_set faults)
+static struct muster_fuzz_failure *enqueue(struct muster_fuzz *x, uint32_t input, uint32_t finding,
+                                           muster_fault_set faults)
 {
-    const uint32_t i = find_variant(f, faults);
-    f->count++;
-    if (i == MUSTER_FUZZ_VARIANTS_MAX)
-        return;
-    if (i == f->variant_count)
-        f->variants[f->variant_count++] =
-            (struct muster_fuzz_variant){.faults = faults, .input = input};
-    f->variants[i].count++;
-}
-
-/* True if one more finding of a property should be shrunk and written. before: how many findings to
- * count. */
-static bool is_wanted(const struct muster_fuzz *x, const char *property, uint32_t before)
-{
-    uint32_t written = 0, tried = 0;
-    for (uint32_t i = 0; i < before; i++) {
-        if (strcmp(x->findings[i].property, property) != 0)
-            continue;
-        written += i < x->settled && x->findings[i].path[0] != 0;
-        tried += x->findings[i].tried && !x->findings[i].known;
+    struct muster_fuzz_failure **end = &x->queue;
+    for (; *end; end = &(*end)->next) {
+        if ((*end)->count > 0 && (*end)->finding == finding && (*end)->faults == faults) {
+            (*end)->count++;
+            return *end;
+        }
     }
-    return written < SAME_MAX && tried < TRIED_MAX;
+    struct muster_fuzz_failure *failure = *end = muster_memory_need(sizeof *failure);
+    failure->next = NULL;
+    failure->finding = finding;
+    failure->frame = x->frame_of[input];
+    failure->faults = faults;
+    failure->count = finding < x->finding_count;
+    failure->text = x->text[input];
+    failure->source = x->sources[input];
+    failure->result = x->results[input];
+    muster_plan_copy(&failure->plan, &x->plans[input]);
+    x->text[input] = NULL;
+    /* Workers that know of it save the second run of a duplicate. */
+    x->generation += x->queued++ > 0 && x->frames[failure->frame].real_programs;
+    return failure;
 }
 
 static void add_finding(struct muster_fuzz *x, uint32_t input, const struct failure *failure)
@@ -134,9 +143,8 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
                                       .frame = x->frame_of[input],
                                       .runs_needed = x->turns[x->frame_of[input]].runs,
                                       .seed = muster_plan_first_seed(&x->plans[input]),
-                                      .strategy = x->plans[input].strategy,
-                                      .input = input};
-    f->tried = is_wanted(x, result->property, x->finding_count);
+                                      .strategy = x->plans[input].strategy};
+    const struct muster_fuzz_failure *first = enqueue(x, input, x->finding_count, failure->faults);
     x->finding_count++;
     x->ways++;
     snprintf(f->scenario, sizeof f->scenario, "%s", failure->scenario);
@@ -144,8 +152,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     memcpy(f->message, result->text, sizeof f->message);
     memcpy(f->difference, result->difference, sizeof f->difference);
     snprintf(f->property, sizeof f->property, "%s", result->property);
-    const int error = f->tried ? muster_fuzz_save_draft(x, f) : muster_fuzz_set_aside(x, f);
-    x->code = muster_report_graver(x->code, error);
+    x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, first, f));
 }
 
 static void count_failure(struct muster_fuzz *x, uint32_t input, const struct failure *failure)
@@ -161,7 +168,7 @@ static void count_failure(struct muster_fuzz *x, uint32_t input, const struct fa
     x->failed++;
     x->turns[x->frame_of[input]].failed++;
     if (i < x->finding_count)
-        add_to_finding(&x->findings[i], input, failure->faults);
+        (void)enqueue(x, input, i, failure->faults);
     else
         add_finding(x, input, failure);
 }
@@ -189,53 +196,100 @@ void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input)
     muster_scenario_free(s);
 }
 
-/* ---- after a round ---- */
+/* ---- leaving the queue ---- */
+
+static void dequeue(struct muster_fuzz *x)
+{
+    struct muster_fuzz_failure *first = x->queue;
+    x->queue = first->next;
+    x->queued--;
+    free(first->text);
+    free(first);
+}
+
+/* True if one more finding of a property should be shrunk and written. */
+static bool is_wanted(const struct muster_fuzz *x, const char *property)
+{
+    uint32_t written = 0, tried = 0;
+    for (uint32_t i = 0; i < x->settled; i++) {
+        if (strcmp(x->findings[i].property, property) != 0)
+            continue;
+        written += x->findings[i].path[0] != 0;
+        tried += x->findings[i].tried && !x->findings[i].known;
+    }
+    return written < SAME_MAX && tried < TRIED_MAX;
+}
 
 /* A shared time limit starts with the first finding. */
-static bool claim_shrink_time(struct muster_fuzz *x, muster_dur shared_time)
+static bool claim_shrink_time(struct muster_fuzz *x)
 {
-    if (shared_time == 0 || !x->request.shrinks || x->request.shrink_time > 0)
+    if (!muster_fuzz_is_extended(x) || !x->request.shrinks || x->request.shrink_time > 0)
         return true;
     if (x->shrinks_until == 0)
-        x->shrinks_until = muster_runner_now() + shared_time;
+        x->shrinks_until = muster_runner_now() + EXTENDED_SHRINK_TIME;
     return muster_runner_now() < x->shrinks_until;
 }
 
-/* Shrinking has left the finding fewer faults, so it may explain some of the new variants. */
-static void settle_variants(struct muster_fuzz *x, struct muster_fuzz_finding *f)
+static void excuse(struct muster_fuzz *x, const struct muster_fuzz_finding *f, uint64_t count)
 {
-    for (uint32_t i = f->variants_settled; i < f->variant_count; i++) {
-        if (f->same || f->known || includes(f->variants[i].faults, f->faults))
-            continue;
-        x->code = muster_report_graver(x->code, muster_fuzz_save_variant(x, &f->variants[i]));
-        f->variants[f->variants_settled++] = f->variants[i];
-    }
-    f->variant_count = f->variants_settled;
+    f->known->count += count;
+    x->failed -= count;
+    x->turns[f->frame].failed -= count;
 }
 
-void muster_fuzz_settle_findings(struct muster_fuzz *x, muster_dur shared_time)
+static void add_to_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
-    for (; x->settled < x->finding_count; x->settled++) {
-        struct muster_fuzz_finding *f = &x->findings[x->settled];
-        f->tried =
-            f->tried && is_wanted(x, f->property, x->settled) && claim_shrink_time(x, shared_time);
-        if (f->tried)
-            x->code = muster_report_graver(x->code, muster_fuzz_save_finding(x, f));
-        else if (f->path[0])
+    const struct muster_fuzz_failure *failure = x->queue;
+    const uint32_t i = find_variant(f, failure->faults);
+    f->count += failure->count;
+    if (i == MUSTER_FUZZ_VARIANTS_MAX)
+        return;
+    if (i == f->variant_count) {
+        f->variants[f->variant_count++] = (struct muster_fuzz_variant){.faults = failure->faults};
+        x->code = muster_report_graver(x->code, muster_fuzz_save_variant(x, &f->variants[i]));
+        x->generation++;
+    }
+    f->variants[i].count += failure->count;
+}
+
+void muster_fuzz_finish_finding(struct muster_fuzz *x)
+{
+    assert(x->queue && x->queue->finding == x->settled);
+    struct muster_fuzz_finding *f = &x->findings[x->settled++];
+    if (x->is_shrinking && x->shrinker->is_done) {
+        *f = x->shrinker->finding;
+        x->code = muster_report_graver(x->code, x->shrinker->error);
+    }
+    x->is_shrinking = false;
+    x->generation++;
+    x->ways -= f->known || f->same;
+    if (f->known)
+        excuse(x, f, f->count);
+    else
+        x->code = muster_report_graver(x->code, f->code);
+    if (f->same)
+        x->findings[f->same - 1].count += f->count;
+    dequeue(x);
+}
+
+bool muster_fuzz_settle_findings(struct muster_fuzz *x)
+{
+    assert(!x->is_shrinking);
+    while (x->queue) {
+        struct muster_fuzz_finding *f = &x->findings[x->queue->finding];
+        if (x->queue->finding == x->settled) {
+            f->tried = is_wanted(x, f->property) && claim_shrink_time(x);
+            if (f->tried)
+                return true;
             x->code = muster_report_graver(x->code, muster_fuzz_set_aside(x, f));
-        if (f->known) {
-            f->known->count += f->count;
-            x->failed -= f->count;
-            x->turns[f->frame].failed -= f->count;
-            x->ways--;
+            muster_fuzz_finish_finding(x);
             continue;
         }
-        x->code = muster_report_graver(x->code, f->code);
-        if (f->same) {
-            x->findings[f->same - 1].count += f->count;
-            x->ways--;
-        }
+        if (f->known)
+            excuse(x, f, x->queue->count);
+        else
+            add_to_finding(x, f->same ? &x->findings[f->same - 1] : f);
+        dequeue(x);
     }
-    for (uint32_t i = 0; i < x->finding_count; i++)
-        settle_variants(x, &x->findings[i]);
+    return false;
 }

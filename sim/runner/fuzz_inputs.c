@@ -97,7 +97,6 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
 void muster_fuzz_make_baseline(struct muster_fuzz *x, uint32_t i)
 {
     struct muster_plan_frame *f = &x->frames[i];
-    x->count = 1;
     x->frame_of[0] = i;
     make_baseline(&x->plans[0], f, 0);
     if (f->real_programs) {

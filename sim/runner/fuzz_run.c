@@ -1,20 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs the inputs of one round of `muster fuzz` in workers. */
+/* Runs and observes one input of `muster fuzz`, in a worker. */
 #include "sim/runner/fuzz.h"
 #include "sim/runner/snapshots.h"
 #include "sim/world/exercised.h"
 #include "sim/world/goals.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
 
 #include <assert.h>
 #include <string.h>
 
-#define CHECKED_EVERY  64                        /* every 64th input is run twice */
-#define BATCH          8                         /* inputs that a worker gets at once */
-#define POISON         0                         /* of the arena: the cheapest */
-#define SLOW           (50 * MUSTER_MILLISECOND) /* such inputs are handed out one by one */
-
-/* ---- in a worker ---- */
+#define POISON 0 /* of the arena: the cheapest */
 
 /* The observers of a run. */
 struct watch {
@@ -27,6 +24,7 @@ struct watch {
     struct muster_order_watch order;
     struct muster_baseline_watch baseline;
     struct muster_operation_watch *operations; /* null: the frame has no guide */
+    struct muster_run_profile *profile;        /* null: it is no baseline of real programs */
 };
 
 static void observe(struct watch *x, const struct muster_world *w, const struct muster_record *r)
@@ -67,6 +65,7 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
     if (guide) {
         static struct muster_operation_watch operations; /* too large to clear for every model */
         watch->operations = &operations;
+        watch->profile = x->learns ? &told->profile : NULL;
         muster_guide_watch(guide, watch->plan, &operations, &told->operations);
     }
 }
@@ -76,6 +75,8 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     struct watch *x = cookie;
     if (x->log)
         muster_run_log_keep(x->log, w, r);
+    if (x->profile)
+        muster_run_profile_record(x->profile, w, r);
     if (x->baseline.result && r->kind == MUSTER_EVENT_DNS_LOOKUP)
         muster_lookups_add(&x->baseline.result->lookups, r);
     if (x->operations && (!x->plan->trigger || x->plan->trigger(r->kind) == r->kind))
@@ -92,12 +93,6 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     muster_coverage_record(&x->coverage, w, r);
 }
 
-static bool open_worker(void *cookie)
-{
-    struct muster_fuzz *x = cookie;
-    return muster_runner_open(&x->runner);
-}
-
 /* Each load of a scenario creates the properties of its script again, so names must match them. */
 static void report_judged(struct muster_fuzz_told *told, const struct muster_scenario *of_frame,
                           const struct muster_scenario *s, const struct muster_verdict *v)
@@ -112,22 +107,30 @@ static void report_judged(struct muster_fuzz_told *told, const struct muster_sce
     }
 }
 
-static bool is_checked(const struct muster_fuzz *x, uint32_t input)
+/* kept: cells of an earlier attempt, which this worker would not report again. */
+static void clear_told(struct muster_fuzz_told *told, uint32_t kept)
 {
-    return x->plans[input].seed % CHECKED_EVERY == 1;
-}
-
-static void clear_told(struct muster_fuzz_told *told)
-{
-    told->fresh_count = 0;
+    told->fresh_count = kept;
+    told->exercised = false;
     memset(told->judged, 0, sizeof told->judged);
     told->tried = 0;
     told->effective = 0;
 }
 
-/* start: null for a run from scratch. Returns whether the run is due for a repeat. */
+/* Up to its early end, a run is the same as at full length. After that only a pass counts, because
+ * checks that come sooner than the scenario says may fail on a correct program. */
+static bool is_conclusive(const struct muster_world *w, const struct muster_verdict *v)
+{
+    if (v->code != MUSTER_RUN_PASSED)
+        return v->ended < w->scenario->duration;
+    return w->overtime && w->overtime->stage == OVERTIME_PASSED;
+}
+
+/* early_end: 0, or the new duration of *s. start: null for a run from scratch. Returns whether the
+ * run is due for a repeat. */
 static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint32_t input,
-                         struct muster_shared_start *start, struct muster_run_result *result)
+                         muster_time early_end, struct muster_shared_start *start,
+                         struct muster_run_result *result)
 {
     struct muster_arena *arena = start ? start->arena : &x->runner.first;
     struct muster_fuzz_told *told = &x->told[input];
@@ -136,10 +139,13 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     memset(&watch, 0, sizeof watch);
     watch.coverage.seen = &x->coverage;
     watch.coverage.fresh = told->fresh;
+    watch.coverage.fresh_count = told->fresh_count;
     watch.coverage.fresh_most = MUSTER_FUZZ_FRESH_MAX;
     start_observing(&watch, x, input);
-    if (!start && (is_checked(x, input) || muster_runner_confirms(s)))
+    if (!start && (x->orders[input].is_checked || muster_runner_confirms(s)))
         watch.log = &x->runner.log;
+    if (early_end > 0)
+        s->duration = early_end;
     muster_run_log_begin(&x->runner.log, 1);
     struct muster_world *w = muster_world_start(arena, POISON, s, s->seed_first, start, on_record,
                                                 &watch);
@@ -151,7 +157,9 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     muster_runner_finish(arena, w, &v);
     told->fresh_count = watch.coverage.fresh_count;
     muster_run_result_set(result, &v);
-    if (x->learns)
+    if (early_end > 0)
+        told->needs_full_length = !is_conclusive(w, &v);
+    if (x->learns || (early_end > 0 && told->needs_full_length))
         return false;
     report_judged(told, x->frames[x->frame_of[input]].scenario, s, &v);
     if (x->runner.goals)
@@ -160,12 +168,13 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);
     told->effective = muster_plan_effective(&x->plans[input], s, arena);
-    return watch.log && (is_checked(x, input) || v.code != MUSTER_RUN_PASSED);
+    return watch.log && (x->orders[input].is_checked || v.code != MUSTER_RUN_PASSED);
 }
 
 struct branch_job {
     struct muster_fuzz *fuzz;
-    uint32_t input, frame;
+    uint32_t input;
+    muster_time early_end;
     struct muster_run_result result;
 };
 
@@ -175,37 +184,33 @@ static void run_in_branch(void *data, const char *text, struct muster_shared_sta
     struct branch_job *job = data;
     struct muster_scenario *s = muster_fuzz_load_text(job->fuzz, "plan.yaml", text, &d);
     assert(s);
-    job->fuzz->frame_of[job->input] = job->frame;
-    (void)run_scenario(job->fuzz, s, job->input, start, &job->result);
+    (void)run_scenario(job->fuzz, s, job->input, job->early_end, start, &job->result);
 }
 
 /* A run from a snapshot counts as the first of the two that show determinism, but only if they
  * agree. Otherwise two runs from scratch decide whose fault that is. */
 static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, const char *text,
-                            uint32_t input, struct muster_run_result *result)
+                            uint32_t input, muster_time early_end, struct muster_run_result *result)
 {
-    struct branch_job branch;
-    bool has_branched = false;
-    const muster_time until = muster_fuzz_shared_until(x, input);
-    if (until > 0) {
-        branch = (struct branch_job){
-            .fuzz = x, .input = input, .frame = x->frame_of[input], .result = *result};
-        has_branched = muster_snapshots_run(&(struct muster_snapshot_job){.scenario = s,
-                                                                          .text = text,
-                                                                          .seed = s->seed_first,
-                                                                          .until = until,
-                                                                          .run = run_in_branch,
-                                                                          .data = &branch,
-                                                                          .size = sizeof branch});
-    }
-    if (has_branched && !is_checked(x, input) && !muster_snapshots_want_check() &&
-        (branch.result.code == MUSTER_REPORT_PASSED ||
+    struct muster_fuzz_told *told = &x->told[input];
+    const uint32_t earlier_cells = told->fresh_count;
+    struct branch_job branch = {x, input, early_end, *result};
+    struct muster_snapshot_job job = {.scenario = s,
+                                      .text = text,
+                                      .seed = s->seed_first,
+                                      .run = run_in_branch,
+                                      .data = &branch,
+                                      .size = sizeof branch};
+    job.until = muster_fuzz_shared_until(x, input, &job.slack);
+    const bool has_branched = job.until > 0 && muster_snapshots_run(&job);
+    if (has_branched && !x->orders[input].is_checked && !muster_snapshots_want_check() &&
+        (branch.result.code == MUSTER_REPORT_PASSED || (early_end > 0 && told->needs_full_length) ||
          muster_fuzz_is_duplicate(x, input, s, &branch.result))) {
         *result = branch.result;
         return;
     }
-    clear_told(&x->told[input]);
-    const bool is_due = run_scenario(x, s, input, NULL, result);
+    clear_told(told, earlier_cells);
+    const bool is_due = run_scenario(x, s, input, early_end, NULL, result);
     const bool agrees =
         has_branched && branch.result.hash == result->hash && branch.result.code == result->code;
     if (has_branched ? !agrees : is_due)
@@ -214,73 +219,27 @@ static void run_and_confirm(struct muster_fuzz *x, struct muster_scenario *s, co
         muster_snapshots_compared(s, agrees);
 }
 
-static void run_input(void *cookie, uint64_t index, struct muster_run_result *result)
+void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_result *result)
 {
     static char room[MUSTER_PLAN_TEXT_MAX];
     static struct muster_diagnostics d;
-    struct muster_fuzz *x = cookie;
-    const char *text = muster_fuzz_text_of(x, (uint32_t)index, room);
-    memset(result, 0, sizeof *result);
-    result->seed = index;
+    struct muster_fuzz_told *told = &x->told[input];
+    clear_told(told, 0);
+    told->needs_full_length = false;
     memset(&d, 0, sizeof d);
+    const char *text = muster_fuzz_text_of(x, input, room);
     struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &d);
     if (!s) {
         muster_run_result_fail(result, MUSTER_REPORT_INVALID, "plan",
                                d.count > 0 ? d.at[0].text : "");
         return;
     }
-    run_and_confirm(x, s, text, (uint32_t)index, result);
-    muster_scenario_free(s);
-}
-
-/* ---- in the parent ---- */
-
-/* False when the campaign is over: the next campaign creates the rest of the round again. */
-static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
-{
-    (void)range;
-    return !muster_fuzz_is_over(cookie);
-}
-
-static void on_result(void *cookie, const struct muster_run_result *result)
-{
-    struct muster_fuzz *x = cookie;
-    x->results[result->seed] = *result;
-    x->done[result->seed] = true;
-    if (x->learns)
-        return;
-    x->runs++;
-    x->events += result->events;
-    x->simulated += result->simulated;
-    muster_fuzz_merge(x);
-    if (x->progress)
-        x->progress(x, NULL);
-}
-
-enum muster_jobs_end muster_fuzz_run(struct muster_fuzz *x)
-{
-    struct muster_jobs_range ranges[MUSTER_FUZZ_ROUND];
-    size_t n = 0;
-    const muster_dur wall = muster_runner_now() - x->started;
-    const uint32_t range = x->runs == 0 || wall / x->runs > SLOW ? 1 : BATCH;
-    for (uint32_t i = 0; i < x->count; i++) {
-        if (i % range == 0)
-            ranges[n++] = (struct muster_jobs_range){0, i, i};
-        ranges[n - 1].last = i;
-        clear_told(&x->told[i]);
+    const muster_dur duration = s->duration;
+    run_and_confirm(x, s, text, input, x->orders[input].early_end, result);
+    if (told->needs_full_length && result->code != MUSTER_REPORT_DIVERGED) {
+        *result = (struct muster_run_result){.scenario = result->scenario, .seed = result->seed};
+        s->duration = duration;
+        run_and_confirm(x, s, text, input, 0, result);
     }
-    memset(x->done, 0, sizeof x->done);
-    x->merged = 0;
-    const struct muster_jobs jobs = {
-        .workers = x->request.jobs,
-        .ranges = ranges,
-        .count = n,
-        .say = x->say,
-        .cookie = x,
-        .open = open_worker,
-        .work = run_input,
-        .wanted = is_wanted,
-        .done = on_result,
-    };
-    return muster_jobs_run(&jobs);
+    muster_scenario_free(s);
 }

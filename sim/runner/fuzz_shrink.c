@@ -24,11 +24,22 @@ static muster_time deadline(const struct muster_fuzz *x)
     return x->draws && x->request.time > 0 && last < at ? last : at;
 }
 
-static void on_run(const struct muster_shrink_pool *pool)
+struct shrinking {
+    const struct muster_fuzz *fuzz;
+    struct muster_shrink_pool *pool;
+};
+
+/* The search goes on meanwhile, with some of the workers and from the same CPU budget. */
+static void exchange_with_parent(const struct muster_shrink_pool *pool)
 {
-    const struct muster_fuzz *x = pool->cookie;
-    if (x->progress)
-        x->progress(x, pool);
+    const struct shrinking *s = pool->cookie;
+    const struct muster_fuzz *x = s->fuzz;
+    const muster_dur limit = x->cpu_before + x->request.cpu_time + TIME_OVER;
+    s->pool->jobs = x->shrinker->jobs;
+    if (x->draws && x->request.cpu_time > 0)
+        s->pool->cpu_deadline = 1 + muster_time_since(limit, x->shrinker->others_cpu);
+    x->shrinker->cpu = muster_jobs_cpu();
+    x->shrinker->progress = *pool;
 }
 
 bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
@@ -37,14 +48,13 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
     const bool timed = x->request.shrink_time > 0;
     struct muster_shrink_pool pool = {.registry = x->registry,
                                       .say = x->say,
-                                      .on_run = on_run,
-                                      .cookie = x,
-                                      .jobs = x->request.jobs,
+                                      .on_run = exchange_with_parent,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);
-    if (x->draws && x->request.cpu_time > 0)
-        pool.cpu_deadline = x->cpu_before + x->request.cpu_time + TIME_OVER;
+    const struct shrinking shrinking = {x, &pool};
+    pool.cookie = &shrinking;
+    exchange_with_parent(&pool);
     pool.sample_time = (timed ? x->request.shrink_time : TIME_MAX) / 2;
     const char *duplicates[MUSTER_FUZZ_FINDINGS_MAX + 1] = {NULL};
     for (uint32_t i = 0, count = 0; i < x->settled; i++)

@@ -2,8 +2,10 @@
 /* Lets inputs with real programs share their start-up, so that they can run from a snapshot.
  *
  * Such an input begins with the seed of an earlier one, and `luck` gives it its own seed when
- * start-up is over. So it is an ordinary scenario, whether or not a snapshot is used. */
+ * start-up is over, or at its first fault. So it is an ordinary scenario, whether or not a snapshot
+ * is used. */
 #include "sim/runner/fuzz.h"
+#include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
 
 #include "sim/fuzz/plan_inside.h"
@@ -14,6 +16,10 @@
  * many starts, and a short one needs them soon. */
 #define GROUP_MIN 16
 #define GROUP_MAX 128
+#define EARLY_GROUPS 4 /* few inputs have early faults, so those of so many groups share a seed */
+/* Follow-ups return to older seeds. If memory allows, keep snapshots for so many more workers. */
+#define SPARE_WORKERS 6
+#define WORKER_MEMORY (UINT64_C(32) << 20) /* bytes, without programs */
 
 static bool can_share(const struct muster_plan_frame *f)
 {
@@ -31,8 +37,19 @@ static bool starts_silently(const struct muster_fuzz *x, const struct muster_pla
            end_of_start(f->base, f) == 0 && !plan_sets(f, "from");
 }
 
-bool muster_fuzz_open_snapshots(const struct muster_fuzz *x)
+uint64_t muster_fuzz_run_memory(const struct muster_fuzz *x)
 {
+    uint64_t nodes = 0;
+    for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++)
+        nodes = muster_time_max(nodes, f->real_programs ? f->members : 0);
+    return WORKER_MEMORY + nodes * muster_largest_child_memory();
+}
+
+bool muster_fuzz_open_snapshots(const struct muster_fuzz *x, uint64_t memory)
+{
+    const uint64_t affordable = memory / (2 * muster_fuzz_run_memory(x));
+    const uint32_t spare =
+        (uint32_t)muster_time_min(muster_time_since(affordable, x->request.jobs), SPARE_WORKERS);
     bool is_useful = false;
     for (const struct muster_plan_frame *f = x->frames; f < x->frames + x->frame_count; f++) {
         is_useful |= can_share(f);
@@ -43,7 +60,7 @@ bool muster_fuzz_open_snapshots(const struct muster_fuzz *x)
                    "for faster runs, set `fuzz: {from: TIME}`",
                    f->name);
     }
-    return is_useful && muster_snapshots_open(x->request.jobs, x->registry, x->say);
+    return is_useful && muster_snapshots_open(x->request.jobs + spare, x->registry, x->say);
 }
 
 /* A seed of the group that has this position in the shard. Its parity selects the file system, so
@@ -57,29 +74,47 @@ static uint64_t seed_of_group(const struct muster_fuzz *x, uint64_t position)
     return r->first + position / size * size * r->shards + r->shard + position / size % 2;
 }
 
-muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input)
+/* The end of start-up, or the millisecond of the first generated fault if that is earlier. */
+static muster_time undisturbed_until(const struct muster_plan *p, const struct muster_plan_frame *f)
+{
+    muster_time until = end_of_start(p, f);
+    for (uint32_t i = 0; i < p->count; i++)
+        until = muster_time_min(until, p->entry[i].when.at);
+    return until / MUSTER_MILLISECOND * MUSTER_MILLISECOND;
+}
+
+muster_time muster_fuzz_shared_until(const struct muster_fuzz *x, uint32_t input,
+                                     muster_dur *ret_slack)
 {
     const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
     const struct muster_plan *p = &x->plans[input];
+    *ret_slack = 0;
     if (x->text[input] || !can_share(f) || (p->change_count == 0 && !p->keeps_seed))
         return 0;
-    const muster_time until = p->change_count > 0 ? p->change[0].at : end_of_start(p, f);
-    for (uint32_t i = p->given.count; i < plan_size(p); i++)
-        if (plan_at(p, i)->when.at < until)
-            return 0;
-    return until;
+    const muster_time late = end_of_start(p, f);
+    const muster_time early =
+        muster_run_profile_best_snapshot(&x->baselines[x->frame_of[input]].profile, p->first, late);
+    const muster_time limit =
+        muster_time_min(undisturbed_until(p, f), p->change_count > 0 ? p->change[0].at : late);
+    if (limit < late)
+        return limit >= early ? early : 0;
+    if (p->keeps_seed) /* too few inputs return to an old seed to pay for a second snapshot */
+        *ret_slack = muster_time_since(late, early);
+    return late;
 }
 
 void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_plan_frame *f = &x->frames[x->frame_of[input]];
+    struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[input]];
     struct muster_plan *p = &x->plans[input];
-    const uint64_t position = (p->seed - x->request.first) / x->request.shards;
+    /* An input that repeats an earlier run cannot have a new seed, so the next gets the turn. */
+    b->owes_own_start |= b->made % OWN_START_EVERY == OWN_START_EVERY / 4 + 1;
     if (!can_share(f) || p->keeps_seed)
         return;
-    p->first_seed = seed_of_group(x, position);
-    p->change[0] = (struct muster_luck_change){.at = end_of_start(p, f), .seed = p->seed};
-    p->change_count = 1;
-    if (position % OWN_START_EVERY == OWN_START_EVERY / 4 || !muster_fuzz_shared_until(x, input))
-        p->change_count = 0;
+    p->change[0] = (struct muster_luck_change){.at = undisturbed_until(p, f), .seed = p->seed};
+    const uint64_t groups = p->change[0].at < end_of_start(p, f) ? EARLY_GROUPS : 1;
+    p->first_seed = seed_of_group(x, muster_fuzz_position(x, p->seed) / groups);
+    p->change_count = p->change[0].at > 0 && !b->owes_own_start;
+    b->owes_own_start = false;
 }

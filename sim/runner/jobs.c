@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A pool of forked workers. Each reads ranges of seeds from its socket and writes back results. */
 #include "sim/runner/jobs.h"
+#include "sim/runner/host_capacity.h"
 #include "sim/runner/snapshots.h"
 #include "sim/runner/temporary_file.h"
 #include "sim/runner/watchdog.h"
@@ -28,6 +29,7 @@ struct worker {
     int said;                      /* a temporary file with its standard error */
     struct muster_jobs_range left; /* the part of its range without results */
     muster_dur cpu;                /* as of its last result */
+    uint64_t generation;           /* at its fork */
     bool busy;
     bool again; /* an earlier worker was killed at the next seed */
 };
@@ -37,6 +39,8 @@ struct pool {
     bool has_said_why; /* it fails */
     struct worker *worker;
     size_t next; /* index of the next range */
+    struct muster_jobs_range unassigned; /* no worker could be started for it */
+    bool has_unassigned;
     sigset_t before;
 };
 
@@ -57,8 +61,7 @@ void muster_catch_interrupts(void)
 
 uint32_t muster_jobs_default(void)
 {
-    long processors = sysconf(_SC_NPROCESSORS_ONLN);
-    return processors < 1 ? 1 : processors > DEFAULT_MAX ? DEFAULT_MAX : (uint32_t)processors;
+    return (uint32_t)muster_time_min(muster_host_capacity("").processors, DEFAULT_MAX);
 }
 
 /* The kernel adds a child's time to its parent's only when the child is reaped. */
@@ -143,6 +146,7 @@ static bool start_worker(struct pool *p, struct worker *w)
     if (pid < 0)
         close(w->said);
     w->pid = pid > 0 ? pid : 0;
+    w->generation = p->jobs->generation ? *p->jobs->generation : 0;
     return pid > 0;
 }
 
@@ -159,8 +163,10 @@ static bool hand_out(struct pool *p, struct worker *w, const struct muster_jobs_
 }
 
 /* Take the next range that is still wanted. False if there is none. */
-static bool next_range(struct pool *p, struct muster_jobs_range *range)
+static bool next_range(struct pool *p, uint32_t busy, struct muster_jobs_range *range)
 {
+    if (p->jobs->next)
+        return p->jobs->next(p->jobs->cookie, busy, range);
     while (p->next < p->jobs->count) {
         *range = p->jobs->ranges[p->next++];
         if (!p->jobs->wanted || p->jobs->wanted(p->jobs->cookie, range))
@@ -284,20 +290,33 @@ static bool receive(struct pool *p, struct worker *w)
     return deliver(p, &result);
 }
 
+/* An idle worker exits when its socket closes. */
+static void dismiss(struct worker *w)
+{
+    if (!w->pid)
+        return;
+    reap(w);
+    print_stderr(w);
+    close(w->said);
+}
+
 /* Hand out ranges. Returns the number of busy workers, or -1 if none could be started. */
 static int keep_busy(struct pool *p)
 {
-    int busy = 0;
-    struct muster_jobs_range range;
-    for (uint32_t i = 0; i < p->jobs->workers; i++) {
-        struct worker *w = &p->worker[i];
-        if (!w->busy && next_range(p, &range) && !hand_out(p, w, &range)) {
-            p->next--;
+    uint32_t busy = 0;
+    for (uint32_t i = 0; i < p->jobs->workers; i++)
+        busy += p->worker[i].busy;
+    for (struct worker *w = p->worker; w < p->worker + p->jobs->workers; w++) {
+        if (w->busy)
+            continue;
+        if (!p->has_unassigned && !next_range(p, busy, &p->unassigned))
             break;
-        }
+        if (p->jobs->generation && *p->jobs->generation != w->generation)
+            dismiss(w);
+        p->has_unassigned = !hand_out(p, w, &p->unassigned);
         busy += w->busy;
     }
-    return busy == 0 && p->next < p->jobs->count ? -1 : busy;
+    return busy == 0 && p->has_unassigned ? -1 : (int)busy;
 }
 
 /* Take SIGINT and SIGTERM, which are blocked, if they are pending. True if one was. */
@@ -371,20 +390,14 @@ static enum muster_jobs_end run_loop(struct pool *p)
     }
 }
 
-/* Stop all workers. Idle ones exit when their socket closes; only after an interrupt are some busy.
- */
+/* Only after an interrupt or an error are some busy. */
 static void stop_workers(struct pool *p)
 {
-    for (uint32_t i = 0; i < p->jobs->workers; i++) {
-        struct worker *w = &p->worker[i];
-        if (!w->pid)
-            continue;
-        if (w->busy)
-            kill(w->pid, SIGTERM);
-        reap(w);
-        print_stderr(w);
-        close(w->said);
-    }
+    for (uint32_t i = 0; i < p->jobs->workers; i++)
+        if (p->worker[i].pid && p->worker[i].busy)
+            kill(p->worker[i].pid, SIGTERM);
+    for (uint32_t i = 0; i < p->jobs->workers; i++)
+        dismiss(&p->worker[i]);
 }
 
 enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)

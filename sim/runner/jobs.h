@@ -22,7 +22,7 @@ bool muster_release_interrupts(const sigset_t *before);
 /* Like muster_subprocess_wait, but a held interrupt kills the child. Then the result is -1. */
 int muster_wait_unless_interrupted(pid_t pid);
 
-/* The usual number of workers: one for each processor, at most 16. */
+/* The usual number of workers: one for each processor that we may use, at most 16. */
 uint32_t muster_jobs_default(void);
 
 /* The CPU time in ns of this process, its workers and their programs. A run counts once it ends. */
@@ -54,6 +54,12 @@ struct muster_jobs {
     /* `done` also gets runs that have no verdict because of the host, such as a full disk. Else the
      * first one ends all jobs: a search would take it for a finding, or for a pass. */
     bool reports_host_trouble;
+    /* In the parent, instead of `ranges`: get work for an idle worker, while so many others are
+     * busy. False: there is none for now. The jobs end when that leaves all workers idle. */
+    bool (*next)(void *cookie, uint32_t busy, struct muster_jobs_range *ret_range);
+    /* A worker sees the parent's memory as of its fork. One that was forked before this number
+     * last changed is replaced before it gets more work. May be null. */
+    const uint64_t *generation;
 };
 
 enum muster_jobs_end { MUSTER_JOBS_DONE, MUSTER_JOBS_INTERRUPTED, MUSTER_JOBS_FAILED };

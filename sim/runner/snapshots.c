@@ -276,7 +276,9 @@ bool muster_snapshots_open(uint32_t workers, const struct muster_registry *regis
 
 void muster_snapshots_report(void)
 {
-    for (; keepers && keepers->reported < REFUSALS_MAX; keepers->reported++) {
+    if (!keepers || keepers->parent != getpid())
+        return;
+    for (; keepers->reported < REFUSALS_MAX; keepers->reported++) {
         const struct refusal *r = &keepers->refusals[keepers->reported];
         if (!r->family)
             return;

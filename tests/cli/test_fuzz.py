@@ -252,7 +252,7 @@ always: [blast_radius_kept, voter_waits]
                               start_new_session=True) as child:
             for _ in range(3000):
                 time.sleep(0.01)
-                if os.path.exists(self.path("c/next")) and self.read("c/next").strip() == "257":
+                if os.path.exists(self.path("c/next")):  # it is saved before shrinking begins
                     break
             os.killpg(child.pid, signal.SIGINT)
             out, err = child.communicate(timeout=30)
@@ -270,12 +270,12 @@ always: [blast_radius_kept, voter_waits]
                 if os.path.exists(self.path("c/next")):
                     break
             child.kill()
-        self.assertLess(int(self.read("c/next")), 257)  # its first round was not over
+        self.assertLess(int(self.read("c/next")), 257)
         text = self.contents("found").popitem()[1]
         self.assertTrue(text.startswith("# Found by muster fuzz: talk\n"), text)
 
-    def test_time_ends_a_round(self):
-        """What is left of it is made again by the next campaign on the same corpus."""
+    def test_time_ends_a_campaign_within_its_window(self):
+        """What is left of that is made again by the next campaign on the same corpus."""
         calm = BASE.replace("duration: 20s", "duration: 10h").replace("speak", "calm")
         self.write("slow.yaml", calm.replace("always: [silence]\n", ""))
         words = ("fuzz", "slow.yaml", "--corpus", "c", "-o", "found", "--jobs", "1")

@@ -143,12 +143,13 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         print_known(x);
     if (x->runs > 0 && !c->quiet)
         muster_fuzz_print_excluded(c);
-    if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
-        return;
     if (!c->quiet && !(x->request.stops_at_first && x->failed > 0))
         muster_fuzz_print_checks(c);
-    if (x->failed == 0)
+    if (x->failed == 0 && !c->quiet)
         muster_fuzz_print_untried(c);
+    muster_fuzz_total_shards(c);
+    if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
+        return;
     printf("%s%" PRIu64 " %s, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64 " failed in %u %s\n",
            end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs,
            x->runs == 1 ? "run" : "runs", simulated, wall, (unsigned)x->cells, x->kept_count,
@@ -266,7 +267,10 @@ static int run_campaign(struct muster_fuzz_command *c)
     enum muster_jobs_end end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
+    muster_fuzz_judge_shards(c);
     print_summary(c, end);
+    if (end == MUSTER_JOBS_DONE)
+        muster_fuzz_save_position(x, true);
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
     return end == MUSTER_JOBS_INTERRUPTED && x->code == 0 ? MUSTER_EXIT_INTERRUPTED : x->code;
@@ -305,6 +309,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     muster_warnings_free(&c->warnings);
     muster_fuzz_free_frames(c);
     muster_paths_free(&c->merge);
+    muster_paths_free(&c->shard_files);
+    free(c->shards);
     muster_suite_free(&c->suite);
     muster_suite_free(&c->known);
     free(c->campaign.known);

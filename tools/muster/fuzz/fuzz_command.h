@@ -15,6 +15,9 @@ struct muster_fuzz_command {
     const char *report[MUSTER_FUZZ_REPORTS]; /* paths; null: not written */
     bool reports_to_stdout;                  /* one of them is "-" */
     struct muster_paths merge; /* inputs of earlier campaigns */
+    struct muster_paths shard_files; /* the states of the shards among those */
+    struct muster_shard_state *shards; /* the same, read and sorted */
+    size_t shard_count;
     const char *coverage;      /* null: not written */
     const char *stock;         /* names of stock configs, with commas; null: all */
     const char *time;          /* see time_option.h; may be null */
@@ -29,6 +32,17 @@ struct muster_fuzz_command {
 /* fuzz_options.c: read the command line. Returns 0, or an exit code after a message. */
 extern const struct muster_option muster_fuzz_options[];
 int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c);
+
+/* fuzz_merge.c: add a directory's inputs and shards. Returns 0, or an exit code after a message. */
+int muster_fuzz_add_merged(struct muster_fuzz_command *c, const char *directory);
+/* The first failure with a symptom becomes the finding, so this order avoids shrinking it again. */
+void muster_fuzz_put_shrunk_first(struct muster_paths *paths);
+/* Read the shards' states, warn of those that are missing or unfinished, and take their errors. */
+void muster_fuzz_judge_shards(struct muster_fuzz_command *c);
+/* Print what they have done. A merge without runs of its own takes their totals. */
+void muster_fuzz_total_shards(struct muster_fuzz_command *c);
+/* The shards as a further member of an open JSON object, if there are any. */
+void muster_fuzz_write_shards(FILE *out, const struct muster_fuzz_command *c);
 
 /* fuzz_reports.c: write the requested reports of a campaign that ended with `code`. Returns 0, or
  * an exit code after a message. */

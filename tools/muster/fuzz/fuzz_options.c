@@ -89,11 +89,12 @@ static bool read_shard(const char *value, struct muster_fuzz_request *r)
         return false;
     memcpy(first, value, size);
     first[size] = 0;
-    if (!muster_options_number(slash + 1, 1, 1000000, &n) ||
+    if (!muster_options_number(slash + 1, 1, MUSTER_SHARDS_MAX, &n) ||
         !muster_options_number(first, 1, n, &i))
         return false;
     r->shard = (uint32_t)i - 1;
     r->shards = (uint32_t)n;
+    r->is_shard = true;
     return true;
 }
 
@@ -190,9 +191,6 @@ static int add_inputs(struct muster_paths *paths, const char *folder)
 
 static int check_request(const struct muster_options *o, struct muster_fuzz_request *r, bool runs)
 {
-    if (r->jobs == 0) {
-        r->jobs = muster_jobs_default();
-    }
     if (r->corpus && strcmp(r->corpus, r->out) == 0)
         return muster_options_usage(o, "'--corpus' and '-o' must be different directories");
     if (strlen(r->out) > MUSTER_FUZZ_FOLDER_MAX)
@@ -261,14 +259,17 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c)
     c->nodes = c->nodes ? c->nodes : 3;
     if (r->corpus)
         error = add_inputs(&c->merge, r->corpus);
+    if (r->is_shard)
+        error = muster_report_graver(error, add_inputs(&c->merge, r->out));
     o->at = 2;
     o->operands_only = false;
     while ((i = muster_options_next(o, &value)) != MUSTER_OPTION_END) {
-        int failed = i == OPT_MERGE               ? muster_paths_add_some(&c->merge, value)
+        int failed = i == OPT_MERGE               ? muster_fuzz_add_merged(c, value)
                      : i == OPT_KNOWN             ? add_known(&c->known.paths, value)
                      : i == MUSTER_OPTION_OPERAND ? muster_paths_add(&c->suite.paths, value)
                                                   : 0;
         error = muster_report_graver(error, failed);
     }
+    muster_fuzz_put_shrunk_first(&c->merge);
     return error;
 }

@@ -157,6 +157,7 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
     }
     fputc(']', out);
     muster_fuzz_write_checks(out, c);
+    muster_fuzz_write_shards(out, c);
     put_text(out, "problem", x->problem);
     fputs("}\n", out);
     return muster_output_close(out, path);

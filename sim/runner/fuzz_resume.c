@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Saves the position of a campaign, and continues there: from its corpus, or from the state of its
+ * shard. */
+#include "sim/runner/fuzz.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <unistd.h>
+
+/* Other scenarios or limits make another campaign, with a budget of its own. */
+static uint64_t identify(const struct muster_fuzz *x)
+{
+    const struct muster_fuzz_request *r = &x->request;
+    const uint64_t limits[] = {r->first, r->last, r->runs, r->time, r->cpu_time};
+    uint32_t hash = muster_crc32c(0, limits, sizeof limits);
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        hash = muster_crc32c(hash, x->frames[i].name, strlen(x->frames[i].name) + 1);
+    return hash;
+}
+
+/* A limit of 0 is none, so one that is used up becomes 1. */
+static uint64_t rest_of(uint64_t limit, uint64_t spent)
+{
+    return limit > 0 ? muster_time_max(muster_time_since(limit, spent), 1) : 0;
+}
+
+static void continue_attempt(struct muster_fuzz *x, const struct muster_shard_state *saved)
+{
+    struct muster_fuzz_request *r = &x->request;
+    x->resumed = *saved;
+    x->next = muster_time_max(saved->next, r->first);
+    if (r->runs > 0 && saved->spent_runs >= r->runs)
+        r->last = muster_time_since(x->next, 1);
+    r->runs = rest_of(r->runs, saved->spent_runs);
+    r->time = rest_of(r->time, saved->spent_ns);
+    r->cpu_time = rest_of(r->cpu_time, saved->spent_cpu_ns);
+    x->say("shard %" PRIu64 "/%" PRIu64 " resumes after %" PRIu64 " runs and %" PRIu64
+           " s, with the rest of its budget",
+           saved->shard, saved->shards, saved->spent_runs, saved->spent_ns / MUSTER_SECOND);
+}
+
+static void resume_shard(struct muster_fuzz *x)
+{
+    char path[PATH_MAX];
+    struct muster_shard_state saved;
+    x->resumed = (struct muster_shard_state){
+        .shard = x->request.shard + 1, .shards = x->request.shards, .campaign = identify(x)};
+    muster_shard_state_path(x->request.out, &x->resumed, path);
+    if (!muster_shard_state_read(path, &saved)) {
+        if (access(path, F_OK) == 0)
+            x->say("'%s' is damaged, so this shard gets its whole budget again", path);
+    } else if (!saved.finished && saved.campaign == x->resumed.campaign) {
+        continue_attempt(x, &saved);
+    } else if (x->next >= saved.next && !x->request.seeded) {
+        x->resumed.runs = saved.runs;
+        x->resumed.failed = saved.failed;
+        x->resumed.simulated_ns = saved.simulated_ns;
+    }
+}
+
+void muster_fuzz_resume(struct muster_fuzz *x)
+{
+    const uint64_t next = x->request.corpus && !x->request.seeded ? muster_fuzz_load_next(x) : 0;
+    x->next = muster_time_max(next, x->request.first);
+    if (x->request.is_shard)
+        resume_shard(x);
+    muster_fuzz_save_position(x, false);
+}
+
+static void add_this_attempt(const struct muster_fuzz *x, struct muster_shard_state *s)
+{
+    int code = 0;
+    for (uint32_t i = 0; i < x->finding_count; i++)
+        code = muster_report_graver(code, x->findings[i].known ? 0 : x->findings[i].code);
+    s->finding_code = (uint64_t)code;
+    s->runs += x->runs;
+    s->failed += x->failed - x->failed_files;
+    s->simulated_ns = muster_time_add(s->simulated_ns, x->simulated);
+    s->spent_runs += x->runs;
+    s->spent_ns += muster_runner_now() - x->started;
+    s->spent_cpu_ns += muster_fuzz_cpu(x);
+}
+
+void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished)
+{
+    char path[PATH_MAX];
+    struct muster_shard_state s = x->resumed;
+    const bool has_unmerged = x->draws && x->merged < x->entered;
+    s.next = has_unmerged ? x->plans[x->merged % MUSTER_FUZZ_WINDOW].seed : x->next;
+    x->noted = muster_runner_now();
+    x->noted_runs = x->runs;
+    if (x->draws && x->runs > 0 && !is_finished)
+        x->code = muster_report_graver(x->code, muster_fuzz_save_next(x, s.next));
+    if (!x->request.is_shard)
+        return;
+    if (x->draws)
+        add_this_attempt(x, &s);
+    s.finished = is_finished;
+    s.exit_code = is_finished ? (uint64_t)x->code : 0;
+    muster_shard_state_path(x->request.out, &s, path);
+    if (muster_shard_state_write(path, &s))
+        return;
+    x->say("cannot write '%s': %s", path, strerror(errno));
+    x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+}

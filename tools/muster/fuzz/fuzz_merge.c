@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Accounts for the shards under `--merge`: their totals, and those whose results are incomplete. */
+#include "tools/muster/fuzz/fuzz_command.h"
+
+#include <fnmatch.h>
+#include <ftw.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define OPEN_DIRECTORIES 16
+
+/* ---- finding files ---- */
+
+static struct muster_paths *visited_states; /* nftw passes no cookie */
+
+static int visit(const char *path, const struct stat *st, int type, struct FTW *where)
+{
+    (void)st;
+    const bool is_state =
+        type == FTW_F && fnmatch(MUSTER_SHARD_STATE_PATTERN, path + where->base, 0) == 0;
+    return is_state ? muster_paths_add(visited_states, path) : 0;
+}
+
+int muster_fuzz_add_merged(struct muster_fuzz_command *c, const char *directory)
+{
+    const int error = muster_paths_add_some(&c->merge, directory);
+    visited_states = &c->shard_files;
+    if (error || c->campaign.request.is_shard || nftw(directory, visit, OPEN_DIRECTORIES, 0) == 0)
+        return error;
+    muster_options_say("cannot search '%s' for shards", directory);
+    return MUSTER_EXIT_IO;
+}
+
+static bool is_shrunk(const char *path)
+{
+    char start[32];
+    FILE *in = fopen(path, "re");
+    if (!in)
+        return false;
+    start[fread(start, 1, sizeof start - 1, in)] = 0;
+    (void)fclose(in);
+    return muster_fuzz_is_shrunk(start);
+}
+
+void muster_fuzz_put_shrunk_first(struct muster_paths *paths)
+{
+    for (size_t i = 0, shrunk = 0; i < paths->count; i++) {
+        char *path = paths->at[i];
+        if (!is_shrunk(path))
+            continue;
+        memmove(paths->at + shrunk + 1, paths->at + shrunk, (i - shrunk) * sizeof path);
+        paths->at[shrunk++] = path;
+    }
+}
+
+/* ---- judging ---- */
+
+static int compare(const void *left, const void *right)
+{
+    const struct muster_shard_state *a = left, *b = right;
+    if (a->shards != b->shards)
+        return a->shards < b->shards ? -1 : 1;
+    return a->shard == b->shard ? memcmp(a, b, sizeof *a) : a->shard < b->shard ? -1 : 1;
+}
+
+static void read_states(struct muster_fuzz_command *c)
+{
+    size_t count = 0;
+    c->shards = muster_memory_need((c->shard_files.count + 1) * sizeof *c->shards);
+    for (size_t i = 0; i < c->shard_files.count; i++) {
+        if (muster_shard_state_read(c->shard_files.at[i], &c->shards[count]))
+            count++;
+        else
+            muster_fuzz_warn(c, "'%s' is damaged, so its runs are not counted",
+                             c->shard_files.at[i]);
+    }
+    qsort(c->shards, count, sizeof *c->shards, compare);
+    for (size_t i = 0; i < count; i++) /* a copy of a directory has done no more runs */
+        if (i == 0 || compare(&c->shards[i - 1], &c->shards[i]) != 0)
+            c->shards[c->shard_count++] = c->shards[i];
+}
+
+static void warn_of_gap(struct muster_fuzz_command *c, uint64_t first, uint64_t last, uint64_t of)
+{
+    if (first == last)
+        muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " is missing", first, of);
+    if (first < last)
+        muster_fuzz_warn(c, "shards %" PRIu64 "/%" PRIu64 " to %" PRIu64 "/%" PRIu64 " are missing",
+                         first, of, last, of);
+}
+
+/* Findings speak through their files, which `--known` may excuse, unless those did not load. */
+static void judge_shard(struct muster_fuzz_command *c, const struct muster_shard_state *s)
+{
+    struct muster_fuzz *x = &c->campaign;
+    uint64_t code = x->left_out > 0 && x->failed == 0 ? s->finding_code : 0;
+    if (!s->finished)
+        muster_fuzz_warn(c,
+                         "shard %" PRIu64 "/%" PRIu64 " is unfinished after %" PRIu64
+                         " runs; the same command resumes it",
+                         s->shard, s->shards, s->runs);
+    else if (s->exit_code != s->finding_code)
+        code = s->exit_code;
+    if (code == 0)
+        return;
+    muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " failed with exit code %d; see its output",
+                     s->shard, s->shards, (int)code);
+    x->code = muster_report_graver(x->code, (int)code);
+}
+
+void muster_fuzz_judge_shards(struct muster_fuzz_command *c)
+{
+    read_states(c);
+    for (size_t i = 0; i < c->shard_count; i++) {
+        const struct muster_shard_state *s = &c->shards[i];
+        const uint64_t previous = i > 0 && s[-1].shards == s->shards ? s[-1].shard : 0;
+        warn_of_gap(c, previous + 1, s->shard - 1, s->shards);
+        judge_shard(c, s);
+        if (i + 1 == c->shard_count || s[1].shards != s->shards)
+            warn_of_gap(c, s->shard + 1, s->shards, s->shards);
+    }
+}
+
+/* ---- output ---- */
+
+void muster_fuzz_total_shards(struct muster_fuzz_command *c)
+{
+    struct muster_fuzz *x = &c->campaign;
+    struct muster_shard_state total = {0};
+    if (c->shard_count == 0)
+        return;
+    for (size_t i = 0; i < c->shard_count; i++) {
+        total.finished += c->shards[i].finished;
+        total.runs += c->shards[i].runs;
+        total.failed += c->shards[i].failed;
+        total.simulated_ns = muster_time_add(total.simulated_ns, c->shards[i].simulated_ns);
+    }
+    if (!c->quiet)
+        printf("merged %zu %s (%" PRIu64 " finished): %" PRIu64 " runs, %u coverage points\n",
+               c->shard_count, c->shard_count == 1 ? "shard" : "shards", total.finished, total.runs,
+               (unsigned)x->cells);
+    if (x->runs > 0)
+        return;
+    x->runs = total.runs;
+    x->simulated = total.simulated_ns;
+    if (x->failed > 0 && x->known_count == 0) /* else some of theirs may be excused here */
+        x->failed = muster_time_max(x->failed, total.failed);
+}
+
+void muster_fuzz_write_shards(FILE *out, const struct muster_fuzz_command *c)
+{
+    for (size_t i = 0; i < c->shard_count; i++) {
+        const struct muster_shard_state *s = &c->shards[i];
+        fprintf(out,
+                "%s\n  {\"shard\": %" PRIu64 ", \"of\": %" PRIu64 ", \"runs\": %" PRIu64
+                ", \"failed\": %" PRIu64 ", \"finished\": %s}%s",
+                i == 0 ? ",\n \"shards\": [" : ",", s->shard, s->shards, s->runs, s->failed,
+                s->finished ? "true" : "false", i + 1 == c->shard_count ? "]" : "");
+    }
+}
