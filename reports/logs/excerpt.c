@@ -266,6 +266,24 @@ static void print_warnings(FILE *out, const struct muster_trace *t)
     }
 }
 
+static bool is_stack_line(const struct muster_record *r)
+{
+    return r->kind == MUSTER_LOG_LINE && (r->arg[0] & SERVICE_LINE_IS_STACK);
+}
+
+/* Those of a test that hangs. Returns whether there are any. */
+static bool print_stacks(FILE *out, const struct muster_trace *t)
+{
+    size_t lines = 0;
+    for (size_t i = 0; t->property && i < t->count; i++) {
+        const struct muster_record *r = muster_trace_at(t, i);
+        if (is_stack_line(r) && r->data.size > 0)
+            muster_inert_printf(out, "%s      %.*s\n", lines++ ? "" : "\n    Threads:\n",
+                                (int)r->data.size, (const char *)r->data.at);
+    }
+    return lines > 0;
+}
+
 void muster_excerpt_print(FILE *out, const struct muster_story *s)
 {
     struct excerpt x = {.story = s, .trace = s->trace};
@@ -273,6 +291,8 @@ void muster_excerpt_print(FILE *out, const struct muster_story *s)
     if (!muster_trace_has_programs(s->trace))
         return;
     print_warnings(out, s->trace);
+    if (print_stacks(out, s->trace))
+        return;
     for (uint32_t i = 0; i < s->step_count; i++)
         if (s->step[i].is_evidence)
             select_evidence(&x, s->step[i].record);

@@ -386,6 +386,9 @@ const char *fault_words(struct teller *t, const struct fault *f)
         return partition_words(t, f);
     if (strcmp(f->verb, "dns") == 0 && n > 0)
         return dns_words(t, f, who);
+    if (strcmp(f->verb, "stall") == 0 &&
+        (muster_doc_get(f->entry, "place") || muster_doc_get(f->entry, "places")))
+        return tell(t, "a stall is set in the code of %s%s", who, parameters(t, f));
     if (strcmp(f->verb, "heal") == 0)
         return "the network is whole again";
     if (strcmp(f->verb, "link") == 0)

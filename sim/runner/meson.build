@@ -23,6 +23,7 @@ runner_sources = files(
   'host_capacity.c',
   'jobs.c',
   'nearby_search.c',
+    'nearby_stalls.c',
   'outcome.c',
   'outside_state.c',
   'run_profile.c',

@@ -16,7 +16,7 @@ const struct muster_fault_keys muster_fault_keys[] = {
     {"pause", "", "for as", "", ""},
     {"resume", "", "as", "", ""},
     {"slow", "", "for as by", "", "all"},
-    {"stall", "", "for as by call point file", "all", "all"},
+    {"stall", "", "for as by call point file place pass places draw", "all", "all"},
     {"stop", "", "for as address", "", ""},
     {"twin", "", "for as", "", "all"},
     {"name", "", "as", "", ""},

@@ -14,6 +14,7 @@ sim_sources += files(
   'repetitions.c',
   'search.c',
   'signature.c',
+  'stall_steps.c',
   'symptom.c',
   'timeline_steps.c',
   'values.c',

@@ -8,7 +8,9 @@
 #include "sim/shrink/symptom.h"
 #include "sim/system.h"
 #include "sim/world/must_reach.h"
+#include "sim/world/stall_places.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,6 +24,7 @@ struct observer {
     uint32_t fired;          /* the item that was triggered last, until time goes on */
     muster_time fired_at;
     struct recent_events *recent; /* null: no real programs run */
+    uint64_t *fired_record;       /* by entry: the number of its first firing */
 };
 
 /* ---- limits ---- */
@@ -75,6 +78,25 @@ static uint32_t count_items(const struct muster_scenario *s, uint32_t *item_of)
     return items;
 }
 
+static void keep_sampled_stall(const struct observer *x, const struct muster_scenario *s,
+                               const struct muster_record *r)
+{
+    uint32_t i = 0;
+    while (i < s->entry_count && x->fired_record[i] != r->cause)
+        i++;
+    if (i == s->entry_count || !s->timeline[i].stall.places)
+        return;
+    const char *place = (const char *)r->data.at + strlen(MUSTER_STALL_AT);
+    const char *end = (const char *)r->data.at + r->data.size, *pass = end;
+    while (pass[-1] != ' ')
+        pass--;
+    const size_t used = strlen(x->outcome->stalls), space = sizeof x->outcome->stalls - used;
+    if ((size_t)snprintf(x->outcome->stalls + used, space, "%u %u %" PRIu64 " %.*s %.*s\n",
+                         x->item_of[i], r->process, r->thread_stalled.delay, (int)(end - pass),
+                         pass, (int)(pass - strlen(MUSTER_STALL_PASS) - place), place) >= space)
+        x->outcome->stalls[used] = 0;
+}
+
 static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct observer *x = cookie;
@@ -85,7 +107,11 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         shrink_recent_add(x->recent, muster_world_scenario(w), r);
     o->cut += r->kind == MUSTER_EVENT_PARTITION;
     o->cut -= r->kind == MUSTER_EVENT_HEAL && o->cut > 0;
+    if (r->kind == MUSTER_EVENT_THREAD_STALLED)
+        keep_sampled_stall(x, muster_world_scenario(w), r);
     if (r->kind == MUSTER_EVENT_FIRED) {
+        if (!x->fired_record[r->arg[0]])
+            x->fired_record[r->arg[0]] = r->number;
         const bool is_of_luck = r->arg[0] == muster_world_scenario(w)->entry_count;
         x->fired = is_of_luck ? MUSTER_SHRINK_ITEMS_MAX : x->item_of[r->arg[0]];
         x->fired_at = r->time;
@@ -226,6 +252,7 @@ void muster_shrink_run_loaded(const struct muster_scenario *s, const struct must
     struct muster_memory memory = {0};
     uint32_t *item_of = muster_memory_take(&memory, (s->entry_count + 1) * sizeof *item_of);
     struct observer x = {.outcome = o, .item_of = item_of, .fired = MUSTER_SHRINK_ITEMS_MAX};
+    x.fired_record = muster_memory_take(&memory, (s->entry_count + 1) * sizeof *x.fired_record);
     o->items = count_items(s, item_of);
     o->members = s->members;
     o->knows_its_limits =

@@ -351,6 +351,7 @@ static void keep_stages(struct search *s, struct muster_memory *m)
     shrink_less_time(s);
     shrink_fewer_entries(s);
     s->stage[1] = muster_doc_copy(s->best.root, NULL, 0, m);
+    shrink_sampled_stalls(s, m);
 }
 
 static bool is_duplicate(const struct search *s)

@@ -101,6 +101,8 @@ bool shrink_fewer_keys(struct search *s);        /* values.c */
 bool shrink_fewer_keys_by_other_seeds(struct search *s);
 bool shrink_smaller_counts(struct search *s);
 bool shrink_simpler_values(struct search *s);
+/* stall_steps.c: replace samples of places by the few stalls that matter. Sets s->stage in *m. */
+void shrink_sampled_stalls(struct search *s, struct muster_memory *m);
 
 /* adversity.c: which changes leave a scenario that correct code passes. With goal.is_free, all do.
  * `item` is one of the best scenario's timeline. */

@@ -4,6 +4,7 @@
 #include "sim/supervisor/fs/disk_hooks.h"
 #include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
+#include "sim/supervisor/script_places.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #define LAST_CALL 450 /* of Linux 6.1, the version that programs see */
@@ -86,7 +87,7 @@ const struct sv_syscall *sv_syscall_of(const struct sv_thread *t)
 
 long sv_refuse_if_absent(struct sv_thread *t)
 {
-    return sv_syscall_of(t)->handler == absent ? absent(t) : 0;
+    return sv_syscall_of(t)->handler == absent ? absent(t) : sv_serve_script_place(t);
 }
 
 void sv_reject(int error)

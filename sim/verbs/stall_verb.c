@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `stall`: delays one thread of an unmodified program at a system call. The host does the work. */
+/* `stall`: delays threads of an unmodified program. The host does the work. */
 #include "sim/verbs/verb_helpers.h"
+
+#include "sim/world/stall_places.h"
+
+#define COUNT_MAX 1000000
 
 /* In the order of enum muster_supervisor_call. */
 static const char *const calls[] = {"any",  "send",   "receive", "read",   "write",
@@ -10,7 +14,7 @@ static const char *const calls[] = {"any",  "send",   "receive", "read",   "writ
 static const char *const points[] = {"before", "after", NULL};
 
 static const struct muster_field stall_fields[] = {
-    FIELD("by", TIME, "the delay; with `for`, of one matching call after another",
+    FIELD("by", TIME, "the delay; with `for`, of each matching call; with `places`, the longest",
           INTO(muster_entry, stall.by), .least = 1, .otherwise = "until `for` ends",
           .example = "100ms"),
     FIELD("call", WORD, "the kind of system call; `send` and `receive` are for sockets",
@@ -18,8 +22,39 @@ static const struct muster_field stall_fields[] = {
     FIELD("point", WORD, "whether the thread waits before the call, or after it has succeeded",
           INTO(muster_entry, stall.point), .words = points),
     FIELD("file", TEXT, "a glob for the file of the call, as for `path`", .otherwise = "any"),
+    FIELD("place", TEXT, "instead of a call: FILE:LINE, or a place that a finding names",
+          .example = "util.go:103"),
+    FIELD("pass", NUMBER, "which execution of `place` stalls", INTO(muster_entry, stall.pass),
+          .usual = 1, .least = 1, .most = COUNT_MAX),
+    FIELD("places", TEXT, "instead of a call: about so many places in the code, or `random`",
+          .pattern = "[0-9]+|random"),
+    FIELD("draw", NUMBER, "the seed of that sample", INTO(muster_entry, stall.draw),
+          .most = UINT32_MAX - 1, .otherwise = "the run's"),
     {0},
 };
+
+static void read_places(struct loader *l, const struct muster_doc *node, struct muster_entry *e)
+{
+    const struct muster_doc *place = muster_doc_get(node, "place");
+    const struct muster_doc *places = muster_doc_get(node, "places");
+    struct muster_stall_name name;
+    uint64_t count = MUSTER_ANY;
+    if (!!place + !!places + !!muster_field_value(node, "call") > 1)
+        COMPLAIN(l, node->mark, "'stall' takes only one of 'call', 'place' and 'places'");
+    if (place && (!place->text || !muster_stall_name_parse(place->text, &name)))
+        COMPLAIN(l, place->mark, "'place' is FILE:LINE or FUNCTION+N, such as util.go:103");
+    if (places && (!places->text ||
+                   (strcmp(places->text, "random") != 0 &&
+                    (muster_text_parse_u64(muster_text_bytes(places->text), &count) != 0 ||
+                     count == 0 || count > COUNT_MAX))))
+        COMPLAIN(l, places->mark, "'places' is 'random', or a number from 1 to %d", COUNT_MAX);
+    if (!place && muster_field_value(node, "pass"))
+        COMPLAIN(l, node->mark, "'pass' needs 'place'");
+    if (!places && muster_field_value(node, "draw"))
+        COMPLAIN(l, node->mark, "'draw' needs 'places'");
+    e->stall.place = place ? place->text : NULL;
+    e->stall.places = places ? (uint32_t)count : 0;
+}
 
 static uint32_t read_stall(struct loader *l, const struct muster_doc *node,
                            const struct muster_doc *value, struct muster_entry *e)
@@ -27,7 +62,10 @@ static uint32_t read_stall(struct loader *l, const struct muster_doc *node,
     const struct muster_doc *file = muster_doc_get(node, "file");
     if (!muster_host_of(l->s)->stall)
         COMPLAIN(l, value->key_mark, "'stall' needs 'process: command' in virtual time");
+    e->stall.pass = 1;
+    e->stall.draw = MUSTER_ANY;
     muster_fields_load(stall_fields, node, e, l->d);
+    read_places(l, node, e);
     if (!muster_field_value(node, "by") && !muster_field_value(node, "for"))
         COMPLAIN(l, node->mark, "'stall' needs 'by' or 'for', such as by: 100ms");
     if (e->stall.point != 0 && e->stall.call == 0)
@@ -47,11 +85,20 @@ static uint32_t watch_calls(struct muster_world *w, uint32_t p, const struct mus
     return p;
 }
 
+static const char *why_idle(const struct muster_scenario *s, const struct muster_entry *e)
+{
+    (void)s;
+    if (e->stall.place)
+        return "no thread reached this place that often";
+    return e->stall.places ? "no thread was stalled at a place in the code"
+                           : "no thread made such a system call";
+}
+
 const struct muster_timeline_verb muster_verb_stall = {
-    .field = FIELD("stall", WHO, "delays one thread of an unmodified program at a system call"),
+    .field = FIELD("stall", WHO, "delays a program's threads at system calls or in its code"),
     .fields = stall_fields,
     .read = read_stall,
     .fault = MUSTER_FAULT_STALL,
     .act = watch_calls,
-    .idle = "no thread made such a system call",
+    .idle_of = why_idle,
 };

@@ -38,6 +38,7 @@ sim_sources += files(
   'run_limits.c',
   'selectors.c',
   'shared_start.c',
+  'stall_places.c',
   'steering.c',
   'store_backend.c',
   'store_client.c',

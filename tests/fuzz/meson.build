@@ -20,6 +20,7 @@ fuzz_targets = {
   'records': core_dep,
   'redis': sim_dep,
   'scenario': sim_dep,
+  'stall_name': sim_dep,
   'timestamp': config_dep,
   'trace': sim_dep,
   'variables': sim_dep,

@@ -3,7 +3,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/logs/log_lines.h"
 #include "tools/muster/baseline_run.h"
-#include "tools/muster/repeat_run.h"
+#include "tools/muster/growing_trace.h"
 #include "tools/muster/run/run_real.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/standard_input.h"
@@ -48,6 +48,8 @@ struct request {
     muster_time from, until;
     uint64_t seed;
     bool has_seed, unusual, network, files;
+    size_t printed; /* records that have been dealt with */
+    bool has_output, has_activity;
 };
 
 static int read_option(struct muster_options *o, struct request *q, int i, const char *value)
@@ -125,8 +127,43 @@ static bool is_wanted(const struct request *q, const struct muster_story *s,
     return muster_log_is_landmark(s->trace, r) && (is_own || r->process == MUSTER_NOBODY);
 }
 
+/* Go on up to the record with the index `end`. */
+static void print_records(struct request *q, const struct muster_story *s, size_t end)
+{
+    const struct muster_trace *t = s->trace;
+    if (q->printed == 0 && q->from > 0)
+        q->printed = muster_trace_until(t, q->from - 1);
+    for (; q->printed < end; q->printed++) {
+        const struct muster_record *r = muster_trace_at(t, q->printed);
+        if (r->time > q->until)
+            break;
+        if (r->time < q->from || !is_wanted(q, s, r))
+            continue;
+        q->has_output |= r->kind == MUSTER_LOG_LINE;
+        q->has_activity |= muster_event_is_file(r->kind) || muster_log_is_traffic(t, r);
+        muster_log_print(stdout, s, q->printed);
+        putchar('\n');
+    }
+}
+
+/* The words for a fault depend on the records that follow it in the same instant. */
+static void print_so_far(void *request, const struct muster_trace *t)
+{
+    struct request *q = request;
+    if (q->unusual) /* its baseline depends on when the run ends */
+        return;
+    struct muster_story *s = muster_story_tell(t);
+    size_t end = t->count;
+    while (end > 0 && muster_trace_at(t, end - 1)->time == s->ended &&
+           muster_trace_at(t, end - 1)->kind != MUSTER_LOG_LINE)
+        end--;
+    print_records(q, s, end);
+    fflush(stdout);
+    muster_story_free(s);
+}
+
 /* scenario: for --unusual. Returns an exit code. */
-static int print_log(const struct request *q, const struct muster_trace *t,
+static int print_log(struct request *q, const struct muster_trace *t,
                      const struct muster_scenario *scenario)
 {
     struct muster_wordings *baseline = q->unusual ? muster_baseline_run(scenario, t) : NULL;
@@ -135,24 +172,14 @@ static int print_log(const struct request *q, const struct muster_trace *t,
         return MUSTER_EXIT_USAGE;
     }
     struct muster_story *s = muster_story_tell(t);
-    const size_t end = muster_trace_until(t, q->until);
-    bool has_output = false, has_activity = false;
     s->baseline = baseline;
-    for (size_t i = q->from > 0 ? muster_trace_until(t, q->from - 1) : 0; i < end; i++) {
-        const struct muster_record *r = muster_trace_at(t, i);
-        if (!is_wanted(q, s, r))
-            continue;
-        has_output |= r->kind == MUSTER_LOG_LINE;
-        has_activity |= muster_event_is_file(r->kind) || muster_log_is_traffic(t, r);
-        muster_log_print(stdout, s, i);
-        putchar('\n');
-    }
+    print_records(q, s, t->count);
     if (t->property && s->ended >= q->from && s->ended <= q->until) {
         muster_log_print_time(stdout, s->ended);
         muster_inert_printf(stdout, "-- %s failed: %s\n", t->property, t->text);
     }
     fflush(stdout);
-    if (q->network || q->files ? !has_activity : !has_output) {
+    if (q->network || q->files ? !q->has_activity : !q->has_output) {
         char ended[32];
         muster_report_instant(s->ended, ended, sizeof ended);
         muster_options_say("this selection has no %s; the last record is at %s",
@@ -190,7 +217,7 @@ static int run_and_print(struct request *q, const struct muster_scenario *s)
         muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME))
         return MUSTER_EXIT_USAGE;
     struct muster_trace *t =
-        muster_repeat_trace(s, q->has_seed ? q->seed : s->seed_first, q->until);
+        muster_growing_trace(s, q->has_seed ? q->seed : s->seed_first, q->until, print_so_far, q);
     int code = t ? print_log(q, t, s) : 0;
     if (!t || (!t->complete && muster_trace_until(t, q->until) == t->count)) {
         muster_options_say("the run did not complete; try 'muster run --logs'");

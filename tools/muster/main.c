@@ -9,6 +9,7 @@
 #include <string.h>
 
 static const struct muster_command *const more[] = {
+    &muster_command_test,
 #ifdef MUSTER_SERVES
     &muster_command_redis,
 #endif

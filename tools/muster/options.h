@@ -79,7 +79,7 @@ extern const struct muster_command muster_command_run, muster_command_replay, mu
     muster_command_new, muster_command_fuzz, muster_command_shrink, muster_command_redis,
     muster_command_cache,
     muster_command_completion, muster_command_version, muster_command_export, muster_command_report,
-    muster_command_explore, muster_command_check, muster_command_logs;
+    muster_command_explore, muster_command_check, muster_command_logs, muster_command_test;
 
 /* The commands of this program, those of the library first; null behind the last one. */
 const struct muster_command *muster_command_at(size_t i);

@@ -67,6 +67,13 @@ static _Noreturn void run_child(struct repetition *x, uint64_t seed)
     exit(0);
 }
 
+_Noreturn void muster_repeat_in_child(const struct muster_scenario *s, uint64_t seed,
+                                      const char *trace, muster_time until)
+{
+    struct repetition x = {.scenario = s, .trace = trace, .compact = true, .until = until};
+    run_child(&x, seed);
+}
+
 static pid_t start_repetition(struct repetition x, uint64_t seed)
 {
     const pid_t pid = muster_subprocess_fork(true); /* its messages were printed the first time */

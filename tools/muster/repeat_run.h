@@ -15,6 +15,9 @@ char *muster_repeat_run(const struct muster_scenario *s, uint64_t seed, const ch
  * The trace has network payloads, unless the scenario turns them off. */
 struct muster_trace *muster_repeat_trace(const struct muster_scenario *s, uint64_t seed,
                                          muster_time until);
+/* The child's part of that: write the trace to a path, record by record, and exit. */
+_Noreturn void muster_repeat_in_child(const struct muster_scenario *s, uint64_t seed,
+                                      const char *trace, muster_time until);
 
 /* Run a seed twice, as `muster run --check-determinism` does. False if that was interrupted. */
 struct muster_run_result;

@@ -84,3 +84,11 @@ void muster_search_progress_shrink(const struct muster_shrink_pool *pool)
     if (is_due())
         show_shrinking(pool, "the failure");
 }
+
+void muster_search_progress_test(uint64_t runs, uint64_t seed)
+{
+    char line[LINE_SIZE];
+    snprintf(line, sizeof line, "searching: run %" PRIu64 ", seed %" PRIu64, runs, seed);
+    if (is_due())
+        show(line);
+}

@@ -10,6 +10,7 @@
 void muster_search_progress_fuzz(const struct muster_fuzz *x,
                                  const struct muster_shrink_pool *shrinking);
 void muster_search_progress_shrink(const struct muster_shrink_pool *pool);
+void muster_search_progress_test(uint64_t runs, uint64_t seed);
 /* Erase the line from a terminal. */
 void muster_search_progress_clear(void);
 

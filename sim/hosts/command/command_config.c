@@ -109,6 +109,8 @@ static const struct muster_field fields[] = {
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_service_mount_fields),
     FIELD("ready", MAPPING, "how a node shows that it is ready", .fields = ready_fields,
           WITHIN(muster_service_config), .example = "{port: 5432}"),
+    FIELD("test", BOOLEAN, "the program inherits your environment, and must end the run by exiting",
+          INTO(muster_service_config, is_test)),
     FIELD("protocol", WORD, "the protocol on standard input and output",
           INTO(muster_service_config, protocol), .words = protocols),
     FIELD("after", TEXT, "the groups that must be ready first", .form = MUSTER_FIELD_LIST),
@@ -432,6 +434,10 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         muster_refuse(d, ready->key_mark,
                       "a Maelstrom node is ready after init_ok; remove 'ready'");
     load_ready(ready, c, d);
+    if (c->is_test && (ready || c->restart_after || muster_field_value(mapping, "restart")))
+        muster_refuse(d, mapping->mark, "a 'test' runs once; remove 'ready' and any restarts");
+    if (c->is_test)
+        c->ready.is_given = c->ready.exits = true;
     load_port(mapping, c, d);
     c->files = muster_field_part(fields, mapping, "files", d);
     if (directory && muster_doc_expect(directory, MUSTER_NODE_SCALAR, "a path", d) == 0)
@@ -459,7 +465,7 @@ void muster_service_group_load(struct muster_service_config *c, const struct mus
 static void check_timing(const struct muster_service_config *c, const struct muster_doc *mapping,
                          struct muster_diagnostics *d)
 {
-    static const char *const virtual_only[] = {"setup", "ready", "after", "protocol",
+    static const char *const virtual_only[] = {"setup", "ready", "after", "protocol", "test",
                                                "files", "tcp", "resolver", "aliases",
                                                "restart", "post_start", "stdin_open",
                                                "root", "mounts", "image", NULL};

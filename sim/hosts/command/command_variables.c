@@ -60,6 +60,12 @@ static size_t find_variable(const struct service_environment *e, const char *nam
     return i;
 }
 
+const char *service_environment_get(const struct service_environment *e, const char *name)
+{
+    const size_t i = find_variable(e, name, strlen(name));
+    return i < e->count ? e->variable[i] + strlen(name) + 1 : NULL;
+}
+
 void service_environment_put(struct service_environment *e, const char *assignment)
 {
     const size_t i = find_variable(e, assignment, strcspn(assignment, "="));

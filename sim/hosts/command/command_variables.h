@@ -25,6 +25,8 @@ struct service_environment {
 /* Both copy their arguments, and replace an earlier value. */
 void service_environment_put(struct service_environment *e, const char *assignment);
 void service_environment_set(struct service_environment *e, const char *name, const char *value);
+/* Null if it is not set. */
+const char *service_environment_get(const struct service_environment *e, const char *name);
 /* Set MUSTER_NODE, MUSTER_INDEX and MUSTER_PEERS, and then the config's `env`. Its values may refer
  * to each other in any order; in its own value, a name means the value that it replaces. */
 void service_environment_finish(struct service_environment *e, const struct muster_scenario *s,

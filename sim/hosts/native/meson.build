@@ -8,7 +8,12 @@ if not has_supervisor
   native_dep = declare_dependency(sources: files('native_unavailable.c'), dependencies: real_dep)
   subdir_done()
 endif
-native_lib = static_library('muster-native', files(
+python_hooks = []
+foreach name : ['muster_stalls', 'sitecustomize']
+  python_hooks += custom_target(name, input: 'python' / name + '.py', output: name + '.inc',
+    command: [find_program('python/embed-module'), '@INPUT@'], capture: true)
+endforeach
+native_lib = static_library('muster-native', python_hooks, files(
     '../../musterd/real/inner_run.c',
     '../../musterd/real/virtual_daemons.c',
     'native_activity.c',
@@ -30,7 +35,9 @@ native_lib = static_library('muster-native', files(
     'native_limits.c',
     'native_maelstrom.c',
     'native_nodes.c',
+    'native_place_stalls.c',
     'native_probe.c',
+    'native_python.c',
     'native_ready.c',
     'native_records.c',
     'native_recovery.c',
@@ -38,6 +45,7 @@ native_lib = static_library('muster-native', files(
     'native_restarts.c',
     'native_stalls.c',
     'native_start_order.c',
+    'native_test_nodes.c',
     'native_test_reports.c',
     'native_verdicts.c',
   'native_template.c',

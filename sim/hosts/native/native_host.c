@@ -6,7 +6,8 @@
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/host_trouble.h"
 #include "sim/hosts/native/native_failpoints.h"
-#include "sim/hosts/native/native_run.h"
+#include "sim/hosts/native/native_place_stalls.h"
+#include "sim/hosts/native/native_test_nodes.h"
 #include "sim/hosts/native/native_workload.h"
 #include "sim/supervisor/code/places.h"
 #include "sim/supervisor/host_limits.h"
@@ -198,6 +199,8 @@ static void run_until(void *self, muster_time until)
             muster_time_min(muster_time_min(until, native_inspect_time()), muster_outside_next(w));
         if (run->due <= native_now())
             tick(run);
+        else if (native_test_find_deadlock(run))
+            break;
         else if (!muster_supervisor_step((int64_t)muster_time_min(next, run->due)) &&
                  !native_inspect_poll(run, true))
             check_supervisor(w);
@@ -216,7 +219,7 @@ static void reseed(void *self)
 
 static uint64_t start_variant(const struct muster_scenario *s)
 {
-    return native_has_read_faults(s);
+    return (uint64_t)native_stalls_in_code(s) << 1 | native_has_read_faults(s);
 }
 
 static bool freeze(struct muster_world *w, muster_time before, const char **problem)

@@ -6,6 +6,8 @@
 #include "sim/history/workload.h"
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/images/image.h"
+#include "sim/hosts/native/native_place_stalls.h"
+#include "sim/hosts/native/native_test_nodes.h"
 #include "sim/runner/external_tool.h"
 
 #include <errno.h>
@@ -38,11 +40,11 @@ static const char *address(struct service_environment *e, uint32_t node)
     return TEXT(e, "%s", muster_supervisor_address((int)node));
 }
 
-/* Images read these names, and would be led away from the Redis that they are meant to use. */
+/* Images and tests read these names, and would be led away from their own Redis. */
 static void set_redis(struct service_environment *e, const struct native_node *n, const char *name,
                       const char *value)
 {
-    if (!n->image || service_mentions_variable(n->config->keys, name))
+    if (!(n->image || n->config->is_test) || service_mentions_variable(n->config->keys, name))
         set(e, name, value);
 }
 
@@ -105,6 +107,10 @@ fill(struct service_environment *e, const struct native_node *n, const struct na
     set(e, "PYTHONUNBUFFERED", "1");
     set(e, "PYTHONDONTWRITEBYTECODE", "1"); /* or the first run would differ from the second */
     const struct muster_supervisor_user *user = n->image ? native_image_environment(n, e) : NULL;
+    if (n->config->is_test)
+        set(e, "MUSTER_TEST", "1");
+    if (n->config->is_test && !n->image)
+        native_test_inherit(e);
     service_environment_finish(e, n->run->scenario, n->config, n->index);
     return user;
 }
@@ -181,6 +187,7 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
     } else if (native_mount(n, command, directory, &view, &e.memory)) {
         const struct muster_supervisor_user *user = override(&e, n, overrides, fill(&e, n, &view));
         view.directory = workdir ? workdir->text : view.directory;
+        native_place_stalls_prepare(n, &e);
         const char *const *words = service_expand_command(&e, command);
         for (const char *const *word = words + 1; *words && *word && !n->image; word++)
             native_record_file(n, **word == '/' ? *word : TEXT(&e, "%s/%s", directory, *word));

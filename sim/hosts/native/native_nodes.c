@@ -6,6 +6,7 @@
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/native/native_lifecycle.h"
+#include "sim/hosts/native/native_test_nodes.h"
 #include "sim/supervisor/containers.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -18,6 +19,7 @@
 #define DISK_POLL      (100 * MUSTER_MILLISECOND)
 #define ASSERTION      "{\"antithesis_assert\""
 #define LINES_A_SECOND 20000
+#define LINES_OF_JOB   2000000 /* likewise, for a program that exits: printing takes it no time */
 #define RECORDED_MAX   32768 /* bytes; a longer line takes several records */
 
 static struct native_node *node_of(void *self, uint32_t node)
@@ -111,13 +113,16 @@ static void on_side_match(void *cookie, const struct muster_record *r)
         on_match(cookie, r);
 }
 
-static void record_line(struct native_node *n, const char *line, size_t size)
+static void record_line(struct native_node *n, const char *line, size_t size, uint64_t flags)
 {
     for (size_t at = 0; at == 0 || at < size; at += RECORDED_MAX) {
         const struct muster_bytes part = {(const uint8_t *)line + at,
                                           size - at < RECORDED_MAX ? size - at : RECORDED_MAX};
         const uint16_t kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
-        (void)native_record(n, (struct muster_record){.kind = kind, .data = part});
+        struct muster_record r = {.kind = kind, .arg = {flags}, .data = part};
+        if (n->config->is_test && at + part.size < size)
+            r.arg[0] |= SERVICE_LINE_CONTINUES;
+        (void)native_record(n, r);
     }
 }
 
@@ -160,14 +165,14 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         n->now.second_ends = native_now() + MUSTER_SECOND;
         n->now.lines = 0;
     }
-    if (++n->now.lines > LINES_A_SECOND)
-        native_fail(n, "%s floods its output: more than %d lines a second", n->name,
-                    LINES_A_SECOND);
+    const unsigned most = n->config->ready.exits ? LINES_OF_JOB : LINES_A_SECOND;
+    if (++n->now.lines > most)
+        native_fail(n, "%s floods its output: more than %u lines a second", n->name, most);
     if (!is_side && is_message(n, stream)) {
         native_maelstrom_printed(n, line);
         return;
     }
-    record_line(n, line, size);
+    record_line(n, line, size, native_test_line_flags(n, stream));
     if (stream == MUSTER_STREAM_CHANNEL) {
         native_read_assertions(n, line, false);
         return;
@@ -288,6 +293,7 @@ void native_ended(void *self, int node, int program, int status)
         launch(n);
     } else if (status == 0 && (n->config->ready.exits || native_may_finish(n))) {
         complete(n);
+        native_test_passed(n);
     } else if (status == 0 && stays_up_after_exit(n)) {
         n->now.phase = NATIVE_FINISHED;
         n->now.restart_at = native_restarts(n, 0) ? deadline(n, native_restart_delay(n)) : 0;
@@ -307,7 +313,9 @@ void native_ended(void *self, int node, int program, int status)
                                   n->restarts.count == n->config->restart.attempts;
         native_fail(n, "%s%s %s%s%s", sets_up ? "the setup of " : "", n->name,
                     child_end(status, how),
-                    sets_up ? "" : is_exhausted ? " and has no restarts left" : " by itself",
+                    sets_up || n->config->is_test ? ""
+                    : is_exhausted                ? " and has no restarts left"
+                                                  : " by itself",
                     n->now.quote.text);
     }
 }
@@ -413,11 +421,12 @@ void native_node_finish(struct native_node *n)
     for (size_t i = 0; i < SERVICE_UNFINISHED_MAX; i++) {
         const char *line = n->matcher.stream[i].unfinished;
         if (line)
-            record_line(n, line, strlen(line));
+            record_line(n, line, strlen(line), 0);
     }
     native_restarts_finish(n);
     if (n->now.hook.program && !n->started_up && !native_skips_readiness(n->run))
         native_fail(n, "`post_start` hook %u of %s did not finish", n->hooks_done + 1, n->name);
+    native_test_finish(n);
     native_judge_last_incarnation(n);
     if (n->now.phase == NATIVE_RUNNING && !n->now.is_paused)
         service_matcher_flush(&n->matcher, native_now(), on_match, n);

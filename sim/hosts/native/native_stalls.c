@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides which threads the `stall` entries delay. A node has one stalled thread at a time. */
+/* Decides which threads the `stall` entries delay. At system calls, it is one at a time. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/hosts/native/native_place_stalls.h"
 #include "sim/world/overtime.h"
+#include "sim/world/stall_places.h"
 #include "sim/world/world_inside.h"
 
 static void update_watch(const struct native_node *n)
@@ -20,6 +22,10 @@ void native_stall(void *self, uint32_t node, const struct muster_entry *e)
     struct native_node *n = &run->node[node];
     struct native_trap **place = &n->traps;
     assert(e->verb == MUSTER_DO_STALL && (e->lasts > 0 || e->stall.by > 0));
+    if (muster_stalls_at_places(e)) {
+        native_place_stalls_arm(n, e);
+        return;
+    }
     while (*place && (*place)->entry != e)
         place = &(*place)->next;
     if (!*place)
@@ -71,20 +77,22 @@ void native_stalled(struct native_node *n, const struct muster_supervisor_event 
 {
     struct muster_world *w = n->run->world;
     const struct native_trap *trap = n->now.stall.trap;
+    struct muster_record r = {.kind = MUSTER_EVENT_THREAD_STALLED,
+                              .thread = (uint64_t)e->thread,
+                              .thread_stalled.delay = n->now.stall.until - (muster_time)e->time,
+                              .data = {(const uint8_t *)e->data, e->size},
+                              .stack = e->stack};
+    native_place_stalls_describe(n, &r);
     if (!trap)
         return; /* an earlier event of this step has ended the incarnation */
-    const muster_dur delay = n->now.stall.until - (muster_time)e->time;
+    r.cause = trap->fired;
     muster_outside_acted(w, trap->entry);
     w->calm_since = muster_time_max(w->calm_since, n->now.stall.until);
     n->run->leaders.node[n->index].is_waking = true; /* this thread may be the one to step down */
     if (n->now.kill_at)
-        n->now.kill_at += delay;
+        n->now.kill_at += r.thread_stalled.delay;
     native_wake_at(n->run, n->now.stall.until);
-    (void)native_record(n, (struct muster_record){.kind = MUSTER_EVENT_THREAD_STALLED,
-                                                  .cause = trap->fired,
-                                                  .thread = (uint64_t)e->thread,
-                                                  .thread_stalled.delay = delay,
-                                                  .data = {(const uint8_t *)e->data, e->size}});
+    (void)native_record(n, r);
 }
 
 bool native_stall_tick(struct native_node *n)

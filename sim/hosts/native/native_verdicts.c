@@ -56,7 +56,7 @@ void native_judge_start(struct native_node *n)
     const bool has_started = n->config->ready.is_given && !n->config->ready.exits
                                  ? n->was_ready
                                  : n->now.phase >= NATIVE_RUNNING && age > STARTUP_TIME;
-    if (!n->run->world->failed && !n->run->saw_fault && !has_started)
+    if (!n->run->world->failed && !n->run->saw_fault && !has_started && !n->config->is_test)
         n->run->world->verdict.cannot_start = true;
 }
 

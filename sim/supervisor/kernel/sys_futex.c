@@ -53,6 +53,18 @@ static bool holds(const struct sv_thread *t, uint64_t expected)
     return value == (uint32_t)expected;
 }
 
+/* Go's collector asks a thread to stop every 100 µs. One that is stalled at a breakpoint cannot. */
+static int64_t stretch_go_poll(const struct sv_thread *t, int64_t time)
+{
+    const struct sv_thread *other;
+    if (!t->process->go.monitor || time <= 0 || time > 100 * MICROSECOND)
+        return time;
+    TAILQ_FOREACH (other, &t->node->threads, in_node)
+        if (other->process == t->process && other->breakpoint && other->wait == FOR_CPU)
+            time = MAX(time, MIN(other->dispatch.due - sv_now(), 20 * MILLISECOND));
+    return time;
+}
+
 static long futex_wait(struct sv_thread *t, bool is_absolute, uint32_t bits)
 {
     if (t->call.is_retry)
@@ -65,7 +77,7 @@ static long futex_wait(struct sv_thread *t, bool is_absolute, uint32_t bits)
     t->call.futex_bits = bits;
     t->call.ticket = sv.serial++;
     return is_absolute ? sv_block_until(t, clock, time, -ETIMEDOUT)
-                       : sv_block(t, FOR_WAKE, time, -ETIMEDOUT);
+                       : sv_block(t, FOR_WAKE, stretch_go_poll(t, time), -ETIMEDOUT);
 }
 
 static long futex_wake(const struct sv_thread *t, int count, uint32_t bits)

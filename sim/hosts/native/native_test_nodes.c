@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See native_test_nodes.h. */
+#include "sim/hosts/native/native_test_nodes.h"
+
+#include "sim/hosts/command/command_variables.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/supervisor/thread_states.h"
+#include "sim/world/world_inside.h"
+
+#include <unistd.h>
+
+#define DUMP_TIME MUSTER_SECOND /* for a runtime to print its stacks */
+
+void native_test_inherit(struct service_environment *e)
+{
+    /* They differ between two commands in one shell. */
+    static const char *const dropped[] = {"_", "PWD", "OLDPWD", "SHLVL", NULL};
+    for (char *const *variable = environ; *variable; variable++) {
+        const char *name = muster_memory_copy(&e->memory, *variable, strcspn(*variable, "="));
+        if (strchr(*variable, '=') && !muster_word_is_one_of(name, dropped) &&
+            (!service_environment_get(e, name) || strcmp(name, "HOME") == 0))
+            service_environment_put(e, *variable);
+    }
+}
+
+void native_test_passed(const struct native_node *n)
+{
+    const struct native_run *run = n->run;
+    const struct muster_scenario *s = run->scenario;
+    if (!n->config->is_test || s->expect_count > 0 || s->final_count > 0 || s->workload)
+        return;
+    for (uint32_t p = 0; p < s->members; p++)
+        if (run->node[p].config->is_test && run->node[p].now.phase != NATIVE_FINISHED)
+            return;
+    run->world->end = muster_time_min(run->world->end, native_now());
+}
+
+/* ---- hangs ---- */
+
+static bool runs_test(const struct native_node *n)
+{
+    return n->config->is_test && n->now.phase == NATIVE_RUNNING && !n->now.is_paused &&
+           !n->run->world->failed;
+}
+
+uint64_t native_test_line_flags(const struct native_node *n, enum muster_supervisor_stream stream)
+{
+    if (runs_test(n) && n->now.program == 0)
+        return SERVICE_LINE_IS_STACK;
+    return n->config->is_test && stream != MUSTER_STREAM_STDOUT ? SERVICE_LINE_IS_STDERR : 0;
+}
+
+static void record_stack_line(void *node, const char *line)
+{
+    (void)native_record(node,
+                        (struct muster_record){.kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED,
+                                               .arg = {SERVICE_LINE_IS_STACK},
+                                               .data = muster_text_bytes(line)});
+}
+
+static void report_hang(struct native_node *n, const char *what)
+{
+    const muster_time until = native_now() + DUMP_TIME;
+    n->now.program = 0; /* if it exits now, that is our doing */
+    muster_supervisor_dump_threads((int)n->index, record_stack_line, n);
+    while (!muster_supervisor_is_stuck() && native_now() < until &&
+           muster_supervisor_step((int64_t)until))
+        continue;
+    native_fail(n, "%s %s", n->name, what);
+}
+
+bool native_test_find_deadlock(struct native_run *run)
+{
+    if (run->due != MUSTER_NEVER || !muster_supervisor_is_stuck() ||
+        muster_outside_next(run->world) < run->world->end)
+        return false;
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        if (runs_test(&run->node[p]))
+            report_hang(&run->node[p], "is in a deadlock: all threads wait without a timeout");
+    return run->world->failed;
+}
+
+void native_test_finish(struct native_node *n)
+{
+    if (runs_test(n))
+        report_hang(n, "hangs: it has not exited within the time limit");
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Nodes with `test: true`: the run ends with their programs, and one that hangs is reported with
+ * the stacks of its threads. */
+#ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_TEST_NODES_H
+#define MUSTER_SIM_HOSTS_NATIVE_NATIVE_TEST_NODES_H
+
+#include "sim/hosts/native/native_run.h"
+
+/* Add the caller's variables, as a shell would pass them on. */
+void native_test_inherit(struct service_environment *e);
+/* The node's program has exited with 0. */
+void native_test_passed(const struct native_node *n);
+/* Fail the run if a test waits, and nothing can happen any more. Returns whether it did. */
+bool native_test_find_deadlock(struct native_run *run);
+/* The run has reached its end: fail it if the node has a test that still runs. */
+void native_test_finish(struct native_node *n);
+/* The SERVICE_LINE_* bits for a line that the node has printed. */
+uint64_t native_test_line_flags(const struct native_node *n, enum muster_supervisor_stream stream);
+
+#endif

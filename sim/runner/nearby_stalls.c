@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See nearby_stalls.h. */
+#include "sim/runner/nearby_stalls.h"
+
+#include "config/yaml/document_write.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/scenario/finding_key.h"
+#include "sim/shrink/symptom.h"
+#include "sim/world/stall_places.h"
+
+#include <err.h>
+#include <string.h>
+
+struct stall_search {
+    struct muster_nearby_search *nearby;
+    struct muster_runner runner;
+    struct muster_scenario *scenario;
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    uint64_t failed_seed; /* the lowest; UINT64_MAX: none */
+};
+
+void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
+                                 struct muster_memory *m)
+{
+    struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    struct muster_doc *entry = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    muster_doc_append_text(entry, "at", "0s", m);
+    muster_doc_append_text(entry, "stall", "all", m);
+    muster_doc_append_text(entry, "places", "random", m);
+    muster_doc_append(entry, "by", muster_doc_of_duration(longest, m), m);
+    muster_doc_append(timeline, NULL, entry, m);
+    muster_doc_append(root, "timeline", timeline, m);
+}
+
+bool muster_nearby_stalls_apply(const struct muster_scenario *s)
+{
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        if (!muster_stalls_at_places(&s->timeline[i]) || !s->timeline[i].stall.by)
+            return false;
+    return muster_doc_get(muster_doc_get(muster_doc_get(s->root, "cluster"), "config"), "test");
+}
+
+static struct muster_scenario *load_with_sample(const struct muster_nearby_search *n,
+                                                uint64_t seed, struct muster_memory *m)
+{
+    static const char *const dropped[] = {"timeline", "must_reach", "finding", "seeds", NULL};
+    const struct muster_scenario *s = n->finding;
+    struct muster_doc *root = muster_doc_without(s->root, dropped, m);
+    struct muster_sources sources = {0};
+    muster_dur longest = MUSTER_USUAL_STALL;
+    size_t size;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        longest = muster_time_max(longest, s->timeline[i].stall.by);
+    muster_append_random_stalls(root, longest, m);
+    muster_doc_append(root, "seeds", muster_doc_of_number(seed, m), m);
+    const char *text = muster_document_write(root, &(struct muster_document_style){0}, m, &size);
+    muster_source_add(&sources, s->path, text, size);
+    struct muster_scenario *loaded = muster_scenario_load(
+        s->path, &sources, n->registry, muster_memory_take(m, sizeof(struct muster_diagnostics)));
+    muster_sources_free(&sources);
+    return loaded;
+}
+
+static bool open_worker(void *cookie)
+{
+    return muster_runner_open(&((struct stall_search *)cookie)->runner);
+}
+
+static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct stall_search *x = cookie;
+    muster_runner_run(&x->runner, x->scenario, seed, NULL, result);
+}
+
+static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
+{
+    return range->first < ((struct stall_search *)cookie)->failed_seed;
+}
+
+static void on_result(void *cookie, const struct muster_run_result *result)
+{
+    struct stall_search *x = cookie;
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    muster_symptom_write(x->scenario, result->property, result->text, symptom);
+    x->nearby->runs++;
+    if (strcmp(symptom, x->symptom) != 0) {
+        x->nearby->others += result->code != MUSTER_REPORT_PASSED;
+    } else if (result->seed < x->failed_seed) {
+        x->failed_seed = result->seed;
+        x->nearby->result = *result;
+    }
+}
+
+enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
+{
+    struct muster_memory m = {0};
+    const struct muster_finding stored = muster_finding_of(n->finding->root);
+    struct stall_search x = {
+        .nearby = n, .scenario = load_with_sample(n, 1, &m), .failed_seed = UINT64_MAX};
+    struct muster_jobs_range *ranges = muster_memory_take(&m, stored.search_runs * sizeof *ranges);
+    for (uint32_t i = 0; i < stored.search_runs; i++)
+        ranges[i] = (struct muster_jobs_range){0, i + 1, i + 1};
+    muster_symptom_write(n->finding, stored.property, stored.message, x.symptom);
+    const struct muster_jobs jobs = {.workers = n->jobs,
+                                     .ranges = ranges,
+                                     .count = x.scenario ? stored.search_runs : 0,
+                                     .say = warnx,
+                                     .cookie = &x,
+                                     .open = open_worker,
+                                     .work = run_seed,
+                                     .wanted = is_wanted,
+                                     .done = on_result};
+    const enum muster_jobs_end end = muster_jobs_run(&jobs);
+    if (x.failed_seed != UINT64_MAX)
+        n->found = load_with_sample(n, x.failed_seed, &m);
+    else if (n->runs < stored.search_runs)
+        (void)snprintf(n->problem, sizeof n->problem, "not all of its seeds ran");
+    muster_scenario_free(x.scenario);
+    muster_memory_free(&m);
+    return end;
+}

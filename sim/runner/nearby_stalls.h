@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios that run one test with sampled stalls. An edit can rename the places in a finding of
+ * such a scenario, so the search around it samples new ones. */
+#ifndef MUSTER_SIM_RUNNER_NEARBY_STALLS_H
+#define MUSTER_SIM_RUNNER_NEARBY_STALLS_H
+
+#include "sim/runner/nearby_search.h"
+
+#define MUSTER_USUAL_STALL (10 * MUSTER_MILLISECOND)
+
+/* Append a `timeline` that stalls all nodes at random places, each time for up to `longest`. */
+void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
+                                 struct muster_memory *m);
+
+/* Whether a scenario runs a test, and has no other faults than stalls at places. */
+bool muster_nearby_stalls_apply(const struct muster_scenario *s);
+/* As muster_nearby_search_run, for such a finding. */
+enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n);
+
+#endif

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See thread_states.h. */
+#include "sim/supervisor/thread_states.h"
+
+#include "sim/supervisor/code/stacks.h"
+#include "sim/supervisor/fs/disk_state.h"
+#include "sim/supervisor/kernel/kernel.h"
+
+#define PYTHON_DUMP_SIGNAL 63 /* see muster_stalls.py */
+#define FRAME_SEPARATOR    " < "
+
+unsigned muster_supervisor_count_threads(int node)
+{
+    const struct sv_thread *t;
+    unsigned count = 0;
+    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+        count++;
+    return count;
+}
+
+bool muster_supervisor_is_stuck(void)
+{
+    if (sv.suspended || sv.heap_size > (size_t)sv.node_count) /* this is asked at every step */
+        return false;
+    size_t writebacks = 0; /* those timers never end, and wake no thread */
+    for (int i = 0; i < sv.node_count; i++)
+        writebacks += sv.nodes[i]->disk->ticker.slot != 0;
+    bool is_stuck = sv.heap_size == writebacks && STAILQ_EMPTY(&sv.notices) &&
+                    TAILQ_EMPTY(&sv.changed_endpoints) && !sv.error[0];
+    for (int i = 0; is_stuck && i < sv.node_count; i++)
+        is_stuck = muster_supervisor_is_idle(i);
+    return is_stuck;
+}
+
+static const char *name_of(const struct sv_process *p)
+{
+    return p->executable ? basename(p->executable) : "?";
+}
+
+/* 0: the process cannot print its stacks. */
+static int dump_signal(const struct sv_process *p)
+{
+    int number = strstr(name_of(p), "py") ? PYTHON_DUMP_SIGNAL : 0;
+    if (p->go.monitor || strcmp(name_of(p), "java") == 0)
+        number = SIGQUIT;
+    return (p->actions.caught & SIGNAL_BIT(number)) ? number : 0;
+}
+
+static void dump_thread(const struct sv_thread *t, void (*print)(void *, const char *),
+                        void *cookie)
+{
+    const bool waits = t->wait != RUNNABLE && t->wait != FOR_CPU;
+    print(cookie, sv_format("thread %d of %s %s%s%s", t->id, name_of(t->process),
+                            waits ? "waits in " : "is running", waits ? sv_syscall_of(t)->name : "",
+                            waits && t->timeout.slot ? ", with a timeout" : ""));
+    for (const char *frame = sv_stack_of(t, ALL_FRAMES); frame;) {
+        const char *end = strstr(frame, FRAME_SEPARATOR);
+        print(cookie, sv_format("    %.*s", end ? (int)(end - frame) : INT_MAX, frame));
+        frame = end ? end + strlen(FRAME_SEPARATOR) : NULL;
+    }
+}
+
+void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const char *line),
+                                    void *cookie)
+{
+    const struct sv_thread *t;
+    struct sv_process *p;
+    if (setjmp(sv.on_error))
+        return;
+    TAILQ_FOREACH (t, &sv.nodes[node]->threads, in_node)
+        if (!dump_signal(t->process))
+            dump_thread(t, print, cookie);
+    TAILQ_FOREACH (p, &sv.nodes[node]->processes, in_node)
+        if (!p->has_ended && dump_signal(p))
+            sv_signal_send(p, NULL, (siginfo_t){.si_signo = dump_signal(p)});
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the threads of a run are doing, for the report of a program that hangs. */
+#ifndef MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
+#define MUSTER_SIM_SUPERVISOR_THREAD_STATES_H
+
+#include <stdbool.h>
+
+/* Callbacks may call this one. */
+unsigned muster_supervisor_count_threads(int node);
+/* Whether all threads of all nodes wait, and no timer or packet is left that could wake one. */
+bool muster_supervisor_is_stuck(void);
+/* Describe each thread of a node and its stack, line by line. Go, the JVM and Python know their
+ * stacks better, so they get a signal instead, and print them when they next run. Go then exits. */
+void muster_supervisor_dump_threads(int node, void (*print)(void *cookie, const char *line),
+                                    void *cookie);
+
+#endif

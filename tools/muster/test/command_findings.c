@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Shrinks, reports and saves the failures of `muster test`. */
+#include "tools/muster/test/test_command.h"
+
+#include "config/yaml/inert_text.h"
+#include "config/yaml/path_beside.h"
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/external_tool.h"
+#include "sim/runner/shrink_pool.h"
+#include "sim/scenario/finding_key.h"
+#include "sim/scenario/origin.h"
+#include "sim/shrink/failure_rate.h"
+#include "tools/muster/failure.h"
+#include "tools/muster/run/run_options.h"
+#include "tools/muster/scenario_file.h"
+#include "tools/muster/search_progress.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define SHRINK_TIME     (120 * MUSTER_SECOND) /* of CPU time */
+#define SAMPLE_TIME     (60 * MUSTER_SECOND)
+#define SEARCH_RUNS_MIN 20
+#define SEARCH_RUNS_MAX 1000
+#define NAME_MAX_BYTES  80
+
+static bool has_verdict(const struct muster_run_result *result)
+{
+    return (result->kind == MUSTER_FAILURE_VIOLATED || result->kind == MUSTER_FAILURE_UNMET) &&
+           strcmp(result->property, "no_crash") != 0; /* that is a crash of our worker */
+}
+
+/* `go test` deletes such a binary. `go test -c` builds it in the working directory instead. */
+static bool is_temporary(const char *program)
+{
+    return strstr(program, "/go-build") && muster_ends_with(program, ".test");
+}
+
+static const char *lasting_program(const char *program, struct muster_memory *m)
+{
+    return is_temporary(program) ? muster_text_joined("./", muster_path_name(program), m) : program;
+}
+
+/* ---- reporting ---- */
+
+static void print_words(FILE *out, const char *const *words)
+{
+    for (; *words; words++) {
+        (void)fputc(' ', out);
+        muster_options_print_quoted(out, *words);
+    }
+}
+
+static void print_seed_command(FILE *out, struct test_search *x, const struct test_case *c,
+                               uint64_t seed)
+{
+    const struct test_request *q = &x->request;
+    muster_options_print_quoted(out, x->program);
+    fprintf(out, " test --seed %" PRIu64, seed);
+    if (seed != TEST_PLAIN_SEED)
+        fprintf(out, " --max-stall %s", muster_doc_of_duration(q->max_stall, &x->memory)->text);
+    if (seed != TEST_PLAIN_SEED || q->timeout)
+        fprintf(out, " --timeout %s", muster_doc_of_duration(x->duration, &x->memory)->text);
+    print_words(out, (const char *[]){"--", lasting_program(q->command[0], &x->memory), NULL});
+    print_words(out, (const char *const *)q->command + 1);
+    print_words(out, c->arguments);
+}
+
+/* Put a failure into *run. finding: its path, or null. Returns the command that reproduces it. */
+static const char *keep_failure(struct test_search *x, const struct test_case *c,
+                                const struct muster_run_result *result, const char *finding,
+                                struct muster_report_run *run)
+{
+    char *command = NULL;
+    size_t size;
+    FILE *out = open_memstream(&command, &size);
+    *run = test_report_of(result);
+    run->code = (enum muster_report_code)result->code;
+    run->failure =
+        muster_failure_make(result, &(struct muster_failure_request){.program = "", .path = ""});
+    if (!out || !run->failure)
+        muster_memory_short();
+    if (is_temporary(x->request.command[0])) {
+        fputs("cd ", out);
+        muster_options_print_quoted(out, x->directory);
+        fputs(" && go test -c && ", out);
+    }
+    if (finding)
+        muster_failure_print_run(out, x->program, finding);
+    else
+        print_seed_command(out, x, c, result->seed);
+    if (fclose(out) != 0)
+        muster_memory_short();
+    free((void *)(uintptr_t)run->failure->command);
+    run->failure->command = command;
+    return command;
+}
+
+static void print_verdict(const char *word, const struct test_case *c, uint64_t seed,
+                          const char *text)
+{
+    const bool names_node = strncmp(text, "n1 ", strlen("n1 ")) == 0;
+    muster_inert_printf(stderr, "%s  %s  seed %" PRIu64 "%s: %s%s\n", word, c->name, seed,
+                        seed == TEST_PLAIN_SEED ? ", without stalls" : "", names_node ? "it" : "",
+                        names_node ? text + strlen("n1") : text);
+}
+
+int test_report_failure(struct test_search *x, const struct test_case *c,
+                        const struct muster_run_result *result, struct muster_report_run *run)
+{
+    print_verdict(has_verdict(result) ? "FAILED" : "NO VERDICT", c, result->seed, result->text);
+    muster_inert_printf(stderr, "  reproduce: %s\n", keep_failure(x, c, result, NULL, run));
+    return has_verdict(result) ? TEST_EXIT_FAILED : TEST_EXIT_NO_VERDICT;
+}
+
+static void print_stalls(const struct muster_scenario *s, const struct muster_shrink_result *r,
+                         struct muster_memory *m)
+{
+    char rate[MUSTER_RATE_TEXT_SIZE];
+    muster_dur sum = 0;
+    for (uint32_t i = 0; i < s->entry_count; i++)
+        sum += s->timeline[i].stall.by;
+    if (s->entry_count == 0)
+        fputs("  needs no stalls, only another schedule or other random numbers\n", stderr);
+    else if (!s->timeline[0].stall.place)
+        fputs("  needs this seed's stalls, which could not be listed\n", stderr);
+    else
+        fprintf(stderr, "  needs %u %s, %s in all%s\n", (unsigned)s->entry_count,
+                s->entry_count == 1 ? "stall" : "stalls", muster_doc_of_duration(sum, m)->text,
+                r->stats.complete ? "" : "; `muster shrink` may remove more");
+    for (uint32_t i = 0; i < s->entry_count && s->timeline[i].stall.place; i++)
+        muster_inert_printf(stderr, "    %s at %s, pass %u\n",
+                            muster_doc_of_duration(s->timeline[i].stall.by, m)->text,
+                            s->timeline[i].stall.place, (unsigned)s->timeline[i].stall.pass);
+    muster_rate_describe(&r->rate, rate);
+    fprintf(stderr, "  rate: %s\n", rate);
+}
+
+/* ---- findings ---- */
+
+static const char *file_name_of(const struct test_case *c, struct muster_memory *m)
+{
+    char *name = muster_memory_copy(m, c->name, strnlen(c->name, NAME_MAX_BYTES));
+    for (char *at = name; *at; at++)
+        if (!isalnum((unsigned char)*at) && *at != '-')
+            *at = '_';
+    return name;
+}
+
+/* An earlier finding may be the regression test for another bug, so it stays. */
+static const char *unused_path(struct test_search *x, const char *name)
+{
+    const char *path = muster_tool_format(&x->memory, "%s/%s.yaml", x->request.findings, name);
+    for (unsigned n = 2; access(path, F_OK) == 0; n++)
+        path = muster_tool_format(&x->memory, "%s/%s-%u.yaml", x->request.findings, name, n);
+    return path;
+}
+
+/* False if the failure does not repeat. */
+static bool shrink(struct test_search *x, const struct test_case *c, const char *path,
+                   struct muster_shrink_result *result)
+{
+    const char *name = file_name_of(c, &x->memory);
+    const uint64_t needed = c->failure->seed - x->request.seed_first + 1;
+    const struct muster_finding identity = {
+        .scenario = name,
+        .property = c->failure->property,
+        .message = c->failure->text,
+        .search_runs = (uint32_t)muster_time_min(SEARCH_RUNS_MIN + 3 * needed, SEARCH_RUNS_MAX)};
+    struct muster_shrink_pool pool = {.registry = x->registry,
+                                      .jobs = x->request.jobs,
+                                      .deadline = MUSTER_NEVER,
+                                      .cpu_deadline = muster_jobs_cpu() + SHRINK_TIME,
+                                      .sample_time = SAMPLE_TIME,
+                                      .say = muster_options_say,
+                                      .on_run = muster_search_progress_shrink};
+    const struct muster_doc *root = test_scenario(x, c, c->failure->seed, &x->memory);
+    const struct muster_shrink_request request = {
+        .root = muster_finding_set(root, &identity, NULL, &x->memory),
+        .path = name,
+        .output = path,
+        .program = x->program,
+        .seed = c->failure->seed,
+        .registry = x->registry,
+        .ops = muster_shrink_pool_open(&pool)};
+    const bool fails = request.ops && muster_shrink(&request, &x->memory, result) == 0;
+    muster_shrink_pool_close(&pool);
+    muster_search_progress_clear();
+    return fails;
+}
+
+static bool save(struct test_search *x, const char *path, const char *text)
+{
+    struct muster_memory *m = &x->memory;
+    const char *program = x->request.command[0];
+    for (const char *at; is_temporary(program) && (at = strstr(text, program));)
+        text = muster_tool_format(m, "%.*s%s%s", (int)(at - text), text,
+                                  lasting_program(program, m), at + strlen(program));
+    if (!muster_run_make_trace_dir(x->request.findings))
+        return false;
+    FILE *out = muster_atomic_open(path);
+    if (out)
+        fputs(muster_stored_scenario(text, path, NULL, m), out);
+    if (muster_atomic_commit(out, path, false))
+        return true;
+    muster_options_say("cannot write '%s': %s; choose another '-o'", path, strerror(errno));
+    return false;
+}
+
+/* Run a finding with its output, and print what it needs. False if it passes this time. */
+static bool show(struct test_search *x, const struct test_case *c,
+                 const struct muster_shrink_result *r)
+{
+    struct muster_sources sources = {.sealed = true};
+    struct muster_run_result again;
+    struct muster_diagnostics *unheard = muster_memory_take(&x->memory, sizeof *unheard);
+    muster_source_add(&sources, MUSTER_SHRINK_PATH, r->text, r->size);
+    struct muster_scenario *s =
+        muster_scenario_load(MUSTER_SHRINK_PATH, &sources, x->registry, unheard);
+    const bool fails = s && (muster_interrupted ||
+                             !test_run(x, s->root, r->seed, stdout, stderr, &again) ||
+                             has_verdict(&again));
+    if (fails) {
+        print_verdict("FLAKY", c, c->failure->seed, r->outcome.text);
+        print_stalls(s, r, &x->memory);
+    }
+    muster_scenario_free(s);
+    muster_sources_free(&sources);
+    return fails;
+}
+
+/* Whether a test that has passed among the others fails alone, with several plain schedules. */
+static bool needs_other_tests(struct test_search *x, const struct test_case *c)
+{
+    const struct muster_doc *root = test_scenario(x, c, TEST_PLAIN_SEED, &x->memory);
+    struct muster_run_result result;
+    bool fails = c != x->cases && c->failure->seed == x->request.seed_first;
+    for (uint64_t seed = 1; fails && seed <= MUSTER_RATE_FAILURES; seed++)
+        fails = test_run(x, root, seed, NULL, NULL, &result) && has_verdict(&result);
+    return fails;
+}
+
+int test_explain(struct test_search *x, struct test_case *c)
+{
+    struct muster_report_run *run = &c->runs[c->failure->seed - x->request.seed_first];
+    if (!has_verdict(c->failure))
+        return test_report_failure(x, c, c->failure, run);
+    if (needs_other_tests(x, c)) {
+        muster_options_say("note: %s fails alone, so it runs only with the other tests", c->name);
+        return 0;
+    }
+    struct muster_shrink_result *result = muster_memory_take(&x->memory, sizeof *result);
+    const char *path = unused_path(x, file_name_of(c, &x->memory));
+    muster_options_say("%s fails with seed %" PRIu64 "; shrinking it", c->name, c->failure->seed);
+    if (!shrink(x, c, path, result) || !show(x, c, result)) {
+        if (!muster_interrupted)
+            muster_run_result_fail(c->failure, MUSTER_REPORT_DIVERGED, "determinism",
+                                   muster_text_joined("this failure does not repeat: ",
+                                                      c->failure->text, &x->memory));
+        return test_report_failure(x, c, c->failure, run);
+    }
+    const bool is_saved = save(x, path, result->text);
+    muster_inert_printf(stderr, "  reproduce: %s\n",
+                        keep_failure(x, c, c->failure, is_saved ? path : NULL, run));
+    return TEST_EXIT_FAILED;
+}

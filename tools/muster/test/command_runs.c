@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the command of `muster test` into scenarios, and runs them. */
+#include "tools/muster/test/test_command.h"
+
+#include "config/yaml/document_write.h"
+#include "config/yaml/inert_text.h"
+#include "reports/logs/wording.h"
+#include "sim/runner/external_tool.h"
+#include "sim/runner/nearby_stalls.h"
+#include "tools/muster/search_progress.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SCENARIO_PATH "muster-test"
+#define ROUNDS        256 /* seeds of each case that the workers get at a time */
+#define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
+
+/* ---- scenarios ---- */
+
+/* A scenario would replace $(NAME) by the value of that variable. */
+static const struct muster_doc *literal(const char *word, struct muster_memory *m)
+{
+    const char *done = "";
+    for (const char *at; (at = strstr(word, "$(")); word = at + 1) {
+        const size_t size = strspn(at + 2, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+        const bool is_set = at[size + 2] == ')' && getenv(muster_memory_copy(m, at + 2, size));
+        done = muster_tool_format(m, "%s%.*s%s", done, (int)(at - word), word, is_set ? "$$" : "$");
+    }
+    return muster_doc_scalar(muster_text_joined(done, word, m), true, m);
+}
+
+static const struct muster_doc *config_of(const struct test_search *x, const struct test_case *c,
+                                          struct muster_memory *m)
+{
+    struct muster_doc *config = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    const char *program = x->request.command[0];
+    const size_t size = strlen(x->directory);
+    if (strncmp(program, x->directory, size) == 0 && program[size] == '/')
+        program = muster_text_joined(".", program + size, m); /* for other checkouts */
+    muster_doc_append(run, NULL, literal(program, m), m);
+    for (char *const *word = x->request.command + 1; *word; word++)
+        muster_doc_append(run, NULL, literal(*word, m), m);
+    for (const char *const *word = c->arguments; *word; word++)
+        muster_doc_append(run, NULL, literal(*word, m), m);
+    muster_doc_append(config, "run", run, m);
+    muster_doc_append_text(config, "test", "true", m);
+    muster_doc_append(config, "directory", muster_doc_scalar(x->directory, true, m), m);
+    return config;
+}
+
+struct muster_doc *test_scenario(const struct test_search *x, const struct test_case *c,
+                                 uint64_t seed, struct muster_memory *m)
+{
+    struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    struct muster_doc *cluster = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    muster_doc_append_text(cluster, "process", "command", m);
+    muster_doc_append_text(cluster, "nodes", "1", m);
+    muster_doc_append(cluster, "config", config_of(x, c, m), m);
+    muster_doc_append_text(root, "version", "2", m);
+    muster_doc_append(root, "duration", muster_doc_of_duration(x->duration, m), m);
+    muster_doc_append(root, "cluster", cluster, m);
+    if (seed != TEST_PLAIN_SEED && x->request.max_stall > 0)
+        muster_append_random_stalls(root, x->request.max_stall, m);
+    return root;
+}
+
+struct muster_scenario *test_load(const struct test_search *x, const struct muster_doc *root)
+{
+    struct muster_memory m = {0};
+    struct muster_sources sources = {.sealed = true};
+    struct muster_diagnostics *d = muster_memory_take(&m, sizeof *d);
+    size_t size;
+    const char *text = muster_document_write(root, &(struct muster_document_style){0}, &m, &size);
+    muster_source_add(&sources, SCENARIO_PATH, text, size);
+    struct muster_scenario *s = muster_scenario_load(SCENARIO_PATH, &sources, x->registry, d);
+    if (!s)
+        muster_options_say("cannot run this command: %s", d->at[0].text);
+    muster_sources_free(&sources);
+    muster_memory_free(&m);
+    return s;
+}
+
+/* ---- in a worker ---- */
+
+struct batch {
+    const struct test_search *search;
+    struct muster_arena arena;
+    /* Of a single run: */
+    const struct muster_doc *root;
+    FILE *out, *err;
+    struct muster_run_result *result;
+    /* Of seeds: */
+    struct test_search *progress;
+    muster_dur cpu_before;
+    bool is_over;
+};
+
+static void on_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
+{
+    const struct batch *b = cookie;
+    const bool is_error = r->arg[0] & (SERVICE_LINE_IS_STDERR | SERVICE_LINE_IS_STACK);
+    FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? b->out : b->err;
+    (void)w;
+    if (r->kind == MUSTER_EVENT_THREAD_STALLED)
+        ++*b->search->stalls;
+    if (!out)
+        return;
+    /* The command's own bytes are passed on, because `go test -json` and others parse them. */
+    if (r->kind == MUSTER_LOG_LINE && r->data.size > 0)
+        (void)fwrite(r->data.at, 1, r->data.size, out);
+    if (r->kind == MUSTER_LOG_LINE && !(r->arg[0] & SERVICE_LINE_CONTINUES))
+        (void)fputc('\n', out);
+    if (r->kind == MUSTER_EVENT_OBSTACLE || r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_WARNING)
+        muster_inert_printf(out, "muster: note: %.*s\n", (int)r->data.size,
+                            (const char *)r->data.at);
+    (void)fflush(out);
+}
+
+static bool open_worker(void *cookie)
+{
+    return muster_arena_map(&((struct batch *)cookie)->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
+}
+
+static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct batch *b = cookie;
+    const struct test_search *x = b->search;
+    const muster_time before = muster_runner_now();
+    struct muster_memory m = {0};
+    struct muster_verdict verdict;
+    struct muster_scenario *s =
+        test_load(x, b->root ? b->root : test_scenario(x, &x->cases[result->scenario], seed, &m));
+    *result = (struct muster_run_result){.scenario = result->scenario, .seed = seed};
+    muster_arena_reset(&b->arena, 0);
+    if (s && muster_runner_once(&b->arena, s, seed, on_record, b, &verdict))
+        muster_run_result_set(result, &verdict);
+    else
+        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "scenario", "it could not start");
+    result->wall = muster_runner_now() - before;
+    muster_scenario_free(s);
+    muster_memory_free(&m);
+}
+
+/* ---- a single run ---- */
+
+static void keep_result(void *cookie, const struct muster_run_result *result)
+{
+    *((struct batch *)cookie)->result = *result;
+}
+
+bool test_run(const struct test_search *x, const struct muster_doc *root, uint64_t seed, FILE *out,
+              FILE *err, struct muster_run_result *result)
+{
+    struct batch b = {.search = x, .root = root, .out = out, .result = result};
+    const struct muster_jobs jobs = {.workers = 1,
+                                     .ranges = &(struct muster_jobs_range){0, seed, seed},
+                                     .count = 1,
+                                     .say = muster_options_say,
+                                     .cookie = &b,
+                                     .open = open_worker,
+                                     .work = run_seed,
+                                     .done = keep_result};
+    if (err) /* a copy, because the standard error of a worker is redirected */
+        b.err = fdopen(fcntl(fileno(err), F_DUPFD_CLOEXEC, 3), "w");
+    const bool has_run = muster_jobs_run(&jobs) == MUSTER_JOBS_DONE;
+    if (b.err)
+        (void)fclose(b.err);
+    return has_run;
+}
+
+/* ---- seeds ---- */
+
+struct muster_report_run test_report_of(const struct muster_run_result *result)
+{
+    return (struct muster_report_run){.seed = result->seed,
+                                      .hash = result->hash,
+                                      .events = result->events,
+                                      .simulated = result->simulated,
+                                      .wall = result->wall,
+                                      .done = true,
+                                      .exercised = result->exercised};
+}
+
+static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
+{
+    struct batch *b = cookie;
+    (void)range;
+    b->is_over |= muster_jobs_cpu() - b->cpu_before >= b->search->cpu_left;
+    return !b->is_over;
+}
+
+static void add_run(struct test_case *c, uint64_t seed)
+{
+    struct muster_report_run *runs = realloc(c->runs, (c->run_count + 1) * sizeof *runs);
+    if (!runs)
+        muster_memory_short();
+    c->runs = runs;
+    runs[c->run_count++] = (struct muster_report_run){.seed = seed};
+}
+
+static void on_result(void *cookie, const struct muster_run_result *result)
+{
+    struct batch *b = cookie;
+    struct test_search *x = b->progress;
+    struct test_case *c = &x->cases[result->scenario];
+    const uint64_t index = result->seed - x->request.seed_first;
+    while (c->run_count <= index)
+        add_run(c, x->request.seed_first + c->run_count);
+    muster_search_progress_test(++x->runs, result->seed);
+    if (result->code == MUSTER_REPORT_PASSED) {
+        c->runs[index] = test_report_of(result);
+    } else if (!c->failure || result->seed < c->failure->seed) {
+        c->failure = memcpy(muster_memory_take(&x->memory, sizeof *result), result, sizeof *result);
+        b->is_over = true;
+    }
+}
+
+/* Round r has the r-th seed of each case. Returns how many runs of these rounds are still due. */
+static size_t plan_rounds(const struct test_search *x, uint64_t first,
+                          struct muster_jobs_range *ranges)
+{
+    const struct test_request *q = &x->request;
+    size_t count = 0;
+    for (uint64_t r = first; r < first + ROUNDS && q->seed_first + r <= q->seed_last; r++) {
+        for (uint32_t i = 0; i < x->case_count; i++) {
+            const uint64_t every = i == 0 && x->case_count > 1 ? WHOLE_EVERY : 1;
+            const uint64_t seed = q->seed_first + r / every;
+            if (!x->cases[i].failure && (r + 1) % every == 0 &&
+                r / every >= x->cases[i].run_count)
+                ranges[count++] = (struct muster_jobs_range){i, seed, seed};
+        }
+    }
+    return count;
+}
+
+enum muster_jobs_end test_run_seeds(struct test_search *x)
+{
+    struct batch b = {.search = x, .progress = x, .cpu_before = muster_jobs_cpu(), .is_over = true};
+    struct muster_jobs_range *ranges = muster_memory_need(sizeof *ranges * ROUNDS * x->case_count);
+    struct muster_jobs jobs = {.workers = x->request.jobs,
+                               .ranges = ranges,
+                               .say = muster_options_say,
+                               .cookie = &b,
+                               .open = open_worker,
+                               .work = run_seed,
+                               .wanted = is_wanted,
+                               .done = on_result};
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    for (uint32_t i = 0; i < x->case_count; i++)
+        b.is_over &= x->cases[i].failure != NULL;
+    for (uint64_t round = 0; end == MUSTER_JOBS_DONE && !b.is_over &&
+                             x->request.seed_first + round <= x->request.seed_last;
+         round += ROUNDS) {
+        jobs.count = plan_rounds(x, round, ranges);
+        end = muster_jobs_run(&jobs);
+    }
+    x->cpu_left = muster_time_since(x->cpu_left, muster_jobs_cpu() - b.cpu_before);
+    muster_search_progress_clear();
+    free(ranges);
+    return end;
+}
