@@ -3,13 +3,13 @@
 # With FLUSH 0, commits are lost when all servers crash.
 version: 2
 parameters: {SYNC_WAIT: 0, FLUSH: 1}
-duration: 32s
+duration: 16s
 cluster:
   process: command
   groups:
     db:
       nodes: 3
-      setup: [mariadb-install-db]
+      setup: [mkdir, -p, /var/lib/galera/mysql, /var/lib/galera/test]
       run: [sh, galera.sh]
       restart_after: 2s
       ready: {output: ready for connections}
@@ -23,6 +23,7 @@ cluster:
             skip-name-resolve
             innodb-log-file-size = 4M
             innodb-buffer-pool-size = 16M
+            innodb-stats-persistent = 0
             innodb-snapshot-isolation = 1
             innodb-flush-log-at-trx-commit = ${FLUSH}
             binlog-format = row
@@ -38,5 +39,5 @@ cluster:
       run: [/usr/bin/python3, pymysql_client.py, db$(MUSTER_INDEX)]
       ready: {output: client ready}
 workload: {model: transactions, isolation: strict-snapshot, clients: client, concurrency: 2,
-           from: 25s}
-fuzz: {from: 26s, nodes: [db1, db2, db3]}
+           from: 8s}
+fuzz: {from: 9s, nodes: [db1, db2, db3]}

@@ -10,10 +10,12 @@ cluster:
     ready: {output: client ready}
   groups:
     db:
-      setup: [mariadb-install-db, --no-defaults, --datadir=/data, --innodb-log-file-size=4M]
+      setup: [sh, -c, 'mkdir -p /data/test && /usr/sbin/mariadbd --no-defaults --datadir=/data
+              --bootstrap --innodb-log-file-size=4M']
       run: [/usr/sbin/mariadbd, --no-defaults, --datadir=/data, --socket=/tmp/db,
             --skip-grant-tables, --skip-name-resolve, --innodb-log-file-size=4M,
-            --innodb-buffer-pool-size=16M, '--innodb-snapshot-isolation=${SNAPSHOT}']
+            --innodb-buffer-pool-size=16M, --innodb-stats-persistent=0,
+            '--innodb-snapshot-isolation=${SNAPSHOT}']
       ready: {output: ready for connections}
 workload: {model: transactions, isolation: snapshot, clients: client, concurrency: 8,
            every: 1ms..50ms}
