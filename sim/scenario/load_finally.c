@@ -10,7 +10,7 @@ const struct muster_field muster_finally_fields[] = {
     FIELD("on", WHO, "nodes or groups that run the command, one after another",
           .otherwise = "the first node", .example = "n1"),
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
-          .required = true, .example = "[pytest, checks/]"),
+          .otherwise = "the program of an idle group", .example = "[pytest, checks/]"),
     FIELD("run", TEXT, "the name of one of `cluster.commands`"),
     FIELD("within", TIME, "a command that fails is retried for this long",
           INTO(muster_entry, lasts), .least = 1, .most = TIME_MAX, .otherwise = "one attempt"),

@@ -15,7 +15,7 @@ static const struct muster_field command_fields[] = {
     FIELD("on", WHO, "nodes or groups that run the command", .otherwise = "the first node",
           .example = "n1"),
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
-          .required = true, .example = "[sh, order.sh]"),
+          .otherwise = "the program of an idle group", .example = "[sh, order.sh]"),
     FIELD("run", TEXT, "the name of one of `cluster.commands`"),
     FIELD("concurrency", NUMBER, "copies that run at a time on each of these nodes",
           INTO(muster_workload_command, concurrency), .least = 1,
@@ -149,12 +149,12 @@ static void load_initial(struct loader *l, const struct muster_doc *node,
     muster_notation_close(&n);
 }
 
-static void load_nodes(struct loader *l, const struct muster_doc *node,
-                       bool is_selected[MUSTER_MEMBERS_MAX])
+static struct muster_selection load_nodes(struct loader *l, const struct muster_doc *node,
+                                          bool is_selected[MUSTER_MEMBERS_MAX])
 {
     struct muster_selection who;
     if (!load_selection(l, node, false, &who))
-        return;
+        return (struct muster_selection){0};
     for (uint32_t i = 0; i < who.count; i++) {
         const struct muster_selector *one = &who.at[i].selector;
         struct muster_group range = {.count = l->s->members};
@@ -167,6 +167,7 @@ static void load_nodes(struct loader *l, const struct muster_doc *node,
         for (uint32_t k = 0; k < range.count; k++)
             is_selected[range.first + k] = true;
     }
+    return who;
 }
 
 static void load_weights(struct loader *l, const struct muster_doc *mapping,
@@ -209,6 +210,7 @@ static void load_pause(struct loader *l, const struct muster_doc *mapping, muste
 static void load_command(struct loader *l, const struct muster_doc *item,
                          struct muster_workload_command *c)
 {
+    const struct muster_selector first = {MUSTER_SELECT_MEMBER, 0};
     c->entry.mark = item->mark;
     c->entry.text = render(l, item);
     if (!muster_fields_read(command_fields, item, "a mapping such as {on: n1, run: [./load]}", c,
@@ -218,10 +220,8 @@ static void load_command(struct loader *l, const struct muster_doc *item,
     const struct muster_doc *on = muster_field_value(item, "on");
     c->entry.exec.words = run ? load_command_words(l, run) : NULL;
     load_pause(l, item, &c->pause_min, &c->pause_max);
-    if (on)
-        load_nodes(l, on, c->runs_on);
-    else
-        c->runs_on[0] = true;
+    c->runs_on[0] = !on;
+    c->entry.who = on ? load_nodes(l, on, c->runs_on) : selection_of(l, first);
 }
 
 static void load_commands(struct loader *l, const struct muster_doc *section,
@@ -337,7 +337,7 @@ void load_workload(struct loader *l, const struct muster_doc *root)
     if (!clients)
         return;
     (void)value_if(l, section, "keys", row->keys > 0, "'model: kv' or 'model: transactions'");
-    load_nodes(l, clients, load->is_client);
+    (void)load_nodes(l, clients, load->is_client);
     load_weights(l,
                  value_if(l, section, "operations", row->weight,
                           "the model register, kv, set or queue"),

@@ -65,16 +65,27 @@ class Commands(WorkloadCase):
         (self.folder / "x.yaml").write_text("""
 version: 2
 duration: 5s
-cluster: {process: command, groups: {tests: {run: none}}, commands: {note: [sh, -c, echo 1 >/a]}}
+cluster:
+  process: command
+  groups: {tests: {idle: true, run: [grep, 1, /a]}, spare: {idle: true}}
+  commands: {note: [sh, -c, echo 1 >/a]}
 workload: {commands: [{on: tests, run: note}], until: 1s}
 timeline: [{at: 2s, crash: tests, disk: kept, for: 1s}, {at: 3.5s, stop: tests, for: 1s}]
-finally: [{run: [grep, 1, /a]}]
+finally: [{on: tests}, {on: spare, run: note}]
 """)
         self.play(0, "--strict")
+
+    def test_new_takes_the_scripts_that_it_finds(self):
+        self.assertIn("\n    ready: {port: 81}", self.muster(0, "new", "-", "--", "a", "--port=81"))
+        (self.folder / "load.sh").write_text("echo error: lost >/a; sleep 40")
+        (self.folder / "check.sh").write_text("! cat /a")
+        self.muster(0, "new", "x.yaml", "--", "sleep", "999")
+        self.assertRegex(self.verdict(2, "--seed", 1), "'bash check.sh' on tests .*error: lost")
 
     def test_bad_input(self):
         for workload, error in [({"every": "1s"}, "needs 'model' or 'commands'"),
                                 ({"commands": []}, "1 to 32"),
+                                ({"commands": [{"on": "n1"}]}, "'run' is missing"),
                                 ({"commands": [{"run": "curl x"}]}, "write a command as a list"),
                                 ({"commands": [{"run": []}]}, "needs a program"),
                                 ({"commands": [check("true", on="leader")]}, "not a role"),

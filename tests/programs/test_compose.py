@@ -24,6 +24,21 @@ class Compose(ImageCase):
         self.text = (self.folder / "scenario.yaml").read_text()
         return yaml.load(self.text, yaml.BaseLoader)["cluster"]["groups"]
 
+    def test_tests_and_load_are_recognized(self):
+        groups = self.convert({
+            "test-db": {}, "load-balancer": {}, "latest": {}, "smoke": {"expose": ["80"]},
+            "seed-test": {}, "wait": {"command": ["test", "-e", "/a"]},
+            "api-tests": {"depends_on": {"seed-test": {"condition": "service_started"}}},
+            "test_runner": {}, "ci": {"command": ["sh", "-c", "sleep 1 && npm run test"]},
+            "load-test": {}, "users": {"image": "grafana/k6:1"}})
+        scenario = yaml.load(self.text, yaml.BaseLoader)
+        checks = [item["on"] for item in scenario["finally"]]
+        loads = [item["on"] for item in scenario["workload"]["commands"]]
+        self.assertEqual(checks, ["api-tests", "test_runner", "ci"])
+        self.assertEqual(loads, ["load-test", "users"])
+        self.assertEqual([name for name in groups if "idle" in groups[name]], checks + loads)
+        self.assertEqual(set(groups) - set(scenario["fuzz"]["nodes"]), {*checks, *loads})
+
     def test_keys(self):
         (self.folder / "conf").mkdir()
         groups = self.convert({

@@ -83,8 +83,6 @@ static const struct muster_field alias_fields[] = {
 static const struct muster_field fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
           .example = "[node, worker.js]"),
-    FIELD("run", WORD, "in a group: no program, so that its nodes only run commands",
-          .words = (const char *const[]){"none", NULL}),
     FIELD("image", TEXT, "a container image: a name, an OCI layout or an archive",
           .example = "redis:7"),
     FIELD("image_id", TEXT, "the image that a finding was recorded with"),
@@ -173,6 +171,8 @@ static const struct muster_field group_fields[] = {
     FIELD("nodes", NUMBER, "number of nodes, named GROUP1, GROUP2, …", .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
+    FIELD("idle", BOOLEAN, "its nodes start no program, and only run commands",
+          INTO(muster_service_config, is_idle)),
     FIELD("network", TEXT, "a group whose first node shares its address and localhost with these"),
     FIELD("configs", MAPPING, "named overrides of the group's keys, for `restart`",
           .form = MUSTER_FIELD_BY_NAME, .fields = fields),
@@ -252,17 +252,14 @@ void muster_service_command_load(const struct muster_doc *list, struct muster_se
 static void load_run(struct muster_service_config *c, const struct muster_doc *mapping,
                      struct muster_diagnostics *d)
 {
-    static const char *const of_programs[] = {"args", "ready", "leads", "protocol", NULL};
-    const struct muster_doc *run = muster_field_value(mapping, "run");
-    c->is_idle = run && run->text && strcmp(run->text, "none") == 0;
-    if (!c->is_idle) {
-        muster_service_command_load(run, &c->run, d);
-        return;
-    }
-    c->run.file = muster_service_file_of(run);
-    for (const char *const *key = of_programs; *key; key++)
+    static const char *const of_programs[] = {"ready", "leads", "protocol", "post_start", NULL};
+    const struct muster_doc *idle = muster_field_value(mapping, "idle");
+    if (c->is_idle)
+        c->run.file = muster_service_file_of(idle);
+    muster_service_command_load(muster_field_value(mapping, "run"), &c->run, d);
+    for (const char *const *key = of_programs; *key && c->is_idle; key++)
         if (muster_field_value(mapping, *key))
-            muster_refuse(d, run->mark, "'%s' needs a program; remove it, or give one", *key);
+            muster_refuse(d, idle->mark, "an idle group starts no program; remove '%s'", *key);
 }
 
 static void load_env(const struct muster_doc *env, struct muster_service_config *c,
@@ -456,7 +453,7 @@ void muster_service_group_load(struct muster_service_config *c, const struct mus
 {
     load_program(c, mapping, group_fields, d);
     c->network = muster_field_value(mapping, "network");
-    if (!muster_field_value(mapping, "run") && !muster_field_value(mapping, "image"))
+    if (!muster_field_value(mapping, "run") && !muster_field_value(mapping, "image") && !c->is_idle)
         muster_refuse(d, mapping->mark, "a group needs 'run', such as run: [etcd], or 'image'");
     if (c->leads.key)
         muster_refuse(d, mapping->mark, "'leads.key' works only in 'cluster.config'");

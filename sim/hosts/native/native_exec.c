@@ -14,13 +14,29 @@
 
 #define SHOWN_SIZE 80 /* of a command in a message; the entry's own record has more */
 
-/* The command in quotes. */
-static const char *describe(const struct muster_entry *e, char text[SHOWN_SIZE])
+/* An entry without words runs the program of an idle node. */
+static struct muster_service_command command_of(const struct native_node *n,
+                                                const struct muster_entry *e)
 {
+    struct muster_service_command command = {.file = n->config->run.file};
+    const char **to = command.word;
+    if (!e->exec.words)
+        return n->config->run;
+    assert(e->exec.words->children <= MUSTER_SERVICE_WORDS_MAX);
+    for (const struct muster_doc *word = e->exec.words->first; word; word = word->next)
+        *to++ = word->text;
+    return command;
+}
+
+/* The command in quotes. */
+static const char *describe(const struct native_node *n, const struct muster_entry *e,
+                            char text[SHOWN_SIZE])
+{
+    const struct muster_service_command command = command_of(n, e);
     struct muster_text t = muster_text_in(text, SHOWN_SIZE);
-    for (const struct muster_doc *word = e->exec.words->first; word; word = word->next) {
-        const bool is_long = t.length == 0 && strlen(word->text) + sizeof "  ...'" > SHOWN_SIZE;
-        const char *shown = is_long ? muster_path_name(word->text) : word->text;
+    for (const char *const *word = command.word; *word; word++) {
+        const bool is_long = t.length == 0 && strlen(*word) + sizeof "  ...'" > SHOWN_SIZE;
+        const char *shown = is_long ? muster_path_name(*word) : *word;
         const bool fits = t.length + strlen(shown) + sizeof "  ...'" <= SHOWN_SIZE;
         muster_text_add(&t, t.length == 0 ? "'" : " ");
         muster_text_add(&t, fits ? shown : "...");
@@ -58,13 +74,13 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     assert(e);
     if (problem) {
         native_test_reports_quote(n, c->program, &c->quote);
-        (void)snprintf(text, sizeof text, "%s on %s %s%s", describe(e, command), n->name, problem,
-                       c->quote.text);
+        (void)snprintf(text, sizeof text, "%s on %s %s%s", describe(n, e, command), n->name,
+                       problem, c->quote.text);
         if (!e->exec.may_fail)
             native_record_obstacles(n);
         record(n, MUSTER_EVENT_EXEC_FAILED, e, text);
     } else {
-        record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(e, command));
+        record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }
     if (final_check_is(n->run->world, e))
         final_check_ended(n->run->world, n->index, problem ? text : NULL);
@@ -111,13 +127,13 @@ void native_exec(void *self, uint32_t node, const struct muster_entry *e)
 
 static void start(struct native_node *n, struct native_command *c)
 {
-    struct muster_service_command command = {.file = n->config->run.file};
-    const char **to = command.word;
+    const struct muster_service_command command = command_of(n, c->entry);
     char text[SHOWN_SIZE];
-    assert(c->entry->exec.words->children <= MUSTER_SERVICE_WORDS_MAX);
-    for (const struct muster_doc *word = c->entry->exec.words->first; word; word = word->next)
-        *to++ = word->text;
-    record(n, MUSTER_EVENT_EXEC_STARTED, c->entry, describe(c->entry, text));
+    if (!command.word[0]) {
+        native_fail(n, "the image of %s has no command; add 'run' to %s", n->name, c->entry->text);
+        return;
+    }
+    record(n, MUSTER_EVENT_EXEC_STARTED, c->entry, describe(n, c->entry, text));
     c->started = native_now();
     c->program = native_launch(n, &command);
 }
@@ -180,7 +196,7 @@ void native_exec_finish(struct native_node *n)
         (void)snprintf(text, sizeof text,
                        "%s on %s had not finished when the run ended; raise `duration`, or add "
                        "`may_fail: true`",
-                       describe(e, command), n->name);
+                       describe(n, e, command), n->name);
         world_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text, e->mark);
     }
 }
@@ -193,7 +209,7 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
         if (e && !e->exec.may_fail && !native_worker_of(n->run, e) &&
             !muster_entry_says_optional(n->run->scenario, e))
             recovery_report(status, RECOVERY_STUCK, "%s on %s has still not finished",
-                            describe(e, command), n->name);
+                            describe(n, e, command), n->name);
     }
 }
 

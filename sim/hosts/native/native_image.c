@@ -57,11 +57,10 @@ static const char *complete(struct muster_service_config *config, struct muster_
     if (!image)
         return error;
     c.image.has_own_command = c.run.word[0] || muster_field_value(c.keys, "args");
-    if (!c.is_idle &&
-        ((!c.run.word[0] && !append_words(&c.run, image->entrypoint, true)) ||
-         !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command,
-                       !c.image.has_own_command) ||
-         !infer_readiness(&c, image)))
+    if ((!c.run.word[0] && !append_words(&c.run, image->entrypoint, true)) ||
+        !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command,
+                      !c.image.has_own_command) ||
+        (!c.is_idle && !infer_readiness(&c, image)))
         return muster_tool_format(m, "a command has more than %d words", MUSTER_SERVICE_WORDS_MAX);
     if (!c.run.word[0] && !c.is_idle)
         return "it has no entrypoint or command; add 'run'";

@@ -198,7 +198,7 @@ int native_launch_as(struct native_node *n, const struct muster_service_command 
             write_files(&e, n, &view);
         if (e.is_too_long)
             native_fail(n, "cannot start '%s': " SERVICE_TOO_LONG, command->word[0]);
-        if (words[0]) /* an idle node needs only its files */
+        if (!n->config->is_idle || command != &n->config->run) /* else only its files are needed */
             program = muster_supervisor_start((int)n->index, &p);
     }
     muster_memory_free(&e.memory);

@@ -62,11 +62,25 @@ static void check_fault(const struct muster_scenario *s, uint32_t fault, struct 
                       muster_fault_names[fault]);
 }
 
+static bool has_idle_program(const struct muster_scenario *s, struct muster_selector who)
+{
+    const struct muster_service_config *c = s->config;
+    const uint32_t g = who.kind == MUSTER_SELECT_GROUP    ? who.index
+                       : who.kind == MUSTER_SELECT_MEMBER ? muster_service_group_of(s, who.index)
+                                                          : MUSTER_ANY;
+    c = g == MUSTER_ANY ? c : &c->groups[g];
+    return c->is_idle && (c->run.word[0] || c->image.name);
+}
+
 static void check_command(const struct muster_scenario *s, const struct muster_entry *e,
                           struct muster_diagnostics *d)
 {
     muster_service_command_load(e->exec.words, &(struct muster_service_command){0}, d);
     service_check_references(s, e->exec.words, d);
+    for (uint32_t i = 0; !e->exec.words && i < e->who.count; i++)
+        if (!has_idle_program(s, e->who.at[i].selector))
+            muster_refuse(d, e->mark, "'run' is missing; only an idle group with a program or an "
+                                      "image can do without it");
 }
 
 void native_validate(const struct muster_scenario *s, struct muster_diagnostics *d)

@@ -29,6 +29,7 @@ struct compose {
     } *secrets;
     struct muster_doc *targets; /* the nodes that faults may hit */
     bool has_one_shots;
+    struct muster_doc *loads, *checks; /* the items of `workload.commands` and `finally` */
 };
 
 struct compose_service {
@@ -75,6 +76,12 @@ json_int_t compose_replicas(const json_t *service);
 long compose_milliseconds(const char *at); /* of a duration such as "1m30s"; at least 1 */
 void compose_service_convert(struct compose_service *s);
 void compose_mounts_convert(struct compose_service *s);
+
+/* ---- compose_tests.c ---- */
+
+/* If the service runs tests or generates load, make its group idle, add it to c->checks or
+ * c->loads, and return true. */
+bool compose_test_convert(struct compose_service *s);
 
 /* ---- compose_host_files.c ---- */
 

@@ -5,6 +5,7 @@
 #include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "sim/scenario/relocate.h"
+#include "tools/muster/new/new_program.h"
 
 #define FAULTS_UNTIL_S 35
 #define QUICK_START_S  10
@@ -27,8 +28,6 @@ static const char checks[] =
     "    # To check your own invariants, add patterns for its output to a group:\n"
     "    #   leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
     "    #   acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"
-    "# Or add a group of clients, and check their history (docs/testing/program-workloads.md):\n"
-    "#   workload: {model: kv, clients: client}\n"
     "always: [no_fatal_signal]\n"
     "eventually: [services_recover]  # health checks pass again, and nothing is in a crash loop\n"
     "fuzz:\n"
@@ -171,6 +170,8 @@ static void survey(struct compose *c)
     size_t i;
     c->services = json_object_get(c->project, "services");
     c->targets = muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
+    c->loads = muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
+    c->checks = muster_doc_collection(MUSTER_NODE_SEQUENCE, &c->memory);
     c->host_names = json_pack("{ss}", "localhost", "each node");
     json_object_foreach (c->services, name, service) {
         json_object_set_new(c->host_names, compose_group_name(c, name), json_string(name));
@@ -212,9 +213,12 @@ char *compose_convert(struct compose *c)
     fprintf(c->out, checks, until);
     compose_put_all(c, fuzz, "nodes", c->targets);
     if (c->has_one_shots && fuzz->first) {
-        write_comment(c, 2, "Services that others wait for to complete get no faults.");
+        write_comment(c, 2, "Tests, load, and services that must complete get no faults.");
         write_keys(c, 2, fuzz);
     }
+    const struct muster_doc *host = c->checks->first ? c->checks->first : c->loads->first;
+    host = host ? host->first : c->targets->first;
+    muster_new_test_sections(c->out, c->loads, c->checks, host ? host->text : "NODE");
     write_secrets(c);
     write_dropped(c);
     json_decref(c->host_names);

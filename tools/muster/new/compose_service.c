@@ -445,12 +445,16 @@ void compose_service_convert(struct compose_service *s)
 {
     const bool is_one_shot = is_awaited(s, "service_completed_successfully");
     convert_program(s);
-    convert_names(s, is_one_shot);
+    const bool is_test = compose_test_convert(s);
+    convert_names(s, is_one_shot || is_test);
     compose_mounts_convert(s);
     convert_dependencies(s);
     convert_hooks(s);
     convert_health(s, is_one_shot);
-    convert_ending(s, is_one_shot);
+    if (is_test)
+        compose_take(s, "restart"); /* the note on the service says when it runs instead */
+    else
+        convert_ending(s, is_one_shot);
     report_references(s, s->group);
     const char *dropped = report_dropped(s, s->rest, "");
     if (dropped[0])

@@ -5,11 +5,10 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "tools/muster/new/compose.h"
+#include "tools/muster/new/new_program.h"
 #include "tools/muster/options.h"
 
 #include <errno.h>
-
-#define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 
 extern char **environ;
 

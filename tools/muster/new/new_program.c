@@ -4,10 +4,12 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/scenario/relocate.h"
 
+#include <glob.h>
 #include <limits.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -24,37 +26,137 @@ static const char head[] =
     "  nodes: [app1, app2, app3]\n"
     "  config:\n";
 
-static const char tail[] =
+static const char hints[] =
+    "    # Decide: when is it ready? Load starts then, and it must be ready again after faults.\n"
+    "    %sready: {port: %ld}   # or by `output`, `url` or `command`\n"
     "    # port: 8080                            # sets $PORT\n"
     "    # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n"
-    "    # ready: {port: 8080}                   # or by `output`, `url` or `command`\n"
-    "    # Adapt these patterns to its output. Without them, muster only checks that it runs.\n"
+    "    # If it elects a leader or runs jobs, adapt these patterns to its output.\n"
     "    # leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
     "    # acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"
+    "  groups:\n"
+    "    # Decide: which servers does it need? Each is reached by its name.\n"
+    "    # db: {run: [memcached], ready: {port: 11211}}\n"
+    "    tests:  # runs the load and the final checks, which reach the program as app1 to app3\n";
+
+static const char tail[] =
+    "fuzz: {nodes: [app1, app2, app3]}       # add the servers that should get faults\n"
     "timeline:\n"
     "  - {at: 10s, crash: app1, for: 5s}     # with `leads`, try `crash: leader`\n"
     "  - {at: 25s, pause: app2, for: 15s}\n";
+
+static void write_indented(FILE *out, const char *indent, const struct muster_doc *node)
+{
+    struct muster_memory m = {0};
+    size_t size;
+    const char *keys = muster_document_write(node, &(struct muster_document_style){0}, &m, &size);
+    for (const char *at = keys; *at; at++)
+        fprintf(out, "%s%c", at == keys || at[-1] == '\n' ? indent : "", *at);
+    muster_memory_free(&m);
+}
+
+static void write_list(FILE *out, const char *indent, const char *key,
+                       const struct muster_doc *list)
+{
+    struct muster_memory m = {0};
+    struct muster_doc *mapping = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    muster_doc_append(mapping, key, list, &m);
+    write_indented(out, indent, mapping);
+    muster_memory_free(&m);
+}
+
+void muster_new_test_sections(FILE *out, const struct muster_doc *loads,
+                              const struct muster_doc *checks, const char *node)
+{
+    if (node[strspn(node, NAME_CHARS)])
+        node = "NODE";
+    fputs("# Decide: what should clients do during the faults? It runs repeatedly, and may fail.\n"
+          "# Let it append what was acknowledged to a file, for the final check.\n", out);
+    if (loads->first) {
+        fputs("workload:\n", out);
+        write_list(out, "  ", "commands", loads);
+    } else {
+        fprintf(out, "# workload: {commands: [{on: %s, run: [sh, load.sh]}]}\n", node);
+    }
+    fputs("# Decide: what must hold once the system has recovered? `within: 20s` allows retries.\n",
+          out);
+    if (checks->first)
+        write_list(out, "", "finally", checks);
+    else
+        fprintf(out, "# finally: [{on: %s, run: [sh, check.sh]}]\n", node);
+}
+
+/* The number in "--port 80", "--port=80" or "0.0.0.0:80"; 0: there is none. */
+static long find_port(char *const *command)
+{
+    static const char *const prefixes[] = {"--port=", "0.0.0.0:", "[::]:", NULL};
+    for (; *command; command++) {
+        const char *digits = strcmp(*command, "--port") == 0 ? command[1] : NULL;
+        for (const char *const *prefix = prefixes; *prefix && !digits; prefix++) {
+            digits = strstr(*command, *prefix);
+            digits = digits ? digits + strlen(*prefix) : NULL;
+        }
+        const long port = digits ? strtol(digits, NULL, 10) : 0;
+        if (port > 0 && port <= UINT16_MAX)
+            return port;
+    }
+    return 0;
+}
+
+/* A command for each matching script in the current directory, other than the program itself. */
+static const struct muster_doc *find_scripts(const char *pattern, char *const *command,
+                                             struct muster_memory *m)
+{
+    struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+    glob_t found = {0};
+    (void)glob(pattern, GLOB_BRACE, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        const char *name = muster_memory_copy(m, found.gl_pathv[i], strlen(found.gl_pathv[i]));
+        const char *tool = strstr(name, ".sh") ? "bash" : name[0] == 't' ? "pytest" : "python3";
+        char *const *word = command;
+        while (*word && !strstr(*word, name))
+            word++;
+        if (*word)
+            continue;
+        struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+        struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
+        muster_doc_append_text(run, NULL, tool, m);
+        muster_doc_append_text(run, NULL, name, m);
+        muster_doc_append_text(item, "on", "tests", m);
+        muster_doc_append(item, "run", run, m);
+        muster_doc_append(list, NULL, item, m);
+    }
+    globfree(&found);
+    return list;
+}
 
 char *muster_new_program(const char *path, char *const *command)
 {
     struct muster_memory m = {0};
     struct muster_doc *config = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
+    struct muster_doc *tests = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, &m);
+    const long port = find_port(command);
     char directory[PATH_MAX], *text = NULL;
     size_t size;
-    for (; *command; command++)
-        muster_doc_append(run, NULL, muster_doc_scalar(*command, true, &m), &m);
+    for (char *const *word = command; *word; word++)
+        muster_doc_append(run, NULL, muster_doc_scalar(*word, true, &m), &m);
     muster_doc_append(config, "run", run, &m);
-    if (strchr(path, '/') && getcwd(directory, sizeof directory))
-        muster_doc_append(config, "directory",
-                          muster_doc_scalar(muster_path_from(path, directory, &m), true, &m), &m);
-    const char *keys = muster_document_write(config, &(struct muster_document_style){0}, &m, &size);
+    muster_doc_append_text(tests, "idle", "true", &m);
+    if (strchr(path, '/') && getcwd(directory, sizeof directory)) {
+        const char *relative = muster_path_from(path, directory, &m);
+        muster_doc_append(config, "directory", muster_doc_scalar(relative, true, &m), &m);
+        muster_doc_append(tests, "directory", muster_doc_scalar(relative, true, &m), &m);
+    }
     FILE *out = open_memstream(&text, &size);
     if (!out)
         muster_memory_short();
     fputs(head, out);
-    for (const char *at = keys; *at; at++)
-        fprintf(out, "%s%c", at == keys || at[-1] == '\n' ? "    " : "", *at);
+    write_indented(out, "    ", config);
+    fprintf(out, hints, port > 0 ? "" : "# ", port > 0 ? port : 8080);
+    write_indented(out, "      ", tests);
+    muster_new_test_sections(out, find_scripts("{load,workload}.{sh,py}", command, &m),
+                             find_scripts("{check.sh,check.py,test_*.py}", command, &m), "tests");
     fputs(tail, out);
     if (fclose(out) != 0)
         muster_memory_short();

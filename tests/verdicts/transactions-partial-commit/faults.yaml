@@ -1,0 +1,5 @@
+# failure: isolation.*(G0|G-single|G1b)
+version: 2
+include: [scenario.yaml]
+timeline:
+  - {whenever: file.renamed, crash: n1, disk: cached, for: 100ms}
