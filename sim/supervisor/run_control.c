@@ -217,7 +217,7 @@ void muster_supervisor_kill(int node, bool power_off)
     sv_close_endpoints(n);
     if (power_off) {
         sv_sockets_power_off(n);
-        sv_shm_power_off(n);
+        sv_ipc_power_off(n);
         sv_mounts_power_off(n);
     }
     sv.is_killing = false;
@@ -229,7 +229,7 @@ void muster_supervisor_restart_container(int node, int first_pid)
     if (!TAILQ_EMPTY(&n->processes))
         return;
     n->next_id = first_pid;
-    sv_shm_power_off(n);
+    sv_ipc_power_off(n);
     sv_mounts_power_off(n);
 }
 

@@ -93,11 +93,18 @@ long sv_block_until(struct sv_thread *t, int clock, int64_t reading, long on_tim
     return sv_block(t, FOR_WAKE, FOREVER, on_timeout);
 }
 
+static void use_cpu(struct sv_thread *t, int64_t duration)
+{
+    t->cpu_time += duration;
+    t->process->cpu_time += duration;
+}
+
 static void delay_busy_thread(struct sv_thread *t, int64_t duration)
 {
     if (t->busy_time >= SECOND)
         sv_notify_busy(t);
     t->busy_time += duration;
+    use_cpu(t, duration);
     delay(t, duration);
 }
 
@@ -171,6 +178,7 @@ bool sv_charge_call(struct sv_thread *t, long result)
 {
     sv_record_call(t, result);
     sv.shared->now += CALL_COST;
+    use_cpu(t, CALL_COST);
     t->empty_polls = t->found_nothing ? t->empty_polls + 1 : 0;
     t->found_nothing = false;
     if (++t->calls > CALLS_MAX || t->empty_polls > CALLS_MAX)

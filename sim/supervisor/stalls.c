@@ -15,10 +15,19 @@ void muster_supervisor_watch_calls(int node, unsigned calls)
     sv.nodes[node]->watched_calls = calls;
 }
 
+static bool splices_from_pipe(const struct sv_thread *t)
+{
+    return sv_syscall_of(t)->kind == CALL_SPLICE && sv_file_as(t, t->arg[0], &sv_pipe_type);
+}
+
+static int descriptor_of(const struct sv_thread *t)
+{
+    return (int)t->arg[splices_from_pipe(t) ? 2 : 0];
+}
+
 static enum muster_supervisor_call transfer_kind(const struct sv_thread *t, bool writes)
 {
-    const uint64_t fd = t->arg[0];
-    const struct sv_file *served = sv_file_of(t, fd);
+    const struct sv_file *served = sv_file_of(t, descriptor_of(t));
     if (!served)
         return writes ? MUSTER_CALL_WRITE : MUSTER_CALL_READ;
     if (served->type == &sv_socket_type)
@@ -33,6 +42,8 @@ static enum muster_supervisor_call kind_of(const struct sv_thread *t)
         return transfer_kind(t, false);
     case CALL_WRITE:
         return transfer_kind(t, true);
+    case CALL_SPLICE:
+        return transfer_kind(t, splices_from_pipe(t));
     case CALL_TRUNCATE:
         return MUSTER_CALL_WRITE;
     case CALL_SYNC:
@@ -69,7 +80,7 @@ static void find_paths(const struct sv_thread *t, struct muster_supervisor_site 
         return; /* the handler will reject the path, too */
     const uint8_t *positions = sv_syscall_of(t)->paths;
     if (!positions[0])
-        site->path[0] = sv_event_path_of_descriptor(t, (int)t->arg[0]);
+        site->path[0] = sv_event_path_of_descriptor(t, descriptor_of(t));
     for (int i = 0; i < 2 && positions[i] && !t->call.is_retry; i++)
         site->path[i] = look_up_argument(t, positions[i]);
 }

@@ -82,7 +82,7 @@ struct sv_node {
     struct sv_clock clock;
     struct muster_random entropy, schedule;
     pid_t next_id;
-    unsigned boots, ports_used, segments_made;
+    unsigned boots, ports_used, ipc_objects_made;
     char *obstacles[OBSTACLES_MAX + 1]; /* see muster_supervisor_obstacles */
     TAILQ_ENTRY(sv_node) in_queue;
     TAILQ_HEAD(, sv_process) processes; /* the oldest first, as in all lists */
@@ -93,7 +93,6 @@ struct sv_node {
     uint64_t binds;
     unsigned address_changes;
     struct sv_node *network; /* the owner of a network stack that it shares, even itself; or null */
-    LIST_HEAD(, sv_segment) segments;
     LIST_HEAD(, sv_ipc_object) ipc_objects;
     LIST_HEAD(, sv_pipe) pipes;
 };
@@ -128,6 +127,7 @@ struct sv_process {
     bool was_busy;   /* MUSTER_SV_BUSY has come */
     bool has_status; /* for wait() */
     int status, parent_death_signal;
+    int64_t cpu_time, children_cpu_time; /* of all its threads; of the children it has reaped */
     int64_t started_at;        /* by the node's monotonic clock */
     uint64_t auxiliary_vector; /* its address */
     struct sv_thread *vforked_by;
@@ -205,8 +205,9 @@ struct sv_thread {
     } call;
     siginfo_t delivering; /* the signal on its way through the kernel; si_signo 0: none */
     uint64_t clear_tid;
-    struct {
-        int policy, nice, io_priority;
+    int64_t cpu_time; /* what its calls have cost, and the pauses that stand for its loops */
+    struct sv_scheduling {
+        int policy, priority, nice, io_priority;
     } scheduling; /* only reported back: the seed chooses the thread that runs */
     unsigned calls, free_calls, preemptions, spins; /* since it last blocked */
     int64_t busy_time;                              /* likewise; the sum of its preemptions */
@@ -267,6 +268,7 @@ enum sv_call_kind {
     CALL_OTHER,
     CALL_READ, /* from a file or a socket, at the current position */
     CALL_WRITE,
+    CALL_SPLICE, /* reads into a pipe, or writes from one */
     CALL_TRUNCATE,
     CALL_SYNC,
     CALL_OPEN,
@@ -424,7 +426,8 @@ extern const struct sv_syscall sv_descriptor_calls[], sv_futex_calls[], sv_ident
     sv_machine_calls[], sv_path_calls[], sv_pipe_calls[], sv_poll_calls[], sv_process_calls[],
     sv_shm_calls[], sv_signal_calls[], sv_socket_calls[], sv_socket_option_calls[], sv_stat_calls[],
     sv_time_calls[], sv_timer_calls[], sv_transfer_calls[], sv_memory_calls[];
-extern const struct sv_syscall sv_credential_calls[];
+extern const struct sv_syscall sv_credential_calls[], sv_message_queue_calls[],
+    sv_scheduling_calls[], sv_semaphore_calls[], sv_splice_calls[];
 const struct sv_syscall *sv_syscall_row(long number);              /* never null */
 const struct sv_syscall *sv_syscall_of(const struct sv_thread *t); /* of its current call */
 long sv_handle_call(struct sv_thread *t);
@@ -432,7 +435,6 @@ long sv_handle_call(struct sv_thread *t);
 long sv_refuse_if_absent(struct sv_thread *t);
 /* If `result` is NATIVE, execute the call now, to learn its result. The schedule is the same. */
 long sv_execute(struct sv_thread *t, long result);
-long sv_succeed(struct sv_thread *t); /* a handler that does nothing */
 
 /* ---- seccomp_filter.c ---- */
 

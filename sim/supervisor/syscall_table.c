@@ -15,26 +15,20 @@ long sv_execute(struct sv_thread *t, long result)
     return result == NATIVE ? FORWARD(t) : result;
 }
 
-long sv_succeed(struct sv_thread *t)
-{
-    (void)t;
-    return 0;
-}
-
 /* Programs try these and do without them, as on an older kernel, so there is no warning.
  * They bypass the scheduler, so that a run is the same if a container refuses them first. */
 static long absent(struct sv_thread *t)
 {
     if (t->call.number == SYS_clone3 || t->call.number == SYS_rseq)
         return -ENOSYS; /* glibc tries these in every program, so they explain nothing */
-    return sv_refuse_probe(t, NULL, t->call.number == SYS_splice ? EINVAL : ENOSYS);
+    return sv_refuse_probe(t, NULL, ENOSYS);
 }
 
 /* clang-format off */
 static const struct sv_syscall missing_calls[] = {
     {SYS(clone3), absent, FREE}, {SYS(rseq), absent, FREE}, {SYS(io_uring_setup), absent, FREE},
     {SYS(pidfd_open), absent, FREE}, {SYS(pkey_alloc), absent, FREE},
-    {SYS(copy_file_range), absent, FREE}, {SYS(splice), absent, FREE}, {SYS(openat2), absent, FREE},
+    {SYS(copy_file_range), absent, FREE}, {SYS(openat2), absent, FREE},
     {SYS(preadv2), absent, FREE}, {SYS(pwritev2), absent, FREE},
     {SYS(io_pgetevents), absent, FREE}, {SYS(seccomp), absent, FREE}, {SYS(bpf), absent, FREE},
     {SYS(perf_event_open), absent, FREE}, {SYS(userfaultfd), absent, FREE},
@@ -49,13 +43,17 @@ static const struct sv_syscall missing_calls[] = {
     {SYS(pidfd_send_signal), absent, FREE}, {SYS(pidfd_getfd), absent, FREE},
     {SYS(io_uring_enter), absent, FREE}, {SYS(io_uring_register), absent, FREE},
     {SYS(pkey_mprotect), absent, FREE}, {SYS(fanotify_init), absent, FREE},
+    {SYS(landlock_add_rule), absent, FREE}, {SYS(landlock_restrict_self), absent, FREE},
+    {SYS(pkey_free), absent, FREE}, {SYS(fanotify_mark), absent, FREE},
     /* Listed so that the warning can name them. */
-    {SYS(semop)}, {SYS(semtimedop)}, {SYS(semctl)}, {SYS(msgsnd)}, {SYS(msgrcv)}, {SYS(msgctl)},
-    {SYS(mq_unlink)}, {SYS(getdents)}, {SYS(sched_getattr)}, {SYS(sched_setattr)},
-    {SYS(sched_rr_get_interval)}, {SYS(get_robust_list)}, {SYS(process_vm_writev)}, {SYS(umount2)},
-    {SYS(pivot_root)}, {SYS(open_tree)}, {SYS(fsopen)}, {SYS(mount_setattr)}, {SYS(reboot)},
-    {SYS(semget)}, {SYS(msgget)}, {SYS(mq_open)}, {SYS(vmsplice)}, {SYS(ptrace)},
-    {SYS(unshare)}, {SYS(setns)}, {SYS(mount)},
+    {SYS(mq_open)}, {SYS(mq_unlink)}, {SYS(mq_timedsend)}, {SYS(mq_timedreceive)}, {SYS(mq_notify)},
+    {SYS(mq_getsetattr)}, {SYS(ptrace)}, {SYS(process_vm_writev)}, {SYS(get_robust_list)},
+    {SYS(getdents)}, {SYS(unshare)}, {SYS(setns)}, {SYS(mount)}, {SYS(umount2)}, {SYS(pivot_root)},
+    {SYS(open_tree)}, {SYS(move_mount)}, {SYS(fsopen)}, {SYS(fsconfig)}, {SYS(fsmount)},
+    {SYS(fspick)}, {SYS(mount_setattr)}, {SYS(open_by_handle_at)}, {SYS(reboot)}, {SYS(acct)},
+    {SYS(swapon)}, {SYS(swapoff)}, {SYS(vhangup)}, {SYS(init_module)}, {SYS(finit_module)},
+    {SYS(delete_module)}, {SYS(kexec_load)}, {SYS(kexec_file_load)}, {SYS(iopl)}, {SYS(ioperm)},
+    {SYS(modify_ldt)}, {SYS(remap_file_pages)}, {SYS(sysfs)}, {SYS(ustat)}, {SYS(_sysctl)},
     {0},
 };
 /* clang-format on */
@@ -66,7 +64,8 @@ static const struct sv_syscall *const families[] = {
     sv_shm_calls,        sv_signal_calls, sv_socket_calls,   sv_socket_option_calls,
     sv_stat_calls,       sv_time_calls,   sv_timer_calls,    sv_transfer_calls,
     sv_memory_calls,     sv_disk_calls,   sv_sync_calls,     missing_calls,
-    sv_credential_calls, sv_aio_calls,    sv_inotify_calls,
+    sv_credential_calls, sv_aio_calls,    sv_inotify_calls,  sv_message_queue_calls,
+    sv_scheduling_calls, sv_splice_calls, sv_semaphore_calls,
 };
 
 const struct sv_syscall *sv_syscall_row(long number)

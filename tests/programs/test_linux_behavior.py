@@ -2,11 +2,14 @@
 """What test_kernel_comparison.py cannot compare: mounts, routes, several processes, and probes."""
 
 import os
+import re
+import shutil
 import subprocess
 import textwrap
 
 import pytest
 
+from real_case import ROOT
 from test_machine import PYTHON, MachineCase
 
 LIBC = "import ctypes\nlibc = ctypes.CDLL(None, use_errno=True)\n"
@@ -47,6 +50,17 @@ class Inotify(MachineCase):
         self.assertEqual(self.events("406 f", "exec 7>>f; rm f; echo >&7; exec 7>&-"),
                          ["n1 1 4:", "n1 1 2:", "n1 1 400:", "n1 1 8000:"])
 
+    @pytest.mark.ci
+    @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+    def test_node_and_tail_see_what_they_see_natively(self):
+        self.file("d/log")
+        script = """fs.watch('d', (...event) => {
+            console.log(...event); if (event[1] == 'b') process.exit() });
+            fs.writeFileSync('d/a', 'x'); fs.renameSync('d/a', 'd/b')"""
+        lines = self.lines(f'node -e "{script}"; tail -s 999 -f d/log & sleep 1; echo new >>d/log')
+        native = subprocess.check_output(["node", "-e", script], cwd=self.folder, text=True)
+        self.assertEqual(lines, [*native.splitlines(), "new"])
+
 
 class Machine(MachineCase):
     def with_libc(self, program, **keys):
@@ -76,6 +90,40 @@ class Machine(MachineCase):
         disk, memory, relative = self.lines(
             "cd /dev/shm; : >f; stat -c %d $MUSTER_STATE/. /dev/shm f", version=1)
         self.assertTrue(disk != memory == relative, (disk, memory, relative))
+
+    def test_a_copy_on_write_directory_keeps_its_own_device(self):
+        self.file("a/f"), self.file("b/f")
+        root, a, b, listed, *inside = self.lines("""stat -c %Hd:%Ld / /a /b
+            grep ' /a ' /proc/self/mountinfo | cut -d' ' -f3; stat -c %Hd:%Ld /a/f /a/f /a/f
+            touch /a/f /a/new; stat -c %Hd:%Ld /a /a/f /a/new; ln /a/f /b/g 2>&- && exit""",
+            mounts={"/a": {"host": "a"}, "/b": {"host": "b"}})
+        self.assertEqual((len({root, a, b}), {listed, *inside}), (3, {a}))
+
+    def test_permissions_apply_in_a_shared_root(self):
+        self.file("host").chmod(0o444)
+        self.assertEqual(self.lines("""mkdir -m 600 d; mkdir -m 500 r; install -m 200 host w
+            for c in ': >host' ': <>host' 'test -w host' 'cd d' ': >d/f' ': >r/f' 'cat w' \\
+                'cat host' ': >w' 'rm -f w' 'rmdir d r'
+            do sh -c "$c" 2>&- && echo $c; done""", root="shared"),
+                         ["cat host", ": >w", "rm -f w", "rmdir d r"])
+
+    def test_sockets_and_priorities_need_permission(self):
+        self.python("""
+            from _socket import *
+            s = socket(AF_UNIX, SOCK_DGRAM); s.bind("s"); s.connect("s"); os.chmod("s", 0o500)
+            forged = [(SOL_SOCKET, SCM_CREDENTIALS, bytes([1] + [0] * 11))]
+            for call, *arguments in ((s.connect, "s"), (s.sendmsg, [b"x"], forged), (os.nice, -1),
+                                     (os.chown, "s", -1, 0)):
+                try:
+                    raise AssertionError(call, call(*arguments))
+                except PermissionError:
+                    pass""")
+
+    def test_semaphores_belong_to_a_node_until_it_reboots(self):
+        self.assertEqual(sorted(self.lines(
+            "perl -le 'print defined semget(7, 1, 03600) ? q(new) : $!'",
+            {"at": "1s", "crash": "n1", "for": "1s"}, {"at": "5s", "stop": "n2", "for": "1s"},
+            nodes=2)), ["File exists", "new", "new", "new"])
 
     def test_statx_shows_that_chmod_changes_only_the_ctime(self):
         [line] = self.lines(": >f; sleep 2; chmod 600 f; stat -c '%X %Y %Z' f")
@@ -162,12 +210,38 @@ class Machine(MachineCase):
                 assert (os.path.getatime("p.py"), os.path.getmtime("p.py")) == times""")
 
 
+class Differences(MachineCase):
+    def test_a_rare_one_is_a_warning(self):
+        self.file("p.pl", """open T, "+</dev/ptmx";
+            socket S, 2, 1, 0; shutdown S, 0; listen S, 1;
+            syscall 222, 2, 0, $id = "1234"; syscall 223, 0, 0, $t = pack("q4", 0, 0, 999, 0), 0;
+            mkdir "d" x 200 and chdir "d" x 200 for 1 .. 21""")
+        self.write("perl p.pl")
+        output = self.play(0)
+        for text in "pseudo-terminal", "earlier shutdown", "CPU clock", "full path":
+            self.assertRegex(output, f"warning: unlike on Linux, .*{text}")
+
+    def test_a_routine_one_is_named_only_after_a_failure(self):
+        os.link(self.file("a"), self.folder / "b")
+        script = """chown 33 a; install -m 4755 /bin/true t; taskset 2 ./t
+            perl -e 'syscall 254, syscall(253), $_ = "a", 9'"""
+        self.lines(script)
+        self.write(script + "; exit 1")
+        self.assertRegex(self.play(1), "(?s)hard links.*chown to.*affinity.*setuid.*pread.*a close")
+
+    def test_the_manual_lists_each(self):
+        texts = re.findall(r'] = {"(.*?)"', (ROOT / "sim/supervisor/differences.c").read_text())
+        page = (ROOT / "docs/reference/limitations.md").read_text().replace("`", "").lower()
+        self.assertTrue(texts)
+        self.assertEqual([text for text in texts if text.lower() not in page], [])
+
+
 class FailedStarts(MachineCase):
     def test_a_probe_for_landlock_is_named_only_after_a_failure(self):
         probe = "perl -le 'syscall 444, 0, 0, 1; print $!'"
         self.assertEqual(self.lines(probe), ["Function not implemented"])
-        self.write(probe + "; perl -e 'syscall 65, -1, 0, 0; exit 1'")
-        self.assertRegex(self.play(1), r"landlock_create_ruleset failed.*\n.*call semop failed")
+        self.write(probe + "; perl -e 'syscall 241, 0; exit 1'")
+        self.assertRegex(self.play(1), r"landlock_create_ruleset failed.*\n.*call mq_unlink failed")
 
     def test_a_rejected_certificate_suggests_the_date_unless_it_is_set(self):
         self.write("echo 'SSL error: certificate verify failed'; exit 1")

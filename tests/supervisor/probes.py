@@ -6,6 +6,7 @@ A probe prints what it observes, and must print the same natively and under the 
 import ctypes
 import errno
 import fcntl
+import mmap
 import os
 import select
 import signal
@@ -415,6 +416,117 @@ def probe_paths():
     print(os.readlink(f'/proc/{os.getpid()}/exe'), os.readlink('/proc/self') == str(os.getpid()))
     libc.realpath.restype = ctypes.c_char_p
     print(libc.realpath(b'/proc/self/exe', None), libc.realpath(os.getcwdb(), None) == os.getcwdb())
+
+
+def checked(name, *arguments):
+    result = getattr(libc, name)(*arguments)
+    return errno.errorcode[ctypes.get_errno()] if result == -1 else result
+
+
+def probe_splice():
+    (a, b), (r, w) = connection(), os.pipe()
+    file = os.open('f', os.O_RDWR | os.O_CREAT | os.O_DSYNC)
+    show(os.splice, r, file, 9, None, None, os.SPLICE_F_NONBLOCK)
+    threading.Timer(0.01, a.send, [b'abcdef']).start()
+    for arguments in ((b.fileno(), w, 99), (r, file, 2), (r, file, 9, None, 3), (file, w, 9, 5),
+                      (file, w, 2), (r, b.fileno(), 99), (file, w, 9, 99), (file, a.fileno(), 1),
+                      (r, file, 1, 0), (r, w, 1), (w, file, 1), (r, os.open('f', os.O_RDONLY), 1),
+                      (r, os.open('f', os.O_WRONLY | os.O_APPEND), 1)):
+        show(os.splice, *arguments)
+    print(os.pread(file, 9, 0), os.lseek(file, 0, os.SEEK_CUR), a.recv(4, socket.MSG_WAITALL))
+    source, target = ctypes.create_string_buffer(b'xyz'), ctypes.create_string_buffer(9)
+    for fd, data in (w, source), (r, target), (r, target), (file, source):
+        piece = struct.pack('PN', ctypes.addressof(data), len(data))
+        print(checked('vmsplice', fd, piece, 1, os.SPLICE_F_NONBLOCK), target.value)
+    a.close()
+    show(os.splice, b.fileno(), w, 9)
+
+
+def probe_semaphores():
+    nowait, undo, remove, value, waiting, at_zero, assign = 0o4000, 0x1000, 0, 12, 14, 15, 16
+    pair = libc.semget(0, 2, 0o600)
+
+    def operate(*operations, timeout=None):
+        data = b''.join(struct.pack('Hhh', *operation) for operation in operations)
+        return checked('semtimedop', pair, data, len(operations), timeout)
+
+    def waiter(counter, operation):
+        pid = child(lambda: print(operate(operation)))
+        while libc.semctl(pair, 0, counter) == 0:
+            time.sleep(0.001)
+        return pid
+
+    for operations in ([(0, 1, 0), (1, -1, nowait)], [(0, 2, 0), (0, -1, 0)], [(2, 1, 0)],
+                       [(0, 32767, 0)], []):
+        print(operate(*operations), libc.semctl(pair, 0, value))
+    print(operate((0, 0, 0), timeout=struct.pack('ll', 0, 1000)), checked('semctl', pair, 2, value))
+    pid = waiter(at_zero, (0, 0, 0))
+    print(operate((0, -1, 0)), operate((0, 1, 0)), status(pid))
+    pid = waiter(waiting, (0, -5, undo))
+    print(libc.semctl(pair, 0, assign, 7), status(pid), libc.semctl(pair, 0, value))
+    pid = waiter(waiting, (0, -9, 0))
+    print(libc.semctl(pair, 0, remove), status(pid), operate((0, 1, 0)))
+
+
+def probe_message_queues():
+    nowait, truncate, exclude = 0o4000, 0o10000, 0o20000
+    queue, got = libc.msgget(0, 0o600), ctypes.create_string_buffer(9000)
+
+    def send(kind, data, flags=nowait):
+        return checked('msgsnd', queue, struct.pack('l', kind) + data, len(data), flags)
+
+    def receive(kind, size, flags=nowait):
+        return checked('msgrcv', queue, got, size, ctypes.c_long(kind), flags), got.raw[:11]
+
+    print([send(kind, b'abc') for kind in (3, 2, 1, 4, 0)], receive(9, 3), receive(0, 2))
+    print(receive(-2, 3), receive(3, 3, exclude), receive(4, 2, truncate), receive(0, 9))
+    print([send(1, bytes(size)) for size in (8193, 8192, 8192, 1)])
+    pid = child(lambda: send(7, b'end', 0))
+    print(receive(1, 8192), receive(7, 9, 0), status(pid), libc.msgctl(queue, 0, None))
+
+
+def probe_scheduling():
+    print(os.nice(40), status(child(lambda: os.nice(0))), os.sched_rr_get_interval(0) < 1)
+    for policy, priority in (os.SCHED_BATCH, 0), (os.SCHED_OTHER, 1), (os.SCHED_FIFO, 0), (99, 0):
+        show(os.sched_setscheduler, 0, policy, os.sched_param(priority))
+    attributes = ctypes.create_string_buffer(48)
+    print(checked('syscall', 315, 0, attributes, 48, 0), attributes.raw[:24])  # sched_getattr
+    attributes[4] = os.SCHED_IDLE
+    print(checked('syscall', 314, 0, attributes, 0), os.sched_getscheduler(0))
+    show(os.sched_getscheduler, -1)
+    show(os.sched_setaffinity, 0, [])
+    show(os.getpriority, os.PRIO_PROCESS, 4999999)
+
+
+def probe_cpu_time():
+    def work():
+        while os.times().user < 0.02:
+            os.sched_yield()
+
+    before = time.process_time(), time.thread_time()
+    time.sleep(0.1)
+    print(0 < time.process_time() - before[0] < 0.09, 0 < time.thread_time() - before[1] < 0.09)
+    print(os.wait4(child(work), 0)[2].ru_utime > 0.01, os.times().children_user > 0)
+
+
+def probe_robust_mutexes():
+    mutex = (ctypes.c_char * 64).from_buffer(mmap.mmap(-1, 64))
+    attributes, (r, w) = ctypes.create_string_buffer(8), os.pipe()
+    libc.pthread_mutexattr_setpshared(attributes, 1)
+    libc.pthread_mutexattr_setrobust(attributes, 1)
+    libc.pthread_mutex_init(mutex, attributes)
+
+    def hold():
+        libc.pthread_mutex_lock(mutex)
+        os.write(w, b'x')
+        time.sleep(0.01)
+
+    for start in (threading.Thread(target=hold).start,
+                  lambda: child(lambda: hold() or os.kill(os.getpid(), signal.SIGKILL))):
+        start()
+        os.read(r, 1)
+        print(libc.pthread_mutex_lock(mutex), libc.pthread_mutex_consistent(mutex),
+              libc.pthread_mutex_unlock(mutex))
 
 
 if __name__ == '__main__':

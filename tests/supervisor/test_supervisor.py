@@ -282,10 +282,10 @@ def interactive():
 
 class Limits(Case):
     def test_unsupported_call_is_named_once(self):
-        run = Run(python('a', 'import ctypes; c = ctypes.CDLL(None).vmsplice; c(); c()'),
+        run = Run(python('a', 'import ctypes; c = ctypes.CDLL(None).vhangup; c(); c()'),
                   'wait')
         (warning,) = (text for text in run.texts('warned') if 'ASLR' not in text)
-        self.assertRegex(warning, "system call vmsplice is not supported.*'time: real'")
+        self.assertRegex(warning, "system call vhangup is not supported.*'time: real'")
 
     def test_endless_computation_is_an_error(self):
         run = Run(python('a', 'n = 0\nwhile True: n += 1'), 'wait',

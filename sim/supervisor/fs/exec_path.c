@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the file that execve is to run. The kernel would look for the interpreter of a script on
  * the host, so "#!" lines are read here. So is the name of an image's dynamic loader. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/program_mapping.h"
@@ -137,6 +138,8 @@ struct sv_exec_target sv_exec_find(struct sv_thread *t)
         words[count++] = interpreter;
         p = sv_find_at(t, AT_FDCWD, interpreter, true);
     }
+    if (p.mode & (S_ISUID | S_ISGID))
+        sv_report_difference(DIFFERS_SETUID);
     x.name = p.is_opaque ? NULL : p.name;
     x.real = p.real;
     x.path = share_program(t, x.given, find_loader(t, &x));

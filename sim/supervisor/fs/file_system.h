@@ -42,7 +42,7 @@ long sv_file_ioctl(struct sv_thread *t); /* the handler for descriptors that the
 
 /* Call this once after a real file has got the mode that programs are to see. */
 void sv_mode_changed(const struct sv_node *n, const char *resolved);
-/* Whether the mode of a file in a private root grants R_OK, W_OK or X_OK. True if it is missing. */
+/* Whether the mode of a file grants R_OK, W_OK or X_OK. True if it is missing. */
 bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted);
 /* Whether a directory's mode forbids looking up its entries. */
 bool sv_is_unsearchable(const struct sv_node *n, const struct sv_place *p);

@@ -21,7 +21,7 @@ struct inode {
     int64_t modified, changed, accessed; /* reading does not change the last */
     off_t reserved;
     long file_system; /* the f_type of a generated file, whose descriptor has no name; else 0 */
-    dev_t device;     /* likewise */
+    dev_t device;     /* likewise, and of a host file that several mounts may show */
     bool has_owner;
     struct sv_owner owner;
     mode_t hidden; /* bits that only the real mode has; see permissions.c */
@@ -144,7 +144,7 @@ dev_t sv_inode_device(const struct sv_node *n, const struct stat *real, const ch
     const struct inode *i = known_inode(real);
     if (real->st_dev == proc_device)
         return device_of_name(n, "/proc");
-    if (i && i->device)
+    if (i && i->device && (n->has_private_root || i->file_system))
         return i->device;
     const char *path = resolved;
     if (sv_below(resolved, "/proc")) /* in a shared root, a relative path may follow the link */
@@ -359,6 +359,8 @@ void sv_inode_copied(const struct sv_node *n, const char *lower, const char *cop
     struct inode *i = inode_new(&to, sv.options.epoch);
     if (lower && lstat(lower, &from) == 0) {
         i->number = sv_inode_number(&from);
+        if (S_ISREG(from.st_mode) && major(inode_of(&from)->device) && sv_below(copy, n->directory))
+            i->device = inode_of(&from)->device;
         i->modified = i->changed = i->accessed = time_of(n, &from, lower);
         sv_inode_set_owner(&to, sv_inode_owner(n, &from));
         if (n->image)
@@ -417,29 +419,33 @@ void sv_inode_created(const struct sv_thread *t, const char *resolved)
         sv_mode_changed(t->node, resolved);
 }
 
-static void publish(const struct stat *real, uint64_t number, int64_t time, struct sv_owner owner)
+static void publish(const struct stat *real, const struct inode *i, struct sv_owner owner)
 {
     struct sv_fast_inode *slot = sv_fast_inode_of(&sv.shared->fast, real);
     if (slot->number || published == FAST_INODES / 2)
         return;
-    *slot = (struct sv_fast_inode){{real->st_dev, real->st_ino}, number, time, owner};
+    *slot = (struct sv_fast_inode){{real->st_dev, real->st_ino}, i->number, i->modified, owner,
+                                   i->device ? i->device : ROOT_DEVICE};
     published++;
 }
 
 void sv_inode_virtualize(const struct sv_node *n, struct stat *s, const char *resolved,
                          const struct sv_file *f)
 {
-    const struct inode *i = f ? NULL : inode_of(s);
+    struct inode *i = f ? NULL : inode_of(s);
     const int64_t time = f ? sv.options.epoch : time_of(n, s, resolved);
     const uint64_t number = f ? f->inode : sv_inode_number(s);
     const struct sv_owner owner =
         f ? (struct sv_owner){.uid = sv.uid, .gid = sv.gid} : sv_inode_owner(n, s);
     const dev_t device = f && f->device ? f->device : sv_inode_device(n, s, resolved);
+    const bool is_in_overlay = n->has_private_root && (device == ROOT_DEVICE || major(device));
+    if (i && !i->is_modified && is_in_overlay) /* the fast path knows one device for all nodes */
+        i->device = device;
     if (i && i->hidden)
         s->st_mode &= ~i->hidden;
     else if (i && !i->is_modified && s->st_nlink && (S_ISREG(s->st_mode) || S_ISDIR(s->st_mode)) &&
-             (device == ROOT_DEVICE || !n->has_private_root)) /* the fast path knows no other */
-        publish(s, number, time, owner);
+             (is_in_overlay || !n->has_private_root))
+        publish(s, i, owner);
     sv_virtualize_stat(&sv.shared->fast, s, number, time, owner);
     s->st_dev = device;
     if (i) {

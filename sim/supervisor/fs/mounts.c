@@ -11,7 +11,8 @@
 
 #include <assert.h>
 
-#define NOBODY 65534
+#define NOBODY     65534
+#define DISK_MAJOR 8
 
 static const struct standard_mount {
     const char *name;
@@ -80,8 +81,22 @@ static dev_t device_for(const struct sv_node *n, const struct sv_mount *m)
                            m->kind != MOUNT_PROCFS && strcmp(m->name, "/dev") != 0))
         return ROOT_DEVICE;
     for (const struct sv_mount *other = n->mounts; other; other = other->next)
-        last = MAX(last, other->device);
-    return m->device > ROOT_DEVICE ? m->device : last + 1;
+        last = major(other->device) ? last : MAX(last, other->device);
+    return m->device > ROOT_DEVICE && !major(m->device) ? m->device : last + 1;
+}
+
+/* As with bind mounts, all views of one host directory have the same device, on every node. */
+static dev_t device_of_view(const struct sv_mount *view)
+{
+    unsigned last = 0;
+    for (int i = 0; i < sv.node_count; i++) {
+        for (const struct sv_mount *m = sv.nodes[i]->mounts; m; m = m->next) {
+            if (m != view && m->kind == MOUNT_OVERLAY && strcmp(m->source, view->source) == 0)
+                return m->device;
+            last = major(m->device) ? MAX(last, minor(m->device)) : last;
+        }
+    }
+    return makedev(DISK_MAJOR, last + 1);
 }
 
 /* Replaces a mount of the same name. */
@@ -297,7 +312,10 @@ static int mount_at(struct sv_node *n, const char *path, const struct muster_sup
     }
     if (strcmp(point.name, point.mount->name) != 0 && !sv_holds_mount(n, point.name))
         rmdir(sv_upper_path(n, point.name)); /* such as the empty /tmp */
+    const dev_t old = strcmp(point.name, point.mount->name) == 0 ? point.mount->device : 0;
     struct sv_mount *m = add_mount(n, kind, point.name, source);
+    if (kind == MOUNT_OVERLAY && access(sv_join(source, ""), F_OK) == 0) /* a directory */
+        m->device = major(old) ? old : device_of_view(m);
     m->is_unlisted = false;
     m->owner = (struct sv_owner){.uid = s->uid, .gid = s->gid};
     m->volume = volume;

@@ -18,7 +18,7 @@ struct sv_mount {
     const char *name, *source; /* neither ends with a slash */
     bool is_unlisted;          /* it depends on where the host keeps things */
     bool is_project;
-    dev_t device; /* all overlays of a node but /dev are one file system */
+    dev_t device; /* only that of a scenario's copy-on-write directory has a major number */
     struct sv_volume_use *volume; /* see volumes.h; null: it is no volume */
     struct sv_owner owner;        /* of the files that it has from the host */
 };

@@ -5,6 +5,7 @@
  * a dangling link that stands for the lower layer's entry of the same name, with all below it.
  * Copying a directory fills it with stubs. So the kernel removes and renames entries, there are no
  * whiteouts, and all state is in the node's directory. A stub never moves. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -105,6 +106,8 @@ static void copy_entry(struct sv_node *n, const struct sv_place *p)
     } else if (S_ISREG(p->mode)) {
         copy_content(p, upper);
         n->copies++;
+        if (status.st_nlink > 1)
+            sv_report_difference(DIFFERS_HARD_LINK);
     } else {
         require((p->target ? symlink(p->target, upper) : mknod(upper, p->mode, 0)) == 0, upper);
     }

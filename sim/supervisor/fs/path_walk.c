@@ -4,6 +4,7 @@
  *
  * In a private root, the places of directories are cached, also for the fast path. In a shared
  * root, the kernel resolves every path that does not start with a mount point. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 
@@ -17,6 +18,8 @@ struct walk {
     const char *path; /* as given */
     int links;
     bool is_barred;  /* `at` may not be searched */
+    bool creates;    /* the walk has reached the last component of an open with O_CREAT */
+    bool has_slash;  /* the path ends with a link whose target ends with a slash */
     bool saw_procfs; /* the result depends on the process */
 };
 
@@ -73,6 +76,8 @@ static void inspect(struct sv_place *p, const char *real)
 {
     struct stat status;
     p->real = real;
+    if (strlen(real) >= PATH_MAX)
+        sv_report_difference(DIFFERS_DEEP_PATH);
     p->mode = lstat(real, &status) == 0 ? status.st_mode : 0;
     if (!p->mode && errno != ENOENT && !(p->is_lower && errno == EACCES))
         sv_reject(errno);
@@ -197,6 +202,8 @@ static void walk(struct walk *w, const char *rest, bool follows)
             continue;
         if (w->is_barred)
             sv_reject(EACCES);
+        if (w->creates && w->has_slash && !rest[strspn(rest, "/")])
+            sv_reject(EISDIR);
         if (strcmp(entry, "..") == 0) {
             rest = sv_format("%s%s", sv_parent_of(w->at.name), rest);
             w->at = root_of(w->node);
@@ -220,6 +227,7 @@ static void walk(struct walk *w, const char *rest, bool follows)
             sv_remember_link(w->node, next.name, next.target);
         if (next.target[0] == '/')
             w->at = root_of(w->node);
+        w->has_slash |= !rest[0] && !basename(next.target)[0];
         rest = sv_format("%s%s", next.target, rest);
     }
 }
@@ -274,7 +282,12 @@ struct sv_place sv_find(struct sv_node *n, const char *path, bool follows)
     const char *last = n->has_private_root && path[0] ? strrchr(path, '/') : path;
     if (last != path)
         walk_cached(&w, path, last);
+    w.has_slash = false;
+    w.creates = sv.current && sv_syscall_of(sv.current)->kind == CALL_OPEN &&
+                (sv_open_flags(sv.current) & O_CREAT);
     walk(&w, last, follows);
+    if (w.has_slash && sv.current)
+        require_directory(&w.at);
     if (w.at.mode == S_IFDIR) /* the root or a cached directory: its permissions are missing */
         inspect(&w.at, w.at.real);
     if (needs_copy(n, &w.at))

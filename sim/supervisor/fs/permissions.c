@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* File permissions in a private root. The kernel would check them for the real user, who may or may
- * not be root, so they are checked here.
+/* File permissions. The kernel would check them for the real user, who may or may not be root, so
+ * they are checked here. In a shared root, that is needed only for the real root's files.
  *
  * Without an image, the node's user owns every file, and the owner's bits decide. With one, a real
  * file always grants its owner full access, for the virtual root's sake. Programs see the mode that
@@ -16,6 +16,8 @@ void sv_mode_changed(const struct sv_node *n, const char *resolved)
 {
     const char *real = sv_below(resolved, "/proc") ? sv_link_target(resolved) : resolved;
     struct stat s;
+    if (!n->has_private_root && stat(resolved, &s) == 0 && !S_ISSOCK(s.st_mode))
+        sv.has_unreadable_files |= (~s.st_mode & (S_ISDIR(s.st_mode) ? 0500 : 0400)) != 0;
     if (!real || !sv_below(real, sv.directory) ||
         fstatat(AT_FDCWD, resolved, &s, real == resolved ? AT_SYMLINK_NOFOLLOW : 0) != 0)
         return;
@@ -36,8 +38,11 @@ void sv_mode_changed(const struct sv_node *n, const char *resolved)
 bool sv_may_access(const struct sv_thread *t, const char *resolved, int wanted)
 {
     struct stat s;
-    if (!t->node->has_private_root || !(wanted & (t->node->image ? W_OK : ~0)) ||
-        (t->process->user.effective >> CAP_DAC_OVERRIDE & 1) || lstat(resolved, &s) != 0)
+    if (!(wanted & (t->node->image ? W_OK : ~0)) ||
+        (t->process->user.effective >> CAP_DAC_OVERRIDE & 1))
+        return true;
+    if (t->node->has_private_root ? lstat(resolved, &s) != 0
+                                  : !sv.is_root || stat(resolved, &s) != 0 || s.st_uid != 0)
         return true;
     if (t->node->image)
         return sv_inode_mode(&s) & WRITABLE;

@@ -45,10 +45,11 @@ static const char *state_of(const struct sv_process *p)
 
 static void write_stat(FILE *out, const struct sv_process *p)
 {
-    enum { PRIORITY = 18, THREADS = 20, START_TICKS = 22, BYTES, PAGES, LAST = 52 };
-    const int64_t fields[LAST + 1] = {[PRIORITY] = 20,
+    enum { CPU = 14, PRIORITY = 18, THREADS = 20, START_TICKS = 22, BYTES, PAGES, LAST = 52 };
+    const int64_t fields[LAST + 1] = {[CPU] = p->cpu_time / CLOCK_TICK,
+                                      [PRIORITY] = 20,
                                       [THREADS] = count_threads(p, false),
-                                      [START_TICKS] = p->started_at / (10 * MILLISECOND),
+                                      [START_TICKS] = p->started_at / CLOCK_TICK,
                                       [BYTES] = RESIDENT_PAGES * PAGE_BYTES,
                                       [PAGES] = RESIDENT_PAGES};
     fprintf(out, "%d (%s) %c %d %d %d", p->id, command_of(p), state_of(p)[0], sv_parent_id(p),
@@ -157,7 +158,7 @@ static void write_mount(FILE *out, int id, dev_t number, const char *name, const
 {
     const char *device = strcmp(type, "ext4") == 0 ? "/dev/root" : type;
     if (id)
-        fprintf(out, "%d %d 0:%u / ", id, id > 1, (unsigned)number);
+        fprintf(out, "%d %d %u:%u / ", id, id > 1, major(number), minor(number));
     else
         fprintf(out, "%s ", device);
     for (; *name; name++)
@@ -168,12 +169,11 @@ static void write_mount(FILE *out, int id, dev_t number, const char *name, const
         fprintf(out, " %s rw,noatime 0 0\n", type);
 }
 
-/* All overlays of a node are one file system. */
 static void write_mount_table(FILE *out, const struct sv_node *n, bool has_ids)
 {
     int id = 0;
     for (const struct sv_mount *m = n->mounts; m; m = m->next) {
-        const char *type = m->kind == MOUNT_DIRECT || m == n->mounts ? "ext4" : NULL;
+        const char *type = m->device != ROOT_DEVICE || m == n->mounts ? "ext4" : NULL;
         if (m->kind == MOUNT_MEMORY || strcmp(m->name, "/dev") == 0)
             type = "tmpfs";
         if (m->kind == MOUNT_PROCFS)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that the supervisor serves or generates: standard output, /dev/urandom, and the parts of
  * /etc that describe the machine. Each of the latter needs a row in mount_table.h. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/network_files.h"
@@ -247,6 +248,8 @@ long sv_open_special(struct sv_thread *t, const struct sv_place *p, uint64_t fla
         return sv_install(t->process, FORWARD(t), sv_output_new(t->process, MUSTER_STREAM_CHANNEL));
     if (strcmp(p->name, "/dev/urandom") == 0 || strcmp(p->name, "/dev/random") == 0)
         return sv_install(t->process, FORWARD(t), sv_file_new(t->node, &random_type, sizeof *f, 0));
+    if (S_ISCHR(p->mode) && strcmp(basename(p->name), "ptmx") == 0)
+        sv_report_difference(DIFFERS_TERMINAL);
     if (!p->generated)
         return NATIVE;
     const int fd = sv_generate(p);

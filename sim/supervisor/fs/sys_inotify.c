@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* inotify instances: their watches and their queues of events. See file_watches.h. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_watches.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -197,6 +198,10 @@ static long call_add_watch(struct sv_thread *t)
     }
     w->mask = mask | ((mask & IN_MASK_ADD) ? w->mask : 0);
     sv.watched_events |= mask;
+    if (mask & (IN_ACCESS | IN_OPEN))
+        sv_report_difference(DIFFERS_WATCHED_READS);
+    if (mask & IN_CLOSE)
+        sv_report_difference(DIFFERS_WATCHED_CLOSES);
     return w->id;
 }
 

@@ -199,12 +199,33 @@ static void check_permission(const struct sv_thread *t, const struct sv_place *p
         sv_reject(EACCES);
 }
 
+/* In a shared root, the kernel resolves the path, and would let the real root do anything. */
+static void check_shared_permission(const struct sv_thread *t, const char *real, struct intent i)
+{
+    struct sv_place p = {.real = real};
+    struct stat s;
+    if (!sv.is_root || (i.use == READS_ENTRY && !sv.has_unreadable_files))
+        return;
+    while (ends_with_slash(p.real))
+        p.real = sv_parent_of(p.real);
+    for (const char *up = p.real; sv.has_unreadable_files && *(up = sv_parent_of(up));)
+        if (!sv_may_access(t, sv_join(up, ""), X_OK))
+            sv_reject(EACCES);
+    if (sv_subject_status((struct sv_subject){real, i.follows}, &s))
+        p.mode = s.st_mode;
+    if (p.mode ? i.use != CREATES_ENTRY && (!S_ISLNK(p.mode) || unlinks(i.use))
+               : errno == ENOENT && i.use >= WRITES_ENTRY)
+        check_permission(t, &p, i.use);
+}
+
 /* Returns whether the argument has changed. */
 static bool redirect(struct sv_thread *t, int index)
 {
     struct sv_place *p = &places[index];
     const bool opens_device = is_open_call(t) && S_ISCHR(p->mode);
     const enum sv_use use = intent_of(t, index).use;
+    if (!p->mount && paths[index][0])
+        check_shared_permission(t, p->real, intent_of(t, index));
     if (!p->mount)
         return false;
     sv_prepare(t->node, p, opens_device && use != CREATES_ENTRY ? READS_ENTRY : use);
@@ -458,7 +479,13 @@ static long call_access(struct sv_thread *t)
 {
     const int wanted = (int)t->arg[sv_syscall_of(t)->paths[0]];
     const struct sv_place *p = &places[0];
-    if (!t->node->has_private_root || !p->mount || p->target)
+    const int flags = t->call.number == SYS_faccessat2 ? (int)t->arg[3] : 0;
+    if ((wanted & ~(R_OK | W_OK | X_OK)) ||
+        (flags & ~(AT_EACCESS | AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH)))
+        return -EINVAL;
+    if (!t->node->has_private_root)
+        return (flags & ~AT_EACCESS) || sv_may_access(t, p->real, wanted) ? NATIVE : -EACCES;
+    if (!p->mount || p->target)
         return NATIVE;
     if (p->mount->kind == MOUNT_PROCFS ? (wanted & W_OK) && !(p->mode & S_IWUSR)
                                        : !sv_may_access(t, p->real, wanted))

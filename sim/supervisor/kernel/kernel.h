@@ -6,6 +6,7 @@
 #include "sim/supervisor/supervisor_state.h"
 
 #define KERNEL_RELEASE "6.1.0"
+#define CLOCK_TICK     (10 * MILLISECOND) /* the unit of clock_t */
 /* The parents of orphans and of programs. They exist, but do nothing and ignore signals. */
 enum { INIT_ID = 1, LAUNCHER_ID };
 
@@ -38,7 +39,7 @@ long sv_signal_interrupt(struct sv_thread *t);
 /* Use the signal mask at this address, which may be 0, during the current call. */
 void sv_signal_mask_call(struct sv_thread *t, uint64_t mask_at);
 
-/* ---- sys_time.c, sys_timer.c, sys_futex.c, sys_shm.c, sys_machine.c ---- */
+/* ---- sys_time.c, sys_timer.c, sys_futex.c, sys_machine.c, sys_scheduling.c ---- */
 
 enum sv_time_unit { TIMESPEC = 1, TIMEVAL = 1000 };
 /* FOREVER for address 0. An invalid time makes the current handler return -EINVAL. */
@@ -48,10 +49,18 @@ long sv_poke_time(const struct sv_thread *t, uint64_t to, int64_t time, enum sv_
 void sv_reject(int error) __attribute__((noreturn));
 void sv_timers_delete(struct sv_process *p, bool keeps_alarm);
 long sv_futex_wake(const struct sv_process *p, uint64_t address, int count, uint32_t bits);
+void sv_fill_random(struct sv_node *n, void *to, size_t size);
+/* Tell the next owners of a thread's robust mutexes that it has died. Call this before it does. */
+void sv_futexes_abandon(const struct sv_thread *t);
+long sv_poke_usage(const struct sv_thread *t, uint64_t to, int64_t cpu_time); /* a struct rusage */
+struct sv_scheduling sv_scheduling_of_child(const struct sv_thread *parent);
+
+/* ---- System V IPC: see ipc_objects.h ---- */
+
 void sv_shm_inherit(struct sv_process *child, const struct sv_process *parent);
 void sv_shm_detach_all(struct sv_process *p);
-void sv_shm_power_off(struct sv_node *n); /* after all its processes have ended */
-void sv_fill_random(struct sv_node *n, void *to, size_t size);
+void sv_semaphores_undo(const struct sv_process *p); /* once its threads have ended */
+void sv_ipc_power_off(struct sv_node *n);            /* after all its processes have ended */
 
 /* ---- sys_descriptor.c, sys_poll.c ---- */
 
@@ -74,6 +83,11 @@ void sv_file_changed(struct sv_file *f, unsigned events);
 void sv_file_unwatch(struct sv_file *f);
 bool sv_is_idle_epoll(struct sv_file *f); /* an epoll set in which nothing is ready */
 
+/* ---- sys_transfer.c ---- */
+
+/* Like pread, from a file on disk into sv.shared->buffer. Disk faults and watches apply. */
+long sv_read_to_buffer(struct sv_thread *t, int fd, size_t size, off_t offset);
+
 /* ---- signal_driven_io.c ---- */
 
 void sv_async_notify(struct sv_file *f);
@@ -91,6 +105,7 @@ void sv_input_open(struct sv_process *p);
 long sv_open_named_pipe(struct sv_thread *t, uint64_t flags);
 long sv_pipe_capacity(const struct sv_thread *t, struct sv_file *f); /* F_[GS]ETPIPE_SZ */
 long sv_pipe_reopen(struct sv_thread *t, const struct sv_file *f, uint64_t flags);
+bool sv_pipe_allows(const struct sv_file *end, bool writes);
 /* The current call is FIONREAD. */
 long sv_pipe_control(struct sv_thread *t, struct sv_file *f);
 

@@ -4,6 +4,7 @@
  *
  * Linux keeps credentials per thread, and libraries repeat each change in all threads. Here they
  * belong to the process, so the repetitions change nothing. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/fs/file_system.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -187,9 +188,13 @@ static long change_owner(struct sv_thread *t)
         sv_own_descriptor(t, fd);
     ids[0] = ids[1] = UNCHANGED;
     const long result = FORWARD(t); /* for its errors, and to clear the setuid bit */
-    if (result < 0 || (t->node->has_private_root && !t->node->image && uid != 0) ||
-        (has_path ? sv_place(0)->file : sv_file_of(t, fd)))
+    if (result < 0 || (has_path ? sv_place(0)->file : sv_file_of(t, fd)))
         return result;
+    if (t->node->has_private_root && !t->node->image && uid != 0 && gid != 0) {
+        if ((uid != UNCHANGED && uid != sv.uid) || (gid != UNCHANGED && gid != sv.gid))
+            sv_report_difference(DIFFERS_OWNER);
+        return 0;
+    }
     if (has_path ? lstat(sv_place(0)->real, &status) : stat(sv_descriptor_link(t, fd), &status))
         return -errno;
     const struct sv_owner old = t->node->image

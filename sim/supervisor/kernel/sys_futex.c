@@ -4,6 +4,7 @@
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <linux/futex.h>
+#include <sys/uio.h>
 
 static void wake(struct sv_thread *t)
 {
@@ -105,6 +106,42 @@ static long call_futex(struct sv_thread *t)
     default:
         return sv_unsupported(t, "priority inheritance or FUTEX_WAKE_OP", ENOSYS);
     }
+}
+
+/* ---- Robust mutexes: the kernel would look for the real thread id in them ---- */
+
+static void mark_owner_dead(const struct sv_thread *t, uint64_t address)
+{
+    uint32_t word;
+    const struct iovec here = {&word, sizeof word}, there = {(void *)address, sizeof word};
+    if (sv_try_peek(t, address, &word, sizeof word) != sizeof word)
+        return;
+    if ((word & FUTEX_TID_MASK) == (uint32_t)t->id) {
+        word = (word & FUTEX_WAITERS) | FUTEX_OWNER_DIED;
+        process_vm_writev(t->real_id, &here, 1, &there, 1, 0);
+    }
+    wake_other_processes(t->process); /* also if it has unlocked, but not yet woken anybody */
+    sv_futex_wake(t->process, address, 1, ~0U);
+}
+
+void sv_futexes_abandon(const struct sv_thread *t)
+{
+    const uint64_t address_bits = ~UINT64_C(1); /* the lowest bit is a flag */
+    uint64_t head_at = 0, size;
+    struct {
+        uint64_t next, offset, pending;
+    } head;
+    if (syscall(SYS_get_robust_list, t->real_id, &head_at, &size) != 0 ||
+        sv_try_peek(t, head_at, &head, sizeof head) != sizeof head)
+        return;
+    uint64_t at = head.next;
+    for (int i = 0; i < ROBUST_LIST_LIMIT && (at &= address_bits) != head_at; i++) {
+        mark_owner_dead(t, at + head.offset);
+        if (sv_try_peek(t, at, &at, sizeof at) != sizeof at)
+            break;
+    }
+    if (head.pending)
+        mark_owner_dead(t, (head.pending & address_bits) + head.offset);
 }
 
 const struct sv_syscall sv_futex_calls[] = {

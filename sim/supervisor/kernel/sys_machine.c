@@ -43,41 +43,38 @@ static long call_sysinfo(struct sv_thread *t)
     return POKE(t, t->arg[0], info);
 }
 
+long sv_poke_usage(const struct sv_thread *t, uint64_t to, int64_t cpu_time)
+{
+    const struct rusage usage = {.ru_utime = {cpu_time / SECOND, cpu_time % SECOND / MICROSECOND}};
+    return POKE(t, to, usage);
+}
+
 static long call_getrusage(struct sv_thread *t)
 {
-    return POKE(t, t->arg[1], (struct rusage){0});
+    switch ((int)t->arg[0]) {
+    case RUSAGE_SELF:
+        return sv_poke_usage(t, t->arg[1], t->process->cpu_time);
+    case RUSAGE_THREAD:
+        return sv_poke_usage(t, t->arg[1], t->cpu_time);
+    case RUSAGE_CHILDREN:
+        return sv_poke_usage(t, t->arg[1], t->process->children_cpu_time);
+    default:
+        return -EINVAL;
+    }
 }
 
 static long call_times(struct sv_thread *t)
 {
-    POKE(t, t->arg[0], (struct tms){0});
-    return sv_read_clock(t->node, CLOCK_MONOTONIC) / (10 * MILLISECOND);
+    const struct tms used = {.tms_utime = t->process->cpu_time / CLOCK_TICK,
+                             .tms_cutime = t->process->children_cpu_time / CLOCK_TICK};
+    POKE(t, t->arg[0], used);
+    return sv_read_clock(t->node, CLOCK_MONOTONIC) / CLOCK_TICK;
 }
 
 static long call_getcpu(struct sv_thread *t)
 {
     POKE(t, t->arg[0], (unsigned){0});
     return POKE(t, t->arg[1], (unsigned){0});
-}
-
-static long call_getaffinity(struct sv_thread *t)
-{
-    const uint64_t set = (UINT64_C(1) << sv.options.processors) - 1;
-    if ((uint32_t)t->arg[1] < sizeof set)
-        return -EINVAL;
-    POKE(t, t->arg[2], set);
-    return sizeof set;
-}
-
-static long call_getparam(struct sv_thread *t)
-{
-    return POKE(t, t->arg[1], (int){0});
-}
-
-static long call_getpriority(struct sv_thread *t)
-{
-    (void)t;
-    return 20; /* the kernel's encoding of nice 0 */
 }
 
 /* Programs expect this error, which they also get in a container. */
@@ -93,19 +90,9 @@ const struct sv_syscall sv_machine_calls[] = {
     {SYS(getrusage), call_getrusage},
     {SYS(times), call_times},
     {SYS(getcpu), call_getcpu},
-    {SYS(sched_getaffinity), call_getaffinity},
-    {SYS(sched_getparam), call_getparam},
-    {SYS(getpriority), call_getpriority},
     {SYS(settimeofday), call_privileged},
     {SYS(clock_settime), call_privileged},
     {SYS(sethostname), call_privileged},
-    /* The seed schedules threads, so these hints have no effect. */
-    {SYS(sched_getscheduler), sv_succeed},
-    {SYS(sched_setscheduler), sv_succeed},
-    {SYS(sched_setparam), sv_succeed},
-    {SYS(sched_setaffinity), sv_succeed},
-    {SYS(setpriority), sv_succeed},
-    {SYS(ioprio_get), sv_succeed},
-    {SYS(ioprio_set), sv_succeed},
+    {SYS(setdomainname), call_privileged},
     {0},
 };

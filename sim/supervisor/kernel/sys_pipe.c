@@ -5,6 +5,7 @@
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sys/ioctl.h>
+#include <sys/socket.h>
 
 #define PIPE_BYTES     (64 << 10)
 #define PIPE_BYTES_MAX (1 << 20) /* fs.pipe-max-size */
@@ -62,9 +63,11 @@ static long pipe_read(struct sv_file *f, struct sv_io *io)
         return -EBADF;
     if (size == 0)
         return io->size && p->open[WRITES] ? -EAGAIN : 0;
+    memcpy(io->data, p->data.at + p->data.start, size);
+    if (io->flags & MSG_PEEK)
+        return (long)size;
     if (is_full(p))
         notify(p, WRITES, POLLOUT);
-    memcpy(io->data, p->data.at + p->data.start, size);
     sv_bytes_drop(&p->data, size);
     return (long)size;
 }
@@ -196,6 +199,12 @@ long sv_open_named_pipe(struct sv_thread *t, uint64_t flags)
     return sv_install(t->process, open_placeholder(t, flags), t->call.file);
 }
 
+bool sv_pipe_allows(const struct sv_file *end, bool writes)
+{
+    assert(end->type == &sv_pipe_type);
+    return ((const struct end *)end)->can[writes];
+}
+
 long sv_pipe_control(struct sv_thread *t, struct sv_file *f)
 {
     struct end *e = (struct end *)f;
@@ -235,38 +244,8 @@ static long call_pipe(struct sv_thread *t)
     return 0;
 }
 
-/* Standard output counts as a pipe. */
-static long call_tee(struct sv_thread *t)
-{
-    const struct end *from = sv_file_as(t, t->arg[0], &sv_pipe_type);
-    const struct end *end = sv_file_as(t, t->arg[1], &sv_pipe_type);
-    struct sv_file *to = sv_file_of(t, t->arg[1]);
-    const unsigned flags = t->arg[3];
-    if (flags & ~(SPLICE_F_MOVE | SPLICE_F_NONBLOCK | SPLICE_F_MORE | SPLICE_F_GIFT))
-        return -EINVAL;
-    if (t->arg[2] == 0)
-        return 0;
-    if (!(from ? from->can[READS] : sv_is_open(t, (int)t->arg[0])) ||
-        !(end ? end->can[WRITES] : sv_is_open(t, (int)t->arg[1])))
-        return -EBADF;
-    if (!from || (end ? end->pipe == from->pipe : !sv_is_output(to)))
-        return -EINVAL;
-    const struct sv_bytes *data = &from->pipe->data;
-    long result = from->pipe->open[WRITES] ? -EAGAIN : end && !end->pipe->open[READS] ? -EPIPE : 0;
-    if (data->size)
-        result = to->type->write(
-            to, &(struct sv_io){data->at + data->start, MIN(data->size, t->arg[2])});
-    if (result == -EPIPE)
-        sv_signal_send(t->process, t, (siginfo_t){.si_signo = SIGPIPE});
-    if (result != -EAGAIN || (flags & SPLICE_F_NONBLOCK) || from->file.is_nonblocking ||
-        to->is_nonblocking)
-        return result;
-    return sv_block(t, FOR_CHANGE, FOREVER, 0);
-}
-
 const struct sv_syscall sv_pipe_calls[] = {
     {SYS(pipe), call_pipe},
     {SYS(pipe2), call_pipe},
-    {SYS(tee), call_tee, RESTARTS | HOLDS},
     {0},
 };

@@ -8,7 +8,6 @@
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sched.h>
-#include <sys/resource.h>
 
 #define ERESTARTNOINTR 513 /* the kernel's own code for "make the call again" */
 
@@ -198,6 +197,10 @@ void sv_process_end(struct sv_process *p, int status)
     const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
     if (WIFSIGNALED(status) && status != SIGKILL && sv.current && sv.current->process == p)
         p->code.fatal_stack = sv_stack_of(sv.current, USER_FRAMES);
+    const struct sv_thread *each;
+    TAILQ_FOREACH (each, &p->node->threads, in_node)
+        if (each->process == p && !p->node->is_off)
+            sv_futexes_abandon(each);
     if (waitid(P_PID, p->real_pid, &(siginfo_t){0}, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0)
         kill(p->real_pid, SIGKILL); /* the pid is still ours */
     for (struct sv_thread *t; (t = other_thread(p, NULL)); thread_free(t))
@@ -213,6 +216,7 @@ void sv_process_end(struct sv_process *p, int status)
     sv_file_release(p->input);
     p->input = NULL;
     sv_signals_discard(p, NULL);
+    sv_semaphores_undo(p);
     release_image(p);
     reparent_children(p);
     p->status = status;
@@ -231,6 +235,7 @@ static void adopt_child(struct sv_thread *t, uint64_t flags)
     struct sv_thread *child = (flags & CLONE_THREAD) ? thread_new(t->process, real_id)
                                                      : sv_process_new(t->node, t->process, real_id);
     t->call.child = child->id;
+    child->scheduling = sv_scheduling_of_child(t);
     if (flags & CLONE_PARENT_SETTID) /* the kernel has stored real ids */
         POKE(t, t->arg[2], child->id);
     if (flags & CLONE_CHILD_SETTID)
@@ -292,6 +297,7 @@ static long call_exit(struct sv_thread *t)
         sv_process_end(p, W_EXITCODE(t->arg[0] & 0xff, 0));
         return GONE;
     }
+    sv_futexes_abandon(t);
     if (t->real_id == p->real_pid) /* it just stays stopped until the process ends */
         POKE(t, t->clear_tid, (pid_t){0});
     else
@@ -328,6 +334,7 @@ static long wait_for_child(struct sv_thread *t, pid_t id, uint64_t options,
         p->has_status = options & WNOWAIT;
         if (p->has_ended && !p->has_status) {
             KERNEL(t, wait4, p->real_pid, 0, WNOHANG | __WALL);
+            t->process->children_cpu_time += p->cpu_time + p->children_cpu_time;
             process_free(p);
         }
         *found = p;
@@ -342,7 +349,7 @@ static long call_wait4(struct sv_thread *t)
     const long result = wait_for_child(t, (pid_t)t->arg[0], t->arg[2] | WEXITED, &p);
     if (p) {
         POKE(t, t->arg[1], p->status);
-        POKE(t, t->arg[3], (struct rusage){0});
+        sv_poke_usage(t, t->arg[3], p->cpu_time + p->children_cpu_time);
     }
     return result;
 }
@@ -361,7 +368,7 @@ static long call_waitid(struct sv_thread *t)
     if (result < 0)
         return result;
     const siginfo_t info = p ? child_info(p) : (siginfo_t){0};
-    POKE(t, t->arg[4], (struct rusage){0});
+    sv_poke_usage(t, t->arg[4], p ? p->cpu_time + p->children_cpu_time : 0);
     return POKE(t, t->arg[2], info);
 }
 

@@ -1,20 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* System V shared memory, which PostgreSQL needs. The kernel's segments would be visible to other
- * nodes and runs, and outlive this one; ours are files in the run's directory. */
+/* System V shared memory, which PostgreSQL needs. Segments are files in the run's directory. */
 #include "sim/supervisor/fs/file_system.h"
+#include "sim/supervisor/kernel/ipc_objects.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <assert.h>
 #include <sys/mman.h>
-#include <sys/shm.h>
 
 struct sv_segment {
-    LIST_ENTRY(sv_segment) in_node;
-    int id;
+    struct sv_ipc_object ipc;
     char *path;
     bool is_removed;
-    struct shmid_ds status;
 };
 
 struct sv_attachment {
@@ -23,14 +20,20 @@ struct sv_attachment {
     uint64_t address;
 };
 
+static void release(struct sv_ipc_object *o)
+{
+    struct sv_segment *s = (struct sv_segment *)o;
+    assert(o->segment.shm_nattch == 0);
+    unlink(s->path);
+    sv_free(s->path);
+}
+
+static const struct sv_ipc_type segment_type = {sizeof(struct shmid_ds), release};
+
 static void free_if_unused(struct sv_segment *s)
 {
-    if (!s->is_removed || s->status.shm_nattch)
-        return;
-    unlink(s->path);
-    LIST_REMOVE(s, in_node);
-    sv_free(s->path);
-    sv_free(s);
+    if (s->is_removed && !s->ipc.segment.shm_nattch)
+        sv_ipc_free(&s->ipc);
 }
 
 static void attach(struct sv_process *p, struct sv_segment *s, uint64_t address)
@@ -38,13 +41,13 @@ static void attach(struct sv_process *p, struct sv_segment *s, uint64_t address)
     struct sv_attachment *a = sv_alloc(sizeof *a);
     a->segment = s;
     a->address = address;
-    s->status.shm_nattch++;
+    s->ipc.segment.shm_nattch++;
     LIST_INSERT_HEAD(&p->attachments, a, in_process);
 }
 
 static void detach(struct sv_attachment *a)
 {
-    a->segment->status.shm_nattch--;
+    a->segment->ipc.segment.shm_nattch--;
     free_if_unused(a->segment);
     LIST_REMOVE(a, in_process);
     sv_free(a);
@@ -63,57 +66,29 @@ void sv_shm_detach_all(struct sv_process *p)
         detach(LIST_FIRST(&p->attachments));
 }
 
-void sv_shm_power_off(struct sv_node *n)
-{
-    for (struct sv_segment *s; (s = LIST_FIRST(&n->segments));) {
-        assert(s->status.shm_nattch == 0);
-        s->is_removed = true;
-        free_if_unused(s);
-    }
-}
-
-static struct sv_segment *segment_of(const struct sv_thread *t)
-{
-    struct sv_segment *s;
-    LIST_FOREACH (s, &t->node->segments, in_node)
-        if (s->id == (int)t->arg[0])
-            return s;
-    sv_reject(EINVAL);
-}
-
 static long call_shmget(struct sv_thread *t)
 {
-    const key_t key = (key_t)t->arg[0];
     const uint64_t size = t->arg[1], flags = t->arg[2];
-    struct sv_segment *s;
-    LIST_FOREACH (s, &t->node->segments, in_node)
-        if (key != IPC_PRIVATE && !s->is_removed && s->status.shm_perm.__key == key)
-            return (flags & IPC_CREAT) && (flags & IPC_EXCL) ? -EEXIST
-                   : size > s->status.shm_segsz              ? -EINVAL
-                                                             : s->id;
-    if (key != IPC_PRIVATE && !(flags & IPC_CREAT))
-        return -ENOENT;
-    const int id = (int)++t->node->segments_made;
-    const char *path = sv_format("%s/.segment-%d-%d", sv.directory, t->node->index, id);
-    if (size == 0 || mknod(path, S_IFREG | 0600, 0) != 0 || truncate(path, (off_t)size) != 0)
-        return size ? -ENOMEM : -EINVAL;
-    s = sv_alloc(sizeof *s);
-    s->id = id;
-    s->path = sv_copy_text(path);
-    s->status.shm_perm = (struct ipc_perm){key, sv.uid, sv.gid, sv.uid, sv.gid, flags & 0777};
-    s->status.shm_segsz = size;
-    s->status.shm_cpid = t->process->id;
-    LIST_INSERT_HEAD(&t->node->segments, s, in_node);
-    return id;
+    const struct sv_ipc_object *old = sv_ipc_find(t, &segment_type, flags);
+    if (old)
+        return size > old->segment.shm_segsz ? -EINVAL : old->id;
+    struct sv_segment *s = sv_ipc_new(t, &segment_type, flags, sizeof *s);
+    s->path = sv_copy_text(sv_format("%s/.segment-%d-%d", sv.directory, t->node->index, s->ipc.id));
+    s->ipc.segment.shm_segsz = size;
+    s->ipc.segment.shm_cpid = t->process->id;
+    if (size && mknod(s->path, S_IFREG | 0600, 0) == 0 && truncate(s->path, (off_t)size) == 0)
+        return s->ipc.id;
+    sv_ipc_free(&s->ipc);
+    return size ? -ENOMEM : -EINVAL;
 }
 
 static long call_shmat(struct sv_thread *t)
 {
-    struct sv_segment *s = segment_of(t);
+    struct sv_segment *s = sv_ipc_of(t, &segment_type);
     const long fd = KERNEL(t, open, sv_share_path(0, s->path), O_RDWR);
     if (fd < 0)
         return fd;
-    const long address = KERNEL(t, mmap, t->arg[1], s->status.shm_segsz,
+    const long address = KERNEL(t, mmap, t->arg[1], s->ipc.segment.shm_segsz,
                                 PROT_READ | ((t->arg[2] & SHM_RDONLY) ? 0 : PROT_WRITE),
                                 MAP_SHARED | (t->arg[1] ? MAP_FIXED_NOREPLACE : 0), fd);
     KERNEL(t, close, fd);
@@ -128,7 +103,7 @@ static long call_shmdt(struct sv_thread *t)
     LIST_FOREACH (a, &t->process->attachments, in_process) {
         if (a->address == t->arg[0]) {
             detach(a);
-            return KERNEL(t, munmap, a->address, a->segment->status.shm_segsz);
+            return KERNEL(t, munmap, a->address, a->segment->ipc.segment.shm_segsz);
         }
     }
     return -EINVAL;
@@ -136,11 +111,10 @@ static long call_shmdt(struct sv_thread *t)
 
 static long call_shmctl(struct sv_thread *t)
 {
-    struct sv_segment *s = segment_of(t);
-    if ((int)t->arg[1] == IPC_STAT)
-        return POKE(t, t->arg[2], s->status);
+    struct sv_segment *s = sv_ipc_of(t, &segment_type);
     if ((int)t->arg[1] != IPC_RMID)
-        return sv_unsupported(t, "a command other than IPC_STAT and IPC_RMID", EINVAL);
+        return sv_ipc_control(t, &s->ipc, (int)t->arg[1], t->arg[2]);
+    s->ipc.access.__key = IPC_PRIVATE;
     s->is_removed = true;
     free_if_unused(s);
     return 0;

@@ -7,6 +7,7 @@
 
 #define SECONDS_MAX INT64_C(4500000000) /* keeps the sum of two times from overflowing */
 #define TINY_SLEEP  (50 * MICROSECOND)  /* the timer slack of Linux */
+#define PER_THREAD  4                   /* CPUCLOCK_PERTHREAD_MASK */
 
 int64_t sv_peek_time(const struct sv_thread *t, uint64_t from, enum sv_time_unit unit)
 {
@@ -24,8 +25,21 @@ long sv_poke_time(const struct sv_thread *t, uint64_t to, int64_t time, enum sv_
     return POKE(t, to, (int64_t[2]){time / SECOND, time % SECOND / unit});
 }
 
+/* A negative id holds the complement of a thread's or process's id, above three flags. */
+static int64_t read_cpu_clock(const struct sv_thread *t, int clock)
+{
+    const bool is_thread = clock < 0 ? clock & PER_THREAD : clock == CLOCK_THREAD_CPUTIME_ID;
+    const pid_t id = clock < 0 ? ~clock >> 3 : 0;
+    const struct sv_thread *of = id ? sv_thread_of(t->node, id) : t;
+    if (!of)
+        sv_reject(EINVAL);
+    return is_thread ? of->cpu_time : of->process->cpu_time;
+}
+
 static long call_clock_gettime(struct sv_thread *t)
 {
+    if (sv_is_cpu_clock((int)t->arg[0]))
+        return sv_poke_time(t, t->arg[1], read_cpu_clock(t, (int)t->arg[0]), TIMESPEC);
     if (!sv_is_clock((int)t->arg[0]))
         return -EINVAL;
     return sv_poke_time(t, t->arg[1], sv_read_clock(t->node, (int)t->arg[0]), TIMESPEC);

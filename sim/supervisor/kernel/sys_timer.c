@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Timers: alarm, setitimer, POSIX timers and timerfd. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
 
@@ -116,6 +117,8 @@ static struct sv_timer *timer_of(const struct sv_thread *t)
 /* A time of 0 disarms it. */
 static void arm(struct sv_timer *x, int64_t time, int64_t period, bool is_absolute)
 {
+    if (time && sv_is_cpu_clock(x->clock))
+        sv_report_difference(DIFFERS_CPU_TIMER);
     x->event.fire = on_expiry;
     x->period = time || !x->process ? period : 0;
     x->expirations = 0;

@@ -205,6 +205,30 @@ static long call_with_messages(struct sv_thread *t)
     return count;
 }
 
+/* The data is copied, so the program may reuse its pages at once. */
+static long call_vmsplice(struct sv_thread *t)
+{
+    struct transfer x = {sv_file_of(t, t->arg[0])};
+    if (!x.file || (x.file->type != &sv_pipe_type && !sv_is_output(x.file)))
+        return -EBADF;
+    x.sends = sv_is_output(x.file) || sv_pipe_allows(x.file, true);
+    x.flags = (t->arg[3] & SPLICE_F_NONBLOCK) ? MSG_DONTWAIT : 0;
+    load_vector(t, &x, t->arg[1], t->arg[2]);
+    const long result = move_chunk(t, &x); /* unlike write, it does not wait for more space */
+    return conclude(t, &x, result);
+}
+
+long sv_read_to_buffer(struct sv_thread *t, int fd, size_t size, off_t offset)
+{
+    long result = sv_disk_check_read(t, fd);
+    if (result == NATIVE)
+        result = KERNEL(t, pread64, fd, IN_PROGRAM(sv.shared->buffer),
+                        MIN(size, sizeof sv.shared->buffer), offset);
+    if (result > 0)
+        sv_report_use(t->node, (struct sv_subject){sv_descriptor_link(t, fd), true}, IN_ACCESS);
+    return result;
+}
+
 static long call_sendfile(struct sv_thread *t)
 {
     struct transfer x = {sv_file_of(t, t->arg[0]), true};
@@ -217,8 +241,7 @@ static long call_sendfile(struct sv_thread *t)
     if (offset_at)
         PEEK(t, offset_at, offset);
     while (result >= 0) {
-        result = KERNEL(t, pread64, source, IN_PROGRAM(sv.shared->buffer),
-                        MIN(count - t->call.progress, sizeof sv.shared->buffer), offset);
+        result = sv_read_to_buffer(t, (int)source, count - t->call.progress, offset);
         if (result > 0)
             result = x.file->type->write(x.file, &(struct sv_io){sv.shared->buffer, result, 0,
                                                                  &x.envelope});
@@ -246,5 +269,6 @@ const struct sv_syscall sv_transfer_calls[] = {
     {SYS(recvmmsg), call_with_messages, RESTARTS | HOLDS, .kind = CALL_READ},
     {SYS(sendmmsg), call_with_messages, RESTARTS | HOLDS, .kind = CALL_WRITE},
     {SYS(sendfile), call_sendfile, RESTARTS | HOLDS, .kind = CALL_WRITE},
+    {SYS(vmsplice), call_vmsplice, RESTARTS | HOLDS},
     {0},
 };

@@ -36,8 +36,12 @@ static long parse_ancillary(const struct cmsghdr *c, struct sv_ancillary *a)
         return parse_header_field(c, &a->has_ttl, &a->ttl);
     if (is(c, SOL_IP, IP_TOS) || is(c, SOL_IPV6, IPV6_TCLASS))
         return parse_header_field(c, &a->has_tos, &a->tos);
-    if (is(c, SOL_SOCKET, SCM_CREDENTIALS)) /* the receiver gets the sender's own */
-        return c->cmsg_len == CMSG_LEN(sizeof(struct ucred)) ? 0 : -EINVAL;
+    if (is(c, SOL_SOCKET, SCM_CREDENTIALS)) {
+        if (c->cmsg_len != CMSG_LEN(sizeof a->sender))
+            return -EINVAL;
+        memcpy(&a->sender, CMSG_DATA(c), sizeof a->sender);
+        return a->sender.pid > 0 ? 0 : -EINVAL;
+    }
     if (is(c, SOL_IP, IP_PKTINFO)) {
         struct in_pktinfo info;
         if (c->cmsg_len != CMSG_LEN(sizeof info))
@@ -94,6 +98,11 @@ void sv_control_take(struct sv_thread *t, const struct msghdr *message,
     const long count = sv_control_parse(control, size, fds, &envelope->ancillary);
     if (count < 0)
         sv_reject((int)-count);
+    const struct ucred *claimed = &envelope->ancillary.sender; /* the receiver gets the true one */
+    if (claimed->pid && sv.uid &&
+        (claimed->pid != t->process->id ||
+         (claimed->uid != sv.uid && claimed->uid != t->process->user.uid.real)))
+        sv_reject(EPERM);
     if (count > 0)
         envelope->rights = sv_rights_take(t, fds, count);
 }

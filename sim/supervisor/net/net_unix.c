@@ -16,11 +16,14 @@ static const char *path_of(const struct sv_name *name)
     return sv_format("%.*s", (int)sizeof name->un.sun_path, name->un.sun_path);
 }
 
-static uint64_t inode_at(const struct sv_name *name)
+static uint64_t inode_at(const struct sv_name *name, int access)
 {
+    const char *path = sv_real_path(sv.current, path_of(name), READS_ENTRY);
     struct stat real;
-    if (stat(sv_real_path(sv.current, path_of(name), READS_ENTRY), &real) != 0)
+    if (stat(path, &real) != 0)
         sv_reject(errno);
+    if (!sv_may_access(sv.current, path, access))
+        sv_reject(EACCES);
     return sv_inode_number(&real);
 }
 
@@ -38,7 +41,7 @@ static struct sv_socket *bound_on(const struct sv_node *n, const struct sv_name 
 
 static struct sv_socket *bound_to(const struct sv_node *n, const struct sv_name *name)
 {
-    const uint64_t inode = is_abstract(name) ? UINT64_MAX : inode_at(name);
+    const uint64_t inode = is_abstract(name) ? UINT64_MAX : inode_at(name, W_OK);
     struct sv_socket *s = bound_on(n, name, inode);
     for (int i = 0; !s && i < sv.node_count; i++) {
         if (is_abstract(name) ? sv_share_network(n, sv.nodes[i]) : n->has_private_root)
@@ -84,7 +87,7 @@ static long unix_bind(struct sv_socket *s, const struct sv_name *name)
     if (result < 0)
         return result == -EEXIST ? -EADDRINUSE : result;
     sv_entry_created(sv.current, real);
-    s->bound_inode = inode_at(name);
+    s->bound_inode = inode_at(name, F_OK);
     s->name = *name;
     s->name.size = sizeof name->family + strlen(path) + 1;
     return 0;
@@ -137,7 +140,7 @@ static long unix_connect(struct sv_socket *s, const struct sv_name *name)
         point(s, other);
         return 0;
     }
-    if (other->state != LISTENING)
+    if (other->state != LISTENING || other->input_ended)
         return -ECONNREFUSED;
     if (other->waiting >= other->backlog)
         return -EAGAIN;

@@ -132,19 +132,24 @@ static unsigned socket_events(struct sv_file *f)
     const struct sv_socket *s = (struct sv_socket *)f;
     const unsigned in = STAILQ_EMPTY(&s->input) ? 0 : POLLIN;
     const unsigned out = s->protocol->is_full && s->protocol->is_full(s) ? 0 : POLLOUT;
+    const unsigned end = s->input_ended ? POLLIN | POLLRDHUP | (s->output_ended ? POLLHUP : 0) : 0;
     if (s->state == LISTENING || s->state == CONNECTING)
-        return s->waiting ? POLLIN : 0;
+        return end | (s->waiting ? POLLIN : 0);
     if (s->state == FRESH && s->type != SOCK_DGRAM)
-        return POLLOUT | POLLHUP;
-    return in | out | (s->error ? POLLERR : 0) | (s->input_ended ? POLLIN | POLLRDHUP : 0) |
-           (s->output_ended ? POLLOUT : 0) | (s->input_ended && s->output_ended ? POLLHUP : 0);
+        return end | POLLOUT | POLLHUP;
+    return end | in | out | (s->error ? POLLERR : 0) | (s->output_ended ? POLLOUT : 0);
+}
+
+static bool is_unconnected_stream(const struct sv_socket *s)
+{
+    return s->type != SOCK_DGRAM && (s->state == FRESH || s->state == LISTENING);
 }
 
 static long read_nothing(struct sv_socket *s, const struct sv_io *io)
 {
     if (s->error && !s->tcp.has_fin)
         return -sv_socket_take_error(s);
-    if (s->type != SOCK_DGRAM && (s->state == FRESH || s->state == LISTENING))
+    if (is_unconnected_stream(s) && !(s->protocol == &sv_tcp && s->input_ended))
         return s->family == AF_UNIX && s->type == SOCK_STREAM ? -EINVAL : -ENOTCONN;
     if (s->type == SOCK_DGRAM && (s->file.is_nonblocking || (io->flags & MSG_DONTWAIT)))
         return -EAGAIN; /* even after a shutdown */
@@ -193,7 +198,7 @@ static long socket_write(struct sv_file *f, struct sv_io *io)
         return -EDESTADDRREQ;
     if (s->error && !is_unix_stream)
         return -sv_socket_take_error(s);
-    if (s->output_ended)
+    if (s->output_ended && !is_unconnected_stream(s))
         return -EPIPE;
     return s->protocol->send(s, io);
 }

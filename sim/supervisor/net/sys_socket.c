@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Creating, naming and connecting sockets. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -114,7 +115,17 @@ static long call_bind(struct sv_thread *t)
 {
     struct sv_socket *s = sv_socket_of(t);
     const struct sv_name name = sv_peek_name(t, t->arg[1], t->arg[2]);
+    if (s->family == AF_INET6 && name.size < offsetof(struct sockaddr_in6, sin6_scope_id))
+        return -EINVAL;
     return s->protocol->bind(s, &name);
+}
+
+static void undo_early_shutdown(struct sv_socket *s)
+{
+    if (s->protocol != &sv_tcp || s->state != FRESH || !(s->input_ended || s->output_ended))
+        return;
+    s->input_ended = s->output_ended = false;
+    sv_report_difference(DIFFERS_EARLY_SHUTDOWN);
 }
 
 static long call_listen(struct sv_thread *t)
@@ -132,6 +143,7 @@ static long call_listen(struct sv_thread *t)
             return -EADDRINUSE;
         }
     }
+    undo_early_shutdown(s);
     s->state = LISTENING;
     s->backlog = 1 + (int)MIN((uint32_t)t->arg[1], BACKLOG_MAX);
     return 0;
@@ -141,6 +153,7 @@ static long call_connect(struct sv_thread *t)
 {
     struct sv_socket *s = sv_socket_of(t);
     const struct sv_name name = sv_peek_name(t, t->arg[1], t->arg[2]);
+    undo_early_shutdown(s);
     const long result = s->protocol->connect(s, &name);
     if (s->file.is_nonblocking ||
         (result != -EINPROGRESS && result != -EALREADY && result != -EAGAIN))
@@ -155,6 +168,8 @@ static long call_accept(struct sv_thread *t)
     const uint64_t flags = t->call.number == SYS_accept4 ? t->arg[3] : 0;
     if (listener->state != LISTENING)
         return listener->type == SOCK_DGRAM ? -EOPNOTSUPP : -EINVAL;
+    if (!listener->waiting && listener->input_ended && !listener->file.is_nonblocking)
+        return -EINVAL;
     if (!listener->waiting)
         return sv_block(t, FOR_CHANGE, sv_socket_timeout(listener, false), -EAGAIN);
     const long fd = open_placeholder(t, flags);
@@ -170,7 +185,8 @@ static long call_shutdown(struct sv_thread *t)
     const unsigned how = t->arg[1];
     if (how > SHUT_RDWR)
         return -EINVAL;
-    if (s->state == LISTENING) {
+    const bool is_unconnected = s->state == FRESH || s->state == DISCONNECTED;
+    if (s->state == LISTENING && s->protocol == &sv_tcp) {
         if (how == SHUT_WR)
             return 0;
         s->state = FRESH;
@@ -186,10 +202,11 @@ static long call_shutdown(struct sv_thread *t)
         if ((how != SHUT_RD || s->family == AF_UNIX) && s->protocol->end_output)
             s->protocol->end_output(s);
     } else {
-        return s->family == AF_UNIX ? 0 : -ENOTCONN;
+        s->input_ended |= how != SHUT_WR;
+        s->output_ended |= how != SHUT_RD;
     }
     sv_socket_changed(s, ANY_EVENT);
-    return s->protocol == &sv_udp && s->state != CONNECTED ? -ENOTCONN : 0;
+    return s->protocol->number && is_unconnected ? -ENOTCONN : 0;
 }
 
 static long call_getsockname(struct sv_thread *t)

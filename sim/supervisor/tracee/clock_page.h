@@ -56,6 +56,11 @@ static inline bool sv_is_clock(int id)
     return id <= CLOCK_BOOTTIME_ALARM || id == CLOCK_TAI;
 }
 
+static inline bool sv_is_cpu_clock(int id)
+{
+    return id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID;
+}
+
 static inline bool sv_is_wall_clock(int id)
 {
     return id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE || id == CLOCK_TAI ||
@@ -67,7 +72,7 @@ static inline int64_t sv_clock_at(const struct sv_clock *c, int id, int64_t time
     const int64_t passed = time - c->since;
     const int64_t reading =
         c->reading + passed + passed / MILLION * c->ppm + passed % MILLION * c->ppm / MILLION;
-    if (id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID)
+    if (sv_is_cpu_clock(id)) /* only for timers */
         return reading - UPTIME;
     return sv_is_wall_clock(id) ? reading + c->wall : reading;
 }

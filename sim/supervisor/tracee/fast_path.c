@@ -63,6 +63,7 @@ static void publish(const struct sv_thread *t, struct sv_fast_path *fast)
     fast->can_open =
         !sv.has_named_pipes && !sv.has_unreadable_files && !(sv.watched_events & IN_OPEN);
     fast->can_close = !sv.has_lock_waiters && !(sv.watched_events & IN_CLOSE);
+    fast->can_fstat = t->process->copies_seen == t->node->copies;
     fast->pid = t->process->id;
     fast->tid = t->id;
     fast->can_poll = t->empty_polls == 0;

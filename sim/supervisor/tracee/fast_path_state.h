@@ -31,6 +31,7 @@ struct sv_fast_inode {
     uint64_t number;  /* 0: withdrawn */
     int64_t time;
     struct sv_owner owner; /* for nodes with an image */
+    uint64_t device;       /* for nodes with a private root */
 };
 
 struct sv_deferred {
@@ -55,6 +56,7 @@ struct sv_fast_path {
     int64_t valid_until; /* the next event */
     bool is_used;        /* since the last stop, apart from deferred calls */
     bool can_open, can_close;
+    bool can_fstat; /* no descriptor has yet to follow its file to a copy */
     bool can_poll; /* once in vain: the scheduler must see a thread that keeps polling */
     int pid, tid;
     unsigned futex_count; /* of waiting threads in the process; may exceed FAST_FUTEXES */
@@ -119,7 +121,6 @@ static inline void sv_virtualize_stat(const struct sv_fast_path *f, struct stat 
     }
     s->st_blocks = (s->st_size + block - 1) / block * (block / 512);
     if (f->view) {
-        s->st_dev = 1;
         s->st_blksize = block;
         s->st_uid = owner.uid;
         s->st_gid = owner.gid;

@@ -15,13 +15,15 @@ static int64_t read_clock(int id)
 {
     struct sv_shared *shared = (struct sv_shared *)SHARED_ADDRESS;
     if (--shared->free_readings < 0)
-        sv_call_supervisor(SYS_sched_yield);
+        sv_call_supervisor(SYS_sched_yield, 0, NULL);
     shared->now += READING_COST;
     return sv_clock_at(&shared->clock, id, shared->now);
 }
 
 long vdso_clock_gettime(int id, struct timespec *out)
 {
+    if (sv_is_cpu_clock(id))
+        return sv_call_supervisor(SYS_clock_gettime, id, out);
     if (!sv_is_clock(id))
         return -EINVAL;
     const int64_t t = read_clock(id);

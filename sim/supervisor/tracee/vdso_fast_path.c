@@ -37,6 +37,11 @@ static bool is_kernels(unsigned fd)
     return fd < FAST_FDS && !FAST->fds[fd].is_served;
 }
 
+static bool can_fstat(unsigned fd)
+{
+    return FAST->can_fstat && is_kernels(fd);
+}
+
 static struct sv_fast_fd *socket_of(unsigned fd)
 {
     return fd < FAST_FDS && FAST->fds[fd].is_socket ? &FAST->fds[fd] : NULL;
@@ -64,6 +69,8 @@ static long fast_stat(const struct call *c, struct stat *s)
     if (!i->number || !s->st_nlink || S_ISLNK(s->st_mode))
         return DECLINED;
     sv_virtualize_stat(FAST, s, i->number, i->time, i->owner);
+    if (FAST->view)
+        s->st_dev = i->device;
     return 0;
 }
 
@@ -84,7 +91,7 @@ static long fast_in_view(const struct call *c)
         last = *at == '/' ? at : last;
     const struct sv_fast_directory *d = sv_fast_directory_of(FAST, FAST->view, path, last, &key);
     if (path[0] != '/' || d->key != key || (last[1] == '.' && last[2] == '.') ||
-        (opens && (c->arg[2] & (O_ACCMODE | O_DIRECTORY))))
+        (opens && (c->arg[2] & O_DIRECTORY)))
         return DECLINED;
     for (const char *from = d->real; *from;)
         *to++ = *from++;
@@ -100,7 +107,7 @@ static long fast_in_view(const struct call *c)
 static long fast_with_path(const struct call *c)
 {
     const char *path = (const char *)c->arg[1];
-    if (!is_ordinary(path) || (!path[0] && !is_kernels(c->arg[0])))
+    if (!is_ordinary(path) || (!path[0] && !can_fstat(c->arg[0])))
         return DECLINED;
     if (FAST->view && path[0])
         return fast_in_view(c);
@@ -213,8 +220,9 @@ static long answer(const struct call *c)
     case SYS_epoll_pwait:
         return fast_epoll(c->arg[0], (int)c->arg[2], (int)c->arg[3]);
     case SYS_openat:
-        return FAST->can_open && !(c->arg[2] & (O_CREAT | O_TRUNC | O_PATH)) ? fast_with_path(c)
-                                                                             : DECLINED;
+        if (!FAST->can_open || (c->arg[2] & (O_ACCMODE | O_CREAT | O_TRUNC | O_PATH)))
+            return DECLINED;
+        return fast_with_path(c);
     case SYS_close:
         return fast_close(c);
     case SYS_socket:
@@ -222,7 +230,7 @@ static long answer(const struct call *c)
     case SYS_newfstatat:
         return fast_with_path(c);
     case SYS_fstat:
-        return is_kernels(c->arg[0]) ? fast_stat(c, (struct stat *)c->arg[1]) : DECLINED;
+        return can_fstat(c->arg[0]) ? fast_stat(c, (struct stat *)c->arg[1]) : DECLINED;
     default:
         return DECLINED;
     }

@@ -73,6 +73,7 @@ void pipe_sequence(const char *top)
         case 2: CALL(dup3, fd, any_descriptor(), ONE_OF(0, O_CLOEXEC)); break;
         case 3: case 4: CALL(tee, fd, any_descriptor(), ONE_OF(0, 2, 9), ONE_OF(0, 2, 99)); break;
         case 5: select_one(fd); break;
+        case 6: CALL(splice, fd, NULL, any_descriptor(), NULL, ONE_OF(0, 2, 9), 0); break;
         case 14: case 15: case 16: case 17:
             keep(CALL(open, top, O_NONBLOCK | ONE_OF(O_RDONLY, O_WRONLY, O_RDWR)));
             break;

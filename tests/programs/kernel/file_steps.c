@@ -25,7 +25,7 @@ static struct path join(const char *directory, const char *entry)
 
 void populate(const char *top, int depth)
 {
-    static const char *const targets[] = {"a", "b/c", "d", "c/../b"};
+    static const char *const targets[] = {"a", "b/c", "d", "c/../b", "b/"};
     mkdir(top, 0777);
     for (char name[] = "a"; *name <= 'c'; ++*name) {
         const struct path p = join(top, name);

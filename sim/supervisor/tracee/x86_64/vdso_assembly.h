@@ -30,10 +30,11 @@ static inline long sv_call_gate(const void *gate, long number, const uint64_t ar
     return number;
 }
 
-/* An ordinary system call without arguments. */
-static inline void sv_call_supervisor(long number)
+/* An ordinary system call. Returns its result. */
+static inline long sv_call_supervisor(long number, long first, void *second)
 {
-    __asm__ volatile("syscall" : "+a"(number) : : "rcx", "r11", "memory");
+    __asm__ volatile("syscall" : "+a"(number) : "D"(first), "S"(second) : "rcx", "r11", "memory");
+    return number;
 }
 
 #endif
