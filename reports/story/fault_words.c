@@ -315,6 +315,8 @@ static const char *disk_words(struct teller *t, const struct fault *f, const cha
         muster_trace_has_programs(t->trace))
         return tell(t, "the disk%s of %s fail%s to read%s", several ? "s" : "", who,
                     several ? "" : "s", strcmp(fails, "reads") == 0 ? "" : " and sync");
+    if (strcmp(fault, "slow") == 0 && !text_at(f, "latency")[0])
+        return tell(t, "the disk%s of %s hang%s", several ? "s" : "", who, several ? "" : "s");
     for (size_t i = 0; i < MUSTER_DISK_FAULT_COUNT; i++)
         if (strcmp(fault, disk_faults[i].fault) == 0)
             return tell(t, "the disk%s of %s %s", several ? "s" : "", who,

@@ -9,7 +9,8 @@ static const char *const disk_faults[] = {MUSTER_DISK_FAULTS(X) NULL};
 static const char *const operations[] = {"both", "reads", "syncs", NULL};
 
 static const struct muster_field disk_fields[] = {
-    FIELD("latency", TIME, "with `slow`: of every operation", INTO(muster_entry, disk.latency)),
+    FIELD("latency", TIME, "with `slow`: of every operation", INTO(muster_entry, disk.latency),
+          .otherwise = "the disk hangs until `for` ends"),
     FIELD("on", WHO, "whose disk; `of` does as well, where the entry waits for no event",
           .otherwise = "`all`"),
     FIELD("files", TEXT,
@@ -46,8 +47,12 @@ static uint32_t read_disk(struct loader *l, const struct muster_doc *node,
         return 1;
     e->disk.fault = (enum muster_disk_fault)fault;
     muster_fields_load(disk_fields, node, e, l->d);
-    if (e->disk.fault == MUSTER_DISK_FAULT_SLOW && !muster_field_value(node, "latency"))
-        COMPLAIN(l, node->mark, "'slow' needs 'latency', such as latency: 200ms");
+    if (e->disk.fault == MUSTER_DISK_FAULT_SLOW && !muster_field_value(node, "latency")) {
+        e->disk.latency = MUSTER_NEVER;
+        if (e->lasts == 0)
+            COMPLAIN(l, node->mark,
+                     "'slow' needs 'latency', such as latency: 200ms, or 'for' to hang the disk");
+    }
     read_pattern(l, node, e);
     take_owners(l, node, e);
     return 1;

@@ -79,7 +79,11 @@ muster_dur network_enqueue(struct muster_world *w, uint32_t from, uint32_t to, s
     const uint32_t i = way(w, from, to);
     const muster_time starts = muster_time_max(w->now, w->traffic[i].busy_until);
     w->traffic[i].busy_until = starts + size * MUSTER_SECOND / w->link[i].bandwidth;
-    return starts - w->now;
+    /* A backlog does not outlast the fault that caused it. */
+    const muster_time lifted = layers_end(*network_layers(w, from, to), LINK_BANDWIDTH);
+    return muster_time_since(lifted > 0 ? muster_time_min(w->traffic[i].busy_until, lifted)
+                                        : w->traffic[i].busy_until,
+                             w->now);
 }
 
 const char *const *muster_world_endpoints(const struct muster_scenario *s, struct muster_memory *m,
@@ -186,7 +190,7 @@ static muster_dur draw_release(struct muster_world *w, uint32_t from, uint32_t t
     if (w->steering.on)
         return holds ? world_steered_draw(w, l->min, latency_greatest(l) + resend) : 0;
     struct muster_random r = muster_random_named(w->seed, "heal", w->numbers);
-    const muster_dur takes = network_draw(w, from, to, 0, &r);
+    const muster_dur takes = world_draw(w, &w->link[way(w, from, to)].latency, &r);
     return resends ? takes + muster_random_below(&r, resend + 1) : takes;
 }
 

@@ -36,19 +36,8 @@ static inline struct layer **network_layers(struct muster_world *w, uint32_t a, 
     return &w->traffic[a < b ? way(w, a, b) : way(w, b, a)].layers;
 }
 
-/* Queue a packet on a link with a bandwidth. Returns how long it waits for earlier packets. */
+/* Queue a packet on a link with a bandwidth. Returns the time until it is transmitted. */
 muster_dur network_enqueue(struct muster_world *w, uint32_t from, uint32_t to, size_t size);
-
-/* Draw how long a packet of `size` bytes takes. */
-static inline muster_dur network_draw(struct muster_world *w, uint32_t from, uint32_t to,
-                                      size_t size, struct muster_random *r)
-{
-    const struct muster_link_config *l = &w->link[way(w, from, to)];
-    muster_dur d = world_draw(w, &l->latency, r);
-    if (l->bandwidth > 0)
-        d += size * MUSTER_SECOND / l->bandwidth;
-    return d;
-}
 
 /* Send a packet: the time that it takes. */
 static inline muster_dur network_latency(struct muster_world *w, uint32_t from, uint32_t to,
@@ -57,7 +46,7 @@ static inline muster_dur network_latency(struct muster_world *w, uint32_t from, 
     const struct layer *layers = *network_layers(w, from, to);
     if (layers)
         layers_observe(w, layers, ~LINK_CHANCES, 0);
-    const muster_dur d = network_draw(w, from, to, size, r);
+    const muster_dur d = world_draw(w, &w->link[way(w, from, to)].latency, r);
     return w->link[way(w, from, to)].bandwidth > 0 ? d + network_enqueue(w, from, to, size) : d;
 }
 

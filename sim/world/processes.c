@@ -147,10 +147,10 @@ static void disk_begin(struct muster_world *w, uint32_t p, const struct muster_e
         world_full(w, MUSTER_FULL_FILE, p, e->disk.file);
     if (x->layers)
         layers_observe(w, x->layers, disk_faults_met(w, e, ev->status), 0);
-    muster_dur d = 20 * MUSTER_MICROSECOND;
-    if (e->disk.operation == MUSTER_DISK_SYNC)
-        d = world_draw(w, &w->scenario->disk, &x->disks);
-    x->disk_free = muster_time_max(x->disk_free, w->now) + d + x->disk.slow;
+    const bool syncs = e->disk.operation == MUSTER_DISK_SYNC, hangs = x->disk.slow == MUSTER_NEVER;
+    const muster_time from = hangs ? layers_end(x->layers, NODE_DISK_DELAY) : w->now;
+    x->disk_free = muster_time_max(x->disk_free, from) + (hangs ? 0 : x->disk.slow);
+    x->disk_free += syncs ? world_draw(w, &w->scenario->disk, &x->disks) : 20 * MUSTER_MICROSECOND;
     world_push(w, x->disk_free, MUSTER_CLASS_DELIVERY, slot);
 }
 

@@ -81,7 +81,8 @@ static int64_t sync_time(void *self, int node, const char *path)
             continue;
         const struct muster_entry *e = &run->scenario->timeline[l->by - 1];
         if (covers(e, node, path)) {
-            delay = e->disk.latency;
+            const bool hangs = e->disk.latency == MUSTER_NEVER;
+            delay = hangs ? muster_time_since(l->ends, native_now()) : e->disk.latency;
             x->disk_free = muster_time_max(x->disk_free, native_now() + delay);
             muster_outside_acted(run->world, e);
         }
