@@ -212,6 +212,7 @@ void native_dns_start(struct native_node *n)
     if (!n->needs_address)
         return;
     n->needs_address = false;
+    n->has_moved = true;
     muster_supervisor_change_address((int)n->index);
     const char *address = muster_supervisor_address((int)n->index);
     (void)native_record(n, (struct muster_record){.kind = MUSTER_EVENT_DNS_CHANGED,

@@ -124,7 +124,7 @@ static bool has_input(const struct native_node *n, const struct muster_service_c
 }
 
 /* Write the config's templates. Programs may edit their config files, so only another config
- * replaces them. */
+ * replaces them, or a new address that they contain. */
 static void write_files(struct service_environment *e, struct native_node *n,
                         const struct native_view *view)
 {
@@ -140,13 +140,16 @@ static void write_files(struct service_environment *e, struct native_node *n,
                            "set 'root: private'", file->key);
             return;
         }
+        const bool is_stale =
+            n->has_moved && strstr(content, muster_supervisor_address((int)n->index));
         const int error = muster_supervisor_write_file(
             (int)n->index, path[0] == '/' ? path : TEXT(e, "%s/%s", view->directory, path), content,
-            strlen(content), n->rendered != n->config);
+            strlen(content), n->rendered != n->config || is_stale);
         if (error)
             native_fail(n, "cannot write '%s' on %s: %s", path, n->name, strerror(error));
     }
     n->rendered = n->config;
+    n->has_moved = false;
 }
 
 int native_launch(struct native_node *n, const struct muster_service_command *command)

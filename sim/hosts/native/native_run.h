@@ -118,6 +118,7 @@ struct native_node {
     uint32_t early_failures; /* exits with an error before the first fault */
     struct muster_buffer early_messages; /* Maelstrom: lines that wait until it is ready */
     bool needs_address; /* a new one, at its next start */
+    bool has_moved;     /* to another address since `files` were written */
     struct native_trap *traps;
     struct place_stalls *place_stalls; /* see native_place_stalls.h; may be null */
     struct {
