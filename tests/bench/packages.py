@@ -2,7 +2,8 @@
 """Installs versions of third-party software side by side, outside the source tree.
 
 A spec is "npm:a@1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". Debian packages are unpacked
-without their dependencies."""
+without their dependencies. "Go:PACKAGE@v1.2" builds a command, and "Go:./DIRECTORY" builds a module
+below this file's directory."""
 import fcntl
 import hashlib
 import os
@@ -12,11 +13,12 @@ import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 
+HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get('MUSTER_BENCH_CACHE') or Path.home() / '.cache/muster-bench').resolve()
-REGISTRIES = ('npm', 'conda-forge', 'Debian')
+REGISTRIES = ('npm', 'conda-forge', 'Debian', 'Go')
 KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
 SEARCH_PATHS = {
-    'PATH': ('conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
+    'PATH': ('Go', 'conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
     'NODE_PATH': ('npm/node_modules',),
     'PYTHONPATH': ('conda-forge/site-packages', 'conda-forge/lib/python*/site-packages',
                    'conda-forge/*.dist-info/..',  # where pure Python goes without dependencies
@@ -77,6 +79,13 @@ def unpack_debian(names: Sequence[str], prefix: Path) -> None:
         call('dpkg', '-x', archive, prefix)
 
 
+def build_go(names: Sequence[str], prefix: Path) -> None:
+    for name in names:
+        is_local = name.startswith('./')
+        call('env', f'GOBIN={prefix}', 'CGO_ENABLED=0', 'go', 'install', '-buildvcs=false',
+             '.' if is_local else name, directory=HERE / name if is_local else None)
+
+
 def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
     for registry in {spec.partition(':')[0] for spec in specs}:
         names = [spec.partition(':')[2] for spec in specs if spec.startswith(f'{registry}:')]
@@ -88,6 +97,8 @@ def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
                  registry, *(['--no-deps'] if no_deps else []), *names)
         elif registry == 'Debian':
             unpack_debian(names, root / registry)
+        elif registry == 'Go':
+            build_go(names, root / registry)
         else:
             raise BenchError(f'unknown registry {registry}; use one of {", ".join(REGISTRIES)}')
 
@@ -96,7 +107,9 @@ def install(specs: Sequence[str], no_deps: bool = False) -> dict[str, str]:
     """Installs the packages once, and returns the environment variables that select them.
 
     no_deps leaves out the dependencies of conda-forge packages."""
-    digest = hashlib.sha256(repr((list(specs), no_deps)).encode()).hexdigest()[:8]
+    sources = b''.join(path.read_bytes() for spec in specs if spec.startswith('Go:./')
+                       for path in sorted((HERE / spec.partition(':')[2]).iterdir()))
+    digest = hashlib.sha256(repr((list(specs), no_deps)).encode() + sources).hexdigest()[:8]
     root = CACHE / 'packages' / re.sub(r'[^\w.]+', '-', f'{specs[0]}-{digest}')
     root.parent.mkdir(parents=True, exist_ok=True)
     with open(f'{root}.lock', 'w') as lock:

@@ -30,6 +30,7 @@ class Bug:
     signature: str  # a regex for "PROPERTY: message" that tells this bug from other failures
     output: str = ''  # a regex that must also match the run's lines, each as "NODE | text"
     files: str = ''  # the same for its file operations, each as "NODE file.removed PATH\n"
+    faults: str = ''  # the same for the timeline entries that fired, one on each line
     needs: list[str] = dataclasses.field(default_factory=list)  # system-wide Debian packages
     no_deps: bool = False
     upgrade: list[str] | None = None  # a second version, whose programs are in PATH as NAME-new
@@ -127,8 +128,10 @@ class Version:
                            for r in records if r.get('k') == 'printed')
         files = ''.join(f'{r["p"]} {r["k"]} {r.get("data", "")}\n'
                         for r in records if r.get('k', '').startswith('file.'))
+        faults = ''.join(f'{r["data"]}\n' for r in records if r.get('k') == 'fired')
         if (re.search(self.bug.signature, f'{end["property"]}: {end["text"]}')
                 and re.search(self.bug.output, output, re.M)
+                and re.search(self.bug.faults, faults, re.M)
                 and re.search(self.bug.files, files, re.M)):
             return SAME_BUG
         return f'other failure ({end["property"]})'
@@ -149,7 +152,8 @@ class Version:
             name, message = re.findall(r'# Found by muster fuzz: (.*)\n# ?(.*)', text)[0]
             if re.search(self.bug.signature, f'{name}: {message}'):
                 copy.write_text(text)
-                if not (self.bug.output or self.bug.files) or self.recheck(copy, name) == SAME_BUG:
+                needs_trace = self.bug.output or self.bug.files or self.bug.faults
+                if not needs_trace or self.recheck(copy, name) == SAME_BUG:
                     result.finding, result.runs = str(copy), number % RANGE_SIZE
                     return True
             result.others.append(name)
