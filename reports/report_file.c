@@ -16,6 +16,7 @@
 
 struct muster_report_file {
     char campaign[96]; /* its part of the index; else empty */
+    const char *search; /* likewise; else null */
     struct muster_html *html;
     const char *path;
     const struct muster_registry *registry;
@@ -130,10 +131,11 @@ size_t muster_report_file_size(const struct muster_report_file *f)
 }
 
 void muster_report_file_set_campaign(struct muster_report_file *f, uint64_t runs,
-                                     muster_dur simulated)
+                                     muster_dur simulated, const char *search)
 {
     snprintf(f->campaign, sizeof f->campaign,
              ",\"campaign\":{\"runs\":%" PRIu64 ",\"simulated_ns\":%" PRIu64 "}", runs, simulated);
+    f->search = search;
 }
 
 int muster_report_file_close(struct muster_report_file *f, const struct muster_report_suite *suite,
@@ -144,6 +146,8 @@ int muster_report_file_close(struct muster_report_file *f, const struct muster_r
     FILE *out = muster_html_begin(f->html);
     fprintf(out, "{\"muster\":\"%s\",\"runs\":[%s]", MUSTER_VERSION, f->heads_text);
     fputs(f->campaign, out);
+    if (f->search)
+        fprintf(out, ",\"search\":%s", f->search);
     if (suite) {
         fprintf(out, ",\"causes\":%s,\"suite\":", causes);
         muster_report_json(out, suite);

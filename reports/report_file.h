@@ -29,9 +29,10 @@ void muster_report_file_baseline(struct muster_report_file *f, struct muster_wor
 size_t muster_report_file_size(const struct muster_report_file *f);
 
 /* Say that the suite stands for a fuzzing campaign with these totals. The `defends` of each
- * scenario is then shown in place of its seeds. */
+ * scenario is then shown in place of its seeds.
+ * search: a JSON object (Search in viewer/report_data.ts) that outlives the file. */
 void muster_report_file_set_campaign(struct muster_report_file *f, uint64_t runs,
-                                     muster_dur simulated);
+                                     muster_dur simulated, const char *search);
 
 /* Write the index and close the file. suite: its results; null: there are only runs. causes: a JSON
  * array that groups its failures (reports/viewer/report_data.ts); ignored without a suite. Returns

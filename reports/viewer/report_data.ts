@@ -188,6 +188,7 @@ export interface ReportData {
     suite?: ScenarioResult[];
     causes?: Cause[];
     campaign?: { runs: number; simulated_ns: number }; /* `suite` lists what fuzzing found */
+    search?: Search;
     coverage?: Coverage;
 }
 
@@ -223,4 +224,11 @@ export async function readRun(index: number): Promise<RunData> {
 
 export async function readLines(part: Part, index: number): Promise<string> {
     return unpack(`${part}-${String(index)}`);
+}
+
+/* What a campaign has tried. */
+export interface Search {
+    faults: { kind: string; added: number; effective: number }[];
+    growth: [runs: number, behaviors: number][]; /* ends with the totals */
+    still_growing: boolean;
 }

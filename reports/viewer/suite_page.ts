@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The first page of a report of several runs: what failed and why, then each scenario. */
 import { link } from './address';
+import { faultTable, growthPlot } from './campaign_search';
 import { coverageTable } from './coverage_table';
 import { element } from './element';
 import { runName, type Cause, type ReportData, type RunHead, type ScenarioResult,
@@ -182,6 +183,10 @@ export function suitePage(report: ReportData): HTMLElement {
             [...causes].sort((a, b) => b.seeds.length - a.seeds.length)
                 .map((cause) => causeCard(report, cause))));
     page.append(scenarioList(report, suite));
+    if (report.search?.faults.length)
+        page.append(section(report.search.still_growing ? 'Coverage was still growing'
+            : 'Coverage had leveled off', 'wide', [growthPlot(report.search)]),
+        section('Faults', 'wide', [faultTable(report.search)]));
     if (report.coverage)
         page.append(section('Rules that fired, by fault and role', 'wide',
                             [coverageTable(report.coverage)]));

@@ -5,6 +5,7 @@
 #include "core/base/crc32c.h"
 #include "core/base/text.h"
 #include "sim/coverage/word_class.h"
+#include "sim/world/call_stack.h"
 
 #include <assert.h>
 #include <string.h>
@@ -108,6 +109,41 @@ static void add_reaction(struct muster_operation_watch *x, struct muster_operati
     add(x, op);
 }
 
+/* ---- sites ---- */
+
+/* A deep stack loses its middle: the inner frames say what happens, and the outer ones why. */
+static void write_stack(struct muster_file_site *site, const char *stack)
+{
+    char whole[16 * sizeof site->stack];
+    muster_stack_pattern(stack, whole, sizeof whole);
+    muster_stack_pattern(stack, site->stack, sizeof site->stack / 3);
+    const size_t used = strlen(site->stack);
+    const char *rest = used > 0 ? whole + used : NULL;
+    while (rest && used + strlen(rest) >= sizeof site->stack)
+        rest = strstr(rest + 1, " < ");
+    if (rest)
+        memcpy(site->stack + used, rest, strlen(rest) + 1);
+}
+
+/* In a full table, a new site replaces the one that has been idle longest, as those of start-up. */
+static void add_site(struct muster_operations *all, struct muster_operation op, const char *stack)
+{
+    struct muster_file_site new = {.op = op}, *place = all->site;
+    write_stack(&new, op.sample.kind == MUSTER_EVENT_FILE_WRITTEN ? NULL : stack);
+    new.op.key = muster_crc32c(op.sample.site, new.stack, strlen(new.stack));
+    for (struct muster_file_site *s = all->site; s < all->site + all->site_count; s++) {
+        if (s->op.key == new.op.key) {
+            new.op.count += s->op.count;
+            *s = new;
+            return;
+        }
+        place = s->op.last < place->op.last ? s : place;
+    }
+    if (all->site_count < MUSTER_OPERATIONS_PER_FAMILY)
+        place = &all->site[all->site_count++];
+    *place = new;
+}
+
 /* ---- records ---- */
 
 static void follow_faults(struct muster_operation_watch *x, const struct muster_record *r)
@@ -133,6 +169,8 @@ static void note_resources(struct muster_operations *all, const struct muster_re
     all->sends |= peer != MUSTER_NOBODY;
     all->uses_store |= r->kind == REQUEST;
     all->uses_disk |= muster_event_is_file(r->kind);
+    if (r->kind == MUSTER_EVENT_FILE_SYNCED)
+        muster_member_set_add(&all->syncers, r->process);
     if (peer != MUSTER_NOBODY || r->kind == REQUEST)
         muster_member_set_add(&all->talkers, r->process);
     if (peer != MUSTER_NOBODY)
@@ -203,6 +241,7 @@ void muster_operations_record(struct muster_operation_watch *x, const struct mus
         return;
     struct muster_operation op = {
         .count = 1,
+        .has_connection = r->kind == REQUEST || (muster_event_is_net(r->kind) && r->connection > 0),
         .last = r->time,
         .sample = {.after = r->time / MUSTER_MICROSECOND * MUSTER_MICROSECOND,
                    .nth = 1,
@@ -210,8 +249,13 @@ void muster_operations_record(struct muster_operation_watch *x, const struct mus
                    .node = r->process,
                    .peer = peer_of(x, r)}};
     note_resources(x->result, r, op.sample.peer);
+    if (r->time < x->until && op.sample.peer != MUSTER_NOBODY &&
+        (r->kind == MUSTER_EVENT_NET_SENT || r->kind == MUSTER_EVENT_NET_RECEIVED))
+        x->result->bytes[r->process] += r->net_sent.size;
     if (r->time >= x->until || !classify(x, &op, r) || r->time < x->from)
         return;
+    if (!x->routine && op.family == MUSTER_FAMILY_FILE)
+        add_site(x->result, op, r->stack);
     if (x->routine && muster_features_has(x->routine, op.key))
         add_routine(x, op);
     else if (x->phase != MUSTER_BEFORE_FAULTS)

@@ -7,6 +7,7 @@
 
 #include "core/random.h"
 #include "sim/coverage/event_order.h"
+#include "sim/scenario/entry_trigger.h"
 
 #define MUSTER_OPERATIONS_PER_FAMILY 192 /* in one run; later kinds are not targets */
 #define MUSTER_OPERATION_SLOTS       2048
@@ -38,16 +39,26 @@ struct muster_occurrence {
 struct muster_operation {
     uint32_t key, count;
     uint8_t family, phase;
+    bool has_connection; /* traffic that a reset would interrupt */
     muster_time last;
     struct muster_occurrence sample;
 };
 
-/* Empty when zeroed. */
+/* A kind of file operation, further divided by the code that performs it. */
+struct muster_file_site {
+    struct muster_operation op;
+    char stack[MUSTER_TRIGGER_STACK_SIZE]; /* for a trigger; empty: not known */
+};
+
+/* Empty when zeroed up to `at`. */
 struct muster_operations {
     struct muster_member_set talkers; /* nodes with traffic to another node or to Redis */
+    struct muster_member_set syncers; /* nodes that sync a file */
+    uint64_t bytes[MUSTER_MEMBERS_MAX]; /* that each node exchanges with others until faults end */
     bool sends, uses_store, uses_disk;
-    uint32_t count;
+    uint32_t count, site_count;
     struct muster_operation at[MUSTER_FAMILIES * MUSTER_OPERATIONS_PER_FAMILY];
+    struct muster_file_site site[MUSTER_OPERATIONS_PER_FAMILY]; /* only of the baseline */
 };
 
 /* The observer of one run. Zero it and *result, and set the first group of fields. */

@@ -46,6 +46,9 @@ bool entry_cut(struct muster_plan_entry *e, const struct muster_plan_frame *f,
 /* Random conditions on the links between two ends. */
 bool entry_degrade(struct muster_plan_entry *e, const struct muster_plan_frame *f, const char *a,
                    const char *b, struct muster_random *r);
+/* A bandwidth near the usual traffic of a node: heartbeats pass, but a bulk transfer starves. */
+bool entry_throttle(struct muster_plan_entry *e, const struct muster_plan_frame *f, uint32_t node,
+                    const char *a, const char *b, struct muster_random *r);
 /* Any fault of a node. peer: the other end for a network fault, or MUSTER_NOBODY. */
 bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
                const struct muster_plan_frame *f, uint32_t node, uint32_t peer,

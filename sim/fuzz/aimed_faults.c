@@ -136,6 +136,47 @@ const struct muster_operation *aim_draw_routine(const struct aim *a,
     return chosen;
 }
 
+muster_dur aim_period_of(const struct aim *a, const struct muster_operation *op)
+{
+    const uint32_t nodes = muster_member_set_count(plan_kind_of(a->f, op->sample.node));
+    return muster_time_min(a->span * nodes / op->count, a->span);
+}
+
+/* Frequent ones are likelier. Null if no routine operation has this kind of event. */
+static const struct muster_operation *draw_use(const struct aim *a, uint16_t kind)
+{
+    const struct muster_operations *all = &a->g->routine;
+    const struct muster_operation *chosen = NULL;
+    uint64_t total = 0;
+    for (const struct muster_operation *op = all->at; op < all->at + all->count; op++)
+        if (op->sample.kind == kind && muster_member_set_has(plan_members(a->f), op->sample.node) &&
+            draw_replaces(a->r, op->count, &total))
+            chosen = op;
+    return chosen;
+}
+
+bool aim_where_it_matters(const struct aim *a, struct muster_plan_entry *e)
+{
+    const bool resets = e->fault == MUSTER_FAULT_RESET || e->fault == MUSTER_FAULT_RESET_SILENT;
+    const struct muster_operation *use = NULL;
+    if (NETWORK_FAULTS >> e->fault & 1) {
+        use = draw_use(a, MUSTER_EVENT_NET_OPENED); /* else connections stay open */
+        use = use || resets ? use : draw_use(a, MUSTER_EVENT_NET_SENT);
+    } else if (DISK_FAULTS >> e->fault & 1) {
+        use = draw_use(a, MUSTER_EVENT_FILE_WRITTEN);
+    }
+    if (use && e->lasts < 2 * aim_period_of(a, use) && (resets || e->lasts > 0)) {
+        e->when.event = use->sample.kind;
+        e->when.of = (uint16_t)(resets ? 0 : use->sample.node + 1);
+    }
+    /* A single node may have no connection, or make no call. */
+    if (resets || e->fault == MUSTER_FAULT_STALL)
+        return ENTRY_SET(e, ALL_NODES(resets ? "reset" : "stall", a->f),
+                         FLAG("silent", e->fault == MUSTER_FAULT_RESET_SILENT));
+    const uint32_t node = use ? use->sample.node : draw_index(a->f, a->r);
+    return entry_hit(e, a->p, a->f, node, use ? use->sample.peer : MUSTER_NOBODY, a->r);
+}
+
 bool plan_has_routine(const struct muster_strategy_turn *t)
 {
     return t->guide->routine.count > 0;

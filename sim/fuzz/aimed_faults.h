@@ -3,6 +3,7 @@
 #ifndef MUSTER_SIM_FUZZ_AIMED_FAULTS_H
 #define MUSTER_SIM_FUZZ_AIMED_FAULTS_H
 
+#include "sim/fuzz/outages.h"
 #include "sim/fuzz/strategy.h"
 
 struct aim {
@@ -33,6 +34,11 @@ struct muster_member_set aim_performers(const struct aim *a, const struct muster
 /* Choose a family by its weight, then any of its routine operations. Null if there is none. */
 const struct muster_operation *aim_draw_routine(const struct aim *a,
                                                 const uint8_t weight[MUSTER_FAMILIES]);
+/* The mean time between two occurrences of a routine operation on one node. */
+muster_dur aim_period_of(const struct aim *a, const struct muster_operation *op);
+/* Write the keys of an entry that has its kind and time. It hits a node that uses what fails, and
+ * waits for such a use if it could fall between two. False if the keys do not fit. */
+bool aim_where_it_matters(const struct aim *a, struct muster_plan_entry *e);
 /* At different speeds, one node can take several steps between two steps of another. */
 void aim_slow_unevenly(const struct aim *a, struct muster_member_set nodes);
 

@@ -2,6 +2,8 @@
 /* Learns events and timing from runs: see baseline.h. */
 #include "sim/fuzz/baseline.h"
 
+#include "sim/hosts.h"
+
 #include <string.h>
 
 #define SEND        (MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND)
@@ -125,6 +127,7 @@ static void watch_start(struct muster_baseline_watch *x, const struct muster_rec
         x->result->settled = r->time;
     x->node[r->process].notes |= bit;
     x->result->has_leader |= elected;
+    x->result->leader = elected ? r->process : x->result->leader;
 }
 
 void muster_baseline_record(struct muster_baseline_watch *x, const struct muster_world *w,
@@ -132,7 +135,11 @@ void muster_baseline_record(struct muster_baseline_watch *x, const struct muster
 {
     struct muster_baseline *b = x->result;
     muster_time *asked = &x->node[r->process].asked;
+    const struct muster_host *host = muster_host_of(muster_world_scenario(w));
     watch_timers(x, w, r);
+    if (host->count_places && r->kind >= MUSTER_EVENT_NOTE &&
+        !(x->node[r->process].notes >> r->kind % 64 & 1) && host->count_places(r->process) > 0)
+        muster_member_set_add(&b->compiled, r->process);
     if (r->kind >= MUSTER_EVENT_NOTE)
         watch_start(x, r);
     b->sends |= r->kind == SEND;

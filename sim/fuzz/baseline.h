@@ -72,6 +72,11 @@ struct muster_baseline {
     muster_time last_traffic;
     bool sends, uses_store, uses_disk, uses_health, has_leader;
     struct muster_member_set talkers; /* real programs that use the network */
+    struct muster_member_set syncers; /* real programs that sync files */
+    struct muster_member_set connected; /* those that routinely use a connection */
+    struct muster_member_set compiled;  /* those with places in their code for `stall` */
+    uint32_t rate[MUSTER_MEMBERS_MAX]; /* bytes a second that each program sends and receives */
+    uint16_t leader;                  /* with `has_leader`: the last one */
     struct muster_lookups lookups;
     uint32_t key_count;
     char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */

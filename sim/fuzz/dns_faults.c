@@ -32,7 +32,8 @@ void muster_lookups_add(struct muster_lookups *l, const struct muster_record *r)
 bool plan_may_readdress(const struct muster_plan *p, const struct muster_plan_frame *f,
                         uint32_t node)
 {
-    return (p->allowed & FAULT(DNS)) && f->baseline && node < f->members &&
+    return (f->crash_variants & MUSTER_CRASH_NEW_ADDRESS) && (p->allowed & FAULT(CRASH)) &&
+           f->baseline && node < f->members &&
            muster_member_set_has(f->baseline->lookups.found, node);
 }
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define BURST_MAX 32 /* anomaly reports in a row */
-#define COMMANDS_MAX 8 /* a node can run only so many more at once */
+#define COMMANDS_MAX 10 /* a node can run only so many more at once */
 
 /* ---- words ---- */
 
@@ -221,7 +221,7 @@ static bool write_disk(struct muster_plan_entry *e, const struct muster_plan *p,
     if (e->fault == MUSTER_FAULT_DISK_ERROR && f->real_programs) /* a read would fail first */
         return ENTRY_SET(e, WORD("disk", "error"), WORD("on", who),
                          WORD("fails", one_in(r, 3) ? NULL : "syncs"));
-    if (e->fault != MUSTER_FAULT_DISK_SLOW)
+    if (e->fault != MUSTER_FAULT_DISK_SLOW || (f->real_programs && one_in(r, 2))) /* it hangs */
         return ENTRY_SET(e, WORD("disk", name), WORD("on", who));
     return ENTRY_SET(e, WORD("disk", "slow"),
                      LENGTH("latency", draw_length(r, MUSTER_MILLISECOND, 2 * p->pace)),

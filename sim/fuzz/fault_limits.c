@@ -3,7 +3,6 @@
 #include "sim/fuzz/plan_inside.h"
 
 #include "sim/hosts.h"
-#include "sim/scenario/config_choices.h"
 
 muster_fault_set plan_breaking(uint32_t assumptions)
 {
@@ -68,50 +67,6 @@ void plan_limit_faults(struct muster_plan *p, const struct muster_plan_frame *f,
     const uint32_t kept = plan_has_own_surroundings(f) ? p->assumptions : f->scenario->assumptions;
     p->possible = (f->base->possible | regained) & ~plan_excluded(sampled);
     p->allowed = p->possible & ~plan_breaking(kept);
-}
-
-static void add_exclusions(const struct muster_fuzz_profile *from, struct muster_left_out *to)
-{
-    for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
-        if (to[i].faults == 0)
-            to[i] = (struct muster_left_out){from->excluded[i].faults, from->excluded[i].reason};
-}
-
-/* Add what the system excludes for some of the values under `fuzz: {config: …}`. */
-static void add_sampled_exclusions(const struct muster_scenario *s,
-                                   struct muster_left_out *excluded)
-{
-    bool more = s->fuzz.choice_count > 0 && muster_system_of(s)->fuzz_profile;
-    for (uint64_t round = 0; more; round++) {
-        struct muster_memory m = {0};
-        uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
-        more = muster_config_round(&s->fuzz, round, value);
-        const struct muster_fuzz_profile one = plan_profile(muster_scenario_chosen(s, value, &m));
-        add_exclusions(&one, excluded);
-        muster_memory_free(&m);
-    }
-}
-
-void muster_plan_left_out(const struct muster_scenario *s,
-                          struct muster_left_out ret[MUSTER_PLAN_REASONS])
-{
-    const struct muster_fuzz_profile profile = plan_profile(s);
-    const bool lists_faults = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
-    const muster_fault_set drawable =
-        MUSTER_FAULT_SET_ALL & ~plan_senseless(1, true) & ~(lists_faults ? 0 : PROGRAM_FAULTS);
-    const muster_fault_set breaking = s->fuzz.surroundings ? 0 : plan_breaking(s->assumptions);
-    memset(ret, 0, MUSTER_PLAN_REASONS * sizeof *ret);
-    add_exclusions(&profile, ret);
-    add_sampled_exclusions(s, ret);
-    ret += MUSTER_PLAN_EXCLUDED_MAX;
-    ret[0] = (struct muster_left_out){
-        profile.kinds & s->fuzz.kinds & breaking,
-        "they break an assumption; drop it, or set 'surroundings: true' under 'fuzz'"};
-    ret[1] = (struct muster_left_out){profile.kinds & ~s->fuzz.kinds,
-                                             "not among the 'faults' of 'fuzz'"};
-    ret[2] = (struct muster_left_out){drawable & s->fuzz.kinds & ~profile.kinds &
-                                                 ~plan_excluded(&profile),
-                                             "the cluster has nothing that they apply to"};
 }
 
 muster_fault_set muster_plan_faults(const struct muster_scenario *s)

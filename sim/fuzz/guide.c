@@ -27,15 +27,24 @@ void muster_guide_watch(const struct muster_guide *g, const struct muster_plan *
 
 /* ---- learning ---- */
 
-static void learn_routine(struct muster_guide *g, const struct muster_baseline *b,
+static void learn_routine(struct muster_guide *g, struct muster_baseline *b,
                           const struct muster_plan *p, const struct muster_operations *seen)
 {
-    const muster_time steady = plan_steady(p, b);
+    const muster_time steady = plan_steady(p, b), settled = steady + (p->calm - steady) / 8;
+    for (uint32_t i = 0; i < seen->site_count; i++)
+        if (seen->site[i].op.last >= settled)
+            g->routine.site[g->routine.site_count++] = seen->site[i];
+    for (uint32_t node = 0; node < p->scenario->members; node++)
+        b->rate[node] = (uint32_t)muster_time_min(
+            seen->bytes[node] * 1000 / (p->calm / MUSTER_MILLISECOND), UINT32_MAX);
     for (const struct muster_operation *op = seen->at; op < seen->at + seen->count; op++) {
-        if (op->last < steady + (p->calm - steady) / 8)
+        if (op->last < settled)
             continue;
         g->routine.at[g->routine.count++] = *op;
         muster_features_add(&g->routine_keys, op->key);
+        for (uint32_t node = 0; op->has_connection && node < p->scenario->members; node++)
+            if (g->kind_of[node] == g->kind_of[op->sample.node])
+                muster_member_set_add(&b->connected, node);
     }
 }
 
@@ -94,9 +103,8 @@ uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
     b->sends |= seen->sends;
     b->uses_store |= seen->uses_store;
     b->uses_disk |= seen->uses_disk;
-    for (uint32_t node = 0; node < p->scenario->members; node++)
-        if (muster_member_set_has(seen->talkers, node))
-            muster_member_set_add(&b->talkers, node);
+    b->talkers = muster_member_set_union(b->talkers, seen->talkers);
+    b->syncers = muster_member_set_union(b->syncers, seen->syncers);
     if (g->runs++ == 0)
         learn_routine(g, b, p, seen);
     muster_plan_copy(&g->plan[g->runs % MUSTER_GUIDE_PLANS], p);

@@ -9,7 +9,7 @@
 #include "sim/fuzz/adaptive.h"
 #include "sim/fuzz/plan_inside.h"
 
-#define MUSTER_GUIDE_ROUND   16  /* inputs between two lessons, while the campaign is young */
+#define MUSTER_GUIDE_ROUND   13  /* the first inputs, which have plain faults */
 #define MUSTER_GUIDE_YOUNG   128 /* inputs */
 #define MUSTER_GUIDE_TOURS   3   /* inputs that together have every kind of fault */
 #define MUSTER_GUIDE_TARGETS 4096
@@ -29,6 +29,7 @@ struct muster_guide {
     struct muster_features routine_keys;
     uint64_t runs;
     muster_fault_set toured; /* the kinds of faults that the current pass of tours has had */
+    uint32_t crashes[MUSTER_OPERATIONS_PER_FAMILY]; /* at each site of `routine` */
     /* A file that few runs touch says more than a new order of operations on a usual one. */
     struct muster_guide_site {
         uint64_t runs, last_run;
@@ -53,14 +54,16 @@ uint32_t muster_guide_learn(struct muster_guide *g, struct muster_baseline *b,
 const struct muster_plan *muster_guide_plan(const struct muster_guide *g,
                                             const struct muster_guide_target *t);
 
-/* ---- delays.c and series.c, for other strategies ---- */
+/* ---- delays.c and crash_sweep.c, for other strategies ---- */
 
 /* Delay the threads of one kind of node for as long as faults occur. */
 void plan_add_delays(struct muster_plan *p, const struct muster_plan_frame *f,
                      const struct muster_guide *g, struct muster_random *r);
-/* Add one kind of fault at routine operations of one family, with time to recover in between. */
-void plan_add_series(struct muster_plan *p, const struct muster_plan_frame *f,
-                     const struct muster_guide *g, struct muster_random *r);
+/* Crash one or all programs after any file operation of the baseline, and again while they recover.
+ * `most` limits p->count. plan_loses_data must hold. */
+void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t most,
+                         struct muster_random *r);
+bool plan_loses_data(const struct muster_plan_frame *f);
 
 /* How many more entries the plan may get. */
 static inline uint32_t plan_spare(const struct muster_plan *p, const struct muster_plan_frame *f)

@@ -48,6 +48,7 @@ void muster_plan_frame_empty(struct muster_plan_frame *f, uint32_t nodes)
     assert(nodes >= 1 && nodes <= MUSTER_MEMBERS_MAX);
     *f = (struct muster_plan_frame){.name = "fuzz", .members = nodes};
     f->system = muster_default_system;
+    f->crash_variants = MUSTER_CRASH_VARIANTS;
     memcpy(f->names, names, sizeof f->names);
     f->bounds = (struct muster_fuzz_bounds){.kinds = MUSTER_FAULT_SET_ALL,
                                             .named = muster_member_set_first(MUSTER_MEMBERS_MAX),
@@ -222,6 +223,7 @@ static bool read_frame(struct muster_plan_frame *f, struct muster_plan *base,
     *f = (struct muster_plan_frame){.name = s->name, .members = s->members, .bounds = s->fuzz};
     f->system = muster_system_of(s);
     f->scenario = s;
+    f->crash_variants = muster_crash_variants_allowed(muster_doc_get(s->root, "fuzz"));
     f->adapts = !plan_generators_of(f->system);
     f->real_programs = !(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS);
     memcpy(f->names, s->names, s->members * sizeof f->names[0]);

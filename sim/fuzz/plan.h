@@ -18,6 +18,7 @@
 #include "sim/arena.h"
 #include "sim/fuzz/plan_entry.h"
 #include "sim/luck.h"
+#include "sim/scenario/fuzz_faults.h"
 #include "sim/system.h"
 
 #define MUSTER_PLAN_ENTRIES_MAX   48
@@ -33,6 +34,7 @@ struct muster_plan_frame {
     uint32_t members;
     const char *names[MUSTER_MEMBERS_MAX];
     struct muster_fuzz_bounds bounds;
+    uint32_t crash_variants; /* that the scenario allows; see fuzz_faults.h */
     bool spares_members; /* the scenario's `nodes` leaves some out, and one of them may lead */
     uint32_t items;      /* work items that the scenario's own timeline submits to each member */
     uint32_t file_kib;   /* of the scenario's disks; 0: it does not say */
@@ -110,10 +112,11 @@ bool muster_plan_frame_of(struct muster_plan_frame *f, struct muster_plan *base,
 void muster_plan_frame_free(struct muster_plan_frame *f);
 /* The kinds of faults that are never added to a scenario, by reason. A set may be empty. Those that
  * its system excludes come first. */
-#define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 3)
+#define MUSTER_PLAN_REASONS (MUSTER_PLAN_EXCLUDED_MAX + 13)
 struct muster_left_out {
     muster_fault_set faults;
     const char *reason;
+    uint32_t variants; /* of crashes */
 };
 void muster_plan_left_out(const struct muster_scenario *s,
                           struct muster_left_out ret[MUSTER_PLAN_REASONS]);

@@ -127,6 +127,18 @@ const char *entry_value(const struct muster_plan_entry *e, const char *key)
     return NULL;
 }
 
+void entry_remove(struct muster_plan_entry *e, const char *key)
+{
+    const char *token = next_key(first_token(e));
+    while (*token && strcmp(token + 1, key) != 0)
+        token = next_key(token);
+    if (!*token)
+        return;
+    const size_t from = (size_t)(token - e->keys.tokens), size = (size_t)(next_key(token) - token);
+    e->keys.size -= (uint32_t)size;
+    memmove(e->keys.tokens + from, token + size, e->keys.size - from + 1);
+}
+
 bool entry_says(const struct muster_plan_entry *e, const char *key, const char *value)
 {
     const char *found = entry_value(e, key);

@@ -59,6 +59,8 @@ struct plan_value {
 #define ENTRY_ADD(e, ...) entry_add(e, VALUES(__VA_ARGS__))
 bool entry_set(struct muster_plan_entry *e, const struct plan_value *values);
 bool entry_add(struct muster_plan_entry *e, const struct plan_value *values);
+/* Remove a key other than the verb, if the entry has it. */
+void entry_remove(struct muster_plan_entry *e, const char *key);
 /* Add a node of a document, under its key. */
 bool entry_add_doc(struct muster_plan_entry *e, const struct muster_doc *node);
 

@@ -182,6 +182,10 @@ void plan_read_given(struct muster_plan *base, struct muster_plan_frame *f);
 bool plan_read_entries(struct muster_plan *p, const struct muster_scenario *s);
 /* repair_plan.c: move all entries into their bounds, and sort them. */
 void plan_repair(struct muster_plan *p);
+/* fit_model.c: change or remove the entries of a repaired plan that break `without` or `at_once`.
+ * Returns whether it has removed any. */
+bool plan_fit_model(struct muster_plan *p, const struct muster_plan_frame *f,
+                    struct muster_random *r);
 
 /* ---- dns_faults.c ---- */
 
@@ -213,10 +217,6 @@ struct muster_random plan_begin(struct muster_plan *p, const struct muster_plan_
 void plan_finish(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 /* draw.c: sometimes drop an assumption; then derive p->allowed from p->possible. */
 void draw_assumptions(struct muster_plan *p, struct muster_random *r);
-/* power_loss.c: crash one or all programs after a file operation, and again while they
- * recover. `most` limits p->count. plan_loses_data must hold. */
-void plan_add_power_loss(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t most,
-                         struct muster_random *r);
 
 /* draw.c: draw p->network, p->clocks and p->disk. */
 void draw_network(struct muster_plan *p, struct muster_random *r);

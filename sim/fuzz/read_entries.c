@@ -50,6 +50,10 @@ static bool read_filter(struct muster_entry_trigger *t, const struct muster_doc 
         memcpy(t->path, node->text, strlen(node->text) + 1);
         return true;
     }
+    if (strcmp(node->key, "stack") == 0 && strlen(node->text) < sizeof t->stack) {
+        memcpy(t->stack, node->text, strlen(node->text) + 1);
+        return true;
+    }
     if (strcmp(node->key, "port") != 0 ||
         muster_text_parse_u64(muster_text_bytes(node->text), &port) != 0)
         return false;

@@ -134,7 +134,7 @@ static void limit_crashes_for_good(struct muster_plan *p)
         struct muster_plan_entry *e = &p->entry[i];
         if (!plan_crash_is_for_good(e))
             continue;
-        bool role = muster_word_is_one_of(entry_subject(e), roles) && !entry_has_options(e);
+        const bool role = !entry_subject(e) || muster_word_is_one_of(entry_subject(e), roles);
         if (role || p->voters < 3 || (gone && !entry_same_keys(gone, e))) {
             e->lasts = 4 * p->pace;
         } else {
@@ -184,7 +184,7 @@ void plan_repair(struct muster_plan *p)
         if (p->scenario && e->when.event != 0 && e->when.at == 0)
             e->when.at = MUSTER_MICROSECOND; /* `until` cannot be 0 */
         fit_times(e, e->early ? 0 : p->first, last);
-        if (e->when.of && until > 0) /* it limits how often the entry fires */
+        if (until > 0 && (e->when.of || plan_runs_programs(p))) /* keep a narrower window */
             e->when.until = muster_time_min(e->when.until, muster_time_max(until, e->when.at));
         fit_repetitions(e, last);
         bound_restarts(p, e);

@@ -3,6 +3,9 @@
 #include "sim/fuzz/adaptive.h"
 #include "sim/fuzz/plan_inside.h"
 
+#include <inttypes.h>
+
+#define RATE_MIN       256 /* bytes a second */
 #define REORDER_FACTOR 10 /* a reordered datagram takes up to so many times the latency */
 #define LISTED_MAX     312 /* bytes of names that leave space for the other side of a partition */
 
@@ -147,6 +150,15 @@ bool entry_degrade(struct muster_plan_entry *e, const struct muster_plan_frame *
     return fits;
 }
 
+bool entry_throttle(struct muster_plan_entry *e, const struct muster_plan_frame *f, uint32_t node,
+                    const char *a, const char *b, struct muster_random *r)
+{
+    /* The rate is the sum over all its links and both directions. */
+    const uint64_t rate = muster_time_max(f->baseline->rate[node], RATE_MIN);
+    return ENTRY_SET(e, FORMAT("link", "%s-%s", a, b),
+                     FORMAT("bandwidth", "%" PRIu64, draw_wide(r, rate / 4, 2 * rate)));
+}
+
 /* ---- any fault ---- */
 
 bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
@@ -162,6 +174,8 @@ bool entry_hit(struct muster_plan_entry *e, const struct muster_plan *p,
         return draw_cut(e, f, node, peer, r);
     if (e->fault == MUSTER_FAULT_LINK) {
         const bool store = peer == MUSTER_NOBODY || (b->uses_store && (!b->sends || one_in(r, 2)));
+        if (!store && b->rate[node] > 0 && one_in(r, 3))
+            return entry_throttle(e, f, node, f->names[node], f->names[peer], r);
         return entry_degrade(e, f, f->names[node], store ? "store" : f->names[peer], r);
     }
     if (e->fault == MUSTER_FAULT_STORE_EVICT && b->key_count > 0)

@@ -135,6 +135,8 @@ static bool generate(const struct muster_strategy_turn *t, uint32_t strategy,
     if (avoidance && !muster_avoidance_apply(avoidance, p, t->frame, r))
         return false;
     plan_repair(p);
+    if (plan_fit_model(p, t->frame, r) && (p->count == 0 || p->keeps_seed))
+        return false;
     p->strategy = (uint8_t)strategy;
     return true;
 }

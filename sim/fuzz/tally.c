@@ -29,3 +29,11 @@ void muster_tally_add(struct muster_tally *t, const struct muster_plan *p, uint6
     }
     take_sample(t);
 }
+
+struct muster_growth muster_tally_growth(const struct muster_tally *t)
+{
+    const uint64_t i = (t->runs >> t->shift) * 3 / 4, added = t->behaviors - t->sample[i];
+    return (struct muster_growth){.runs = t->runs - (i << t->shift),
+                                  .behaviors = added,
+                                  .is_growing = added > 0 && added * 100 >= t->behaviors};
+}

@@ -22,4 +22,11 @@ struct muster_tally {
 void muster_tally_add(struct muster_tally *t, const struct muster_plan *p, uint64_t effective,
                       uint32_t fresh);
 
+/* What about the last quarter of the runs has added. */
+struct muster_growth {
+    uint64_t runs, behaviors;
+    bool is_growing; /* by at least one percent */
+};
+struct muster_growth muster_tally_growth(const struct muster_tally *t);
+
 #endif

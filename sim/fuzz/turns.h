@@ -21,6 +21,7 @@ struct muster_turns {
     bool exercised;                 /* a run has failed, or has exercised a property */
     muster_fault_set tried;                 /* kinds of faults that had an effect */
     muster_fault_set unused;                /* kinds that act on nothing the baseline used */
+    bool uses_disk;                         /* real programs have changed files */
     bool notes[MUSTER_TURNS_NOTES]; /* custom notes that were emitted */
     uint64_t failed; /* runs, other than those of known findings */
     struct {

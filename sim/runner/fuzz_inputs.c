@@ -80,6 +80,11 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
         fresh += muster_features_merge(&x->features, &told->features);
     fresh += teach_guide(x, i);
     const struct muster_plan *p = &x->plans[i];
+    const struct muster_plan_frame *f = &x->frames[x->frame_of[i]];
+    if (plan_is_guided(f)) {
+        x->turns[x->frame_of[i]].unused = ~plan_relevant(f->base, f);
+        x->turns[x->frame_of[i]].uses_disk = f->baseline->uses_disk;
+    }
     const bool failed = x->results[i].code != MUSTER_REPORT_PASSED;
     struct muster_strategy_totals *totals = &x->strategies[p->strategy];
     totals->runs++;

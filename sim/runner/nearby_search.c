@@ -104,6 +104,7 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     muster_failure_key_make(n->finding, stored.property, stored.message, &c->target.key);
     c->target.aims_at_files = muster_aims_at_files(n->finding);
     c->turns.weight = 1;
+    c->frame.crash_variants &= MUSTER_CRASH_WAYS | muster_crash_variants_used(n->finding);
     x->request = (struct muster_fuzz_request){.first = 1,
                                               .last = stored.search_runs,
                                               .shards = 1,

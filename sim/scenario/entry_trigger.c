@@ -32,6 +32,8 @@ void muster_trigger_append(struct muster_doc *entry, const struct muster_entry_t
     append_unless_zero(entry, "then", t->then, m);
     if (t->path[0])
         muster_doc_append(entry, "path", muster_doc_scalar(t->path, true, m), m);
+    if (t->stack[0])
+        muster_doc_append(entry, "stack", muster_doc_scalar(t->stack, true, m), m);
     if (t->port > 0)
         muster_doc_append(entry, "port", muster_doc_of_number(t->port, m), m);
     if (t->nth > 1)

@@ -6,7 +6,8 @@
 
 #include "sim/scenario/document_parts.h"
 
-#define MUSTER_TRIGGER_PATH_SIZE 128
+#define MUSTER_TRIGGER_PATH_SIZE  128
+#define MUSTER_TRIGGER_STACK_SIZE 256
 
 /* Without an event, only `at` counts. */
 struct muster_entry_trigger {
@@ -19,6 +20,7 @@ struct muster_entry_trigger {
     uint16_t port;     /* 0: any */
     uint32_t nth;      /* the match that fires it, counted from `at`; 0 and 1: the first */
     char path[MUSTER_TRIGGER_PATH_SIZE]; /* a glob; empty: any file */
+    char stack[MUSTER_TRIGGER_STACK_SIZE]; /* functions, as in call_stack.h; empty: any caller */
 };
 
 /* The keys of an entry that belong to its trigger. Ends with null. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The section `fuzz:`: within what bounds `muster fuzz` may hurt a scenario. */
 #include "sim/scenario/config_choices.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/scenario/fuzz_faults.h"
 #include "sim/scenario/scenario_inside.h"
 
 #include <string.h>
@@ -13,10 +15,17 @@ const struct muster_field muster_fuzz_fields[] = {
           "`store_…`",
           .form = MUSTER_FIELD_LIST, .otherwise =
               "all; `restart` only for unmodified programs in version 2"),
+    FIELD("without", TEXT,
+          "kinds of faults that are never added, such as `power_loss`, `kill` or `new_address`",
+          .form = MUSTER_FIELD_LIST),
     FIELD("often", TEXT,
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
           .form = MUSTER_FIELD_LIST),
     FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
+    FIELD("at_once", NUMBER, "how many nodes may be faulty at the same time", .least = 1,
+          .most = MUSTER_MEMBERS_MAX, .otherwise = "all"),
+    FIELD("at_once", NUMBER, "the same for each of some groups", .form = MUSTER_FIELD_BY_NAME,
+          .example = "{etcd: 1}"),
     FIELD("count", TEXT, "how many entries are generated", .pattern = "[0-9]+( *[.][.] *[0-9]+)?",
           .otherwise = "1..24", .example = "1..24"),
     FIELD("count", NUMBER, "the same, when it is one number", .least = 1, .most = COUNT_MAX),
@@ -34,35 +43,62 @@ const struct muster_field muster_fuzz_fields[] = {
     {0},
 };
 
-/* A fault by its name, else all that begin with a word and '_': `store` is every store_…. */
-static muster_fault_set find_faults(const char *word)
-{
-    muster_fault_set found = 0;
-    size_t size = strlen(word);
-    for (uint32_t i = 1; i < MUSTER_FAULT_COUNT; i++) {
-        const char *name = muster_fault_names[i];
-        if (strcmp(name, word) == 0)
-            return muster_fault_only(i);
-        if (strncmp(name, word, size) == 0 && name[size] == '_')
-            found |= muster_fault_only(i);
-    }
-    return found;
-}
-
 static void load_faults(struct loader *l, const struct muster_doc *fuzz, const char *key,
                         muster_fault_set *ret_faults)
 {
+    const struct muster_fault_list known = {MUSTER_FAULT_SET_ALL, MUSTER_CRASH_VARIANTS};
     const struct muster_doc *list = muster_field_part(muster_fuzz_fields, fuzz, key, l->d);
     if (!list)
         return;
-    *ret_faults = 0;
     for (const struct muster_doc *one = list->first; one; one = one->next) {
         if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "the name of a fault", l->d) != 0)
             continue;
-        muster_fault_set found = find_faults(one->text);
-        if (found == 0)
-            complain_unknown(l, one, "fault", muster_fault_names + 1);
-        *ret_faults |= found;
+        const struct muster_fault_list found = muster_fault_list_find(one->text, false);
+        if (found.kinds == 0 && found.variants == 0)
+            complain_unknown(l, one, "fault", muster_fault_list_words(known).at);
+    }
+    *ret_faults = muster_fault_list_of(fuzz, key).kinds;
+}
+
+static void load_kinds(struct loader *l, const struct muster_doc *fuzz)
+{
+    struct muster_fuzz_bounds *b = &l->s->fuzz;
+    muster_fault_set without = 0;
+    load_faults(l, fuzz, "faults", &b->kinds);
+    load_faults(l, fuzz, "often", &b->often_kinds);
+    load_faults(l, fuzz, "without", &without);
+    b->kinds |= b->often_kinds;
+    const uint32_t wanted = muster_fault_list_of(fuzz, "faults").variants |
+                            muster_fault_list_of(fuzz, "often").variants;
+    if (wanted != 0 && !(b->kinds & MUSTER_FAULT_SET(CRASH)))
+        COMPLAIN(l, fuzz->mark,
+                 "a node gets a 'new_address' after a crash; list 'crash' or 'kill', too");
+    if (!(muster_crash_variants_allowed(fuzz) & MUSTER_CRASH_WAYS))
+        without |= MUSTER_FAULT_SET(CRASH);
+    b->kinds &= ~without;
+    b->often_kinds &= ~without;
+}
+
+static void check_at_once(struct loader *l, const struct muster_doc *fuzz)
+{
+    const struct muster_doc *all = muster_field_value(fuzz, "at_once");
+    const char *groups[MUSTER_MEMBERS_MAX + 1] = {NULL};
+    uint64_t most;
+    if (!all)
+        return;
+    if (all->kind != MUSTER_NODE_MAPPING) {
+        (void)muster_doc_integer(all, 1, MUSTER_MEMBERS_MAX, &most, l->d);
+        return;
+    }
+    for (uint32_t i = 0; i < l->s->group_count; i++)
+        groups[i] = l->s->groups[i].name;
+    for (const struct muster_doc *one = all->first; one; one = one->next) {
+        const struct muster_doc name = {.text = one->key, .mark = one->key_mark};
+        if (!groups[0])
+            COMPLAIN(l, name.mark, "the cluster has no groups; write a number, as in at_once: 1");
+        else if (!muster_word_is_one_of(one->key, groups))
+            complain_unknown(l, &name, "group", groups);
+        (void)muster_doc_integer(one, 1, MUSTER_MEMBERS_MAX, &most, l->d);
     }
 }
 
@@ -132,9 +168,8 @@ void load_fuzz(struct loader *l, const struct muster_doc *root)
     const struct muster_doc *fuzz = muster_field_part(muster_scenario_fields, root, "fuzz", l->d);
     if (fuzz) {
         muster_fields_load(muster_fuzz_fields, fuzz, b, l->d);
-        load_faults(l, fuzz, "faults", &b->kinds);
-        load_faults(l, fuzz, "often", &b->often_kinds);
-        b->kinds |= b->often_kinds;
+        load_kinds(l, fuzz);
+        check_at_once(l, fuzz);
         load_nodes(l, fuzz);
         load_config_choices(l, root, muster_field_value(fuzz, "config"));
         take_range(l, fuzz, "count", false, &low, &high);

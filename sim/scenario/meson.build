@@ -9,6 +9,7 @@ sim_sources += files(
   'entry_trigger.c',
   'exchange_cluster.c',
   'fault_keys.c',
+  'fuzz_faults.c',
   'finding_key.c',
   'lint_expectations.c',
   'load.c',

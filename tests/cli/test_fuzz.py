@@ -88,7 +88,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
     def test_a_finding_is_a_scenario_that_fails_alike(self):
         done = self.run_("fuzz", "base.yaml", "--runs", "40", "-o", "found", code=1)
         self.assertRegex(done.stdout, r"silence +\d+ times? +.+ run found/silence-\d+\.yaml\n")
-        self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed in \d+ ways?\n")
+        self.assertRegex(done.stdout, r"\n40 runs, .*: 40 failed \(\d+ distinct failures?\)\n")
         self.assertEqual(done.stderr, "")
         name = self.listed("found")[0]
         text = self.read("found/" + name)
@@ -116,7 +116,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         done = self.run_("fuzz", "many.yaml", "--runs", "200", "-o", "found", "--shrink-time", "0",
                          code=1)
         self.assertEqual(len(self.listed("found")), 1)
-        self.assertIn("200 failed in 1 way\n", done.stdout)
+        self.assertIn("200 failed (1 distinct failure)\n", done.stdout)
 
     def test_the_number_of_workers_decides_nothing_of_what_is_left(self):
         for jobs in "1", "3":
@@ -214,7 +214,7 @@ fuzz: {{faults: [pause, store_dump, store_restore], config: {{authority: [voters
         done = self.run_("fuzz", "base.yaml", "--seeds", "1..1", "-o", "found", code=74)
         self.assertIn("cannot write 'found/silence-1.yaml'", done.stderr)
         self.assertNotIn(" run found", done.stdout)
-        self.assertIn("1 more way of silence, not written\n", done.stdout)
+        self.assertIn("1 more finding of silence, not written\n", done.stdout)
 
     def test_a_property_that_could_not_fail_is_told(self):
         text = """version: 1

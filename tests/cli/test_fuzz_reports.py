@@ -42,7 +42,7 @@ class Campaigns(Case):
         finding, = report["findings"]
         self.assertIn(f"{finding['path']}\n    {finding['text']}\n", done.stderr)
         self.assertIn(LONG, finding["text"])
-        self.assertIn(f": {finding['count']} failed in 1 way", done.stderr)
+        self.assertIn(f": {finding['count']} failed (1 distinct failure)", done.stderr)
         self.assertEqual((report["runs"], report["exit_code"]), (20, 1))
         self.run_(*finding["reproduce"].split()[-4:], code=1, program="muster")
         case, = ElementTree.parse(self.path("r.xml")).iter("testcase")
@@ -93,7 +93,7 @@ class Campaigns(Case):
         message = '" .. string.rep("x", 1 + math.floor(e.at) % 8) .. "'
         said = self.fuzz(1, "--runs", "200", "--shrink-time", "0", message=message).stdout
         self.assertEqual(len(glob.glob(self.path("findings/*.yaml"))), 5)
-        self.assertIn("\n3 more ways of calm, in findings/unshrunk\n", said)
+        self.assertIn("\n3 more findings of calm, in findings/unshrunk\n", said)
         again = self.run_("run", "findings/unshrunk", "--quiet", code=1, program="muster")
         self.assertGreaterEqual(again.stdout.count("calm violated"), 3)
 

@@ -106,7 +106,7 @@ def test_fuzz_and_shrink(pair):
     pair.fails('fuzz', 'scenario.yaml', '--first', '--runs', RUNS_TO_FIND,
                '--shrink-time', SHRINK_TIME)
     pair.fix_and_compare('findings/*.yaml')
-    pair.passes('fuzz', 'scenario.yaml', '--first', '--runs', 12, '--shrink-time', 0)
+    pair.passes('fuzz', 'scenario.yaml', '--first', '--runs', 16, '--shrink-time', 0)
 
 
 @for_each_pair('explore')

@@ -116,7 +116,7 @@ class First(Stranger):
                              "--corpus", "c" + jobs, code=1)
             name, = self.files(jobs + "/*.yaml")
             number = int(name[len("1/sane-"):-len(".yaml")])
-            self.assertRegex(said, rf"\n{number} runs?, .*: 1 failed in 1 way\n")
+            self.assertRegex(said, rf"\n{number} runs?, .*: 1 failed \(1 distinct failure\)\n")
             self.assertEqual(self.read(f"c{jobs}/next"), f"{number + 1}\n")
         self.assertEqual(self.files("3/*.yaml"), [f"3/sane-{number}.yaml"])
         self.assertEqual(self.files("1/*.yaml"), [f"1/sane-{number}.yaml"])

@@ -3,6 +3,7 @@
 #include "sim/fuzz/aimed_faults.h"
 
 #define SLOWED_MAX 4 /* nodes */
+#define SERIES_MAX 6 /* faults */
 
 /* The next entry, not yet counted. It spans the period for faults, in parts if `length` says so. */
 static struct muster_plan_entry *begin_background(const struct aim *a, uint8_t fault)
@@ -76,6 +77,42 @@ void plan_add_delays(struct muster_plan *p, const struct muster_plan_frame *f,
         aim_slow_unevenly(&a, aim_performers(&a, op));
 }
 
+static void add_strikes(const struct aim *a, const struct muster_operation *op)
+{
+    const uint8_t fault = aim_draw_fault(a, op);
+    uint8_t same_family[MUSTER_FAMILIES] = {0};
+    muster_time at = a->from + draw_length(a->r, a->span / 64, a->span / 8);
+    same_family[op->family] = 1;
+    for (uint32_t i = 0; i < SERIES_MAX && at < a->p->calm; i++) {
+        const struct muster_member_set nodes = aim_performers(a, op);
+        struct muster_occurrence o = op->sample;
+        o.node = (uint16_t)muster_member_set_at(nodes, below(a->r, muster_member_set_count(nodes)));
+        o.after = at;
+        o.nth = 1 + (op->family == MUSTER_FAMILY_NETWORK ? below(a->r, 4) : 0);
+        struct muster_plan_entry *e = aim_add_fault(a, fault, &o);
+        if (!e)
+            return;
+        e->when = aim_trigger(&o);
+        at += e->lasts + draw_length(a->r, a->span / 32, a->span / 6);
+        op = aim_draw_routine(a, same_family);
+        assert(op);
+    }
+}
+
+/* One kind of fault at routine operations of one family, with time to recover in between. */
+static void add_series(struct muster_plan *p, const struct muster_plan_frame *f,
+                       const struct muster_guide *g, struct muster_random *r)
+{
+    static const uint8_t weight[MUSTER_FAMILIES] = {[MUSTER_FAMILY_FILE] = 6,
+                                                    [MUSTER_FAMILY_NETWORK] = 4,
+                                                    [MUSTER_FAMILY_EVENT] = 8,
+                                                    [MUSTER_FAMILY_OUTPUT] = 1};
+    const struct aim a = aim_of(p, f, g, r);
+    const struct muster_operation *op = aim_draw_routine(&a, weight);
+    if (op)
+        add_strikes(&a, op);
+}
+
 bool strategy_delays(const struct muster_strategy_turn *t)
 {
     struct muster_plan *p = t->plan;
@@ -83,6 +120,6 @@ bool strategy_delays(const struct muster_strategy_turn *t)
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     plan_add_delays(p, f, t->guide, r);
     if (!one_in(r, 4) || p->count == 0)
-        plan_add_series(p, f, t->guide, r);
+        add_series(p, f, t->guide, r);
     return p->count > 0;
 }

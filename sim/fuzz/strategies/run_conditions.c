@@ -88,7 +88,7 @@ bool strategy_conditions(const struct muster_strategy_turn *t)
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
     const struct period busy = draw_busy_period(p, f, r);
     const uint32_t least = p->count + f->bounds.low, most = p->count + f->bounds.high;
-    if (plan_loses_data(t) && one_in(r, f->members > 1 ? 4 : 2))
+    if (plan_loses_data(f) && one_in(r, f->members > 1 ? 4 : 2))
         plan_add_power_loss(p, f, most, r);
     if (f->baseline->sends && f->members > 1 && (f->bounds.high > 1 || one_in(r, 2)) &&
         (p->count < most || !f->real_programs))

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The first inputs of a campaign: the single faults that a person would try first. */
-#include "sim/fuzz/strategy.h"
+#include "sim/fuzz/aimed_faults.h"
 
 #define PER_KIND 3 /* nodes of one kind; any of them may have a role that muster cannot see */
-#define LEADER   MUSTER_MEMBERS_MAX /* in place of a node */
 
 enum move {
     PARTIAL_CUT, /* one other kind of node, such as the clients, still reaches the victim */
@@ -12,11 +11,19 @@ enum move {
     CRASH,
     REBOOT,    /* back before anyone notices */
     READDRESS, /* a reboot with a new address */
+    /* Gray failures: */
+    HANG,   /* the disk hangs, but the node still answers */
+    STARVE, /* the node falls behind, and has to catch up over a thin link */
+    BRIDGE,
+    RING,
     OTHER,
 };
-static const uint8_t fault_of[OTHER] = {MUSTER_FAULT_PARTITION, MUSTER_FAULT_PAUSE,
-                                        MUSTER_FAULT_PARTITION, MUSTER_FAULT_CRASH,
-                                        MUSTER_FAULT_CRASH,     MUSTER_FAULT_CRASH};
+static const uint8_t fault_of[OTHER] = {
+    [PARTIAL_CUT] = MUSTER_FAULT_PARTITION, [PAUSE] = MUSTER_FAULT_PAUSE,
+    [ISOLATE] = MUSTER_FAULT_PARTITION,     [CRASH] = MUSTER_FAULT_CRASH,
+    [REBOOT] = MUSTER_FAULT_CRASH,          [READDRESS] = MUSTER_FAULT_CRASH,
+    [HANG] = MUSTER_FAULT_DISK_SLOW,        [STARVE] = MUSTER_FAULT_LINK,
+    [BRIDGE] = MUSTER_FAULT_PARTITION,      [RING] = MUSTER_FAULT_PARTITION};
 
 struct step {
     uint8_t move, fault;
@@ -39,27 +46,32 @@ static struct muster_member_set other_kinds(const struct muster_plan_frame *f, u
     return muster_member_set_without(plan_others(f, node), plan_kind_of(f, node));
 }
 
-/* Whether a partition of real programs would cut no link that they use. */
-static bool cuts_nothing(const struct muster_plan_frame *f, uint32_t node, enum move move)
+static bool has_partial_cut(const struct muster_plan_frame *f, uint32_t node)
 {
-    if (!f->real_programs || node == LEADER || fault_of[move] != MUSTER_FAULT_PARTITION)
-        return false;
     const bool is_only_server = f->members - muster_time_max(first_server(f), 1) == 1;
-    return !muster_member_set_has(f->baseline->talkers, node) ||
-           (move == PARTIAL_CUT && is_only_server && !f->baseline->uses_store);
+    return node >= first_server(f) && muster_member_set_count(other_kinds(f, node)) > 0 &&
+           !(f->real_programs && is_only_server && !f->baseline->uses_store);
+}
+
+static bool suits(const struct muster_plan *p, const struct muster_plan_frame *f, uint32_t node,
+                  enum move move)
+{
+    if (!(plan_outages(p, f, node) >> fault_of[move] & 1))
+        return false;
+    if (node == PLAN_LEADER)
+        return plan_has_roles(f) && move != PARTIAL_CUT && move != READDRESS && move <= HANG;
+    if (move == BRIDGE || move == RING)
+        return f->baseline->sends && node >= first_server(f) &&
+               muster_member_set_count(plan_replicas(f, node)) >= (move == RING ? 4U : 3U);
+    return move == PARTIAL_CUT ? has_partial_cut(f, node)
+                               : move != READDRESS || plan_may_readdress(p, f, node);
 }
 
 static void add_move(struct steps *s, const struct muster_plan *p,
                      const struct muster_plan_frame *f, uint32_t node, enum move move)
 {
-    const bool has_clients = node != LEADER && node >= first_server(f) &&
-                             muster_member_set_count(other_kinds(f, node)) > 0;
-    if (!(p->allowed >> fault_of[move] & 1) || cuts_nothing(f, node, move) ||
-        (node == LEADER && !(f->baseline->has_leader && is_everybody(f))) ||
-        (move == PARTIAL_CUT && !has_clients) ||
-        (move == READDRESS && (node == LEADER || !plan_may_readdress(p, f, node))))
-        return;
-    s->at[s->count++] = (struct step){(uint8_t)move, fault_of[move], (uint16_t)node};
+    if (suits(p, f, node, move))
+        s->at[s->count++] = (struct step){(uint8_t)move, fault_of[move], (uint16_t)node};
 }
 
 /* Outages of the servers that muster provides. */
@@ -76,8 +88,8 @@ static void add_outages(struct steps *s, const struct muster_plan *p,
 static void list_by_node(struct steps *s, const struct muster_plan *p,
                          const struct muster_plan_frame *f)
 {
-    for (enum move move = PARTIAL_CUT; move < OTHER; move++)
-        add_move(s, p, f, LEADER, move);
+    for (enum move move = PARTIAL_CUT; move < HANG; move++)
+        add_move(s, p, f, PLAN_LEADER, move);
     struct muster_member_set left = plan_members(f);
     for (uint32_t rank = 0; rank < PER_KIND; rank++) {
         struct muster_member_set due = left;
@@ -85,7 +97,7 @@ static void list_by_node(struct steps *s, const struct muster_plan *p,
             const uint32_t node = (i + first_server(f)) % f->members;
             if (!muster_member_set_has(due, node))
                 continue;
-            for (enum move move = PARTIAL_CUT; move < OTHER; move++)
+            for (enum move move = PARTIAL_CUT; move < HANG; move++)
                 add_move(s, p, f, node, move);
             due = muster_member_set_without(due, plan_kind_of(f, node));
             muster_member_set_remove(&left, node);
@@ -112,21 +124,34 @@ static void add_to_kinds(struct steps *s, const struct muster_plan *p,
     }
 }
 
+/* Move the steps from `first` on to just after the second. */
+static void bring_forward(struct steps *s, uint32_t first)
+{
+    for (uint32_t to = 2; to < first && first < s->count; to++, first++) {
+        const struct step step = s->at[first];
+        memmove(&s->at[to + 1], &s->at[to], (first - to) * sizeof step);
+        s->at[to] = step;
+    }
+}
+
 /* Real programs may get only the first few steps, so consecutive ones hit different nodes. */
 static void list_by_move(struct steps *s, const struct muster_plan *p,
                          const struct muster_plan_frame *f)
 {
-    static const enum move order[OTHER] = {PARTIAL_CUT, PAUSE, CRASH, ISOLATE, REBOOT, READDRESS};
+    static const enum move order[OTHER] = {PARTIAL_CUT, PAUSE,  CRASH, ISOLATE, HANG,
+                                           BRIDGE,      STARVE, RING,  REBOOT,  READDRESS};
     for (uint32_t rank = 0; rank < PER_KIND; rank++) {
         for (uint32_t i = 0; i < OTHER; i++) {
-            if (rank == 0)
-                add_move(s, p, f, LEADER, order[i]);
+            if (rank == 0 && order[i] != HANG)
+                add_move(s, p, f, PLAN_LEADER, order[i]);
             /* The first node often has a special role, and many systems have no partial cut. */
             add_to_kinds(s, p, f, order[i], rank, i > 0 ? i - 1 : 0);
-            if (rank == 0 && order[i] == CRASH)
-                add_outages(s, p, f);
         }
     }
+    const uint32_t of_nodes = s->count; /* each of the following tests the whole cluster */
+    add_move(s, p, f, PLAN_LEADER, HANG);
+    add_outages(s, p, f);
+    bring_forward(s, of_nodes);
 }
 
 static void list_steps(struct steps *s, const struct muster_plan *p,
@@ -136,6 +161,10 @@ static void list_steps(struct steps *s, const struct muster_plan *p,
         list_by_move(s, p, f);
     else
         list_by_node(s, p, f);
+    for (enum move move = HANG; !f->real_programs && move < OTHER; move++) {
+        add_move(s, p, f, PLAN_LEADER, move);
+        add_to_kinds(s, p, f, move, 0, 0);
+    }
     const muster_fault_set rest =
         plan_relevant(p, f) & ~(FAULT(PARTITION) | FAULT(PAUSE) | FAULT(CRASH) | FAULT(RESTART));
     for (uint32_t fault = 0; fault < MUSTER_FAULT_COUNT; fault++)
@@ -147,7 +176,7 @@ static bool write_cut(struct muster_plan_entry *e, const struct muster_plan_fram
                       struct muster_random *r)
 {
     struct muster_member_set spared = {{0}};
-    if (s.node == LEADER)
+    if (s.node == PLAN_LEADER)
         return ENTRY_SET(e,
                          LIST("partition", NAMES(NULL, "leader"),
                               NAMES(NULL, "followers", f->baseline->uses_store ? "store" : NULL)));
@@ -190,24 +219,42 @@ static void add_dns_outage(struct muster_plan *p, const struct muster_plan_frame
     p->count += ENTRY_SET(reset, ALL_NODES("reset", f));
 }
 
-static void add_step(struct muster_plan *p, const struct muster_plan_frame *f, struct step s,
-                     struct muster_random *r)
+static void add_gray_failure(struct muster_plan *p, const struct muster_plan_frame *f,
+                             struct step s, struct plan_period period, struct muster_random *r)
 {
+    if (s.move == BRIDGE)
+        plan_add_bridge(p, f, plan_replicas(f, s.node), period, r);
+    else if (s.move == RING)
+        plan_add_ring(p, f, plan_replicas(f, s.node), period, r);
+    else
+        (void)plan_add_outage(p, f, s.fault, s.node, period, r);
+    period.length /= 2;
+    if (s.move == STARVE)
+        (void)plan_add_outage(p, f, MUSTER_FAULT_CRASH, s.node, period, r);
+}
+
+static void add_step(const struct muster_strategy_turn *t, struct step s, struct muster_random *r)
+{
+    struct muster_plan *p = t->plan;
+    const struct muster_plan_frame *f = t->frame;
+    const struct aim a = aim_of(p, f, t->guide, r);
     struct muster_plan_entry *e = &p->entry[p->count];
     *e = (struct muster_plan_entry){.fault = s.fault};
     draw_period(e, p, f, r);
     if (s.move == REBOOT || s.move == READDRESS)
         e->lasts = draw_bounded(f, plan_round_trip(f), 10 * plan_round_trip(f), r);
-    if (s.move == OTHER || s.fault == MUSTER_FAULT_STORE_CRASH)
+    if (s.move >= HANG && s.move < OTHER)
+        add_gray_failure(p, f, s, (struct plan_period){e->when.at, e->lasts}, r);
+    else if (s.move == OTHER && t->guide)
+        p->count += aim_where_it_matters(&a, e);
+    else if (s.move == OTHER || s.fault == MUSTER_FAULT_STORE_CRASH)
         p->count += entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
     else if (s.fault == MUSTER_FAULT_DNS)
         add_dns_outage(p, f, e);
     else if (s.fault == MUSTER_FAULT_PARTITION)
         p->count += write_cut(e, f, s, r);
     else
-        p->count += ENTRY_SET(e,
-                              WORD(muster_fault_names[s.fault],
-                                   s.node == LEADER ? "leader" : f->names[s.node]),
+        p->count += ENTRY_SET(e, WORD(muster_fault_names[s.fault], plan_victim_name(f, s.node)),
                               WORD("address", s.move == READDRESS ? "new" : NULL));
 }
 
@@ -221,7 +268,7 @@ bool strategy_sweep(const struct muster_strategy_turn *t)
     struct steps steps = {0};
     list_steps(&steps, p, f);
     if (steps.count > 0 && plan_room(p) > 0)
-        add_step(p, f, steps.at[t->step % steps.count], r);
+        add_step(t, steps.at[t->step % steps.count], r);
     plan_add_aimed(p, f, muster_time_min(f->bounds.low - 1, plan_spare(p, f)), r);
     plan_finish(p, f, r);
     if (t->guide && t->number >= MUSTER_GUIDE_ROUND && one_in(r, 2))

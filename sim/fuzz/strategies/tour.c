@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Several kinds of faults in one run, one after another. Runs of real programs cost too much to
  * start with one for each kind. */
-#include "sim/fuzz/strategy.h"
+#include "sim/fuzz/aimed_faults.h"
 
 /* Draw `count` kinds without replacement; fewer at the end of a pass. */
 static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toured, uint64_t count,
@@ -17,22 +17,12 @@ static muster_fault_set draw_kinds(muster_fault_set all, muster_fault_set *toure
     return kinds;
 }
 
-/* Resets and stalls hit every node: a single one may have no connection, or make no call. */
-static bool write_fault(struct muster_plan_entry *e, const struct muster_plan *p,
-                        const struct muster_plan_frame *f, struct muster_random *r)
-{
-    if (e->fault == MUSTER_FAULT_RESET_SILENT)
-        return ENTRY_SET(e, ALL_NODES("reset", f), WORD("silent", "true"));
-    if (e->fault == MUSTER_FAULT_RESET || e->fault == MUSTER_FAULT_STALL)
-        return ENTRY_SET(e, ALL_NODES(muster_fault_names[e->fault], f));
-    return entry_hit(e, p, f, draw_index(f, r), MUSTER_NOBODY, r);
-}
-
 bool strategy_tour(const struct muster_strategy_turn *t)
 {
     struct muster_plan *p = t->plan;
     const struct muster_plan_frame *f = t->frame;
     struct muster_random random = plan_begin(p, f, t->seed), *r = &random;
+    const struct aim a = aim_of(p, f, t->guide, r);
     const muster_fault_set all =
         p->allowed & ~(FAULT(RESTART) | FAULT(STORE_DUMP) | FAULT(DISK_DUMP));
     const uint64_t share =
@@ -51,7 +41,7 @@ bool strategy_tour(const struct muster_strategy_turn *t)
         e->when.at = from + draw_length(r, turn / 16, turn / 4);
         if (plan_fault_lasts(e->fault))
             e->lasts = draw_bounded(f, turn / 3, turn / 3 * 2, r);
-        p->count += write_fault(e, p, f, r);
+        p->count += aim_where_it_matters(&a, e);
         from += turn / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
     }
     return p->count > 0;

@@ -32,7 +32,8 @@ void native_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_pro
         muster_field_value(muster_doc_get(s->root, "cluster"), "commands");
     profile->kinds |= FAULT(STALL) | (commands && commands->first ? FAULT(EXEC) : 0);
     const bool has_list = muster_doc_get(muster_doc_get(s->root, "fuzz"), "faults");
-    const muster_fault_set of_disks = has_list ? disk_faults : FAULT(CRASH_TORN) | FAULT(DISK_SLOW);
+    const muster_fault_set wanted = FAULT(CRASH_TORN) | FAULT(DISK_SLOW) | s->fuzz.often_kinds;
+    const muster_fault_set of_disks = has_list ? disk_faults : disk_faults & wanted;
     profile->kinds &= supported | (s->disk_model == MUSTER_MODEL_DURABLE ? 0 : of_disks);
 }
 

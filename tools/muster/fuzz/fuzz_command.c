@@ -55,7 +55,7 @@ static void print_counted(const struct muster_fuzz *x, uint32_t first)
         ways++;
         kept += x->findings[i].aside[0] != 0;
     }
-    printf("%u more %s of %s, ", (unsigned)ways, ways == 1 ? "way" : "ways", property);
+    printf("%u more %s of %s, ", (unsigned)ways, ways == 1 ? "finding" : "findings", property);
     if (kept == ways)
         muster_inert_printf(stdout, "in %s/unshrunk\n", x->request.out);
     else
@@ -97,6 +97,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     print_indented(f->message);
     print_indented(f->difference);
     print_indented(rate);
+    muster_fuzz_print_exclusion(x, f);
     for (uint32_t i = 0; i < f->variant_count; i++) {
         fputs(f->variants[i].faults ? "    also with" : "    also without faults", stdout);
         for (muster_fault_set left = f->variants[i].faults; left; left &= left - 1)
@@ -143,17 +144,24 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
         print_known(x);
     if (x->runs > 0 && !c->quiet)
         muster_fuzz_print_excluded(c);
-    if (!c->quiet && !(x->request.stops_at_first && x->failed > 0))
+    if (!c->quiet && !(x->request.stops_at_first && x->failed > 0)) {
         muster_fuzz_print_checks(c);
+        muster_fuzz_print_search(x);
+    }
     if (x->failed == 0 && !c->quiet)
         muster_fuzz_print_untried(c);
     muster_fuzz_total_shards(c);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
         return;
-    printf("%s%" PRIu64 " %s, %s in %s, %u cells, %" PRIu64 " kept: %" PRIu64 " failed in %u %s\n",
+    printf("%s%" PRIu64 " %s, %s simulated in %s",
            end == MUSTER_JOBS_INTERRUPTED ? "interrupted after " : "", x->runs,
-           x->runs == 1 ? "run" : "runs", simulated, wall, (unsigned)x->cells, x->kept_count,
-           x->failed, (unsigned)x->ways, x->ways == 1 ? "way" : "ways");
+           x->runs == 1 ? "run" : "runs", simulated, wall);
+    if (x->request.corpus)
+        printf(", %" PRIu64 " kept in the corpus", x->kept_count);
+    printf(": %" PRIu64 " failed", x->failed);
+    if (x->ways > 0)
+        printf(" (%u distinct %s)", (unsigned)x->ways, x->ways == 1 ? "failure" : "failures");
+    putchar('\n');
     if (x->invalid > 0)
         printf("%" PRIu64 " inputs were not valid scenarios\n", x->invalid);
 }

@@ -59,6 +59,14 @@ void muster_fuzz_print_checks(const struct muster_fuzz_command *c);
 /* The same and the warnings, as further members of an open JSON object. */
 void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c);
 
+/* fuzz_summary.c: print the faults that had an effect, and the growth of coverage. */
+void muster_fuzz_print_search(const struct muster_fuzz *x);
+/* The same as a JSON object, in *m. */
+const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_memory *m);
+
+/* fuzz_exclusion.c: print how to exclude the debatable faults of a finding that has a file. */
+void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f);
+
 /* fuzz_untried.c: for each scenario, print the faults that never had an effect and the events that
  * never happened. */
 void muster_fuzz_print_untried(const struct muster_fuzz_command *c);

@@ -17,12 +17,13 @@
 
 static void print_left_out(const char *who, const struct muster_left_out *left)
 {
-    if (left->faults == 0)
+    const struct muster_fault_words words =
+        muster_fault_list_words((struct muster_fault_list){left->faults, left->variants});
+    if (!words.at[0])
         return;
     printf("%s leaves out", who);
-    for (uint32_t kind = 0; kind < MUSTER_FAULT_COUNT; kind++)
-        if (left->faults >> kind & 1)
-            printf(" %s", muster_fault_names[kind]);
+    for (const char *const *word = words.at; *word; word++)
+        printf(" %s", *word);
     printf(" (%s)\n", left->reason);
     fflush(stdout);
 }
@@ -31,6 +32,14 @@ void muster_fuzz_print_excluded(const struct muster_fuzz_command *c)
 {
     for (uint32_t i = 0; i < MUSTER_PLAN_EXCLUDED_MAX; i++)
         print_left_out("the campaign", &c->excluded[i]);
+    for (uint32_t i = 0; c->lists_left_out && i < c->campaign.frame_count; i++) {
+        const struct muster_plan_frame *f = &c->campaign.frames[i];
+        const struct muster_turns *t = &c->campaign.turns[i];
+        if (f->real_programs)
+            print_left_out(f->name,
+                           &(struct muster_left_out){f->base->allowed & t->unused,
+                                                     "the programs did not use what they act on"});
+    }
 }
 
 static void note_left_out(struct muster_fuzz_command *c, const struct muster_scenario *s)

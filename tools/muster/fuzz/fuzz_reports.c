@@ -156,6 +156,9 @@ static int write_json(const struct muster_fuzz_command *c, const char *path, int
         fputc('}', out);
     }
     fputc(']', out);
+    struct muster_memory m = {0};
+    fprintf(out, ",\n \"search\": %s", muster_fuzz_search_json(x, &m));
+    muster_memory_free(&m);
     muster_fuzz_write_checks(out, c);
     muster_fuzz_write_shards(out, c);
     put_text(out, "problem", x->problem);
@@ -260,7 +263,7 @@ static int write_html(const struct muster_fuzz *x, const struct muster_report_su
     size_t used = 0;
     if (!file)
         return MUSTER_EXIT_IO;
-    muster_report_file_set_campaign(file, x->runs, x->simulated);
+    muster_report_file_set_campaign(file, x->runs, x->simulated, muster_fuzz_search_json(x, m));
     causes[used++] = '[';
     for (uint32_t i = 0; i < suite->count && muster_report_file_size(file) < HTML_SIZE; i++) {
         const struct muster_report_run *r = suite->scenarios[i].runs;

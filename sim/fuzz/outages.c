@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See outages.h. */
+#include "sim/fuzz/outages.h"
+
+bool plan_has_roles(const struct muster_plan_frame *f)
+{
+    return f->baseline->has_leader && is_everybody(f);
+}
+
+const char *plan_victim_name(const struct muster_plan_frame *f, uint32_t victim)
+{
+    assert(victim < f->members || plan_has_roles(f));
+    return victim < f->members ? f->names[victim] : "leader";
+}
+
+/* A node that behaved like the victim in the baseline. */
+static uint32_t example_of(const struct muster_plan_frame *f, uint32_t victim)
+{
+    return victim < f->members ? victim : f->baseline->leader;
+}
+
+struct muster_member_set plan_replicas(const struct muster_plan_frame *f, uint32_t victim)
+{
+    return muster_member_set_common(plan_kind_of(f, example_of(f, victim)), plan_members(f));
+}
+
+uint32_t draw_among(struct muster_member_set nodes, struct muster_random *r)
+{
+    assert(muster_member_set_count(nodes) > 0);
+    return muster_member_set_at(nodes, below(r, muster_member_set_count(nodes)));
+}
+
+muster_fault_set plan_outages(const struct muster_plan *p, const struct muster_plan_frame *f,
+                              uint32_t victim)
+{
+    const struct muster_baseline *b = f->baseline;
+    const uint32_t node = example_of(f, victim);
+    muster_fault_set kinds = FAULT(CRASH) | FAULT(STOP) | FAULT(PAUSE);
+    if (!f->real_programs || muster_member_set_has(b->talkers, node))
+        kinds |= FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY);
+    if (muster_member_set_has(b->connected, node))
+        kinds |= FAULT(RESET);
+    if (f->real_programs ? muster_member_set_has(b->syncers, node) : b->uses_disk)
+        kinds |= FAULT(DISK_SLOW);
+    if (b->rate[node] > 0)
+        kinds |= FAULT(LINK);
+    return kinds & p->allowed;
+}
+
+struct muster_plan_entry *plan_next_entry(struct muster_plan *p, const struct muster_plan_frame *f,
+                                          uint32_t fault, struct plan_period period,
+                                          struct muster_random *r)
+{
+    if (!(p->allowed >> fault & 1) || plan_spare(p, f) == 0)
+        return NULL;
+    struct muster_plan_entry *e = &p->entry[p->count];
+    *e = (struct muster_plan_entry){.fault = (uint8_t)fault};
+    e->when.at = period.from / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+    if (plan_fault_lasts(fault))
+        e->lasts = draw_bounded(f, period.length, period.length, r);
+    return e;
+}
+
+/* Half of the time, a replica keeps its clients: they then talk to a node that is out of date. */
+static bool write_isolation(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+                            uint32_t victim, struct muster_random *r)
+{
+    const struct muster_member_set replicas = plan_replicas(f, victim);
+    const uint32_t count = muster_member_set_count(replicas);
+    const bool is_server = f->scenario->group_count > 0 &&
+                           example_of(f, victim) >= f->scenario->groups[0].first;
+    const bool keeps_clients = is_server && count > 1 && count < f->members && one_in(r, 2);
+    const bool inbound = e->fault == MUSTER_FAULT_PARTITION_ONE_WAY && one_in(r, 2);
+    if (victim < f->members)
+        return entry_cut(e, f, plan_only(victim),
+                         keeps_clients ? muster_member_set_without(replicas, plan_only(victim))
+                                       : plan_others(f, victim),
+                         inbound);
+    const char *const near[] = {"leader", NULL};
+    struct plan_names far = {{"followers", f->baseline->uses_store ? "store" : NULL}};
+    if (keeps_clients)
+        far = plan_names(f, replicas, NULL);
+    return entry_partition(e, inbound ? far.at : near, inbound ? near : far.at);
+}
+
+static bool write_outage(struct muster_plan_entry *e, const struct muster_plan_frame *f,
+                         uint32_t victim, struct muster_random *r)
+{
+    const char *who = plan_victim_name(f, victim);
+    switch (e->fault) {
+    case MUSTER_FAULT_PARTITION:
+    case MUSTER_FAULT_PARTITION_ONE_WAY:
+        return write_isolation(e, f, victim, r);
+    case MUSTER_FAULT_LINK:
+        return entry_throttle(e, f, example_of(f, victim), who, "all", r);
+    case MUSTER_FAULT_DISK_SLOW:
+        return ENTRY_SET(e, WORD("disk", "slow"), WORD("on", who));
+    case MUSTER_FAULT_CRASH:
+        return ENTRY_SET(e, WORD("crash", who), WORD("disk", one_in(r, 2) ? "cached" : NULL));
+    default:
+        return ENTRY_SET(e, WORD(muster_fault_names[e->fault], who));
+    }
+}
+
+struct muster_plan_entry *plan_add_outage(struct muster_plan *p, const struct muster_plan_frame *f,
+                                          uint32_t fault, uint32_t victim,
+                                          struct plan_period period, struct muster_random *r)
+{
+    struct muster_plan_entry *e = plan_next_entry(p, f, fault, period, r);
+    if (!e || !(plan_outages(p, f, victim) >> fault & 1) || !write_outage(e, f, victim, r))
+        return NULL;
+    p->count++;
+    return e;
+}
+
+/* ---- partitions that are not transitive ---- */
+
+/* The names at `count` consecutive places, with the nodes in a circle. */
+static struct plan_names arc(const struct muster_plan_frame *f, struct muster_member_set nodes,
+                             uint32_t first, uint32_t count)
+{
+    struct plan_names names = {0};
+    for (uint32_t i = 0; i < count; i++)
+        names.at[i] =
+            f->names[muster_member_set_at(nodes, (first + i) % muster_member_set_count(nodes))];
+    return names;
+}
+
+void plan_add_bridge(struct muster_plan *p, const struct muster_plan_frame *f,
+                     struct muster_member_set nodes, struct plan_period period,
+                     struct muster_random *r)
+{
+    const uint32_t count = muster_member_set_count(nodes), first = below(r, count);
+    struct muster_plan_entry *e = plan_next_entry(p, f, MUSTER_FAULT_PARTITION, period, r);
+    assert(count >= 3);
+    p->count += e && entry_partition(e, arc(f, nodes, first, count / 2).at,
+                                     arc(f, nodes, first + count / 2 + 1, (count - 1) / 2).at);
+}
+
+void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
+                   struct muster_member_set nodes, struct plan_period period,
+                   struct muster_random *r)
+{
+    const uint32_t count = muster_member_set_count(nodes), first = below(r, count);
+    const uint32_t reach = (count / 2 + 1) / 2; /* neighbors on each side */
+    assert(count >= 4);
+    for (uint32_t i = 0; i + reach + 1 < count; i++) { /* each pair is cut once */
+        const uint32_t from = i + reach + 1, end = i < reach ? count + i - reach : count;
+        struct muster_plan_entry *e = plan_next_entry(p, f, MUSTER_FAULT_PARTITION, period, r);
+        p->count += e && entry_partition(e, arc(f, nodes, first + i, 1).at,
+                                         arc(f, nodes, first + from, end - from).at);
+    }
+}

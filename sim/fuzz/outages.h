@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Faults that take one node out of service, wholly or in part, and partitions that are not
+ * transitive. The frame needs a baseline. Parameters are named as in plan_inside.h. */
+#ifndef MUSTER_SIM_FUZZ_OUTAGES_H
+#define MUSTER_SIM_FUZZ_OUTAGES_H
+
+#include "sim/fuzz/guide.h"
+
+/* A victim is a node or, if plan_has_roles, whichever node leads at the time. */
+#define PLAN_LEADER MUSTER_MEMBERS_MAX
+
+struct plan_period {
+    muster_time from;
+    muster_dur length;
+};
+
+bool plan_has_roles(const struct muster_plan_frame *f);
+const char *plan_victim_name(const struct muster_plan_frame *f, uint32_t victim);
+/* The nodes of the victim's kind that faults may hit. */
+struct muster_member_set plan_replicas(const struct muster_plan_frame *f, uint32_t victim);
+/* One of some nodes; there must be one. */
+uint32_t draw_among(struct muster_member_set nodes, struct muster_random *r);
+
+/* The kinds of outage that the plan allows, and that the victim would notice. */
+muster_fault_set plan_outages(const struct muster_plan *p, const struct muster_plan_frame *f,
+                              uint32_t victim);
+/* Append an entry without keys, which the caller sets and counts. Null if the plan is full or does
+ * not allow the fault. The scenario's `length` overrides that of the period. */
+struct muster_plan_entry *plan_next_entry(struct muster_plan *p, const struct muster_plan_frame *f,
+                                          uint32_t fault, struct plan_period period,
+                                          struct muster_random *r);
+/* Append an outage. `disk_slow` hangs the disk, and `link` leaves little more bandwidth than the
+ * baseline needs. Null if it does not fit, or is not among plan_outages. */
+struct muster_plan_entry *plan_add_outage(struct muster_plan *p, const struct muster_plan_frame *f,
+                                          uint32_t fault, uint32_t victim,
+                                          struct plan_period period, struct muster_random *r);
+
+/* Split at least three nodes into halves that both reach the one in the middle. */
+void plan_add_bridge(struct muster_plan *p, const struct muster_plan_frame *f,
+                     struct muster_member_set nodes, struct plan_period period,
+                     struct muster_random *r);
+/* Let each of at least four nodes reach a majority, and no two the same one. */
+void plan_add_ring(struct muster_plan *p, const struct muster_plan_frame *f,
+                   struct muster_member_set nodes, struct plan_period period,
+                   struct muster_random *r);
+
+#endif

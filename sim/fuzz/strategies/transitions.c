@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Provokes an election, a catch-up, a reconnection or a change of membership again and again, and
+ * injects a second fault into each, at another offset every time. Such a window is too narrow for
+ * one attempt in each run. */
+#include "sim/fuzz/aimed_faults.h"
+
+#define HANDSHAKE_TRIPS 4
+#define SECOND_FAULTS                                                                              \
+    (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(RESET))
+
+struct transition {
+    uint32_t fault, victim; /* of its cause */
+    uint32_t rounds;
+    uint32_t second;                    /* the kind of fault inside it */
+    const struct muster_operation *cue; /* a routine operation for the cause to wait for, or null */
+    /* If an earlier run has shown it: */
+    const struct muster_plan_entry *cause;
+    const struct muster_occurrence *sign; /* what a node did … */
+    muster_dur lag;                       /* … so long after the cause began … */
+    bool follows_end;                     /* … or ended */
+};
+
+/* ---- choosing one ---- */
+
+/* The usual causes, in turn. */
+static bool choose_usual(const struct aim *a, uint64_t step, struct transition *x)
+{
+    static const struct {
+        uint8_t fault, fewest, most; /* rounds */
+    } causes[] = {{MUSTER_FAULT_RESET, 6, 12},    {MUSTER_FAULT_PAUSE, 2, 5},
+                  {MUSTER_FAULT_PARTITION, 3, 7}, {MUSTER_FAULT_DISK_SLOW, 2, 3},
+                  {MUSTER_FAULT_CRASH, 3, 7},     {MUSTER_FAULT_PARTITION, 3, 7}};
+    static const uint8_t traffic[MUSTER_FAMILIES] = {[MUSTER_FAMILY_NETWORK] = 1};
+    static const uint8_t work[MUSTER_FAMILIES] = {
+        [MUSTER_FAMILY_FILE] = 2, [MUSTER_FAMILY_NETWORK] = 2, [MUSTER_FAMILY_EVENT] = 8};
+    const size_t count = sizeof causes / sizeof *causes;
+    for (size_t tries = 0, i = step % count; tries < count; tries++, i = below(a->r, count)) {
+        const bool resets = causes[i].fault == MUSTER_FAULT_RESET;
+        const bool deposes = !resets && plan_has_roles(a->f) && !one_in(a->r, 6);
+        x->fault = causes[i].fault;
+        x->rounds = (uint32_t)muster_random_between(a->r, causes[i].fewest, causes[i].most);
+        x->cue = deposes ? NULL : aim_draw_routine(a, resets ? traffic : work);
+        x->victim = deposes ? PLAN_LEADER : x->cue ? x->cue->sample.node : draw_index(a->f, a->r);
+        if (plan_outages(a->p, a->f, x->victim) >> x->fault & 1)
+            return true;
+    }
+    return false;
+}
+
+/* Blame the entry that began or ended last before the sign. False if its time is not known. */
+static bool find_cause(const struct muster_plan *p, struct transition *x)
+{
+    x->lag = MUSTER_NEVER;
+    for (const struct muster_plan_entry *e = p->entry; e < p->entry + p->count; e++) {
+        const bool has_ended = e->when.at + e->lasts <= x->sign->after;
+        const muster_time edge = e->when.at + (has_ended ? e->lasts : 0);
+        if (edge > x->sign->after || x->sign->after - edge >= x->lag)
+            continue;
+        x->cause = e;
+        x->lag = x->sign->after - edge;
+        x->follows_end = has_ended;
+    }
+    return x->cause && x->cause->when.event == 0 && x->cause->count <= 1 &&
+           (x->cause->lasts > 0 || !plan_fault_lasts(x->cause->fault));
+}
+
+/* Whatever has made a node leave its routine, preferably in a rare way and with few faults. */
+static bool choose_learned(const struct aim *a, struct transition *x)
+{
+    static const uint64_t weight[MUSTER_FAMILIES] = {[MUSTER_FAMILY_FILE] = 4 << 16,
+                                                     [MUSTER_FAMILY_NETWORK] = 2 << 16,
+                                                     [MUSTER_FAMILY_EVENT] = 64 << 16,
+                                                     [MUSTER_FAMILY_OUTPUT] = 1 << 16};
+    uint64_t total = 0;
+    for (uint32_t i = 0; i < a->g->target_count; i++) {
+        const struct muster_guide_target *t = &a->g->target[i];
+        const struct muster_plan *p = muster_guide_plan(a->g, t);
+        struct transition seen = {.sign = &t->op.sample};
+        if (p && t->op.phase != MUSTER_BEFORE_FAULTS && find_cause(p, &seen) &&
+            seen.lag < a->span / 4 && (a->p->allowed >> seen.cause->fault & 1) &&
+            draw_replaces(a->r, weight[t->op.family] / t->runs / p->count, &total))
+            *x = seen;
+    }
+    if (!x->cause)
+        return false;
+    x->fault = x->cause->fault;
+    x->victim = entry_names(x->cause, "leader") && plan_has_roles(a->f) ? PLAN_LEADER
+                                                                        : x->sign->node;
+    x->rounds = (uint32_t)muster_time_min(3 + below(a->r, 6), a->span / (2 * x->lag + 1));
+    return true;
+}
+
+/* ---- a round ---- */
+
+/* Let requests pile up just before a partition, so that it cuts into a burst. */
+static void dam_requests(const struct aim *a, uint32_t victim, muster_time cut, muster_dur length)
+{
+    const struct muster_member_set clients =
+        muster_member_set_without(plan_members(a->f), plan_replicas(a->f, victim));
+    const muster_dur lead = draw_lag(a->f, a->r);
+    const struct plan_period dam = {muster_time_since(cut, length + lead), length};
+    if (muster_member_set_count(clients) > 0 && one_in(a->r, 2)) {
+        struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_PAUSE, dam, a->r);
+        a->p->count += e && ENTRY_SET(e, NODES("pause", a->f, clients));
+    } else if (!plan_add_outage(a->p, a->f, MUSTER_FAULT_DISK_SLOW, victim, dam, a->r)) {
+        (void)plan_add_outage(a->p, a->f, MUSTER_FAULT_PAUSE, victim, dam, a->r);
+    }
+}
+
+/* Null if it does not fit. */
+static const struct muster_plan_entry *add_cause(const struct aim *a, struct transition *x,
+                                                 struct plan_period round)
+{
+    struct plan_period period = {round.from + round.length / 4, 0};
+    period.length = draw_length(a->r, round.length / 2, round.length / 3 * 2);
+    if (x->cause || x->fault == MUSTER_FAULT_EXEC) {
+        struct muster_plan_entry *e = plan_next_entry(a->p, a->f, x->fault, period, a->r);
+        if (!e || (!x->cause && !entry_draw_what(e, a->p, a->f, a->r)))
+            return NULL;
+        if (x->cause)
+            e->keys = x->cause->keys;
+        else
+            x->victim = entry_first_name(e, a->f->names, a->f->members);
+        return &a->p->entry[a->p->count++];
+    }
+    if (x->cue) {
+        x->victim = draw_among(aim_performers(a, x->cue), a->r);
+        period.from = round.from;
+    }
+    struct muster_plan_entry *e = plan_add_outage(a->p, a->f, x->fault, x->victim, period, a->r);
+    if (e && x->cue) {
+        struct muster_occurrence o = x->cue->sample;
+        o.after = e->when.at;
+        o.node = (uint16_t)x->victim;
+        o.nth = 1 + (x->cue->family == MUSTER_FAMILY_NETWORK ? below(a->r, 4) : 0);
+        e->when = aim_trigger(&o);
+    } else if (e && x->fault == MUSTER_FAULT_PARTITION && !plan_sets(a->f, "length") &&
+               !plan_sets(a->f, "at_once") && !one_in(a->r, 3)) {
+        dam_requests(a, x->victim, e->when.at,
+                     draw_length(a->r, round.length / 12, round.length / 4));
+    }
+    return e;
+}
+
+/* The moment at which the transition is under way. Its node is a victim. */
+static struct muster_occurrence find_moment(const struct aim *a, const struct transition *x,
+                                            const struct muster_plan_entry *cause)
+{
+    struct muster_occurrence o = {.after = cause->when.at, .peer = MUSTER_NOBODY};
+    if (x->sign) {
+        o = *x->sign;
+        o.after = cause->when.at + (x->follows_end ? cause->lasts : 0) +
+                  draw_length(a->r, x->lag / 2, x->lag) - MUSTER_MICROSECOND;
+    } else if (x->fault == MUSTER_FAULT_RESET) {
+        o.kind = MUSTER_EVENT_NET_OPENED;
+    } else if (x->victim == PLAN_LEADER && one_in(a->r, 2)) {
+        o.kind = NOTE(LEADER_ELECTED);
+    } else if (x->fault == MUSTER_FAULT_CRASH || x->fault == MUSTER_FAULT_PAUSE) {
+        o.kind = x->fault == MUSTER_FAULT_CRASH ? MUSTER_EVENT_RESTART : MUSTER_EVENT_RESUME;
+    } else {
+        o.after += cause->lasts;
+    }
+    o.node = (uint16_t)x->victim;
+    return o;
+}
+
+/* The actor, its peer or a bystander. */
+static uint32_t draw_target(const struct aim *a, const struct muster_occurrence *o)
+{
+    const unsigned choice = below(a->r, 4);
+    if (o->node == PLAN_LEADER)
+        return choice < 2 ? PLAN_LEADER : draw_among(plan_replicas(a->f, PLAN_LEADER), a->r);
+    const uint32_t node = choice < 2 ? o->node : choice == 2 ? o->peer : MUSTER_NOBODY;
+    return node < a->f->members && muster_member_set_has(plan_members(a->f), node)
+               ? node
+               : draw_index(a->f, a->r);
+}
+
+static void add_second_fault(const struct aim *a, const struct transition *x,
+                             struct muster_occurrence o, struct plan_period round, uint32_t number)
+{
+    const bool reconnects = !x->cause && x->fault == MUSTER_FAULT_RESET;
+    /* The rounds cover the first few exchanges evenly. Some go further. */
+    const muster_dur part = HANDSHAKE_TRIPS * plan_round_trip(a->f) / x->rounds;
+    muster_dur offset = number * part + muster_random_below(a->r, part);
+    if (!reconnects && one_in(a->r, 2))
+        offset = draw_length(a->r, offset, round.length / 8);
+    o.then += offset / MUSTER_MICROSECOND * MUSTER_MICROSECOND;
+    const uint32_t target = reconnects ? o.node : draw_target(a, &o);
+    const struct plan_period period = {o.after + o.then,
+                                       draw_length(a->r, round.length / 32, round.length / 3)};
+    struct muster_plan_entry *e = plan_add_outage(
+        a->p, a->f, reconnects ? MUSTER_FAULT_RESET : x->second, target, period, a->r);
+    if (!e || o.kind == 0)
+        return;
+    e->when = aim_trigger(&o);
+    e->when.of = o.node == PLAN_LEADER ? 0 : e->when.of;
+    e->when.until = o.after + round.length;
+}
+
+bool strategy_transitions(const struct muster_strategy_turn *t)
+{
+    struct muster_plan *p = t->plan;
+    struct muster_random random = plan_begin(p, t->frame, t->seed), *r = &random;
+    const struct aim a = aim_of(p, t->frame, t->guide, r);
+    const bool has_commands = (p->allowed & FAULT(EXEC)) != 0;
+    const uint64_t step = has_commands ? t->step / 2 : t->step;
+    struct transition x = {0};
+    if (has_commands && t->step % 2 == 0)
+        x = (struct transition){.fault = MUSTER_FAULT_EXEC, .rounds = 6 + below(r, 5)};
+    else if (!(step % 4 == 3 && choose_learned(&a, &x)) && !choose_usual(&a, step - step / 4, &x))
+        return false;
+    x.second = draw_bit(r, plan_outages(p, t->frame, x.victim) & SECOND_FAULTS);
+    struct plan_period round = {a.from,
+                                a.span / x.rounds / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
+    for (uint32_t i = 0; i < x.rounds; i++, round.from += round.length) {
+        const struct muster_plan_entry *cause = add_cause(&a, &x, round);
+        /* Some transitions must complete, or the next one could not begin. */
+        if (cause && (x.fault == MUSTER_FAULT_RESET || !one_in(r, 3)))
+            add_second_fault(&a, &x, find_moment(&a, &x, cause), round, i);
+    }
+    return p->count > 0;
+}

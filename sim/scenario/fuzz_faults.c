@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* See fuzz_faults.h. load_fuzz.c checks the keys. */
+#include "sim/scenario/fuzz_faults.h"
+
+#include "config/yaml/fields.h"
+#include "sim/scenario/document_parts.h"
+
+#include <string.h>
+
+static const char *const variant_names[] = {"power_loss", "kill", "new_address", NULL};
+
+struct muster_fault_words muster_fault_list_words(struct muster_fault_list list)
+{
+    struct muster_fault_words words = {0};
+    uint32_t count = 0;
+    for (uint32_t i = 0; variant_names[i]; i++)
+        if (list.variants >> i & 1)
+            words.at[count++] = variant_names[i];
+    for (uint32_t i = 1; i < MUSTER_FAULT_COUNT; i++)
+        if (list.kinds >> i & 1)
+            words.at[count++] = muster_fault_names[i];
+    return words;
+}
+
+struct muster_fault_list muster_fault_list_find(const char *word, bool with_family)
+{
+    muster_fault_set exact = 0, family = 0;
+    const size_t size = strlen(word);
+    for (uint32_t i = 0; variant_names[i]; i++)
+        if (strcmp(word, variant_names[i]) == 0)
+            return (struct muster_fault_list){.variants = 1U << i};
+    for (uint32_t i = 1; i < MUSTER_FAULT_COUNT; i++) {
+        const char *name = muster_fault_names[i];
+        if (strcmp(name, word) == 0)
+            exact = muster_fault_only(i);
+        else if (strncmp(name, word, size) == 0 && name[size] == '_' &&
+                 i != MUSTER_FAULT_PAUSE_RECOVERY) /* a command, not a pause */
+            family |= muster_fault_only(i);
+    }
+    return (struct muster_fault_list){.kinds = exact && !with_family ? exact : exact | family};
+}
+
+struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key)
+{
+    const bool excludes = strcmp(key, "without") == 0;
+    struct muster_fault_list all = {0};
+    for (const struct muster_doc *word = muster_doc_child(muster_doc_get(fuzz, key), 0); word;
+         word = word->next) {
+        const struct muster_fault_list one =
+            muster_fault_list_find(word->text ? word->text : "", excludes);
+        all.kinds |= one.kinds;
+        all.variants |= one.variants;
+    }
+    if (all.kinds & MUSTER_FAULT_SET(CRASH))
+        all.variants |= MUSTER_CRASH_WAYS;
+    const uint32_t ways = all.variants & MUSTER_CRASH_WAYS;
+    if (excludes ? ways == MUSTER_CRASH_WAYS : ways != 0)
+        all.kinds |= MUSTER_FAULT_SET(CRASH);
+    if (excludes && (ways & MUSTER_CRASH_POWER_LOSS))
+        all.kinds |= MUSTER_FAULT_SET(CRASH_TORN);
+    return all;
+}
+
+uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz)
+{
+    const struct muster_fault_list listed = muster_fault_list_of(fuzz, "faults"),
+                                   often = muster_fault_list_of(fuzz, "often");
+    uint32_t variants = listed.variants | often.variants;
+    if (!muster_field_value(fuzz, "faults"))
+        variants = MUSTER_CRASH_VARIANTS;
+    if ((listed.kinds | often.kinds) & MUSTER_FAULT_SET(DNS))
+        variants |= MUSTER_CRASH_NEW_ADDRESS;
+    return variants & ~muster_fault_list_of(fuzz, "without").variants;
+}
+
+uint32_t muster_crash_variants_used(const struct muster_scenario *s)
+{
+    uint32_t variants = 0;
+    for (uint32_t i = 0; i < s->entry_count; i++) {
+        const struct muster_entry *e = &s->timeline[i];
+        if (muster_fault_of(e) == MUSTER_FAULT_CRASH)
+            variants |= e->crash.disk == 0 ? MUSTER_CRASH_POWER_LOSS : MUSTER_CRASH_KILL;
+        variants |= e->new_address ? MUSTER_CRASH_NEW_ADDRESS : 0;
+    }
+    return variants;
+}
+
+bool muster_fault_quota_at(const struct muster_scenario *s, uint32_t index,
+                           struct muster_fault_quota *ret)
+{
+    const struct muster_doc *all = muster_field_value(muster_doc_get(s->root, "fuzz"), "at_once");
+    const struct muster_doc *one =
+        all && all->text && index == 0 ? all : muster_doc_child(all, index);
+    if (!one)
+        return false;
+    ret->nodes = muster_member_set_first(s->members);
+    for (uint32_t i = 0; one != all && i < s->group_count; i++) {
+        const struct muster_group *g = &s->groups[i];
+        if (strcmp(g->name, one->key) == 0)
+            ret->nodes = muster_member_set_without(muster_member_set_first(g->first + g->count),
+                                                   muster_member_set_first(g->first));
+    }
+    struct muster_diagnostics unheard = {0};
+    return muster_doc_integer(one, 0, MUSTER_MEMBERS_MAX, &ret->most, &unheard) == 0;
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The parts of a scenario's `fuzz` section that say which faults its system must survive, beyond
+ * the kinds in struct muster_fuzz_bounds. They are read from the document of a valid scenario. */
+#ifndef MUSTER_SIM_SCENARIO_FUZZ_FAULTS_H
+#define MUSTER_SIM_SCENARIO_FUZZ_FAULTS_H
+
+#include "sim/scenario.h"
+
+/* Variants of MUSTER_FAULT_CRASH, which lists of faults can name like kinds. */
+enum {
+    MUSTER_CRASH_POWER_LOSS = 1,
+    MUSTER_CRASH_KILL = 2, /* `disk: cached` */
+    MUSTER_CRASH_NEW_ADDRESS = 4,
+    MUSTER_CRASH_WAYS = MUSTER_CRASH_POWER_LOSS | MUSTER_CRASH_KILL,
+    MUSTER_CRASH_VARIANTS = MUSTER_CRASH_WAYS | MUSTER_CRASH_NEW_ADDRESS,
+};
+
+struct muster_fault_list {
+    muster_fault_set kinds;
+    uint32_t variants;
+};
+
+struct muster_fault_words {
+    const char *at[MUSTER_FAULT_COUNT + 4]; /* constants; ends with null */
+};
+struct muster_fault_words muster_fault_list_words(struct muster_fault_list list);
+
+/* What a word stands for: a variant, a kind, or else all kinds WORD_*. with_family: those in any
+ * case. Empty if the word is unknown. */
+struct muster_fault_list muster_fault_list_find(const char *word, bool with_family);
+/* What `faults`, `often` or `without` names. fuzz: the section, or null. */
+struct muster_fault_list muster_fault_list_of(const struct muster_doc *fuzz, const char *key);
+
+/* The variants that a `fuzz` section allows, and those that a timeline has. */
+uint32_t muster_crash_variants_allowed(const struct muster_doc *fuzz);
+uint32_t muster_crash_variants_used(const struct muster_scenario *s);
+
+/* A bound from `at_once`: how many of these nodes may be faulty at the same time. */
+struct muster_fault_quota {
+    struct muster_member_set nodes;
+    uint64_t most;
+};
+/* False if the scenario has no bound with this index, which counts from 0. */
+bool muster_fault_quota_at(const struct muster_scenario *s, uint32_t index,
+                           struct muster_fault_quota *ret);
+
+#endif

@@ -1,0 +1,107 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Users choose the faults that `muster fuzz` adds, and it says what it has tried."""
+
+import glob
+import json
+import re
+
+from test_outcomes import ScriptCase
+
+GOSSIP = """
+while sleep(500) do for _, peer in ipairs(members) do send(peer, "hi") end end"""
+PASSES = 'always("p", function() return true end)'
+NEVER = 'always("p", function(e) return not (%s), "hit" end)'
+TWO_ARE_OUT = """
+local out = {}
+always("p", function(e)
+  if e.event == "crash" or e.event == "pause" then out[e.member] = true end
+  if e.event == "restart" or e.event == "resume" then out[e.member] = nil end
+  return not next(out) or not next(out, (next(out))), "two nodes are out"
+end)
+leading(me == "n2")"""
+
+
+class FaultModel(ScriptCase):
+    def fuzz(self, code, runs, options=""):
+        said = self.said(f"fuzz x.yaml -j1 --shrink-time 0 --runs {runs} {options}", code)
+        self.assertNotIn("not valid", said)
+        return said
+
+    def inputs(self, runs, corpus="c"):
+        self.fuzz(0, runs, f"--corpus {corpus}")
+        return [self.read(name) for name in glob.glob(self.path(corpus + "/*.yaml"))]
+
+    def test_a_kill_and_a_power_failure_are_separate(self):
+        for i, (bounds, cached) in enumerate([("faults: [crash]", {True, False}),
+                                              ("faults: [kill]", {True}),
+                                              ("without: [power_loss]", {True}),
+                                              ("without: [kill]", {False}),
+                                              ("without: [kill, power_loss]", set()),
+                                              ("without: [crash], often: [crash_torn]", set())]):
+            self.model(PASSES + GOSSIP, f"fuzz: {{{bounds}}}")
+            crashes = re.findall(r"crash: .*", "".join(self.inputs(20, f"c{i}")))
+            self.assertEqual({"cached" in each for each in crashes}, cached, bounds)
+
+    def test_one_node_at_a_time_includes_the_leader(self):
+        self.model(TWO_ARE_OUT + GOSSIP, "fuzz: {faults: [pause, crash]}")
+        self.assertIn("two nodes are out", self.fuzz(1, 40, "--first"))
+        self.model(TWO_ARE_OUT + GOSSIP, "fuzz: {faults: [pause, crash], at_once: 1}")
+        victims = [set(re.findall(r"(?:pause|crash): (\w+)", each)) for each in self.inputs(400)]
+        self.assertIn({"leader"}, victims)
+        self.assertGreater(max(map(len, victims)), 1)
+
+    def test_bad_bounds_are_rejected(self):
+        for bounds, message in (("without: [kil]", "'kill'"), ("without: kill", "list"),
+                                ("faults: [new_address]", "after a crash"),
+                                ("at_once: 0", "1"), ("at_once: [1]", "number"),
+                                ("at_once: {db: 1}", "no groups")):
+            self.model(PASSES, f"fuzz: {{{bounds}}}")
+            self.assertRegex(self.said("lint x.yaml", 65), r"x.yaml:3:\d+: error: .*" + message)
+
+    def test_the_printed_line_excludes_the_fault(self):
+        script = NEVER % 'e.event == "fired" and e.data:find("wall")'
+        self.model(script, "fuzz: {without: [slow]}")
+        line, = re.findall(r"set (fuzz: .*)", self.fuzz(1, 100, "--first"))
+        self.assertEqual(line, "fuzz: {without: [slow, clock_wall]}")
+        self.model(script, line)
+        self.assertIn("leaves out slow clock_wall (listed under 'without'",
+                      self.fuzz(0, 100, "--left-out"))
+        self.model(NEVER % 'e.event == "pause"')
+        self.assertNotIn("without", self.fuzz(1, 1))
+
+    def test_the_sweep_has_a_bridge_and_a_ring(self):
+        self.write("x.yaml", json.dumps({
+            "version": 1, "duration": "10s", "fuzz": {"faults": ["partition"]},
+            "cluster": {"process": "lua", "nodes": 5, "script": PASSES + GOSSIP}}))
+        shapes = []
+        for seed in range(1, 9):
+            self.fuzz(0, 1, f"--seeds {seed}..{seed} --corpus c{seed}")
+            text = self.read(glob.glob(self.path(f"c{seed}/*.yaml"))[0])
+            cuts = [(a, b) for near, far in re.findall(r"\[\[(.*)\], \[(.*)\]\]", text)
+                    for a in near.split(", ") for b in far.split(", ")]
+            shapes.append(sorted(sum(f"n{i}" in cut for cut in cuts) for i in range(1, 6)))
+        self.assertIn([0, 2, 2, 2, 2], shapes)
+        self.assertIn([2, 2, 2, 2, 2], shapes)
+
+    def test_a_disk_and_a_thin_link_recover_when_their_fault_ends(self):
+        for script, fault in (('disk.write("x") disk.sync()', "disk: slow"),
+                              ('for _, p in ipairs(members) do if p ~= me then '
+                               'send(p, ("x"):rep(900)) end end receive()',
+                               "link: all-all, bandwidth: 10")):
+            self.model(f'local done = event "done" sleep(2000) {script} done()',
+                       f"timeline: [{{at: 1s, for: 3s, {fault}}}]",
+                       "expect: [{after: 4s, by: 4.1s, event: done}]")
+            self.said("run x.yaml --seed 1")
+
+    def test_the_summary_says_what_had_an_effect_and_whether_coverage_grew(self):
+        self.model(PASSES, "fuzz: {faults: [pause, partition], count: 1}")
+        said = self.fuzz(0, 1)
+        self.assertIn("1 of 1 added fault had an effect: pause 1/1\n", said)
+        self.assertIn("coverage was still growing", said)
+        said = self.fuzz(0, 300, "--json r.json")
+        search = json.loads(self.read("r.json"))["search"]
+        self.assertRegex(said, rf"partition 0/{search['faults'][1]['added']}\n"
+                               rf"in {search['idle_runs']} runs no added fault had an effect\n"
+                               r"coverage had leveled off: the last 76 runs added 0 of")
+        self.assertEqual([runs for runs, _ in search["growth"]], list(range(0, 301, 4)))
+        self.assertFalse(search["still_growing"])

@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The faults that real programs get: gray failures, repeated transitions and the crash sweep."""
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+from test_program_keys import IDLE, shell
+from test_search import SearchCase
+
+pytestmark = pytest.mark.ci
+
+
+class FaultsCase(SearchCase):
+    def perl(self, script):
+        shutil.copy(Path(__file__).parent.parent / "verdicts/Pair.pm", self.folder)
+        return {"run": ["perl", "-e", "require './Pair.pm'; " + script]}
+
+    def pair(self, client, server="serve(sub { 'ok' })", **keys):
+        self.write(self.perl(client), **keys, cluster={
+            "groups": {"db": {**self.perl(server), "ready": {"output": "ready"}}}})
+
+    def report(self):
+        return json.loads((self.folder / "out.json").read_text())
+
+    def finder(self, runs):
+        self.fuzz(1, runs, "--first", "--shrink-time", 0)
+        return self.report()["findings"][0]["strategy"]
+
+
+class GrayFailures(FaultsCase):
+    def test_a_disk_hangs_for_as_long_as_length_says(self):
+        script = "while (sleep 1) { $t = time; save('a', 1); die if time > $t + 6 }"
+        self.write(self.perl(script), duration="30s",
+                   fuzz={"faults": ["disk_slow"], "length": "8s..15s"})
+        self.assertNotIn("latency", self.finding(1))
+
+    def test_a_thin_link_passes_heartbeats_and_starves_a_transfer(self):
+        self.pair("while (sleep 1) { die if ask('db', 'beat') && !ask('db', 'x' x 9999) }",
+                  fuzz={"faults": ["link"]})
+        self.assertIn("bandwidth", self.finding(8))
+
+
+class Strategies(FaultsCase):
+    def test_network_faults_do_not_fall_between_requests(self):
+        self.pair("ask('db', 'x') while sleep 2", duration="30s",
+                  fuzz={"faults": ["partition", "link", "reset", "reset_silent"], "length": "50ms"})
+        self.fuzz(0, 8)
+        tour, = (each for each in self.report()["strategies"] if each["name"] == "tour")
+        self.assertEqual((tour["faults"], tour["effective_faults"]), (4, 4))
+
+    def test_an_input_has_many_commands(self):
+        self.write(self.perl("sleep 1 until -s '/tmp/a' > 5"),
+                   cluster={"commands": {"add": ["sh", "-c", "echo >>/tmp/a"]}},
+                   fuzz={"faults": ["exec"]})
+        self.assertEqual(self.finder(4), "transitions")
+
+    def test_the_crash_sweep_reads_what_is_left(self):
+        # A leftover of one round spoils the next, which only a start notices.
+        self.write(self.perl("""die if -e 'bad';
+          while (sleep 3) { mkdir 'bad' if -e 'b'; mkdir 'a'; rename 'a', 'b'; rmdir 'b' }"""),
+                   duration="30s", fuzz={"faults": ["kill"]})
+        self.assertEqual(self.finder(10), "crash_sweep")
+
+    def test_a_long_timeline_still_gets_faults(self):
+        self.write({"run": shell("echo did 1"), "acts": {"output": r"did (\d+)"}},
+                   *({"at": f"{i + 1}ms", "name": "n1", "as": f"a{i}"} for i in range(60)),
+                   fuzz={"faults": ["crash"], "from": "1s"}, always=["no_job_twice"])
+        self.assertIn("crash", self.finding(1))
+
+
+class Model(FaultsCase):
+    def test_a_new_address_is_a_kind_of_its_own(self):
+        server = """$old = load('at'); die if $old && $old ne $ENV{MUSTER_ADDRESS};
+          save('at', $ENV{MUSTER_ADDRESS}); serve(sub { 'ok' })"""
+        client = "ask('db', 'x') while sleep 2"
+        self.pair(client, server, fuzz={"faults": ["kill", "new_address"], "nodes": ["db"]})
+        self.assertIn("{without: [new_address]}", self.fuzz(1, 16, "--first", "--shrink-time", 0))
+        self.pair(client, server,
+                  fuzz={"faults": ["kill", "dns"], "without": ["new_address"], "nodes": ["db"]})
+        self.fuzz(0, 16)
+
+    def test_only_templates_with_the_address_follow_it(self):
+        config = {"run": shell("cat /etc/a /etc/b; echo edited >/etc/b"),
+                  "files": {"/etc/a": {"text": "$(MUSTER_ADDRESS)\n"}, "/etc/b": {"text": "b\n"}}}
+        lines = self.lines(config, {"at": "1s", "for": "1s", "stop": "n1", "address": "new"})
+        self.assertEqual(lines, ["10.0.0.1", "b", self.records("dns.changed")[0]["data"], "edited"])
+
+    def test_a_bound_holds_for_its_group_alone(self):
+        script = """local down = {}
+          always("p", function(e)
+            if e.event == "crash" or e.event == "restart" then
+              down[e.member] = e.event == "crash"
+            end
+            return not (down.a1 and down.a2), "both are down" end)"""
+        cluster = {"script": script, "groups": dict.fromkeys("ab", {"nodes": 2, "run": IDLE})}
+        for group, code in ("a", 0), ("b", 1):
+            self.write({}, cluster=cluster, fuzz={"faults": ["crash"], "at_once": {group: 1}})
+            self.fuzz(code, 20, "--first", "--shrink-time", 0)
+        self.assertIn("unknown group", self.error({}, cluster=cluster, fuzz={"at_once": {"c": 1}}))
+
+    def test_left_out_gives_reasons_that_can_be_acted_on(self):
+        config = self.perl("write_file('a', 1) while sleep 1")
+        self.write(config)
+        output = self.fuzz(0, 1, "--left-out")
+        self.assertRegex(output, r"disk_read_only \(opt-in; list them under 'often'")
+        self.assertRegex(output, r"partition .*\(the programs did not use")
+        self.write(config, fuzz={"often": ["disk_read_only"]})
+        self.assertNotRegex(self.fuzz(0, 1, "--left-out"), "leaves out.*disk_read_only")

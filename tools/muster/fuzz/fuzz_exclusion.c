@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Many correct systems are not meant to survive some faults. For a finding with such a fault, this
+ * prints the line that excludes it. */
+#include "tools/muster/fuzz/fuzz_command.h"
+
+#define DEBATABLE                                                                                  \
+    (FAULT(CRASH_TORN) | FAULT(CRASH_LOST) | FAULT(TWIN) | FAULT(CLOCK_STEP) | FAULT(CLOCK_WALL) | \
+     FAULT(CLOCK_STORE) | FAULT(STORE_FLUSHALL) | FAULT(STORE_EVICT) | FAULT(STORE_RESTORE) |      \
+     FAULT(STORE_FAILOVER) | FAULT(STORE_DEMOTE) | FAULT(DISK_ROT) | FAULT(DISK_LOST) |            \
+     FAULT(DISK_RESTORE))
+
+static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    struct muster_diagnostics unheard = {0};
+    struct muster_sources sources = {0};
+    struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &unheard);
+    uint32_t variants = s ? muster_crash_variants_used(s) : 0;
+    const bool has_files = x->turns[f->frame].uses_disk;
+    if (!s || s->disk_model == MUSTER_MODEL_DURABLE || !has_files) /* a kill would do the same */
+        variants &= MUSTER_CRASH_NEW_ADDRESS;
+    muster_scenario_free(s);
+    muster_sources_free(&sources);
+    return variants & (MUSTER_CRASH_POWER_LOSS | MUSTER_CRASH_NEW_ADDRESS);
+}
+
+void muster_fuzz_print_exclusion(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
+{
+    const struct muster_plan_frame *frame = &x->frames[f->frame];
+    if (!frame->adapts || f->code > MUSTER_REPORT_UNMET)
+        return;
+    const struct muster_scenario *s = frame->scenario;
+    const bool forgets = s->store.persistence != MUSTER_PERSIST_ALWAYS;
+    const struct muster_fault_words words = muster_fault_list_words((struct muster_fault_list){
+        .kinds = f->faults & (DEBATABLE | (forgets ? FAULT(STORE_CRASH) : 0)),
+        .variants = (f->faults & FAULT(CRASH)) ? find_variants(x, f) & frame->crash_variants : 0});
+    if (!words.at[0])
+        return;
+    printf("    if your system need not survive %s, set fuzz: {without: [",
+           words.at[1] ? "these faults" : "this fault");
+    const struct muster_doc *listed = muster_doc_get(muster_doc_get(s->root, "fuzz"), "without");
+    for (const struct muster_doc *one = muster_doc_child(listed, 0); one; one = one->next)
+        printf("%s, ", one->text);
+    for (const char *const *word = words.at; *word; word++)
+        printf("%s%s", *word, word[1] ? ", " : "]}\n");
+}
