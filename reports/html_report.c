@@ -136,8 +136,17 @@ static void delete_file(const char *path)
         unlink(path);
 }
 
+static void (*add_common_parts)(struct muster_html *h);
+
+void muster_html_add_to_all(void (*add)(struct muster_html *h))
+{
+    add_common_parts = add;
+}
+
 int muster_html_close(struct muster_html *h)
 {
+    if (add_common_parts)
+        add_common_parts(h);
     assert(!h->part);
     write_all(h, muster_html_after, muster_html_after_size);
     errno = 0;

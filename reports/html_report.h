@@ -26,6 +26,9 @@ FILE *muster_html_begin(struct muster_html *h);
  * this machine are shortened (shown_path.h). Returns the size that it has in the file, in bytes. */
 size_t muster_html_end(struct muster_html *h, const char *name);
 
+/* Call `add` before any later report is closed, for parts that all are to have. Null: none. */
+void muster_html_add_to_all(void (*add)(struct muster_html *h));
+
 /* Write the end of the page and close the file. Returns 0, or -errno if something could not be
  * written; the file is then deleted. */
 int muster_html_close(struct muster_html *h);

@@ -13,6 +13,7 @@ reports_lib = static_library('muster-reports', html_frame_source, story_source,
   'printable.c', 'readable.c', 'run_json.c', 'shown_path.c', 'sign_test.c', 'terminal.c',
   'export/program_packets.c', 'traffic/deliveries.c', 'traffic/payload_label.c',
   'viewer_data/record_choice.c', 'viewer_data/view_tables.c',
+  'code/covered_sources.c', 'code/line_coverage.c',
   'diff_runs.c', 'recordings.c', 'report_file.c'),
   include_directories: root_inc, c_args: [library_args, tuned_args],
   dependencies: [runner_dep, xxhash_dep, jansson_dep, zlib_dep])

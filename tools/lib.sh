@@ -16,7 +16,7 @@ python3-jsonschema"
 SHORT_TEST_PACKAGES="$PYTEST_PACKAGES libcmocka-dev redis-tools mount"
 # shellcheck disable=SC2034
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang patch binutils zsh fish tshark libraft-dev openssl \
-systemd logrotate strace gdb elfutils g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
+systemd logrotate strace gdb lcov g++ cmake mandoc doxygen python3-redis libfaketime iproute2 \
 e2fsprogs musl-tools"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang libclang-rt-dev"

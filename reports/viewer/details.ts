@@ -65,6 +65,14 @@ async function contents(run: Run, record: number): Promise<HTMLElement | null> {
     return element('pre', '', new TextDecoder().decode(bytes));
 }
 
+async function callStack(run: Run, record: number): Promise<HTMLElement | null> {
+    const { stack } = JSON.parse(await run.line(record)) as { stack?: string };
+    if (!stack)
+        return null;
+    const bytes = Uint8Array.from(stack.replaceAll(' < ', '\n'), (byte) => byte.charCodeAt(0));
+    return element('pre', 'stack', new TextDecoder().decode(bytes));
+}
+
 function activeFaults(run: Run, time: number): HTMLElement[] {
     return run.spansOf(run.lanes[0].id).between(time, time).filter((span) => span.to > span.from)
         .map((span) => element('p', 'active', `Active fault: ${span.words ?? ''}`));
@@ -81,7 +89,8 @@ function headingAndBody(run: Run, record: number): HTMLElement[] {
         return [element('h3', '', `Output of ${run.nodeOf(record)}`),
             section(run.data.unusual?.includes(record)
                 ? 'A fault-free run prints no such line' : '', element('pre', '', line[1]))];
-    return [element('h3', '', run.words(record)), lateSection('Message', contents(run, record))];
+    return [element('h3', '', run.words(record)), lateSection('Message', contents(run, record)),
+        lateSection('Call stack', callStack(run, record))];
 }
 
 function describeEvent(scene: Scene, record: number): HTMLElement[] {

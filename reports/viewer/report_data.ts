@@ -195,7 +195,7 @@ export interface ReportData {
 /* For each fault: while it lasted and after it, which rules fired in which state. */
 export type Coverage = Record<string, Record<string, Record<string, string[]>>>;
 
-async function unpack(id: string): Promise<string> {
+export async function unpack(id: string): Promise<string> {
     const block = document.getElementById(id);
     if (!block)
         throw new Error(`the part “${id}” is missing: was the file cut off?`);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Begins here: unpacks the report and opens the page that the address names. */
 import { forgetView, readAddress } from './address';
+import { codeLink, hasCodePage, openCodePage } from './code_page';
 import { ComparePage } from './compare_page';
 import { button, element } from './element';
 import { readLines, readReport, readRun, type ReportData } from './report_data';
@@ -31,7 +32,11 @@ async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     forgetView();
     const address = readAddress();
     const several = report.runs.length !== 1 || report.suite !== undefined;
-    if (several && 'compare' in address) {
+    const hasRuns = report.runs.length > 0 || report.suite !== undefined;
+    const isCode = hasCodePage() && ('code' in address || !hasRuns);
+    if (isCode) {
+        await openCodePage(place, address, hasRuns, signal);
+    } else if (several && 'compare' in address) {
         const [left, right] = address.compare.split(',').map(Number);
         const runs = [await runAt(left), await runAt(right)];
         if (signal.aborted)
@@ -50,6 +55,8 @@ async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
         place.replaceChildren(view.root);
         view.open();
     }
+    if (hasCodePage() && !isCode)
+        place.querySelector('header')?.append(codeLink());
     document.title = `${place.querySelector('h1')?.textContent ?? ''} · muster report`;
 }
 

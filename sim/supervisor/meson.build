@@ -5,6 +5,7 @@ if has_supervisor
   supervisor_sources = files(
     'code/breakpoints.c',
     'code/covered_code.c',
+    'code/covered_scripts.c',
     'code/modules.c',
     'code/stacks.c',
     'code/trap_signal.c',

@@ -13,6 +13,8 @@ fuzz_targets = {
   'health': core_dep,
   'history': sim_dep,
   'node_config': config_dep,
+  'lcov': reports_dep,
+  'call_stack': sim_dep,
   'ledger': core_dep,
   'message_type': sim_dep,
   'pattern': sim_dep,

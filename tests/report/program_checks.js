@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The views for real programs and client operations, each in a real browser. */
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { textOf, viewOf, waitFor } from './report_pages.js';
@@ -44,6 +45,12 @@ workload.info(workload.invoke("ADD", 32))
 workload.ok(workload.invoke("READ"), kept)
 `;
 
+const SOURCE = `#include <unistd.h>
+void repair(void) { write(1, "/usr/bin/env </script><img src=x>\\n", 34); }
+void unused(void) { pause(); }
+int main(void) { if (symlink("x", "started")) repair(); pause(); }
+`;
+
 async function open(reports, options) {
     if (!existsSync(join(reports.folder, 'program.html'))) {
         reports.write('program.pl', PROGRAM);
@@ -83,6 +90,27 @@ export const programChecks = {
         await page.click('.back');
         await page.waitForSelector('.suite');
         const phone = await open(reports, { hash: '#tab=Network', width: 400, touch: true });
+        assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= 400));
+    },
+
+    async 'programs: call stacks, and coverage with its source'(reports) {
+        reports.write('app.c', SOURCE);
+        reports.write('app.yaml', `{version: 2, seeds: 1, duration: 3s,
+            cluster: {process: command, nodes: 1, config: {run: [./app]}},
+            timeline: [{at: 1s, crash: n1, disk: cached, for: 1s}]}`);
+        execFileSync('cc', ['-g', 'app.c', '-o', 'app'], { cwd: reports.folder });
+        reports.run('run', 'app.yaml', '--html', 'app.html', '--code-coverage', 'code');
+        const page = await reports.open('app.html', { hash: '#tab=Files' });
+        await page.click('.entry');
+        await shows(page, '.stack', /^main \(app.c:4\)$/);
+        await page.click('.code-link');
+        await shows(page, '.no-fault .code-items', /^main$/);
+        await shows(page, '.never .code-items', /^unused$/);
+        await page.click('.after-fault .code-items a');
+        await shows(page, '.code-chosen.after-fault', /repair.*"\/usr\/bin\/env <\/script><img/);
+        await assertInert(page);
+        const phone = await reports.open('code/index.html', { width: 400, touch: true });
+        await shows(phone, '.why', /66% of 3 lines/);
         assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= 400));
     },
 

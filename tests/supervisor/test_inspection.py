@@ -34,7 +34,7 @@ TICKS = 'sh', '-c', '''trap 'echo "got $i"' USR1; echo began
 for i in 1 2 3 4 5 6 7 8 9; do echo $i >$MUSTER_STATE/tick; sleep 1; done'''
 
 
-@unittest.skipUnless(shutil.which('gdb') and shutil.which('eu-stack'), 'needs gdb and elfutils')
+@unittest.skipUnless(shutil.which('gdb'), 'needs gdb')
 class Debuggers(Unprivileged):
     def build(self):
         (self.work / 'library.c').write_text(LIBRARY)
@@ -57,16 +57,10 @@ class Debuggers(Unprivileged):
             self.scenario('./app', how)
             self.assertRegex(self.sh('muster run app.yaml', 1), r'(?s)Backtrace.*culprit.*app.c:6')
 
-    def test_installed_tools_do_not_change_the_run(self):
+    def test_a_backtrace_needs_no_other_tool(self):
         self.build()
         self.scenario('./app', 'fault')
-        traces = set()
-        for tool, shown in (('timeout', 'install elfutils or gdb'), ('gdb', 'culprit (how='),
-                            ('eu-stack', ' culprit\n')):
-            (self.bin / tool).symlink_to(shutil.which(tool))
-            self.assertIn(shown, self.sh(f'PATH={self.bin} muster run app.yaml --trace-dir t', 1))
-            traces.add((self.work / 't/app-1.jsonl').read_text())
-        self.assertEqual(len(traces), 1)
+        self.assertIn('#1  run (app.c:6)', self.sh(f'PATH={self.bin} muster run app.yaml', 1))
 
 
 class Commands(Unprivileged):

@@ -4,9 +4,11 @@
 
 #include "reports/report.h"
 #include "sim/runner/jobs.h"
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/paths.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define MEMORY_DEFAULT_MIB 1024
 #define MEMORY_MAX_MIB     (SIZE_MAX >> 21)
@@ -34,6 +36,7 @@ enum {
     OPT_STRICT,
     OPT_JSON,
     OPT_JUNIT,
+    OPT_CODE_COVERAGE,
 };
 
 const struct muster_option muster_explore_option_list[] = {
@@ -67,6 +70,7 @@ const struct muster_option muster_explore_option_list[] = {
     [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
     [OPT_JSON] = {"--json", "FILE", "write the findings and warnings as JSON"},
     [OPT_JUNIT] = {"--junit", "FILE", "write them as JUnit XML"},
+    [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
     {NULL, NULL, NULL},
 };
 
@@ -212,7 +216,7 @@ static const char *read_value(int option, const char *value, struct muster_explo
 
 int muster_explore_options_read(struct muster_options *o, struct muster_explore_options *ret)
 {
-    const char *value, *expected;
+    const char *value, *expected, *coverage = NULL;
     *ret = (struct muster_explore_options){.bound = {.until = MUSTER_NEVER,
                                                      .kinds = MUSTER_BOUND_CRASH |
                                                               MUSTER_BOUND_CUT | MUSTER_BOUND_LOSS,
@@ -229,6 +233,8 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
             return muster_options_usage(o, "one operand too many: '%s'", value);
         if (i == MUSTER_OPTION_OPERAND)
             ret->input = value;
+        else if (i == OPT_CODE_COVERAGE)
+            coverage = value;
         else if ((expected = read_value(i, value, ret)))
             return muster_options_invalid(o, i, value, expected);
         else if (i == OPT_FAULTS || i == OPT_KINDS || i == OPT_LATE ||
@@ -241,7 +247,12 @@ int muster_explore_options_read(struct muster_options *o, struct muster_explore_
         ret->jobs = 1;
         ret->merges = false;
     }
-    return ret->input ? check_reports(o, ret) : muster_options_usage(o, "no scenario given");
+    if (!ret->input)
+        return muster_options_usage(o, "no scenario given");
+    if (ret->progress && access(ret->progress, F_OK) == 0)
+        muster_code_coverage_accumulate();
+    const int code = check_reports(o, ret);
+    return code == 0 && coverage ? muster_code_coverage_start(coverage) : code;
 }
 
 int muster_explore_options_fit(const struct muster_options *o, const struct muster_scenario *s,

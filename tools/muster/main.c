@@ -2,6 +2,7 @@
 /* The program `muster`: the library with its built-in tables, and the parts that need libuv. */
 #include "sim/hosts/native/native.h"
 #include "sim/musterd/real/virtual_daemons.h"
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/options.h"
 #include "tools/muster/run/run_real.h"
 
@@ -28,6 +29,7 @@ int main(int argc, char **argv)
     muster_native_register();
 #endif
 #ifdef MUSTER_HAS_SUPERVISOR
+    muster_code_coverage_use(&muster_native_coverage);
     muster_virtual_daemons_register();
     if (argc == 4 && strcmp(argv[1], MUSTER_INNER_RUN_OPTION) == 0)
         return muster_inner_run(argv[2], argv[3]);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the subcommand that the command line names. */
 #include "reports/report.h"
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/lost_reader.h"
 #include "tools/muster/options.h"
 
@@ -131,6 +132,7 @@ static int dispatch(const struct muster_command *c, int argc, char **argv,
         code = c->run(&o, &all);
     else
         muster_options_say("out of memory");
+    code = muster_report_graver(code, muster_code_coverage_finish(code));
     free((void *)(uintptr_t)all.processes);
     free((void *)(uintptr_t)all.properties);
     return code;

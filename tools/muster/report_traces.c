@@ -6,6 +6,7 @@
 #include "reports/report_file.h"
 #include "reports/shown_path.h"
 #include "sim/scenario/time_option.h"
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/options.h"
 #include "tools/muster/paths.h"
@@ -103,6 +104,20 @@ static int add_and_free(struct output *x, struct muster_trace *t, struct muster_
     return code;
 }
 
+static bool is_lcov(const char *path)
+{
+    const char *suffix = strrchr(path, '.');
+    return suffix && (strcmp(suffix, ".info") == 0 || strcmp(suffix, ".lcov") == 0);
+}
+
+static int read_coverage(struct output *x, const char *path)
+{
+    const int code = muster_code_coverage_read(path);
+    if (code == 0 && !x->file)
+        x->file = muster_report_file_create(x->path, x->registry, muster_options_say);
+    return code || x->file ? code : MUSTER_EXIT_IO;
+}
+
 /* Read a trace, and add it or, if a member has recorded it, keep it. Returns 0, or an exit code
  * after a message. */
 static int read_trace(struct output *x, const char *path)
@@ -146,7 +161,8 @@ static int write_report(struct output *x, char **paths, int count)
     int code = 0;
     x->recording = muster_memory_need((size_t)count * sizeof(struct muster_trace *));
     for (int i = 0; i < count; i++)
-        code = muster_report_graver(code, read_trace(x, paths[i]));
+        code = muster_report_graver(code, is_lcov(paths[i]) ? read_coverage(x, paths[i])
+                                                            : read_trace(x, paths[i]));
     code = muster_report_graver(code, add_recordings(x));
     free(x->recording);
     if (x->file)
@@ -182,7 +198,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_report = {
     .name = "report",
     .operands = "TRACE…",
-    .summary = "write a single-file HTML report of traces",
+    .summary = "write a single-file HTML report of traces, and of coverage in .info files",
     .options = options,
     .run = run,
 };

@@ -9,11 +9,14 @@ if not has_supervisor
   subdir_done()
 endif
 python_hooks = []
-foreach name : ['muster_stalls', 'sitecustomize']
+foreach name : ['muster_coverage', 'muster_stalls', 'sitecustomize']
   python_hooks += custom_target(name, input: 'python' / name + '.py', output: name + '.inc',
     command: [find_program('python/embed-module'), '@INPUT@'], capture: true)
 endforeach
-native_lib = static_library('muster-native', python_hooks, files(
+node_hook = custom_target('node_coverage', input: 'node/node_coverage.js',
+  output: 'node_coverage.inc', command: [find_program('python/embed-module'), '@INPUT@'],
+  capture: true)
+native_lib = static_library('muster-native', python_hooks, node_hook, files(
     '../../musterd/real/inner_run.c',
     '../../musterd/real/virtual_daemons.c',
     'native_activity.c',
@@ -22,6 +25,7 @@ native_lib = static_library('muster-native', python_hooks, files(
     'native_code_search.c',
     'native_dns.c',
     'native_collect.c',
+    'native_coverage.c',
     'native_disk.c',
     'native_exec.c',
     'native_failpoints.c',

@@ -6,4 +6,6 @@
 /* Make the host available. Call it once, before any scenario is loaded. */
 void muster_native_register(void);
 
+extern const struct muster_coverage_source muster_native_coverage; /* only with the supervisor */
+
 #endif

@@ -2,6 +2,7 @@
 /* Applies the world's faults to the supervisor's nodes and packets. */
 #include "sim/hosts/native/native_run.h"
 
+#include "sim/hosts/native/native_coverage.h"
 #include "sim/supervisor/code/stacks.h"
 #include "sim/world/network.h"
 
@@ -109,6 +110,7 @@ bool native_reset(void *self, uint32_t node, const struct muster_entry *e)
 
 void native_faults_open(struct native_run *run)
 {
+    native_coverage_open();
     for (uint32_t p = 0; p < run->scenario->members; p++) {
         muster_supervisor_step_clock((int)p, run->scenario->clock[p].wall_offset);
         muster_supervisor_step_monotonic((int)p, (int64_t)run->scenario->clock[p].offset);
@@ -134,6 +136,7 @@ void native_on_record(void *self, const struct muster_record *r)
             if (run->node[p].last_call.record == r->cause && run->entry->verb != MUSTER_DO_NAME &&
                 run->entry->verb != MUSTER_DO_EXEC)
                 warn_if_setting_up(run, p);
+        native_coverage_fired(run->entry);
         run->saw_fault |= run->entry->verb != MUSTER_DO_NAME;
     }
 }

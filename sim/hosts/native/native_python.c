@@ -10,25 +10,33 @@ static const char loader[] = {
 #include <sitecustomize.inc>
 };
 
-static void write_module(struct native_node *n, const char *directory, const char *name,
-                         const char *source, struct muster_memory *m)
+const char *native_write_hook(struct native_node *n, const char *file, const char *source)
 {
-    const char *path = muster_tool_format(m, "%s/%s.py", directory, name);
+    /* /dev/shm is not on the disk, so disk faults spare it. */
+    const char *directory = n->has_private_root ? "/dev/shm/.muster-python"
+                                                : MUSTER_SUPERVISOR_DIRECTORY "/.muster-python";
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%s/%s", directory, file);
     const int error =
         muster_supervisor_write_file((int)n->index, path, source, strlen(source), true);
     if (error)
         native_fail(n, "cannot write '%s' on %s: %s", path, n->name, strerror(error));
+    return directory;
+}
+
+const char *native_python_install(struct native_node *n, const char *name, const char *source)
+{
+    char file[NAME_MAX];
+    (void)snprintf(file, sizeof file, "%s.py", name);
+    (void)native_write_hook(n, file, source);
+    return native_write_hook(n, "sitecustomize.py", loader);
 }
 
 void native_python_hook(struct native_node *n, struct service_environment *e, const char *name,
                         const char *source)
 {
-    /* /dev/shm is not on the disk, so disk faults spare it. */
-    const char *directory = n->has_private_root ? "/dev/shm/.muster-python"
-                                                : MUSTER_SUPERVISOR_DIRECTORY "/.muster-python";
+    const char *directory = native_python_install(n, name, source);
     const char *path = service_environment_get(e, "PYTHONPATH");
-    write_module(n, directory, name, source, &e->memory);
-    write_module(n, directory, "sitecustomize", loader, &e->memory);
     if (!path || !path[0])
         service_environment_set(e, "PYTHONPATH", directory);
     else if (!strstr(path, directory))

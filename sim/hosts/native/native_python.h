@@ -10,5 +10,8 @@
  * ignores PYTHONPATH. Fails the run if the module cannot be written. */
 void native_python_hook(struct native_node *n, struct service_environment *e, const char *name,
                         const char *source);
+/* Only write the module, or any file beside it. Both return the directory, a constant. */
+const char *native_python_install(struct native_node *n, const char *name, const char *source);
+const char *native_write_hook(struct native_node *n, const char *file, const char *source);
 
 #endif

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "config/yaml/path_beside.h"
+#include "sim/hosts/native/native_coverage.h"
 #include "sim/hosts/native/native_failpoints.h"
 #include "sim/world/mistakes.h"
 
@@ -126,6 +127,8 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
     if (e->kind == MUSTER_SV_SENT && (uint32_t)e->node < run->scenario->members)
         run->node[e->node].is_committed |=
             e->net.peer != e->node && e->net.peer != MUSTER_SUPERVISOR_DNS;
+    if (e->kind == MUSTER_SV_EXECUTED)
+        native_coverage_executed(&run->node[e->node], e);
     if (e->kind == MUSTER_SV_ENTERED)
         native_failpoint_entered(run, e);
     else

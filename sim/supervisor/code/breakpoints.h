@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Breakpoints for coverage, failpoints and stalls. breakpoints.c, traps.c, trap_signal.c,
- * covered_code.c, modules.c and tracee.c are one mechanism.
+ * covered_code.c, covered_scripts.c, modules.c and tracee.c are one mechanism.
  *
  * Nothing records which breakpoints a process has, so forks and snapshots need no work. A trap at a
  * point of a code map is ours, and what it means depends only on what is wanted there now. So a

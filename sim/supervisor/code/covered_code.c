@@ -23,8 +23,14 @@ uint8_t sv_coverage_phase(void)
     return phase;
 }
 
-static void *share_file(const char *path, size_t size)
+const char *sv_coverage_path(const char *name)
 {
+    return sv_format("%s/%s", results, name);
+}
+
+void *sv_coverage_share(const char *name, size_t size)
+{
+    const char *path = sv_coverage_path(name);
     const int fd = (int)sv_require(open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600), path);
     errno = posix_fallocate(fd, 0, (off_t)size);
     void *at = errno ? MAP_FAILED : mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
@@ -37,11 +43,11 @@ const uint8_t *sv_coverage_of(struct sv_binary *b)
 {
     if (b->hits || !phase || !(b->map.count->has_lines || b->map.count->places))
         return b->hits;
-    const char *stem = sv_format("%s/%016lx-%.200s", results, b->key, b->name);
-    const char *map = sv_format("%s.map", stem);
+    const char *stem = sv_format("%016lx-%.200s", b->key, b->name);
+    const char *map = sv_coverage_path(sv_format("%s.map", stem));
     if (!points_reached)
-        points_reached = share_file(sv_format("%s/count", results), sizeof *points_reached);
-    b->hits = share_file(sv_format("%s.hits", stem), b->map.count->points);
+        points_reached = sv_coverage_share("count", sizeof *points_reached);
+    b->hits = sv_coverage_share(sv_format("%s.hits", stem), b->map.count->points);
     if (access(map, F_OK) != 0)
         sv_require(sv_code_map_save(&b->map, map) ? 0 : -1, map);
     return b->hits;

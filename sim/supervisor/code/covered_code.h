@@ -8,6 +8,7 @@
 #define MUSTER_SIM_SUPERVISOR_CODE_COVERED_CODE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct sv_binary;
@@ -19,6 +20,9 @@ enum { REACHED_WITHOUT_FAULT = 1, REACHED_AFTER_FAULT = 2 };
 void muster_supervisor_cover(const char *directory, bool is_after_fault);
 
 uint8_t sv_coverage_phase(void); /* what a hit counts as now; 0: coverage is off */
+/* The path of a file in that directory, as scratch memory; and a lasting, shared mapping of one. */
+const char *sv_coverage_path(const char *name);
+void *sv_coverage_share(const char *name, size_t size);
 /* Set and return b->hits, which stays null for code that is not covered. Its map must be loaded. */
 const uint8_t *sv_coverage_of(struct sv_binary *b);
 bool sv_coverage_count(const struct sv_binary *b, uint32_t point); /* returns whether it is news */

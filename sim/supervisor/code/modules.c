@@ -3,7 +3,8 @@
 #include "sim/supervisor/code/modules.h"
 
 #include "sim/supervisor/symbols/code_names.h"
-#include "sim/supervisor/symbols/go_table.h"
+#include "sim/supervisor/symbols/elf_file.h"
+#include "sim/supervisor/tracee/elf_summary.h"
 
 #include <sys/mman.h>
 
@@ -25,7 +26,6 @@ static struct sv_binary *find_binary(const struct sv_elf *file, const char *path
 {
     const uint64_t key = sv_elf_key(file);
     struct sv_binary *b = binaries;
-    struct sv_go_table go;
     GElf_Phdr segment;
     while (b && b->key != key)
         b = b->next;
@@ -34,8 +34,9 @@ static struct sv_binary *find_binary(const struct sv_elf *file, const char *path
     b = sv_keep(sizeof *b);
     b->key = key;
     (void)snprintf(b->name, sizeof b->name, "%s", basename(path));
-    b->is_runtime = (sv_is_runtime_binary(b->name, file->size) || strstr(path, "/lib-dynload/")) &&
-                    !sv_go_open(&go, file);
+    const struct sv_elf_summary elf = sv_elf_of(path);
+    b->is_runtime = elf.is_python || elf.is_node || strstr(path, "/lib-dynload/") ||
+                    (!elf.is_go && sv_is_runtime_binary(b->name));
     size_t count = 0;
     for (int i = 0; count < COUNT(b->segments) && gelf_getphdr(file->elf, i, &segment); i++)
         if (segment.p_type == PT_LOAD && (segment.p_flags & PF_X))

@@ -69,6 +69,10 @@ static uint64_t evaluate(struct unwinding *u, struct sv_frame_value v)
 
 static void unwind(struct unwinding *u, uint64_t pc)
 {
+    if (pc < PAGE_BYTES) { /* a call through a null pointer */
+        pc = evaluate(u, (struct sv_frame_value){0, BASE_SP, true}) - 1;
+        u->base[BASE_SP] += CALL_PUSHES;
+    }
     for (const struct sv_module *m; u->count < FRAMES_MAX && (m = sv_module_at(u->thread, pc));) {
         const struct sv_frame_rule rule = rule_at(u, m, pc - m->bias);
         u->frame[u->count].module = m;
@@ -141,6 +145,13 @@ const char *sv_stack_of(const struct sv_thread *t, enum sv_frames which)
 {
     struct sv_registers r = t->regs;
     return t->in_call || sv_get_registers(t->real_id, &r) == 0 ? stack_at(t, &r, which) : NULL;
+}
+
+const char *sv_stack_at_signal(const struct sv_thread *t, int number)
+{
+    const char *stack = sv_stack_of(t, USER_FRAMES);
+    const bool is_crash = (number >= SIGILL && number <= SIGFPE) || number == SIGSEGV;
+    return stack || !is_crash ? stack : sv_stack_of(t, ALL_FRAMES);
 }
 
 const char *muster_supervisor_busy_stack(int node)

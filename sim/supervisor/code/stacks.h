@@ -13,6 +13,8 @@ enum sv_frames {
 
 /* Null if no such frame has a name. */
 const char *sv_stack_of(const struct sv_thread *t, enum sv_frames which);
+/* The user frames at a fatal signal; for a crash without any, those of the runtime. */
+const char *sv_stack_at_signal(const struct sv_thread *t, int number);
 /* Where a thread is, for a message: "in FUNCTION (FILE:LINE)", or an address. Scratch memory. */
 const char *sv_code_location(const struct sv_thread *t);
 /* The user frames of a thread of the node that is stalled or waits for its disk, or null. */

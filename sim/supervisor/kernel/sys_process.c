@@ -196,7 +196,7 @@ void sv_process_end(struct sv_process *p, int status)
 {
     const struct sv_closing *watched = sv_before_close(p, 0, UINT_MAX);
     if (WIFSIGNALED(status) && status != SIGKILL && sv.current && sv.current->process == p)
-        p->code.fatal_stack = sv_stack_of(sv.current, USER_FRAMES);
+        p->code.fatal_stack = sv_stack_at_signal(sv.current, WTERMSIG(status));
     const struct sv_thread *each;
     TAILQ_FOREACH (each, &p->node->threads, in_node)
         if (each->process == p && !p->node->is_off)

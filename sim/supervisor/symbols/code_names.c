@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NODE_BYTES_MIN  (20 << 20) /* a smaller program with that name is the user's */
 #define RUST_HASH_BYTES 17
 
 static bool starts_with(const char *text, const char *prefix)
@@ -177,16 +176,16 @@ static bool matches_any(const char *text, const char *const *globs)
     return *globs != NULL;
 }
 
-bool sv_is_runtime_binary(const char *name, size_t size)
+bool sv_is_runtime_binary(const char *name)
 {
     static const char *const globs[] = {
         "ld-*", "lib[cm][.-]*", "libpthread[.-]*", "libdl[.-]*", "librt[.-]*", "libresolv[.-]*",
         "libnss_*", "libgcc_s.*", "libstdc++.*", "libc++*", "libunwind.*", "libatomic.*",
-        "libgomp.*", "lib[almt]san.*", "libubsan.*", "libclang_rt.*", "libstd-*", "python",
-        "python[23]*", "libpython*", "libnode.*", "java", "libjvm.so", "libjava.so", "libjli.so",
+        "libgomp.*", "lib[almt]san.*", "libubsan.*", "libclang_rt.*", "libstd-*",
+        "python2*", "libpython*", "java", "libjvm.so", "libjava.so", "libjli.so",
         "libnio.so", "perl", "perl5*", "libperl.*", "ruby", "ruby[23]*", "libruby*", "sh",
         "bash", "dash", "busybox", NULL};
-    return matches_any(name, globs) || (strcmp(name, "node") == 0 && size >= NODE_BYTES_MIN);
+    return matches_any(name, globs);
 }
 
 bool sv_is_runtime_function(const char *name)

@@ -14,8 +14,8 @@ void sv_name_of_symbol(const char *symbol, char name[SV_NAME_BYTES]); /* C, C++ 
 /* Append a name from DWARF to its qualifier, which may be empty. */
 void sv_name_append(char name[SV_NAME_BYTES], const char *part, size_t size);
 
-/* An interpreter, a shell or a standard library, by its file name and size. */
-bool sv_is_runtime_binary(const char *name, size_t size);
+/* An interpreter, a shell or a standard library, by its file name. */
+bool sv_is_runtime_binary(const char *name);
 bool sv_is_runtime_function(const char *name); /* for code without lines */
 bool sv_is_runtime_source(const char *path);
 bool sv_is_dependency_source(const char *path);

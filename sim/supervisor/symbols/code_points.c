@@ -117,6 +117,24 @@ static void add_point(struct merger *m, uint32_t address, unsigned flags)
         PUSH(b->points, address, m->frame.scope, m->frame.file, m->frame.line, flags);
 }
 
+static bool is_go(const struct merger *m)
+{
+    return m->range.start >= m->b->count.go_start && m->range.start < m->b->count.go_end;
+}
+
+/* Go's table marks no statements, and a spill has the line that needs its value, not the line that
+ * runs. So a row that only moves registers does not count. */
+static bool is_spill(const struct merger *m, uint32_t address)
+{
+    const struct sv_map_builder *b = m->b;
+    const uint32_t next = m->row + 1 < b->rows.count ? b->rows.at[m->row + 1].address : UINT32_MAX;
+    const uint32_t end = MIN(next, m->range.end) - m->range.start;
+    uint32_t at = address - m->range.start;
+    while (at < end && m->bytes.at[at].kind == INSTRUCTION_MOVE)
+        at += m->bytes.at[at].size;
+    return at >= end && is_go(m);
+}
+
 static void add_entries(struct merger *m, uint32_t address, uint32_t end, bool is_safe)
 {
     struct sv_map_builder *b = m->b;
@@ -127,7 +145,8 @@ static void add_entries(struct merger *m, uint32_t address, uint32_t end, bool i
         const bool is_part = f == function_of(b, b->scopes.at[e->scope].parent) &&
                              b->scopes.at[e->scope].line == f->line;
         if (is_safe && e->start >= address && f->is_user && !is_part && belongs(m, e->scope))
-            PUSH(b->points, address, e->scope, f->file, f->line, POINT_ENTRY);
+            PUSH(b->points, address, e->scope, f->file, f->line,
+                 is_go(m) ? POINT_ENTRY | POINT_LINE : POINT_ENTRY);
     }
 }
 
@@ -140,7 +159,8 @@ static void add_rows(struct merger *m, uint32_t address, bool is_safe)
             continue;
         m->frame.file = row->file;
         m->frame.line = row->line;
-        if (is_safe && row->is_statement && row->line && sv_map_is_user_file(b, row->file))
+        if (is_safe && row->is_statement && row->line && sv_map_is_user_file(b, row->file) &&
+            !is_spill(m, address))
             add_point(m, address, POINT_LINE);
     }
 }
@@ -189,11 +209,12 @@ static void merge_function(struct merger *m)
     const bool has_places = m->b->count.has_lines || m->b->count.is_executable;
     m->bytes.at = sv_array_reserve(m->bytes.at, &m->bytes.capacity, size, sizeof *m->bytes.at);
     memset(m->bytes.at, 0, size * sizeof *m->bytes.at);
-    if (mark_scopes(m))
+    const bool has_user_code = mark_scopes(m);
+    if (has_user_code)
         mark_instructions(m);
     for (uint32_t address = m->range.start, next; address < m->range.end; address = next) {
         const struct code_byte *x = &m->bytes.at[address - m->range.start];
-        next = address + MAX(x->size, 1);
+        next = has_user_code || m->b->rows.count ? address + MAX(x->size, 1) : m->range.end;
         m->frame.scope = x->scope ? x->scope : m->range.scope;
         add_entries(m, address, next, x->kind != INSTRUCTION_UNSAFE);
         add_rows(m, address, x->kind != INSTRUCTION_UNSAFE);

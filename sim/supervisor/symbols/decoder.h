@@ -8,6 +8,7 @@
 
 enum sv_instruction_kind {
     INSTRUCTION_UNSAFE, /* it cannot take a breakpoint, because a single step would go wrong */
+    INSTRUCTION_MOVE,   /* it copies a register to another, to the stack or from it */
     INSTRUCTION_LOCAL,  /* it uses only registers, the stack and thread-local memory */
     INSTRUCTION_ACCESS,
     INSTRUCTION_ATOMIC,

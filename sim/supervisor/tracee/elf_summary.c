@@ -30,6 +30,10 @@ static void read_symbol(void *cookie, const char *name, const GElf_Sym *symbol)
         x->summary.mutex_lock = function_offset(x->file, symbol);
     else if (strcmp(name, "_ZNSt13random_device9_M_getvalEv") == 0)
         x->summary.random_device = function_offset(x->file, symbol);
+    else if (strcmp(name, "Py_BytesMain") == 0 || strcmp(name, "_Py_UnixMain") == 0)
+        x->summary.is_python = true;
+    else if (strcmp(name, "_ZN4node5StartEiPPc") == 0)
+        x->summary.is_node = true;
 }
 
 struct sv_elf_summary sv_elf_summarize(const struct sv_elf *file)

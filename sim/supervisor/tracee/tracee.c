@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ptrace: runs a thread to its next system call, and accesses its registers and memory. */
 #include "sim/supervisor/code/breakpoints.h"
+#include "sim/supervisor/code/covered_scripts.h"
 #include "sim/supervisor/host_limits.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -186,6 +187,8 @@ static enum sv_stop run_watched(struct sv_thread *t)
         if (STOP_EVENT(status) == PTRACE_EVENT_SECCOMP) {
             sv_deferred_serve(t);
             load_call(t);
+            if (sv_take_script_coverage(t))
+                continue;
             const long error = sv_refuse_if_absent(t);
             if (!error)
                 return AT_CALL;

@@ -2,6 +2,7 @@
 /* Reads the options of `muster fuzz`. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/run/run_real.h"
 #include "tools/muster/scenario_file.h"
 
@@ -37,6 +38,7 @@ enum {
     OPT_STRICT,
     OPT_QUIET,
     OPT_REAL,
+    OPT_CODE_COVERAGE,
 };
 
 const struct muster_option muster_fuzz_options[] = {
@@ -76,6 +78,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_STRICT] = {"--strict", NULL, "fail on warnings; a run that has one is a finding"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
+    [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
     {NULL, NULL, NULL},
 };
 
@@ -111,6 +114,31 @@ static int skip_strategy(const struct muster_options *o, const char *name, uint6
         muster_text_add(&t, muster_strategy_name(i));
     }
     return muster_options_invalid(o, OPT_SKIP_STRATEGY, name, expected);
+}
+
+/* An option that cannot be invalid. */
+static void take_value(int i, const char *value, struct muster_fuzz_command *c)
+{
+    struct muster_fuzz_request *r = &c->campaign.request;
+    if (i == OPT_MERGE)
+        muster_code_coverage_accumulate();
+    if (i == OPT_STOCK)
+        c->stock = value;
+    if (i == OPT_CORPUS)
+        r->corpus = value;
+    if (i == OPT_OUT)
+        r->out = value;
+    if (i == OPT_COVERAGE)
+        c->coverage = value;
+    if (i >= OPT_JSON && i <= OPT_HTML)
+        c->report[i - OPT_JSON] = value;
+    if (i == OPT_REAL)
+        c->time = MUSTER_TIME_DAEMONS;
+    r->unguided |= i == OPT_UNGUIDED;
+    c->lists_left_out |= i == OPT_LEFT_OUT;
+    c->strict |= i == OPT_STRICT;
+    c->quiet |= i == OPT_QUIET;
+    r->stops_at_first |= i == OPT_FIRST;
 }
 
 static int read_value(const struct muster_options *o, int i, const char *value,
@@ -155,31 +183,17 @@ static int read_value(const struct muster_options *o, int i, const char *value,
                    : muster_options_invalid(o, i, value, "expected a duration, such as 20s, or 0");
     case OPT_SKIP_STRATEGY:
         return skip_strategy(o, value, &r->skipped);
+    case OPT_CODE_COVERAGE:
+        return muster_code_coverage_start(value);
     case OPT_SHARD:
+        muster_code_coverage_accumulate();
         return read_shard(value, r)
                    ? 0
                    : muster_options_invalid(o, i, value, "expected I/N, such as 2/8");
     default:
-        break;
+        take_value(i, value, c);
+        return 0;
     }
-    if (i == OPT_STOCK)
-        c->stock = value;
-    if (i == OPT_CORPUS)
-        r->corpus = value;
-    if (i == OPT_OUT)
-        r->out = value;
-    if (i == OPT_COVERAGE)
-        c->coverage = value;
-    if (i >= OPT_JSON && i <= OPT_HTML)
-        c->report[i - OPT_JSON] = value;
-    if (i == OPT_REAL)
-        c->time = MUSTER_TIME_DAEMONS;
-    r->unguided |= i == OPT_UNGUIDED;
-    c->lists_left_out |= i == OPT_LEFT_OUT;
-    c->strict |= i == OPT_STRICT;
-    c->quiet |= i == OPT_QUIET;
-    r->stops_at_first |= i == OPT_FIRST;
-    return 0;
 }
 
 /* Add the inputs in a folder, which may be empty or not exist yet. */

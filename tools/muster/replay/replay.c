@@ -4,6 +4,7 @@
 #include "reports/report.h"
 #include "sim/runner/subprocess.h"
 #include "sim/trace/trace.h"
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/options.h"
 #include "tools/muster/replay/replay_options.h"
 #include "tools/muster/replay/replay_rerun.h"
@@ -20,7 +21,7 @@
 #include <unistd.h>
 
 enum { OPT_UNTIL, OPT_FROM, OPT_NODE, OPT_AT, OPT_STATE, OPT_STEP };
-enum { OPT_EXEC = OPT_STEP + 1, OPT_GDB, OPT_SIGNAL, OPT_COPY, OPT_PID };
+enum { OPT_EXEC = OPT_STEP + 1, OPT_GDB, OPT_SIGNAL, OPT_COPY, OPT_PID, OPT_CODE_COVERAGE };
 
 static const struct muster_option options[] = {
     [OPT_UNTIL] = {"--until", "TIME", "compare records up to this virtual time, such as 52.3s"},
@@ -34,6 +35,7 @@ static const struct muster_option options[] = {
     [OPT_SIGNAL] = {"--signal", "NAME", "send it a signal (QUIT), and print a second of output"},
     [OPT_COPY] = {"--copy", "DIR", "copy the files that its node has written to a new directory"},
     [OPT_PID] = {"--pid", "N", "inspect this process of the node [the largest]"},
+    [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
     {NULL, NULL, NULL},
 };
 
@@ -257,6 +259,8 @@ static int check_inspect_options(const struct muster_options *o, const struct re
 /* Read one option with its value. */
 static int read_option(struct muster_options *o, struct replay_trace *x, int i, const char *value)
 {
+    if (i == OPT_CODE_COVERAGE)
+        return muster_code_coverage_start(value);
     x->travels = x->travels || i == OPT_AT || i == OPT_STATE || i == OPT_STEP;
     x->compares = x->compares || i == OPT_FROM || i == OPT_UNTIL || i == OPT_NODE;
     x->inspects = x->inspects || i >= OPT_EXEC;

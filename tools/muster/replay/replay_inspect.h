@@ -33,8 +33,7 @@ int muster_replay_inspect(const struct muster_inspect_options *o, const struct m
 
 /* ---- replay_backtrace.c ---- */
 
-/* If a program crashed in a failed run, print its stack. That takes a run of its own, so that no
- * record depends on which debuggers are installed. */
+/* If a program crashed in a failed run, print its stack. */
 void muster_replay_print_backtrace(FILE *out, const struct muster_trace *t,
                                    const struct muster_scenario *s);
 

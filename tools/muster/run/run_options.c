@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the options of `muster run`, and writes the result files that they name. */
+#include "tools/muster/code_coverage.h"
 #include "tools/muster/run/run_options.h"
 #include "reports/coverage_report.h"
 #include "sim/fuzz/plan.h"
@@ -41,6 +42,7 @@ enum {
     OPT_TIME,
     OPT_LOGS,
     OPT_COLLECT,
+    OPT_CODE_COVERAGE,
 };
 
 const struct muster_option muster_run_options[] = {
@@ -86,6 +88,7 @@ const struct muster_option muster_run_options[] = {
     [OPT_LOGS] = {"--logs", NULL, "stream the programs' output and the faults, one run at a time"},
     [OPT_COLLECT] = {"--collect", "DIR",
                      "stop programs after each run, and save their `collect` mounts"},
+    [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
     {NULL, NULL, NULL},
 };
 
@@ -163,9 +166,8 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     case OPT_HTML:
         r->html = value;
         return 0;
-    case OPT_COVERAGE:
-        r->coverage = value;
-        return 0;
+    case OPT_CODE_COVERAGE:
+        return muster_code_coverage_start(value);
     case OPT_TRACE_DIR:
         r->trace_dir = value;
         return 0;
@@ -175,6 +177,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     default:
         break;
     }
+    r->coverage = i == OPT_COVERAGE ? value : r->coverage;
     r->collect = i == OPT_COLLECT ? value : r->collect;
     r->logs |= i == OPT_LOGS;
     r->stats |= i == OPT_STATS;

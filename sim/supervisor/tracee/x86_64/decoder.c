@@ -96,6 +96,8 @@ static enum sv_instruction_kind kind_of(const struct decoding *d)
         return INSTRUCTION_UNSAFE;
     if (code == 0xe8 || (code == 0xff && d->extension == 2))
         return INSTRUCTION_CALL;
+    if (!d->is_shared && ((code >= 0x88 && code <= 0x8b) || code == 0x1b6)) /* mov, movzbl */
+        return INSTRUCTION_MOVE;
     if (!d->is_shared || code == 0x8d || (code >= 0x118 && code <= 0x11f)) /* lea, prefetch, nop */
         return INSTRUCTION_LOCAL;
     return d->is_locked || code == 0x86 || code == 0x87 ? INSTRUCTION_ATOMIC : INSTRUCTION_ACCESS;

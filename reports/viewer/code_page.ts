@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Coverage of the user's program: what needed a fault and what never ran, and annotated source. */
+import { link, type Address } from './address';
+import { button, element } from './element';
+import { unpack } from './report_data';
+
+type Reach = 0 | 1 | 2; /* an index in KINDS */
+
+interface CoveredFile {
+    path: string;
+    functions: [line: number, reach: Reach, name: string][];
+    lines: [line: number, reach: Reach][]; /* none for a program without line information */
+    source?: string;
+}
+
+const KINDS = [{ name: 'never', title: 'Never reached', sign: '✗' },
+    { name: 'after-fault', title: 'Only after a fault', sign: '!' },
+    { name: 'no-fault', title: 'Reached without faults', sign: '✓' }];
+const ORDER: Reach[] = [2, 1, 0];
+const FILES_LISTED = 25;
+const ITEMS_LISTED = 8;
+const DEPENDENCY = [/(^|\/)(vendor|node_modules|(site|dist)-packages|third_party|_deps)\//,
+    /@v\d|\/registry\/src\/|^\/usr\/(local\/)?(include|share|lib)\//];
+const GENERATED = /\.pb\.|_pb2/;
+const GO_OWNER = /^[\w-]+\.[\w.-]+\/[^/@]+(?=.*\.go$)/; /* of an import path */
+
+let loaded: CoveredFile[] | undefined;
+const choice = { text: '', withForeign: false }; /* kept while a file is open */
+
+function foreignFiles(files: CoveredFile[]): Set<CoveredFile> {
+    const owners = files.filter((file) => file.functions.some(([, , name]) => name === 'main.main'))
+        .map(({ path }) => GO_OWNER.exec(path)?.[0]);
+    return new Set(files.filter(({ path }) => {
+        const owner = path.includes('/vendor/') ? undefined : GO_OWNER.exec(path)?.[0];
+        return GENERATED.test(path)
+            || (owner ? !owners.includes(owner) : DEPENDENCY.some((one) => one.test(path)));
+    }));
+}
+
+function counted(number: number, unit: string): string {
+    return `${number.toLocaleString('en')} ${unit}${number === 1 ? '' : 's'}`;
+}
+
+/* Lines by reach; functions if there are no lines. */
+function totals(files: CoveredFile[]): { counts: number[]; unit: string } {
+    const hasLines = files.some((file) => file.lines.length > 0);
+    const counts = [0, 0, 0];
+    for (const file of files)
+        for (const [, reach] of hasLines ? file.lines : file.functions)
+            counts[reach]++;
+    return { counts, unit: hasLines ? 'line' : 'function' };
+}
+
+function bar(counts: number[]): HTMLElement {
+    return element('div', 'code-bar', ...ORDER.map((reach) => {
+        const part = element('span', KINDS[reach].name);
+        part.style.flexGrow = String(counts[reach]);
+        return part;
+    }));
+}
+
+function summary(files: CoveredFile[]): HTMLElement[] {
+    const { counts, unit } = totals(files);
+    const all = counts[0] + counts[1] + counts[2];
+    const percent = String(Math.floor(100 * (all - counts[0]) / all));
+    return [element('p', 'why', all ? `${percent}% of ${counted(all, unit)} ran.` : 'No code.'),
+        bar(counts)];
+}
+
+function anchor(className: string, address: Address, text: string): HTMLElement {
+    const a = element('a', className, text);
+    a.href = link(address);
+    return a;
+}
+
+/* Append the first items, and a button for more. */
+function appendSome<T>(parent: HTMLElement, items: T[], count: number,
+                       show: (item: T) => HTMLElement): HTMLElement {
+    parent.append(...items.slice(0, count).map(show));
+    const more = button('code-more', () => {
+        more.remove();
+        appendSome(parent, items.slice(count), 10 * count, show);
+    }, `${String(items.length - count)} more`);
+    if (items.length > count)
+        parent.append(more);
+    return parent;
+}
+
+/* The functions with this reach, and then the runs of such lines inside other functions. */
+function itemsOf(file: CoveredFile, wanted: Reach): [line: number, text: string][] {
+    const functions = [...file.functions].sort((a, b) => a[0] - b[0]);
+    const runs: [number, number][] = [];
+    let next = 0;
+    let isOpen = false;
+    for (const [line, reach] of file.lines) {
+        while (next < functions.length && functions[next][0] <= line)
+            next++;
+        const isListed = reach === wanted && !(next > 0 && functions[next - 1][1] === wanted);
+        if (isListed && isOpen)
+            runs[runs.length - 1][1] = line;
+        else if (isListed)
+            runs.push([line, line]);
+        isOpen = isListed;
+    }
+    return [...functions.filter(([, reach]) => reach === wanted)
+        .map(([line, , name]): [number, string] => [line, name]),
+    ...runs.map(([first, last]): [number, string] => [first,
+        first === last ? `line ${String(first)}` : `lines ${String(first)}–${String(last)}`])];
+}
+
+function itemList(file: CoveredFile, reach: Reach, count: number): HTMLElement {
+    return appendSome(element('p', 'code-items'), itemsOf(file, reach), count,
+                      ([line, text]) => anchor('', { code: file.path, line: String(line) }, text));
+}
+
+function heading(files: CoveredFile[], reach: Reach): HTMLElement {
+    const { counts, unit } = totals(files);
+    return element('h2', '', `${KINDS[reach].sign} ${KINDS[reach].title}`,
+                   element('span', 'faint', counted(counts[reach], unit)));
+}
+
+function column(files: CoveredFile[], reach: Reach): HTMLElement {
+    const rows = files.map((file) => ({ file, ...totals([file]) }))
+        .filter(({ counts }) => counts[reach] > 0)
+        .sort((a, b) => b.counts[reach] - a.counts[reach]);
+    return appendSome(element('section', KINDS[reach].name, heading(files, reach)), rows,
+        FILES_LISTED, ({ file, counts, unit }) => element('div', 'code-file',
+            anchor('', { code: file.path }, file.path),
+            element('span', 'faint', counted(counts[reach], unit)),
+            itemList(file, reach, ITEMS_LISTED)));
+}
+
+function listPage(files: CoveredFile[], hasRuns: boolean): HTMLElement {
+    const foreign = foreignFiles(files);
+    const facts = element('div');
+    const columns = element('div', 'code-columns');
+    const filter = Object.assign(element('input', 'tool'), {
+        type: 'search', placeholder: 'File or function', ariaLabel: 'Filter', value: choice.text });
+    const box = Object.assign(element('input'), {
+        type: 'checkbox', checked: choice.withForeign || foreign.size === files.length });
+    const label = element('label', '', box,
+                          ` Dependencies and generated code (${counted(foreign.size, 'file')})`);
+    const update = () => {
+        Object.assign(choice, { text: filter.value, withForeign: box.checked });
+        const matches = (text: string) => text.toLowerCase().includes(choice.text.toLowerCase());
+        const shown = files.filter((file) => (box.checked || !foreign.has(file))
+            && (matches(file.path) || file.functions.some(([, , name]) => matches(name))));
+        facts.replaceChildren(...summary(shown));
+        columns.replaceChildren(...ORDER.map((reach) => column(shown, reach)));
+    };
+    label.hidden = foreign.size === 0;
+    filter.addEventListener('input', update);
+    box.addEventListener('input', update);
+    update();
+    return element('div', 'code',
+        element('header', '', hasRuns ? anchor('back', {}, '‹ Results') : '',
+                element('h1', '', 'Code coverage'), facts),
+        element('div', 'code-tools', filter, label), columns);
+}
+
+function sourceLines(file: CoveredFile, source: string, chosen: number): HTMLElement {
+    const reaches = new Map(file.lines);
+    const list = element('div', 'code-source');
+    source.replace(/\r?\n$/, '').split(/\r?\n/).forEach((text, i) => {
+        const reach = reaches.get(i + 1);
+        const kind = reach === undefined ? undefined : KINDS[reach];
+        const row = element('div', kind?.name, element('span', '', String(i + 1)),
+                            element('b', '', kind?.sign ?? ''), element('code', '', text));
+        row.classList.toggle('code-chosen', i + 1 === chosen);
+        list.append(row);
+    });
+    return list;
+}
+
+function filePage(file: CoveredFile, line: number): HTMLElement {
+    const missing = file.lines.length === 0
+        ? 'This program has no line information; build it with -g.'
+        : 'The source is missing or over 4 MiB. Run “muster report lcov.info” in its checkout.';
+    return element('div', 'code',
+        element('header', '', anchor('back', { code: '' }, '‹ Code coverage'),
+                element('h1', '', file.path), ...summary([file])),
+        element('div', 'code-columns', ...ORDER.map((reach) => element('section', KINDS[reach].name,
+            heading([file], reach), itemList(file, reach, 2 * ITEMS_LISTED)))),
+        file.source === undefined ? element('p', 'code-tools faint', missing)
+            : sourceLines(file, file.source, line));
+}
+
+export function hasCodePage(): boolean {
+    return document.getElementById('code') !== null;
+}
+
+export function codeLink(): HTMLElement {
+    return anchor('back code-link', { code: '' }, 'Code coverage ›');
+}
+
+export async function openCodePage(place: HTMLElement, address: Address, hasRuns: boolean,
+                                   signal: AbortSignal): Promise<void> {
+    loaded ??= JSON.parse(await unpack('code')) as CoveredFile[];
+    if (signal.aborted)
+        return;
+    const file = loaded.find(({ path }) => path === address.code);
+    place.replaceChildren(file ? filePage(file, Number(address.line)) : listPage(loaded, hasRuns));
+    scrollTo(0, 0);
+    place.querySelector('.code-chosen')?.scrollIntoView({ block: 'center' });
+}
