@@ -147,6 +147,12 @@ class LifeCycle(ContainerCase):
                            "for f; do echo 1 >$f; done; sleep 40", restart="always", tmpfs=["/t"]))
         self.assertEqual(self.up(), ["5000000 - - - 1777", "5000000 - - 1 1777"])
 
+    def test_a_debugger_gets_the_last_process_with_a_pid(self):
+        self.write("[ -e /again ] && sleep 1 && kill -SEGV $$; : >/again",
+                   timeline=[{"at": "1s", "stop": "n1", "for": "1s"}])
+        self.assertRegex(self.muster(0, "replay", "x.yaml", "--at", "crash", "--exec", ":"),
+                         r"at 3\.0")
+
     def test_a_new_image_keeps_only_volumes(self):
         for name in "app", "new":
             self.image({"etc/conf": name + "\n", "var/gone": "back\n"}, name=name + ".tar",

@@ -6,9 +6,11 @@ import re
 import shutil
 import subprocess
 import unittest
+from pathlib import Path
 
 import pytest
 
+from image_case import ImageCase, libraries
 from supervised import build_go, current
 from unprivileged import Unprivileged
 
@@ -146,3 +148,16 @@ class Languages(Unprivileged):
         self.scenario('node', '--report-on-signal', '--report-directory=/tmp', '-e',
                       'setInterval(() => {}, 1000)')
         self.follow('Node')
+
+
+@pytest.mark.tooling
+@pytest.mark.needs('muster-images')
+class Images(ImageCase):
+    def test_py_spy_finds_a_python_without_libpython(self):
+        python = Path('/usr/bin/python3').resolve()
+        files = [python, *(Path('/usr/lib', python.name, name) for name in ('os.py', 'encodings'))]
+        self.image({**{str(path): path for path in files}, **libraries(python),
+                    'a.py': 'import time; time.sleep(99)'}, Cmd=[str(python), '/a.py'])
+        self.write()
+        self.assertIn('(a.py:1)', self.muster(0, 'replay', 'x.yaml', '--at', '1s', '--exec',
+                                              f'{current("py-spy")} dump --nonblocking --pid $PID'))
