@@ -259,7 +259,8 @@ class Networks(ContainerCase):
         names = '($a, $b) = map { pack "SZ*", 1, "/data/$_" } "a", "b";'
         self.convert(
             db=perl(names + """sleep 999 if -e "/data/a"; $s = serve $a; $d = serve $b, 2; sleep 1;
-                accept C, $s; sleep 1; print length <C>, "\n", scalar <$d>""", volumes=DATA),
+                accept C, $s; sleep 1; print length <C>, "\n", scalar <$d>; unlink "/data/b" """,
+                    volumes=DATA),
             web=perl(names + """$c = dial $a; $e = dial $a; $d = dial $b, 2; syswrite $d, "hi\n";
                 syswrite $c, "x" x 999999 . "\n"; <$c>; syswrite $d, 1 or print "$!\n"; dial $a""",
                      volumes=DATA, depends_on=needs("db", "started")))

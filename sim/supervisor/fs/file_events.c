@@ -53,7 +53,9 @@ void sv_notify_path(const struct sv_thread *t, enum muster_supervisor_event_kind
                     const char *path, uint64_t size)
 {
     assert(kind >= MUSTER_SV_CREATED && kind <= MUSTER_SV_DISK_REFUSED);
-    if (path && kind <= MUSTER_SV_REMOVED && kind != MUSTER_SV_SYNCED)
+    /* Sockets and lock files come and go, but hold no data. */
+    if (path &&
+        (kind == MUSTER_SV_WRITTEN || kind == MUSTER_SV_TRUNCATED || kind == MUSTER_SV_RENAMED))
         sv_volume_note_change(t->node, path);
     if (path)
         sv_notify((struct muster_supervisor_event){.kind = kind,
