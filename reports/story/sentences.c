@@ -522,7 +522,7 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
     }
     if (r->stack && r->kind != MUSTER_EVENT_THREAD_STALLED) {
         const int frames = muster_event_is_file(r->kind) ? 1 : FRAMES_SHOWN;
-        muster_text_add(&text, " in ");
+        muster_text_add(&text, r->kind == MUSTER_EVENT_CODE_ENTERED ? ": " : " in ");
         append(&text, r->stack, muster_stack_length(r->stack, frames, STACK_SHOWN), STACK_SHOWN);
     }
 }

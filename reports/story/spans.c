@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The lanes of a story, and what is drawn on them once the whole run is known. */
+#include "reports/printable.h"
 #include "reports/story/teller.h"
+#include "sim/world/call_stack.h"
 
 #include <string.h>
+
+#define FRAMES_SHOWN 3
+#define PLACE_SHOWN  120
 
 #define GAP_SHOWN   (500 * MUSTER_MILLISECOND) /* a shorter time without a leader is no span */
 #define BEHIND_END  (15 * MUSTER_SECOND) /* a lease is shown so far behind the end of the run */
@@ -28,6 +33,23 @@ struct muster_span *add_span(struct teller *t, enum muster_span_kind kind, uint3
     return s;
 }
 
+/* Say in which code a fault has hit, if its record knows. */
+static const char *with_place(struct teller *t, const struct fault *f)
+{
+    const struct muster_record *r;
+    for (size_t i = f->record + 1; (r = muster_trace_at(t->trace, i)) && r->time == f->from &&
+                                   r->kind != MUSTER_EVENT_FIRED; i++) {
+        if (!r->stack || r->cause != f->record + 1)
+            continue;
+        char frames[PLACE_SHOWN + 1];
+        struct muster_text text = muster_text_in(frames, sizeof frames);
+        const size_t size = muster_stack_length(r->stack, FRAMES_SHOWN, PLACE_SHOWN);
+        muster_printable_add(&text, (struct muster_bytes){(const uint8_t *)r->stack, size}, '?');
+        return tell(t, "%s in %s", f->words, frames);
+    }
+    return f->words;
+}
+
 static void add_faults(struct teller *t)
 {
     for (size_t i = 0; i < t->fault_count; i++) {
@@ -35,6 +57,7 @@ static void add_faults(struct teller *t)
         f->words = fault_words(t, f);
         add_span(t, MUSTER_SPAN_FAULT, MUSTER_LANE_FAULTS, f->from,
                  f->is_active ? t->story->ended : f->to, f->record, f->words);
+        f->words = with_place(t, f);
     }
 }
 

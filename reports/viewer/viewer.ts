@@ -25,6 +25,10 @@ function isAboutOneRun({ runs, suite = [] }: ReportData): boolean {
         && (suite[0].runs.length === 1 || runs[0].mood === 'bad');
 }
 
+function hasRuns({ runs, suite }: ReportData): boolean {
+    return runs.length > 0 || suite !== undefined;
+}
+
 async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     page.abort();
     page = new AbortController();
@@ -32,10 +36,9 @@ async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     forgetView();
     const address = readAddress();
     const several = report.runs.length !== 1 || report.suite !== undefined;
-    const hasRuns = report.runs.length > 0 || report.suite !== undefined;
-    const isCode = hasCodePage() && ('code' in address || !hasRuns);
+    const isCode = hasCodePage() && ('code' in address || !hasRuns(report));
     if (isCode) {
-        await openCodePage(place, address, hasRuns, signal);
+        await openCodePage(place, address, hasRuns(report), signal);
     } else if (several && 'compare' in address) {
         const [left, right] = address.compare.split(',').map(Number);
         const runs = [await runAt(left), await runAt(right)];

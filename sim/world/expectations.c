@@ -275,8 +275,8 @@ void expect_on_record(struct muster_world *w, const struct muster_record *r)
         const struct muster_expectation *x = &w->scenario->expect[i];
         if (x->filter)
             event_path_watch(&w->expect->at[i].path, w, x->filter, r, r->kind == x->event);
-        if (x->filter && !w->expect->at[i].matched)
-            w->expect->at[i].matched = event_filter_matches(w, x->filter, r);
+        if (x->filter && !w->expect->at[i].matched) /* the host checks that a place exists */
+            w->expect->at[i].matched = x->filter->place || event_filter_matches(w, x->filter, r);
         if (w->expect->at[i].done || w->now < x->from || w->now > x->at)
             continue;
         if (x->kind == MUSTER_EXPECT_TIME) {

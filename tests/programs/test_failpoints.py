@@ -98,6 +98,19 @@ class Failpoints(CodeCase):
             self.assertIn(message, self.said(2))
         self.write(APP, {**ENTERED, "function": "compact", **CRASH})
         self.assertIn("never fired", self.said(2))
+        self.write(APP, expect=[{"by": "5s", "event": "code.entered", "function": "cutt"}])
+        self.assertIn("did you mean cut?", self.said(2))
+        self.write(APP, {**ENTERED, "function": "cutt", **CRASH})
+        self.assertIn("did you mean cut?", self.muster(2, "fuzz", "x.yaml", "--runs", 3))
+
+    def test_the_summary_says_where_a_crash_has_hit(self):
+        self.build(C)
+        never_repairs = [{"event": "code.entered", "function": "repair", "count": 0}]
+        self.lines(APP, expect=never_repairs)
+        for trigger in ({"when": "file.synced"}, {"at": "1100ms"}):  # the latter, during the sync
+            self.write(APP, {**trigger, **CRASH, "for": "1s"}, expect=never_repairs,
+                       disk={"sync": "200ms"})
+            self.assertRegex(self.said(2), r"crashes \(disk: cached\) in flush \(journal.c:\d+\) <")
 
     def test_bad_keys(self):
         for keys, message in (({}, "either 'function' or 'line'"), ({"line": 7}, "FILE:LINE"),

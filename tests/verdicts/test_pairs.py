@@ -11,7 +11,7 @@ import pytest
 from image_case import saved, tar, tiny_layer
 
 HERE = Path(__file__).parent
-SWITCH = re.compile(r'^(\$?FIXED ?= ?)0\b', re.MULTILINE)
+SWITCH = re.compile(r'^((?:\$|int )?FIXED ?= ?)0\b', re.MULTILINE)
 HEADER_KEYS = {'failure', 'tier', 'no fuzz', 'no explore'}
 RUNS_TO_FIND = 300
 SHRINK_TIME = '10m'  # never reached, so that a busy machine gets the same finding
@@ -45,9 +45,11 @@ class Pair:
         self.sources = [project / path.name for path in source.iterdir() if path.is_file()]
         shutil.copytree(source, project)
         shutil.copy(HERE / 'Pair.pm', project)
-        self.build_image()
+        self.build()
 
-    def build_image(self):
+    def build(self):
+        if (self.project / 'main.c').exists():
+            subprocess.run(['cc', '-g', 'main.c', '-o', 'app'], cwd=self.project, check=True)
         script = self.project / 'entrypoint.sh'
         if script.exists():
             image = saved(tiny_layer(), tar({script.name: script.read_text()}),
@@ -57,7 +59,7 @@ class Pair:
     def fix(self):
         [buggy] = [path for path in self.sources if SWITCH.search(path.read_text())]
         buggy.write_text(SWITCH.sub(r'\g<1>1', buggy.read_text()))
-        self.build_image()
+        self.build()
 
     def muster(self, codes, *words):
         result = subprocess.run([os.environ['MUSTER'], *map(str, words), '--jobs', '1'],

@@ -161,7 +161,9 @@ static void check_places(struct native_run *run, const struct native_failpoint *
             return;
         list = muster_place_read(list, &place);
     } while (native_has_place(run, &place, &problem));
-    if (run->scenario->lenient)
+    if (run->world->failed)
+        memcpy(run->world->verdict.text, text, sizeof text);
+    else if (run->scenario->lenient && run->saw_fault)
         service_warn(run->world, "%s", text);
     else
         world_fail(run->world, MUSTER_RUN_UNMET, "timeline", text, f->mark);
@@ -169,8 +171,12 @@ static void check_places(struct native_run *run, const struct native_failpoint *
 
 void native_failpoints_finish(struct native_run *run)
 {
+    const struct muster_world *w = run->world;
     for (const struct native_failpoint *f = run->failpoints; f; f = f->next) {
-        if (has_triggered(run, f) || run->world->failed)
+        const struct muster_mark *failed = &w->verdict.mark;
+        const bool has_failed = failed->line == f->mark.line && failed->column == f->mark.column &&
+                                failed->source == f->mark.source;
+        if (has_triggered(run, f) || !(w->failed ? has_failed : w->now == w->end))
             continue;
         check_places(run, f, f->filter->place);
         check_places(run, f, f->filter->stack);

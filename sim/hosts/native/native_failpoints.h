@@ -11,7 +11,8 @@ void native_failpoints_open(struct native_run *run);
  * later entries can share their start. */
 void native_failpoints_update(struct native_run *run);
 void native_failpoint_entered(struct native_run *run, const struct muster_supervisor_event *e);
-/* The run is over: fail it if no program has had one of the places. */
+/* The run is over: fail it if no program has had one of the places, or give that as the reason
+ * why an expectation has failed. */
 void native_failpoints_finish(struct native_run *run);
 
 #endif

@@ -284,8 +284,7 @@ static void close_run(void *self)
         free(run->node[p].early_messages.at);
         free(run->node[p].disk.waiting.at);
     }
-    if (w->now == w->end)
-        native_failpoints_finish(run);
+    native_failpoints_finish(run);
     for (uint32_t p = 0; p < run->scenario->members && w->now == w->end; p++)
         native_exec_finish(&run->node[p]);
     if (w->now == w->end)

@@ -100,6 +100,7 @@ static const char *frame_text(const struct sv_code_map *map, struct sv_code_fram
 
 static const char *describe(const struct unwinding *u, enum sv_frames which)
 {
+    const struct sv_code_function *inner = NULL;
     const char *text = "";
     for (unsigned i = 0; i < u->count; i++) {
         if (!is_shown(u->frame[i].module, which))
@@ -108,7 +109,9 @@ static const char *describe(const struct unwinding *u, enum sv_frames which)
         for (struct sv_code_frame f = sv_code_frame_at(map, u->frame[i].address); f.scope;
              f = sv_code_caller(map, f)) {
             const struct sv_code_function *function = sv_code_function(map, f.scope);
-            if (function->is_user || (which == ALL_FRAMES && function->name))
+            const bool is_split = function == inner && f.line && f.line == function->line;
+            inner = function;
+            if (!is_split && (function->is_user || (which == ALL_FRAMES && function->name)))
                 text = sv_format("%s%s%s", text, text[0] ? " < " : "", frame_text(map, f));
         }
     }

@@ -142,8 +142,9 @@ static void add_entries(struct merger *m, uint32_t address, uint32_t end, bool i
         const struct sv_code_range *e = &b->entries.at[m->entry];
         const struct sv_code_function *f = function_of(b, e->scope);
         /* GCC splits functions, and may inline the second part into the first again. */
-        const bool is_part = f == function_of(b, b->scopes.at[e->scope].parent) &&
-                             b->scopes.at[e->scope].line == f->line;
+        const struct sv_code_scope *s = &b->scopes.at[e->scope];
+        const bool is_part = s->parent ? f == function_of(b, s->parent) && s->line == f->line
+                                       : *sv_map_slot(b, BY_PART, &e->start, sizeof e->start) != 0;
         if (is_safe && e->start >= address && f->is_user && !is_part && belongs(m, e->scope))
             PUSH(b->points, address, e->scope, f->file, f->line,
                  is_go(m) ? POINT_ENTRY | POINT_LINE : POINT_ENTRY);

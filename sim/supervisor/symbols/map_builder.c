@@ -158,9 +158,11 @@ static void add_symbol(void *builder, const char *symbol, const GElf_Sym *s)
         return;
     sv_name_of_symbol(symbol, name);
     const uint32_t function = sv_map_function(b, name, 0, 0), scope = PUSH(b->scopes, function);
-    if (sv_map_range(b, scope, s->st_value, s->st_value + s->st_size) && !strstr(symbol, ".cold") &&
-        !strstr(symbol, ".part."))
-        PUSH(b->entries, (uint32_t)s->st_value, scope);
+    const uint32_t start = (uint32_t)s->st_value;
+    if (sv_map_range(b, scope, s->st_value, s->st_value + s->st_size))
+        PUSH(b->entries, start, scope);
+    if (strstr(symbol, ".cold") || strstr(symbol, ".part."))
+        *sv_map_slot(b, BY_PART, &start, sizeof start) = true;
 }
 
 static char *move_array(char *to, void *from, size_t size)
