@@ -51,6 +51,13 @@ class Languages(CodeCase):
         self.check(f"{C} -gsplit-dwarf", "journal.c")
 
     @pytest.mark.ci
+    def test_musl_which_has_no_frame_information(self):
+        for flags in ("", "-O2 -static"):
+            self.check(f"musl-gcc -g {flags} journal.c -o app", "journal.c")
+            for write in self.records("file.written"):
+                self.assertRegex(write["stack"], r"^append \S+ < main \S+$")
+
+    @pytest.mark.ci
     def test_cpp(self):
         self.check("g++ -g -O2 journal.cc -o app", "journal.cc", "store::Log::")
         self.check("clang++ -g journal.cc -o app", "journal.cc", "store::Log::")

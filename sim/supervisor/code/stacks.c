@@ -3,12 +3,15 @@
 #include "sim/supervisor/code/stacks.h"
 
 #include "sim/supervisor/code/modules.h"
+#include "sim/supervisor/symbols/decoder.h"
 #include "sim/supervisor/symbols/frame_rules.h"
 
 #include <search.h>
 
 #define FRAMES_MAX   64
 #define CACHED_RULES 16381
+#define SCANNED      2048 /* bytes of a stack */
+#define CALL_MAX     8    /* bytes of an instruction */
 #define NAME_SHOWN   80
 
 struct unwinding {
@@ -30,6 +33,15 @@ struct stack_text {
     char text[];
 };
 
+static bool open_file(struct unwinding *u, const struct sv_module *m)
+{
+    if (u->opened != m->binary) {
+        sv_elf_close(&u->file);
+        u->opened = sv_elf_open(&u->file, sv_module_file(m)) ? m->binary : NULL;
+    }
+    return u->opened != NULL;
+}
+
 static struct sv_frame_rule rule_at(struct unwinding *u, const struct sv_module *m,
                                     uint64_t address)
 {
@@ -41,12 +53,8 @@ static struct sv_frame_rule rule_at(struct unwinding *u, const struct sv_module 
     struct cached_rule *slot = &cache[key % CACHED_RULES];
     if (slot->key == key)
         return slot->rule;
-    if (u->opened != m->binary) {
-        sv_elf_close(&u->file);
-        if (!sv_elf_open(&u->file, sv_module_file(m)))
-            return (struct sv_frame_rule){0};
-        u->opened = m->binary;
-    }
+    if (!open_file(u, m))
+        return (struct sv_frame_rule){0};
     *slot = (struct cached_rule){key, sv_frame_rule_at(&u->file, address)};
     return slot->rule;
 }
@@ -67,16 +75,85 @@ static uint64_t evaluate(struct unwinding *u, struct sv_frame_value v)
     return word;
 }
 
+static uint64_t stack_word(struct unwinding *u, int32_t offset)
+{
+    return evaluate(u, (struct sv_frame_value){offset, BASE_SP, true});
+}
+
+enum call_kind { NOT_A_CALL, CALL_OF_USER_CODE, OTHER_CALL };
+
+/* It reads the file, since the process may have a breakpoint there. `end` is as linked. */
+static enum call_kind decode_call(struct unwinding *u, const struct sv_module *m, uint64_t end)
+{
+    const uint8_t *code = open_file(u, m) ? sv_elf_bytes(&u->file, end - CALL_MAX, CALL_MAX) : NULL;
+    for (unsigned size = CALL_MAX; code && size > 0; size--) {
+        const struct sv_instruction x = sv_decode(code + CALL_MAX - size, size);
+        if (x.kind != INSTRUCTION_CALL || x.size != size)
+            continue;
+        if (!x.target || m->binary->is_runtime)
+            return OTHER_CALL;
+        const struct sv_code_map *map = sv_module_map(m);
+        const struct sv_code_frame callee = sv_code_frame_at(map, end - size + x.target);
+        const bool is_user = callee.line && sv_code_function(map, callee.scope)->is_user;
+        return is_user ? CALL_OF_USER_CODE : OTHER_CALL;
+    }
+    return NOT_A_CALL;
+}
+
+static enum call_kind call_before(struct unwinding *u, uint64_t address)
+{
+    static struct cached_call {
+        uint64_t key;
+        enum call_kind kind;
+    } cache[CACHED_RULES];
+    const struct sv_module *m = sv_module_at(u->thread, address);
+    if (!m)
+        return NOT_A_CALL;
+    const uint64_t key = m->binary->key + address - m->bias;
+    struct cached_call *slot = &cache[key % CACHED_RULES];
+    if (slot->key != key)
+        *slot = (struct cached_call){key, decode_call(u, m, address - m->bias)};
+    return slot->kind;
+}
+
+/* musl has no frame information. Search the stack for the return address of the call into it: one
+ * whose frame leads to another, with the current frame pointer or a saved one. Returns it, or 0. */
+static uint64_t skip_unknown_frames(struct unwinding *u)
+{
+    const int32_t word = sizeof(uint64_t);
+    const uint64_t sp = u->base[BASE_SP], fp = u->base[BASE_FP];
+    for (int32_t at = 0; at < SCANNED; at += word) {
+        const uint64_t pc = stack_word(u, at);
+        const struct sv_module *m = sv_module_at(u->thread, pc);
+        if (!m || call_before(u, pc) != OTHER_CALL) /* or it is left from an earlier call */
+            continue;
+        const struct sv_frame_rule rule = rule_at(u, m, pc - 1 - m->bias);
+        for (int32_t saved = at; rule.cfa.base && saved >= 0; saved -= word) {
+            u->base[BASE_FP] = saved == at ? fp : stack_word(u, saved);
+            u->base[BASE_SP] = sp + at + word;
+            u->base[BASE_CFA] = evaluate(u, rule.cfa);
+            if (u->base[BASE_CFA] > sp + at + word && call_before(u, evaluate(u, rule.pc)))
+                return pc;
+            u->base[BASE_SP] = sp;
+        }
+    }
+    return 0;
+}
+
 static void unwind(struct unwinding *u, uint64_t pc)
 {
     if (pc < PAGE_BYTES) { /* a call through a null pointer */
-        pc = evaluate(u, (struct sv_frame_value){0, BASE_SP, true}) - 1;
+        pc = stack_word(u, 0) - 1;
         u->base[BASE_SP] += CALL_PUSHES;
     }
     for (const struct sv_module *m; u->count < FRAMES_MAX && (m = sv_module_at(u->thread, pc));) {
         const struct sv_frame_rule rule = rule_at(u, m, pc - m->bias);
         u->frame[u->count].module = m;
         u->frame[u->count++].address = pc - m->bias;
+        if (u->count == 1 && !rule.cfa.base) {
+            pc = skip_unknown_frames(u) - 1;
+            continue;
+        }
         u->base[BASE_CFA] = evaluate(u, rule.cfa);
         const uint64_t fp = evaluate(u, rule.fp);
         pc = evaluate(u, rule.pc) - !rule.is_signal;

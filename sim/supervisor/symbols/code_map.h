@@ -58,7 +58,7 @@ struct sv_code_map {
     size_t size; /* of the block */
 };
 
-#define SV_CODE_FORMAT 3 /* raise it when the same binary gets another map */
+#define SV_CODE_FORMAT 4 /* raise it when the same binary gets another map */
 
 /* A position in the source. */
 struct sv_code_frame {

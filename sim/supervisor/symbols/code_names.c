@@ -200,7 +200,8 @@ bool sv_is_runtime_source(const char *path)
         "", "*<*", "*.[sS]", "*/include/c++/*", "*/include/*bits/*", "*/lib/gcc/*", "*/lib/clang/*",
         "*/libgcc/*", "*/libstdc++-v3/*", "*/libsanitizer/*", "*/compiler-rt/*", "*/sysdeps/*",
         "/usr/include/std*.h", "/rustc/*", "/rust/deps/*", "/cargo/registry/*", "*/rustlib/src/*",
-        "*/runtime/cgo/*", "/_/GOROOT/*", "*cgo-*-prolog*", "*_cgo_*", "*_testmain.go", NULL};
+        "*/runtime/cgo/*", "/_/GOROOT/*", "*cgo-*-prolog*", "*_cgo_*", "*_testmain.go",
+        "*crt1.c", "*/musl-[0-9]*", NULL};
     return matches_any(path, globs);
 }
 
