@@ -9,6 +9,7 @@
 
 #include <elf.h>
 #include <sched.h>
+#include <stdatomic.h>
 #include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
@@ -294,16 +295,45 @@ void sv_tracing_open(void)
     sv_pin_to_processor();
 }
 
+/* By CPU: which of a command's processes has pinned a run to it. Null without memory. */
+static _Atomic pid_t *claims;
+static int claimed;
+
+/* Before any worker is forked. */
+__attribute__((constructor)) static void share_claims(void)
+{
+    void *at = mmap(NULL, CPU_SETSIZE * sizeof *claims, PROT_READ | PROT_WRITE,
+                    MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    claims = at == MAP_FAILED ? NULL : at;
+}
+
+/* A worker often wakes on a busy CPU, and the kernel cannot move it once it is pinned. */
+static int claim_processor(int current)
+{
+    for (int i = 0; claims && i < CPU_SETSIZE; i++) {
+        const int cpu = (current + i) % CPU_SETSIZE;
+        pid_t owner = claims[cpu];
+        if (CPU_ISSET(cpu, &before.processors) &&
+            (owner == 0 || owner == getpid() || kill(owner, 0) != 0) &&
+            atomic_compare_exchange_strong(&claims[cpu], &owner, getpid()))
+            return claimed = cpu;
+    }
+    return current;
+}
+
 void sv_pin_to_processor(void)
 {
     cpu_set_t one; /* one thread runs at a time, and a stop then wakes no other CPU */
+    const int current = sched_getcpu(), cpu = claim_processor(MAX(current, 0));
     CPU_ZERO(&one);
-    CPU_SET(sched_getcpu(), &one);
+    CPU_SET(cpu, &one);
     sched_setaffinity(0, sizeof one, &one);
 }
 
 void sv_unpin_from_processor(void)
 {
+    if (claims && claims[claimed] == getpid())
+        claims[claimed] = 0;
     sched_setaffinity(0, sizeof before.processors, &before.processors);
 }
 
