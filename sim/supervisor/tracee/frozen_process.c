@@ -6,6 +6,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/uio.h>
+#include <time.h>
 
 #define THREAD_FLAGS                                                                               \
     (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM |            \
@@ -62,6 +63,17 @@ static void freeze_process(struct sv_process *process)
     sv_freeze_descriptors(p);
 }
 
+static uint64_t start_up_cpu; /* of the frozen processes, until the first branch reports it */
+
+static uint64_t cpu_of(pid_t pid)
+{
+    clockid_t clock;
+    struct timespec used = {0};
+    if (clock_getcpuclockid(pid, &clock) == 0)
+        clock_gettime(clock, &used);
+    return (uint64_t)(used.tv_sec * SECOND + used.tv_nsec);
+}
+
 void sv_processes_freeze(void)
 {
     struct sv_process *process;
@@ -70,8 +82,11 @@ void sv_processes_freeze(void)
         TAILQ_FOREACH (process, &sv.nodes[i]->processes, in_node)
             if (!process->has_ended)
                 freeze_process(process);
-    for (struct sv_frozen_process *p = frozen; p; p = p->next)
+    start_up_cpu = 0;
+    for (struct sv_frozen_process *p = frozen; p; p = p->next) {
         sv_freeze_mappings(p);
+        start_up_cpu += cpu_of(p->process->real_pid);
+    }
 }
 
 /* ---- Copies ---- */
@@ -147,7 +162,8 @@ void sv_processes_thaw(void)
 uint64_t sv_processes_reap(void)
 {
     const struct rusage *used = (void *)sv.shared->buffer;
-    uint64_t cpu = 0;
+    uint64_t cpu = start_up_cpu;
+    start_up_cpu = 0;
     for (const struct sv_frozen_process *p = frozen; p; p = p->next) {
         /* A frozen process that ignores SIGCHLD may have lost the child, and its pid, already. */
         long reaped = TRY_INJECT(p->agent, wait4, p->copy, 0, __WALL | WNOHANG, IN_PROGRAM(used));
