@@ -15,9 +15,9 @@
 
 #define DEPTH_MAX 32
 
-static bool has_path(const struct muster_paths *p, const char *path)
+static bool has_path(const struct muster_paths *p, size_t among, const char *path)
 {
-    for (size_t i = 0; i < p->count; i++)
+    for (size_t i = 0; i < among; i++)
         if (strcmp(p->at[i], path) == 0)
             return true;
     return false;
@@ -29,12 +29,12 @@ static int out_of_memory(void)
     return MUSTER_EXIT_INTERNAL;
 }
 
-/* Add a path to the list, which then owns it. */
-static int append(struct muster_paths *p, char *path)
+/* Add a path to the list, which then owns it, unless it is among the first so many. */
+static int append_unless_among(struct muster_paths *p, size_t among, char *path)
 {
     if (!path)
         return out_of_memory();
-    if (has_path(p, path)) {
+    if (has_path(p, among, path)) {
         free(path);
         return 0;
     }
@@ -50,6 +50,11 @@ static int append(struct muster_paths *p, char *path)
     }
     p->at[p->count++] = path;
     return 0;
+}
+
+static int append(struct muster_paths *p, char *path)
+{
+    return append_unless_among(p, p->count, path);
 }
 
 static char *join(const char *folder, const char *name)
@@ -84,7 +89,7 @@ static int add_entry(struct found *found, char *path, int depth)
         return 0;
     }
     if (muster_is_scenario_file(path, found->configs))
-        return append(&found->scenarios, path);
+        return append_unless_among(&found->scenarios, 0, path);
     return append(&found->others, path);
 }
 
@@ -176,8 +181,9 @@ static int add_folder(struct muster_paths *p, const char *path, bool some)
         error = MUSTER_EXIT_USAGE;
     }
     sort(&found.scenarios);
+    const size_t earlier = p->count; /* its own files differ, and a merge has very many */
     for (size_t i = 0; i < found.scenarios.count; i++) {
-        int failed = append(p, found.scenarios.at[i]);
+        int failed = append_unless_among(p, earlier, found.scenarios.at[i]);
         error = muster_report_graver(error, failed);
     }
     free(found.scenarios.at);
