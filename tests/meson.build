@@ -101,6 +101,7 @@ tooling_tests = {
 }
 if has_supervisor
   tooling_tests += {
+    'slurm': ['slow', '../tools/test-slurm', []],
     'runtimes': ['slow', '../tools/test-runtimes', []],
     'sanitized-programs': ['slow', '../tools/test-sanitizers', '--all'],
     'framework-bugs': ['slow', '../tools/known-bugs', '--framework'],

@@ -143,7 +143,9 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
     for (uint32_t i = 0; i < x->frame_count && end == MUSTER_JOBS_DONE; i++) {
         struct muster_plan_frame *f = &x->frames[i];
         f->unguided = x->request.unguided;
-        if (!f->adapts || f->unguided || x->next > x->request.last)
+        const bool has_inputs = /* files need a baseline only for their snapshots */
+            x->next <= x->request.last || (f->real_programs && x->file_count > 0);
+        if (!f->adapts || f->unguided || !has_inputs)
             continue;
         muster_fuzz_make_baseline(x, i);
         memset(&x->told[0], 0, sizeof x->told[0]);
@@ -166,10 +168,8 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
 }
 
 /* Run the inputs and findings of earlier campaigns once, before anything else. */
-static enum muster_jobs_end run_files(struct muster_fuzz *x, char *const *paths, size_t count)
+static enum muster_jobs_end run_files(struct muster_fuzz *x)
 {
-    x->files = paths;
-    x->file_count = count;
     const enum muster_jobs_end end = muster_fuzz_run_window(x);
     x->failed_files = x->failed;
     if (end != MUSTER_JOBS_DONE)
@@ -238,6 +238,8 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     x->orders = shared->orders;
     x->told = shared->told;
     x->shrinker = &shared->shrinker;
+    x->files = paths;
+    x->file_count = count;
     x->started = muster_runner_now();
     muster_fuzz_resume(x);
     muster_fuzz_open_inputs(x);
@@ -248,10 +250,12 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
         x->request.jobs = default_jobs(x, host);
     const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x, host.memory / 4);
     if (end == MUSTER_JOBS_DONE)
-        end = run_files(x, paths, count);
+        end = run_files(x);
     x->runs = x->noted_runs = x->events = x->simulated = 0;
-    x->started = muster_runner_now();
-    x->cpu_before = muster_jobs_cpu();
+    if (x->next <= x->request.last) { /* a merge reports the time of its files */
+        x->started = muster_runner_now();
+        x->cpu_before = muster_jobs_cpu();
+    }
     x->draws = true;
     if (end == MUSTER_JOBS_DONE)
         end = muster_fuzz_run_window(x);

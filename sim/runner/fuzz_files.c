@@ -371,6 +371,13 @@ static void describe_shrunk(const struct muster_fuzz *x, struct muster_fuzz_find
     muster_scenario_free(s);
 }
 
+/* An evicted shard keeps its draft, so that its restart or the merge shrinks that in full. */
+static bool replaces_draft(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
+                           const char *shrunk)
+{
+    return muster_interrupted ? !x->request.is_shard : muster_fuzz_confirm(x, f, shrunk);
+}
+
 int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *f)
 {
     struct muster_memory memory = {0};
@@ -387,7 +394,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     } else if (muster_fuzz_is_shrunk(text)) {
         snprintf(f->shrunk, sizeof f->shrunk, "%.*s", (int)sizeof f->shrunk - 1, f->symptom);
     } else if (!too_long && shrink_plan(x, text, f->seed, f, &memory, &small) &&
-               (muster_interrupted || muster_fuzz_confirm(x, f, small.text))) {
+               replaces_draft(x, f, small.text)) {
         text = small.text;
         memcpy(f->shrunk, small.outcome.signature, sizeof f->shrunk);
         memcpy(f->message, small.outcome.text, sizeof f->message);

@@ -51,7 +51,8 @@ static void resume_shard(struct muster_fuzz *x)
             x->say("'%s' is damaged, so this shard gets its whole budget again", path);
     } else if (!saved.finished && saved.campaign == x->resumed.campaign) {
         continue_attempt(x, &saved);
-    } else if (x->next >= saved.next && !x->request.seeded) {
+    } else if (x->next > x->request.first && x->next + saved.shards > saved.next) {
+        /* The corpus continues after those inputs, so they still count. */
         x->resumed.runs = saved.runs;
         x->resumed.failed = saved.failed;
         x->resumed.simulated_ns = saved.simulated_ns;

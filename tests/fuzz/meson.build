@@ -23,6 +23,7 @@ fuzz_targets = {
   'redis': sim_dep,
   'scenario': sim_dep,
   'stall_name': sim_dep,
+  'shard_state': runner_dep,
   'timestamp': config_dep,
   'trace': sim_dep,
   'variables': sim_dep,

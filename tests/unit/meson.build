@@ -219,6 +219,7 @@ unit_programs = {
     'tests': [
       'arena',
       'astra_scripts',
+      'campaign_sizing',
       'campaign_time',
       'change_luck',
       'comparison',

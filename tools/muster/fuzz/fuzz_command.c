@@ -131,7 +131,6 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     char wall[32], simulated[32];
     muster_dur took = muster_runner_now() - x->started;
     muster_report_duration(took, wall, sizeof wall);
-    muster_report_duration(x->simulated, simulated, sizeof simulated);
     muster_search_progress_clear();
     if (x->problem[0]) {
         muster_inert_printf(stdout, "FAILED  %s\nnothing was fuzzed; `muster run` shows more\n",
@@ -151,6 +150,7 @@ static void print_summary(struct muster_fuzz_command *c, enum muster_jobs_end en
     if (x->failed == 0 && !c->quiet)
         muster_fuzz_print_untried(c);
     muster_fuzz_total_shards(c);
+    muster_report_duration(x->simulated, simulated, sizeof simulated);
     if (c->quiet && x->failed == 0 && end == MUSTER_JOBS_DONE)
         return;
     printf("%s%" PRIu64 " %s, %s simulated in %s",
