@@ -47,7 +47,8 @@ static bool generate_input(struct muster_fuzz *x, uint32_t input)
         x->next++;
     if (x->next > r->last)
         return false;
-    x->orders[input].is_checked = muster_fuzz_position(x, x->next) % CHECKED_EVERY == 0;
+    x->orders[input].is_checked =
+        muster_fuzz_is_due(muster_fuzz_position(x, x->next), CHECKED_EVERY);
     muster_fuzz_make_input(x, input, x->next++);
     muster_fuzz_share_start(x, input);
     x->orders[input].early_end = muster_fuzz_early_end(x, input);

@@ -296,6 +296,12 @@ bool muster_fuzz_next_input(struct muster_fuzz *x, uint32_t input);
 void muster_fuzz_merge(struct muster_fuzz *x, uint32_t input);
 /* How many inputs this shard has before the one with this number. */
 uint64_t muster_fuzz_position(const struct muster_fuzz *x, uint64_t seed);
+/* True once in each `period` of positions, starting at 0. The place within the period moves on, or
+ * it would always meet the same strategy. */
+static inline bool muster_fuzz_is_due(uint64_t position, uint64_t period)
+{
+    return position % period == position / period * 5 % period;
+}
 bool muster_fuzz_has_real_programs(const struct muster_fuzz *x);
 /* Whether the campaign may outlast its default time. */
 bool muster_fuzz_is_extended(const struct muster_fuzz *x);

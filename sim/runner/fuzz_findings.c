@@ -151,7 +151,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     memcpy(f->symptom, failure->symptom, sizeof f->symptom);
     memcpy(f->message, result->text, sizeof f->message);
     memcpy(f->difference, result->difference, sizeof f->difference);
-    snprintf(f->property, sizeof f->property, "%s", result->property);
+    memcpy(f->property, result->property, sizeof f->property);
     x->code = muster_report_graver(x->code, muster_fuzz_save_draft(x, first, f));
 }
 

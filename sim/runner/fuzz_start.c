@@ -12,6 +12,7 @@
 #include "sim/hosts.h"
 
 #define OWN_START_EVERY 32 /* one input in so many keeps its own seed from the beginning */
+#define OWN_START_FIRST 9
 /* Inputs that share a seed. Programs seed their generators during start-up, so a campaign needs
  * many starts, and a short one needs them soon. */
 #define GROUP_MIN 16
@@ -109,7 +110,9 @@ void muster_fuzz_share_start(struct muster_fuzz *x, uint32_t input)
     struct muster_fuzz_baseline *b = &x->baselines[x->frame_of[input]];
     struct muster_plan *p = &x->plans[input];
     /* An input that repeats an earlier run cannot have a new seed, so the next gets the turn. */
-    b->owes_own_start |= b->made % OWN_START_EVERY == OWN_START_EVERY / 4 + 1;
+    b->owes_own_start |=
+        b->made >= OWN_START_FIRST &&
+        muster_fuzz_is_due(b->made - OWN_START_FIRST, OWN_START_EVERY);
     if (!can_share(f) || p->keeps_seed)
         return;
     p->change[0] = (struct muster_luck_change){.at = undisturbed_until(p, f), .seed = p->seed};

@@ -110,6 +110,10 @@ static void take(struct snapshot *x)
     muster_source_add(&sources, PATH, x->text, strlen(x->text));
     x->scenario = muster_scenario_load(PATH, &sources, keepers->registry, &x->diagnostics);
     muster_sources_free(&sources);
+    /* Clearing the old arena would make all its pages resident, and each fork slower. */
+    muster_arena_unmap(&x->arena);
+    if (muster_arena_map(&x->arena, MUSTER_RUNNER_ARENA, NULL) != 0)
+        _exit(MUSTER_EXIT_INTERNAL);
     if (!x->scenario)
         return;
     muster_shared_start_begin(&x->start, &x->arena, x->scenario, x->keeper->seed, x->keeper->until);
