@@ -35,7 +35,8 @@ class KernelComparison(MachineCase):
         before = metadata(top)
         self.write(f"../sequences run {first} {count} >/results", directory="private",
                    mounts={"/results": {"host": "../results", "writable": True}})
-        self.muster(0, "run", "x.yaml", "--strict", "--seed", first + 1, "--jobs", 1)
+        seed = first // BATCH + 1  # one in twenty is run twice
+        self.muster(0, "run", "x.yaml", "--strict", "--seed", seed, "--jobs", 1)
         self.assertEqual(metadata(top), before, "a file of the host has changed")
         return results.read_text().split("\n\n")[:-1]
 

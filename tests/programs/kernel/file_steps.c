@@ -42,13 +42,30 @@ void populate(const char *top, int depth)
     }
 }
 
+/* The answer may be stale, which saves most of these calls. */
+static bool was_directory(const char *path)
+{
+    static struct {
+        struct path path;
+        bool is_directory;
+    } known[32];
+    unsigned slot = 0;
+    struct stat s;
+    for (const char *at = strchr(path, '/'); at && *at; at += 2)
+        slot = (slot * 5 + at[1] - 'a' + 1) % COUNT(known);
+    if (below(8) == 0 || strcmp(known[slot].path.at, path) != 0) {
+        snprintf(known[slot].path.at, sizeof known[slot].path.at, "%s", path);
+        known[slot].is_directory = stat(path, &s) == 0 && S_ISDIR(s.st_mode);
+    }
+    return known[slot].is_directory;
+}
+
 /* Mostly through directories that exist, so that many calls succeed. */
 static struct path any_path(const char *top)
 {
     static struct path here;
     struct path p = join(top, (char[]){"abcd"[below(4)], 0});
-    struct stat s;
-    while (below(20) < (stat(p.at, &s) == 0 && S_ISDIR(s.st_mode) ? 14 : 1))
+    for (unsigned n; !(n = below(20)) || (n < 14 && was_directory(p.at));)
         p = join(p.at, (char[]){"aabbccd"[below(7)], 0});
     if (below(8) == 0)
         p = join(p.at, below(2) && !restricts ? "" : "../a");
@@ -224,10 +241,13 @@ static bool differ(struct timespec a, struct timespec b)
 static void await_file_clock(void)
 {
     struct stat first, now;
+    if (getenv("MUSTER_NODE")) {
+        clock_gettime(CLOCK_REALTIME, &now.st_mtim); /* which takes virtual time */
+        return;
+    }
     for (int i = 0; i < 2 || !differ(first.st_mtim, now.st_mtim); i++) {
         if (i > 1)
             usleep(1000);
-        clock_gettime(CLOCK_REALTIME, &now.st_mtim); /* which takes virtual time */
         if (utimensat(AT_FDCWD, ".", NULL, 0) != 0 || stat(".", i ? &now : &first) != 0)
             abort();
     }
@@ -239,7 +259,7 @@ static void file_step(const char *top, bool uses_slots)
     const struct path p = any_path(top), q = any_path(top);
     const int fd = uses_slots ? any_descriptor() : -1;
     const char *const paths[] = {p.at, q.at, top, ""};
-    const size_t observed = below(5) ? 0 : COUNT(paths);
+    const size_t observed = below(5) ? 0 : COUNT(paths) - (fd < 0);
     const int flags = AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW;
     struct stat before[COUNT(paths)] = {{0}}, after;
     for (size_t i = 0; i < observed; i++)

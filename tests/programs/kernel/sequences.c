@@ -6,6 +6,8 @@
 #include <linux/capability.h>
 #include <signal.h>
 
+#define FILE_FAMILIES 4 /* they come first */
+
 int slots[SLOTS] = {-1, -1, -1, -1};
 
 static void (*const families[])(const char *top) = {
@@ -92,8 +94,8 @@ int main(int argc, char **argv)
             printf("seed %lu\n", seed);
             families[seed % COUNT(families)](top);
             close_slots();
-            if (getenv("MUSTER_NODE")) /* or the undo log would fill */
-                sync();
+            if (seed % COUNT(families) < FILE_FAMILIES && getenv("MUSTER_NODE"))
+                sync(); /* or the undo log would fill */
             puts("end\n");
         } else if (families[seed % COUNT(families)] == host_file_sequence) {
             populate(top, 0);
