@@ -47,3 +47,5 @@ class Threads(Compiled):
                 run = Run(('start', 'a', self.build(self.work / 'my loop.c', '-O0', *flags)),
                           'wait', environment={'SPIN_LIMIT_NS': '50000000'})
                 self.assertRegex(run.texts('error')[0], f'^a: no verdict: .* call, {place}; if')
+                if '-g' in flags:
+                    self.assertIn('< main (my loop.c:3)', run.texts('error')[0])

@@ -83,10 +83,12 @@ void sv_check_progress(const struct sv_thread *t)
             t, "a thread waits for something outside the simulation, such as a terminal or a named "
                "pipe made before the run; use a file instead, or 'time: real'");
     sv_watch(NULL);
+    const char *stack = sv_stack_of(t, USER_FRAMES); /* the loop may be in a caller */
     sv_fail(t, sv_format("no verdict: muster cannot preempt a thread that has used %ld ms of CPU "
                          "time without a system call, %s; if this is a spin loop, make it sleep "
-                         "or yield, or use 'time: real'",
-                         sv.options.spin_limit / MILLISECOND, sv_code_location(t)));
+                         "or yield, or use 'time: real'%s%s",
+                         sv.options.spin_limit / MILLISECOND, sv_code_location(t),
+                         stack ? "; stack: " : "", stack ? stack : ""));
 }
 
 void sv_watchdog_open(void)
