@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import queue
+import random
 import sys
 import threading
 import time
@@ -26,6 +27,8 @@ class Client:
     idle: queue.SimpleQueue[Any] = field(default_factory=queue.SimpleQueue)
 
     def execute(self, cursor: Any, f: str, key: int, item: int | None) -> list[Any]:
+        if random.random() < 0.1:  # many anomalies need a transaction that outlasts several others
+            time.sleep(random.uniform(0, 0.1))
         if f == "append":
             cursor.execute(self.append, {"key": key, "item": f" {item}"})
             return [f, key, item]

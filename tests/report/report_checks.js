@@ -96,6 +96,19 @@ export const checks = {
         assert.deepEqual(page.errors, []);
     },
 
+    async 'a cycle of transactions is drawn'(reports) {
+        reports.write('skew.lua', `for key, other in ipairs({2, 1}) do
+  local op = workload.invoke("txn", {{"r", other}, {"append", key, "<b>"}})
+  workload.ok(op, {{"r", other}, {"append", key, "<b>"}})
+end`);
+        reports.write('skew.yaml', `{version: 2, seeds: 1, duration: 2s,
+  cluster: {process: skew.lua, nodes: 1}, workload: {model: transactions}}`);
+        reports.run('run', 'skew.yaml', '--html', 'skew.html');
+        const page = await reports.open('skew.html', { hash: '#run=0' });
+        assert.equal(await page.$eval('.cycle svg', (svg) => svg.textContent), 'T1rwT2rw');
+        assert.match(await textOf(page, '.cycle li'), /T1 missed T2's append of "<b>" to key 2/);
+    },
+
     async 'a stale read is explained'(reports) {
         reports.write('register.lua', REGISTER);
         reports.write('stale.yaml', STALE);
