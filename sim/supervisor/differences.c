@@ -23,6 +23,7 @@ static const struct {
     [DIFFERS_WATCHED_READS] = {"inotify does not report pread and execve"},
     [DIFFERS_WATCHED_CLOSES] = {"inotify may miss a close, or report it early"},
     [DIFFERS_AFFINITY] = {"setting the CPU affinity has no effect"},
+    [DIFFERS_CORK] = {"TCP_CORK and TCP_DEFER_ACCEPT delay nothing"},
 };
 
 void sv_report_difference(enum sv_difference which)

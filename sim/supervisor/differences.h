@@ -15,6 +15,7 @@ enum sv_difference {
     DIFFERS_WATCHED_READS,
     DIFFERS_WATCHED_CLOSES,
     DIFFERS_AFFINITY,
+    DIFFERS_CORK,
 };
 
 /* The running thread, if any, has met this difference. */

@@ -125,6 +125,11 @@ class Machine(MachineCase):
             {"at": "1s", "crash": "n1", "for": "1s"}, {"at": "5s", "stop": "n2", "for": "1s"},
             nodes=2)), ["File exists", "new", "new", "new"])
 
+    def test_a_file_size_limit_signals_and_a_removed_directory_has_a_parent(self):
+        self.assertEqual(self.lines("""{ sh -c 'ulimit -f 0; echo >f'; } 2>&- || kill -l $?
+            perl -le 'mkdir "d"; chdir "d"; rmdir "../d"; print chdir("..") && -e "f"'"""),
+                         ["XFSZ", "1"])
+
     def test_statx_shows_that_chmod_changes_only_the_ctime(self):
         [line] = self.lines(": >f; sleep 2; chmod 600 f; stat -c '%X %Y %Z' f")
         self.assertEqual([int(time) % 60 for time in line.split()], [0, 0, 2])
@@ -242,6 +247,15 @@ class FailedStarts(MachineCase):
         self.assertEqual(self.lines(probe), ["Function not implemented"])
         self.write(probe + "; perl -e 'syscall 241, 0; exit 1'")
         self.assertRegex(self.play(1), r"landlock_create_ruleset failed.*\n.*call mq_unlink failed")
+
+    def test_a_missing_interpreter_is_named(self):
+        self.file("crlf", "#!/bin/sh\r\n"), self.file("script", "#!/missing/sh\n")
+        with open("/bin/true", "rb") as program:
+            self.file("elf", "#!").write_bytes(program.read().replace(b"/ld-", b"/no-", 1))
+        for name, problem in (("crlf", "has Windows line endings"), ("elf", "needs /lib"),
+                              ("script", "needs /missing/sh, which does not exist")):
+            self.write([f"./{name}"])
+            self.assertIn(f"{name} {problem}", self.play(1))
 
     def test_a_rejected_certificate_suggests_the_date_unless_it_is_set(self):
         self.write("echo 'SSL error: certificate verify failed'; exit 1")

@@ -423,6 +423,14 @@ def checked(name, *arguments):
     return errno.errorcode[ctypes.get_errno()] if result == -1 else result
 
 
+def probe_inherited_options():
+    for family, address in (AF_UNIX, 'socket'), (AF_INET, ('127.0.0.1', 0)):
+        server, client = socket.create_server(address, family=family), socket.socket(family)
+        server.setsockopt(SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack('ll', 7, 0))
+        client.connect(server.getsockname())
+        print(server.accept()[0].getsockopt(SOL_SOCKET, socket.SO_RCVTIMEO, 16))
+
+
 def probe_splice():
     (a, b), (r, w) = connection(), os.pipe()
     file = os.open('f', os.O_RDWR | os.O_CREAT | os.O_DSYNC)

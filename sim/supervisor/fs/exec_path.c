@@ -91,13 +91,51 @@ static const struct sv_program *read_program(const char *real, int error)
     return program;
 }
 
+/* ENOENT alone would suggest that the program itself is missing. */
+static void reject_interpreter(const struct sv_thread *t, const char *program, const char *path)
+{
+    const char *problem = strchr(path, '\r') ? "has Windows line endings; convert them to LF"
+                                             : sv_format("needs %s, which does not exist", path);
+    sv_note_obstacle(t->node, sv_format("%s %s", program, problem));
+    sv_reject(ENOENT);
+}
+
+static struct sv_place find_interpreter(const struct sv_thread *t, const char *program,
+                                        const char *path)
+{
+    for (const char *end = path;;) { /* a lookup below a missing directory would not return */
+        end = strchrnul(end + 1, '/');
+        const struct sv_place p =
+            sv_find_at(t, AT_FDCWD, sv_format("%.*s", (int)(end - path), path), true);
+        if (p.mount && !p.mode)
+            reject_interpreter(t, program, path);
+        if (!*end)
+            return p;
+    }
+}
+
+/* Without an image, the kernel starts the host's loader. */
+static void check_host_loader(const struct sv_thread *t, const struct sv_exec_target *x)
+{
+    struct sv_program program;
+    const int fd = open(x->real, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (fd < 0)
+        return;
+    const bool is_valid = sv_program_read(fd, &program);
+    close(fd);
+    if (is_valid && program.loader[0] == '/' && access(program.loader, F_OK) != 0)
+        reject_interpreter(t, x->given, program.loader);
+}
+
 /* The real path of the file that the kernel is to execute. */
 static const char *find_loader(const struct sv_thread *t, struct sv_exec_target *x)
 {
     const struct sv_program *program = t->node->image ? read_program(x->real, ENOEXEC) : NULL;
+    if (!program)
+        check_host_loader(t, x);
     if (!program || !program->loader[0])
         return x->real;
-    const char *real = sv_real_path(t, program->loader, READS_ENTRY);
+    const char *real = find_interpreter(t, x->given, program->loader).real;
     const struct sv_program *loader = read_program(real, ELIBBAD);
     if (loader->loader[0] || loader->header.e_type != ET_DYN)
         sv_reject(ELIBBAD);
@@ -136,7 +174,7 @@ struct sv_exec_target sv_exec_find(struct sv_thread *t)
         if (option)
             words[count++] = option + strspn(option, " \t");
         words[count++] = interpreter;
-        p = sv_find_at(t, AT_FDCWD, interpreter, true);
+        p = find_interpreter(t, x.given, interpreter);
     }
     if (p.mode & (S_ISUID | S_ISGID))
         sv_report_difference(DIFFERS_SETUID);

@@ -316,6 +316,8 @@ struct sv_place sv_find_at(const struct sv_thread *t, int directory_fd, const ch
             sv_reject(sv_is_open(t, directory_fd) ? ENOTDIR : EBADF);
         if (start && sv_mount_of(n, start)->kind == MOUNT_PROCFS)
             return sv_find(n, sv_join(start, path), follows);
+        if (start && n->has_private_root && sv_below(path, "..") && strstr(start, " (deleted)"))
+            return sv_find(n, sv_join(sv_parent_of(start), sv_below(path, "..")), follows);
         /* With a shared root, the directory may be in the host's own /dev/shm. */
         const bool is_ours = start && (n->has_private_root || !sv_below(start, "/dev/shm"));
         absolute = is_ours ? sv_join(start, path) : "";

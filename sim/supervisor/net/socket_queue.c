@@ -31,7 +31,9 @@ struct sv_socket *sv_socket_spawn(struct sv_socket *listener)
     s->listener = listener;
     TAILQ_INSERT_TAIL(&listener->unaccepted, s, in_listener);
     s->name = listener->name;
-    s->options = listener->options;
+    if (listener->protocol == &sv_tcp)
+        s->options = listener->options;
+    s->options.wants_credentials = listener->options.wants_credentials;
     s->creator = listener->creator;
     return s;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* getsockopt and setsockopt. */
+#include "sim/supervisor/differences.h"
 #include "sim/supervisor/kernel/kernel.h"
 #include "sim/supervisor/net/socket_state.h"
 #include "sim/supervisor/tracee/tracee.h"
@@ -175,6 +176,8 @@ static long call_setsockopt(struct sv_thread *t)
             value = x.usual;
         *(int *)((char *)&s->options + x.offset) = x.high ? value : value != 0;
         sv_tcp_update_keepalive(s);
+        if (value && level == SOL_TCP && (x.name == TCP_CORK || x.name == TCP_DEFER_ACCEPT))
+            sv_report_difference(DIFFERS_CORK);
     }
     return 0;
 }

@@ -123,6 +123,8 @@ static int filter_signal(struct sv_thread *t, int number)
     ptrace(PTRACE_GETSIGINFO, t->real_id, 0, &info);
     if (number == SIGSEGV && info.si_code == SI_KERNEL && sv_emulate_instruction(t))
         return 0;
+    if (number == SIGXFSZ && info.si_code == SI_USER) /* its last write has caused it */
+        return number;
     if (info.si_code > 0 && number != SIGCHLD)
         sv_before_fatal_signal(t, number);
     if (info.si_code != SI_TKILL || number != t->delivering.si_signo)

@@ -157,7 +157,8 @@ static void set_times(const char *path)
     if (times[0].tv_nsec != times[1].tv_nsec &&
         CALL(utimensat, AT_FDCWD, path, times, flags) == 0 &&
         fstatat(AT_FDCWD, path, &s, flags) == 0)
-        printf("%d %d\n", times[0].tv_nsec == s.st_atim.tv_nsec, s.st_mtime == 2);
+        printf("%d %d\n", s.st_mtime == 2, /* Linux updates the atime of a link on the path */
+               S_ISLNK(s.st_mode) || times[0].tv_nsec == s.st_atim.tv_nsec);
 }
 
 /* clang-format off */
