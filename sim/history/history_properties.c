@@ -80,6 +80,9 @@ static void declare_model_goals(struct muster_world *w)
         if (op->function == MUSTER_F_ACQUIRE) {
             changes_owner |= granted && granted->client != op->client;
             granted = op;
+        } else if (op->function == MUSTER_F_TXN) {
+            muster_goal(w, "a transaction with a read and an append commits",
+                        strstr(op->value, "\"r\"") && strstr(op->value, "\"append\""));
         } else if (op->function == MUSTER_F_DEQUEUE) {
             dequeues = true;
             delivers |= strcmp(op->result, "null") != 0;

@@ -47,7 +47,8 @@ struct analysis {
     struct key *key;
     struct append *append;
     uint32_t keys, appends;
-    bool *is_committed, is_exercised;
+    uint32_t *committed_by; /* by transaction: the first event that proves its commit; 0: none */
+    bool is_exercised;
     struct dependency_graph graph;
 };
 
@@ -114,11 +115,11 @@ static void collect_steps(struct analysis *a)
     }
     a->key = take(a, a->keys, sizeof *a->key);
     a->append = take(a, appends, sizeof *a->append);
-    a->is_committed = take(a, a->c->count, sizeof *a->is_committed);
+    a->committed_by = take(a, a->c->count, sizeof *a->committed_by);
     for (uint32_t t = 0; t < a->c->count && !is_decided(a); t++) {
         const struct muster_op *op = a->c->op[t];
         const char *at = op->result ? op->result : op->value;
-        a->is_committed[t] = op->type == MUSTER_OP_OK;
+        a->committed_by[t] = op->type == MUSTER_OP_OK ? op->completed : 0;
         while (transaction_next_step(&at, &step)) {
             struct key *k = &a->key[*muster_trie_value(&a->names, step.key) - 1];
             k->name = step.key;
@@ -170,7 +171,9 @@ static void check_item(struct analysis *a, struct read *r, struct append *x,
         blame_read(a, r, x, "future read", " only later");
     if (a->level < MUSTER_READ_COMMITTED)
         return;
-    a->is_committed[x->transaction] = true;
+    const uint32_t proof = a->c->op[r->transaction]->completed;
+    if (!a->committed_by[x->transaction] || proof < a->committed_by[x->transaction])
+        a->committed_by[x->transaction] = proof;
     if (a->c->op[x->transaction]->type == MUSTER_OP_FAIL)
         blame_read(a, r, x, "G1a (aborted read)", " before it failed");
     if (x->earlier && x->earlier->reader != r)
@@ -213,11 +216,14 @@ static void check_reads(struct analysis *a, const struct key *k)
 {
     for (struct read *r = k->reads; r && !is_decided(a); r = r->next)
         check_read(a, k, r);
-    /* If only some final reads lack an item, they are stale, which the strict levels forbid. */
+}
+
+/* If only some final reads lack an item, they are stale, which the strict levels forbid. */
+static void check_durability(struct analysis *a, const struct key *k)
+{
     for (const struct append *x = k->appends; x && k->final; x = x->next) {
-        const struct muster_op *writer = a->c->op[x->transaction];
-        if (!x->is_in_final_read && writer->type == MUSTER_OP_OK &&
-            writer->completed < a->c->op[k->final->transaction]->invoked)
+        const uint32_t proof = a->committed_by[x->transaction];
+        if (!x->is_in_final_read && proof > 0 && proof < a->c->op[k->final->transaction]->invoked)
             blame_read(a, k->final, x, MUSTER_LOST_WRITE, " and committed; no final read has it");
     }
 }
@@ -302,7 +308,7 @@ static void precede_unread(struct analysis *a, const struct key *k, uint32_t fro
                            enum muster_relation relation)
 {
     for (const struct append *x = k->appends; x; x = x->next)
-        if (x->position == 0 && a->is_committed[x->transaction])
+        if (x->position == 0 && a->committed_by[x->transaction])
             dependency_graph_add(&a->graph, from, x->transaction, relation, x);
 }
 
@@ -321,7 +327,7 @@ static void add_key_edges(struct analysis *a, const struct key *k)
     const uint32_t length = k->longest->length, unread = a->c->count + (uint32_t)(k - a->key);
     const struct append **order = take(a, length + 2, sizeof(void *)), *last = NULL;
     for (const struct append *x = k->appends; x; x = x->next)
-        if (x->position > 0 && a->is_committed[x->transaction])
+        if (x->position > 0 && a->committed_by[x->transaction])
             order[x->position] = x;
     for (uint32_t i = 1; i <= length; i++) {
         if (order[i] && last)
@@ -407,7 +413,7 @@ void history_check_transactions(struct key_check *c)
 {
     /* Each pass relies on those before it having found nothing in any key. */
     static void (*const passes[])(struct analysis *, const struct key *) = {
-        check_reads, check_order, check_updates, add_key_edges};
+        check_reads, check_durability, check_order, check_updates, add_key_edges};
     struct analysis a = {.c = c, .level = c->model->isolation};
     assert(c->count == c->history->count);
     if (a.level > MUSTER_SERIALIZABLE)

@@ -23,6 +23,7 @@ ANOMALIES = [
     ("duplicate item", "x+1; x=11", 0),
     ("future read", "x=1 x+1", 0),
     ("lost write", "x+1; x+2; final x=1", 0),
+    ("lost write", "info x+1 y+1; y=1; final x=", 1),
     ("G1a (aborted read)", "fail x+1; x=1", 1),
     ("G1b (intermediate read)", "x+1 x+2; x=1", 1),
     ("G1c", "x+1 y=1; y+1 x=1", 1),

@@ -47,6 +47,12 @@ class Commands(WorkloadCase):
         self.assertRegex(self.verdict(2), "a command never succeeded: .*7.*error: refused")
         self.assertIn("workload_runs", self.fuzz(2)[0])
 
+    def test_a_node_without_success_and_a_hang_are_reported(self):
+        self.load(check(f"[ $MUSTER_NODE = n1 ] || {IDLE}", on="all", every="9s"), nodes=2)
+        said = self.verdict(2, "--strict")
+        self.assertIn("a command did not end", said)
+        self.assertIn("workload command 1 succeeds on n2", said)
+
     def test_schedule_and_timeout(self):
         self.load(check(IDLE), more={"from": "2s", "until": "7s", "timeout": "1s", "every": "1s",
                                      "concurrency": 1})
@@ -78,9 +84,9 @@ finally: [{on: tests}, {on: spare, run: note}]
     def test_new_takes_the_scripts_that_it_finds(self):
         self.assertIn("\n    ready: {port: 81}", self.muster(0, "new", "-", "--", "a", "--port=81"))
         (self.folder / "load.sh").write_text("echo error: lost >/a; sleep 40")
-        (self.folder / "check.sh").write_text("! cat /a")
+        (self.folder / "check.sh").write_text("#!/bin/sh -e\ncat /a; false; true")
         self.muster(0, "new", "x.yaml", "--", "sleep", "999")
-        self.assertRegex(self.verdict(2, "--seed", 1), "'bash check.sh' on tests .*error: lost")
+        self.assertRegex(self.verdict(2, "--seed", 1), "-e check.sh' on tests .*error: lost")
 
     def test_bad_input(self):
         for workload, error in [({"every": "1s"}, "needs 'model' or 'commands'"),
@@ -139,6 +145,12 @@ class Templates(WorkloadCase):
         self.play(0, "--strict")
         self.template({}, workload={"template": "c"})
         self.assertIn("no node has a driver", self.verdict(2))
+
+    def test_misplaced_commands_are_reported(self):
+        self.template({"anytime_a": "sleep 9", "./anytime_b": "false", "anytme_c": "false"})
+        said = self.verdict(2, "--strict")
+        self.assertIn("anytime_b is in no test template", said)
+        self.assertIn("anytme_c is no test command", said)
 
     def test_finally_runs_only_if_no_command_was_killed(self):
         self.template({"singleton_driver_a": "sleep 12", "finally_a": "exit 1"})

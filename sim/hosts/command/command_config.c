@@ -252,7 +252,8 @@ void muster_service_command_load(const struct muster_doc *list, struct muster_se
 static void load_run(struct muster_service_config *c, const struct muster_doc *mapping,
                      struct muster_diagnostics *d)
 {
-    static const char *const of_programs[] = {"ready", "leads", "protocol", "post_start", NULL};
+    static const char *const of_programs[] = {"ready",    "leads",      "acts",
+                                              "protocol", "post_start", NULL};
     const struct muster_doc *idle = muster_field_value(mapping, "idle");
     if (c->is_idle)
         c->run.file = muster_service_file_of(idle);

@@ -287,8 +287,8 @@ static void close_run(void *self)
     native_failpoints_finish(run);
     for (uint32_t p = 0; p < run->scenario->members && w->now == w->end; p++)
         native_exec_finish(&run->node[p]);
-    if (w->now == w->end)
-        native_template_finish(run);
+    if (w->now == w->end && run->workload)
+        native_workload_finish(run);
     service_matches_declare(&run->leaders.matches, w);
     /* This makes the run hash cover all system calls, even after a failure. */
     (void)snprintf(hash, sizeof hash, "%016" PRIx64, muster_supervisor_close().hash);

@@ -9,7 +9,6 @@
 #include "sim/scenario/document_parts.h"
 #include "sim/supervisor/node_files.h"
 #include "sim/world/calm.h"
-#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -144,6 +143,9 @@ static void add_template(void *cookie, const char *name, unsigned mode)
     struct listing *l = cookie;
     if (S_ISDIR(mode) && !starts_with(name, "helper_"))
         muster_doc_append_text(l->templates, NULL, TEXT(l->n->run, "%s", name), &l->n->run->memory);
+    else if (mode & S_IXUSR && !starts_with(name, "helper_"))
+        service_warn(l->n->run->world, "%.40s is in no test template; move it to a subdirectory",
+                     name);
 }
 
 static void add_command(void *cookie, const char *name, unsigned mode)
@@ -204,11 +206,6 @@ static struct native_worker *choose(struct native_run *run, uint32_t roles)
     return chosen;
 }
 
-static void declare_goal(struct native_run *run, const struct native_worker *x)
-{
-    muster_goal(run->world, TEXT(run, "test command %s succeeds", x->entry.text), x->has_succeeded);
-}
-
 static void choose_template(struct native_run *run)
 {
     const struct muster_workload *load = run->scenario->workload;
@@ -225,7 +222,7 @@ static void choose_template(struct native_run *run)
     }
     for (struct native_worker **x = &run->workload->workers; *x;) {
         if ((*x)->test_template && strcmp((*x)->test_template, chosen->test_template) != 0) {
-            declare_goal(run, *x); /* for another seed */
+            native_worker_declare_goal(run, *x); /* for another seed */
             *x = (*x)->next;
         } else {
             x = &(*x)->next;
@@ -324,11 +321,6 @@ void native_template_finish(struct native_run *run)
 {
     const struct native_workload *all = run->workload;
     const struct overtime *overtime = run->world->overtime;
-    if (!all || !all->test.is_present)
-        return;
-    for (const struct native_worker *x = all->workers; x; x = x->next)
-        if (x->test_template)
-            declare_goal(run, x);
     if (all->stage == WORKLOAD_STARTING)
         reject(run, "the test template did not run, because no program reported setup_complete in "
                     "time; raise `duration`, or write `workload: {template: none}`");

@@ -3,6 +3,7 @@
 #include "sim/hosts/native/native_workload.h"
 
 #include "sim/history/workload.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -83,11 +84,19 @@ void native_worker_ended(struct native_run *run, struct native_worker *x, bool h
     native_wake_at(run, 0);
 }
 
+static bool is_overdue(const struct native_run *run)
+{
+    return native_now() >= run->scenario->duration + overtime_patience(run->scenario) / 2;
+}
+
 void native_workers_kill(struct native_run *run, uint32_t roles)
 {
     for (struct native_worker *x = run->workload->workers; x; x = x->next) {
         if (!x->is_running || !(roles >> x->role & 1))
             continue;
+        if (is_overdue(run))
+            service_warn(run->world, "a command did not end, and was killed; give it a timeout: %s",
+                         x->entry.text);
         x->was_killed = x->entry.exec.may_fail = true;
         native_exec_kill(&run->node[x->node], &x->entry, "was killed when the workload ended");
     }
@@ -149,7 +158,6 @@ static bool has_system_started(const struct native_run *run)
 void native_workload_tick(struct native_run *run)
 {
     struct native_workload *all = run->workload;
-    const struct muster_scenario *s = run->scenario;
     for (struct native_worker *x = all->workers; x; x = x->next) {
         if (x->is_running && !native_exec_has(&run->node[x->node], &x->entry)) {
             x->was_killed = true;
@@ -163,7 +171,7 @@ void native_workload_tick(struct native_run *run)
             if (x->role == WORKER_LOAD)
                 native_worker_schedule(run, x);
     }
-    if (native_now() >= s->duration + overtime_patience(s) / 2)
+    if (is_overdue(run))
         native_workers_kill(run, ~WORKER_CHECKS);
     start_next(run);
     native_wake_at(run, (native_now() / POLL + 1) * POLL);
@@ -174,4 +182,23 @@ void native_workload_check_recovery(const struct native_node *n, struct recovery
     for (const struct native_worker *x = n->run->workload->workers; x; x = x->next)
         if (x->is_running && x->node == n->index)
             recovery_report(status, RECOVERY_UNCERTAIN, "%s still runs its workload", n->name);
+}
+
+void native_worker_declare_goal(struct native_run *run, const struct native_worker *x)
+{
+    char text[256];
+    if (x->test_template)
+        (void)snprintf(text, sizeof text, "test command %s succeeds", x->entry.text);
+    else
+        (void)snprintf(text, sizeof text, "workload command %u succeeds on %s", x->command + 1,
+                       run->node[x->node].name);
+    muster_goal(run->world, text, x->has_succeeded);
+}
+
+void native_workload_finish(struct native_run *run)
+{
+    for (const struct native_worker *x = run->workload->workers; x; x = x->next)
+        native_worker_declare_goal(run, x);
+    if (run->workload->test.is_present)
+        native_template_finish(run);
 }

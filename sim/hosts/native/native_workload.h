@@ -59,12 +59,15 @@ struct native_workload {
 
 void native_workload_open(struct native_run *run); /* once the nodes are added */
 void native_workload_tick(struct native_run *run);
+void native_workload_finish(struct native_run *run); /* the run has reached its end */
 /* Report commands that are still running as a reason to wait. */
 void native_workload_check_recovery(const struct native_node *n, struct recovery_status *status);
 /* The worker that owns an entry; null if there is none, or no workload. */
 struct native_worker *native_worker_of(const struct native_run *run, const struct muster_entry *e);
 void native_worker_ended(struct native_run *run, struct native_worker *x, bool has_succeeded);
 void native_worker_add(struct native_run *run, const struct native_worker *x);
+/* A command that succeeds in no run causes a warning. */
+void native_worker_declare_goal(struct native_run *run, const struct native_worker *x);
 /* Start it as soon as its role allows, after a pause if it has one. */
 void native_worker_schedule(struct native_run *run, struct native_worker *x);
 /* Kill the running commands of some roles, given as bits. That is not their failure. */
@@ -82,7 +85,7 @@ void native_template_environment(const struct native_node *n, struct service_env
 void native_template_read(struct native_node *n, const struct json_t *object);
 /* Choose the commands for the current stage. Returns whether the workload may begin. */
 bool native_template_tick(struct native_run *run);
-/* The run has reached its end: fail it, or leave a goal unreached, for what has not run. */
+/* The run has reached its end: fail it if the template could not run. */
 void native_template_finish(struct native_run *run);
 
 /* ---- native_exec.c ---- */

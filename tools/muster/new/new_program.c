@@ -4,6 +4,7 @@
 
 #include "config/yaml/document_edit.h"
 #include "config/yaml/document_write.h"
+#include "sim/runner/external_tool.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/relocate.h"
 
@@ -103,6 +104,20 @@ static long find_port(char *const *command)
     return 0;
 }
 
+/* The options of a #! line matter: without -e, a failed check may exit with 0. */
+static void add_interpreter(struct muster_doc *run, const char *script, struct muster_memory *m)
+{
+    const char *text = muster_tool_read(fopen(script, "re"), m);
+    const char *line = strncmp(script, "test_", 5) == 0      ? "pytest"
+                       : text && strncmp(text, "#!", 2) == 0 ? text + 2
+                       : strstr(script, ".sh")               ? "bash"
+                                                             : "python3";
+    char *rest = muster_memory_copy(m, line, strcspn(line, "\r\n"));
+    for (const char *word; (word = strsep(&rest, " \t"));)
+        if (word[0])
+            muster_doc_append_text(run, NULL, word, m);
+}
+
 /* A command for each matching script in the current directory, other than the program itself. */
 static const struct muster_doc *find_scripts(const char *pattern, char *const *command,
                                              struct muster_memory *m)
@@ -112,7 +127,6 @@ static const struct muster_doc *find_scripts(const char *pattern, char *const *c
     (void)glob(pattern, GLOB_BRACE, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc; i++) {
         const char *name = muster_memory_copy(m, found.gl_pathv[i], strlen(found.gl_pathv[i]));
-        const char *tool = strstr(name, ".sh") ? "bash" : name[0] == 't' ? "pytest" : "python3";
         char *const *word = command;
         while (*word && !strstr(*word, name))
             word++;
@@ -120,7 +134,7 @@ static const struct muster_doc *find_scripts(const char *pattern, char *const *c
             continue;
         struct muster_doc *item = muster_doc_collection(MUSTER_NODE_MAPPING, m);
         struct muster_doc *run = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
-        muster_doc_append_text(run, NULL, tool, m);
+        add_interpreter(run, name, m);
         muster_doc_append_text(run, NULL, name, m);
         muster_doc_append_text(item, "on", "tests", m);
         muster_doc_append(item, "run", run, m);
