@@ -25,7 +25,9 @@ struct __attribute__((packed)) counting_stub {
 };
 
 static const char *const counted_functions[] = {
-    "runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "context.(*cancelCtx).Err"};
+    "runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "context.(*cancelCtx).Err",
+    "runtime.freeSomeWbufs", /* with several Ps, the sweeper polls for the others */
+};
 
 static bool count_at(const struct sv_thread *t, uint64_t at, const uint8_t *replaced, size_t size)
 {
