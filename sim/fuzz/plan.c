@@ -247,8 +247,7 @@ static bool read_frame(struct muster_plan_frame *f, struct muster_plan *base,
     drop_broken_assumptions(base, s);
     f->base = base;
     *problem =
-        "none of the faults in its 'fuzz' can be used: its assumptions forbid them, or there is "
-        "nothing to hit";
+        "none of the faults in its 'fuzz' can be used; '--left-out' gives the reason for each";
     if ((s->fuzz.surroundings ? base->possible : base->allowed) == 0)
         return false;
     *problem = "its faults would end before 2s; set an earlier 'from' in its 'fuzz'";

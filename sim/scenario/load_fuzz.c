@@ -60,6 +60,16 @@ static void load_faults(struct loader *l, const struct muster_doc *fuzz, const c
     *ret_faults = muster_fault_list_of(fuzz, key).kinds;
 }
 
+static void check_often(struct loader *l, const struct muster_doc *fuzz, muster_fault_set without)
+{
+    for (const struct muster_doc *one = muster_doc_child(muster_doc_get(fuzz, "often"), 0);
+         one && l->d->errors == 0; one = one->next) {
+        const struct muster_fault_list found = muster_fault_list_find(one->text, false);
+        if (!(found.kinds & ~without) && !(found.variants & muster_crash_variants_allowed(fuzz)))
+            COMPLAIN(l, one->mark, "'without' excludes '%s'; remove it from one list", one->text);
+    }
+}
+
 static void load_kinds(struct loader *l, const struct muster_doc *fuzz)
 {
     struct muster_fuzz_bounds *b = &l->s->fuzz;
@@ -75,6 +85,7 @@ static void load_kinds(struct loader *l, const struct muster_doc *fuzz)
                  "a node gets a 'new_address' after a crash; list 'crash' or 'kill', too");
     if (!(muster_crash_variants_allowed(fuzz) & MUSTER_CRASH_WAYS))
         without |= MUSTER_FAULT_SET(CRASH);
+    check_often(l, fuzz, without);
     b->kinds &= ~without;
     b->often_kinds &= ~without;
 }

@@ -37,7 +37,7 @@ class FaultModel(ScriptCase):
                                               ("without: [power_loss]", {True}),
                                               ("without: [kill]", {False}),
                                               ("without: [kill, power_loss]", set()),
-                                              ("without: [crash], often: [crash_torn]", set())]):
+                                              ("without: [crash]", set())]):
             self.model(PASSES + GOSSIP, f"fuzz: {{{bounds}}}")
             crashes = re.findall(r"crash: .*", "".join(self.inputs(20, f"c{i}")))
             self.assertEqual({"cached" in each for each in crashes}, cached, bounds)
@@ -53,10 +53,17 @@ class FaultModel(ScriptCase):
     def test_bad_bounds_are_rejected(self):
         for bounds, message in (("without: [kil]", "'kill'"), ("without: kill", "list"),
                                 ("faults: [new_address]", "after a crash"),
+                                ("often: [kill], without: [crash]", "excludes 'kill'"),
                                 ("at_once: 0", "1"), ("at_once: [1]", "number"),
                                 ("at_once: {db: 1}", "no groups")):
             self.model(PASSES, f"fuzz: {{{bounds}}}")
             self.assertRegex(self.said("lint x.yaml", 65), r"x.yaml:3:\d+: error: .*" + message)
+
+    def test_a_model_that_tests_nothing_is_reported(self):
+        self.model(PASSES, "fuzz: {faults: [pause], without: [pause]}")
+        self.assertIn("pause (listed under 'without'", self.fuzz(65, 1, "--left-out"))
+        self.model(PASSES, "fuzz: {faults: [partition]}")
+        self.assertIn("strict: no added fault had an effect", self.fuzz(2, 3, "--strict"))
 
     def test_the_printed_line_excludes_the_fault(self):
         script = NEVER % 'e.event == "fired" and e.data:find("wall")'

@@ -144,6 +144,9 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
         warn_of_goals(c);
     for (uint32_t i = 0; has_searched && i < count_scenarios(c); i++)
         judge_scenario(c, i, would_pass);
+    if (would_pass && x->tally.runs > 0 && x->tally.idle_runs == x->tally.runs)
+        muster_fuzz_warn(c, "no added fault had an effect; allow other kinds under `fuzz`, or add "
+                            "a workload");
     if (would_pass && x->invalid >= x->runs)
         x->code = muster_report_graver(x->code, MUSTER_EXIT_INVALID);
     if (c->strict && c->warnings.count > 0 && x->code == 0)

@@ -16,7 +16,9 @@ static uint32_t find_variants(const struct muster_fuzz *x, const struct muster_f
     struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &unheard);
     uint32_t variants = s ? muster_crash_variants_used(s) : 0;
     const bool has_files = x->turns[f->frame].uses_disk;
-    if (!s || s->disk_model == MUSTER_MODEL_DURABLE || !has_files) /* a kill would do the same */
+    /* Suggest kills instead of power failures only if they differ, and are allowed. */
+    if (!s || s->disk_model == MUSTER_MODEL_DURABLE || !has_files ||
+        !(x->frames[f->frame].crash_variants & MUSTER_CRASH_KILL))
         variants &= MUSTER_CRASH_NEW_ADDRESS;
     muster_scenario_free(s);
     muster_sources_free(&sources);

@@ -66,6 +66,8 @@ static void add_frame(struct muster_fuzz_command *c, const char *path,
         note_left_out(c, s);
         return;
     }
+    if (!s->expect_failure && c->lists_left_out)
+        note_left_out(c, s);
     const bool error = !s->expect_failure && (c->suite.count > 0 || c->stock);
     if (error)
         c->campaign.code = MUSTER_EXIT_INVALID; /* the others are still fuzzed */
