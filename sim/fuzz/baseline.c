@@ -138,8 +138,9 @@ void muster_baseline_record(struct muster_baseline_watch *x, const struct muster
     const struct muster_host *host = muster_host_of(muster_world_scenario(w));
     watch_timers(x, w, r);
     if (host->count_places && r->kind >= MUSTER_EVENT_NOTE &&
-        !(x->node[r->process].notes >> r->kind % 64 & 1) && host->count_places(r->process) > 0)
-        muster_member_set_add(&b->compiled, r->process);
+        !(x->node[r->process].notes >> r->kind % 64 & 1))
+        b->places[r->process] =
+            muster_time_max(b->places[r->process], host->count_places(r->process));
     if (r->kind >= MUSTER_EVENT_NOTE)
         watch_start(x, r);
     b->sends |= r->kind == SEND;

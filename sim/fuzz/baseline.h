@@ -74,7 +74,7 @@ struct muster_baseline {
     struct muster_member_set talkers; /* real programs that use the network */
     struct muster_member_set syncers; /* real programs that sync files */
     struct muster_member_set connected; /* those that routinely use a connection */
-    struct muster_member_set compiled;  /* those with places in their code for `stall` */
+    uint64_t places[MUSTER_MEMBERS_MAX]; /* in the compiled code of each, for `stall` */
     uint32_t rate[MUSTER_MEMBERS_MAX]; /* bytes a second that each program sends and receives */
     uint16_t leader;                  /* with `has_leader`: the last one */
     struct muster_lookups lookups;

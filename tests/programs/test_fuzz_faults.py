@@ -3,6 +3,7 @@
 
 import json
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -11,11 +12,46 @@ from test_search import SearchCase
 
 pytestmark = pytest.mark.ci
 
+# Two callers sync one file. Only the rare one leaves it inconsistent meanwhile.
+TWO_CALLERS = """#include <fcntl.h>
+#include <unistd.h>
+int fd;
+void commit(const char *state) { pwrite(fd, state, 1, 0); fsync(fd); }
+void compact(void) { commit("x"); }
+int main(void) {
+    char state = 0;
+    read(fd = open("db", O_RDWR | O_CREAT, 0600), &state, 1);
+    for (int i = 1; state != 'x'; i++, usleep(50000)) { if (i % 50 == 0) compact(); commit("."); }
+    return 1;
+}"""
+# One thread notices that the node was away. The other acts on what it knew before, with no system
+# call in between.
+STALE_ROLE = """#include <pthread.h>
+#include <stdio.h>
+#include <time.h>
+#include <unistd.h>
+volatile int term;
+int is_current(int seen) { return seen == term; }
+void *watch(void *unused) {
+    for (time_t before; (before = time(0)); term += time(0) > before + 1) usleep(500000);
+}
+int main(void) {
+    pthread_create(&(pthread_t){0}, 0, watch, 0);
+    fputs("up\\n", stderr);
+    while (is_current(term)) usleep(200000);
+    return 1;
+}"""
+
 
 class FaultsCase(SearchCase):
     def perl(self, script):
         shutil.copy(Path(__file__).parent.parent / "verdicts/Pair.pm", self.folder)
         return {"run": ["perl", "-e", "require './Pair.pm'; " + script]}
+
+    def compiled(self, source):
+        (self.folder / "app.c").write_text(source)
+        subprocess.run(["cc", "-w", "-g", "-pthread", "app.c"], cwd=self.folder, check=True)
+        return {"run": ["./a.out"]}
 
     def pair(self, client, server="serve(sub { 'ok' })", **keys):
         self.write(self.perl(client), **keys, cluster={
@@ -62,6 +98,15 @@ class Strategies(FaultsCase):
           while (sleep 3) { mkdir 'bad' if -e 'b'; mkdir 'a'; rename 'a', 'b'; rmdir 'b' }"""),
                    duration="30s", fuzz={"faults": ["kill"]})
         self.assertEqual(self.finder(10), "crash_sweep")
+
+    def test_the_crash_sweep_tells_callers_apart(self):
+        self.write(self.compiled(TWO_CALLERS), fuzz={"faults": ["kill"]})
+        self.assertIn("commit < compact < main", self.finding(4))
+
+    def test_a_thread_is_held_across_a_change_of_role(self):
+        self.write(self.compiled(STALE_ROLE), nodes=2, duration="45s",
+                   fuzz={"faults": ["stall", "pause"]})
+        self.assertEqual(self.finder(60), "holds")
 
     def test_a_long_timeline_still_gets_faults(self):
         self.write({"run": shell("echo did 1"), "acts": {"output": r"did (\d+)"}},

@@ -59,13 +59,32 @@ bool plan_loses_data(const struct muster_plan_frame *f)
 
 /* ---- the sweep ---- */
 
-static bool commits(uint16_t kind)
+static bool is_rare(const struct aim *a, const struct muster_operation *op)
 {
-    return kind == MUSTER_EVENT_FILE_SYNCED || aim_destroys(kind);
+    return aim_period_of(a, op) >= a->span / STRIKES / 2;
 }
 
-/* The site that is most overdue, or null. Sites that commit nothing are due less often, and so are
- * frequent ones, which other strategies hit by chance. */
+/* Whether this is the last sync of a file that is rarely synced at all, such as a finished copy. */
+static bool completes_file(const struct aim *a, const struct muster_operation *op)
+{
+    for (uint32_t i = 0; i < a->g->routine.site_count; i++) {
+        const struct muster_operation *other = &a->g->routine.site[i].op;
+        if (other->sample.site == op->sample.site && (other->last > op->last || !is_rare(a, other)))
+            return false;
+    }
+    return true;
+}
+
+/* The relative time between two visits. Other strategies hit frequent sites by chance. */
+static uint64_t interval_of(const struct aim *a, const struct muster_operation *op)
+{
+    const bool syncs = op->sample.kind == MUSTER_EVENT_FILE_SYNCED;
+    if (aim_destroys(op->sample.kind) || (syncs && completes_file(a, op)))
+        return 1;
+    return !syncs ? 16 : is_rare(a, op) ? 2 : 6;
+}
+
+/* The site that is most overdue, or null. */
 static const struct muster_file_site *next_site(const struct aim *a)
 {
     const struct muster_operations *all = &a->g->routine;
@@ -75,9 +94,8 @@ static const struct muster_file_site *next_site(const struct aim *a)
         const struct muster_operation *op = &all->site[i].op;
         if (muster_member_set_count(aim_performers(a, op)) == 0)
             continue;
-        uint64_t due = (a->g->crashes[i] + UINT64_C(1)) * 256 + below(a->r, 256);
-        due *= aim_destroys(op->sample.kind) ? 1 : commits(op->sample.kind) ? 2 : 12;
-        due *= aim_period_of(a, op) < a->span / STRIKES / 2 ? 2 : 1;
+        const uint64_t due =
+            ((a->g->crashes[i] + UINT64_C(1)) * 256 + below(a->r, 256)) * interval_of(a, op);
         if (due < soonest) {
             soonest = due;
             next = &all->site[i];
@@ -145,7 +163,7 @@ static void sweep_sites(const struct aim *a, struct muster_guide *g, uint64_t st
             at, muster_time_max(period + period / 8, a->span / STRIKES)};
         /* Leave time for the interrupted task to run again, on what the crash has left. */
         if (a->p->count > 0 &&
-            (at + window.length + period > a->p->calm || plan_spare(a->p, a->f) < 2))
+            (at + window.length + period / 2 > a->p->calm || plan_spare(a->p, a->f) < 2))
             break;
         const struct muster_member_set again =
             muster_member_set_common(struck, aim_performers(a, op));

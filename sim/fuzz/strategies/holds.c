@@ -32,7 +32,10 @@ static bool add_hold(const struct aim *a, uint32_t victim, uint32_t node, struct
     struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_STALL, period, a->r);
     if (!e)
         return false;
-    const uint64_t places = draw_wide(a->r, PLACES_MIN, PLACES_MAX);
+    /* In a small program, so many would catch every thread. */
+    const uint64_t all = a->f->baseline->places[node];
+    const uint64_t most = all > 0 ? muster_time_min(PLACES_MAX, 1 + all / 3) : PLACES_MAX;
+    const uint64_t places = draw_wide(a->r, muster_time_min(PLACES_MIN, 1 + most / 4), most);
     const char *call = NULL;
     uint64_t total = 0;
     for (uint32_t i = 0; i < a->g->routine.count; i++) {
@@ -42,7 +45,7 @@ static bool add_hold(const struct aim *a, uint32_t victim, uint32_t node, struct
             call = aim_call_of(o->kind);
     }
     ENTRY_SET(e, WORD("stall", plan_victim_name(a->f, victim)));
-    if (muster_member_set_has(a->f->baseline->compiled, node))
+    if (all > 0)
         a->p->count += ENTRY_ADD(e, FORMAT("places", "%" PRIu64, places),
                                  FORMAT("draw", "%u", below(a->r, 1000000)));
     else

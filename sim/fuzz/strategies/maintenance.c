@@ -121,11 +121,13 @@ static void roll(const struct writer *w, const struct step *s)
                                                       : all;
     const uint32_t turns = s->procedure == ROLLBACK ? 2 * count : count;
     const muster_dur turn = w->span / (turns + (s->config != NULL));
-    for (uint32_t i = 0; i < turns; i++)
+    for (uint32_t i = 0, slot = 0; i < turns; i++) {
         restart(w, muster_member_set_at(s->nodes, (first + i % count) % all),
-                i < count ? s->config : "first", i * turn, draw_length(w->r, turn / 32, turn / 4));
-    if (s->config) /* the first node has yet to read what it wrote among mixed versions */
-        restart(w, muster_member_set_at(s->nodes, first), NULL, turns * turn, turn / 16);
+                i < count ? s->config : "first", slot++ * turn,
+                draw_length(w->r, turn / 32, turn / 4));
+        if (s->config && i == (count - 1) / 2) /* it reads what it wrote among mixed versions */
+            restart(w, muster_member_set_at(s->nodes, first), NULL, slot++ * turn, turn / 16);
+    }
 }
 
 static void add_procedure(struct muster_plan *p, const struct muster_plan_frame *f, uint64_t step,
