@@ -71,7 +71,7 @@ static void consider(struct search *s, const char *name, const char *separators)
     if (next.score && strncmp(name, s->place->name, strcspn(name, separators)) == 0)
         next.score += 2;
     for (struct suggestion *old = s->best; old < s->best + SUGGESTIONS; old++) {
-        if (!next.score || (old->name && strcmp(old->name, next.name) == 0))
+        if (!next.score || (old->name && strcmp(old->name, name) == 0))
             return;
         if (next.score > old->score) {
             const struct suggestion displaced = *old;

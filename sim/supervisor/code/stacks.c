@@ -177,7 +177,7 @@ static const char *frame_text(const struct sv_code_map *map, struct sv_code_fram
 
 static const char *describe(const struct unwinding *u, enum sv_frames which)
 {
-    const struct sv_code_function *inner = NULL;
+    uint32_t inner = 0;
     const char *text = "";
     for (unsigned i = 0; i < u->count; i++) {
         if (!is_shown(u->frame[i].module, which))
@@ -186,8 +186,8 @@ static const char *describe(const struct unwinding *u, enum sv_frames which)
         for (struct sv_code_frame f = sv_code_frame_at(map, u->frame[i].address); f.scope;
              f = sv_code_caller(map, f)) {
             const struct sv_code_function *function = sv_code_function(map, f.scope);
-            const bool is_split = function == inner && f.line && f.line == function->line;
-            inner = function;
+            const bool is_split = function->name == inner && f.line && f.line == function->line;
+            inner = function->name;
             if (!is_split && (function->is_user || (which == ALL_FRAMES && function->name)))
                 text = sv_format("%s%s%s", text, text[0] ? " < " : "", frame_text(map, f));
         }
