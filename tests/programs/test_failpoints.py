@@ -87,6 +87,14 @@ class Failpoints(CodeCase):
         self.play(0)
         self.assertEqual(self.records("system_calls")[0]["data"], calls)
 
+    def test_a_function_that_begins_with_a_loop_is_entered_once_for_each_call(self):
+        (self.folder / "loop.c").write_text("""volatile int n;
+            void drain(void) { while (++n % 5) continue; }
+            int main(void) { drain(); drain(); return n != 10; }""")
+        self.build("cc -g -O2 -fno-inline -fcf-protection=none loop.c -o app")
+        self.lines({**APP, "ready": {"exits": True}},
+                   expect=[{"event": "code.entered", "function": "drain", "count": 2}])
+
     def test_a_window_that_opens_while_the_program_runs(self):
         self.build(C)
         self.lines(APP, {"after": "1500ms", "until": "5500ms", "whenever": "code.entered",

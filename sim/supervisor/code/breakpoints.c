@@ -116,6 +116,19 @@ struct muster_supervisor_place sv_place_of(const struct sv_binary *b, uint32_t i
         .is_dependency = f->is_dependency};
 }
 
+/* A function may begin with a loop. Its jumps get breakpoints, to tell them from calls. */
+static void mark_loops(const struct sv_code_map *map, uint8_t *marks)
+{
+    for (uint32_t i = 0; i < map->count->points; i++) {
+        const struct sv_code_point *p = &map->points[i];
+        if (!(marks[i] & MARK_FAILPOINT) || !(p->flags & POINT_ENTRY) ||
+            map->scopes[p->scope].parent)
+            continue;
+        for (; map->points[i].scope; i++)
+            marks[i] |= (map->points[i].flags & POINT_LOOP) ? MARK_LOOP : 0;
+    }
+}
+
 static void choose(const struct sv_node *n, struct sv_node_binary *x)
 {
     const struct sv_code_map *map = &x->binary->map;
@@ -128,6 +141,8 @@ static void choose(const struct sv_node *n, struct sv_node_binary *x)
         marks[i] &= kept;
     if (!(kept & MARK_FAILPOINT) && n->code->failpoints)
         n->code->failpoints(sv.options.cookie, n->index, map, marks);
+    if (n->code->failpoints)
+        mark_loops(map, marks);
     for (uint32_t i = 0; !(kept & MARK_PLACE) && n->code->places && i < map->count->places; i++) {
         const struct muster_supervisor_place place = sv_place_of(x->binary, i);
         if (n->code->places->wants(sv.options.cookie, n->index, &place))

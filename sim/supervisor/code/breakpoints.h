@@ -11,7 +11,7 @@
 #include "sim/supervisor/code/modules.h"
 #include "sim/supervisor/code/places.h"
 
-enum { MARK_FAILPOINT = 1, MARK_PLACE = 2 };
+enum { MARK_FAILPOINT = 1, MARK_PLACE = 2, MARK_LOOP = 4 };
 
 struct sv_node_binary {
     struct sv_node_binary *next;

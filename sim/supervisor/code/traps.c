@@ -119,6 +119,16 @@ static int step(struct sv_thread *t)
     return 0;
 }
 
+/* Where the step over a breakpoint has led, if that was a marked jump and is taken; else 0. */
+static uint64_t loop_start(const struct sv_thread *t, const struct sv_module *m, uint64_t address)
+{
+    const uint8_t *marks = sv_marks_of(t->node, m->binary);
+    const uint32_t last = sv_code_point_from(&m->binary->map, address - m->bias + 1) - 1;
+    struct sv_registers r;
+    const bool is_marked = marks && (marks[last] & MARK_LOOP);
+    return is_marked && sv_get_registers(t->real_id, &r) == 0 && PC_OF(r) < address ? PC_OF(r) : 0;
+}
+
 /* No other thread runs meanwhile, so none can slip through. */
 int sv_trap_leave(struct sv_thread *t)
 {
@@ -134,5 +144,6 @@ int sv_trap_leave(struct sv_thread *t)
     if (was_blocked)
         (void)sv_trap_signal_block(t, true);
     sv_breakpoints_update(t, m, address, address + 1);
-    return status;
+    t->breakpoint = status ? 0 : loop_start(t, m, address);
+    return t->breakpoint ? sv_trap_leave(t) : status;
 }

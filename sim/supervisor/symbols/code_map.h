@@ -30,13 +30,14 @@ enum {
     POINT_LINE = 2,  /* a statement begins */
     POINT_PLACE = 4, /* see code/places.h */
     POINT_PLAIN = 8, /* a place that is neither a call nor atomic */
+    POINT_LOOP = 16, /* a jump back to the first instruction of its function */
 };
 
 /* The last point at an address describes the code up to the next point. */
 struct sv_code_point {
     uint32_t address; /* as linked */
     uint32_t scope, file;
-    uint32_t line : 28, flags : 4;
+    uint32_t line : 27, flags : 5;
 };
 
 struct sv_code_place {
@@ -58,7 +59,7 @@ struct sv_code_map {
     size_t size; /* of the block */
 };
 
-#define SV_CODE_FORMAT 4 /* raise it when the same binary gets another map */
+#define SV_CODE_FORMAT 5 /* raise it when the same binary gets another map */
 
 /* A position in the source. */
 struct sv_code_frame {

@@ -12,6 +12,7 @@ struct code_byte {
     uint32_t scope; /* an inlined one; 0: that of the function */
     uint8_t size;   /* of the instruction that begins here; 0: none is known to */
     uint8_t kind;   /* enum sv_instruction_kind */
+    bool is_loop;   /* see POINT_LOOP */
 };
 
 struct place_key {
@@ -92,7 +93,9 @@ static void mark_instructions(struct merger *m)
     const uint8_t *code = sv_elf_bytes(m->b->file, m->range.start, size);
     uint32_t at = 0;
     for (struct sv_instruction x; at < size && (x = sv_decode(code + at, size - at)).size;) {
-        if (x.target && is_private_helper(m->b, x.target + m->range.start + at))
+        const bool is_call = x.kind == INSTRUCTION_CALL;
+        m->bytes.at[at].is_loop = !is_call && x.target && x.target + at == 0;
+        if (is_call && x.target && is_private_helper(m->b, x.target + m->range.start + at))
             x.kind = INSTRUCTION_LOCAL;
         m->bytes.at[at].size = (uint8_t)x.size;
         m->bytes.at[at].kind = (uint8_t)x.kind;
@@ -221,7 +224,8 @@ static void merge_function(struct merger *m)
         add_rows(m, address, x->kind != INSTRUCTION_UNSAFE);
         if (has_places && x->kind > INSTRUCTION_LOCAL && next > body)
             add_place(m, address, x->kind == INSTRUCTION_ACCESS);
-        add_point(m, address, 0);
+        const bool loops = x->is_loop && x->kind != INSTRUCTION_UNSAFE && body == m->range.start;
+        add_point(m, address, loops ? POINT_LOOP : 0);
     }
     m->frame = (struct sv_code_frame){0};
     add_point(m, m->range.end, 0);

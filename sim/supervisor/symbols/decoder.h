@@ -19,7 +19,7 @@ struct sv_instruction {
     enum sv_instruction_kind kind;
     unsigned size;     /* 0: it is invalid, or longer than the bytes given */
     unsigned reserved; /* the bytes before it that the fast path may read and move */
-    int64_t target;    /* of a direct call, relative to its start; else 0 */
+    int64_t target;    /* of a direct call or jump, relative to its start; else 0 */
 };
 
 struct sv_instruction sv_decode(const uint8_t *code, size_t size);

@@ -117,7 +117,9 @@ struct sv_instruction sv_decode(const uint8_t *code, size_t size)
                                     .reserved = d.map == 1 && d.opcode == 5 ? BEFORE_SYSCALL : 0};
     if (form == 'x' || result.size > available)
         return (struct sv_instruction){0};
-    if (d.map == 0 && d.opcode == 0xe8) {
+    if (d.map == 0 && (d.opcode == 0xeb || d.opcode >> 4 == 7)) /* the short jumps */
+        result.target = (int64_t)(*d.at ^ 0x80) - 0x80 + result.size;
+    if (form == 'd') {
         int32_t distance;
         memcpy(&distance, d.at, sizeof distance);
         result.target = (int64_t)distance + result.size;
