@@ -317,6 +317,10 @@ void muster_fuzz_resume(struct muster_fuzz *x);
 /* Save where a restart continues. is_finished: x->code is final, and a restart gets a new budget.
  * An error goes to `say` and x->code. */
 void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished);
+/* Record that a restart could not begin, so that the merge does not take the old state for it. */
+void muster_fuzz_save_refusal(const struct muster_fuzz *x, int code);
+/* The state of this shard before its first run. */
+struct muster_shard_state muster_fuzz_identity(const struct muster_fuzz *x);
 
 /* fuzz_files.c. Errors go to `say`; functions that return int return an exit code.
  * Write a plan into the corpus folder, unless it is there already. */

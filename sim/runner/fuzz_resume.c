@@ -7,15 +7,16 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-/* Other scenarios or limits make another campaign, with a budget of its own. */
-static uint64_t identify(const struct muster_fuzz *x)
+struct muster_shard_state muster_fuzz_identity(const struct muster_fuzz *x)
 {
     const struct muster_fuzz_request *r = &x->request;
     const uint64_t limits[] = {r->first, r->last, r->runs, r->time, r->cpu_time};
-    uint32_t hash = muster_crc32c(0, limits, sizeof limits);
+    struct muster_shard_state s = {.shard = r->shard + 1,
+                                   .shards = r->shards,
+                                   .limits = muster_crc32c(0, limits, sizeof limits)};
     for (uint32_t i = 0; i < x->frame_count; i++)
-        hash = muster_crc32c(hash, x->frames[i].name, strlen(x->frames[i].name) + 1);
-    return hash;
+        s.scenarios += muster_crc32c(0, x->frames[i].name, strlen(x->frames[i].name));
+    return s;
 }
 
 /* A limit of 0 is none, so one that is used up becomes 1. */
@@ -43,13 +44,13 @@ static void resume_shard(struct muster_fuzz *x)
 {
     char path[PATH_MAX];
     struct muster_shard_state saved;
-    x->resumed = (struct muster_shard_state){
-        .shard = x->request.shard + 1, .shards = x->request.shards, .campaign = identify(x)};
+    x->resumed = muster_fuzz_identity(x);
     muster_shard_state_path(x->request.out, &x->resumed, path);
     if (!muster_shard_state_read(path, &saved)) {
         if (access(path, F_OK) == 0)
             x->say("'%s' is damaged, so this shard gets its whole budget again", path);
-    } else if (!saved.finished && saved.campaign == x->resumed.campaign) {
+    } else if (!saved.finished && saved.scenarios == x->resumed.scenarios &&
+               saved.limits == x->resumed.limits) {
         continue_attempt(x, &saved);
     } else if (x->next > x->request.first && x->next + saved.shards > saved.next) {
         /* The corpus continues after those inputs, so they still count. */
@@ -103,4 +104,16 @@ void muster_fuzz_save_position(struct muster_fuzz *x, bool is_finished)
         return;
     x->say("cannot write '%s': %s", path, strerror(errno));
     x->code = muster_report_graver(x->code, MUSTER_EXIT_IO);
+}
+
+void muster_fuzz_save_refusal(const struct muster_fuzz *x, int code)
+{
+    char path[PATH_MAX];
+    struct muster_shard_state s = {.shard = x->request.shard + 1, .shards = x->request.shards};
+    muster_shard_state_path(x->request.out, &s, path);
+    if (!x->request.is_shard || !muster_shard_state_read(path, &s))
+        return; /* the merge will miss it */
+    s.exit_code = (uint64_t)code;
+    if (!muster_shard_state_write(path, &s))
+        x->say("cannot write '%s': %s", path, strerror(errno));
 }

@@ -21,12 +21,12 @@ static const struct {
     uint64_t most;
 } fields[] = {
     ROW(shard, MUSTER_SHARDS_MAX), ROW(shards, MUSTER_SHARDS_MAX),
-    ROW(campaign, UINT64_MAX),     ROW(next, INT64_MAX),
+    ROW(scenarios, UINT64_MAX),    ROW(next, INT64_MAX),
     ROW(runs, INT64_MAX),          ROW(failed, INT64_MAX),
     ROW(simulated_ns, UINT64_MAX), ROW(spent_runs, INT64_MAX),
     ROW(spent_ns, INT64_MAX),      ROW(spent_cpu_ns, INT64_MAX),
     ROW(finding_code, UINT8_MAX),  ROW(finished, 1),
-    ROW(exit_code, UINT8_MAX),
+    ROW(exit_code, UINT8_MAX),     ROW(limits, UINT64_MAX),
 };
 
 /* Returns a bit for the field that the line sets, or 0. */

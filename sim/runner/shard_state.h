@@ -14,12 +14,12 @@
 
 struct muster_shard_state {
     uint64_t shard, shards;              /* shard: from 1 */
-    uint64_t campaign;                   /* a hash of the scenarios' names and the limits */
+    uint64_t scenarios, limits;          /* hashes of their names, and of the options */
     uint64_t next;                       /* the number of the next input */
     uint64_t runs, failed, simulated_ns; /* of all inputs before that */
     uint64_t spent_runs, spent_ns, spent_cpu_ns; /* of the current budget */
     uint64_t finding_code;                       /* the exit code that its findings give */
-    uint64_t finished, exit_code;                /* 1 and the code; else both 0 */
+    uint64_t finished, exit_code;                /* 0 while it runs, and after an interrupt */
 };
 
 /* False if the text is not a whole, valid state. Unknown names are skipped, for later versions. */

@@ -93,6 +93,16 @@ class Shards(Case):
         self.edit_state(1, shard=9)
         self.assertRegex(self.merge("calm", 0).stderr, "is damaged.*\n.*shard 1/4 is missing")
 
+    def test_a_merge_does_not_pass_for_what_was_not_tested(self):
+        os.mkdir(self.path("out"))
+        self.assertIn("there are no shards", self.merge("calm", 2, "--strict").stderr)
+        self.run_(*shard(1, "calm", "--runs", "1"))
+        self.assertNotIn("other scenarios", self.merge("calm", 0).stderr)
+        self.assertIn("shard 1/4 fuzzed other scenarios", self.merge("speak", 0).stderr)
+        self.write("bad.yaml", "version: 1\nduration: never\n")
+        self.run_(*shard(1, "bad"), code=65)
+        self.merge("calm", 65)
+
     def test_the_slurm_script_reports_what_an_earlier_attempt_found(self):
         script = re.search(r"^#SBATCH.*?(?=\n```)", PAGE, re.M | re.S)[0]
         script = script.replace("exec muster", PROGRAMS["trouble"]).replace("--time 8h", '"$@"')

@@ -276,6 +276,11 @@ static int run_campaign(struct muster_fuzz_command *c)
     enum muster_jobs_end end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
+    if (end == MUSTER_JOBS_DONE && !x->problem[0] && !c->lists_left_out &&
+        x->runs + x->resumed.runs + x->known_count + c->merge.count + c->shard_files.count == 0)
+        muster_fuzz_warn(c, "nothing was tested: %s",
+                         x->next > x->request.last ? "there are no shards or stored inputs"
+                                                   : "the time was up before the first run");
     muster_fuzz_judge_shards(c);
     print_summary(c, end);
     if (end == MUSTER_JOBS_DONE)
@@ -292,6 +297,8 @@ static int run_and_report(struct muster_fuzz_command *c)
     if (saved >= 0)
         dup2(STDERR_FILENO, STDOUT_FILENO);
     const int problem = prepare(c);
+    if (problem)
+        muster_fuzz_save_refusal(&c->campaign, problem);
     const int code = problem ? problem : run_campaign(c);
     if (saved >= 0) {
         fflush(stdout);

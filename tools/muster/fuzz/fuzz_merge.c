@@ -99,7 +99,10 @@ static void judge_shard(struct muster_fuzz_command *c, const struct muster_shard
                          "shard %" PRIu64 "/%" PRIu64 " is unfinished after %" PRIu64
                          " runs; the same command resumes it",
                          s->shard, s->shards, s->runs);
-    else if (s->exit_code != s->finding_code)
+    if (s->scenarios != muster_fuzz_identity(x).scenarios)
+        muster_fuzz_warn(c, "shard %" PRIu64 "/%" PRIu64 " fuzzed other scenarios than these",
+                         s->shard, s->shards);
+    if (s->exit_code > 0 && s->exit_code != s->finding_code)
         code = s->exit_code;
     if (code == 0)
         return;
@@ -143,7 +146,7 @@ void muster_fuzz_total_shards(struct muster_fuzz_command *c)
         return;
     x->runs = total.runs;
     x->simulated = total.simulated_ns;
-    if (x->failed > 0 && x->known_count == 0) /* else some of theirs may be excused here */
+    if (x->code != 0 && x->known_count == 0) /* else some of theirs may be excused here */
         x->failed = muster_time_max(x->failed, total.failed);
 }
 
