@@ -132,7 +132,8 @@ static int dispatch(const struct muster_command *c, int argc, char **argv,
         code = c->run(&o, &all);
     else
         muster_options_say("out of memory");
-    code = muster_report_graver(code, muster_code_coverage_finish(code));
+    const int error = muster_code_coverage_finish(code);
+    code = error ? muster_report_graver(code, error) : code;
     free((void *)(uintptr_t)all.processes);
     free((void *)(uintptr_t)all.properties);
     return code;
