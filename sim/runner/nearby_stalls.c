@@ -101,6 +101,10 @@ enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
     for (uint32_t i = 0; i < stored.search_runs; i++)
         ranges[i] = (struct muster_jobs_range){0, i + 1, i + 1};
     muster_symptom_write(n->finding, stored.property, stored.message, x.symptom);
+    const size_t deeds_size = 1 + n->finding->expect_count;
+    x.runner.deeds = muster_subprocess_share(deeds_size);
+    if (!x.runner.deeds)
+        muster_memory_short();
     const struct muster_jobs jobs = {.workers = n->jobs,
                                      .ranges = ranges,
                                      .count = x.scenario ? stored.search_runs : 0,
@@ -115,6 +119,11 @@ enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
         n->found = load_with_sample(n, x.failed_seed, &m);
     else if (n->runs < stored.search_runs)
         (void)snprintf(n->problem, sizeof n->problem, "not all of its seeds ran");
+    else if (!(x.runner.deeds[0] & MUSTER_ENTRY_ACTED))
+        (void)snprintf(n->problem, sizeof n->problem,
+                       "no thread stalls any more; check that the test has the variables that it "
+                       "had under `muster test`, and debug information");
+    muster_subprocess_unshare(x.runner.deeds, deeds_size);
     muster_scenario_free(x.scenario);
     muster_memory_free(&m);
     return end;

@@ -39,9 +39,9 @@ def muster(code, *words):
     return result
 
 
-def compile_c(source):
+def compile_c(source, *flags):
     Path('x.c').write_text(source)
-    subprocess.run(['cc', '-g', '-pthread', '-o', 'x', 'x.c'], check=True)
+    subprocess.run(['cc', '-g', '-pthread', '-o', 'x', 'x.c', *flags], check=True)
 
 
 def write_scenario(command, *timeline):
@@ -52,10 +52,11 @@ def write_scenario(command, *timeline):
 
 
 def test_arguments_variables_and_both_streams_pass_unchanged(monkeypatch):
-    monkeypatch.setenv('COLOR', 'red')
-    words = ['${X}', '$(COLOR)', '$(UNSET)', '', 'null', '--help', 'a: "b" #c', 'é' * 20000]
+    monkeypatch.setenv('PORT', 'red')
+    words = ['${X}', '$(PORT)', '$(MUSTER_NODE)', '$(UNSET)', '', 'null', '--help', 'a: "b" #c',
+             'é' * 20000]
     result = muster(0, 'test', '--seeds', '1..3', '--', 'sh', '-c',
-                    'printf "%s\\n" "$@"; echo $COLOR`printenv REDIS_URLS` >&2; touch new',
+                    'printf "%s\\n" "$@"; echo $PORT`printenv REDIS_URLS` >&2; touch new',
                     'sh', *words)
     assert result.stdout.splitlines() == words
     assert result.stderr.startswith('red\npassed  sh  3 runs')
@@ -110,6 +111,15 @@ def test_a_finding_is_the_same_for_any_jobs_and_outlives_a_renamed_function():
     assert 'run findings/x-2.yaml' in json.dumps(json.loads(Path('r.json').read_text()))
     compile_c(LOCK_ORDER.read_text().replace('transfer', 'pay'))
     assert 'similar ones fail' in muster(1, 'run', 'findings/x.yaml').stdout
+    compile_c('int main(void) { return 0; }')  # as if the test skipped itself
+    assert 'no thread stalls any more' in muster(2, 'run', 'findings/x.yaml').stdout
+
+
+@pytest.mark.ci
+def test_address_sanitizer_needs_no_option(monkeypatch):
+    monkeypatch.delenv('ASAN_OPTIONS', raising=False)
+    compile_c('int main(void) { return 0; }', '-fsanitize=address')
+    muster(0, 'test', '--seed', '1', '--', './x')
 
 
 def test_each_test_of_a_go_binary_runs_alone():
@@ -122,6 +132,8 @@ def test_each_test_of_a_go_binary_runs_alone():
     errors = muster(1, 'test', '--keep-going', '--seeds', '1..6', '--', './x.test').stderr
     assert re.findall(r'(\w+) fails alone', errors) == ['TestAlone']
     assert sorted(os.listdir('findings')) == ['TestA.yaml', 'TestB.yaml']
+    Path('x.test').write_text('#!/bin/sh\necho TestA; echo TestB')
+    assert ' 2 runs' in muster(0, 'test', '--seeds=2', '--', './x.test', '--test.run=A/b').stderr
 
 
 def test_a_stall_at_a_line_and_held_threads():
@@ -160,3 +172,10 @@ def test_output_comes_while_the_program_runs(words):
         line = process.stdout.readline()
         process.send_signal(signal.SIGTERM)
     assert line.endswith('begun\n') and process.returncode not in (0, 124)
+
+
+@pytest.mark.ci
+def test_the_search_abandons_a_run_that_outlasts_it():
+    script = 'select undef, undef, undef, 0.001 while $ENV{MUSTER_SEED} > 1'
+    result = muster(3, 'test', '-j1', '--cpu-time=1s', '--timeout=24h', '--', 'perl', '-e', script)
+    assert 'NO VERDICT  perl  seed 2: it outlasted' in result.stderr

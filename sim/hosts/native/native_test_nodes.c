@@ -15,12 +15,19 @@ void native_test_inherit(struct service_environment *e)
 {
     /* They differ between two commands in one shell. */
     static const char *const dropped[] = {"_", "PWD", "OLDPWD", "SHLVL", NULL};
+    /* The caller's values of these replace ours. */
+    static const char *const preferred[] = {"HOME",       "PORT",       "REDIS_URL", "REDIS_URLS",
+                                            "REDIS_HOST", "REDIS_PORT", NULL};
     for (char *const *variable = environ; *variable; variable++) {
         const char *name = muster_memory_copy(&e->memory, *variable, strcspn(*variable, "="));
         if (strchr(*variable, '=') && !muster_word_is_one_of(name, dropped) &&
-            (!service_environment_get(e, name) || strcmp(name, "HOME") == 0))
+            (!service_environment_get(e, name) || muster_word_is_one_of(name, preferred)))
             service_environment_put(e, *variable);
     }
+    /* LeakSanitizer needs ptrace, and would fail every run at its exit. */
+    const char *options = service_environment_get(e, "ASAN_OPTIONS");
+    options = muster_text_joined("detect_leaks=0:", options ? options : "", &e->memory);
+    service_environment_set(e, "ASAN_OPTIONS", options);
 }
 
 void native_test_passed(const struct native_node *n)

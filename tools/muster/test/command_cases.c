@@ -17,10 +17,11 @@ static const char *go_listing(char *const *command, struct muster_memory *m)
 {
     const char *pattern = "";
     for (char *const *word = command + 1; *word; word++) {
-        if (strcmp(*word, GO_RUN) == 0 && word[1])
+        const char *flag = *word + (strncmp(*word, "--", 2) == 0);
+        if (strcmp(flag, GO_RUN) == 0 && word[1])
             pattern = *++word;
-        else if (strncmp(*word, GO_RUN "=", strlen(GO_RUN "=")) == 0)
-            pattern = *word + strlen(GO_RUN "=");
+        else if (strncmp(flag, GO_RUN "=", strlen(GO_RUN "=")) == 0)
+            pattern = flag + strlen(GO_RUN "=");
     }
     if (strchr(pattern, '/')) /* it selects subtests */
         return NULL;
@@ -86,5 +87,5 @@ void test_add_cases(struct test_search *x)
         x->case_count += cases[x->case_count].name != NULL;
     }
     if (x->case_count == 2) /* the whole command is that test */
-        cases[0] = cases[--x->case_count];
+        cases[0].name = cases[--x->case_count].name;
 }

@@ -104,9 +104,11 @@ static void print_verdict(const char *word, const struct test_case *c, uint64_t 
                           const char *text)
 {
     const bool names_node = strncmp(text, "n1 ", strlen("n1 ")) == 0;
-    muster_inert_printf(stderr, "%s  %s  seed %" PRIu64 "%s: %s%s\n", word, c->name, seed,
+    const char *advice = strstr(text, ", or use 'time: real'"); /* that is for scenarios */
+    text += names_node ? strlen("n1") : 0;
+    muster_inert_printf(stderr, "%s  %s  seed %" PRIu64 "%s: %s%.*s\n", word, c->name, seed,
                         seed == TEST_PLAIN_SEED ? ", without stalls" : "", names_node ? "it" : "",
-                        names_node ? text + strlen("n1") : text);
+                        advice ? (int)(advice - text) : (int)strlen(text), text);
 }
 
 int test_report_failure(struct test_search *x, const struct test_case *c,

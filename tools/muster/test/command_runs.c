@@ -14,6 +14,7 @@
 #include <string.h>
 
 #define SCENARIO_PATH "muster-test"
+#define SLICE         MUSTER_MILLISECOND
 #define ROUNDS        256 /* seeds of each case that the workers get at a time */
 #define WHOLE_EVERY   4   /* rounds; the whole command costs as much as all its tests */
 
@@ -25,7 +26,9 @@ static const struct muster_doc *literal(const char *word, struct muster_memory *
     const char *done = "";
     for (const char *at; (at = strstr(word, "$(")); word = at + 1) {
         const size_t size = strspn(at + 2, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
-        const bool is_set = at[size + 2] == ')' && getenv(muster_memory_copy(m, at + 2, size));
+        const char *name = muster_memory_copy(m, at + 2, size);
+        const bool is_set = at[size + 2] == ')' &&
+                            (getenv(name) || strstr(name, "MUSTER_") == name);
         done = muster_tool_format(m, "%s%.*s%s", done, (int)(at - word), word, is_set ? "$$" : "$");
     }
     return muster_doc_scalar(muster_text_joined(done, word, m), true, m);
@@ -103,7 +106,6 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
     const struct batch *b = cookie;
     const bool is_error = r->arg[0] & (SERVICE_LINE_IS_STDERR | SERVICE_LINE_IS_STACK);
     FILE *out = r->kind == MUSTER_LOG_LINE && !is_error ? b->out : b->err;
-    (void)w;
     if (r->kind == MUSTER_EVENT_THREAD_STALLED)
         ++*b->search->stalls;
     if (!out)
@@ -113,7 +115,9 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
         (void)fwrite(r->data.at, 1, r->data.size, out);
     if (r->kind == MUSTER_LOG_LINE && !(r->arg[0] & SERVICE_LINE_CONTINUES))
         (void)fputc('\n', out);
-    if (r->kind == MUSTER_EVENT_OBSTACLE || r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_WARNING)
+    /* Refused calls can explain only why the first run fails. */
+    if ((r->kind == MUSTER_EVENT_OBSTACLE && muster_world_seed(w) == TEST_PLAIN_SEED) ||
+        r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_WARNING)
         muster_inert_printf(out, "muster: note: %.*s\n", (int)r->data.size,
                             (const char *)r->data.at);
     (void)fflush(out);
@@ -122,6 +126,19 @@ static void on_record(void *cookie, const struct muster_world *w, const struct m
 static bool open_worker(void *cookie)
 {
     return muster_arena_map(&((struct batch *)cookie)->arena, MUSTER_RUNNER_ARENA, NULL) == 0;
+}
+
+/* Computing takes no virtual time, so threads that work until a stalled one stops them can make a
+ * run last for hours. Returns false if it was abandoned. */
+static bool run_world(const struct batch *b, struct muster_world *w)
+{
+    const muster_time before = muster_runner_now();
+    const muster_dur patience = b->root ? 0 : b->search->patience;
+    for (muster_time until = SLICE; muster_world_run(w, patience ? until : MUSTER_NEVER);
+         until += SLICE)
+        if (patience && muster_runner_now() - before > patience)
+            return false;
+    return true;
 }
 
 static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
@@ -135,10 +152,19 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
         test_load(x, b->root ? b->root : test_scenario(x, &x->cases[result->scenario], seed, &m));
     *result = (struct muster_run_result){.scenario = result->scenario, .seed = seed};
     muster_arena_reset(&b->arena, 0);
-    if (s && muster_runner_once(&b->arena, s, seed, on_record, b, &verdict))
+    struct muster_world *w = s ? muster_world_create(&b->arena, s, seed) : NULL;
+    if (w) {
+        muster_world_sink(w, on_record, b);
+        const bool has_ended = run_world(b, w);
+        muster_world_finish(w, &verdict);
         muster_run_result_set(result, &verdict);
-    else
+        if (!has_ended)
+            muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "abandoned",
+                                   "it outlasted the time of the whole search; it may hang, or its "
+                                   "threads may compute while one is stalled");
+    } else {
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "scenario", "it could not start");
+    }
     result->wall = muster_runner_now() - before;
     muster_scenario_free(s);
     muster_memory_free(&m);

@@ -17,6 +17,8 @@
 #define FIRST_TIMEOUT  (3600 * MUSTER_SECOND)
 #define TIMEOUT_FACTOR 4
 #define TIMEOUT_MARGIN (120 * MUSTER_SECOND)
+#define PATIENCE_MIN   (10 * MUSTER_SECOND)
+#define SLOWDOWN_MAX   10 /* of a run by its breakpoints */
 
 /* The unreported failure with the lowest seed, or null. */
 static struct test_case *next_failure(const struct test_search *x)
@@ -50,10 +52,14 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
 {
     const uint64_t stalls = *x->stalls;
     uint64_t fewest = UINT64_MAX;
+    unsigned alone = 0;
     char time[32];
-    for (uint32_t i = 1; i < x->case_count; i++)
-        if (!x->cases[i].failure)
-            fewest = muster_time_min(fewest, x->cases[i].run_count);
+    for (uint32_t i = 1; i < x->case_count; i++) {
+        if (x->cases[i].failure)
+            continue;
+        alone++;
+        fewest = muster_time_min(fewest, x->cases[i].run_count);
+    }
     muster_report_duration(simulated, time, sizeof time);
     muster_inert_printf(stderr, "%s  %s  %" PRIu64 " %s, %" PRIu64 " %s; %s of virtual time%s\n",
                         muster_interrupted ? "interrupted" : "passed", x->cases[0].name,
@@ -62,8 +68,8 @@ static void print_pass(const struct test_search *x, muster_dur simulated)
     if (fewest == 0)
         fputs("  some tests never ran with stalls; raise --cpu-time\n", stderr);
     else if (fewest != UINT64_MAX)
-        fprintf(stderr, "  %u tests also ran alone, each with at least %" PRIu64 " %s\n",
-                (unsigned)x->case_count - 1, fewest, fewest == 1 ? "seed" : "seeds");
+        fprintf(stderr, "  %u of %u tests also ran alone, each with at least %" PRIu64 " %s\n",
+                alone, (unsigned)x->case_count - 1, fewest, fewest == 1 ? "seed" : "seeds");
     if (stalls == 0 && x->runs > 0)
         fputs("  no thread was stalled, so this pass says little about races; stalls need several\n"
               "  threads that run Go, Python, or C, C++ or Rust with debug information\n",
@@ -122,6 +128,8 @@ static int run_command(struct test_search *x)
         if (!q->timeout)
             x->duration =
                 TIMEOUT_FACTOR * result.simulated / MUSTER_SECOND * MUSTER_SECOND + TIMEOUT_MARGIN;
+        if (q->cpu_time != MUSTER_NEVER)
+            x->patience = q->cpu_time + PATIENCE_MIN + SLOWDOWN_MAX * result.wall;
         code = search(x);
     }
     if (code == 0)

@@ -45,6 +45,7 @@ struct test_search {
     _Atomic uint64_t *stalls; /* in all runs; shared with the workers */
     uint64_t runs;
     muster_dur cpu_left;
+    muster_dur patience; /* real time after which the search abandons a run; 0: it never does */
 };
 
 /* ---- test_request.c ---- */
