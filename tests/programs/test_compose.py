@@ -99,13 +99,14 @@ class Compose(ImageCase):
         (self.folder / "sql/init.sql").write_text("PASSWORD 'hunter2';")
         self.convert({"a": {"environment": {"DB_PASSWORD": "hunter2", "API_TOKEN": "abc123"},
                             "command": ["$$(HOME)"], "tty": True, "tmpfs": ["/t:size=1m"],
+                            "configs": [{"source": "go", "mode": "0755"}],
                             "post_start": [{"command": ["x"], "privileged": True,
                                             "environment": {"MY_TOKEN": "hunter3"}}],
                             "volumes": [{"type": "bind", "source": "sql", "target": "/sql"}]}},
-                     networks={"front": {}, "back": {}})
+                     networks={"front": {}, "back": {}}, configs={"go": {"content": "x"}})
         for line in ["warning: DB_PASSWORD .* sql/init.sql", "note: API_TOKEN gets a placeholder",
                      r"replaces \$\(HOME\)", "no terminal", "size=1m", "post_start.privileged",
-                     "networks are merged"]:
+                     "networks are merged", "/go is not executable"]:
             self.assertRegex(self.output, line)
         self.assertNotIn("hunter", self.output + self.text)
 

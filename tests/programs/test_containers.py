@@ -104,8 +104,10 @@ class LifeCycle(ContainerCase):
                          ["loaded", "0"])
 
     def test_a_server_may_not_finish(self):
-        for keys in {"ports": [{"target": 80}]}, {"healthcheck": check(":"),
-                                                  "restart": "on-failure"}:
+        ports, retry = {"ports": [{"target": 80}]}, {"restart": "on-failure"}
+        self.convert(web=sh(":", restart="always", **ports))
+        self.fails("crash loop without a fault: it exited with status 0")
+        for keys in ports, ports | retry, {"healthcheck": check(":")} | retry:
             self.convert(init=sh("sleep 1", **keys))
             self.fails("exited with status 0 by itself")
         self.image(Healthcheck={"Test": ["CMD-SHELL", ":"]})
@@ -265,6 +267,12 @@ class Networks(ContainerCase):
                 syswrite $c, "x" x 999999 . "\n"; <$c>; syswrite $d, 1 or print "$!\n"; dial $a""",
                      volumes=DATA, depends_on=needs("db", "started")))
         self.assertEqual(self.up(CRASH), ["1000000", "hi"] + ["Connection refused"] * 2)
+
+    def test_accepting_a_connection_makes_a_server(self):
+        self.convert(api=perl('accept C, serve tcp "api", 80; sleep 1; exit'),
+                     user=perl('sleep 1; $c = dial tcp "api", 80; exit'))
+        self.fails("api exited with status 0 by itself")
+        self.up(cluster={"groups": {"api": {"server": False}}})
 
     def test_a_shared_network(self):
         self.convert(

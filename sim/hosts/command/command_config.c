@@ -145,6 +145,8 @@ static const struct muster_field fields[] = {
           BY_VERSION("warn", "ignore")),
     FIELD("restart", TEXT, "a Docker restart policy: `no`, `always` or `on-failure[:COUNT]`",
           .pattern = "no|always|unless-stopped|on-failure(:[0-9]+)?"),
+    FIELD("server", BOOLEAN, "with `restart`: the program must keep running",
+          INTO(muster_service_config, restart.is_server), .otherwise = "by its behavior"),
     FIELD("restart_after", TIME, "restart a program this long after it exits",
           INTO(muster_service_config, restart_after), .most = WAIT_MAX,
           .otherwise = "an exit fails the run"),

@@ -74,8 +74,11 @@ static void check_hook(const struct muster_service_config *c, const struct muste
 void muster_service_lifecycle_load(struct muster_service_config *c, struct muster_diagnostics *d)
 {
     const struct muster_doc *restart = muster_field_value(c->keys, "restart");
+    const struct muster_doc *server = muster_field_value(c->keys, "server");
     if (restart)
         load_restart(c, restart, d);
+    else if (server && !c->restart.is_server)
+        muster_refuse(d, server->key_mark, "'server: false' needs 'restart', such as restart: no");
     for (const struct muster_doc *h = c->post_start ? c->post_start->first : NULL; h; h = h->next)
         check_hook(c, h, d);
 }

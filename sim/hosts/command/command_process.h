@@ -91,6 +91,7 @@ struct muster_service_config {
     struct {
         enum { RESTART_UNSTATED, RESTART_NO, RESTART_ON_FAILURE, RESTART_ALWAYS } policy;
         uint32_t attempts; /* 0: no limit */
+        bool is_server;
     } restart;
     const struct muster_doc *post_start, *network;
     bool keeps_stdin_open;

@@ -209,7 +209,7 @@ void native_disk_crash(struct native_node *n, enum muster_disk_crash how)
     const bool keeps_metadata = e && e->verb == MUSTER_DO_CRASH && e->crash.keeps_metadata;
     const char *spared = muster_supervisor_spared_volume((int)n->index);
     if (spared && how != MUSTER_DISK_CACHED)
-        service_warn(n->run->world, "a crash spared the volume '%.24s', which has other users; to "
+        service_warn(n->run->world, "a crash spared the volume '%.24s', which has other mounts; to "
                                     "accept that: `shared: true`", spared);
     if (how == MUSTER_DISK_GONE || native_is_setting_up(n))
         alter(n, MUSTER_SV_ERASE, NULL);

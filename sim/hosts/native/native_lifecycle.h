@@ -16,6 +16,8 @@ muster_dur native_restart_delay(struct native_node *n);
 bool native_is_job(const struct native_node *n);
 /* Whether an exit with 0 would complete a one-shot service. */
 bool native_may_finish(const struct native_node *n);
+/* Whether it is a server whose exit now counts toward a crash loop, whatever its status. */
+bool native_quits_early(const struct native_node *n);
 /* Whether the node has not had a fair attempt since the faults, because of its back-off. */
 bool native_is_backing_off(const struct native_node *n);
 /* The run is over: fail it if `restart` has not got the program running, although no fault came. */

@@ -256,14 +256,14 @@ static void schedule_restart(struct native_node *n, int status)
     const muster_dur delay = native_restart_delay(n);
     if (status == 0 && native_is_job(n))
         native_set_ready(n);
-    const bool was_ready = n->now.is_ready;
+    const bool has_served = n->now.is_ready && !native_quits_early(n);
     (void)snprintf(n->last_exit, sizeof n->last_exit, "%s%s", child_end(status, how),
                    n->now.quote.text);
     native_exec_interrupt(n);
     n->is_committed = true; /* it may exit on purpose, so the next start must find its files */
     muster_outside_advance(n->run->world, native_now());
     muster_outside_died(n->run->world, n->index);
-    service_incarnation_exit(&n->incarnations, n->run->world, n->index, status, was_ready);
+    service_incarnation_exit(&n->incarnations, n->run->world, n->index, status, has_served);
     n->now.restart_at = deadline(n, delay);
 }
 

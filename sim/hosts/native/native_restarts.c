@@ -45,14 +45,22 @@ bool native_is_job(const struct native_node *n)
         return true;
     if (c->restart.policy == RESTART_UNSTATED)
         return false;
-    if (muster_field_value(c->keys, "ready"))
-        return c->ready.at_once || c->ready.exits;
+    if (c->ready.exits || muster_field_value(c->keys, "server"))
+        return c->ready.exits || !c->restart.is_server;
+    if (muster_field_value(c->keys, "ready") && !c->ready.at_once)
+        return false;
     return !n->has_listened && !(c->ready.command.word[0] && n->passed_at);
 }
 
 bool native_may_finish(const struct native_node *n)
 {
     return native_is_job(n) && !native_restarts(n, 0);
+}
+
+bool native_quits_early(const struct native_node *n)
+{
+    return n->config->restart.policy != RESTART_UNSTATED && !native_is_job(n) &&
+           native_now() < n->incarnations.started + STABLE_TIME;
 }
 
 /* Its last failure may have come while the others were still recovering. */

@@ -201,6 +201,11 @@ static void convert_files(struct compose_service *s, const char *kind, const cha
         else
             compose_warn(s, TEXT(c, "'%s': '%s' is external or missing; add %s to 'files'", kind,
                                  name, target));
+        const long long mode = json_integer_value(json_object_get(use, "mode")) |
+                               strtoll(compose_string(use, "mode"), NULL, 8);
+        if (!real && (mode & S_IXUSR))
+            compose_warn(s, TEXT(c, "'%s': %s is not executable; pass it to its interpreter, or "
+                                    "use 'file'", kind, target));
         if (json_object_size(use) > 1 + (size_t) !!json_object_get(use, "target"))
             compose_comment(s, TEXT(c, "Dropped 'uid', 'gid' and 'mode' of %s.", target));
     }

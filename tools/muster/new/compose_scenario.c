@@ -24,7 +24,7 @@ static const char head[] =
     "  groups:\n";
 
 static const char checks[] =
-    "    # With `restart: no`, a service may exit with 0. Remove it from those that must not.\n"
+    "    # With `restart`, a service may exit with 0. Add `server: true` if it must not.\n"
     "    # To check your own invariants, add patterns for its output to a group:\n"
     "    #   leads: {output: became leader, until: lost the lock}   # checks one_leader\n"
     "    #   acts: {output: 'job (\\d+) done'}                       # checks no_job_twice\n"

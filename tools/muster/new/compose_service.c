@@ -396,6 +396,8 @@ static void convert_ending(struct compose_service *s, bool is_one_shot)
                            is_awaited(s, "service_healthy");
     if (is_one_shot || !is_server || strcmp(policy, "no") != 0)
         compose_put(c, s->group, "restart", policy);
+    if (!is_one_shot && is_server && strcmp(policy, "no") != 0)
+        compose_put(c, s->group, "server", "true");
     if (muster_service_set_stop_signal(&config, signal))
         compose_put(c, s->group, "stop_signal", muster_service_stop_signal_name(&config));
     else if (signal[0])
