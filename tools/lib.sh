@@ -27,7 +27,8 @@ MUTATE_PACKAGES="libcmocka-dev python3-clang"
 # shellcheck disable=SC2034
 LINT_PACKAGES="flake8 mypy shellcheck python3-redis python3-typeshed"
 # shellcheck disable=SC2034
-SLOW_TEST_PACKAGES="gcovr skopeo umoci default-jdk-headless"
+SLOW_TEST_PACKAGES="gcovr skopeo umoci default-jdk-headless mariadb-server python3-pymysql \
+python3-psycopg2"
 UNAVAILABLE=69 # exit code if a package cannot be installed
 
 say() {
