@@ -40,7 +40,7 @@ struct sv_elf_summary sv_elf_summarize(const struct sv_elf *file)
 {
     struct sv_go_table go;
     struct summarizing x = {file, {.is_position_independent = file->header.e_type == ET_DYN}};
-    x.summary.is_go = sv_go_open(&go, file) && go.version >= 18;
+    x.summary.is_go = sv_go_open(&go, file);
     sv_elf_symbols(file, read_symbol, &x);
     return x.summary;
 }

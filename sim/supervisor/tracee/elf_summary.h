@@ -14,7 +14,7 @@ struct sv_elf_summary {
     bool has_sanitizer; /* MemorySanitizer or ThreadSanitizer */
     /* File offsets of functions; 0: not defined in this file. */
     uint64_t mutex_lock, random_device;
-    bool is_go;              /* 1.18 or later */
+    bool is_go;
     bool is_python, is_node; /* it has or calls the main function of that interpreter */
 };
 

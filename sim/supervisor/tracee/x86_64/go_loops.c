@@ -10,8 +10,9 @@
 #define MOV_CONSTANT 0xb8 /* plus the register */
 #define REX_R        4
 #define LEA_BYTES    7
-#define PROLOGUE_MAX 24
-#define STACK_CHECK  "\x66\x10\x0f\x86" /* the end of cmp 16(%r14), %rsp or %r12; then jbe */
+#define COMPARE      0x3b
+#define PROLOGUE_MAX 32
+#define STACK_CHECK  "\x10\x0f\x86" /* the end of cmp 16(%r14) or, in old Go, 16(%rcx); then jbe */
 #define EPILOGUE     {0x41, 0x5b, 0x59, 0x58, 0xc3} /* pop %r11; pop %rcx; 1: pop %rax; ret */
 
 /* It changes only the flags. Go has no red zone, and reserves stack for such small frames. */
@@ -27,6 +28,7 @@ struct __attribute__((packed)) counting_stub {
 static const char *const counted_functions[] = {
     "runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "context.(*cancelCtx).Err",
     "runtime.freeSomeWbufs", /* with several Ps, the sweeper polls for the others */
+    "runtime.releasep",      /* before Go 1.17, so does an idle thread for one that seeks work */
 };
 
 static bool count_at(const struct sv_thread *t, uint64_t at, const uint8_t *replaced, size_t size)
@@ -46,7 +48,7 @@ static void count_calls(const struct sv_thread *t, uint64_t at, const uint8_t *c
 {
     uint8_t branch[10] = {0x77, 8, 0x48, 0x81, 0x04, 0x24}; /* ja 1f; addq $distance, (%rsp); 1: */
     const uint8_t *check = memmem(code, MIN(size, PROLOGUE_MAX), STACK_CHECK, strlen(STACK_CHECK));
-    if (!check || size < PROLOGUE_MAX + sizeof(int32_t))
+    if (!check || check < code + 2 || check[-2] != COMPARE || size < PROLOGUE_MAX + sizeof(int32_t))
         return;
     const uint8_t *distance = check + strlen(STACK_CHECK);
     const uint64_t call = at + (distance - code) - 1;
