@@ -3,7 +3,7 @@
 # With FLUSH 0, commits are lost when all servers crash.
 version: 2
 parameters: {SYNC_WAIT: 0, FLUSH: 1}
-duration: 16s
+duration: 30s
 cluster:
   process: command
   groups:
@@ -39,5 +39,6 @@ cluster:
       run: [/usr/bin/python3, pymysql_client.py, db$(MUSTER_INDEX)]
       ready: {output: client ready}
 workload: {model: transactions, isolation: strict-snapshot, clients: client, concurrency: 2,
-           from: 8s}
-fuzz: {from: 9s, nodes: [db1, db2, db3]}
+           from: 8s, until: 13s}
+fuzz: {from: 9s, until: 13s, nodes: [db1, db2, db3]}
+recovery: false  # it can need an operator: see galera-needs-bootstrap.yaml
