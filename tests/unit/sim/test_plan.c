@@ -261,6 +261,24 @@ TEST(texts_of_a_scenario_mean_the_same_in_its_plans)
     muster_scenario_free(s);
 }
 
+TEST(only_a_named_node_stays_down)
+{
+    struct muster_plan_frame f;
+    uint32_t permanent = 0;
+    muster_plan_frame_empty(&f, 3);
+    f.bounds.often_kinds = MUSTER_FAULT_SET(CRASH);
+    for (uint64_t seed = 0; seed < DRAWS; seed++) {
+        muster_plan_draw(&plan, &f, seed);
+        for (const struct muster_plan_entry *e = plan.entry; e < plan.entry + plan.count; e++) {
+            if (e->fault != MUSTER_FAULT_CRASH || e->lasts > 0)
+                continue;
+            assert_in_range(entry_first_name(e, f.names, f.members), 0, 2);
+            permanent++;
+        }
+    }
+    assert_true(permanent > 0);
+}
+
 TEST(crashes_and_restarts_do_not_both_repeat)
 {
     struct muster_plan_frame f;
@@ -376,10 +394,10 @@ TEST(every_compiler_draws_the_same_plans)
              "timeline: [{at: 31s, voter_init: n3, floor: 9}]\nfuzz: {surroundings: true}\n");
     assert_true(muster_plan_frame_of(&f, &base, s, &problem));
     assert_true(base.possible & MUSTER_FAULT_SET(ACKNOWLEDGE)); /* storms have stories */
-    assert_int_equal(hash_plans(&f), UINT64_C(0x6a07e974bc77e3f8));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xa109c7fad6f9f9eb));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0xb04a72f1d303ad8e));
+    assert_int_equal(hash_plans(&f), UINT64_C(0x1487303b912e55ce));
     muster_scenario_free(s);
 }
 
