@@ -431,6 +431,12 @@ def probe_inherited_options():
         print(server.accept()[0].getsockopt(SOL_SOCKET, socket.SO_RCVTIMEO, 16))
 
 
+def probe_partial_read_at_a_reset():
+    a, b = socket.socketpair()
+    print(a.send(b'unread'), b.send(b'x'), b.close(), a.recv(9, socket.MSG_WAITALL))
+    show(a.recv, 9)
+
+
 def probe_splice():
     (a, b), (r, w) = connection(), os.pipe()
     file = os.open('f', os.O_RDWR | os.O_CREAT | os.O_DSYNC)

@@ -92,7 +92,7 @@ static long conclude(struct sv_thread *t, const struct transfer *x, long result)
         return BLOCKED;
     const long done = (long)t->call.progress;
     t->call.progress = 0;
-    if (done && s && (result == -ECONNRESET || result == -ETIMEDOUT))
+    if (done && s && s->protocol == &sv_tcp && (result == -ECONNRESET || result == -ETIMEDOUT))
         s->error = (int)-result; /* for the next call */
     if (!done && result == -EPIPE && !(x->flags & MSG_NOSIGNAL) && !(s && s->type == SOCK_DGRAM))
         sv_signal_send(t->process, t, (siginfo_t){.si_signo = SIGPIPE});
