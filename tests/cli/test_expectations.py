@@ -3,6 +3,8 @@
 
 import json
 import platform
+import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -54,10 +56,14 @@ PAIRS = [
 PROGRAM = """cluster: {process: command, nodes: 1, config: {time: virtual,
   run: [bash, -c, 'echo PING >/dev/tcp/$REDIS_HOST/6379; exec sleep 99']}}
 """
+JOURNAL = "cluster: {process: command, nodes: 1, config: {time: virtual, run: [./journal]}}\n"
 PROGRAM_PAIRS = [
     (PROGRAM, "event: net.sent, peer: store", "event: net.sent, peer: n1"),
     (PROGRAM, "event: net.sent, port: 6379", "event: net.sent, port: 6380"),
     (PROGRAM, "event: process.executed, path: bash", "event: process.executed, path: ash"),
+    (JOURNAL, "event: code.entered, function: cut", "event: code.entered, function: repair"),
+    (JOURNAL, "event: code.entered, line: journal.c:18", "event: code.entered, line: journal.c:33"),
+    (JOURNAL, "event: file.synced, stack: cut", "event: file.synced, stack: repair"),
 ]
 HAS_SUPERVISOR = (platform.system(), platform.machine()) == ("Linux", "x86_64")
 
@@ -93,6 +99,8 @@ class Expectations(Case):
 
     @pytest.mark.ci
     def test_true_statements_pass_and_false_ones_fail(self):
+        source = Path(__file__).parents[1] / "programs/code/journal.c"
+        subprocess.run(["cc", "-g", source, "-o", self.path("journal")], check=True)
         for scenario, true, false in PAIRS + (PROGRAM_PAIRS if HAS_SUPERVISOR else []):
             with self.subTest(false):
                 self.check(scenario, true, "--strict")

@@ -320,7 +320,7 @@ always: [blast_radius_kept, voter_waits]
             self.write("none.yaml", "version: 1\nname: none\nduration: 60s\ncluster: {nodes: 3}\n"
                                     f"fuzz: {{faults: [{faults}]}}\n")
             done = self.run_("fuzz", "none.yaml", "--runs", "9", code=65, program="muster")
-            self.assertIn("'none.yaml' is left out: none of the faults in its 'fuzz' can be used: ",
+            self.assertIn("'none.yaml' is left out: none of the faults in its 'fuzz' can be used; ",
                           done.stderr)
 
     def test_a_scenario_that_does_not_load(self):

@@ -129,13 +129,13 @@ void native_on_event(void *self, const struct muster_supervisor_event *e)
             e->net.peer != e->node && e->net.peer != MUSTER_SUPERVISOR_DNS;
     if (e->kind == MUSTER_SV_EXECUTED)
         native_coverage_executed(&run->node[e->node], e);
+    if (e->kind == MUSTER_SV_OPENED && (uint32_t)e->node < run->scenario->members &&
+        run->node[e->node].config->restart.policy != RESTART_UNSTATED) /* see native_is_job */
+        run->node[e->node].has_listened |= !e->net.is_client && e->net.peer != e->node;
     if (e->kind == MUSTER_SV_ENTERED)
         native_failpoint_entered(run, e);
     else
-        if (e->kind == MUSTER_SV_OPENED && (uint32_t)e->node < run->scenario->members &&
-        run->node[e->node].config->restart.policy != RESTART_UNSTATED) /* see native_is_job */
-        run->node[e->node].has_listened |= !e->net.is_client && e->net.peer != e->node;
-    native_record_activity(run, e);
+        native_record_activity(run, e);
     if (e->kind == MUSTER_SV_PRINTED)
         native_printed(run, e->node, e->output.program, e->output.stream, e->data, e->size);
     else if (e->kind == MUSTER_SV_UNFINISHED &&
