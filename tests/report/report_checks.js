@@ -88,6 +88,16 @@ async function chartAt(page, share) {
 }
 
 export const checks = {
+    'a campaign plots its coverage and lists its faults': async (reports) => {
+        reports.run('fuzz', 'fine.yaml', '--runs', '3', '--html', 'fuzz.html');
+        const page = await reports.open('fuzz.html');
+        assert.match(await textOf(page, '.suite'), /still growing.*run 3.*Had an effect.*pause/is);
+        const heights = await page.$eval('.curve', (line) => [...line.points].map(({ y }) => y));
+        assert.equal(heights.length, 4);
+        assert.ok(heights[3] < heights[1]);
+        assert.deepEqual(page.errors, []);
+    },
+
     async 'a failure is told in words'(reports) {
         const page = await openRun(reports);
         assert.match(await textOf(page, 'h1'), /^Two leaders at once/);
