@@ -398,7 +398,7 @@ static void check_cycles(struct analysis *a)
         add_real_time_edges(a);
     if (dependency_graph_find_cycle(&a->graph, forbidden_by(a->level, is_strict), 0).length == 0)
         return;
-    for (int strict = 0; strict <= is_strict; strict++) {
+    for (int strict = 0; strict < (is_strict ? 2 : 1); strict++) {
         for (enum muster_isolation level = 0; level <= a->level && !is_decided(a); level++) {
             const struct graph_cycle cycle = dependency_graph_find_cycle(
                 &a->graph, forbidden_by(level, strict), a->c->model->steps);

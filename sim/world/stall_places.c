@@ -19,7 +19,7 @@
 /* ---- names ---- */
 
 /* Cut "SEPARATOR DIGITS" off the end. */
-static bool cut_number(struct muster_bytes *text, char separator, uint32_t *number)
+static bool cut_number(struct muster_bytes *text, uint8_t separator, uint32_t *number)
 {
     size_t at = text->size;
     uint64_t value;

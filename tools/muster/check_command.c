@@ -12,6 +12,7 @@
 #include "tools/muster/scenario_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -34,7 +35,8 @@ static const struct muster_option options[] = {
 /* A whole file or "-", decompressed, null-terminated, on the heap. Null after a message. */
 static char *read_file(const char *path, size_t *ret_size)
 {
-    gzFile in = strcmp(path, "-") == 0 ? gzdopen(dup(STDIN_FILENO), "rb") : gzopen(path, "rbe");
+    gzFile in = strcmp(path, "-") == 0 ? gzdopen(fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0), "rb")
+                                       : gzopen(path, "rbe");
     int error = in ? 0 : errno, status = Z_OK;
     char *text = NULL;
     size_t size = 0;

@@ -59,12 +59,11 @@ struct muster_trace *muster_growing_trace(const struct muster_scenario *s, uint6
     int ends[2];
     if (!muster_temporary_file_open_large(&file))
         return NULL;
-    if (pipe(ends) == 0) {
+    if (pipe2(ends, O_CLOEXEC) == 0) {
         const pid_t pid = muster_subprocess_fork(true);
         (void)close(ends[pid != 0]);
         if (pid == 0) {
             char path[32];
-            (void)fcntl(ends[1], F_SETFD, FD_CLOEXEC);
             (void)snprintf(path, sizeof path, "/dev/fd/%d", ends[1]);
             muster_repeat_in_child(s, seed, path, until);
         }

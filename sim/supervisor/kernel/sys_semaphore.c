@@ -224,8 +224,10 @@ static long call_semctl(struct sv_thread *t)
     case GETNCNT:
     case GETZCNT:
         return count_waiters(t->node, s, index_in(t, s), command == GETZCNT);
-    case SETVAL:
-        return assign(t, s, index_in(t, s), 1, &(uint16_t){t->arg[3]});
+    case SETVAL: {
+        const uint16_t value = (uint16_t)t->arg[3];
+        return assign(t, s, index_in(t, s), 1, &value);
+    }
     case GETALL:
     case SETALL:
         return control_all(t, s, command == SETALL);

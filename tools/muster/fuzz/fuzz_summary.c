@@ -64,6 +64,7 @@ const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_m
     for (uint64_t i = 0; i << t->shift < t->runs; i++)
         fprintf(out, "[%" PRIu64 ", %" PRIu64 "], ", i << t->shift, t->sample[i]);
     fprintf(out, "[%" PRIu64 ", %" PRIu64 "]]}", t->runs, t->behaviors);
-    fclose(out);
+    if (fclose(out) != 0)
+        muster_memory_short();
     return text;
 }
