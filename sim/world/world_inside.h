@@ -10,6 +10,7 @@
 #include "sim/world/ask_property.h"
 #include "sim/world/connection.h"
 #include "sim/world/counting.h"
+#include "sim/world/entry_state.h"
 #include "sim/world/judges.h"
 #include "sim/world/layers.h"
 #include "sim/world/named_random.h"
@@ -203,22 +204,6 @@ struct target {
 /* The highest number of a work item that a target has accepted. */
 struct item {
     uint64_t intent, number;
-};
-
-/* The state of a timeline entry during a run. */
-struct entry_state {
-    bool triggered;     /* its event has occurred */
-    uint64_t record;    /* number of the record that said that it fired last */
-    bool fired, active; /* active: its `for` is running */
-    uint32_t recent;    /* its events near a limit (run_limits.h) */
-    bool acted;         /* it has changed something (entry_effects.c) … */
-    bool counting;      /* … or has if the packets that it can touch are more than `before` */
-    uint64_t before;
-    uint16_t *found; /* the affected processes, or pairs of endpoints; a buffer of the pool */
-    uint32_t count;
-    uint32_t rounds, matches; /* times that it has fired; events counted towards `nth` */
-    bool cut_short, skipped; /* enum muster_entry_deed */
-    bool postponed, undone;  /* by a quiet period (calm.h) */
 };
 
 /* The state of one direction of a link. */

@@ -39,7 +39,7 @@ struct muster_service_config {
         lua; /* of `cluster.script`; first, where its properties expect it */
     uint32_t version; /* of the scenario; set before any key is read */
     struct muster_service_command run, setup, check;
-    bool is_idle;                  /* `run: none`: the node only hosts commands */
+    bool is_idle;                  /* the node only hosts commands */
     const struct muster_doc *keys; /* the whole config */
     const struct muster_doc *directory, *events, *after;
     struct {
