@@ -56,7 +56,9 @@ PAIRS = [
 PROGRAM = """cluster: {process: command, nodes: 1, config: {time: virtual,
   run: [bash, -c, 'echo PING >/dev/tcp/$REDIS_HOST/6379; exec sleep 99']}}
 """
-JOURNAL = "cluster: {process: command, nodes: 1, config: {time: virtual, run: [./journal]}}\n"
+JOURNAL = """cluster: {process: command, nodes: 1,
+  config: {time: virtual, root: private, run: [./app]}}
+"""
 PROGRAM_PAIRS = [
     (PROGRAM, "event: net.sent, peer: store", "event: net.sent, peer: n1"),
     (PROGRAM, "event: net.sent, port: 6379", "event: net.sent, port: 6380"),
@@ -100,7 +102,7 @@ class Expectations(Case):
     @pytest.mark.ci
     def test_true_statements_pass_and_false_ones_fail(self):
         source = Path(__file__).parents[1] / "programs/code/journal.c"
-        subprocess.run(["cc", "-g", source, "-o", self.path("journal")], check=True)
+        subprocess.run(["cc", "-g", source, "-o", self.path("app")], check=True)
         for scenario, true, false in PAIRS + (PROGRAM_PAIRS if HAS_SUPERVISOR else []):
             with self.subTest(false):
                 self.check(scenario, true, "--strict")
