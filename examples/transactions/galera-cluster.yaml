@@ -1,5 +1,6 @@
 # Three MariaDB servers with Galera, and a client for each (Debian: mariadb-server python3-pymysql).
 # With SYNC_WAIT 0, Galera's default, a read can miss a commit on another server.
+# With 1, a transaction that starts with a write still can; 7 makes all statements wait.
 # With FLUSH 0, commits are lost when all servers crash.
 version: 2
 parameters: {SYNC_WAIT: 0, FLUSH: 1}

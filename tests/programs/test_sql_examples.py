@@ -30,4 +30,4 @@ class Databases(RealCase):
         self.assertIn("isolation", self.run_example(0, "mariadb-undone-read"))
 
     def test_galera(self):
-        self.run_example(0, "galera-cluster", "parameters: {SYNC_WAIT: 1}")
+        self.run_example(0, "galera-cluster", "parameters: {SYNC_WAIT: 7}")
