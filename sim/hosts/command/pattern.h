@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Regular expressions on bytes: POSIX extended syntax with the common Perl additions
- * (docs/testing/unmodified-programs.md). The longest of the leftmost matches wins, as in POSIX,
+ * (docs/reference/programs.md). The longest of the leftmost matches wins, as in POSIX,
  * unless the pattern has a lazy quantifier.
  *
  * Finding all matches of a line takes time linear in its length. regexec is quadratic, PCRE2 picks
