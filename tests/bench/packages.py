@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Installs versions of third-party software side by side, outside the source tree.
 
-A spec is "npm:a@1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". Debian packages are unpacked
-without their dependencies. "Go:PACKAGE@v1.2" builds a command, and "Go:./DIRECTORY" builds a module
-below this file's directory."""
+A spec is "npm:a@1.2", "PyPI:a==1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". PyPI and Debian
+packages come without their dependencies. "Go:PACKAGE@v1.2" builds a command, and "Go:./DIRECTORY"
+builds a module below this file's directory."""
 import fcntl
 import hashlib
 import os
@@ -15,12 +15,12 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get('MUSTER_BENCH_CACHE') or Path.home() / '.cache/muster-bench').resolve()
-REGISTRIES = ('npm', 'conda-forge', 'Debian', 'Go')
+REGISTRIES = ('npm', 'PyPI', 'conda-forge', 'Debian', 'Go')
 KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
 SEARCH_PATHS = {
     'PATH': ('Go', 'conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
     'NODE_PATH': ('npm/node_modules',),
-    'PYTHONPATH': ('conda-forge/site-packages', 'conda-forge/lib/python*/site-packages',
+    'PYTHONPATH': ('PyPI', 'conda-forge/site-packages', 'conda-forge/lib/python*/site-packages',
                    'conda-forge/*.dist-info/..',  # where pure Python goes without dependencies
                    'Debian/usr/lib/python3/dist-packages'),
     'RUBYLIB': ('Debian/usr/lib/ruby/vendor_ruby',
@@ -92,6 +92,10 @@ def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
         if registry == 'npm':
             call('npm', 'install', '--prefix', root / registry, '--ignore-scripts', '--no-audit',
                  '--no-fund', '--save-exact', *names)
+        elif registry == 'PyPI':
+            require(['python3-pip'])
+            call('/usr/bin/python3', '-m', 'pip', 'install', '--no-deps', '--target',
+                 root / registry, *names)
         elif registry == 'conda-forge':
             call('micromamba', 'create', '-y', '-p', root / registry, '--override-channels', '-c',
                  registry, *(['--no-deps'] if no_deps else []), *names)
