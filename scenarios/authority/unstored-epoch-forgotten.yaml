@@ -1,4 +1,4 @@
-# A known limitation: see docs/reference/limitations.md. Redis loses everything twice. n2 reads the epoch that n1 got in
+# A known limitation: see docs/musterd/guarantees.md. Redis loses everything twice. n2 reads the epoch that n1 got in
 # between, but restarts before its disk takes it. It then knows just what n1 knew, and gets the same epoch.
 include: restart-on-empty-store.inc.yaml
 name: unstored-epoch-forgotten

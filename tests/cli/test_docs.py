@@ -23,9 +23,8 @@ def read(*path):
 
 class Guarantees(unittest.TestCase):
     def setUp(self):
-        pages = read("docs/internals/lease-protocol.md")
-        pages += read("docs/musterd/astraguard-migration.md")
-        tables = re.findall(r"Scenarios \| Known bugs \|\n((?:\|.*\n)+)", pages)
+        page = read("docs/musterd/astraguard-migration.md")
+        tables = re.findall(r"Scenarios \| Known bugs \|\n((?:\|.*\n)+)", page)
         rows = [line.strip("| ").split(" | ") for table in tables for line in table.splitlines()]
         self.rows = [row for row in rows if "`" in "".join(row)]
         self.scenarios = {os.path.basename(path)[:-len(".yaml")]: path for path in glob.glob(
@@ -35,25 +34,21 @@ class Guarantees(unittest.TestCase):
         text = row[column] if column < len(row) else ""
         return [name for name in re.findall(r"`([^`]+)`", text) if "/" not in name]
 
-    def test_scenarios_are_there_and_say_which_rule_they_defend(self):
-        self.assertGreater(len(self.rows), 25)
+    def test_the_named_scenarios_and_known_bugs_exist(self):
+        self.assertGreater(len(self.rows), 10)
         for row in self.rows:
             for name in self.names(row, 1):
                 self.assertIn(name, self.scenarios)
-                if re.fullmatch("R[0-9]+", row[0]):
-                    defends = re.search("^defends: .*$", read(self.scenarios[name]), re.M).group()
-                    self.assertRegex(defends, rf"\b{row[0]}\b", name)
-
-    def test_known_bugs_are_there_and_break_that_rule(self):
-        for row in self.rows:
             for name in self.names(row, 2):
-                head = read("tests", "known-bugs", f"{name}.patch").split("\n--- ", 1)[0]
-                if re.fullmatch("R[0-9]+", row[0]):
-                    self.assertRegex(head, rf"# rule: .*\b{row[0]}\b", name)
+                self.assertIn("# bug: ", read("tests", "known-bugs", f"{name}.patch"))
 
-    def test_every_rule_has_a_row(self):
-        self.assertEqual([row[0] for row in self.rows if re.fullmatch("R[0-9]+", row[0])],
-                         [f"R{n}" for n in range(1, 18)])
+    def test_every_lease_rule_has_a_scenario_and_a_known_bug(self):
+        rules = re.findall(r"\*\*(R\d+)\*\*", read("docs/internals/lease-protocol.md"))
+        self.assertEqual(rules, [f"R{n}" for n in range(1, 18)])
+        patches = glob.glob(os.path.join(ROOT, "tests", "known-bugs", "*.patch"))
+        for key, paths in (("defends", self.scenarios.values()), ("# rule", patches)):
+            lines = re.findall(f"^{key}: .*", "".join(map(read, paths)), re.M)
+            self.assertEqual(set(re.findall(r"\bR\d+\b", " ".join(lines))), set(rules), key)
 
 
 def output_pattern(shown):

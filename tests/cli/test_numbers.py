@@ -63,7 +63,7 @@ class Numbers(Case):
         self.assertEqual(whole["numbers"]["leaderless_longest_ns"]["p50"], 4 * 10**9)
 
     def test_the_page_says_of_each_number_what_the_program_says(self):
-        page = os.path.join(os.path.dirname(__file__), "../../docs/testing/comparing-settings.md")
+        page = os.path.join(os.path.dirname(__file__), "../../docs/reference/properties.md")
         with open(page, encoding="utf-8") as file:
             rows = file.read()
         listed = self.run_("list", "--numbers", program="muster").stdout.splitlines()

@@ -392,8 +392,8 @@ static void load_port(const struct muster_doc *mapping, struct muster_service_co
     c->port = (uint32_t)number;
 }
 
-/* The field tables hold the defaults of version 1. Every line here has a row in the table of
- * versions in docs/testing/scenarios.md. */
+/* The field tables hold the defaults of version 1. Every line here is listed under "Versions"
+ * in docs/reference/scenario-semantics.md. */
 static void use_version_2_defaults(struct muster_service_config *c)
 {
     c->timing = MUSTER_SERVICE_VIRTUAL_TIME;
