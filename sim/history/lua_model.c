@@ -62,7 +62,11 @@ static const char driver[] =
     "return function(n, op)\n"
     "  local state = copy(states[n])\n"
     "  return number(state, model.step(state, copy(op)))\n"
-    "end, function(id, n) return final[n] or model.generate(id) end, model.generate, #final\n";
+    "end, function(id, n)\n"
+    "  local op = final[n] or model.generate\n"
+    "  if type(op) == 'function' then return op(id) end\n"
+    "  return op\n"
+    "end, model.generate, #final\n";
 
 static struct muster_lua_model *model_of(lua_State *l)
 {

@@ -6,6 +6,7 @@
 #include "sim/world/overtime.h"
 
 #define BACKOFF_DIVISOR 16
+#define FINALS_INTERVAL (30 * MUSTER_SECOND)
 
 static void wake_at(struct muster_world *w, uint32_t client, muster_time at)
 {
@@ -171,15 +172,22 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
     const struct muster_workload *load = w->scenario->workload;
     const uint32_t readers = count_readers(w);
     const bool repeats = load->model.kind != MUSTER_MODEL_QUEUE; /* a drain leaves nothing */
+    /* Such a condition says who must serve. It may depend on the effect of a final operation, which
+     * a delayed request can undo, so those are repeated while the run waits. */
+    const bool has_condition = w->overtime->conditions;
+    const bool waits = has_condition && status->level != RECOVERY_DONE;
+    const muster_time outdated = muster_time_max(
+        muster_world_calm_since(w), waits ? muster_time_since(w->now, FINALS_INTERVAL) : 0);
     for (uint32_t i = 0; repeats && i < readers; i += load->concurrency) {
         struct history_client *c = &w->recorder->client[i];
-        if (!has_final_work(w, i) && c->finals_began < muster_world_calm_since(w)) {
+        if (!has_final_work(w, i) && c->finals_began < outdated) {
             c->finals_done = 0;
             c->is_answered = false;
             wake_at(w, i, w->now + 1);
         }
     }
-    const bool must_succeed = workload_lacks_final_reads(w) || do_all_serve(w, readers);
+    const bool must_succeed =
+        workload_lacks_final_reads(w) || (!has_condition && do_all_serve(w, readers));
     const bool must_answer = muster_models[load->model.kind].has_items;
     for (uint32_t i = 0; i < readers; i += load->concurrency) {
         const struct history_client *c = &w->recorder->client[i];

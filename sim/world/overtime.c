@@ -50,6 +50,16 @@ bool overtime_require(struct muster_world *w)
     return w->overtime;
 }
 
+void overtime_await(struct muster_world *w, struct recovery_condition *c, const char *name)
+{
+    assert(name);
+    if (!w->overtime || c->name)
+        return;
+    c->name = name;
+    c->next = w->overtime->conditions;
+    w->overtime->conditions = c;
+}
+
 bool overtime_has_begun(const struct muster_world *w)
 {
     return w->overtime && w->end > w->scenario->duration;
@@ -153,6 +163,9 @@ static void await_recovery(struct muster_world *w)
     for (uint32_t p = 0; w->outside && p < w->process_count; p++)
         if (!stays_down(&w->process[p]))
             w->host->check_recovery(w->outside, p, &status);
+    for (const struct recovery_condition *c = w->overtime->conditions; c; c = c->next)
+        if (!c->held || c->held_at < calm)
+            recovery_report(&status, RECOVERY_STUCK, "%s does not hold%s", c->name, c->reason);
     if (w->recorder)
         muster_workload_check_recovery(w, &status);
     if (status.level == RECOVERY_DONE)

@@ -40,6 +40,15 @@ enum overtime_stage {
     OVERTIME_PASSED,
 };
 
+/* A condition of the scenario that must hold after the last fault. Zeroed: it has never held. */
+struct recovery_condition {
+    bool held;
+    muster_time held_at; /* most recently */
+    char reason[160];    /* why it does not: empty, or ": " and a message */
+    const char *name;    /* set by overtime_await */
+    const struct recovery_condition *next;
+};
+
 /* In the world's arena. */
 struct overtime {
     enum overtime_stage stage;
@@ -53,6 +62,7 @@ struct overtime {
         bool is_running;
     } check; /* the current one of `finally` */
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
+    const struct recovery_condition *conditions;
 };
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
@@ -65,6 +75,9 @@ bool overtime_create(struct muster_world *w);
 bool overtime_require(struct muster_world *w);
 /* Call this when the run reaches w->end. Returns true if it has moved that further. */
 bool overtime_extend(struct muster_world *w);
+/* Makes recovery wait for the condition, which the caller keeps current in the world's arena. Does
+ * nothing if it waits already, or if the run has no overtime. */
+void overtime_await(struct muster_world *w, struct recovery_condition *c, const char *name);
 bool overtime_has_begun(const struct muster_world *w);
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur overtime_patience(const struct muster_scenario *s);

@@ -256,6 +256,7 @@ void script_add_basic_calls(lua_State *l)
     muster_lua_set_function(l, "counter", call_counter);
     muster_lua_set_function(l, "always", call_property);
     muster_lua_set_function(l, "eventually", call_property);
+    muster_lua_set_function(l, "recovers_when", call_property);
     muster_lua_set_function(l, "sometimes", call_property);
     muster_lua_set_function(l, SCRIPT_PARK, call_park);
 }

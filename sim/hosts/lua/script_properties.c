@@ -10,6 +10,7 @@
 #include "sim/world/goals.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
+#include "sim/world/overtime.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -32,9 +33,7 @@ struct judge {
     bool answered; /* it has returned something other than nil */
     int nodes;     /* registry: the function's second argument */
     bool listed[MUSTER_PROCESSES_MAX]; /* which nodes that has */
-    bool held;                         /* eventually, sometimes: it has returned true … */
-    muster_time held_at;               /* … most recently at this time */
-    char reason[160];                  /* eventually: its last message */
+    struct recovery_condition truth;   /* of every kind but `always` */
     struct property_filters filters;
     uint32_t captured_count;
     struct captured captured[CAPTURED_MAX];
@@ -234,13 +233,13 @@ static void take_condition(struct judge *j, lua_State *l)
 {
     const int message = lua_type(l, -2) == LUA_TSTRING ? -2 : -1;
     if (message == -1 && lua_toboolean(l, -2)) {
-        j->held = true;
-        j->held_at = j->w->now;
-        j->reason[0] = 0;
+        j->truth.held = true;
+        j->truth.held_at = j->w->now;
+        j->truth.reason[0] = 0;
         if (!lua_isboolean(l, -2))
             warn(j, MUSTER_MISTAKE_RESULT_TYPE);
     } else if (lua_isstring(l, message)) {
-        snprintf(j->reason, sizeof j->reason, ": %s", lua_tostring(l, message));
+        snprintf(j->truth.reason, sizeof j->truth.reason, ": %s", lua_tostring(l, message));
     }
 }
 
@@ -305,7 +304,7 @@ static void end_eventually(void *self, struct muster_world *w)
     const struct judge *j = self;
     const muster_time quiet = muster_world_calm_since(w);
     see_eventually(self, w, NULL);
-    const bool holds = j->held && j->held_at >= quiet;
+    const bool holds = j->truth.held && j->truth.held_at >= quiet;
     if (w->failed)
         return;
     if (holds || quiet < w->now)
@@ -314,18 +313,37 @@ static void end_eventually(void *self, struct muster_world *w)
         warn(j, MUSTER_MISTAKE_UNEXERCISED);
     if (!holds && quiet < w->now)
         muster_violated(w, "never true in the final %" PRIu64 " ms without faults%s",
-                        (w->now - quiet) / MUSTER_MILLISECOND, j->reason);
+                        (w->now - quiet) / MUSTER_MILLISECOND, j->truth.reason);
+}
+
+static void see_recovery(void *self, struct muster_world *w, const struct muster_record *r)
+{
+    struct judge *j = self;
+    overtime_await(w, &j->truth, muster_world_judging(w)->name);
+    evaluate(j, w, r, take_condition);
+}
+
+/* In a run that waits, `recovery` reports the failure, since it knows what excuses the system. */
+static void end_recovery(void *self, struct muster_world *w)
+{
+    if (!w->overtime) {
+        end_eventually(self, w);
+        return;
+    }
+    see_eventually(self, w, NULL);
+    if (w->overtime->stage >= OVERTIME_NOT_RECOVERED)
+        muster_judged(w);
 }
 
 static void see_sometimes(void *self, struct muster_world *w, const struct muster_record *r)
 {
     const struct judge *j = self;
-    if (j->held)
+    if (j->truth.held)
         return;
     evaluate(self, w, r, take_condition);
-    if (j->held || !r)
-        muster_goal(w, muster_world_judging(w)->name, j->held);
-    if (j->held && w->use[w->judging].named)
+    if (j->truth.held || !r)
+        muster_goal(w, muster_world_judging(w)->name, j->truth.held);
+    if (j->truth.held && w->use[w->judging].named)
         muster_judged(w);
 }
 
@@ -347,6 +365,12 @@ static const struct muster_property templates[] = {
      .class = MUSTER_LIVENESS,
      .see = see_eventually,
      .end = end_eventually},
+    {.name = "recovers_when",
+     .rule = "the script's condition is true after the last fault; `recovery` waits for it",
+     .explain = "Declared by recovers_when() in the script.",
+     .class = MUSTER_LIVENESS,
+     .see = see_recovery,
+     .end = end_recovery},
     {.name = "sometimes",
      .rule = "the script's condition is true at some point of some run",
      .explain = "Declared by sometimes() in the script.",

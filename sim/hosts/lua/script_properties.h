@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Properties that a script declares: always("name", function(e, nodes) … end), and likewise
- * eventually() and sometimes(). */
+ * eventually(), recovers_when() and sometimes(). */
 #ifndef MUSTER_SIM_SCRIPT_SCRIPT_PROPERTIES_H
 #define MUSTER_SIM_SCRIPT_SCRIPT_PROPERTIES_H
 

@@ -196,6 +196,7 @@ static void add_calls(lua_State *l)
     set_named(l, "counter", declare_counter);
     set_named(l, "always", declare_property);
     set_named(l, "eventually", declare_property);
+    set_named(l, "recovers_when", declare_property);
     set_named(l, "sometimes", declare_property);
     set_named(l, "print", call_print);
     add_disk(l);

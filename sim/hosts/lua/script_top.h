@@ -7,7 +7,7 @@
 #include "sim/hosts/lua/machine.h"
 
 /* Registry: what was declared. EVENTS and COUNTERS are lists of names, PROPERTIES too, and has each
- * one's function under its name. KINDS has "always", "eventually" or "sometimes" for each. */
+ * one's function under its name. KINDS has the declaring function, such as "always", for each. */
 #define SCRIPT_EVENTS     "events"
 #define SCRIPT_COUNTERS   "counters"
 #define SCRIPT_PROPERTIES "properties"
