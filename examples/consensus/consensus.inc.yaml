@@ -1,0 +1,129 @@
+# The workload and checks for a consensus library. Include this file, and set cluster.config.run to
+# a node that follows the contract in muster's docs/testing/consensus.md.
+parameters: {nodes: 3}
+seeds: 1..3
+duration: 20s
+cluster:
+  process: command
+  nodes: ${nodes}
+  config:
+    ready: {output: ^ready$}
+    leads: {output: '^leader (\d+)$', term: 1, until: ^follower$}
+    events:
+      applied: '^applied (\d+) (\d+)$'
+      snapshot: '^snapshot (\d+)$'
+      restored: '^restored (\d+)$'
+  script: |
+    -- Each property has its own copy of these variables.
+    local values, positions = {}, {}  -- the write at each position of the log, and the reverse
+    local counts = {}                 -- by node: the writes in its state machine
+
+    local function has_count(e) return e.event == "applied" or e.event == "restored" end
+
+    -- The request to which this event is an `ok`, or an empty table. Call it for every event.
+    local requests, none = {}, {}
+    local function completed(e)
+      if e.event == "op_invoke" then requests[e.client] = e.data end
+      return e.event == "op_ok" and cjson.decode(requests[e.client]) or none
+    end
+
+    local acknowledged = 0
+    always("writes_durable", function(e)
+      local op = completed(e)
+      if op.f == "write" then
+        local position = positions[op.value]
+        acknowledged = math.max(acknowledged, position or 0)
+        return position ~= nil, e.member .. " acknowledged a write that no node has `applied`"
+      elseif e.event == "applied" and not positions[e[2]] then
+        positions[e[2]] = e[1]
+        return e[1] > acknowledged, ("%s lost acknowledged writes: it applied a new one at " ..
+          "position %d of %d"):format(e.member, e[1], acknowledged)
+      end
+    end)
+
+    always("replicas_agree", function(e)
+      if e.event ~= "applied" then return end
+      local position, value = e[1], e[2]
+      values[position], positions[value] = values[position] or value, positions[value] or position
+      if positions[value] ~= position then
+        return ("%s applied write %d at position %d, but it was first applied at %d")
+          :format(e.member, value, position, positions[value])
+      end
+      return values[position] == value, ("%s applied write %d at position %d, in place of %d")
+        :format(e.member, value, position, values[position])
+    end)
+
+    local target
+    recovers_when("replicas_catch_up", function(e)
+      local op = completed(e)
+      if e.event == "restart" then counts[e.member] = nil end
+      if has_count(e) then counts[e.member] = e[1] end
+      if e.event == "applied" then positions[e[2]] = e[1] end
+      if op.f == "write" and op.final then
+        target = positions[op.value]
+      end
+      if not target then return "no node completes the final reads and write" end
+      for i = 1, ${nodes} do
+        local count = counts["n" .. i] or 0
+        if count < target then return ("n%d has applied %d of %d writes"):format(i, count, target) end
+      end
+      return true
+    end)
+
+    -- A node that leaves out a part of the contract misses one of these goals.
+    sometimes("snapshot_taken", function(e) return e.event == "snapshot" and e[1] > 0 end)
+    sometimes("snapshot_installed", function(e)
+      if not has_count(e) then return end
+      local before = counts[e.member] or 0
+      counts[e.member] = math.max(before, e[1])
+      return e.event == "restored" and e[1] > before
+    end)
+    sometimes("read_served", function(e)
+      return completed(e).f == "read" and type(cjson.decode(e.data).value) == "number"
+    end)
+    local removed = {}
+    sometimes("voter_removed_and_added", function(e)
+      local op = completed(e)
+      if op.f == "remove" then removed[op.value] = true end
+      return op.f == "add" and removed[op.value]
+    end)
+    local elected, accepted = {}, {}  -- by node: when; the reply may come first or second
+    sometimes("leadership_transferred", function(e)
+      local op = completed(e)
+      local node = e.member
+      if e.event == "leader_elected" then
+        elected[node] = e.at
+      elseif op.f == "transfer" and op.value ~= node then
+        node = op.value
+        accepted[node] = e.at
+      end
+      return elected[node] and accepted[node] and math.abs(elected[node] - accepted[node]) < 250
+    end)
+recovery: true
+fuzz: {until: 15s}
+workload:
+  model: lua
+  clients: all
+  concurrency: 3
+  every: 1ms..500ms
+  until: 18s
+  script: |
+    local nodes, keys = ${nodes}, 3
+    local function generate(id)
+      local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)
+      local percent = math.random(100)
+      if percent <= 55 then return {f = "write", key = key, value = id} end
+      if percent <= 86 then return {f = "read", key = key} end
+      -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
+      local f = percent <= 96 and "add" or percent <= 99 and "transfer" or "remove"
+      return {f = f, key = "cluster", value = node}
+    end
+    local function step(value, op)
+      if op.f == "write" then return true, op.value end
+      return op.f ~= "read" or op.result == value
+    end
+    local final = {}
+    for i = 1, keys do final[i] = {f = "read", key = "k" .. i} end
+    table.insert(final, function(id) return {f = "write", key = "final", value = id} end)
+    for i = 1, nodes do table.insert(final, {f = "add", key = "cluster", value = "n" .. i}) end
+    return {generate = generate, step = step, final = final}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// A Dragonboat node with its default Pebble log and TCP transport.
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"sync/atomic"
+
+	"github.com/lni/dragonboat/v3"
+	"github.com/lni/dragonboat/v3/config"
+	sm "github.com/lni/dragonboat/v3/statemachine"
+
+	"kv"
+)
+
+const cluster = 1
+
+type machine struct{ kv.State }
+
+func newMachine(_, _ uint64) sm.IStateMachine { return &machine{} }
+
+func (m *machine) Update(command []byte) (sm.Result, error) {
+	m.Apply(command)
+	return sm.Result{}, nil
+}
+func (m *machine) SaveSnapshot(w io.Writer, _ sm.ISnapshotFileCollection, _ <-chan struct{}) error {
+	_, err := w.Write(m.Save())
+	return err
+}
+func (m *machine) RecoverFromSnapshot(r io.Reader, _ []sm.SnapshotFile, _ <-chan struct{}) error {
+	return m.Load(r)
+}
+func (m *machine) Lookup(key any) (any, error) { return m.Get(key.(string)), nil }
+func (m *machine) Close() error                { return nil }
+
+type node struct {
+	host    *dragonboat.NodeHost
+	replica atomic.Uint64 // the id under which this node currently takes part
+}
+
+func address(name string) string { return name + ":7000" }
+
+func (n *node) IsLeader() bool {
+	leader, known, err := n.host.GetLeaderID(cluster)
+	return err == nil && known && leader == n.replica.Load()
+}
+
+func (n *node) Write(ctx context.Context, command []byte) error {
+	_, err := n.host.SyncPropose(ctx, n.host.GetNoOPSession(cluster), command)
+	if errors.Is(err, dragonboat.ErrClusterNotReady) ||
+		errors.Is(err, dragonboat.ErrClusterNotFound) {
+		return kv.ErrRefused
+	}
+	return err
+}
+
+func (n *node) Read(ctx context.Context, key string) (any, error) {
+	return n.host.SyncRead(ctx, cluster, key)
+}
+
+// find returns the membership, and the node's replica id in it, or 0.
+func (n *node) find(ctx context.Context, name string) (*dragonboat.Membership, uint64, error) {
+	members, err := n.host.SyncGetClusterMembership(ctx, cluster)
+	if err != nil {
+		return nil, 0, err
+	}
+	for id, target := range members.Nodes {
+		if target == address(name) {
+			return members, id, nil
+		}
+	}
+	return members, 0, nil
+}
+
+func (n *node) Add(ctx context.Context, name string) error {
+	members, id, err := n.find(ctx, name)
+	if err != nil || id != 0 {
+		return err
+	}
+	id = uint64(len(members.Nodes) + len(members.Removed) + 1)
+	return n.host.SyncRequestAddNode(ctx, cluster, id, address(name), members.ConfigChangeID)
+}
+
+// Remove keeps two voters. Changes take effect when they are applied, so one of two could stop
+// while the other still needs its vote.
+func (n *node) Remove(ctx context.Context, name string) error {
+	members, id, _ := n.find(ctx, name)
+	if id == 0 || len(members.Nodes) <= 2 {
+		return kv.ErrRefused
+	}
+	return n.host.SyncRequestDeleteNode(ctx, cluster, id, members.ConfigChangeID)
+}
+
+func (n *node) Transfer(ctx context.Context, name string) error {
+	_, id, _ := n.find(ctx, name)
+	if id == 0 {
+		return kv.ErrRefused
+	}
+	return n.host.RequestLeaderTransfer(cluster, id)
+}
+
+func (n *node) start(id uint64) error {
+	initial := map[uint64]string{}
+	if isInitial(id) {
+		for _, name := range kv.Peers {
+			initial[kv.Number(name)] = address(name)
+		}
+	}
+	err := n.host.StartCluster(initial, !isInitial(id), newMachine, config.Config{
+		ClusterID: cluster, NodeID: id, CheckQuorum: true, OrderedConfigChange: true,
+		ElectionRTT: 10, HeartbeatRTT: 1, SnapshotEntries: 10, CompactionOverhead: 5,
+	})
+	if err == nil {
+		n.replica.Store(id)
+	}
+	return err
+}
+
+func main() {
+	c := config.NodeHostConfig{
+		NodeHostDir: kv.Directory + "/data", RTTMillisecond: 80,
+		RaftAddress: address(kv.Self), ListenAddress: address("0.0.0.0"),
+	}
+	// The defaults are for thousands of groups: 16 databases, and many more idle workers.
+	c.Expert.LogDB = config.GetTinyMemLogDBConfig()
+	c.Expert.LogDB.Shards = 1
+	c.Expert.Engine = config.EngineConfig{
+		ExecShards: 1, CommitShards: 1, ApplyShards: 1, SnapshotShards: 2, CloseShards: 1,
+	}
+	n := &node{host: kv.Must(dragonboat.NewNodeHost(c))}
+	kv.Check(n.start(n.latestReplica()))
+	go n.announceReplicas()
+	go n.startAnnouncedReplicas()
+	kv.Serve(n)
+}
