@@ -77,7 +77,7 @@ static bool add_file(struct muster_reading *r, const struct muster_doc *name,
     const struct muster_doc *more =
         read_file(r, muster_path_beside(r->memory, file->path, name->text), name->mark, file);
     if (more && is_scenario) /* two scenarios with one name would overwrite each other's traces */
-        more = without("name", without("defends", more, r->memory), r->memory);
+        more = without("name", without("description", more, r->memory), r->memory);
     if (more)
         *base = *base ? muster_doc_merge(*base, more, r->appended, r->memory, r->d) : more;
     return more != NULL;
@@ -118,6 +118,20 @@ static bool may_open(struct muster_reading *r, const char *path, struct muster_m
     return !why;
 }
 
+/* Give a scenario's keys their current names, before it is merged with files that may use those. */
+static void rename_keys(const struct muster_doc *root, struct muster_diagnostics *d)
+{
+    static const char *const names[][2] = {{"defends", "description"}, {"luck", "schedule"}};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        struct muster_doc *old = (struct muster_doc *)(uintptr_t)muster_doc_get(root, names[i][0]);
+        if (old && muster_doc_get(root, names[i][1]))
+            muster_refuse(d, old->key_mark, "'%s' is an older name for '%s'; keep one of them",
+                          names[i][0], names[i][1]);
+        else if (old)
+            old->key = names[i][1];
+    }
+}
+
 /* An escape can write a variable, too. */
 static bool may_vary(const struct muster_source *s)
 {
@@ -144,6 +158,8 @@ static const struct muster_doc *read_file(struct muster_reading *r, const char *
         muster_doc_expect(doc.root, MUSTER_NODE_MAPPING,
                           r->what ? r->what : "a mapping such as poll_interval: 30", r->d) != 0)
         return NULL;
+    if (r->suffix)
+        rename_keys(doc.root, r->d);
     return add_files(r, doc.root, &file);
 }
 

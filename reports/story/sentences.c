@@ -504,7 +504,7 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         r->kind == MUSTER_EVENT_STORE) {
         bool ended = r->kind == MUSTER_EVENT_ENDED;
         const struct fault *f = fault_of(t, r);
-        muster_text_add(&text, ended ? "over: " : "");
+        muster_text_add(&text, ended ? "ended: " : "");
         muster_text_add(&text, f ? f->words : ended ? "a fault" : "something is done to the store");
     } else if (muster_event_is_activity(r->kind)) {
         append_activity(t, &text, r);

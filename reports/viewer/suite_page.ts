@@ -60,7 +60,7 @@ function scenarioBody(report: ReportData, index: number): HTMLElement {
     if (!scenario)
         return body;
     if (scenario.defends && !report.campaign)
-        body.append(element('p', 'faint', `It defends ${scenario.defends}`));
+        body.append(element('p', 'faint', scenario.defends));
     if (scenario.error)
         body.append(element('p', 'warning', scenario.error));
     for (const { text, file, line } of scenario.warnings ?? [])

@@ -115,9 +115,9 @@ void muster_order_shorten(const struct muster_walk_setup *setup, struct muster_o
 const struct muster_doc *muster_explored_scenario(const struct muster_doc *root, uint64_t seed,
                                                   struct muster_memory *m)
 {
-    static const char *const dropped[] = {"seeds", "lenient",    "defends",
-                                          "tags",  "expect",     "expect_failure",
-                                          "fuzz",  "eventually", "must_reach", NULL};
+    static const char *const dropped[] = {"seeds", "lenient", "description", "tags", "expect",
+                                          "expect_failure", "fuzz", "eventually", "must_reach",
+                                          NULL};
     struct muster_doc *copy = muster_doc_without(root, dropped, m);
     muster_doc_append(copy, "seeds", muster_doc_of_number(seed, m), m);
     muster_doc_append_text(copy, "lenient", "true", m);
@@ -166,9 +166,9 @@ const struct muster_doc *muster_order_scenario(const struct muster_walk_setup *s
                                                const struct muster_order_found *order,
                                                struct muster_memory *m)
 {
-    static const char *const dropped[] = {"luck", NULL};
+    static const char *const dropped[] = {"schedule", NULL};
     const struct muster_scenario *s = setup->scenario;
-    const struct muster_doc *earlier = muster_doc_get(s->root, "luck");
+    const struct muster_doc *earlier = muster_doc_get(s->root, "schedule");
     struct muster_doc *root = muster_doc_without(s->root, dropped, m);
     struct muster_doc *luck = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     struct muster_doc *span = muster_doc_collection(MUSTER_NODE_MAPPING, m);
@@ -182,6 +182,6 @@ const struct muster_doc *muster_order_scenario(const struct muster_walk_setup *s
     if (order->count > 0)
         muster_doc_append(span, "order", steps, m);
     muster_doc_append(luck, NULL, span, m);
-    muster_doc_append(root, "luck", luck, m);
+    muster_doc_append(root, "schedule", luck, m);
     return root;
 }

@@ -65,12 +65,11 @@ void plan_put_pair(struct muster_text *t, const char *key, const struct muster_d
 bool plan_keeps_section(const struct muster_scenario *s, const struct muster_doc *section)
 {
     /* A plan writes these itself or does not need them. `expect` may not hold under more faults. */
-    static const char *const dropped[] = {"version",    "name",     "defends",     "seeds",
-                                          "duration",   "tags",     "include",     "env",
-                                          "parameters", "timeline", "expect",      "expect_failure",
-                                          "fuzz",       "lenient",  "assumptions", "must_reach",
-                                          "finding",    NULL};
-    if (strcmp(section->key, "luck") == 0 && s->luck_count == 0)
+    static const char *const dropped[] = {"version", "name", "description", "seeds", "duration",
+                                          "tags", "include", "env", "parameters", "timeline",
+                                          "expect", "expect_failure", "fuzz", "lenient",
+                                          "assumptions", "must_reach", "finding", NULL};
+    if (strcmp(section->key, "schedule") == 0 && s->luck_count == 0)
         return false; /* changes of luck belong to one seed */
     return !muster_word_is_one_of(section->key, dropped) && !muster_doc_is_null(section);
 }
@@ -204,7 +203,7 @@ static void put_assumptions(struct muster_text *t, const struct muster_plan *p)
 static void put_changes(struct muster_text *t, const struct muster_plan *p)
 {
     for (uint32_t i = 0; i < p->change_count; i++) {
-        put_time(t, i == 0 ? "luck:\n  - {at: " : "  - {at: ", p->change[i].at);
+        put_time(t, i == 0 ? "schedule:\n  - {at: " : "  - {at: ", p->change[i].at);
         muster_text_add(t, ", seed: ");
         muster_text_add_u64(t, p->change[i].seed);
         muster_text_add(t, "}\n");

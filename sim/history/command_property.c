@@ -57,7 +57,7 @@ const char *muster_workload_runs_unexercised(const void *self)
 const struct muster_property muster_workload_runs = {
     .name = "workload_runs",
     .rule = "each of `workload.commands` succeeds at least once",
-    .explain = "These commands may fail during faults, and `finally` judges what they have done. "
+    .explain = "These commands may fail during faults, and `finally` checks what they have done. "
                "If one of them never exits with 0, the final checks may have had nothing to "
                "check. The run then counts as not exercised, which is no finding in a search.",
     .class = MUSTER_LIVENESS,

@@ -151,7 +151,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
                                                 &watch);
     if (!w) {
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory",
-                               "the world does not fit into its arena");
+                               "the simulation does not fit into its arena");
         return false;
     }
     muster_runner_finish(arena, w, &v);

@@ -20,8 +20,8 @@ bool muster_nearby_search_applies(const struct muster_scenario *s)
  * so that the time to recover grows, too. */
 static const char *write_base(const struct muster_scenario *s, struct muster_memory *m)
 {
-    static const char *const dropped[] = {"timeline", "luck",     "must_reach", "finding",
-                                          "fuzz",     "duration", NULL};
+    static const char *const dropped[] = {"timeline", "schedule", "must_reach", "finding", "fuzz",
+                                          "duration", NULL};
     static const char *const settled[] = {"until", "surroundings", NULL};
     const muster_dur duration =
         muster_time_max(muster_finding_of(s->root).search_duration, s->duration);

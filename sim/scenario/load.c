@@ -72,7 +72,8 @@ const struct muster_field muster_scenario_fields[] = {
           .least = 1, .most = VERSION_MAX, .example = "2"),
     FIELD("name", TEXT, "name used for reports and trace files", .pattern = "[A-Za-z0-9_.-]{1,127}",
           .otherwise = "the file's name"),
-    FIELD("defends", TEXT, "the scenario's purpose, in one sentence"),
+    FIELD("description", TEXT, "the scenario's purpose, in one sentence"),
+    FIELD("defends", TEXT, "an older name for `description`"),
     FIELD("tags", TEXT, "words for `--filter`", .form = MUSTER_FIELD_LIST, .most = TAGS_MAX),
     FIELD("seeds", NUMBER, "runs once with this seed"),
     FIELD("seeds", TEXT, "runs once with each of these seeds", .pattern = "[0-9]+ *[.][.] *[0-9]+",
@@ -99,7 +100,9 @@ const struct muster_field muster_scenario_fields[] = {
           .fields = muster_workload_fields),
     FIELD("timeline", MAPPING, "faults and commands to inject", .form = MUSTER_FIELD_LIST,
           .fields = muster_entry_fields),
-    FIELD("luck", MAPPING, "reseeds the run or fixes its schedule", .form = MUSTER_FIELD_LIST,
+    FIELD("schedule", MAPPING, "reseeds the run or fixes its order of events",
+          .form = MUSTER_FIELD_LIST, .fields = muster_luck_fields),
+    FIELD("luck", MAPPING, "an older name for `schedule`", .form = MUSTER_FIELD_LIST,
           .fields = muster_luck_fields),
     FIELD("expect", MAPPING, "expected outcomes", .form = MUSTER_FIELD_LIST,
           .fields = muster_expect_fields),
@@ -163,7 +166,7 @@ static void load_name(struct loader *l, const struct muster_doc *root, const cha
 {
     char text[TEXT_MAX + 1];
     const struct muster_doc *name = muster_field_value(root, "name"),
-                            *defends = muster_field_value(root, "defends");
+                            *defends = muster_field_value(root, "description");
     l->s->name = stem(l, path);
     l->s->defends = "";
     if (defends && muster_doc_text(defends, text, sizeof text, l->d) == 0)

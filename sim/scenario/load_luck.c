@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The section `luck:`: new seeds, and spans with a chosen order of events (sim/luck.h). */
+/* The section `schedule:`: new seeds, and spans with a chosen order of events (sim/luck.h). */
 #include "sim/luck.h"
 #include "sim/scenario/scenario_inside.h"
 
@@ -148,7 +148,7 @@ static void load_change(struct loader *l, const struct muster_doc *node, muster_
     if (muster_field_value(node, "until") || muster_field_value(node, "order"))
         COMPLAIN(l, node->mark, "a new 'seed' is permanent: leave 'until' and 'order' out");
     else if (at == 0)
-        COMPLAIN(l, node->mark, "at 0s no luck can change yet: say the seed under 'seeds'");
+        COMPLAIN(l, node->mark, "the seed cannot change at 0s; set it under 'seeds'");
     else if (l->s->change_count > 0 && at <= change[-1].at)
         COMPLAIN(l, node->mark, "this seed is not later than the one above it; order them by time");
     else
@@ -157,7 +157,8 @@ static void load_change(struct loader *l, const struct muster_doc *node, muster_
 
 void load_luck(struct loader *l, const struct muster_doc *root)
 {
-    const struct muster_doc *list = muster_field_part(muster_scenario_fields, root, "luck", l->d);
+    const struct muster_doc *list =
+        muster_field_part(muster_scenario_fields, root, "schedule", l->d);
     if (!list)
         return;
     struct muster_luck *spans = muster_memory_take(&l->memory, list->children * sizeof *spans);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The options `--time` and `--real`. Each is an empty source of a scenario, named like the option,
- * so that traces carry it. */
+/* The options `--clock` and `--real`. Each is an empty source of a scenario, so that traces carry
+ * it. Stored traces fix the names, which have the older spelling `--time`. */
 #ifndef MUSTER_SIM_SCENARIO_TIME_OPTION_H
 #define MUSTER_SIM_SCENARIO_TIME_OPTION_H
 

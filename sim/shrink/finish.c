@@ -40,8 +40,8 @@ static const struct muster_doc *list_of_one(const struct muster_doc *item, struc
 
 const struct muster_doc *shrink_strip(struct search *s, struct muster_memory *m)
 {
-    static const char *const not_run[] = {"name",   "defends",    "tags",    "seeds",
-                                          "expect", "must_reach", "finding", NULL};
+    static const char *const not_run[] = {"name", "description", "tags", "seeds", "expect",
+                                          "must_reach", "finding", NULL};
     /* A model may lose nodes or inputs that these depend on. */
     static const char *const of_model[] = {"fuzz", "always", "eventually", NULL};
     const bool is_model =
@@ -229,11 +229,11 @@ static const char *make_name(const struct search *s, const char *suffix, struct 
     return muster_memory_copy(m, name, strlen(name));
 }
 
-/* The text of `defends`. A rule that is too long is only in the heading. */
+/* The text of `description`. A rule that is too long is only in the heading. */
 static const char *make_defends(const struct search *s, struct muster_memory *m)
 {
     char text[400];
-    const struct muster_doc *own = muster_doc_get(s->request->root, "defends");
+    const struct muster_doc *own = muster_doc_get(s->request->root, "description");
     if (s->goal.expectation && own && own->text)
         return own->text;
     int size = snprintf(text, sizeof text, "%s, %s", s->goal.property, rule_of(s, m));
@@ -301,13 +301,13 @@ static const struct muster_doc *sort_result(const struct search *s, struct muste
                                         "timeline",    "expect",     NULL};
     static const char *const of_cluster[] = {"process",    "nodes", "voters",
                                              "electorate", "next",  NULL};
-    static const char *const replaced[] = {"version", "name", "defends", "seeds",
-                                           "lenient", "tags", "must_reach", NULL};
+    static const char *const replaced[] = {"version", "name", "description", "seeds", "lenient",
+                                           "tags", "must_reach", NULL};
     const struct muster_doc *best = sort_keys(s->best.root, order, m);
     struct muster_doc *root = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     muster_doc_append(root, "version", muster_doc_get(best, "version"), m);
     muster_doc_append_text(root, "name", make_name(s, "-shrunk", m), m);
-    muster_doc_append_text(root, "defends", make_defends(s, m), m);
+    muster_doc_append_text(root, "description", make_defends(s, m), m);
     muster_doc_append(root, "seeds", make_seeds(s, m), m);
     if (needs_leniency(s))
         muster_doc_append_text(root, "lenient", "true", m);

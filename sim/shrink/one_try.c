@@ -267,7 +267,7 @@ void muster_shrink_run_loaded(const struct muster_scenario *s, const struct must
     struct muster_world *w = muster_world_start(a, POISON, s, t->seed, start, on_record, &x);
     if (!w) {
         o->code = MUSTER_RUN_INTERNAL;
-        snprintf(o->text, sizeof o->text, "the world of this scenario does not fit into its arena");
+        snprintf(o->text, sizeof o->text, "the simulation does not fit into its arena");
     } else {
         const bool is_cut_short = t->until > 0 && muster_world_run(w, t->until);
         while (!is_cut_short && muster_world_run(w, MUSTER_NEVER))

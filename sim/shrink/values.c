@@ -104,7 +104,7 @@ static void add_node(struct walk *w, const struct muster_doc *node, const struct
 /* Other settings describe the user's system, and their defaults may be harsher. */
 static void collect_surroundings(struct walk *w, const struct search *s)
 {
-    const struct muster_doc *luck = muster_doc_get(s->best.root, "luck");
+    const struct muster_doc *luck = muster_doc_get(s->best.root, "schedule");
     const struct muster_doc *network = muster_doc_get(s->best.root, "network");
     const struct muster_doc *clocks = muster_doc_get(s->best.root, "clocks");
     const bool is_sampled = s->bounds.has_sampled_surroundings;
@@ -191,9 +191,9 @@ static bool remove_by_other_seeds(struct search *s, const struct muster_doc *nod
  * configuration. */
 bool shrink_fewer_keys_by_other_seeds(struct search *s)
 {
-    static const char *const sections[] = {"luck",   "network", "clocks", "store", "disk",
+    static const char *const sections[] = {"schedule", "network", "clocks", "store", "disk",
                                            "health", "targets", "config", NULL};
-    const struct muster_doc *luck = muster_doc_get(s->best.root, "luck");
+    const struct muster_doc *luck = muster_doc_get(s->best.root, "schedule");
     if (!s->goal.is_free)
         return luck && remove_by_other_seeds(s, luck);
     bool took = false;

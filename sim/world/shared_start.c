@@ -43,9 +43,8 @@ static uint64_t mix_entry(uint64_t key, const struct muster_scenario *s, uint32_
 
 static bool is_replaced(const char *section)
 {
-    static const char *const names[] = {"name", "defends",  "tags",     "seeds",      "fuzz",
-                                        "luck", "timeline", "duration", "must_reach", "lenient",
-                                        "finding"};
+    static const char *const names[] = {"name", "description", "tags", "seeds", "fuzz", "schedule",
+                                        "timeline", "duration", "must_reach", "lenient", "finding"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(section, names[i]) == 0)
             return true;

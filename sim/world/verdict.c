@@ -46,7 +46,7 @@ static void fail_unexercised(struct muster_world *w, const struct use *u)
         (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
     else
         (void)snprintf(text, sizeof text,
-                       "%s is named by the scenario but was never put to the test%s", name,
+                       "%s is named by the scenario but was never exercised%s", name,
                        u->in_force ? muster_history_unexercised(w, u->property)
                                    : ": the scenario drops an assumption that it needs");
     w->verdict.never_judged = true;

@@ -103,12 +103,12 @@ class Findings(Exploring):
         self.write("race-counterexample.yaml", "mine")
         self.explore("race.yaml", code=1)
         self.assertEqual(self.read("race-counterexample.yaml"), "mine")
-        self.assertIn("luck:", self.read("race-counterexample-2.yaml"))
+        self.assertIn("schedule:", self.read("race-counterexample-2.yaml"))
 
     def test_counterexample_that_cannot_be_written_is_printed(self):
         done = self.explore("race.yaml", "-o", "no/where.yaml", code=74)
         self.assertIn("cannot write 'no/where.yaml'", done.stderr)
-        self.assertIn("luck:", done.stdout)
+        self.assertIn("schedule:", done.stdout)
 
     @pytest.mark.ci
     def test_crash_and_livelock_of_the_process_are_findings(self):
@@ -150,7 +150,7 @@ class Drawing(Exploring):
     def test_drawn_runs_keep_to_the_bound_and_exhaust_nothing(self):
         for words in (["race.yaml", "--late", "0"], ["careless.yaml", "--faults", "0"],
                       ["careless.yaml", "--faults", "2", "--kinds", "crash"]):
-            self.assertIn("not exhausted: nothing is violated in 200 drawn runs",
+            self.assertIn("not exhausted: nothing is violated in 200 sampled runs",
                           self.explore(*words, "--draw", "200", code=2).stdout)
 
     def test_crash_of_the_process_is_a_finding(self):

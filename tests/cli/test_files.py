@@ -73,7 +73,7 @@ class Files(Case):
         self.run_("run", "calm.yaml", "--trace-dir", "file/t", code=74)
         done = self.run_("run", "calm.yaml", "--trace-dir", "file", code=74)
         self.assertEqual((done.stdout, done.stderr),
-                         ("", "muster: cannot write traces to 'file': not a folder\n"))
+                         ("", "muster: cannot write traces to 'file': not a directory\n"))
         os.makedirs(self.path("t/calm-1.jsonl"))
         self.assertIn("cannot create trace 't/calm-1.jsonl': Is a directory",
                       self.run_("run", "calm.yaml", "--trace-dir", "t", code=74).stdout)

@@ -88,8 +88,8 @@ class LastFailed(Case):
                               cwd=self.path("other"), env={**os.environ, **self.cache}, text=True,
                               capture_output=True, check=False)
         self.assertEqual((done.returncode, done.stderr),
-                         (64, "muster: no scenario in this folder failed last time; name what is "
-                              "to run\n"))
+                         (64, "muster: no scenario in this directory failed last time; name "
+                              "what is to run\n"))
 
     def test_a_file_that_did_not_load_runs_as_a_whole(self):
         self.write("bad.yaml", "version: 1\nnmae: x\n")
@@ -138,7 +138,7 @@ class LastFailed(Case):
         self.assertEqual(ran, {"calm": [1, 2, 3]})
         self.assertIn("none of these scenarios failed last time: all of them run", done.stderr)
         self.assertEqual(self.again(".", "-k", "spea", code=1)[0], {"speak": [2]})
-        for words, said in ((["-k", "cal"], "no such scenario in this folder failed last time"),
+        for words, said in ((["-k", "cal"], "no such scenario in this directory failed last time"),
                             ([".", "-k", "none"], "no scenario has 'none' in its name or path\n")):
             done = self.run_("run", "--last-failed", *words, code=64, env=self.cache)
             self.assertIn(said, done.stderr)

@@ -38,6 +38,45 @@ class Help(Case):
             for line in self.run_("help", *command, program="muster").stdout.splitlines():
                 self.assertLessEqual(len(line), 80, line)
 
+    def test_help_starts_with_what_most_people_need(self):
+        commands = re.findall(r"(?m)^  ([a-z]+) ", self.run_("help", program="muster").stdout)
+        self.assertEqual(commands[:4], ["test", "new", "fuzz", "run"])
+        self.assertEqual(len(commands), len(set(commands)))
+        common, more = self.run_("help", "fuzz").stdout.split("more options:")
+        self.assertIn("--fail-fast", common)
+        self.assertNotIn("--fail-fast", more)
+        self.assertIn("--stock", more)
+
+    def test_an_option_means_the_same_in_every_command(self):
+        text = self.run_("help", "--all", program="muster").stdout
+        self.assertEqual(set(re.findall(r"(?m)^ +--time (\w+)", text)), {"T"})
+        self.assertEqual(set(re.findall(r"(?m)^ +-o\b(.{10})", text)), {", --output"})
+        self.assertNotRegex(text, "--first|--memory-mib|--draw|--numbers")
+
+    def test_older_spellings_of_options_still_work(self):
+        self.assertEqual(self.run_("list", "--numbers").stdout, self.run_("list", "--stats").stdout)
+        for name in "--time", "--clock":
+            self.run_("run", "calm.yaml", f"{name}=virtual")
+            self.assertIn(f"'noon' for '{name}'",
+                          self.run_("run", "calm.yaml", name, "noon", code=64).stderr)
+            for command in "fuzz", "shrink":
+                self.assertIn("use '--clock virtual'",
+                              self.run_(command, "calm.yaml", name, "real", code=64).stderr)
+
+    def test_older_names_of_keys_merge_with_the_current_ones(self):
+        start, change = "version: 2\nname: x\nduration: 20s\n", "[{at: 1s, seed: 7}]\n"
+        self.write("plain.yaml", start)
+        self.write("old.yaml", f"{start}defends: the old text\nluck: {change}")
+        self.write("new.yaml", f"{start}description: the new text\nschedule: {change}")
+        self.write("over.yaml", f"{start}include: old.yaml\nschedule: []\n")
+        self.assertEqual(self.hashes("old.yaml"), self.hashes("new.yaml"))
+        self.assertNotEqual(self.hashes("new.yaml"), self.hashes("plain.yaml"))
+        self.assertEqual(self.hashes("over.yaml"), self.hashes("plain.yaml"))
+        for name in "old", "new":
+            self.assertIn(f"the {name} text", self.run_("list", f"{name}.yaml").stdout)
+        self.write("both.yaml", f"{start}luck: {change}schedule: {change}")
+        self.assertIn("'luck' is an older name", self.run_("lint", "both.yaml", code=65).stderr)
+
     def test_letters_stand_for_options(self):
         whole = self.hashes("calm.yaml", "--seeds", "1..4", "--jobs", "2")
         for words in (["-j2"], ["-j", "2"], ["-j=2"], ["-qj2"], ["-qvj2"], ["-vq", "-kCALM"],
@@ -93,8 +132,8 @@ class Usage(Case):
             self.wrong("run", "calm.yaml", *words, says=says)
 
     def test_operands(self):
-        self.wrong("run", says="no scenario given: name a file or a folder")
-        self.wrong("lint", says="no file given: name a scenario, a config or a folder")
+        self.wrong("run", says="no scenario given: name a file or a directory")
+        self.wrong("lint", says="no file given: name a scenario, a config or a directory")
         self.wrong("replay", says="no trace given")
         self.wrong("diff", "one", says="missing operand: TRACE TRACE")
         self.wrong("diff", "one", "two", "three", says="one operand too many: 'three'")
@@ -104,8 +143,8 @@ class Usage(Case):
     def test_a_folder_without_scenarios(self):
         os.mkdir(self.path("empty"))
         self.write("empty/part.inc.yaml", "version: 1\n")
-        self.wrong("run", "empty", says="no scenarios in folder 'empty' (looked for *.yaml, *.yml "
-                                        "and *.json)")
+        self.wrong("run", "empty", says="no scenarios in directory 'empty' (looked for *.yaml, "
+                                        "*.yml and *.json)")
         self.wrong("run", "empty/part.inc.yaml", says="can only be included by scenarios")
 
     def test_a_filter_that_nothing_matches(self):

@@ -165,5 +165,5 @@ class Liveness(ScriptCase):
         self.check("for _ = 1, 9 do for _, m in ipairs(members) do send(m, 'x') end sleep(9) end",
                    more=RUNS, nodes=3)
         words = ("explore", "s.yaml", "--until", "1s", "--faults", "0", "--late", "0")
-        self.assertIn("--draw", self.run_(*words, "--states", "1500", code=2).stdout)
-        self.assertNotIn("--draw", self.run_(*words, "--draw", "2", code=2).stdout)
+        self.assertIn("--runs", self.run_(*words, "--states", "1500", code=2).stdout)
+        self.assertNotIn("--runs", self.run_(*words, "--draw", "2", code=2).stdout)

@@ -224,7 +224,7 @@ class Run(Case):
         self.write("bad.yaml", "version: 1\nnmae: x\n")
         done = self.run_("run", "calm.yaml", "empty", code=64)
         self.assertIn("passed  calm", done.stdout)
-        self.assertIn("no scenarios in folder 'empty'", done.stderr)
+        self.assertIn("no scenarios in directory 'empty'", done.stderr)
         done = self.run_("run", "bad.yaml", "empty", "unmet.yaml", code=65)
         self.assertIn("bad.yaml:2:1: error: unknown key 'nmae'", done.stderr)
         self.assertIn("FAILED  unmet", done.stdout)

@@ -234,7 +234,7 @@ class NotShrunk(Case):
         self.wrong(64, "'nobody.yaml' with seed 1 fails in a way that says nothing about the code",
                    "nobody.yaml")
         self.scenario("idle", "calm", "assumptions: {drift: false}\neventually: [talk]\n")
-        self.wrong(64, "was never put to the test", "idle.yaml", "--seed", "1")
+        self.wrong(64, "was never exercised", "idle.yaml", "--seed", "1")
 
     def test_files_that_are_none(self):
         self.wrong(74, "nowhere.yaml", "nowhere.yaml")

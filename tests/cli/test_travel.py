@@ -49,7 +49,7 @@ class Travel(Case):
         two = self.run_("replay", TRACE, "--at", "2s", "--state", "n1,n2").stdout
         self.assertEqual(self.run_("replay", TRACE, "--at", "2s", "--state", "all").stdout, two)
         whole = self.run_("replay", TRACE, "--at", "2s").stdout
-        self.assertEqual(whole, two + "world\n    no datagram is on its way, and no fault is "
+        self.assertEqual(whole, two + "world\n    no datagram is in flight, and no fault is "
                          "active\n")
         self.assertIn("ticks=21\n", self.run_("replay", TRACE, "--state", "n1").stdout)
 

@@ -69,7 +69,8 @@ class Logs(Case):
         self.play(1)
         for source in "x.yaml", "traces/x-1.jsonl":
             self.assertEqual(self.logs(source, "--node", "*1")[:-1], [
-                "n1 | claimed job 5", "-- n1 is paused", "-- over: n1 is paused", "n1 | paid 5"])
+                "n1 | claimed job 5", "-- n1 is paused", "-- ended: n1 is paused",
+                "n1 | paid 5"])
             self.assertEqual(self.logs(source, "--from", "1.5s", "--until", "6s")[:2],
                              ["-- n1 is paused", "n2 | took over job 5"])
             self.assertEqual(self.logs(source, "--unusual", "--until", "6s"),

@@ -87,12 +87,12 @@ class Mistakes(RealCase):
 
     def test_a_pattern_that_never_matches_is_no_success(self):
         self.write("sleep 600", {"leads": {"output": "a"}}, duration="1s", always=["one_leader"])
-        self.assertIn("never put to the test", self.play(2))
+        self.assertIn("never exercised", self.play(2))
 
     def test_no_temporary_folder(self):
         self.write("")
         self.environment["TMPDIR"] = str(self.folder / "nowhere")
-        self.assertIn("cannot create a folder in $TMPDIR", self.play(74))
+        self.assertIn("cannot create a directory in $TMPDIR", self.play(74))
 
     def test_the_simulator_refuses_real_members(self):
         self.write("")

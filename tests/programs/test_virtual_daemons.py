@@ -38,7 +38,7 @@ class Quick(DaemonCase):
 
     def test_failures_and_warnings_name_their_place(self):
         self.write_cluster(duration="1s", expect=[{"event": "crash", "count": 1}])
-        self.assertRegex(self.play(2, *VIRTUAL), "(?s)x.yaml:1:.*--seed 1 --real --time virtual\n")
+        self.assertRegex(self.play(2, *VIRTUAL), "(?s)x.yaml:1:.*--seed 1 --real --clock virtual\n")
         self.write_cluster(duration="1s", timeline=[{"at": "0s", "store": "evict", "key": "x"}])
         self.assertIn("no effect", self.play(2, *VIRTUAL, "--strict"))
 

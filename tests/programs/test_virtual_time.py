@@ -126,7 +126,7 @@ class Commands(VirtualCase):
     @pytest.mark.ci
     def test_the_time_option(self):
         self.write("sleep 600; exit 1", {"time": "real"}, duration="1h")
-        self.assertIn("--seed 1 --time virtual", self.play(1, "--time", "virtual"))
+        self.assertIn("--seed 1 --clock virtual", self.play(1, "--time", "virtual"))
         self.muster(0, "replay", "traces/x-1.jsonl")
         self.muster(0, "shrink", "x.yaml", "--time", "virtual", "--time", "1m")
         self.muster(1, "run", "x-shrunk.yaml")

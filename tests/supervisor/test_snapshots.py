@@ -84,7 +84,7 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
         for setting, jobs in ('off', 1), ('', 3):
             self.sh(f'MUSTER_SNAPSHOTS={setting} muster fuzz x.yaml --runs 6 --shrink-time 0 '
                     f'-j{jobs} -o {jobs}/out --corpus {jobs}/corpus', 1)
-        self.sh('diff -r -x "*.jsonl" 1 3 && grep -rq ^luck: 1/out')
+        self.sh('diff -r -x "*.jsonl" 1 3 && grep -rq ^schedule: 1/out')
         self.assertIn('status 7', self.sh('muster run 3/out/*.yaml', 1))
 
     def test_shrinking_and_crash_points(self):

@@ -103,4 +103,4 @@ class RaftProperties(Case):
         said = self.play("at: 1s, for: 1s, disk: slow, latency: 25s, on: n1",
                          'at: 1500ms, command: "sync 0; term 1 1 1", to: n1', nodes=1, code=2,
                          duration="20s", more="eventually: [raft_progress]")
-        self.assertIn("never put to the test", said)
+        self.assertIn("never exercised", said)

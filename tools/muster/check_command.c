@@ -28,7 +28,8 @@ static const struct muster_option options[] = {
     [OPT_ISOLATION] = {"--isolation", "LEVEL", "the level for transactions [serializable]"},
     [OPT_INITIAL] = {"--initial", "JSON", "initial value of the register or of each key [null]"},
     [OPT_STEPS] = {"--steps", "N", "step budget of the search, per key [50000000]"},
-    [OPT_MEMORY] = {"--memory-mib", "N", "memory budget of the search [512]"},
+    [OPT_MEMORY] = {"--memory", "MIB",
+                    "memory budget of the search [512]", .former = "--memory-mib"},
     {NULL, NULL, NULL},
 };
 
@@ -107,7 +108,7 @@ static int check_rule(const char *path, const struct muster_op_history *h,
         printf("%s: not exercised: %s: %s\n", path, name, result.text);
         return MUSTER_RUN_UNMET;
     case MUSTER_HISTORY_UNKNOWN:
-        printf("%s: unknown: %s; raise --steps or --memory-mib\n", path, result.text);
+        printf("%s: unknown: %s; raise --steps or --memory\n", path, result.text);
         return MUSTER_RUN_UNMET;
     case MUSTER_HISTORY_VIOLATED:
         printf("%s: %s %s: %s\n", path, rule == MUSTER_RULE_LINEARIZABLE ? "not" : "violates", name,

@@ -184,7 +184,7 @@ static void write_fish_option(const char *program, const struct muster_command *
     printf("complete -c %s -n '__fish_seen_subcommand_from %s'", program, c->name);
     if (x->letter)
         printf(" -s %s", x->letter + 1);
-    printf(x->name[1] == '-' ? " -l %s" : " -s %s", x->name + (x->name[1] == '-' ? 2 : 1));
+    printf(" -l %s", x->name + 2);
     printf("%s -d '", !x->value ? "" : takes_path(x) ? " -r -F" : " -x");
     for (const char *at = x->help; *at; at++)
         printf("%s%c", *at == '\'' || *at == '\\' ? "\\" : "", *at);

@@ -46,7 +46,7 @@ struct explorer {
     struct muster_search_identity identity;
     struct muster_explore_results results;
     bool terminal; /* standard error is one */
-    bool suggested; /* `--draw` */
+    bool suggested; /* `--runs` */
 };
 
 /* ---- input ---- */
@@ -240,7 +240,7 @@ static void print_merging(const struct explorer *x)
     const struct muster_process *process = x->scenario->process;
     const char *obstacle = muster_symmetry_obstacle(x->scenario);
     if (o->draws > 0)
-        printf("  up to %" PRIu64 " drawn run%s\n", o->draws, plural(o->draws));
+        printf("  up to %" PRIu64 " sampled run%s\n", o->draws, plural(o->draws));
     else if (!muster_digester_knows(process))
         printf("  states are not merged: the process '%s' has no `digest`\n", process->name);
     else if (o->merges && !o->bound.keeps_names && process->digest_renamed)
@@ -323,7 +323,7 @@ static void suggest_drawing(struct explorer *x)
     x->suggested = true;
     if (x->terminal)
         fputs("\r\033[K", stderr);
-    printf("this may take hours or more: sample it with '--draw 100000', or lower '--until'\n");
+    printf("this may take hours or more: sample it with '--runs 100000', or lower '--until'\n");
     fflush(stdout);
 }
 
@@ -373,7 +373,7 @@ static bool check_exercised(const struct muster_scenario *s, const uint64_t *exe
 {
     for (uint32_t i = 0; i < s->property_count; i++)
         if (s->properties[i].named && !muster_exercised_has(exercised, i))
-            printf("%s was never put to the test%s\n", s->properties[i].property->name,
+            printf("%s was never exercised%s\n", s->properties[i].property->name,
                    is_in_force(s, i) ? "" : ": the scenario drops an assumption that it needs");
     if (muster_exercised_any(exercised, s))
         return true;
@@ -418,7 +418,8 @@ static int report_stopped(const struct explorer *x)
 static int report_drawn(const struct explorer *x)
 {
     const uint64_t runs = x->search.totals.counts.runs;
-    printf("\nnot exhausted: nothing is violated in %" PRIu64 " drawn run%s\n", runs, plural(runs));
+    printf("\nnot exhausted: nothing is violated in %" PRIu64 " sampled run%s\n", runs,
+           plural(runs));
     return muster_interrupted ? MUSTER_EXIT_INTERRUPTED : MUSTER_REPORT_UNMET;
 }
 
@@ -590,4 +591,6 @@ const struct muster_command muster_command_explore = {
     .summary = "try all event orders of a model, or all crash points of a program",
     .options = muster_explore_option_list,
     .run = run,
+    MUSTER_COMMON_OPTIONS("--from", "--until", "--faults", "--node", "--time", "--output",
+                          "--jobs"),
 };

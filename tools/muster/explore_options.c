@@ -62,11 +62,13 @@ const struct muster_option muster_explore_option_list[] = {
                         "try redundant event orders and partitions too"},
     [OPT_NO_MERGE] = {"--no-merge", NULL, "explore a state again each time that it is reached"},
     [OPT_KEEP_NAMES] = {"--keep-names", NULL, "disable symmetry reduction over members"},
-    [OPT_DRAW] = {"--draw", "N",
-                  "sample N runs within the bound, with one worker; exit code 2 if none fails"},
+    [OPT_DRAW] = {"--runs", "N",
+                  "sample N runs within the bound, with one worker; exit code 2 if none fails",
+                  .former = "--draw"},
     [OPT_NODE] = {"--node", "NAME", "programs: crash only this node or group [each in turn]"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
-    [OPT_OUTPUT] = {"-o", "FILE", "write a counterexample here [NAME-counterexample.yaml]"},
+    [OPT_OUTPUT] = {"--output", "FILE",
+                    "write a counterexample here [NAME-counterexample.yaml]", "-o"},
     [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
     [OPT_JSON] = {"--json", "FILE", "write the findings and warnings as JSON"},
     [OPT_JUNIT] = {"--junit", "FILE", "write them as JUnit XML"},
@@ -273,7 +275,7 @@ int muster_explore_options_fit(const struct muster_options *o, const struct must
     if (s->luck_count > 0 && b->from <= s->luck[s->luck_count - 1].until) {
         muster_report_instant(s->luck[s->luck_count - 1].until, time, sizeof time);
         return muster_options_usage(o,
-                                    "the scenario's `luck` lasts until %s; give a later '--from'",
+                                    "`schedule` lasts until %s; give a later '--from'",
                                     time);
     }
     for (uint32_t i = 0; i < b->length_count; i++) {

@@ -30,9 +30,9 @@ static const struct muster_option options[] = {
     [OPT_PCAPNG] = {"--pcapng", NULL, "write the network traffic for Wireshark"},
     [OPT_JSONL] = {"--jsonl", NULL, "write the trace with every key on every line"},
     [OPT_EDN] = {"--edn", NULL, "write the client operations for Knossos and Elle"},
-    [OPT_OUTPUT] = {"-o", "FILE",
+    [OPT_OUTPUT] = {"--output", "FILE",
                     "write here; - is standard output [-]. The extension .json, .mmd, .pcapng, "
-                    ".jsonl or .edn also selects the format"},
+                    ".jsonl or .edn also selects the format", "-o"},
     [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
     [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
     {NULL, NULL, NULL},

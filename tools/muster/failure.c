@@ -44,7 +44,8 @@ char *muster_failure_command(const struct muster_failure_request *request, uint6
         muster_options_print_quoted(out, request->change);
     }
     if (request->time)
-        fprintf(out, " %s", request->time);
+        fprintf(out, "%s --clock%s", strstr(request->time, "--real") ? " --real" : "",
+                strrchr(request->time, ' '));
     if (request->real && !request->time)
         fputs(" --real", out);
     if (check)

@@ -229,7 +229,7 @@ int muster_failed_load(struct muster_failed_list *l, struct muster_suite *suite,
     if (suite->count > 0 || suite->code != before)
         return 0;
     if (!named) {
-        muster_options_say("no %sscenario in this folder failed last time; name what is to run",
+        muster_options_say("no %sscenario in this directory failed last time; name what is to run",
                            picked ? "such " : "");
         return MUSTER_EXIT_USAGE;
     }

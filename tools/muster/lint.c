@@ -11,8 +11,9 @@
 enum { OPT_VERBOSE, OPT_TIME };
 static const struct muster_option options[] = {
     [OPT_VERBOSE] = {"--verbose", NULL, "print the times that follow from lease_ttl, too", "-v"},
-    [OPT_TIME] = {"--time", "CLOCK",
-                  "check programs for 'virtual' or 'real' time [as in the file]"},
+    [OPT_TIME] = {"--clock", "CLOCK",
+                  "check programs for 'virtual' or 'real' time [as in the file]",
+                  .former = "--time"},
     {NULL, NULL, NULL},
 };
 
@@ -67,7 +68,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     if (i == MUSTER_OPTION_WRONG)
         code = MUSTER_EXIT_USAGE;
     else if (named == 0)
-        code = muster_options_usage(o, "no file given: name a scenario, a config or a folder");
+        code = muster_options_usage(o, "no file given: name a scenario, a config or a directory");
     if (suite.paths.count > 0 && i != MUSTER_OPTION_WRONG) {
         const struct muster_lint_count configs = muster_lint_configs(&suite.paths, verbose);
         muster_suite_load(&suite, &request);

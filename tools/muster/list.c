@@ -17,7 +17,8 @@ static const struct muster_option options[] = {
                         "list properties and their rules"},
     [OPT_EVENTS] = {"--events", NULL, "list trace and trigger events and their arguments"},
     [OPT_PROCESSES] = {"--processes", NULL, "list process types"},
-    [OPT_NUMBERS] = {"--numbers", NULL, "list statistics and their definitions"},
+    [OPT_NUMBERS] = {"--stats", NULL,
+                     "list statistics and their definitions", .former = "--numbers"},
     {NULL, NULL, NULL},
 };
 

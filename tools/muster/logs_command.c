@@ -12,6 +12,8 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 
+#define UNSHOWN_PAYLOAD 64 /* bytes */
+
 enum {
     OPT_NODE,
     OPT_FROM,
@@ -34,7 +36,8 @@ static const struct muster_option options[] = {
     [OPT_FILES] = {"--files", NULL, "add file operations"},
     [OPT_SEED] = {"--seed", "N", "run this seed of a scenario [its first]"},
     [OPT_WITH] = {"--with", "KEY=VALUE", "override a config key of a scenario"},
-    [OPT_TIME] = {"--time", "CLOCK", "run a scenario's programs in 'virtual' time"},
+    [OPT_TIME] = {"--clock", "CLOCK",
+                  "run a scenario's programs in 'virtual' time", .former = "--time"},
     {NULL, NULL, NULL},
 };
 
@@ -216,8 +219,11 @@ static int run_and_print(struct request *q, const struct muster_scenario *s)
     if (!select_nodes(q, s->process->name, s->names, s->members) ||
         muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME))
         return MUSTER_EXIT_USAGE;
-    struct muster_trace *t =
-        muster_growing_trace(s, q->has_seed ? q->seed : s->seed_first, q->until, print_so_far, q);
+    struct muster_scenario traced = *s;
+    if (!q->network) /* under heavy traffic, payloads cost far more than the run */
+        traced.trace_payloads = (uint32_t)muster_time_min(s->trace_payloads, UNSHOWN_PAYLOAD);
+    struct muster_trace *t = muster_growing_trace(&traced, q->has_seed ? q->seed : s->seed_first,
+                                                  q->until, print_so_far, q);
     int code = t ? print_log(q, t, s) : 0;
     if (!t || (!t->complete && muster_trace_until(t, q->until) == t->count)) {
         muster_options_say("the run did not complete; try 'muster run --logs'");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the subcommand that the command line names. */
 #include "reports/report.h"
+#include "sim/scenario/document_parts.h"
 #include "tools/muster/code_coverage.h"
 #include "tools/muster/lost_reader.h"
 #include "tools/muster/options.h"
@@ -30,26 +31,57 @@ const struct muster_command *muster_command_at(size_t i)
     return i < COMMANDS ? commands[i] : more[i - COMMANDS];
 }
 
-static void print_help(void)
-{
-    printf("usage: muster COMMAND [options] PATH…\n\n"
-           "run scenarios in a deterministic simulator, and replay what happened\n\n");
-    for (size_t i = 0; muster_command_at(i); i++) {
-        printf("  %-*s  ", NAME_WIDTH, muster_command_at(i)->name);
-        muster_options_wrap(muster_command_at(i)->summary, NAME_WIDTH + 4);
-    }
-    printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them\n\n"
-           "exit: 0 passed, 1 a safety property was violated, 2 an expectation was not met,\n"
-           "      3 not deterministic or a trace diverged, 64 usage, 65 invalid input,\n"
-           "      70 internal error, 74 input or output failed, 130 interrupted\n");
-}
-
 static const struct muster_command *find_command(const char *name)
 {
     for (size_t i = 0; muster_command_at(i); i++)
         if (strcmp(muster_command_at(i)->name, name) == 0)
             return muster_command_at(i);
     return NULL;
+}
+
+/* Help lists commands in the order in which a new user needs them. */
+static const struct {
+    const char *title, *names[6];
+} groups[] = {
+    {"find bugs", {"test", "new", "fuzz", "run"}},
+    {"understand a failure", {"logs", "report", "replay", "shrink", "explain"}},
+};
+#define GROUPS (sizeof groups / sizeof *groups)
+
+static void print_command(const struct muster_command *c)
+{
+    if (!c) /* a program that is linked with the library lacks some */
+        return;
+    printf("  %-*s  ", NAME_WIDTH, c->name);
+    muster_options_wrap(c->summary, NAME_WIDTH + 4);
+}
+
+static void print_help(void)
+{
+    printf("usage: muster COMMAND [options] PATH…\n\n"
+           "test distributed systems on a simulated clock, network and disk\n");
+    if (find_command("test"))
+        printf("\nstart here:\n"
+               "  1. run your tests          muster test -- pytest\n"
+               "  2. break your service      muster new -- ./server; muster fuzz scenario.yaml\n"
+               "  3. keep the finding in CI  muster run findings\n");
+    for (size_t i = 0; i < GROUPS; i++) {
+        printf("\n%s:\n", groups[i].title);
+        for (const char *const *name = groups[i].names; *name; name++)
+            print_command(find_command(*name));
+    }
+    printf("\nmore commands:\n");
+    for (size_t i = 0; muster_command_at(i); i++) {
+        bool is_listed = false;
+        for (size_t k = 0; k < GROUPS; k++)
+            is_listed |= muster_word_is_one_of(muster_command_at(i)->name, groups[k].names);
+        if (!is_listed)
+            print_command(muster_command_at(i));
+    }
+    printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them\n\n"
+           "exit: 0 passed, 1 a safety property was violated, 2 an expectation was not met,\n"
+           "      3 not deterministic or a trace diverged, 64 usage, 65 invalid input,\n"
+           "      70 internal error, 74 input or output failed, 130 interrupted\n");
 }
 
 static int report_unknown(const char *name)

@@ -4,6 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/utf8.h"
+#include "sim/scenario/document_parts.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -37,8 +38,10 @@ int muster_options_usage(const struct muster_options *o, const char *format, ...
 int muster_options_invalid(const struct muster_options *o, int i, const char *value,
                            const char *expected)
 {
+    const struct muster_option *x = &o->command->options[i];
     return muster_options_usage(o, "invalid value '%s' for '%s': %s", value,
-                                o->command->options[i].name, expected);
+                                x->former && o->spelling == x->former ? x->former : x->name,
+                                expected);
 }
 
 static const char *suggestion(const struct muster_command *c, const char *word)
@@ -51,12 +54,16 @@ static const char *suggestion(const struct muster_command *c, const char *word)
     return muster_suggest(word, names);
 }
 
+static bool is_named(const char *word, const char *name)
+{
+    return name && strlen(name) == strcspn(word, "=") && strncmp(name, word, strlen(name)) == 0;
+}
+
 /* The index of the option that a word names, up to its '='; -1 if there is none. */
 static int find_option(const struct muster_command *c, const char *word)
 {
-    size_t length = strcspn(word, "=");
     for (int i = 0; c->options[i].name; i++)
-        if (strlen(c->options[i].name) == length && strncmp(c->options[i].name, word, length) == 0)
+        if (is_named(word, c->options[i].name) || is_named(word, c->options[i].former))
             return i;
     return -1;
 }
@@ -78,8 +85,7 @@ static int find_letter(const struct muster_command *c, char letter)
 {
     for (int i = 0; c->options[i].name; i++) {
         const struct muster_option *x = &c->options[i];
-        const char *name = x->letter ? x->letter : x->name;
-        if (name[1] == letter && name[2] == 0)
+        if (x->letter && x->letter[1] == letter)
             return i;
     }
     return -1;
@@ -131,9 +137,11 @@ int muster_options_next(struct muster_options *o, const char **value)
     if (i < 0)
         return wrong_option(o, word);
     const char *inlined = strchr(word, '=');
-    const char *wanted = o->command->options[i].value;
+    const struct muster_option *x = &o->command->options[i];
+    const char *wanted = x->value;
+    o->spelling = is_named(word, x->name) ? x->name : x->former;
     if (!wanted && inlined) {
-        muster_options_usage(o, "option '%s' takes no value", o->command->options[i].name);
+        muster_options_usage(o, "option '%s' takes no value", o->spelling);
         return MUSTER_OPTION_WRONG;
     }
     if (!wanted)
@@ -288,10 +296,18 @@ void muster_options_wrap(const char *text, int indent)
  * form, so the long names stand below one another. */
 static int write_option(const struct muster_option *x, bool letters, char left[64])
 {
-    const char *before = letters && x->name[1] == '-' ? "    " : "";
+    const char *before = letters ? "    " : "";
     snprintf(left, 64, "%s%s%s%s%s", x->letter ? x->letter : before, x->letter ? ", " : "", x->name,
              x->value ? " " : "", x->value ? x->value : "");
     return columns_of(left, strlen(left));
+}
+
+static void print_option(const struct muster_option *x, bool letters, int width)
+{
+    char left[64];
+    const int columns = write_option(x, letters, left);
+    printf("  %s%*s", left, width + 2 - columns, "");
+    muster_options_wrap(x->help, width + 4);
 }
 
 void muster_options_help(const struct muster_command *c)
@@ -309,9 +325,14 @@ void muster_options_help(const struct muster_command *c)
         int columns = write_option(&c->options[i], letters, left);
         width = columns > width ? columns : width;
     }
-    for (int i = 0; c->options[i].name; i++) {
-        int columns = write_option(&c->options[i], letters, left);
-        printf("  %s%*s", left, width + 2 - columns, "");
-        muster_options_wrap(c->options[i].help, width + 4);
+    for (const char *const *name = c->common; name && *name; name++) {
+        const int i = find_option(c, *name);
+        assert(i >= 0);
+        print_option(&c->options[i], letters, width);
     }
+    if (c->common)
+        printf("\nmore options:\n");
+    for (const struct muster_option *x = c->options; x->name; x++)
+        if (!c->common || !muster_word_is_one_of(x->name, c->common))
+            print_option(x, letters, width);
 }

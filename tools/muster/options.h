@@ -11,6 +11,7 @@ struct muster_option {
     const char *value; /* name of its value in the help; null: it has none */
     const char *help;
     const char *letter; /* its short form, such as "-j"; null: it has none */
+    const char *former; /* a name from an earlier release, which still works; may be null */
 };
 
 struct muster_options;
@@ -21,7 +22,12 @@ struct muster_command {
     const char *summary;
     const struct muster_option *options; /* ends with a null name */
     int (*run)(struct muster_options *o, const struct muster_registry *registry);
+    /* The names of the options that help shows first, ending with null. Null: there are too few
+     * options to need two lists. */
+    const char *const *common;
 };
+
+#define MUSTER_COMMON_OPTIONS(...) .common = (const char *const[]){__VA_ARGS__, NULL}
 
 /* The command line of one subcommand, read front to back. */
 struct muster_options {
@@ -30,6 +36,7 @@ struct muster_options {
     char **argv;
     bool operands_only;  /* after -- */
     const char *letters; /* the unread rest of a word such as -qv; null: there is none */
+    const char *spelling; /* the long name by which the last option was given; may be null */
 };
 
 enum { MUSTER_OPTION_END = -1, MUSTER_OPTION_OPERAND = -2, MUSTER_OPTION_WRONG = -3 };

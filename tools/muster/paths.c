@@ -97,7 +97,7 @@ static int add_files(struct found *found, const char *folder, int depth)
 {
     DIR *dir = depth < DEPTH_MAX ? opendir(folder) : NULL;
     if (!dir) {
-        muster_options_say("cannot read folder '%s': %s", folder,
+        muster_options_say("cannot read directory '%s': %s", folder,
                            depth < DEPTH_MAX ? strerror(errno) : "folders are nested too deeply");
         return MUSTER_EXIT_IO;
     }
@@ -144,7 +144,7 @@ static int add_linked(struct found *found)
     for (size_t i = 0; i < links->count; i++) {
         qsort(links->at + i, links->count - i, sizeof *links->at, compare);
         if (leads_above(links->at[i], found->visited.at[0]))
-            muster_options_say("'%s' is skipped: it links to a parent folder", links->at[i]);
+            muster_options_say("'%s' is skipped: it links to a parent directory", links->at[i]);
         else
             error = muster_report_graver(error, add_files(found, links->at[i], 0));
     }
@@ -176,7 +176,7 @@ static int add_folder(struct muster_paths *p, const char *path, bool some)
     if (some)
         name_others(&found.others);
     if (!error && found.scenarios.count == 0 && some) {
-        muster_options_say("no scenarios in folder '%s' (looked for *.yaml, *.yml and *.json)",
+        muster_options_say("no scenarios in directory '%s' (looked for *.yaml, *.yml and *.json)",
                            path);
         error = MUSTER_EXIT_USAGE;
     }

@@ -35,19 +35,18 @@
 #define RESERVE      10 /* a tenth of the time is kept for the last runs and the trace */
 #define SAMPLING     3  /* with real programs, a third is kept for measuring the failure rate */
 
-enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_REAL, OPT_STRICT };
+enum { OPT_SEED, OPT_PROPERTY, OPT_TIME, OPT_JOBS, OPT_OUTPUT, OPT_CLOCK, OPT_REAL, OPT_STRICT };
 
 static const struct muster_option options[] = {
     [OPT_SEED] = {"--seed", "N", "shrink this seed [the first that fails, or the trace's]"},
     [OPT_PROPERTY] = {"--property", "NAME",
                       "preserve a failure of this property [the first that fails]"},
-    [OPT_TIME] = {"--time", "T",
-                  "stop with the best so far after this time [20s; programs: 5m]; "
-                  "'virtual': run programs in virtual time"},
+    [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect the result [CPUs]", "-j"},
-    [OPT_OUTPUT] = {"-o", "FILE",
+    [OPT_OUTPUT] = {"--output", "FILE",
                     "write the scenario here and its trace beside it; - is standard output "
-                    "[NAME-shrunk.yaml]"},
+                    "[NAME-shrunk.yaml]", "-o"},
+    [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
     {NULL, NULL, NULL},
@@ -455,8 +454,10 @@ static int read_value(const struct muster_options *o, int i, const char *value,
     case OPT_PROPERTY:
         x->property = value;
         return check_property(o, x);
+    case OPT_CLOCK:
+        return muster_require_virtual_time(o, value, &x->clock);
     case OPT_TIME:
-        if (muster_time_option(value))
+        if (muster_time_option(value)) /* an older spelling of --clock */
             return muster_require_virtual_time(o, value, &x->clock);
         if (muster_options_time(value, &x->time) && x->time > 0 &&
             x->time <= 365 * 86400 * MUSTER_SECOND)

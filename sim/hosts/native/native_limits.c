@@ -98,8 +98,8 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
         muster_refuse(d, cluster, "virtual time allows %d nodes, Redis masters included",
                       MUSTER_SUPERVISOR_NODES_MAX);
     if (s->luck_count > 0)
-        muster_refuse(d, muster_doc_get(s->root, "luck")->mark,
-                      "'luck' cannot schedule an unmodified program; try other seeds");
+        muster_refuse(d, muster_doc_get(s->root, "schedule")->mark,
+                      "'schedule' cannot order the events of a real program; try other seeds");
     for (uint32_t i = 0; i < s->final_count; i++)
         check_command(s, &s->finals[i], d);
     for (uint32_t i = 0; s->workload && i < s->workload->command_count; i++)

@@ -142,13 +142,13 @@ static const char *why_not_surroundings(const struct muster_scenario *s)
     if (!member_kind_of(s))
         return "its members exist only in the simulator";
     if (muster_service_is_virtual(s))
-        return "it has `time: virtual`; override that with `--time real`";
+        return "it has `time: virtual`; override that with `--clock real`";
     if (s->workload)
         return "a `workload` needs `time: virtual`, which keeps the order of the nodes' output";
     if (muster_date_is_explicit(s))
         return "a `date` other than `now` needs virtual time";
     if (s->luck_count > 0 || s->change_count > 0)
-        return "only the simulator can order events as `luck` says";
+        return "only the simulator can order events as `schedule` says";
     if (uses_redis_server(s) && (s->store.clock_offset || s->store.drift_ppm))
         return server_clock;
     for (uint32_t i = 0; i < s->link_count; i++)

@@ -84,7 +84,7 @@ void run_write_file(struct real_run *run, const char *path, const char *text)
 void run_make_folder(struct real_run *run, const char *path)
 {
     if (mkdir(path, S_IRWXU) != 0)
-        run_give_up(run, "cannot create folder '%s': %s", path, strerror(errno));
+        run_give_up(run, "cannot create directory '%s': %s", path, strerror(errno));
 }
 
 uint16_t run_reserve_port(struct real_run *run)

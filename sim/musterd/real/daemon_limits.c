@@ -44,7 +44,7 @@ const char *why_not_daemons(const struct muster_scenario *s)
     for (uint32_t i = 0; i < s->config_count && !muster_runs_daemons(s); i++) {
         const struct muster_config *c = s->configs[i];
         if (c->duty.has_program || c->duty.has_on_change)
-            return "the programs of `while_leading` and `on_change` need `--time virtual`";
+            return "the programs of `while_leading` and `on_change` need `--clock virtual`";
     }
     if (musterd_has_claims(s))
         return "the callers of its claims need simulated members";

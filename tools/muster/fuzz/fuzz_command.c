@@ -95,6 +95,8 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
+    if (strcmp(f->property, "supervisor") == 0)
+        print_indented("muster could not complete this run; that does not show a bug in your code");
     print_indented(f->difference);
     print_indented(rate);
     muster_fuzz_print_exclusion(x, f);
@@ -337,7 +339,9 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_fuzz = {
     .name = "fuzz",
     .operands = "[SCENARIO…]",
-    .summary = "search for failures with random scenarios, guided by coverage",
+    .summary = "add faults to a scenario until it fails, and save the findings",
     .options = muster_fuzz_options,
     .run = run,
+    MUSTER_COMMON_OPTIONS("--time", "--fail-fast", "--output", "--corpus", "--known", "--html",
+                          "--junit", "--jobs"),
 };

@@ -37,6 +37,7 @@ enum {
     OPT_LEFT_OUT,
     OPT_STRICT,
     OPT_QUIET,
+    OPT_CLOCK,
     OPT_REAL,
     OPT_CODE_COVERAGE,
 };
@@ -50,9 +51,10 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_RUNS] = {"--runs", "N", "run N inputs"},
     [OPT_TIME] = {"--time", "T",
                   "run for this long, such as 10m [without another limit, 60s; up to 10m for "
-                  "slow programs]; 'virtual': run programs in virtual time"},
+                  "slow programs]"},
     [OPT_CPU_TIME] = {"--cpu-time", "T", "run for this much CPU time of all workers and programs"},
-    [OPT_FIRST] = {"--first", NULL, "stop at the first input that fails, and shrink it"},
+    [OPT_FIRST] = {"--fail-fast", NULL,
+                   "stop at the first failure, and shrink it", .former = "--first"},
     [OPT_UNGUIDED] = {"--unguided", NULL,
                       "use purely random faults, without learning or mutation, for comparison"},
     [OPT_SKIP_STRATEGY] = {"--skip-strategy", "NAME",
@@ -60,7 +62,8 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_NO_BRANCHES] = {"--no-branches", NULL, "do nothing; accepted for compatibility"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]", "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage"},
-    [OPT_OUT] = {"-o", "DIR", "write each finding's scenario and trace here [findings]"},
+    [OPT_OUT] = {"--output", "DIR",
+                 "write each finding's scenario and trace here [findings]", "-o"},
     [OPT_SHRINK] = {"--shrink-time", "T",
                     "shrink each finding for this long; 0 disables [2000 "
                     "runs]"},
@@ -77,6 +80,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_LEFT_OUT] = {"--left-out", NULL, "list the faults that each scenario never gets, and why"},
     [OPT_STRICT] = {"--strict", NULL, "fail on warnings; a run that has one is a finding"},
     [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
+    [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,
     {NULL, NULL, NULL},
@@ -161,8 +165,10 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         return muster_options_number(value, 0, MUSTER_INTEGER_MAX, &r->runs)
                    ? 0
                    : muster_options_invalid(o, i, value, "expected a number");
+    case OPT_CLOCK:
+        return muster_require_virtual_time(o, value, &c->time);
     case OPT_TIME:
-        if (muster_time_option(value))
+        if (muster_time_option(value)) /* an older spelling of --clock */
             return muster_require_virtual_time(o, value, &c->time);
         return muster_options_time(value, &r->time) && r->time > 0
                    ? 0
@@ -265,7 +271,7 @@ int muster_fuzz_read(struct muster_options *o, struct muster_fuzz_command *c)
             return error;
     }
     if (!named && c->time)
-        return muster_options_usage(o, "'--real' and '--time virtual' need a scenario");
+        return muster_options_usage(o, "'--real' and '--clock virtual' need a scenario");
     if (named && (c->nodes > 0 || c->stock))
         return muster_options_usage(o, "'--nodes' and '--stock' are for runs without a scenario");
     if ((error = check_request(o, r, runs)) || (error = check_reports(o, c)))

@@ -48,7 +48,7 @@ static const char *const lines[] = {
     "#   muster list --events --properties    what `when`, `event` and `always` may name",
     "#   muster schema scenario               for editors: every key there is",
     "version: 2",
-    "defends: a follower takes over when the leader dies, and two never lead at once",
+    "description: a follower takes over when the leader dies, and two never lead at once",
     "tags: [starter]",
     "seeds: 1..20                # each seed is a run with different random choices",
     "duration: 90s               # of virtual time",

@@ -113,7 +113,7 @@ static bool print_datagrams(const struct muster_replay_view *x)
         if (!arrives || r->cause == 0 || r->cause > position)
             continue;
         if (count++ < LISTED_MAX)
-            print_record(x, r->cause, "    on its way ");
+            print_record(x, r->cause, "    in flight ");
     }
     if (count > LISTED_MAX)
         printf("    on their way %" PRIu64 " more\n", count - LISTED_MAX);
@@ -329,5 +329,5 @@ void muster_instant_world(const struct muster_replay_view *x)
     bool lasts = print_timeline_faults(x);
     lasts |= print_luck_faults(x);
     if (!print_datagrams(x) && !lasts)
-        printf("    no datagram is on its way, and no fault is active\n");
+        printf("    no datagram is in flight, and no fault is active\n");
 }

@@ -455,7 +455,9 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_run = {
     .name = "run",
     .operands = "PATH…",
-    .summary = "run scenarios (files or directories) and report the results",
+    .summary = "run scenarios and findings (files or directories)",
     .options = muster_run_options,
     .run = run,
+    MUSTER_COMMON_OPTIONS("--seed", "--seeds", "--fail-fast", "--name", "--logs", "--verbose",
+                          "--html", "--junit", "--jobs"),
 };

@@ -83,8 +83,9 @@ const struct muster_option muster_run_options[] = {
                     "fail a scenario with warnings, such as of a fault without "
                     "effect"},
     [OPT_REAL] = {"--real", NULL,
-                  "run each scenario's first seed with musterd and redis-server; see --time"},
-    [OPT_TIME] = {"--time", "CLOCK", "run programs in 'virtual' or 'real' time [as in the file]"},
+                  "run each scenario's first seed with musterd and redis-server; see --clock"},
+    [OPT_TIME] = {"--clock", "CLOCK",
+                  "run programs in 'virtual' or 'real' time [as in the file]", .former = "--time"},
     [OPT_LOGS] = {"--logs", NULL, "stream the programs' output and the faults, one run at a time"},
     [OPT_COLLECT] = {"--collect", "DIR",
                      "stop programs after each run, and save their `collect` mounts"},
@@ -250,7 +251,7 @@ int muster_run_read(struct muster_options *o, struct muster_run_request *r,
             return error;
     }
     if (!named && !r->last_failed)
-        return muster_options_usage(o, "no scenario given: name a file or a folder");
+        return muster_options_usage(o, "no scenario given: name a file or a directory");
     if (r->trace_compact && !r->trace_dir)
         return muster_options_usage(o, "'--trace-compact' needs '--trace-dir DIR'");
     if (r->trace_failures && !r->trace_dir)
@@ -314,12 +315,12 @@ bool muster_run_make_trace_dir(const char *dir)
     if (!dir)
         return true;
     if (mkdir(dir, 0777) != 0 && errno != EEXIST) {
-        muster_options_say("cannot create folder '%s': %s", dir, strerror(errno));
+        muster_options_say("cannot create directory '%s': %s", dir, strerror(errno));
         return false;
     }
     if (stat(dir, &st) == 0 && S_ISDIR(st.st_mode))
         return true;
-    muster_options_say("cannot write traces to '%s': not a folder", dir);
+    muster_options_say("cannot write traces to '%s': not a directory", dir);
     return false;
 }
 

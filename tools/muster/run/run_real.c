@@ -41,7 +41,7 @@ bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capabil
         muster_options_say("%s: %s", s->path, NO_PROGRAMS);
     else if (lacks)
         muster_options_say("%s runs real programs in real time, which does not repeat; add "
-                           "`time: virtual` to `cluster.config`, or use `--time virtual`",
+                           "`time: virtual` to `cluster.config`, or use `--clock virtual`",
                            s->path);
     return lacks;
 }
@@ -52,7 +52,9 @@ int muster_require_virtual_time(const struct muster_options *o, const char *valu
     *option = *option ? *option : MUSTER_TIME_VIRTUAL;
     if (strcmp(value, "virtual") == 0)
         return 0;
-    return muster_options_usage(o, "runs in real time do not repeat; use '--time virtual'");
+    if (!muster_time_option(value))
+        return muster_options_usage(o, "unknown clock '%s'; use '--clock virtual'", value);
+    return muster_options_usage(o, "runs in real time do not repeat; use '--clock virtual'");
 }
 
 /* ---- before the runs ---- */
@@ -70,7 +72,8 @@ static bool open_folder(struct muster_real_runs *x, char why[WHY_ROOM])
     const int error = runner->open(&x->folder);
     if (error) {
         x->folder.path[0] = 0;
-        snprintf(why, WHY_ROOM, "cannot create a folder in $TMPDIR or /tmp: %s", strerror(-error));
+        snprintf(why, WHY_ROOM, "cannot create a directory in $TMPDIR or /tmp: %s",
+                 strerror(-error));
     }
     return !error;
 }

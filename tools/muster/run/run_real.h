@@ -16,7 +16,7 @@ void muster_real_runs_use(const struct muster_real_runner *runner);
 /* True, after a message, if the scenario's host cannot do what a command needs. */
 bool muster_host_lacks(const struct muster_scenario *s, enum muster_host_capability needed);
 
-/* `--time virtual|real` for a command that needs runs to repeat. Sets *option (time_option.h) and
+/* `--clock virtual|real` for a command that needs runs to repeat. Sets *option (time_option.h) and
  * returns 0, or an exit code after a message. */
 int muster_require_virtual_time(const struct muster_options *o, const char *value,
                                 const char **option);

@@ -33,7 +33,7 @@ const struct muster_option test_options[] = {
                      "times as long as the first run]"},
     [OPT_KEEP_GOING] = {"--keep-going", NULL, "go on with other Go or Rust tests after a finding"},
     [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
-    [OPT_OUT] = {"-o", "DIR", "write findings here [findings]"},
+    [OPT_OUT] = {"--output", "DIR", "write findings here [findings]", "-o"},
     [OPT_JUNIT] = {"--junit", "FILE", "write JUnit XML with a test case for each run"},
     [OPT_JSON] = {"--json", "FILE", "write the runs as JSON"},
     {NULL, NULL, NULL},
