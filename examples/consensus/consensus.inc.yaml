@@ -1,8 +1,8 @@
 # The workload and checks for a consensus library. Include this file, and set cluster.config.run to
 # a node that follows the contract in muster's docs/testing/consensus.md.
 parameters: {nodes: 3}
-seeds: 1..3
-duration: 20s
+seeds: 1..4
+duration: 12s
 cluster:
   process: command
   nodes: ${nodes}
@@ -100,22 +100,22 @@ cluster:
       return elected[node] and accepted[node] and math.abs(elected[node] - accepted[node]) < 250
     end)
 recovery: true
-fuzz: {until: 15s}
+fuzz: {until: 10s}
 workload:
   model: lua
   clients: all
   concurrency: 3
-  every: 1ms..500ms
-  until: 18s
+  every: 1ms..600ms
+  until: 11s
   script: |
     local nodes, keys = ${nodes}, 3
     local function generate(id)
       local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)
       local percent = math.random(100)
       if percent <= 55 then return {f = "write", key = key, value = id} end
-      if percent <= 86 then return {f = "read", key = key} end
+      if percent <= 82 then return {f = "read", key = key} end
       -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
-      local f = percent <= 96 and "add" or percent <= 99 and "transfer" or "remove"
+      local f = percent <= 94 and "add" or percent <= 98 and "transfer" or "remove"
       return {f = f, key = "cluster", value = node}
     end
     local function step(value, op)

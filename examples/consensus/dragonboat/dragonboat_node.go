@@ -111,7 +111,7 @@ func (n *node) start(id uint64) error {
 	}
 	err := n.host.StartCluster(initial, !isInitial(id), newMachine, config.Config{
 		ClusterID: cluster, NodeID: id, CheckQuorum: true, OrderedConfigChange: true,
-		ElectionRTT: 10, HeartbeatRTT: 1, SnapshotEntries: 10, CompactionOverhead: 5,
+		ElectionRTT: 5, HeartbeatRTT: 1, SnapshotEntries: 10, CompactionOverhead: 5,
 	})
 	if err == nil {
 		n.replica.Store(id)
@@ -121,7 +121,7 @@ func (n *node) start(id uint64) error {
 
 func main() {
 	c := config.NodeHostConfig{
-		NodeHostDir: kv.Directory + "/data", RTTMillisecond: 80,
+		NodeHostDir: kv.Directory + "/data", RTTMillisecond: 100,
 		RaftAddress: address(kv.Self), ListenAddress: address("0.0.0.0"),
 	}
 	// The defaults are for thousands of groups: 16 databases, and many more idle workers.

@@ -50,13 +50,15 @@ func (r request) perform(library Library) (any, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), Timeout)
 	defer cancel()
 	node := strings.Trim(string(r.Value), `"`)
+	// A few requests are enough to test forwarding. All of them would triple the cost of a run.
+	mayForward := (r.F == "read" || r.F == "write") && r.ID%8 == 0
 	switch {
+	case !mayForward && !library.IsLeader():
+		return nil, ErrRefused
 	case r.F == "read":
 		return library.Read(ctx, r.Key)
 	case r.F == "write":
 		return nil, library.Write(ctx, fmt.Appendf(nil, "%s %s", r.Key, r.Value))
-	case !library.IsLeader():
-		return nil, ErrRefused
 	case r.F == "add":
 		return nil, library.Add(ctx, node)
 	case r.F == "remove":
