@@ -1,5 +1,5 @@
 version: 2
-defends: no second leader after Redis loses the lock
+description: no second leader after Redis loses the lock
 seeds: 1..100
 duration: 60s
 cluster: {process: election.lua, nodes: 3, config: {ttl: 3s}}

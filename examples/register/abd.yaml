@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Fails with `--with write_back=false`: one read sees an unfinished write, and the next does not.
 version: 2
-defends: a quorum register is linearizable if reads write their value back
+description: a quorum register is linearizable if reads write their value back
 seeds: 1..20
 duration: 10s
 cluster: {process: abd.lua, nodes: [s1, s2, s3, c1, c2, c3], config: {write_back: true}}

@@ -3,7 +3,7 @@
 # first in the ring, makes one of the next generation.
 version: 2
 name: token-ring-crash
-defends: a token that is lost with its member is replaced
+description: a token that is lost with its member is replaced
 seeds: 1..20
 duration: 60s
 cluster: {process: token_ring, nodes: 5, config: {hold: 5s, patience: 1s, silence: 15s}}

@@ -2,7 +2,7 @@
 # Shorter than the silence: the ring closes around who is cut off or stands still, and opens again.
 version: 2
 name: token-ring-partition
-defends: a short partition doubles nothing, and what it has held back is recognised as old
+description: a short partition doubles nothing, and what it has held back is recognised as old
 seeds: 1..20
 duration: 60s
 cluster: {process: token_ring, nodes: 5}

@@ -2,7 +2,7 @@
 # Five members take turns over links that lose, double and delay.
 version: 2
 name: token-ring-turns
-defends: a lost or doubled message neither doubles the token nor stops it for good
+description: a lost or doubled message neither doubles the token nor stops it for good
 seeds: 1..20
 duration: 120s
 cluster: {process: token_ring, nodes: 5, config: {hold: 200ms, patience: 1s, silence: 15s}}

@@ -2,7 +2,7 @@
 # The known limit: each side of a long partition has a token, because nobody asks a majority.
 version: 2
 name: token-ring-two-tokens
-defends: nothing; it documents what the toy does not promise
+description: nothing; it documents what the toy does not promise
 seeds: 1..20
 duration: 120s
 cluster: {process: token_ring, nodes: 5}

@@ -108,7 +108,7 @@ static void confirm_failure(const struct muster_walk_setup *setup, struct worker
         take_verdict(muster_order_run(setup, me->order, arena, &memory), result);
     } else {
         muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism",
-                               "a run has failed in the search, but goes differently from the "
+                               "a run has failed in the search, but differs when rerun from the "
                                "start: does the process keep state outside of its memory?");
     }
     muster_memory_free(&memory);

@@ -92,7 +92,7 @@ static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_fin
         end = run_alone(&c, s->seed_first + i);
     known->still_fails = c.fails;
     if (!c.fails && end == MUSTER_JOBS_DONE)
-        x->say("the known finding '%s' %s, so it excuses nothing", known->path,
+        x->say("the known finding '%s' %s, so it is ignored", known->path,
                !s                  ? "does not load with the current script"
                : c.fails_otherwise ? "now fails in another way"
                                    : "now passes");

@@ -177,7 +177,7 @@ static void load_name(struct loader *l, const struct muster_doc *root, const cha
     if (name->text[strspn(name->text,
                           "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                           "_.-")])
-        COMPLAIN(l, name->mark, "'%.60s' is no name: letters, digits, '_', '-' and '.'",
+        COMPLAIN(l, name->mark, "'%.60s' is invalid; use letters, digits, '_', '-' and '.'",
                  name->text);
 }
 

@@ -109,7 +109,7 @@ static void put_line(struct head *h, const char *format, ...)
 static const char *rule_of(const struct search *s, struct muster_memory *m)
 {
     static const char *const own[][2] = {
-        {"expect", "what the scenario expects is seen"},
+        {"expect", "the scenario's expectations are met"},
         {"no_crash", "no process fails an assert or takes a signal"},
         {"no_livelock", "virtual time goes on"},
         {"events_max", "a run takes no more events than events_max"},

@@ -195,7 +195,7 @@ class Continuing(Exploring):
                               text=True, stdout=subprocess.PIPE) as search:
             self.assertIn("members: 3 nodes", search.stdout.readline())
             search.send_signal(signal.SIGINT)
-            self.assertIn("the same command goes on from 'p'", search.stdout.read())
+            self.assertIn("the same command resumes from 'p'", search.stdout.read())
         self.assertEqual(search.returncode, 130)
         self.explore(*words, "--states", "10", code=2)
 
@@ -214,19 +214,19 @@ class Continuing(Exploring):
             self.assertEqual(list(states(done.stdout)), rounds)
             self.assertIn(states(done.stdout)[1], range(whole, whole + 100))
         done = self.run_("explore", *words, *SMALL, "--progress", "p", program="muster", code=65)
-        self.assertIn("by another build", done.stderr)
+        self.assertIn("another search and build", done.stderr)
 
     def test_progress_of_another_search_is_refused(self):
         self.explore(*BOUND, "--progress", "p")
         for change in (["--seed", "2"], ["--late", "1"], ["--faults", "1", "--kinds", "cut"],
                        ["--no-merge"]):
             done = self.explore(*BOUND, "--progress", "p", *change, code=65)
-            self.assertIn("'p' is of another search", done.stderr)
-        told = re.search(r"goes on with '--faults N (.*)'", done.stderr).group(1).split()
+            self.assertIn("'p' is from another search", done.stderr)
+        told = re.search(r"resume it with '--faults N (.*)'", done.stderr).group(1).split()
         self.explore("members.yaml", "--progress", "p", "--faults", "0", *told)
         self.write("other.yaml", MEMBERS.replace("lease_ttl: 1s", "lease_ttl: 2s"))
         done = self.explore("other.yaml", *BOUND[1:], "--progress", "p", code=65)
-        self.assertIn("the scenario has changed", done.stderr)
+        self.assertIn("the scenario changed", done.stderr)
         os.truncate(self.path("p"), os.path.getsize(self.path("p")) - 1)
         self.assertIn("'p' is damaged", self.explore(*BOUND, "--progress", "p", code=65).stderr)
         done = self.explore(*BOUND, "--progress", "race.yaml", code=65)

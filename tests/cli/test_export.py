@@ -207,9 +207,9 @@ class Export(Case):
 
     def test_what_is_wrong(self):
         for words, says in (
-                (["lock-1.jsonl"], "no form given: --perfetto, --mermaid or --pcapng"),
+                (["lock-1.jsonl"], "no format given: --perfetto, --mermaid or --pcapng"),
                 (["--mermaid"], "no trace given"),
-                (["lock-1.jsonl", "--mermaid", "--pcapng"], "two forms; choose one"),
+                (["lock-1.jsonl", "--mermaid", "--pcapng"], "two formats; choose one"),
                 (["lock-1.jsonl", "--mermaid", "--from", "9s", "--until", "8s"],
                  "'--from' is after '--until'")):
             self.assertIn(says, self.export(*words, code=64).stderr)

@@ -303,7 +303,7 @@ always: [blast_radius_kept, voter_waits]
                 (["--time", "0"], "expected a duration"),
                 (["--seeds", "9..1"], "expected a range"),
                 (["--corpus", "x", "-o", "x"], "must be different directories"),
-                (["--stock", "polices"], "'polices' is not a list of stock configs"),
+                (["--stock", "polices"], "'polices' is not a list of built-in configs"),
                 (["base.yaml", "--nodes", "3"],
                  "'--nodes' and '--stock' are for runs without a scenario")):
             self.assertIn(says, self.run_("fuzz", *words, code=64, program="muster").stderr)

@@ -120,8 +120,8 @@ class Folders(Case):
         self.write("all/README.md", "Scenarios.\n")
         done = self.run_("run", "all")
         self.assertIn("3 scenarios, 3 runs: 3 passed", done.stdout)
-        self.assertEqual(done.stderr, "muster: 'all/package.json' and 1 more are left alone: they "
-                                      "are no scenarios, which have 'version' and 'duration'\n")
+        self.assertEqual(done.stderr, "muster: 'all/package.json' and 1 more are skipped: "
+                                      "a scenario needs 'version' and 'duration'\n")
 
     def test_a_scenario_with_a_misspelt_key_is_not_left_alone(self):
         self.write("all/a.yaml", "version: 1\nduraton: 5s\n")

@@ -239,5 +239,5 @@ class Run(Case):
         self.write("s/a.yaml", self.read("calm.yaml"))
         self.write(deep + "/b.yaml", self.read("calm.yaml"))
         done = self.run_("run", "s", code=74)
-        self.assertIn("folders are nested too deeply", done.stderr)
+        self.assertIn("the tree is nested too deeply", done.stderr)
         self.assertIn("2 scenarios, 6 runs: 2 passed", done.stdout)

@@ -48,4 +48,4 @@ class Daemons(RealCase):
         self.write_cluster(timeline=[{"at": "1s", "disk": "full", "on": "n1"}])
         output = self.play(64, "--real")
         self.assertRegex(output, "skipped x +a real disk does not fail on order: {at: 1s")
-        self.assertIn("can play none", output)
+        self.assertIn("can run none", output)

@@ -97,7 +97,7 @@ static int fit_to_model(struct muster_explore_options *x, const struct muster_op
     if (x->node)
         return muster_options_usage(o, "'--node' applies only to unmodified programs");
     if (!x->has_faults && (x->has_kinds || x->has_lengths))
-        return muster_options_usage(o, "'%s' is about faults; say how many, as in '--faults 1'",
+        return muster_options_usage(o, "'%s' needs a number of faults, as in '--faults 1'",
                                     x->has_kinds ? "--kinds" : "--for");
     return muster_explore_options_fit(o, s, x);
 }
@@ -388,7 +388,7 @@ static int report_exhausted(const struct explorer *x)
     char wall[32];
     if (t->states_before == 0) {
         fflush(stdout);
-        muster_options_say("nothing happens between '--from' and '--until'; give a longer span");
+        muster_options_say("nothing happens between '--from' and '--until'; widen the window");
         return MUSTER_EXIT_USAGE;
     }
     if (!check_exercised(x->scenario, t->counts.exercised))
@@ -408,7 +408,7 @@ static int report_stopped(const struct explorer *x)
     if (faults > 0)
         printf("; '--faults %" PRIu64 "' is exhausted", faults - 1);
     if (x->options.progress)
-        printf("\nthe same command goes on from '%s'\n", x->options.progress);
+        printf("\nthe same command resumes from '%s'\n", x->options.progress);
     else
         printf("\nwith '--progress FILE' a search can be continued\n");
     print_table_note(x);

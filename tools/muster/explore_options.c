@@ -281,7 +281,7 @@ int muster_explore_options_fit(const struct muster_options *o, const struct must
     for (uint32_t i = 0; i < b->length_count; i++) {
         muster_report_instant(b->length[i], time, sizeof time);
         if (b->length[i] > b->until - b->from)
-            return muster_options_usage(o, "a fault of %s ends after '--until'; give a longer span",
+            return muster_options_usage(o, "a fault of %s ends after '--until'; widen the window",
                                         time);
     }
     if (!x->has_lengths && b->until - b->from >= 10)

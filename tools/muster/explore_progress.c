@@ -98,14 +98,14 @@ static bool is_same_search(const struct muster_search_identity *kept,
                            const char *path)
 {
     if (kept->program != own->program && !is_upgrade)
-        muster_options_say("'%s' is of another search, by another build of this program; use that "
+        muster_options_say("'%s' is from another search and build of this program; use that "
                            "one, or name another file",
                            path);
     else if (strncmp(kept->options, own->options, sizeof kept->options) != 0)
-        muster_options_say("'%s' is of another search; it goes on with '--faults N %.*s'", path,
+        muster_options_say("'%s' is from another search; resume it with '--faults N %.*s'", path,
                            (int)sizeof kept->options, kept->options);
     else if (kept->scenario != own->scenario)
-        muster_options_say("'%s' is of another search: the scenario has changed; name another file",
+        muster_options_say("'%s' is from another search: the scenario changed; name another file",
                            path);
     else
         return true;

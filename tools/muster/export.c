@@ -59,7 +59,7 @@ struct request {
 static int read_option(struct muster_options *o, struct request *r, int i, const char *value)
 {
     if (i < FORMS && r->form >= 0 && r->form != i)
-        return muster_options_usage(o, "'%s' and '%s' are two forms; choose one",
+        return muster_options_usage(o, "'%s' and '%s' are two formats; choose one",
                                     options[r->form].name, options[i].name);
     if (i < FORMS)
         r->form = i;
@@ -84,9 +84,9 @@ static int check_request(struct muster_options *o, struct request *r)
     if (r->form < 0)
         return muster_options_usage(
             o,
-            "no form given: --perfetto, --mermaid or --pcapng; --jsonl is for your own programs");
+            "no format given: --perfetto, --mermaid or --pcapng; --jsonl is for your own programs");
     if (r->form == OPT_PCAPNG && standard && isatty(STDOUT_FILENO))
-        return muster_options_usage(o, "packets are no text: name a file with '-o'");
+        return muster_options_usage(o, "a capture is binary: name a file with '-o'");
     if (!standard && muster_is_same_file(r->input, r->output))
         return muster_options_usage(o, "'%s' is the trace itself: name another file", r->output);
     if (r->form == OPT_EDN && r->x.from > 0)

@@ -31,7 +31,7 @@ static const struct muster_option options[] = {
     [OPT_FROM] = {"--from", "TIME", "start at this virtual time, such as 52.3s"},
     [OPT_UNTIL] = {"--until", "TIME", "stop at this virtual time [the end]"},
     [OPT_UNUSUAL] = {"--unusual", NULL,
-                     "run the programs without faults, and hide the wordings that they print then"},
+                     "run the programs without faults, and hide the messages that they print then"},
     [OPT_NETWORK] = {"--network", NULL, "add connections and messages"},
     [OPT_FILES] = {"--files", NULL, "add file operations"},
     [OPT_SEED] = {"--seed", "N", "run this seed of a scenario [its first]"},

@@ -98,7 +98,7 @@ static int add_files(struct found *found, const char *folder, int depth)
     DIR *dir = depth < DEPTH_MAX ? opendir(folder) : NULL;
     if (!dir) {
         muster_options_say("cannot read directory '%s': %s", folder,
-                           depth < DEPTH_MAX ? strerror(errno) : "folders are nested too deeply");
+                           depth < DEPTH_MAX ? strerror(errno) : "the tree is nested too deeply");
         return MUSTER_EXIT_IO;
     }
     const size_t visited = found->visited.count;
@@ -159,10 +159,10 @@ static void name_others(struct muster_paths *others)
     sort(others);
     if (others->count == 1)
         muster_options_say(
-            "'%s' is left alone: it is no scenario, which has 'version' and 'duration'",
+            "'%s' is skipped: a scenario needs 'version' and 'duration'",
             others->at[0]);
     if (others->count > 1)
-        muster_options_say("'%s' and %zu more are left alone: they are no scenarios, which have "
+        muster_options_say("'%s' and %zu more are skipped: a scenario needs "
                            "'version' and 'duration'",
                            others->at[0], others->count - 1);
 }

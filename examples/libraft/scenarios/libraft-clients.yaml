@@ -2,7 +2,7 @@
 # Fails with `--with log_reads=false`: a leader's own state can be stale.
 version: 2
 name: libraft-clients
-defends: reads, writes and compare-and-set are linearizable across leader changes
+description: reads, writes and compare-and-set are linearizable across leader changes
 seeds: 1..10
 duration: 28s
 cluster: {process: libraft, nodes: 3}

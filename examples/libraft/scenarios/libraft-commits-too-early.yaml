@@ -4,7 +4,7 @@
 # entries, and commits one that no other member has.
 version: 2
 name: libraft-commits-too-early
-defends: raft_commit_is_final sees a commit without a majority
+description: raft_commit_is_final sees a commit without a majority
 seeds: 1..20
 duration: 8s
 cluster: {process: libraft, nodes: 3, config: {load: 100ms}}

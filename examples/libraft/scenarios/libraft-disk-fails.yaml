@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 version: 2
 name: libraft-disk-fails
-defends: a member whose disk fails exits and restarts until the disk works again
+description: a member whose disk fails exits and restarts until the disk works again
 seeds: 1..10
 duration: 25s
 cluster: {process: libraft, nodes: 3, config: {restart_after: 500ms}}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 version: 2
 name: libraft-fails-over
-defends: a leader that crashes or is cut off is replaced, and all catch up
+description: a leader that crashes or is cut off is replaced, and all catch up
 seeds: 1..10
 duration: 25s
 cluster: {process: libraft, nodes: 3}

@@ -2,7 +2,7 @@
 # With --with sync_votes=false, or sync_log=false, it fails.
 version: 2
 name: libraft-loses-power
-defends: votes and entries outlive a power cut of all members
+description: votes and entries outlive a power cut of all members
 seeds: 1..10
 duration: 20s
 cluster: {process: libraft, nodes: 3}

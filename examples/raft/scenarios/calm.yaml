@@ -2,7 +2,7 @@
 # Nothing goes wrong: somebody leads, and all apply what comes in. Who does not lead says so.
 version: 2
 name: raft-calm
-defends: an entry that a majority has on disk is committed, and everybody applies it
+description: an entry that a majority has on disk is committed, and everybody applies it
 seeds: 1..20
 duration: 20s
 cluster: {process: raft, nodes: 3, config: {load: 0s}}

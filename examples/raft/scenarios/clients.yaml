@@ -2,7 +2,7 @@
 # Every node has a client of the register (register.c), so a deposed leader is asked, too.
 version: 2
 name: raft-clients
-defends: reads, writes and compare-and-set are linearizable across leader changes
+description: reads, writes and compare-and-set are linearizable across leader changes
 seeds: 1..10
 duration: 25s
 cluster: {process: raft, nodes: 3, config: {load: 0s}}

@@ -2,7 +2,7 @@
 # Clocks run apart and jump: no decision of Raft rests on them.
 version: 2
 name: raft-clocks-drift
-defends: safety does not rest on time
+description: safety does not rest on time
 seeds: 1..50
 duration: 30s
 cluster: {process: raft, nodes: 3}

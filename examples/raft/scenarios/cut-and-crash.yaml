@@ -2,7 +2,7 @@
 # A member whose log was cut loses its power in that very moment, on a slow disk.
 version: 2
 name: raft-cut-and-crash
-defends: what stands on disk behind a log that was cut is no part of it
+description: what stands on disk behind a log that was cut is no part of it
 seeds: 1..100
 duration: 30s
 cluster: {process: raft, nodes: 3, config: {load: 20ms}}

@@ -3,7 +3,7 @@
 # wall falls it no longer knows what was committed, and is told the log from its beginning.
 version: 2
 name: raft-cut-off-and-restarted
-defends: a follower commits no more than it knows to be its leader's
+description: a follower commits no more than it knows to be its leader's
 seeds: 1..20
 duration: 20s
 cluster: {process: raft, nodes: 3, config: {load: 50ms}}

@@ -2,7 +2,7 @@
 # A disk that takes no more halts its member; the others go on without it until it is started anew.
 version: 2
 name: raft-disk-full
-defends: what is not on disk is not promised
+description: what is not on disk is not promised
 seeds: 1..20
 duration: 30s
 cluster: {process: raft, nodes: 3}

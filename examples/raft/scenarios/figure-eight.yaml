@@ -3,7 +3,7 @@
 # 8 of the paper).
 version: 2
 name: raft-figure-eight
-defends: an entry of an older term is committed only by one of the own
+description: an entry of an older term is committed only by one of the own
 seeds: 1..100
 duration: 40s
 cluster: {process: raft, nodes: 5, config: {election: 200ms, load: 60ms}}

@@ -3,7 +3,7 @@
 # theirs; when the wall falls, the old leader gives its entries up.
 version: 2
 name: raft-leader-isolated
-defends: entries that no majority has are replaced, and nothing that was applied is
+description: entries that no majority has are replaced, and nothing that was applied is
 seeds: 1..50
 duration: 30s
 cluster: {process: raft, nodes: 5}

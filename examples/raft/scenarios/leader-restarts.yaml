@@ -2,7 +2,7 @@
 # The leader dies and comes back as a follower with its log; what it had committed is still there.
 version: 2
 name: raft-leader-restarts
-defends: a new leader has every committed entry, and an old one follows it
+description: a new leader has every committed entry, and an old one follows it
 seeds: 1..50
 duration: 30s
 cluster: {process: raft, nodes: 3}

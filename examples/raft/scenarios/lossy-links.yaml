@@ -2,7 +2,7 @@
 # Datagrams are lost, doubled, and overtake one another all the time.
 version: 2
 name: raft-lossy-links
-defends: an append that is old, doubled or overtaken cuts nothing off, and a vote counts once
+description: an append that is old, doubled or overtaken cuts nothing off, and a vote counts once
 seeds: 1..50
 duration: 20s
 cluster: {process: raft, nodes: 5, config: {load: 20ms}}

@@ -2,7 +2,7 @@
 # The leader stands still, longer than the others wait, and goes on where it stood.
 version: 2
 name: raft-paused-leader
-defends: a leader of an old term is not listened to, and learns of the new one
+description: a leader of an old term is not listened to, and learns of the new one
 seeds: 1..50
 duration: 30s
 cluster: {process: raft, nodes: 3}

@@ -3,7 +3,7 @@
 # is over. Nobody need get anywhere.
 version: 2
 name: raft-slow-links
-defends: a vote counts once, in its own term, and is not given twice
+description: a vote counts once, in its own term, and is not given twice
 seeds: 1..200
 duration: 20s
 cluster: {process: raft, nodes: 5, config: {election: 60ms, heartbeat: 30ms, load: 50ms}}

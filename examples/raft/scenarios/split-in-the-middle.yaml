@@ -2,7 +2,7 @@
 # Two and two and one: nobody has a majority, so nobody leads anew, and nothing is committed.
 version: 2
 name: raft-split-in-the-middle
-defends: a majority is more than half of all members, not of those in reach
+description: a majority is more than half of all members, not of those in reach
 seeds: 1..50
 duration: 40s
 cluster: {process: raft, nodes: 5}

@@ -2,7 +2,7 @@
 # Whoever leads loses its power in the midst of a write, again and again.
 version: 2
 name: raft-torn-disk
-defends: who says that it has voted or holds an entry has it on disk
+description: who says that it has voted or holds an entry has it on disk
 seeds: 1..100
 duration: 40s
 cluster: {process: raft, nodes: 3, config: {load: 20ms}}

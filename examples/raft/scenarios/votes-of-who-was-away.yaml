@@ -2,7 +2,7 @@
 # In the midst of elections voters lose their power and are back at once.
 version: 2
 name: raft-votes-of-who-was-away
-defends: a vote is not forgotten, neither by a restart nor by a step back
+description: a vote is not forgotten, neither by a restart nor by a step back
 seeds: 1..200
 duration: 30s
 cluster: {process: raft, nodes: 3, config: {election: 100ms, load: 50ms}}

@@ -3,7 +3,7 @@
 # another. A leader behind it takes entries that another one's replace later.
 version: 2
 name: raft-walls-that-move
-defends: a minority commits nothing, and what it has taken is replaced by what the majority has
+description: a minority commits nothing, and what it has taken is replaced by what the majority has
 seeds: 1..100
 duration: 40s
 cluster: {process: raft, nodes: 5, config: {load: 50ms}}

@@ -3,7 +3,7 @@
 # the entry is replaced while it is being saved. Then everybody loses their power.
 version: 2
 name: raft-woken-and-crashed
-defends: what takes the place of an entry that is being saved is saved, too
+description: what takes the place of an entry that is being saved is saved, too
 seeds: 1..50
 duration: 20s
 cluster: {process: raft, nodes: 3, config: {load: 20ms}}

@@ -3,7 +3,7 @@
 # the page cache, and perhaps nowhere else. It must not speak of it before a sync: power fails next.
 version: 2
 name: raft-written-and-not-synced
-defends: what a former life has written is synced before it counts
+description: what a former life has written is synced before it counts
 seeds: 1..50
 duration: 30s
 cluster: {process: raft, nodes: 3}

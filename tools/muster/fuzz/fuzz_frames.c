@@ -107,7 +107,7 @@ static int check_names(const char *list)
         found += is_listed(list, muster_stocks[i].name);
     if (found == wanted)
         return 0;
-    muster_options_say("'%s' is not a list of stock configs, such as 'policies,work'; known are:",
+    muster_options_say("'%s' is not a list of built-in configs, like 'policies,work'; known are:",
                        list);
     for (uint32_t i = 0; muster_stocks[i].name; i++)
         muster_options_say("    %s", muster_stocks[i].name);

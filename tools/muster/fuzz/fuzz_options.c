@@ -43,7 +43,7 @@ enum {
 };
 
 const struct muster_option muster_fuzz_options[] = {
-    [OPT_NODES] = {"--nodes", "N", "simulate N members if no scenario is given [3]"},
+    [OPT_NODES] = {"--nodes", "N", "without a scenario, fuzz N musterd nodes [3]"},
     [OPT_STOCK] = {"--stock", "NAME,…",
                    "use these built-in configs if no scenario is given; 'none': random configs "
                    "only [all]"},

@@ -26,7 +26,7 @@ static const struct {
     [BACK] = {"back", "kind or process", "previous record of a KIND, a PROCESS, or both", 'b', 0},
     [STATE] = {"state", NULL, "state of this record's process; state NAME…: of others", 's', 0},
     [WORLD] = {"world", NULL,
-               "all states, datagrams on their way, active faults, the keys in Redis", 'w', 0},
+               "all states, datagrams in flight, active faults, the keys in Redis", 'w', 0},
     [HELP] = {"help", NULL, "this list", 'h', '?'},
     [QUIT] = {"quit", NULL, "quit", 'q', 0x04},
 };

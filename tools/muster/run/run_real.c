@@ -183,7 +183,7 @@ int muster_real_runs_close(struct muster_real_runs *x, uint32_t scenarios)
     muster_memory_free(&x->memory);
     if (x->skipped == 0 || x->skipped < scenarios)
         return 0;
-    muster_options_say("real processes can play none of these scenarios");
+    muster_options_say("real processes can run none of these scenarios");
     return MUSTER_EXIT_USAGE;
 }
 
