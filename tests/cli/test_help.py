@@ -171,7 +171,7 @@ class Tables(Case):
 
     def test_explain(self):
         text = self.run_("explain", "talk").stdout
-        self.assertIn("talk (liveness, checked if a scenario names it)", text)
+        self.assertIn("talk (liveness, checked if named or implied)", text)
         self.assertIn("  drift: every lease clock within", text)
         for name in ("no_crash", "no_livelock", "determinism"):
             self.assertIn(name + " (safety, checked in every run)",

@@ -88,7 +88,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     for (const struct muster_property *const *p = registry->properties; *p; p++) {
         if (strcmp((*p)->name, name) == 0) {
             explain(*p, (*p)->by_default ? "checked in every scenario"
-                                         : "checked if a scenario names it");
+                                         : "checked if named or implied");
             return 0;
         }
     }

@@ -32,7 +32,7 @@ static void list_registered(const struct muster_registry *registry, int width, b
 {
     for (const struct muster_property *const *p = registry->properties; *p; p++)
         if (muster_property_is_of_musterd(*p) == of_musterd)
-            list_property(*p, width, (*p)->by_default ? "" : " [if a scenario names it]");
+            list_property(*p, width, (*p)->by_default ? "" : " [if named or implied]");
 }
 
 static void list_properties(const struct muster_registry *registry)

@@ -12,11 +12,14 @@
 #include <string.h>
 
 #define TABLES_MAX 64
+#define TITLE_MAX 256
+#define NESTED_ROWS_MAX 3 /* a mapping with more keys gets a table of its own */
 
 /* The page, with the tables printed so far: each is printed once. */
 struct page {
     FILE *out;
     const struct muster_field *done[TABLES_MAX];
+    char title[TABLES_MAX][TITLE_MAX];
     uint32_t count;
 };
 
@@ -63,7 +66,10 @@ static void print_value(FILE *out, const struct muster_field *f)
     }
     fputs(types[f->type], out);
     print_limits(out, f);
-    if (f->example)
+    /* The top of the page shows how to write these. */
+    const bool is_explained = f->type == MUSTER_FIELD_TIME || f->type == MUSTER_FIELD_RANGE ||
+                              f->type == MUSTER_FIELD_STEP || f->type == MUSTER_FIELD_DRIFT;
+    if (f->example && (!is_explained || f->form == MUSTER_FIELD_LIST))
         fprintf(out, " such as `%s`", f->example);
 }
 
@@ -82,6 +88,64 @@ static void print_head(FILE *out)
     fputs("\n| key | value | default | meaning |\n| --- | --- | --- | --- |\n", out);
 }
 
+/* The title under which these keys have been printed, or null. */
+static const char *title_of(const struct page *p, const struct muster_field *fields)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (p->done[i] == fields)
+            return p->title[i];
+    return NULL;
+}
+
+/* Returns false if the table has been printed. */
+static bool begin_table(struct page *p, const char *title, const struct muster_field *fields)
+{
+    if (title_of(p, fields))
+        return false;
+    assert(p->count < TABLES_MAX);
+    snprintf(p->title[p->count], TITLE_MAX, "%s", title);
+    p->done[p->count++] = fields;
+    return true;
+}
+
+static bool is_small_mapping(const struct muster_field *f)
+{
+    if (f->type != MUSTER_FIELD_MAPPING)
+        return false;
+    for (size_t i = 0; f->fields[i].key; i++)
+        if (i == NESTED_ROWS_MAX || f->fields[i].type == MUSTER_FIELD_MAPPING)
+            return false;
+    return true;
+}
+
+static bool has_no_effect(const struct muster_field *f)
+{
+    return strcmp(f->help, "has no effect") == 0;
+}
+
+/* Print a table, with the keys of each small mapping below that mapping's row. */
+static void print_rows(struct page *p, const struct muster_field *fields, const void *defaults)
+{
+    print_head(p->out);
+    for (const struct muster_field *f = fields; f->key; f++) {
+        if (is_small_mapping(f) && begin_table(p, f->key, f->fields)) {
+            struct muster_field plain = *f;
+            plain.example = NULL;
+            print_row(p->out, "", &plain, defaults);
+            for (const struct muster_field *inner = f->fields; inner->key; inner++)
+                print_row(p->out, "… ", inner, muster_schema_within(f, defaults));
+        } else if (!has_no_effect(f)) {
+            print_row(p->out, "", f, defaults);
+        }
+    }
+    uint32_t idle = 0;
+    for (const struct muster_field *f = fields; f->key; f++)
+        if (has_no_effect(f))
+            fprintf(p->out, "%s `%s`", idle++ > 0 ? "," : "\nAccepted without effect:", f->key);
+    if (idle > 0)
+        fputs(".\n", p->out);
+}
+
 static void print_table(struct page *p, const char *title, const struct muster_field *fields,
                         const void *defaults);
 
@@ -89,7 +153,7 @@ static void print_table(struct page *p, const char *title, const struct muster_f
 static void print_mappings(struct page *p, const char *path, const struct muster_field *fields,
                            const void *defaults)
 {
-    char title[256];
+    char title[TITLE_MAX];
     for (const struct muster_field *f = fields; f && f->key; f++) {
         snprintf(title, sizeof title, "%s%s%s", path, *path ? "." : "", f->key);
         if (f->type == MUSTER_FIELD_MAPPING)
@@ -99,13 +163,17 @@ static void print_mappings(struct page *p, const char *path, const struct muster
 
 static void print_verbs(struct page *p)
 {
-    fputs(
-        "\n## Verbs of the timeline\n\nAn entry has one of them. Below a verb stand the keys that "
-        "go with it.\n",
-        p->out);
+    fputs("\n## Verbs of the timeline\n\nEach entry has one verb. The rows below a verb list its "
+          "other keys.\n",
+          p->out);
     print_head(p->out);
     for (size_t i = 0; muster_verbs[i]; i++) {
         print_row(p->out, "", &muster_verbs[i]->field, NULL);
+        const char *shared = title_of(p, muster_verbs[i]->fields);
+        if (shared) {
+            fprintf(p->out, "| … |  |  | the keys of `%s` |\n", shared);
+            continue;
+        }
         for (const struct muster_field *f = muster_verbs[i]->fields; f && f->key; f++)
             print_row(p->out, "… ", f, NULL);
     }
@@ -129,18 +197,6 @@ static void print_verbs(struct page *p)
     }
 }
 
-/* Returns false if the table has been printed. */
-static bool begin_table(struct page *p, const struct muster_field *fields)
-{
-    for (uint32_t i = 0; i < p->count; i++) {
-        if (p->done[i] == fields)
-            return false;
-    }
-    assert(p->count < TABLES_MAX);
-    p->done[p->count++] = fields;
-    return true;
-}
-
 static bool has_table(const struct muster_field_tables *keys, const struct muster_field *fields)
 {
     for (size_t i = 0; keys && keys->at[i]; i++)
@@ -153,17 +209,15 @@ static void print_host_tables(struct page *p, const struct muster_host *host,
                               const struct muster_field_tables *keys)
 {
     for (const struct muster_field *const *fields = keys->at; *fields; fields++) {
-        if (!begin_table(p, *fields))
-            continue;
         const char *path = keys == host->config_keys ? "cluster.config" : "cluster.groups";
+        if (!begin_table(p, path, *fields))
+            continue;
         const bool is_shared = keys == host->config_keys && has_table(host->group_keys, *fields);
         fprintf(p->out, "\n## `%s`%s with `process: %s`\n", path, is_shared ? " and groups" : "",
                 host->process->name);
         if (host->script_suffix)
             fputs("\nAny other key is passed to the script.\n", p->out);
-        print_head(p->out);
-        for (const struct muster_field *f = *fields; f->key; f++)
-            print_row(p->out, "", f, NULL);
+        print_rows(p, *fields, NULL);
         print_mappings(p, path, *fields, NULL);
     }
 }
@@ -181,12 +235,10 @@ static void print_hosts(struct page *p)
 static void print_table(struct page *p, const char *title, const struct muster_field *fields,
                         const void *defaults)
 {
-    if (!begin_table(p, fields))
+    if (!begin_table(p, title, fields))
         return;
     fprintf(p->out, "\n## `%s`\n", title);
-    print_head(p->out);
-    for (const struct muster_field *f = fields; f->key; f++)
-        print_row(p->out, "", f, defaults);
+    print_rows(p, fields, defaults);
     if (fields == muster_entry_fields)
         print_verbs(p);
     print_mappings(p, title, fields, defaults);
@@ -197,7 +249,8 @@ static void print_table(struct page *p, const char *title, const struct muster_f
 static void print_intro(FILE *out, const char *title, const char *kind, const char *explained)
 {
     fprintf(out,
-            "# %s\n\nEvery key, as `muster schema --markdown %s` prints it; %s explains them.\n\n"
+            "# %s\n\nGenerated by `muster schema --markdown %s`; see also %s.\n"
+            "A key marked … belongs to the key above it.\n\n"
             "| value | is written as |\n| --- | --- |\n"
             "| time | `15s`, `1.5s`, `250ms`, `100us`, `5ns`, `2m`, `1h`, `3d` |\n"
             "| seconds | the same; a number without a unit counts seconds |\n"
@@ -217,9 +270,7 @@ static void print_scenario(struct page *p)
         "`minority`, `majority` (of the last partition), a name given by `as`, or a list of "
         "these |\n",
         p->out);
-    print_head(p->out);
-    for (const struct muster_field *f = muster_scenario_fields; f->key; f++)
-        print_row(p->out, "", f, NULL);
+    print_rows(p, muster_scenario_fields, NULL);
     print_mappings(p, "", muster_scenario_fields, NULL);
 }
 
@@ -229,9 +280,7 @@ static void print_config(struct page *p)
     for (const struct muster_schema_part *part = muster_schema_config_parts(); part->title;
          part++) {
         fprintf(p->out, "\n## %s\n", part->title);
-        print_head(p->out);
-        for (const struct muster_field *f = part->fields; f->key; f++)
-            print_row(p->out, "", f, part->defaults);
+        print_rows(p, part->fields, part->defaults);
         print_mappings(p, "", part->fields, part->defaults);
     }
 }
