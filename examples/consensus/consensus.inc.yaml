@@ -1,7 +1,8 @@
 # The workload and checks for a consensus library. Include this file, and set cluster.config.run to
 # a node that follows the contract in muster's docs/testing/consensus.md.
-parameters: {nodes: 3}
-seeds: 1..4
+parameters:
+  nodes: 3
+  request: nil  # a Lua expression of `id`; if it gives a request, that replaces the random one
 duration: 12s
 cluster:
   process: command
@@ -53,21 +54,52 @@ cluster:
         :format(e.member, value, position, values[position])
     end)
 
+    -- Failures with one message are one finding, so name the likely cause: otherwise a known
+    -- outage would hide all others.
+    local leader, is_leading, is_leaving, has_dead_connection
+    local lossy = {}
+    local function likely_cause(e)
+      if e.event == "leader_elected" then
+        leader, is_leading, is_leaving = e.member, true, false
+      elseif e.member == leader and (e.event == "leader_lost" or e.event == "restart") then
+        is_leading = false
+      elseif e.member == leader and is_leading and e.event == "op_invoke" then
+        local op = cjson.decode(e.data)
+        is_leaving = is_leaving or op.f == "remove" and op.value == leader
+      elseif e.event == "net.lost" and e.connection > 0 and e.at > 60000 then  -- long after the faults
+        lossy[e.connection] = true
+      elseif e.event == "net.sent" and lossy[e.connection] then
+        has_dead_connection = true
+      end
+      if has_dead_connection then return "a node still sends on a dead connection" end
+      if not leader then return "no leader was ever elected" end
+      if is_leading then return end
+      return is_leaving and "no leader since the last one was asked to remove itself" or "no leader"
+    end
+
     local target
     recovers_when("replicas_catch_up", function(e)
-      local op = completed(e)
+      local op, cause = completed(e), likely_cause(e)
       if e.event == "restart" then counts[e.member] = nil end
       if has_count(e) then counts[e.member] = e[1] end
       if e.event == "applied" then positions[e[2]] = e[1] end
-      if op.f == "write" and op.final then
-        target = positions[op.value]
-      end
-      if not target then return "no node completes the final reads and write" end
+      if op.f == "write" and op.final then target = positions[op.value] end
+      if not target then return cause or "the leader does not complete the final reads and write" end
       for i = 1, ${nodes} do
         local count = counts["n" .. i] or 0
-        if count < target then return ("n%d has applied %d of %d writes"):format(i, count, target) end
+        if count < target then return cause or ("n%d has %d of %d writes"):format(i, count, target) end
       end
       return true
+    end)
+
+    -- Such a loop would be slow to simulate until `recovery` gives up.
+    local repeats = {}
+    always("no_snapshot_loop", function(e)
+      if e.event == "restart" or e.event == "applied" then counts[e.member] = nil end
+      if e.event ~= "restored" then return end
+      repeats[e.member] = counts[e.member] == e[1] and repeats[e.member] + 1 or 1
+      counts[e.member] = e[1]
+      return repeats[e.member] < 100, e.member .. " has installed the same snapshot 100 times"
     end)
 
     -- A node that leaves out a part of the contract misses one of these goals.
@@ -110,6 +142,8 @@ workload:
   script: |
     local nodes, keys = ${nodes}, 3
     local function generate(id)
+      local chosen = ${request}
+      if chosen then return chosen end
       local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)
       local percent = math.random(100)
       if percent <= 55 then return {f = "write", key = key, value = id} end
