@@ -29,6 +29,7 @@ class Examples(RealCase):
 
     def test_python(self):
         self.fails_and_is_mended("python", "redis-py")
+        self.muster(0, "run", EXAMPLES / "python/clock-steps-back.yaml")
 
     def test_python_in_real_time(self):
         self.assertIn("one_leader violated", self.muster(
