@@ -57,6 +57,7 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
     'muster/muster.c',
     'muster/new/new.c',
     'muster/new/new_compose.c',
+    'muster/new/new_example.c',
     'muster/new/new_program.c',
     'muster/options.c',
     'muster/paths.c',
@@ -102,7 +103,10 @@ muster_lib = static_library('muster-tool', stock_source, incident_sources,
   c_args: library_args,
   include_directories: root_inc, dependencies: [wrap_dep, reports_dep, jansson_dep, xxhash_dep])
 # Only our own program serves the fake Redis and runs real processes: the library needs no libuv.
-main_files = files('muster/main.c')
+main_files = files('muster/main.c', 'muster/embedded/docs_command.c')
+main_files += custom_target('embedded-files', output: 'embedded_files.c',
+  depfile: 'embedded_files.d', command: [find_program('muster/embedded/embed-files'),
+    meson.project_source_root(), '@OUTPUT@', '@DEPFILE@'])
 main_args = []
 if serve_dep.found()
   main_files += files('muster/redis.c')

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Takes an order every second, and has it paid. docs/tutorial.md finds its bug."""
+"""Takes an order every second, and has it paid. `muster docs tutorial` finds its bug."""
 import os
 import time
 from http.client import HTTPConnection, HTTPException

@@ -28,7 +28,7 @@ const struct muster_property muster_guards[MUSTER_GUARDS] = {
          "N}' allows more. A second can have 500,000 events. A run that needs more is stopped, "
          "and its verdict says what most of its events are. It says nothing about the code under "
          "test: two entries of the timeline may set each other off, or members may answer each "
-         "message with two. All limits are in docs/reference/limits.md.",
+         "message with two. `muster docs limits` lists all limits.",
      .class = MUSTER_LIVENESS,
      .by_default = true},
     {.name = "determinism",

@@ -44,7 +44,7 @@ class CutTraces(Case):
 
     def test_an_incident_is_made_of_a_cut_trace_with_a_warning(self):
         self.muster("export", WHOLE, "--until", "25s", "-o", "cut.jsonl")
-        said = self.muster("new", "--from", "cut.jsonl").stderr
+        said = self.muster("new", "--recording", "cut.jsonl").stderr
         self.assertEqual(said.count("cut.jsonl: warning: the trace has no end line"), 1)
 
     def reported(self, *traces):

@@ -59,7 +59,7 @@ def output_pattern(shown):
 
 
 class Transcripts(unittest.TestCase):
-    def follow(self, page):
+    def follow(self, page, directories=("examples", "scenarios")):
         """Run the page's `console` blocks in one shell, in a stand-in for a built checkout."""
         blocks = "".join(re.findall(r"^```console\n(.*?)^```", read(page), re.M | re.S))
         steps = [step.split("\n", 1) for step in re.split(r"^\$ ", blocks, flags=re.M)[1:]]
@@ -67,13 +67,13 @@ class Transcripts(unittest.TestCase):
         # A NUL ends each command's output. The exit status is preserved for `echo $?`.
         script = "".join(f"{command}\n(s=$?; printf '\\0'; exit $s)\n" for command, _ in steps)
         with tempfile.TemporaryDirectory() as checkout:
-            for name in ("examples", "scenarios"):
+            for name in directories:
                 shutil.copytree(os.path.join(ROOT, name), os.path.join(checkout, name))
             tools = os.path.join(checkout, "build", "tools")
             os.makedirs(tools)
             os.symlink(PROGRAMS["muster"], os.path.join(tools, "muster"))
             # Only the guides may assume that muster is already on the PATH.
-            path = f"{tools}:{os.defpath}" if page.startswith("docs/testing/") else os.defpath
+            path = f"{tools}:{os.defpath}" if page.startswith("docs/") else os.defpath
             done = subprocess.run(["sh", "-c", script], cwd=checkout, encoding="utf-8", check=False,
                                   env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=300)
@@ -88,7 +88,7 @@ class Transcripts(unittest.TestCase):
 
     @pytest.mark.ci
     def test_tutorial(self):
-        self.follow("docs/tutorial.md")
+        self.follow("docs/tutorial.md", directories=())
 
     def test_comparing_settings(self):
         self.follow("docs/testing/comparing-settings.md")
@@ -126,33 +126,6 @@ class YamlExamples(Case):
 
     def test_recovery(self):
         self.lint("docs/musterd/recovery.md", "member.yaml", "node: n1\n")
-
-
-@pytest.mark.ci
-class OtherTestRunners(Case):
-    def follow(self, language, name, *command):
-        """The recipe passes, and then fails with muster's report once a scenario does."""
-        page = read("docs/testing/ci.md")
-        self.write(name, re.search(rf"^```{language}\n(.*?)^```", page, re.M | re.S)[1])
-        self.write("scenarios/base.inc.yaml", "duration: 30s\n")
-        path = os.path.dirname(PROGRAMS["muster"]) + os.pathsep + os.environ["PATH"]
-        for leader, fails in (("any", False), ("none", True)):
-            self.write(f"scenarios/{leader}.{'yml' if fails else 'yaml'}",
-                       "version: 1\ninclude: base.inc.yaml\n"
-                       f"expect: [{{at: 29s, leader: {leader}}}]\n")
-            done = subprocess.run(command, cwd=self.dir, env={**os.environ, "PATH": path},
-                                  capture_output=True, text=True, timeout=120, check=False)
-            self.assertEqual(done.returncode != 0, fails, done.stdout + done.stderr)
-            self.assertIn("1 passed", done.stdout)
-            self.assertEqual("FAILED  none" in done.stdout, fails)
-
-    @unittest.skipUnless(shutil.which("pytest-3"), "needs python3-pytest")
-    def test_pytest(self):
-        self.follow("python", "test_scenarios.py", "pytest-3")
-
-    @unittest.skipUnless(shutil.which("npm"), "needs npm")
-    def test_npm(self):
-        self.follow("json", "package.json", "npm", "test", "--no-update-notifier")
 
 
 def source_files():

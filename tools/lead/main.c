@@ -18,7 +18,7 @@ static const char usage[] =
     "usage: muster-lead --config FILE [--local] [--] PROGRAM [ARGUMENT...]\n\n"
     "join a muster cluster, run PROGRAM while leading, and exit when PROGRAM does\n\n"
     "  --config FILE  read the name, Redis and timing, as for musterd "
-    "(docs/musterd/singleton-services.md)\n"
+    "(muster docs singleton-services)\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
     "PROGRAM gets standard input and output, and MUSTER_EPOCH. It is stopped, TERM then KILL,\n"

@@ -3,6 +3,8 @@
 #include "sim/hosts/native/native.h"
 #include "sim/musterd/real/virtual_daemons.h"
 #include "tools/muster/code_coverage.h"
+#include "tools/muster/embedded/embedded_files.h"
+#include "tools/muster/new/new_example.h"
 #include "tools/muster/options.h"
 #include "tools/muster/run/run_real.h"
 
@@ -11,6 +13,7 @@
 
 static const struct muster_command *const more[] = {
     &muster_command_test,
+    &muster_command_docs,
 #ifdef MUSTER_SERVES
     &muster_command_redis,
 #endif
@@ -34,5 +37,6 @@ int main(int argc, char **argv)
     if (argc == 4 && strcmp(argv[1], MUSTER_INNER_RUN_OPTION) == 0)
         return muster_inner_run(argv[2], argv[3]);
 #endif
+    muster_new_examples_use(muster_embedded_examples);
     return muster_main_with(argc, argv, NULL, more);
 }

@@ -13,7 +13,7 @@
 
 static const char usage[] =
     "usage: musterctl [options] COMMAND [OPERAND…]\n\n"
-    "show a cluster of musterd, and give it commands (docs/musterd/musterctl.md)\n\n"
+    "show a cluster of musterd, and give it commands (muster docs musterctl)\n\n"
     "questions:\n"
     "  list                    list members with role, state and health\n"
     "  top                     list them live; --interval SECONDS, --count N\n"

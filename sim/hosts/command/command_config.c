@@ -480,7 +480,7 @@ static void check_timing(const struct muster_service_config *c, const struct mus
     if (is_virtual && c->redis == MUSTER_SERVICE_REAL_REDIS)
         muster_refuse(d, muster_field_value(mapping, "redis")->mark,
                       "in virtual time a redis-server is a group: leave out 'redis: real', and "
-                      "include muster's examples/servers/redis.inc.yaml");
+                      "include the file from `muster new --example servers/redis.inc.yaml`");
     else if (c->speed > 1 && c->redis == MUSTER_SERVICE_REAL_REDIS)
         muster_refuse(d, muster_field_value(mapping, "speed")->mark,
                       "a redis-server goes by the real time; leave out 'speed' or 'redis: real'");

@@ -175,7 +175,7 @@ static const char *const note_names[] = {"script_failed", "print", NULL};
 
 const struct muster_process muster_process_script = {
     .name = "lua",
-    .summary = "a script of yours: `process: FILE.lua` (docs/testing/lua-models.md)",
+    .summary = "a script of yours: `process: FILE.lua` (see `muster docs lua-models`)",
     .config_size = sizeof(struct muster_script_config),
     .config_load = script_config_load,
     .size = size,

@@ -369,8 +369,8 @@ class Refusals(Incident):
         self.refuses(65, "a recording of cluster 'other'", *own, '--from', 'other.jsonl')
         self.refuses(65, 'the recordings are from 2026-01-01', *own, '--since', '2030-01-01 00:00')
         self.refuses(64, 'expected a time in UTC', *own, '--since', 'yesterday')
-        self.refuses(64, "write '--from' before each", *own, 'five.jsonl')
-        self.refuses(64, "go with '--from'", '--until', '5m')
+        self.refuses(64, "each needs '--recording'", *own, 'five.jsonl')
+        self.refuses(64, "go with '--recording'", '--until', '5m')
         self.refuses(74, 'File exists', *own, 'run.yaml')
 
     def test_older_files_of_another_cluster_are_left_out(self):

@@ -3,6 +3,7 @@
  * reproduces an incident. */
 #include "sim/musterd/incident/incident.h"
 #include "tools/muster/new/new_compose.h"
+#include "tools/muster/new/new_example.h"
 #include "tools/muster/new/new_program.h"
 #include "tools/muster/options.h"
 #include "tools/muster/standard_input.h"
@@ -16,24 +17,27 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { OPT_COMPOSE, OPT_FROM, OPT_SINCE, OPT_UNTIL };
+enum { OPT_EXAMPLE, OPT_COMPOSE, OPT_FROM, OPT_SINCE, OPT_UNTIL };
 
 static const struct muster_option options[] = {
+    [OPT_EXAMPLE] = {"--example", "NAME",
+                     "write an example, such as 'tutorial', into the directory PATH [examples]"},
     [OPT_COMPOSE] = {"--compose", "FILE",
                      "convert this Compose file, or the output of `docker compose config --format "
                      "json`; - is standard input"},
-    [OPT_FROM] = {"--from", "FILE",
+    [OPT_FROM] = {"--recording", "FILE",
                   "reproduce the incident in this recording of musterd; one for each member. Its "
-                  "older files, FILE.1, FILE.2, …, are read, too"},
+                  "older files, FILE.1, FILE.2, …, are read, too",
+                  .former = "--from"},
     [OPT_SINCE] = {"--since", "TIME",
-                   "start the --from incident at this UTC time (2026-03-01T14:05:00), or this "
+                   "start the incident at this UTC time (2026-03-01T14:05:00), or this "
                    "long before the recordings end (10m) [their start]"},
-    [OPT_UNTIL] = {"--until", "TIME", "end the --from incident at this time [the recordings' end]"},
+    [OPT_UNTIL] = {"--until", "TIME", "end the incident at this time [the recordings' end]"},
     {NULL, NULL, NULL},
 };
 
 struct request {
-    const char *path, *compose;
+    const char *path, *example, *compose;
     char *const *command; /* after "--"; null: none */
     const char **from;
     size_t recordings;
@@ -242,12 +246,16 @@ static int read_arguments(struct muster_options *o, struct request *r)
         }
         if (i == MUSTER_OPTION_OPERAND && r->recordings > 0 && strstr(value, ".jsonl"))
             return muster_options_usage(o,
-                                        "'%s' looks like a recording; write '--from' before each",
+                                        "'%s' looks like a recording; each needs '--recording'",
                                         value);
         if (i == MUSTER_OPTION_OPERAND && r->path)
             return muster_options_usage(o, "one operand too many: '%s'", value);
         if (i == MUSTER_OPTION_OPERAND)
             r->path = value;
+        else if (i == OPT_EXAMPLE && r->example)
+            return muster_options_usage(o, "give one '--example' at a time");
+        else if (i == OPT_EXAMPLE)
+            r->example = value;
         else if (i == OPT_COMPOSE && r->compose)
             return muster_options_usage(o, "to merge files, pipe `docker compose -f A -f B config "
                                            "--format json` into '--compose -'");
@@ -259,10 +267,12 @@ static int read_arguments(struct muster_options *o, struct request *r)
             return muster_options_invalid(
                 o, i, value, "expected a time in UTC, such as 2026-03-01T14:05:00, or a duration");
     }
+    if (r->example && (r->compose || r->command || r->recordings > 0))
+        return muster_options_usage(o, "'--example' takes neither a program nor another input");
     if (r->compose && (r->command || r->recordings > 0))
-        return muster_options_usage(o, "'--compose' takes neither a program nor '--from'");
+        return muster_options_usage(o, "'--compose' takes neither a program nor '--recording'");
     if (r->recordings == 0 && (r->since.kind || r->until.kind))
-        return muster_options_usage(o, "'--since' and '--until' go with '--from'");
+        return muster_options_usage(o, "'--since' and '--until' go with '--recording'");
     return 0;
 }
 
@@ -270,6 +280,10 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 {
     struct request r = {.from = muster_memory_need((size_t)o->argc * sizeof *r.from)};
     int code = read_arguments(o, &r);
+    if (r.example) {
+        free((void *)r.from);
+        return code ? code : muster_new_example(r.example, r.path ? r.path : "examples");
+    }
     if (!r.path)
         r.path = r.recordings > 0 ? "incident.yaml" : "scenario.yaml";
     char *text = r.command ? muster_new_program(r.path, r.command) : NULL;
@@ -287,8 +301,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_new = {
     .name = "new",
     .operands = "[PATH] [-- PROGRAM ARGUMENT…]",
-    .summary = "write a starter scenario (scenario.yaml) or reproduce an incident "
-               "(incident.yaml); - is standard output",
+    .summary = "write a scenario for a program or a Compose file (scenario.yaml), an example, or "
+               "a recorded incident (incident.yaml); - is standard output",
     .options = options,
     .run = run,
 };

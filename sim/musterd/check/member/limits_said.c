@@ -68,7 +68,7 @@ const struct muster_property muster_check_limits_said = {
     .name = "limits_said",
     .rule = "a member whose config weakens guarantees logs that before it participates",
     .explain =
-        "Much of docs/musterd/guarantees.md does not hold with one or two voters, `authority: "
+        "Much of `muster docs guarantees` does not hold with one or two voters, `authority: "
         "store` or the legacy protocol. This may be unintended, so a member must log it before "
         "acting, as `authority_store`, `two_voters`, `wire_astra` or `wire_bridge`. A violation "
         "means that a member joined silently.",

@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The manual and the examples inside the program, and the messages that cite them."""
+
+import os
+import pathlib
+import re
+
+from common import Case
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+class Embedded(Case):
+    def muster(self, *words, code=0):
+        done = self.run_(*words, code=code, program="muster")
+        return done.stderr if code else done.stdout
+
+    def test_tutorial_is_written_as_in_the_checkout(self):
+        self.muster("new", "--example", "tutorial")
+        self.assertEqual(os.listdir(self.path("examples")), ["tutorial"])
+        for name in ("payments.py", "shop.py", "shop.yaml"):
+            path = f"examples/tutorial/{name}"
+            self.assertEqual(self.read(path), (ROOT / path).read_text())
+
+    def test_example_comes_with_what_it_includes(self):
+        self.muster("new", "--example", "examples/transactions/", "a/é b")
+        self.assertEqual(os.listdir(self.path("a/é b/servers")), ["postgres.inc.yaml"])
+        self.assertTrue(os.access(self.path("a/é b/transactions/galera.sh"), os.X_OK))
+        self.assertFalse(os.access(self.path("a/é b/transactions/postgres.yaml"), os.X_OK))
+        self.assertIn("unchanged a/é b/servers/postgres.inc.yaml",
+                      self.muster("new", "--example", "servers", "a/é b"))
+
+    def test_edited_file_prevents_all_writing(self):
+        text = (ROOT / "examples/tutorial/shop.py").read_text() + "# mine\n"
+        self.write("tutorial/shop.py", text)
+        self.assertIn("differs", self.muster("new", "--example", "tutorial", ".", code=74))
+        self.assertEqual(os.listdir(self.path("tutorial")), ["shop.py"])
+        self.assertEqual(self.read("tutorial/shop.py"), text)
+
+    def test_bad_requests_are_refused(self):
+        for name in ("tutor", "", "/", "../docs"):
+            self.assertIn("\n  tutorial\n", self.muster("new", "--example", name, code=64))
+        for more in (["-"], [""], ["--", "sh"], ["--compose", "x"], ["--example", "lock"]):
+            self.assertIn("--example", self.muster("new", "--example", "lock", *more, code=64))
+        self.assertIn("Not a dir", self.muster("new", "--example", "lock", "calm.yaml", code=74))
+        self.assertIn("only the program", self.run_("new", "--example", "lock", code=64).stderr)
+        self.assertIn("did you mean 'tutorial'", self.muster("docs", "tutoral", code=64))
+        self.assertFalse(os.path.exists(self.path("examples")))
+
+    def test_every_page_has_its_own_name(self):
+        names = [line.split()[0] for line in self.muster("docs").splitlines()]
+        self.assertCountEqual(names, set(names))
+        self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
+
+    def test_page_is_found_by_name_path_or_link(self):
+        for name in ("tutorial", "docs/tutorial.md", "../tutorial.md#next-steps"):
+            self.assertEqual(self.muster("docs", name), (ROOT / "docs/tutorial.md").read_text())
+
+    def test_messages_cite_only_what_the_program_has(self):
+        text = ""
+        for top in ("config", "core", "live", "reports", "sim", "tools", "trace"):
+            for path in (ROOT / top).rglob("*.[ch]"):
+                source = re.sub(r'"[\s\\]*\n\s*"|#include.*', "", path.read_text())
+                text += "\n".join(re.findall(r'/\*.*?\*/|("(?:[^"\\\n]|\\.)*")', source, re.S))
+        pages = set(re.findall(r"muster docs ([a-z][\w-]+)", text))
+        self.assertIn("lua-models", pages)
+        for page in pages:
+            self.muster("docs", page)
+        for example in re.findall(r"muster new --example ([a-z][\w./-]+)", text):
+            self.muster("new", "--example", example)
