@@ -92,10 +92,8 @@ class Version(RealCase):
 
 class Recipes(RealCase):
     @pytest.mark.ci
-    def test_ci_recipes_build_a_muster_that_runs_programs(self):
-        """tools/test-dependents runs the recipes whole, which takes minutes."""
-        options = re.findall(r"/tools/install(.*)", (ROOT / "docs/testing/ci.md").read_text())
-        self.assertEqual(options, options[:1] * 3)
+    def test_build_without_the_daemon_runs_programs(self):
+        """pip builds this way, and so do the CI recipes of earlier releases."""
         build = self.folder / "build"
-        subprocess.check_call(["meson", "setup", build, ROOT, "-Dtests=false", *options[0].split()])
+        subprocess.check_call(["meson", "setup", build, ROOT, "-Dtests=false", "-Dlive=disabled"])
         self.assertIn("-DMUSTER_RUNS_REAL", (build / "build.ninja").read_text())

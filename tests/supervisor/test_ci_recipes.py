@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The recipes of docs/testing/ci.md on a real program. tools/test-dependents also installs."""
+"""The recipes of docs/testing/ci.md on a real program. tools/test-dependents uses a release."""
 import pathlib
 import re
 import shutil
@@ -18,8 +18,17 @@ PROGRAM = 'perl', '-e', '$| = 1; print "began ", [], "\\n"; sleep shift'  # prin
 class Recipes(Unprivileged):
     def follow_recipe(self, path):
         name, recipe = pathlib.Path(path).name, files_in(page('ci.md'))[path]
-        (self.work / name).write_text(re.sub(r'(apt-get |git |/tmp/muster/).*', 'cd .', recipe))
+        (self.bin / 'muster').rename(self.bin / 'packed')
+        checksum = self.sh('mkdir -p top/bin && ln -s packed top/bin/muster && '
+                           'tar -czf archive top/bin/muster && sha256sum archive').split()[0]
+        for old, new in (('apt-get .*', 'cd .'), ('/tmp/', './'), ('/usr/local', '..'),
+                         ('MUSTER_URL', (self.work / 'archive').as_uri())):
+            recipe = re.sub(old, new, recipe)
         shutil.copy(HERE / '../install/run-ci-recipe', self.bin)
+        (self.work / name).write_text(recipe.replace('MUSTER_SHA256', '0' * 64))
+        self.assertIn('did NOT match', self.sh(f'run-ci-recipe {name} kept', 1))
+        self.assertFalse((self.bin / 'muster').exists())
+        (self.work / name).write_text(recipe.replace('MUSTER_SHA256', checksum))
         (self.work / 'scenarios').mkdir()
         self.scenario(*PROGRAM, '99', name='scenarios/good.yaml')
         self.assertIn('1 passed', self.sh(f'run-ci-recipe {name} kept'))

@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Run muster's scenarios and findings as pytest tests. See `muster docs ci`."""
+from __future__ import annotations
+
+import importlib.metadata
+import json
+import os
+import re
+import shlex
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import Any, Iterator
+
+import pytest
+
+DIRECTORIES = {"scenarios", "findings"}
+STEPS = {"timeline", "expect", "always", "eventually", "workload", "finally"}
+KEYS = {"version", "duration", "include", "cluster", "seeds", *STEPS}
+TOKEN = re.compile(r"""(["']?)([\w.-]+)\1 *:|"(?:\\.|[^"\\])*"|\#.*|[][{}]|[\w.-]+""")
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addini("muster_args", "options of `muster run`", type="args", default=["--strict"])
+    parser.getgroup("muster").addoption(
+        "--muster-args", action="append", default=[], metavar="OPTIONS",
+        help="pass more options to `muster run`, as in --muster-args='--seeds 1..100'")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if int(pytest.__version__.split(".")[0]) < 7:
+        raise pytest.UsageError("muster's plugin needs pytest 7; upgrade, or pass -p no:muster")
+    config.addinivalue_line("markers", "muster: a scenario or finding that muster runs")
+    config.pluginmanager.register(Finder())
+
+
+def muster(config: pytest.Config, *words: str) -> subprocess.CompletedProcess[str]:
+    """Run the wheel's own program, which is not in PATH unless its environment is activated."""
+    recorded = [file.locate() for file in importlib.metadata.files("muster-sim") or []
+                if file.name == "muster"]
+    beside = Path(__file__).parent / "bin/muster"  # after `pip install --target`
+    program = next(filter(os.path.isfile, map(str, [beside, *recorded])), "muster")
+    return subprocess.run([program, *words], cwd=config.invocation_params.dir, check=False,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, encoding="utf-8", errors="replace")
+
+
+def scenario_keys(path: Path) -> set[str]:
+    """Scans the top level instead of parsing it, so that a syntax error cannot hide a scenario."""
+    try:
+        data = path.read_bytes()
+    except OSError:
+        return set()
+    text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig",
+                       "replace")
+    if not any(key in text for key in KEYS - {"version"}):
+        return set()
+    text = re.sub(r"\A(?:[ \t\r]*(?:[#%].*)?\n|--- *)*", "", text)
+    if not text.lstrip().startswith("{"):
+        indent = len(text) - len(text.lstrip(" "))
+        return KEYS & set(re.findall(rf"""(?m)^ {{0,{indent}}}["']?(\w+)["']? *:""", text))
+    keys, depth = set(), 0
+    for token in TOKEN.finditer(text):
+        depth += (token[0] in "{[") - (token[0] in "]}")
+        if depth == 1:
+            keys.add(token[2])
+    return KEYS & keys
+
+
+class Finder:
+    def __init__(self) -> None:
+        self.listings: dict[Path, str] = {}
+
+    def is_listed(self, config: pytest.Config, path: Path) -> bool:
+        """Whether `muster run` on its directory would run the file, or refuse it as invalid."""
+        if path.parent not in self.listings:
+            done = muster(config, "list", str(path.parent))
+            if done.returncode not in (0, 64, 65, 74):  # no scenarios, invalid, unreadable
+                raise pytest.UsageError(f"`muster list {path.parent}` failed:\n{done.stdout}")
+            self.listings[path.parent] = "\n" + re.sub(  # undo the escapes that protect CI logs
+                r"\\x([0-9a-fA-F]{2})", lambda code: chr(int(code[1], 16)), done.stdout)
+        return f"\n{path}  " in self.listings[path.parent]
+
+    def pytest_collect_file(self, file_path: Path, parent: pytest.Collector) -> Any:
+        if not re.fullmatch(r"(?is)[^.].*(?<!\.inc)\.(ya?ml|json)", file_path.name):
+            return None
+        keys = scenario_keys(file_path)
+        directories = Path(os.path.relpath(file_path, parent.config.rootpath.parent)).parts
+        is_expected = DIRECTORIES & set(directories) or parent.session.isinitpath(file_path)
+        if (len(keys) >= 3 or ("include" in keys and keys & STEPS)
+                or (is_expected and (keys & STEPS and len(keys) >= 2
+                                     or self.is_listed(parent.config, file_path)))):
+            return ScenarioFile.from_parent(parent, path=file_path)
+        return None
+
+
+class ScenarioFile(pytest.File):
+    def collect(self) -> Iterator[pytest.Item]:
+        item = Scenario.from_parent(self, name=self.path.stem)
+        item.add_marker("muster")
+        if os.environ.get("MUSTER_TEST") == "1":
+            item.add_marker(pytest.mark.skip(reason="simulations do not nest in `muster test`"))
+        yield item
+
+
+class Scenario(pytest.Item):
+    def runtest(self) -> None:
+        options = [*self.config.getini("muster_args"),
+                   *shlex.split(" ".join(self.config.getoption("muster_args")))]
+        path = os.path.relpath(self.path, self.config.invocation_params.dir)
+        with tempfile.TemporaryDirectory() as directory:
+            report = Path(directory, "report.json")
+            done = muster(self.config, "run", *options, "--json", str(report), "--", path)
+            if done.returncode != 0:
+                pytest.fail(f"{done.stdout}muster exited with {done.returncode}", pytrace=False)
+            results = json.loads(report.read_bytes()) if report.exists() else []
+        if not any(result["runs"] for result in results):
+            pytest.fail(f"muster ran nothing\n{done.stdout}", pytrace=False)
+        self.add_report_section("call", "stdout", done.stdout)
+
+    def reportinfo(self) -> tuple[Path, int, str]:
+        return self.path, 0, f"scenario {self.name}"

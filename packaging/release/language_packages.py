@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Pack the program `muster` for pip and npm. In both, the command is the binary itself."""
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+import platform
+from pathlib import Path
+
+from archives import File, Files, read_file, write_tar, write_zip
+from source_tree import ROOT, VERSION
+
+NAME = "muster-sim"
+SUMMARY = "Deterministic simulation testing for distributed systems"
+PYTHON_STEM = f"{NAME.replace('-', '_')}-{VERSION}"
+PYTHON_METADATA = File(f"""Metadata-Version: 2.1
+Name: {NAME}
+Version: {VERSION}
+Summary: {SUMMARY}
+License: Apache-2.0
+Classifier: Framework :: Pytest
+Requires-Python: >=3.8
+""".encode())
+NODE_CPUS = {"x86_64": "x64", "aarch64": "arm64", "ppc64le": "ppc64"}
+
+
+def record_line(name: str, file: File) -> str:
+    digest = base64.urlsafe_b64encode(hashlib.sha256(file.data).digest()).decode().rstrip("=")
+    return f"{name},sha256={digest},{len(file.data)}\n"
+
+
+def write_wheel(directory: Path, program: Path, licenses: Files, platforms: list[str]) -> Path:
+    info = f"{PYTHON_STEM}.dist-info"
+    tags = "".join(f"Tag: py3-none-{name}\n" for name in platforms)
+    files = {
+        "pytest_muster.py": read_file(ROOT / "packaging/pytest_muster.py"),
+        f"{PYTHON_STEM}.data/scripts/muster": read_file(program),
+        **{f"{info}/licenses/{name}": file for name, file in licenses.items()},
+        f"{info}/METADATA": PYTHON_METADATA,
+        f"{info}/WHEEL": File(
+            f"Wheel-Version: 1.0\nGenerator: muster\nRoot-Is-Purelib: false\n{tags}".encode()),
+        f"{info}/entry_points.txt": File(b"[pytest11]\nmuster = pytest_muster\n"),
+    }
+    record = "".join(record_line(name, file) for name, file in files.items())
+    files[f"{info}/RECORD"] = File(f"{record}{info}/RECORD,,\n".encode())
+    return write_zip(directory / f"{PYTHON_STEM}-py3-none-{'.'.join(platforms)}.whl", files)
+
+
+def write_npm_package(directory: Path, program: Path, licenses: Files) -> Path:
+    machine = platform.machine()
+    manifest = {"name": NAME, "version": VERSION, "description": SUMMARY, "license": "Apache-2.0",
+                "bin": {"muster": "bin/muster"}, "preferUnplugged": True,
+                "os": ["linux"], "cpu": [NODE_CPUS.get(machine, machine)]}
+    return write_tar(directory / f"{NAME}-{VERSION}-linux-{machine}.tgz", "package", {
+        "package.json": File(json.dumps(manifest, indent=2).encode() + b"\n"),
+        "bin/muster": read_file(program), **licenses})
