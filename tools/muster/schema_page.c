@@ -13,6 +13,7 @@
 
 #define TABLES_MAX 64
 #define TITLE_MAX 256
+#define REPEATED_MIN 3 /* rows of an earlier table that are worth a reference to it */
 #define NESTED_ROWS_MAX 3 /* a mapping with more keys gets a table of its own */
 
 /* The page, with the tables printed so far: each is printed once. */
@@ -88,24 +89,45 @@ static void print_head(FILE *out)
     fputs("\n| key | value | default | meaning |\n| --- | --- | --- | --- |\n", out);
 }
 
-/* The title under which these keys have been printed, or null. */
-static const char *title_of(const struct page *p, const struct muster_field *fields)
-{
-    for (uint32_t i = 0; i < p->count; i++)
-        if (p->done[i] == fields)
-            return p->title[i];
-    return NULL;
-}
-
 /* Returns false if the table has been printed. */
 static bool begin_table(struct page *p, const char *title, const struct muster_field *fields)
 {
-    if (title_of(p, fields))
-        return false;
+    for (uint32_t i = 0; i < p->count; i++)
+        if (p->done[i] == fields)
+            return false;
     assert(p->count < TABLES_MAX);
     snprintf(p->title[p->count], TITLE_MAX, "%s", title);
     p->done[p->count++] = fields;
     return true;
+}
+
+/* How many rows at the start of two tables are the same, as when one macro defines both. */
+static size_t equal_rows(const struct muster_field *a, const struct muster_field *b)
+{
+    size_t n = 0;
+    while (a[n].key && b[n].key && strcmp(a[n].key, b[n].key) == 0 &&
+           strcmp(a[n].help, b[n].help) == 0)
+        n++;
+    return n;
+}
+
+/* If the rows from `f` on repeat an earlier table, print one that refers to it. Returns the number
+ * of rows that it stands for, or 0. */
+static size_t print_repeated(const struct page *p, const char *before, const struct muster_field *f)
+{
+    for (uint32_t i = 0; i < p->count; i++) {
+        for (const struct muster_field *other = p->done[i]; other->key; other++) {
+            const size_t count = other == f ? 0 : equal_rows(f, other);
+            if (count < REPEATED_MIN)
+                continue;
+            fprintf(p->out, "| %s", before);
+            for (size_t k = 0; k < count; k++)
+                fprintf(p->out, "%s`%s`", k > 0 ? ", " : "", f[k].key);
+            fprintf(p->out, " |  |  | as under `%s` |\n", p->title[i]);
+            return count;
+        }
+    }
+    return 0;
 }
 
 static bool is_small_mapping(const struct muster_field *f)
@@ -128,7 +150,10 @@ static void print_rows(struct page *p, const struct muster_field *fields, const 
 {
     print_head(p->out);
     for (const struct muster_field *f = fields; f->key; f++) {
-        if (is_small_mapping(f) && begin_table(p, f->key, f->fields)) {
+        const size_t repeated = print_repeated(p, "", f);
+        if (repeated > 0) {
+            f += repeated - 1;
+        } else if (is_small_mapping(f) && begin_table(p, f->key, f->fields)) {
             struct muster_field plain = *f;
             plain.example = NULL;
             print_row(p->out, "", &plain, defaults);
@@ -169,13 +194,13 @@ static void print_verbs(struct page *p)
     print_head(p->out);
     for (size_t i = 0; muster_verbs[i]; i++) {
         print_row(p->out, "", &muster_verbs[i]->field, NULL);
-        const char *shared = title_of(p, muster_verbs[i]->fields);
-        if (shared) {
-            fprintf(p->out, "| … |  |  | the keys of `%s` |\n", shared);
-            continue;
+        for (const struct muster_field *f = muster_verbs[i]->fields; f && f->key; f++) {
+            const size_t repeated = print_repeated(p, "… ", f);
+            if (repeated > 0)
+                f += repeated - 1;
+            else
+                print_row(p->out, "… ", f, NULL);
         }
-        for (const struct muster_field *f = muster_verbs[i]->fields; f && f->key; f++)
-            print_row(p->out, "… ", f, NULL);
     }
     fputs("\n### What `store` can do\n\n| value | effect |\n| --- | --- |\n", p->out);
 #define X(id, name, what) fprintf(p->out, "| `%s` | %s |\n", name, what);
