@@ -76,14 +76,21 @@ static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_fin
     struct muster_memory m = {0};
     const struct muster_scenario *s = known->scenario;
     struct muster_scenario *updated = NULL;
-    const struct muster_doc *root = muster_fuzz_with_current_script(x, s, &m);
+    /* A file that includes its scenario has the current script already. */
+    const struct muster_doc *root =
+        muster_doc_get(s->root, "include") ? s->root : muster_fuzz_with_current_script(x, s, &m);
     if (root != s->root) {
         struct muster_diagnostics unheard = {0};
         const char *text =
             muster_document_write(root, &(struct muster_document_style){0}, &m, &(size_t){0});
         s = updated = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
     }
-    muster_memory_free(&m);
+    if (s && s->expect_failure) { /* that would turn the failure into a pass, without its message */
+        struct muster_scenario *plain = muster_memory_take(&m, sizeof *plain);
+        *plain = *s;
+        plain->expect_failure = NULL;
+        s = plain;
+    }
     struct confirmation c = {
         .fuzz = x, .scenario = s, .property = known->key.property, .symptom = known->key.message};
     const uint64_t seeds = s ? muster_time_min(s->seed_last - s->seed_first + 1, SEEDS_MAX) : 0;
@@ -96,6 +103,7 @@ static enum muster_jobs_end rerun(struct muster_fuzz *x, struct muster_known_fin
                !s                  ? "does not load with the current script"
                : c.fails_otherwise ? "now fails in another way"
                                    : "now passes");
+    muster_memory_free(&m);
     muster_scenario_free(updated);
     return end;
 }
