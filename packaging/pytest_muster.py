@@ -2,11 +2,15 @@
 """Run muster's scenarios and findings as pytest tests. See `muster docs ci`."""
 from __future__ import annotations
 
+import ctypes
+import functools
 import importlib.metadata
 import json
 import os
 import re
 import shlex
+import shutil
+import signal
 import subprocess
 import tempfile
 from pathlib import Path
@@ -17,6 +21,11 @@ import pytest
 DIRECTORIES = {"scenarios", "findings"}
 STEPS = {"timeline", "expect", "always", "eventually", "workload", "finally"}
 KEYS = {"version", "duration", "include", "cluster", "seeds", *STEPS}
+REPORT_OPTIONS = {"--json", "--junit", "--html", "--code-coverage"}
+INVALID = 65  # muster's exit code
+NOT_OURS = "If this file is not for muster, pass --ignore PATH, or -p no:muster (`muster docs ci`)."
+PR_SET_PDEATHSIG = 1
+FILE_NAME = re.compile(r"(?is)[^.].*(?<!\.inc)\.(ya?ml|json)")
 TOKEN = re.compile(r"""(["']?)([\w.-]+)\1 *:|"(?:\\.|[^"\\])*"|\#.*|[][{}]|[\w.-]+""")
 
 
@@ -31,18 +40,39 @@ def pytest_configure(config: pytest.Config) -> None:
     if int(pytest.__version__.split(".")[0]) < 7:
         raise pytest.UsageError("muster's plugin needs pytest 7; upgrade, or pass -p no:muster")
     config.addinivalue_line("markers", "muster: a scenario or finding that muster runs")
+    run_options(config)
     config.pluginmanager.register(Finder())
 
 
-def muster(config: pytest.Config, *words: str) -> subprocess.CompletedProcess[str]:
-    """Run the wheel's own program, which is not in PATH unless its environment is activated."""
+def run_options(config: pytest.Config) -> list[str]:
+    try:
+        options = [*config.getini("muster_args"),
+                   *shlex.split(" ".join(config.getoption("muster_args")))]
+    except ValueError as error:
+        raise pytest.UsageError(f"invalid --muster-args or muster_args: {error}") from None
+    for name in REPORT_OPTIONS & {option.partition("=")[0] for option in options}:
+        raise pytest.UsageError(f"each scenario would overwrite the report of {name}; "
+                                "use pytest's --junitxml, or call `muster run` yourself")
+    return options
+
+
+def find_program() -> str:
+    """The wheel's own program, by the shortest name, since muster prints commands with it."""
     recorded = [file.locate() for file in importlib.metadata.files("muster-sim") or []
                 if file.name == "muster"]
     beside = Path(__file__).parent / "bin/muster"  # after `pip install --target`
-    program = next(filter(os.path.isfile, map(str, [beside, *recorded])), "muster")
-    return subprocess.run([program, *words], cwd=config.invocation_params.dir, check=False,
+    own = next(filter(os.path.isfile, map(str, [beside, *recorded])), None)
+    found = shutil.which("muster")
+    return os.path.realpath(own) if own and not (found and Path(own).samefile(found)) else "muster"
+
+
+def muster(config: pytest.Config, *words: str) -> subprocess.CompletedProcess[str]:
+    prctl = getattr(ctypes.CDLL(None), "prctl", None)
+    end_with_pytest = functools.partial(prctl, PR_SET_PDEATHSIG, signal.SIGTERM) if prctl else None
+    return subprocess.run([find_program(), *words], cwd=config.invocation_params.dir, check=False,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, encoding="utf-8", errors="replace")
+                          stderr=subprocess.STDOUT, encoding="utf-8", errors="replace",
+                          preexec_fn=end_with_pytest)
 
 
 def scenario_keys(path: Path) -> set[str]:
@@ -70,6 +100,18 @@ def scenario_keys(path: Path) -> set[str]:
 class Finder:
     def __init__(self) -> None:
         self.listings: dict[Path, str] = {}
+        self.suites: dict[Path, bool] = {}
+
+    def is_suite(self, directory: Path) -> bool:
+        """Other tools have directories of these names too, so it must contain a scenario."""
+        if directory.name in DIRECTORIES and directory not in self.suites:
+            files = [path for path in directory.rglob("*") if FILE_NAME.fullmatch(path.name)]
+            self.suites[directory] = any(len(keys) >= 2 or "include" in keys
+                                         for keys in map(scenario_keys, files))
+            for path in files:  # pytest would pass over it
+                if self.suites[directory] and not path.exists():
+                    raise pytest.UsageError(f"the scenario {path} is a broken link")
+        return self.suites.get(directory, False)
 
     def is_listed(self, config: pytest.Config, path: Path) -> bool:
         """Whether `muster run` on its directory would run the file, or refuse it as invalid."""
@@ -82,14 +124,13 @@ class Finder:
         return f"\n{path}  " in self.listings[path.parent]
 
     def pytest_collect_file(self, file_path: Path, parent: pytest.Collector) -> Any:
-        if not re.fullmatch(r"(?is)[^.].*(?<!\.inc)\.(ya?ml|json)", file_path.name):
+        if not FILE_NAME.fullmatch(file_path.name):
             return None
         keys = scenario_keys(file_path)
-        directories = Path(os.path.relpath(file_path, parent.config.rootpath.parent)).parts
-        is_expected = DIRECTORIES & set(directories) or parent.session.isinitpath(file_path)
+        above = set(file_path.parents) - set(parent.config.rootpath.parents)
+        is_expected = parent.session.isinitpath(file_path) or any(map(self.is_suite, above))
         if (len(keys) >= 3 or ("include" in keys and keys & STEPS)
-                or (is_expected and (keys & STEPS and len(keys) >= 2
-                                     or self.is_listed(parent.config, file_path)))):
+                or (is_expected and (keys & STEPS or self.is_listed(parent.config, file_path)))):
             return ScenarioFile.from_parent(parent, path=file_path)
         return None
 
@@ -103,16 +144,23 @@ class ScenarioFile(pytest.File):
         yield item
 
 
+def describe_failure(done: subprocess.CompletedProcess[str]) -> str:
+    """The first line is for pytest's short summary."""
+    cause = re.search(r"(?m)(?:^  seed \d+|: error): (.*)", done.stdout)
+    status = f"muster exited with {done.returncode}"
+    return ((f"{cause[1]}; {status}" if cause else status) + f"\n\n{done.stdout}"
+            + (NOT_OURS if done.returncode == INVALID else ""))
+
+
 class Scenario(pytest.Item):
     def runtest(self) -> None:
-        options = [*self.config.getini("muster_args"),
-                   *shlex.split(" ".join(self.config.getoption("muster_args")))]
+        options = run_options(self.config)
         path = os.path.relpath(self.path, self.config.invocation_params.dir)
         with tempfile.TemporaryDirectory() as directory:
             report = Path(directory, "report.json")
             done = muster(self.config, "run", *options, "--json", str(report), "--", path)
             if done.returncode != 0:
-                pytest.fail(f"{done.stdout}muster exited with {done.returncode}", pytrace=False)
+                pytest.fail(describe_failure(done), pytrace=False)
             results = json.loads(report.read_bytes()) if report.exists() else []
         if not any(result["runs"] for result in results):
             pytest.fail(f"muster ran nothing\n{done.stdout}", pytrace=False)

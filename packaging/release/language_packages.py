@@ -13,6 +13,7 @@ from source_tree import ROOT, VERSION
 
 NAME = "muster-sim"
 SUMMARY = "Deterministic simulation testing for distributed systems"
+README = f"{SUMMARY}.\n\nStart with `muster docs tutorial`; `muster docs ci` covers test runners.\n"
 PYTHON_STEM = f"{NAME.replace('-', '_')}-{VERSION}"
 PYTHON_METADATA = File(f"""Metadata-Version: 2.1
 Name: {NAME}
@@ -21,7 +22,8 @@ Summary: {SUMMARY}
 License: Apache-2.0
 Classifier: Framework :: Pytest
 Requires-Python: >=3.8
-""".encode())
+
+{README}""".encode())
 NODE_CPUS = {"x86_64": "x64", "aarch64": "arm64", "ppc64le": "ppc64"}
 
 
@@ -54,4 +56,4 @@ def write_npm_package(directory: Path, program: Path, licenses: Files) -> Path:
                 "os": ["linux"], "cpu": [NODE_CPUS.get(machine, machine)]}
     return write_tar(directory / f"{NAME}-{VERSION}-linux-{machine}.tgz", "package", {
         "package.json": File(json.dumps(manifest, indent=2).encode() + b"\n"),
-        "bin/muster": read_file(program), **licenses})
+        "README.md": File(README.encode()), "bin/muster": read_file(program), **licenses})

@@ -45,10 +45,12 @@ class Embedded(Case):
         self.assertIn("Not a dir", self.muster("new", "--example", "lock", "calm.yaml", code=74))
         self.assertIn("only the program", self.run_("new", "--example", "lock", code=64).stderr)
         self.assertIn("did you mean 'tutorial'", self.muster("docs", "tutoral", code=64))
+        self.assertIn("--example examples/lock", self.muster("docs", "../examples/lock", code=64))
         self.assertFalse(os.path.exists(self.path("examples")))
 
     def test_every_page_has_its_own_name(self):
         names = [line.split()[0] for line in self.muster("docs").splitlines()]
+        self.assertIn("CHANGELOG", names)
         self.assertCountEqual(names, set(names))
         self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
 

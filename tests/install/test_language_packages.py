@@ -2,9 +2,12 @@
 """The wheel with its pytest plugin, and the npm package, around the muster of this build."""
 import os
 import re
+import select
 import shutil
+import signal
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 import pytest
@@ -73,6 +76,7 @@ def test_scenarios_are_collected_and_other_files_are_not(project):
         'findings/unmet.yaml': BAD, 'typo.yaml': GOOD.replace('duration', 'duraton'),
         'syntax.yml': GOOD + 'x: [', 'wide.yaml': BAD.encode('utf-16'),
         'scenarios/garbage.yaml': ': [{', 'scenarios/empty.yaml': '',
+        'scenarios/include.yaml': 'inclde: x.yaml\ntimeline: []\n',
         'scenarios/typo.yaml': 'version: 2\nduraton: 1s\n',
         'scenarios/typo.yml': 'version: 2\nduraton: 1s\nalways: []\n'}
     others = {
@@ -80,6 +84,8 @@ def test_scenarios_are_collected_and_other_files_are_not(project):
         'scenarios/data.json': '{"version": 1}', 'scenarios/config.yaml': 'port: 1\n',
         'logging.yaml': 'version: 1\n', 'dbt_project.yml': 'version: 2\nseeds: {}\n',
         'video.yaml': 'version: 1\nduration: 30s\n', 'ci.yaml': 'include: other.yaml\n',
+        'load/scenarios/empty.yaml': '', 'load/scenarios/cloud.yaml': 'a: !Ref x\n',
+        'load/scenarios/users.yaml': 'duration: 60\nusers: 3\n',
         'template.yaml': '{{ if x }}', 'node_modules/x/bad.yaml': BAD,
         'nested.json': '{"version": 2, "x": {"duration": 1, "cluster": 2}, "y": "seeds: always:"}',
         'nested.yaml': 'x:\n  ' + BAD.replace('\n', '\n  ')}
@@ -87,13 +93,39 @@ def test_scenarios_are_collected_and_other_files_are_not(project):
     assert outcomes(output) == {**dict.fromkeys(passing, 'PASSED'),
                                 **dict.fromkeys(failing, 'FAILED')}, output
     assert 'FAILED  unmet' in output and 'muster run findings/unmet.yaml' in output
-    assert "did you mean 'duration'" in output
+    assert "did you mean 'duration'" in output and '-p no:muster' in output
 
 
 @pytest.mark.parametrize('options', ['--help', '--filter nothing', '--no-such-option'])
 def test_running_nothing_fails(project, options):
     output = project({'good.yaml': GOOD}, f'--muster-args={options}', code=1)
     assert outcomes(output) == {'good.yaml': 'FAILED'}
+
+
+@pytest.mark.parametrize('options, error', [('--junit=j.xml', 'overwrite'), ("'", 'quotation')])
+def test_unusable_options_are_refused(project, options, error):
+    assert error in project({'good.yaml': GOOD}, f'--muster-args={options}', code=4)
+
+
+def test_broken_link_is_an_error(python, tmp_path):
+    write(tmp_path, {'scenarios/good.yaml': GOOD})
+    (tmp_path / 'scenarios/link.yaml').symlink_to('gone.yaml')
+    assert 'link.yaml is a broken link' in run(tmp_path, 'sh', '-c', '! "$0" -m pytest', python)
+
+
+def test_muster_ends_with_pytest(python, tmp_path):
+    write(tmp_path, {'long.yaml': GOOD.replace('seeds: 1', 'seeds: 1..100000')})
+    with subprocess.Popen([python, '-m', 'pytest', '--muster-args=-j1 --trace-dir traces'],
+                          cwd=tmp_path) as parent:
+        while parent.poll() is None and not (tmp_path / 'traces').exists():
+            time.sleep(0.05)
+        child = os.pidfd_open(int(run(tmp_path, 'pgrep', '-P', str(parent.pid))))
+        parent.kill()
+    has_ended = select.select([child], [], [], 60)[0]
+    if not has_ended:
+        signal.pidfd_send_signal(child, signal.SIGKILL)
+    os.close(child)
+    assert has_ended
 
 
 def test_warnings_fail_unless_configured(project):

@@ -43,7 +43,10 @@ static int print_page(struct muster_memory *memory, const char *link)
         }
     }
     const char *near = muster_suggest(wanted, names);
-    if (near)
+    const char *example = strstr(link, "examples/");
+    if (example)
+        muster_options_say("'%s' is not a page; try 'muster new --example %s'", link, example);
+    else if (near)
         muster_options_say("unknown page '%s', did you mean '%s'?", link, near);
     else
         muster_options_say("unknown page '%s'; 'muster docs' lists them", link);
