@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+//! A key-value node on OpenRaft. docs/testing/consensus.md describes what it reads and prints.
+mod log_store;
+mod network;
+mod state_machine;
+#[cfg(test)]
+mod storage_test;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::{env, io, path::Path, process, sync::Arc};
+
+use openraft::async_runtime::WatchReceiver;
+use openraft::errors::{ClientWriteError, RaftError};
+use openraft::{ChangeMembers, Config, EmptyNode, ReadPolicy, SnapshotPolicy};
+use serde_json::{json, Value};
+
+use log_store::LogStore;
+use state_machine::{StateMachine, Write};
+
+openraft::declare_raft_types!(
+    pub Types:
+        D = Write,
+        R = (),
+        Node = EmptyNode,
+        // The default allows several leaders in a term, which the suite would report.
+        LeaderId = openraft::impls::leader_id_std::LeaderId<u64, u64>,
+);
+type Raft = openraft::Raft<Types, StateMachine>;
+type Error = Box<dyn std::error::Error + Send + Sync>;
+
+fn node_id(name: &str) -> Result<u64, Error> {
+    Ok(name.trim_start_matches('n').parse()?)
+}
+
+/// Returns the reply without its id. After an error, no write has taken effect or ever will.
+async fn perform(raft: &Raft, machine: &StateMachine, request: &Value) -> Result<Value, Error> {
+    let text = |field: &str| request[field].as_str().ok_or(format!("no {field}"));
+    match text("f")? {
+        "write" => match raft.client_write(serde_json::from_value(request.clone())?).await {
+            Ok(_) => {}
+            Err(RaftError::APIError(ClientWriteError::ForwardToLeader(error))) => Err(error)?,
+            Err(error) => return Ok(json!({"type": "info", "error": error.to_string()})),
+        },
+        "read" => {
+            raft.ensure_linearizable(ReadPolicy::ReadIndex).await?;
+            return Ok(json!({"type": "ok", "value": machine.get(text("key")?)}));
+        }
+        "add" => {
+            let id = node_id(text("value")?)?;
+            raft.add_learner(id, EmptyNode {}, true).await?;
+            raft.change_membership(ChangeMembers::AddVoterIds([id].into()), false).await?;
+        }
+        "remove" => {
+            let ids = BTreeSet::from([node_id(text("value")?)?]);
+            let stays_learner = request["id"].as_u64().is_some_and(|id| id % 2 == 0);
+            raft.change_membership(ChangeMembers::RemoveVoters(ids), stays_learner).await?;
+        }
+        "transfer" if !raft.is_leader() => Err("not the leader")?,
+        "transfer" => raft.trigger().transfer_leader(node_id(text("value")?)?).await?,
+        other => Err(format!("unknown request {other}"))?,
+    }
+    Ok(json!({"type": "ok"}))
+}
+
+/// Prints changes of leadership, and ends the process if OpenRaft stops.
+async fn watch(raft: Raft) {
+    let mut changes = raft.server_metrics();
+    let mut printed = None;
+    loop {
+        let now = changes.borrow_watched().clone();
+        let term = now.state.is_leader().then_some(now.vote.leader_id.term);
+        match term {
+            _ if term == printed => {}
+            Some(term) => println!("leader {term}"),
+            None => println!("follower"),
+        }
+        printed = term;
+        if changes.changed().await.is_err() {
+            eprintln!("fatal: {:?}", raft.is_initialized().await.map_err(|e| e.to_string()));
+            process::exit(1);
+        }
+    }
+}
+
+async fn start() -> Result<(Raft, StateMachine), Error> {
+    let config = Config {
+        heartbeat_interval: 150,
+        election_timeout_min: 500,
+        election_timeout_max: 1000,
+        enable_pre_vote: Some(true),
+        install_snapshot_timeout: 2000,
+        snapshot_policy: SnapshotPolicy::LogsSinceLast(10),
+        max_in_snapshot_log_to_keep: 5,
+        max_payload_entries: 4,
+        ..Config::default()
+    };
+    let (id, directory) = (node_id(&env::var("MUSTER_NODE")?)?, env::var("MUSTER_STATE")?);
+    let log = LogStore::open(Path::new(&directory)).await?;
+    let machine = StateMachine::open(Path::new(&directory))?;
+    let raft = Raft::new(id, Arc::new(config), network::Network, log, machine.clone()).await?;
+    if !raft.is_initialized().await? {
+        let mut voters = BTreeMap::new();
+        for name in env::var("MUSTER_PEERS")?.split_whitespace() {
+            voters.insert(node_id(name)?, EmptyNode {});
+        }
+        raft.initialize(voters).await?;
+    }
+    tokio::spawn(network::listen(raft.clone()));
+    tokio::spawn(watch(raft.clone()));
+    Ok((raft, machine))
+}
+
+fn main() -> Result<(), Error> {
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let runtime = builder.worker_threads(2).enable_all().build()?;
+    let (raft, machine) = runtime.block_on(start()).map_err(|error| error.to_string())?;
+    println!("ready");
+    for line in io::stdin().lines() {
+        let request: Value = serde_json::from_str(&line?)?;
+        let (raft, machine) = (raft.clone(), machine.clone());
+        runtime.spawn(async move {
+            let mut reply = perform(&raft, &machine, &request)
+                .await
+                .unwrap_or_else(|error| json!({"type": "fail", "error": error.to_string()}));
+            reply["id"] = request["id"].clone();
+            println!("{reply}");
+        });
+    }
+    Ok(())
+}

@@ -1,0 +1,4 @@
+version: 2
+include: ../consensus.inc.yaml
+cluster:
+  config: {run: [ratis-node]}
