@@ -169,7 +169,7 @@ static const struct muster_doc *follow_programs(struct loader *l, const struct m
     const struct origin o = read_origin(path, l->sources, m, &(struct muster_diagnostics){0});
     if (!o.root) {
         if (!l->sources->sealed)
-            muster_complain(l->d, MUSTER_SEVERITY_NOTE, link->key_mark,
+            muster_complain(l->d, MUSTER_SEVERITY_WARNING, link->key_mark,
                             "cannot load '%.100s', so this finding lacks its %s; check that file "
                             "with 'muster lint', or correct 'origin'",
                             path, is_needed ? "secrets" : "later changes");

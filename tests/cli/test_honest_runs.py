@@ -126,6 +126,9 @@ class Folders(Case):
     def test_a_scenario_with_a_misspelt_key_is_not_left_alone(self):
         self.write("all/a.yaml", "version: 1\nduraton: 5s\n")
         self.assertIn("duration", self.run_("run", "all", code=65).stderr)
+        for key in "inclde", "includes", "Include":
+            self.write("all/a.yaml", f"{key}: ../calm.yaml\nseeds: 1..2\n")
+            self.assertIn("did you mean 'include'", self.run_("run", "all", code=65).stderr)
 
 
 STORM = """task(function()

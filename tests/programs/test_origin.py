@@ -88,6 +88,9 @@ class Origin(RealCase):
         self.rerun(1, "x.yaml")
         (self.folder / "x.yaml").unlink()
         self.assertIn("cannot load 'x.yaml'", self.rerun(1))
+        self.fix("f.yaml", "B: unsafe")
+        self.rerun(0)
+        self.assertIn("cannot load", self.muster(2, "run", "f.yaml", "--strict"))
         for link in "7", "{}", "{file: []}", "{file: a, except: 1}", "{file: a, hsah: 1}":
             (self.folder / "f.yaml").write_text(f"origin: {link}\n{FILES['x.yaml']}")
             self.assertIn("f.yaml:1:", self.rerun(65))

@@ -61,7 +61,7 @@ static void print_help(void)
     printf("usage: muster COMMAND [options] PATH…\n\n"
            "test distributed systems on a simulated clock, network and disk\n");
     if (find_command("test"))
-        printf("\nstart here:\n"
+        printf("\nstart here, or with 'muster docs tutorial':\n"
                "  1. run your tests          muster test -- pytest\n"
                "  2. break your service      muster new -- ./server; muster fuzz scenario.yaml\n"
                "  3. keep the finding in CI  muster run findings\n");
@@ -78,7 +78,8 @@ static void print_help(void)
         if (!is_listed)
             print_command(muster_command_at(i));
     }
-    printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them\n\n"
+    printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them;\n"
+           "defaults are in [brackets]\n\n"
            "exit: 0 passed, 1 a safety property was violated, 2 an expectation was not met,\n"
            "      3 not deterministic or a trace diverged, 64 usage, 65 invalid input,\n"
            "      70 internal error, 74 input or output failed, 130 interrupted\n");

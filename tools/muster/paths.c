@@ -158,9 +158,8 @@ static void name_others(struct muster_paths *others)
 {
     sort(others);
     if (others->count == 1)
-        muster_options_say(
-            "'%s' is skipped: a scenario needs 'version' and 'duration'",
-            others->at[0]);
+        muster_options_say("'%s' is skipped: a scenario needs 'version' and 'duration'",
+                           others->at[0]);
     if (others->count > 1)
         muster_options_say("'%s' and %zu more are skipped: a scenario needs "
                            "'version' and 'duration'",

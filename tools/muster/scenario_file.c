@@ -3,6 +3,7 @@
 #include "tools/muster/scenario_file.h"
 #include "config/node/include.h"
 #include "config/yaml/memory.h"
+#include "sim/scenario/document_parts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +27,20 @@ bool muster_may_be_scenario(const char *path)
     return false;
 }
 
+/* `include` may be all that marks a file as a scenario, so a typo in it must not skip the test. */
+static bool misspells_include(const struct muster_doc *root)
+{
+    static const char *const sections[] = {"timeline", "cluster", "expect",     "always", "seeds",
+                                           "workload", "finally", "parameters", NULL};
+    bool has_section = false, has_typo = false;
+    for (const struct muster_doc *one = root->first; one && one->key; one = one->next) {
+        has_section |= muster_word_is_one_of(one->key, sections);
+        has_typo |= strcmp(one->key, "include") != 0 && strcmp(one->key, "exclude") != 0 &&
+                    muster_suggest(one->key, (const char *const[]){"include", NULL});
+    }
+    return has_section && has_typo;
+}
+
 bool muster_is_scenario_file(const char *path, bool configs)
 {
     const bool yaml = muster_ends_with(path, ".yaml");
@@ -44,6 +59,7 @@ bool muster_is_scenario_file(const char *path, bool configs)
                                       muster_doc_get(doc.root, "timeline"));
         found =
             config || fragments || (yaml ? version || duration || includes : version && duration);
+        found |= misspells_include(doc.root);
         found &= duration || !muster_doc_get(doc.root, "services"); /* a Compose file */
     } else if (source) { /* a scenario with a syntax error must not be passed over */
         found |= strstr(source->text, "version") && strstr(source->text, "duration");
