@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Runs unmodified programs in virtual time.
-has_supervisor = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
+has_supervisor = (host_machine.system() == 'linux' and host_machine.endian() == 'little' and
+  host_machine.cpu_family() in ['x86_64', 'aarch64'])
 if has_supervisor
   supervisor_sources = files(
     'code/breakpoints.c',
@@ -108,6 +109,7 @@ if has_supervisor
     'tracee/fast_path.c',
     'tracee/frozen_files.c',
     'tracee/frozen_process.c',
+    'tracee/go_patches.c',
     'tracee/injected_call.c',
     'tracee/memory_layout.c',
     'tracee/program_mapping.c',
@@ -116,21 +118,28 @@ if has_supervisor
     'tracee/thread_watchdog.c',
     'tracee/tracee.c',
     'tracee/tracee_start.c',
-    'tracee/x86_64/call_sites.c',
-    'tracee/x86_64/code_patches.c',
-    'tracee/x86_64/decoder.c',
-    'tracee/x86_64/go_loops.c',
-    'tracee/x86_64/instructions.c',
-    'tracee/x86_64/registers.c',
-    'tracee/x86_64/stubs.c',
-    'tracee/x86_64/tsc_trap.c',
   )
+  port_files = ['call_sites.c', 'code_patches.c', 'decoder.c', 'go_loops.c', 'instructions.c',
+    'registers.c', 'stubs.c']
+  if host_machine.cpu_family() == 'x86_64'
+    port = 'tracee/x86_64'
+    port_files += ['tsc_trap.c', 'unneeded.c']
+    vdso_args = ['-mno-red-zone']
+  else
+    port = 'tracee/arm64'
+    port_files += ['hardware_reads.c', 'processor.c']
+    vdso_args = []
+  endif
+  foreach name : port_files
+    supervisor_sources += files(port / name)
+  endforeach
   supervisor_sources += custom_target('vdso', output: 'vdso_image.inc',
     depend_files: files('tracee/clock_page.h', 'tracee/fast_path_state.h', 'tracee/vdso.c',
       'tracee/vdso.ld', 'fs/mount_table.h', 'tracee/vdso_fast_path.c', 'tracee/arch.h',
-      'tracee/x86_64/abi.h', 'tracee/x86_64/vdso_assembly.h'),
+      port / 'abi.h', port / 'vdso_assembly.h', port / 'vdso_symbols.ld'),
     command: [find_program('tracee/embed-vdso'), '@OUTPUT@', meson.project_source_root(),
-      cc.cmd_array()])
+      cc.cmd_array(), vdso_args, '-Xlinker', '--version-script', '-Xlinker',
+      files(port / 'vdso_symbols.ld')])
   supervisor_lib = static_library('muster-supervisor', supervisor_sources,
     include_directories: root_inc, dependencies: [xxhash_dep, dependency('threads'),
     cc.find_library('resolv'), dependency('libdw', version: '>=0.176'), dependency('libelf')])

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs unmodified programs (Linux, x86-64) on a virtual clock and a virtual network.
+/* Runs unmodified programs (Linux only) on a virtual clock and a virtual network.
  *
  * A node is a virtual machine: a name, an address, a directory, clocks and processes. One thread
  * of one node runs at a time; when all wait, time jumps. Times are ns since the start of the run.

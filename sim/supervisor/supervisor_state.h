@@ -95,6 +95,7 @@ struct sv_node {
     struct sv_node *network; /* the owner of a network stack that it shares, even itself; or null */
     LIST_HEAD(, sv_ipc_object) ipc_objects;
     LIST_HEAD(, sv_pipe) pipes;
+    bool reads_zeros; /* a program has opened /dev/zero or /dev/full */
 };
 
 struct sv_credentials {

@@ -75,7 +75,8 @@ const struct sv_syscall *sv_syscall_row(long number)
     if (!by_number[SYS_read].name)
         for (size_t i = 0; i < COUNT(families); i++)
             for (const struct sv_syscall *row = families[i]; row->name; row++)
-                by_number[row->number] = *row;
+                if (row->number <= LAST_CALL) /* else this architecture lacks it */
+                    by_number[row->number] = *row;
     return (unsigned long)number <= LAST_CALL ? &by_number[number] : &newer;
 }
 

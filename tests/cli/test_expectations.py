@@ -67,7 +67,7 @@ PROGRAM_PAIRS = [
     (JOURNAL, "event: code.entered, line: journal.c:18", "event: code.entered, line: journal.c:33"),
     (JOURNAL, "event: file.synced, stack: cut", "event: file.synced, stack: repair"),
 ]
-HAS_SUPERVISOR = (platform.system(), platform.machine()) == ("Linux", "x86_64")
+HAS_SUPERVISOR = platform.system() == "Linux" and platform.machine() in ("x86_64", "aarch64")
 
 # A scenario, a statement that passes without testing anything, and part of the warning.
 VACUOUS = [

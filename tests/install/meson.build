@@ -3,7 +3,7 @@ test('library-names', find_program('../../tools/library-names'), args: muster_ar
   suite: 'style')
 test('released-headers', find_program('compile-released-headers'),
   args: ['-I', meson.project_source_root()], suite: ['install', 'ci'], timeout: 120)
-if has_supervisor # recorded on x86-64 Linux
+if has_supervisor and host_machine.cpu_family() == 'x86_64' # where it was recorded
   test('abi', find_program('check-abi'), args: abi_version, suite: ['install', 'ci'], timeout: 120)
 endif
 if has_supervisor # GNU linker flags

@@ -92,7 +92,7 @@ int muster_code_coverage_start(const char *directory)
 {
     if (!host || request.directory || !directory[0]) {
         muster_options_say(host ? "'--code-coverage' takes one directory"
-                                : "'--code-coverage' needs the program `muster` on x86-64 Linux");
+                                : "'--code-coverage' needs the program `muster` on Linux");
         return MUSTER_EXIT_USAGE;
     }
     char *path = (char *)muster_tool_format(&request.memory, "%s/", directory);

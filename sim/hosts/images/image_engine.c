@@ -25,7 +25,7 @@ bool image_engine_find(struct image_import *x, bool pulls, struct image_origin *
         struct muster_tool_result result = inspect(x, *engine);
         if (pulls && result.is_installed && !result.has_succeeded) {
             muster_inert_printf(stderr, "pulling %s with %s\n", x->reference, *engine);
-            result = RUN(x, *engine, "pull", "--platform", "linux/amd64", x->reference);
+            result = RUN(x, *engine, "pull", "--platform", (IMAGE_PLATFORM), x->reference);
             if (result.has_succeeded)
                 result = inspect(x, *engine);
             else

@@ -18,6 +18,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#ifdef __aarch64__
+#define IMAGE_ARCH "arm64"
+#else
+#define IMAGE_ARCH "amd64"
+#endif
+#define IMAGE_PLATFORM "linux/" IMAGE_ARCH
+
 #define DIGEST_PREFIX     "sha256:"
 #define IMAGE_GIB_MAX     32 /* of all layers, unpacked */
 #define IMAGE_BYTES_MAX   ((uint64_t)IMAGE_GIB_MAX << 30)

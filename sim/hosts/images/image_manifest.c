@@ -26,12 +26,12 @@ static const char *find_file(struct image_import *x, const char *directory, cons
 static bool is_our_platform(const json_t *platform)
 {
     return strcmp(image_string(platform, "os"), "linux") == 0 &&
-           strcmp(image_string(platform, "architecture"), "amd64") == 0;
+           strcmp(image_string(platform, "architecture"), IMAGE_ARCH) == 0;
 }
 
 static bool refuse_platform(struct image_import *x, const json_t *platform)
 {
-    return FAIL(x, "it is for %.20s/%.20s; pull or build it with --platform linux/amd64",
+    return FAIL(x, "it is for %.20s/%.20s; pull or build it with --platform " IMAGE_PLATFORM,
                 image_string(platform, "os"), image_string(platform, "architecture"));
 }
 

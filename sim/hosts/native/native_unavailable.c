@@ -9,8 +9,8 @@
 static void refuse(struct muster_world *w)
 {
     muster_outside_fail(w, MUSTER_RUN_INTERNAL, "supervisor",
-                        "virtual time for real programs needs Linux on x86-64; run muster on such "
-                        "a machine, or use 'time: real'");
+                        "virtual time for real programs needs Linux on x86-64 or arm64; run "
+                        "muster on such a machine, or use 'time: real'");
 }
 
 /* Never called. With it, scenarios that use `exec` load, and can be linted. */

@@ -122,17 +122,21 @@ static uint64_t skip_unknown_frames(struct unwinding *u)
 {
     const int32_t word = sizeof(uint64_t);
     const uint64_t sp = u->base[BASE_SP], fp = u->base[BASE_FP];
-    for (int32_t at = 0; at < SCANNED; at += word) {
-        const uint64_t pc = stack_word(u, at);
+    for (int32_t at = -word; at < SCANNED; at += word) {
+        const uint64_t pc = at < 0 ? u->base[BASE_LR] : stack_word(u, at);
         const struct sv_module *m = sv_module_at(u->thread, pc);
         if (!m || call_before(u, pc) != OTHER_CALL) /* or it is left from an earlier call */
             continue;
         const struct sv_frame_rule rule = rule_at(u, m, pc - 1 - m->bias);
-        for (int32_t saved = at; rule.cfa.base && saved >= 0; saved -= word) {
+        for (int32_t saved = at; rule.cfa.base && saved >= MIN(at, 0); saved -= word) {
             u->base[BASE_FP] = saved == at ? fp : stack_word(u, saved);
             u->base[BASE_SP] = sp + at + word;
+            /* A saved link register can be anywhere in its frame, so it does not show the end. */
+            if (!CALL_PUSHES && rule.cfa.base == BASE_SP && rule.fp.base == BASE_CFA)
+                u->base[BASE_SP] = u->base[BASE_FP] - rule.fp.offset - rule.cfa.offset;
             u->base[BASE_CFA] = evaluate(u, rule.cfa);
-            if (u->base[BASE_CFA] > sp + at + word && call_before(u, evaluate(u, rule.pc)))
+            if (u->base[BASE_SP] >= sp + at + word && u->base[BASE_CFA] > u->base[BASE_SP] &&
+                call_before(u, evaluate(u, rule.pc)))
                 return pc;
             u->base[BASE_SP] = sp;
         }
@@ -140,10 +144,29 @@ static uint64_t skip_unknown_frames(struct unwinding *u)
     return 0;
 }
 
+static void load_bases(struct unwinding *u, const struct sv_registers *r)
+{
+    u->base[BASE_SP] = SP_OF(*r);
+    u->base[BASE_FP] = FP_OF(*r);
+    u->base[BASE_LR] = LR_OF(*r);
+}
+
+/* Returns `pc` or, if that is the caller of a signal handler, the interrupted instruction. */
+static uint64_t skip_signal_frame(struct unwinding *u, uint64_t pc)
+{
+    struct sv_registers r = {0};
+    PC_OF(r) = pc + 1;
+    SP_OF(r) = u->base[BASE_SP];
+    if (!KERNEL_VDSO || sv_module_at(u->thread, pc) || !sv_unwind_signal(u->thread, &r))
+        return pc;
+    load_bases(u, &r);
+    return PC_OF(r);
+}
+
 static void unwind(struct unwinding *u, uint64_t pc)
 {
     if (pc < PAGE_BYTES) { /* a call through a null pointer */
-        pc = stack_word(u, 0) - 1;
+        pc = (CALL_PUSHES ? stack_word(u, 0) : u->base[BASE_LR]) - 1;
         u->base[BASE_SP] += CALL_PUSHES;
     }
     for (const struct sv_module *m; u->count < FRAMES_MAX && (m = sv_module_at(u->thread, pc));) {
@@ -158,7 +181,9 @@ static void unwind(struct unwinding *u, uint64_t pc)
         const uint64_t fp = evaluate(u, rule.fp);
         pc = evaluate(u, rule.pc) - !rule.is_signal;
         u->base[BASE_FP] = fp;
+        u->base[BASE_LR] = evaluate(u, rule.lr);
         u->base[BASE_SP] = u->base[BASE_CFA];
+        pc = skip_signal_frame(u, pc);
     }
     sv_elf_close(&u->file);
 }
@@ -204,8 +229,9 @@ static const char *stack_at(const struct sv_thread *t, const struct sv_registers
                             enum sv_frames which)
 {
     static void *texts;
-    struct unwinding u = {.thread = t, .base = {[BASE_SP] = SP_OF(*r), [BASE_FP] = FP_OF(*r)}};
+    struct unwinding u = {.thread = t};
     uint64_t hash = which;
+    load_bases(&u, r);
     unwind(&u, PC_OF(*r));
     for (unsigned i = 0; i < u.count; i++)
         if (is_shown(u.frame[i].module, which))

@@ -175,7 +175,7 @@ static long call_msync(struct sv_thread *t)
     struct sv_target x = {0};
     struct sv_sync sync = {0};
     uint64_t mapped = 0;
-    if ((flags & ~MS_INVALIDATE) != MS_SYNC || start % PAGE_BYTES || end <= start ||
+    if ((flags & ~MS_INVALIDATE) != MS_SYNC || start % HOST_PAGE_BYTES || end <= start ||
         !t->node->disk->is_logging)
         return NATIVE;
     for (const struct sv_mapping *m = sv_mappings(t); m && m->start < end; m = m->next) {

@@ -218,7 +218,7 @@ static bool reopen(struct sv_thread *t, int fd, const struct stat *lower, const 
     if (fd == AT_FDCWD)
         return KERNEL(t, chdir, IN_PROGRAM(sv.shared->buffer)) == 0;
     const long flags = KERNEL(t, fcntl, fd, F_GETFL);
-    const long copy = KERNEL(t, open, IN_PROGRAM(sv.shared->buffer), flags);
+    const long copy = KERNEL(t, openat, AT_FDCWD, IN_PROGRAM(sv.shared->buffer), flags);
     if (copy < 0)
         return false;
     const long offset = KERNEL(t, lseek, fd, 0, SEEK_CUR);

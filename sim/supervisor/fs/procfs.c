@@ -24,8 +24,7 @@ static void write_cpuinfo(FILE *out, struct sv_thread *t)
     for (int i = 0; i < sv.options.processors; i++)
         fprintf(out,
                 "processor\t: %d\nmodel name\t: virtual\ncpu MHz\t\t: 1000.000\nphysical id\t: %d\n"
-                "siblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n"
-                "flags\t\t: " ARCH_CPU_FLAGS "\n\n",
+                "siblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n" ARCH_CPU_INFO "\n",
                 i, i);
 }
 

@@ -6,7 +6,8 @@
 
 #include <sys/resource.h>
 
-#define RESIDENT_PAGES INT64_C(4096)
+#define RESIDENT_BYTES (INT64_C(16) << 20)
+#define RESIDENT_PAGES (RESIDENT_BYTES / (int64_t)HOST_PAGE_BYTES)
 
 /* The real process's file, or a path that does not exist. Before its first execve, a process is a
  * copy of the supervisor. */
@@ -50,7 +51,7 @@ static void write_stat(FILE *out, const struct sv_process *p)
                                       [PRIORITY] = 20,
                                       [THREADS] = count_threads(p, false),
                                       [START_TICKS] = p->started_at / CLOCK_TICK,
-                                      [BYTES] = RESIDENT_PAGES * PAGE_BYTES,
+                                      [BYTES] = RESIDENT_BYTES,
                                       [PAGES] = RESIDENT_PAGES};
     fprintf(out, "%d (%s) %c %d %d %d", p->id, command_of(p), state_of(p)[0], sv_parent_id(p),
             p->group, p->session);
@@ -84,7 +85,7 @@ static void write_status(FILE *out, const struct sv_process *p)
             command_of(p), state_of(p), p->id, p->id, sv_parent_id(p));
     write_credentials(out, &p->user);
     for (size_t i = 0; i < COUNT(sizes); i++)
-        fprintf(out, "%s:\t%8ld kB\n", sizes[i], RESIDENT_PAGES * PAGE_BYTES / 1024);
+        fprintf(out, "%s:\t%8ld kB\n", sizes[i], RESIDENT_BYTES / 1024);
     fprintf(out, "VmSwap:\t       0 kB\nThreads:\t%d\nSigIgn:\t%016lx\nSigCgt:\t%016lx\n",
             count_threads(p, false), p->actions.ignored, p->actions.caught);
     fprintf(out, "Cpus_allowed:\t%lx\nCpus_allowed_list:\t0-%d\n",
@@ -136,7 +137,7 @@ static void write_auxiliary_vector(FILE *out, const struct sv_process *p)
 }
 
 /* Without real paths, devices and inode numbers. */
-static void write_maps(FILE *out, const struct sv_process *p)
+static void write_mappings(FILE *out, const struct sv_process *p, const char *details)
 {
     char line[PATH_MAX + 128];
     FILE *in = fopen(real_file(p, "maps"), "re");
@@ -148,11 +149,23 @@ static void write_maps(FILE *out, const struct sv_process *p)
         const bool is_file = line[tail] == '/';
         const char *name = is_file ? sv_name_of_real(p->node, line + tail) : line + tail;
         name = name ? name : "/dev/zero (deleted)";
-        fprintf(out, "%.*s 00:0%d %lu %s\n", head, line, is_file,
-                is_file ? sv_inode_number_by_name(name) : 0, name);
+        fprintf(out, "%.*s 00:0%d %lu %s\n%s", head, line, is_file,
+                is_file ? sv_inode_number_by_name(name) : 0, name, details);
     }
     (void)fclose(in);
 }
+
+static void write_maps(FILE *out, const struct sv_process *p)
+{
+    write_mappings(out, p, "");
+}
+
+#if ARCH_HAS_SMAPS
+static void write_smaps(FILE *out, const struct sv_process *p)
+{
+    write_mappings(out, p, sv_format("Shared_Dirty:   %8lu kB\n", HOST_PAGE_BYTES / 1024));
+}
+#endif
 
 static void write_mount(FILE *out, int id, dev_t number, const char *name, const char *type)
 {
@@ -206,6 +219,9 @@ const struct sv_generated sv_process_files[] = {
     {"/proc/self/maps", .describe = write_maps},
     {"/proc/self/mountinfo", .describe = write_mountinfo},
     {"/proc/self/mounts", .describe = write_mounts},
+#if ARCH_HAS_SMAPS
+    {"/proc/self/smaps", .describe = write_smaps},
+#endif
     {"/proc/self/stat", .describe = write_stat},
     {"/proc/self/statm", .describe = write_statm},
     {"/proc/self/status", .describe = write_status},

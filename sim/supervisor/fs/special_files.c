@@ -248,6 +248,7 @@ long sv_open_special(struct sv_thread *t, const struct sv_place *p, uint64_t fla
         return sv_install(t->process, FORWARD(t), sv_output_new(t->process, MUSTER_STREAM_CHANNEL));
     if (strcmp(p->name, "/dev/urandom") == 0 || strcmp(p->name, "/dev/random") == 0)
         return sv_install(t->process, FORWARD(t), sv_file_new(t->node, &random_type, sizeof *f, 0));
+    t->node->reads_zeros |= strcmp(p->name, "/dev/zero") == 0 || strcmp(p->name, "/dev/full") == 0;
     if (S_ISCHR(p->mode) && strcmp(basename(p->name), "ptmx") == 0)
         sv_report_difference(DIFFERS_TERMINAL);
     if (!p->generated)

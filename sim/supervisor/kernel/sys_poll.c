@@ -177,7 +177,8 @@ static long call_epoll_wait(struct sv_thread *t)
         set_candidate(i, false);
         if (!events)
             continue;
-        ready[count++] = (struct epoll_event){events, i->event.data};
+        ready[count].events = events; /* by field, so that any padding stays zero */
+        ready[count++].data = i->event.data;
         i->is_disabled = i->event.events & EPOLLONESHOT;
         set_candidate(i, !(i->event.events & (EPOLLONESHOT | EPOLLET)));
     }
@@ -270,7 +271,7 @@ const struct sv_syscall sv_poll_calls[] = {
     {SYS(epoll_pwait), call_epoll_wait, HOLDS | FAST_PATH},
     {SYS(epoll_pwait2), call_epoll_wait, HOLDS},
     {SYS(poll), call_poll, FAST_PATH},
-    {SYS(ppoll), call_poll},
+    {SYS(ppoll), call_poll, HAS_LEGACY_CALLS ? 0 : FAST_PATH},
     {SYS(select), call_select},
     {SYS(pselect6), call_select},
     {0},

@@ -85,7 +85,7 @@ static long call_shmget(struct sv_thread *t)
 static long call_shmat(struct sv_thread *t)
 {
     struct sv_segment *s = sv_ipc_of(t, &segment_type);
-    const long fd = KERNEL(t, open, sv_share_path(0, s->path), O_RDWR);
+    const long fd = KERNEL(t, openat, AT_FDCWD, sv_share_path(0, s->path), O_RDWR);
     if (fd < 0)
         return fd;
     const long address = KERNEL(t, mmap, t->arg[1], s->ipc.segment.shm_segsz,

@@ -83,7 +83,8 @@ static long unix_bind(struct sv_socket *s, const struct sv_name *name)
     const char *path = path_of(name), *real = sv_real_path(sv.current, path, WRITES_ENTRY);
     if (!sv_may_access(sv.current, sv_parent_of(real), W_OK))
         return -EACCES;
-    const long result = KERNEL(sv.current, mknod, sv_share_path(0, real), S_IFSOCK | 0777);
+    const long result =
+        KERNEL(sv.current, mknodat, AT_FDCWD, sv_share_path(0, real), S_IFSOCK | 0777);
     if (result < 0)
         return result == -EEXIST ? -EADDRINUSE : result;
     sv_entry_created(sv.current, real);

@@ -2,6 +2,7 @@
 /* Merges the ranges, rows and instructions of each function into the points of a code map. */
 #include "sim/supervisor/symbols/decoder.h"
 #include "sim/supervisor/symbols/map_builder.h"
+#include "sim/supervisor/tracee/arch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@ struct code_byte {
     uint8_t size;   /* of the instruction that begins here; 0: none is known to */
     uint8_t kind;   /* enum sv_instruction_kind */
     bool is_loop;   /* see POINT_LOOP */
+    bool is_data;
 };
 
 struct place_key {
@@ -86,6 +88,14 @@ static bool is_private_helper(const struct sv_map_builder *b, int64_t address)
            sv_is_private_helper(b->text.at + f->name);
 }
 
+static void mark_data(struct merger *m, uint64_t offset, unsigned size)
+{
+    for (; size > 0 && offset < m->range.end - m->range.start; size--, offset++) {
+        m->bytes.at[offset].is_data = true;
+        m->bytes.at[offset].kind = INSTRUCTION_UNSAFE;
+    }
+}
+
 /* A function that does not decode to its end may contain data, so only its start is safe. */
 static void mark_instructions(struct merger *m)
 {
@@ -93,6 +103,9 @@ static void mark_instructions(struct merger *m)
     const uint8_t *code = sv_elf_bytes(m->b->file, m->range.start, size);
     uint32_t at = 0;
     for (struct sv_instruction x; at < size && (x = sv_decode(code + at, size - at)).size;) {
+        if (m->bytes.at[at].is_data)
+            x = (struct sv_instruction){INSTRUCTION_UNSAFE, x.size};
+        mark_data(m, at + x.literal, x.literal_size);
         const bool is_call = x.kind == INSTRUCTION_CALL;
         m->bytes.at[at].is_loop = !is_call && x.target && x.target + at == 0;
         if (is_call && x.target && is_private_helper(m->b, x.target + m->range.start + at))
@@ -214,7 +227,7 @@ static void merge_function(struct merger *m)
     m->bytes.at = sv_array_reserve(m->bytes.at, &m->bytes.capacity, size, sizeof *m->bytes.at);
     memset(m->bytes.at, 0, size * sizeof *m->bytes.at);
     const bool has_user_code = mark_scopes(m);
-    if (has_user_code)
+    if (has_user_code && m->range.start % _Alignof(TRAP_WORD) == 0)
         mark_instructions(m);
     for (uint32_t address = m->range.start, next; address < m->range.end; address = next) {
         const struct code_byte *x = &m->bytes.at[address - m->range.start];

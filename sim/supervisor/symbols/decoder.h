@@ -20,6 +20,8 @@ struct sv_instruction {
     unsigned size;     /* 0: it is invalid, or longer than the bytes given */
     unsigned reserved; /* the bytes before it that the fast path may read and move */
     int64_t target;    /* of a direct call or jump, relative to its start; else 0 */
+    int64_t literal;   /* likewise, of a constant that it loads from among the code */
+    unsigned literal_size;
 };
 
 struct sv_instruction sv_decode(const uint8_t *code, size_t size);

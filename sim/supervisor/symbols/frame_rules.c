@@ -10,6 +10,23 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define GO_SIGNAL_BYTES 16 /* in which Go saves the link register before it simulates a call */
+
+static struct sv_frame_rule go_frame(int32_t size, bool is_signal)
+{
+    struct sv_frame_rule rule = {.cfa = {size + CALL_PUSHES, BASE_SP},
+                                 .pc = {-CALL_PUSHES, BASE_CFA, true},
+                                 .is_signal = is_signal};
+    if (CALL_PUSHES)
+        return rule;
+    rule.pc = (struct sv_frame_value){0, size ? BASE_SP : BASE_LR, size != 0};
+    if (is_signal) {
+        rule.lr = (struct sv_frame_value){size, BASE_SP, true};
+        rule.cfa.offset += GO_SIGNAL_BYTES;
+    }
+    return rule;
+}
+
 static struct sv_frame_rule go_rule(const struct sv_go_table *go, const struct sv_go_function *f,
                                     uint64_t address)
 {
@@ -21,16 +38,17 @@ static struct sv_frame_rule go_rule(const struct sv_go_table *go, const struct s
         if (strcmp(f->name, outermost[i]) == 0)
             return (struct sv_frame_rule){0};
     for (struct sv_go_values v = sv_go_values(go, f->frame_sizes); sv_go_next_value(go, &v);)
-        if (address - f->start < v.end && v.value >= 0 && v.value < INT32_MAX - CALL_PUSHES)
-            return (struct sv_frame_rule){.cfa = {v.value + CALL_PUSHES, BASE_SP},
-                                          .pc = {-CALL_PUSHES, BASE_CFA, true},
-                                          .is_signal = strcmp(f->name, "runtime.sigpanic") == 0};
+        if (address - f->start < v.end && v.value >= 0 && v.value < INT32_MAX - GO_SIGNAL_BYTES)
+            return go_frame(v.value, strcmp(f->name, "runtime.sigpanic") == 0);
     return (struct sv_frame_rule){0};
 }
 
 static struct sv_frame_value register_plus(uint64_t number, uint64_t offset)
 {
-    const uint8_t base = number == DWARF_SP ? BASE_SP : number == DWARF_FP ? BASE_FP : BASE_NONE;
+    const uint8_t base = number == DWARF_SP   ? BASE_SP
+                         : number == DWARF_FP ? BASE_FP
+                         : number == DWARF_LR ? BASE_LR
+                                              : BASE_NONE;
     return (struct sv_frame_value){(int32_t)offset, base};
 }
 

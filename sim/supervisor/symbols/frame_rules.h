@@ -5,7 +5,7 @@
 
 #include "sim/supervisor/symbols/elf_file.h"
 
-enum sv_frame_base { BASE_NONE, BASE_SP, BASE_FP, BASE_CFA, FRAME_BASES };
+enum sv_frame_base { BASE_NONE, BASE_SP, BASE_FP, BASE_LR, BASE_CFA, FRAME_BASES };
 
 /* A base plus an offset, or the word at that address. */
 struct sv_frame_value {
@@ -17,6 +17,7 @@ struct sv_frame_value {
 /* The CFA is the caller's stack pointer. Without a base for it and for `pc`, the stack ends. */
 struct sv_frame_rule {
     struct sv_frame_value cfa, fp, pc;
+    struct sv_frame_value lr; /* the link register, which only an interrupted caller needs */
     bool is_signal; /* `pc` is an interrupted instruction, not a return address */
 };
 

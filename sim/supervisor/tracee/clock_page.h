@@ -11,7 +11,6 @@
 #include <stdint.h>
 #include <time.h>
 
-#define SHARED_ADDRESS 0x555000000000 /* ASLR never uses it, and sanitizers accept it */
 #define MICROSECOND    INT64_C(1000)
 #define MILLISECOND    INT64_C(1000000)
 #define SECOND         INT64_C(1000000000)
@@ -42,9 +41,9 @@ struct sv_shared {
     int64_t free_readings; /* after so many a thread counts as spinning on the clock */
     int32_t free_locks;    /* likewise, of pthread_mutex_lock */
     /* The rest of this page is the stack of the fast path. */
-    _Alignas(PAGE_BYTES) char vdso[3 * PAGE_BYTES - sizeof GATE_CODE];
+    _Alignas(PAGE_BYTES) char vdso[STUBS_OFFSET - PAGE_BYTES - sizeof GATE_CODE];
     uint8_t gate[sizeof GATE_CODE]; /* code for a system call that the seccomp filter lets pass */
-    char stubs[8 * PAGE_BYTES];
+    char stubs[STUBS_BYTES];
     char path[2][PAGE_BYTES];
     char buffer[16 * PAGE_BYTES];
     struct sv_fast_path fast;

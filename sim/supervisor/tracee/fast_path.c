@@ -15,25 +15,36 @@ uint64_t sv_stubs_near(const struct sv_process *p, uint64_t from)
     const uint64_t reach = JUMP_REACH - sizeof sv.shared->stubs;
     if (p->stubs - from <= reach)
         return p->stubs;
+    if (STUBS_MAY_PRECEDE && from - p->program_stubs <= reach)
+        return p->program_stubs;
     return p->program_stubs - from <= reach ? p->program_stubs : 0;
 }
 
 /* Compiled code would have a return address where this has its timespec. */
 bool sv_is_go_sleep(const struct sv_thread *t)
 {
-    return t->arg[0] == SP_OF(t->regs) && !t->arg[1] &&
+    return t->arg[0] == SP_OF(t->regs) + GO_SLEEP_OFFSET && !t->arg[1] &&
            (t->process->actions.caught & SIGNAL_BIT(SIGURG));
 }
 
-void sv_map_program_stubs(struct sv_thread *t, uint64_t code)
+static void map_stubs_at(struct sv_thread *t, uint64_t at)
 {
-    const uint64_t at = (code + STUBS_GAP) & -PAGE_BYTES;
-    if (!t->process->stubs || sv_stubs_near(t->process, code))
-        return;
     const long result =
         KERNEL(t, mmap, at, sizeof sv.shared->stubs, PROT_READ | PROT_EXEC,
                MAP_SHARED | MAP_FIXED_NOREPLACE, SHARED_FD, offsetof(struct sv_shared, stubs));
     t->process->program_stubs = (uint64_t)result == at ? at : 0;
+}
+
+void sv_map_program_stubs(struct sv_thread *t, uint64_t code)
+{
+    if (!t->process->stubs || sv_stubs_near(t->process, code))
+        return;
+    map_stubs_at(t, (code + STUBS_GAP) & -HOST_PAGE_BYTES);
+    if (!STUBS_MAY_PRECEDE || t->process->program_stubs)
+        return;
+    for (const struct sv_mapping *m = sv_mappings(t); m && !t->process->program_stubs; m = m->next)
+        if (code - m->start < STUBS_GAP)
+            map_stubs_at(t, m->start - sizeof sv.shared->stubs);
 }
 
 static void divert(struct sv_thread *t)

@@ -128,7 +128,7 @@ static void save_pages(const struct sv_frozen_process *p, const struct frozen_ma
         if (skips_absent && at % batch == 0)
             INJECT(p->agent, mincore, m->start + at, MIN(m->size - at, batch),
                    IN_PROGRAM(sv.shared->buffer));
-        if (skips_absent && !(sv.shared->buffer[at % batch / PAGE_BYTES] & 1))
+        if (skips_absent && !(sv.shared->buffer[at % batch / HOST_PAGE_BYTES] & 1))
             continue;
         if (pread(fileno(memory), page, sizeof page, (off_t)(m->start + at)) != sizeof page)
             break; /* the end of the file */

@@ -47,6 +47,7 @@ static void freeze_thread(struct sv_frozen_process *p, struct sv_thread *t)
     INJECT(id, sigaltstack, 0, IN_PROGRAM(&own->signal_stack));
     INJECT(id, get_robust_list, 0, IN_PROGRAM(&own->robust_list), IN_PROGRAM(&own->robust_size));
     INJECT(id, prctl, PR_GET_NAME, IN_PROGRAM(own->name));
+    sv_complete_registers(id, &x->regs);
     x->own = *own;
 }
 
@@ -101,7 +102,7 @@ void sv_processes_fork(void)
         sv_await_stop(p->copy);
         TRY_INJECT(p->copy, prctl, PR_SET_PTRACER, getpid()); /* Yama then admits our child */
         INJECT(p->copy, prctl, PR_SET_PDEATHSIG, SIGKILL);
-        sv_aim(p->copy, SYS_pause, (const uint64_t[6]){0});
+        sv_aim(p->copy, SYS_ppoll, (const uint64_t[6]){0});
         ptrace(PTRACE_DETACH, p->copy, 0, 0);
     }
 }

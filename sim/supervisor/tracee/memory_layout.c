@@ -14,7 +14,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 
-#define HEAP_ADDRESS    0x551000000000
+#define HEAP_ADDRESS    (PROGRAM_ADDRESS + PROGRAM_BYTES_MAX)
 #define STACK_GAP_MIN   (UINT64_C(128) << 20) /* that the kernel leaves above the base */
 #define STACK_SPARE     (128 << 10)
 #define AUXILIARY_BYTES 1024       /* fixed, because the length of the vector varies by kernel */
@@ -39,8 +39,8 @@ uint64_t sv_layout_reserved_bytes(void)
 
 bool sv_layout_is_reserved(const struct sv_thread *t, uint64_t start, uint64_t size)
 {
-    if (!sv.reserved_bytes || !t->process->stubs ||
-        (start < t->process->stubs && start - MAP_32BIT_BASE >= MAP_32BIT_BYTES))
+    const bool is_low = start >= MAP_32BIT_BASE && start < MAP_32BIT_BASE + MAP_32BIT_BYTES;
+    if (!sv.reserved_bytes || !t->process->stubs || (start < t->process->stubs && !is_low))
         return false;
     for (const struct sv_mapping *m = sv_mappings(t); m; m = m->next)
         if (m->start <= start && start < m->end)
@@ -109,17 +109,26 @@ static void move_code(struct sv_thread *t, const struct image *image)
     *auxiliary_value(image, AT_ENTRY) += image->program_shift;
 }
 
-/* This also removes the old stack and the kernel's vDSO. */
+static void move_kernel_vdso(struct sv_thread *t)
+{
+    for (const struct sv_mapping *m = sv_mappings(t); m; m = m->next)
+        if (strcmp(m->name, "[vdso]") == 0)
+            check(t, KERNEL(t, mremap, m->start, m->end - m->start, m->end - m->start,
+                            MREMAP_MAYMOVE | MREMAP_FIXED, KERNEL_VDSO));
+}
+
+/* This also removes the old stack, and the kernel's vDSO unless that has been moved. */
 static void reserve_from(struct sv_thread *t, uint64_t start)
 {
     struct rlimit stack = {0};
     prlimit(t->real_id, RLIMIT_STACK, NULL, &stack);
-    const uint64_t end = STACK_END - MAX(STACK_GAP_MIN, stack.rlim_cur & -PAGE_BYTES);
+    const uint64_t end = STACK_END - MAX(STACK_GAP_MIN, stack.rlim_cur & -HOST_PAGE_BYTES);
     check(t, KERNEL(t, munmap, start, STACK_END - start));
     check(t, KERNEL(t, mmap, start, end - start, PROT_NONE, ANONYMOUS | MAP_FIXED, -1));
     KERNEL(t, madvise, start, end - start, MADV_DONTDUMP); /* or gcore would write all of it */
-    KERNEL(t, mmap, MAP_32BIT_BASE, MAP_32BIT_BYTES, PROT_NONE, ANONYMOUS | MAP_FIXED_NOREPLACE,
-           -1);
+    if (MAP_32BIT_BYTES)
+        KERNEL(t, mmap, MAP_32BIT_BASE, MAP_32BIT_BYTES, PROT_NONE, ANONYMOUS | MAP_FIXED_NOREPLACE,
+               -1);
 }
 
 /* The stack holds the vectors, up to the platform's name; a gap of random size; and the strings. */
@@ -133,7 +142,8 @@ static struct prctl_mm_map *rebuild_stack(struct sv_thread *t, const struct imag
     const uint64_t strings = words[0] ? words[1] : environment;
     const uint64_t size = *auxiliary_value(image, AT_PLATFORM) + sizeof ARCH_NAME - old_top;
     const uint64_t room = (image->auxiliary - words) * sizeof *words + AUXILIARY_BYTES;
-    const uint64_t top = (strings + shift - room) & -16, start = (top & -PAGE_BYTES) - STACK_SPARE;
+    const uint64_t top = (strings + shift - room) & -16;
+    const uint64_t start = (top & -HOST_PAGE_BYTES) - STACK_SPARE;
     assert(size <= room && old_top + size <= strings && strings < old_end);
     for (uint64_t *pointer = words + 1; pointer < image->auxiliary; pointer++)
         *pointer += *pointer ? shift : 0;
@@ -203,6 +213,8 @@ const struct prctl_mm_map *sv_layout_fix(struct sv_thread *t, const char *progra
         if (*auxiliary_value(&image, AT_BASE))
             image.loader_shift = stubs - image.last_part->end;
         move_code(t, &image);
+        if (KERNEL_VDSO)
+            move_kernel_vdso(t);
         reserve_from(t, reserved);
         map_stubs(t, stubs);
         layout = rebuild_stack(t, &image);

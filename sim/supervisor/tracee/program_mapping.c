@@ -6,8 +6,6 @@
 
 #include <sys/mman.h>
 
-#define PROGRAM_BYTES_MAX (UINT64_C(1) << 36) /* up to the heap */
-
 static bool read_at(int fd, void *to, size_t size, uint64_t offset)
 {
     return pread(fd, to, size, (off_t)offset) == (ssize_t)size;
@@ -18,7 +16,7 @@ static bool is_mappable(const Elf64_Phdr *s, uint64_t file_size)
     return s->p_filesz <= s->p_memsz && s->p_memsz < PROGRAM_BYTES_MAX &&
            s->p_vaddr < PROGRAM_BYTES_MAX - s->p_memsz &&
            (!s->p_filesz || (s->p_offset <= file_size && s->p_filesz <= file_size - s->p_offset &&
-                             (s->p_vaddr - s->p_offset) % PAGE_BYTES == 0));
+                             (s->p_vaddr - s->p_offset) % HOST_PAGE_BYTES == 0));
 }
 
 bool sv_program_read(int fd, struct sv_program *p)
@@ -44,9 +42,10 @@ bool sv_program_read(int fd, struct sv_program *p)
 
 static bool map_segment(struct sv_thread *t, const Elf64_Phdr *s, uint64_t base, long fd)
 {
-    static const char zeros[PAGE_BYTES];
-    const uint64_t at = base + s->p_vaddr, skew = at % PAGE_BYTES, data_end = at + s->p_filesz;
-    const uint64_t mapped_end = s->p_filesz ? roundup(data_end, PAGE_BYTES) : at - skew;
+    static const char zeros[HOST_PAGE_MAX];
+    const uint64_t at = base + s->p_vaddr, skew = at % HOST_PAGE_BYTES;
+    const uint64_t data_end = at + s->p_filesz;
+    const uint64_t mapped_end = s->p_filesz ? roundup(data_end, HOST_PAGE_BYTES) : at - skew;
     const int flags = MAP_PRIVATE | MAP_FIXED;
     const int access =
         PROT_READ | ((s->p_flags & PF_W) ? PROT_WRITE : 0) | ((s->p_flags & PF_X) ? PROT_EXEC : 0);
@@ -73,12 +72,12 @@ void sv_program_map(struct sv_thread *t, const struct sv_program *p, const char 
     Elf64_auxv_t vector[64] = {0};
     const size_t size = sv_try_peek(t, t->process->auxiliary_vector, vector, sizeof vector);
     /* So far the vector describes the loader, whose headers are in its first page. */
-    *value_of(vector, AT_BASE) = *value_of(vector, AT_PHDR) & -(uint64_t)PAGE_BYTES;
+    *value_of(vector, AT_BASE) = *value_of(vector, AT_PHDR) & -HOST_PAGE_BYTES;
     *value_of(vector, AT_PHNUM) = p->header.e_phnum;
     *value_of(vector, AT_ENTRY) = base + p->header.e_entry;
     PC_OF(t->regs) = AFTER_GATE;
     stpcpy(sv.shared->buffer, real);
-    const long fd = KERNEL(t, open, IN_PROGRAM(sv.shared->buffer), O_RDONLY);
+    const long fd = KERNEL(t, openat, AT_FDCWD, IN_PROGRAM(sv.shared->buffer), O_RDONLY);
     for (const Elf64_Phdr *s = p->segments; s < p->segments + p->header.e_phnum; s++) {
         if (s->p_type != PT_LOAD)
             continue;

@@ -18,18 +18,20 @@ struct search {
     int steps_max;
     int status;            /* of a stop that was not a step's, or 0 */
     bool may_have_written; /* in any step */
+    bool has_reservation;  /* a step has made an exclusive load */
     uint64_t least;        /* the lowest hash of the registers in the last step_to */
 };
 
 static uint64_t hash_range(const struct sv_thread *t, int pagemap, uint64_t at, uint64_t end)
 {
     uint64_t hash = 0, entries[512];
-    char page[PAGE_BYTES];
+    const uint64_t size = HOST_PAGE_BYTES;
+    char page[HOST_PAGE_MAX];
     while (at < end) {
-        const ssize_t got = pread(pagemap, entries, sizeof entries, (off_t)(at / PAGE_BYTES * 8));
-        for (ssize_t i = 0; i < (ssize_t)COUNT(entries) && at < end; i++, at += PAGE_BYTES)
+        const ssize_t got = pread(pagemap, entries, sizeof entries, (off_t)(at / size * 8));
+        for (ssize_t i = 0; i < (ssize_t)COUNT(entries) && at < end; i++, at += size)
             if (i >= got / 8 || (entries[i] & IS_IN_USE))
-                hash = sv_hash(hash, page, sv_try_peek(t, at, page, sizeof page));
+                hash = sv_hash(hash, page, sv_try_peek(t, at, page, size));
     }
     return hash;
 }
@@ -53,6 +55,12 @@ static bool step(struct search *s)
     if (kind == STEP_UNSAFE)
         return false;
     s->may_have_written |= kind == STEP_MAY_WRITE;
+    s->has_reservation |= kind == STEP_LOADS_EXCLUSIVE;
+    /* If the store failed, any atomic operation would look like a spin loop. */
+    if (s->has_reservation && sv_store_exclusive(s->thread)) {
+        s->has_reservation = false;
+        return true;
+    }
     const int stop = sv_resume(s->thread, PTRACE_SINGLESTEP);
     siginfo_t info = {0};
     ptrace(PTRACE_GETSIGINFO, s->thread->real_id, 0, &info);

@@ -126,12 +126,12 @@ bool sv_has_run_long(void)
 /* ---- Hiding interrupts ---- */
 
 /* Regular files ignore interrupts. Memory devices do not, but a transfer can be repeated. */
-static bool may_be_cut_short(const struct sv_thread *t, const struct sv_registers *r)
+static bool may_be_cut_short(const struct sv_thread *t, struct sv_registers *r)
 {
     const long result = (long)RESULT_OF(*r);
     uint64_t arg[6];
     struct stat s;
-    if (!sv_can_repeat_call(r))
+    if (!sv_recover_call(t, r))
         return false;
     sv_get_arguments(r, arg);
     const bool is_transfer = sv_syscall_row((long)CALL_OF(*r))->flags & PLAIN_IO;
@@ -167,6 +167,8 @@ static void hide_interrupt(struct sv_thread *t, int status)
 int sv_resume_watched(struct sv_thread *t, int request, int signal)
 {
     assert(watch.thread == t && !t->in_call);
+    if (INTERRUPT_HIDES_CALL && t->node->reads_zeros) /* so stop at the end of every call */
+        request = PTRACE_SYSCALL;
     atomic_store_explicit(&watch.may_interrupt, true, memory_order_release);
     const int status = sv_resume_once(t, request, signal);
     watch.may_interrupt = false;

@@ -121,7 +121,9 @@ static int filter_signal(struct sv_thread *t, int number)
 {
     siginfo_t info;
     ptrace(PTRACE_GETSIGINFO, t->real_id, 0, &info);
-    if (number == SIGSEGV && info.si_code == SI_KERNEL && sv_emulate_instruction(t))
+    const bool is_refused_instruction =
+        (number == SIGSEGV && info.si_code == SI_KERNEL) || (number == SIGILL && info.si_code > 0);
+    if (is_refused_instruction && sv_emulate_instruction(t))
         return 0;
     if (number == SIGXFSZ && info.si_code == SI_USER) /* its last write has caused it */
         return number;

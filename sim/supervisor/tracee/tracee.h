@@ -67,9 +67,6 @@ void sv_before_fatal_signal(const struct sv_thread *t, int number);
 
 /* ---- memory_layout.c ---- */
 
-/* Below the kernel's choices, so that a move never overlaps, and accepted by all sanitizers. */
-#define PROGRAM_ADDRESS 0x550000000000
-
 struct prctl_mm_map;
 /* The address space that a fixed layout takes from each process; 0 if none is possible here. */
 uint64_t sv_layout_reserved_bytes(void);
@@ -112,6 +109,11 @@ bool sv_is_go_sleep(const struct sv_thread *t);
 void sv_map_program_stubs(struct sv_thread *t, uint64_t code);
 /* The address of stubs that a jump can reach, or 0. */
 uint64_t sv_stubs_near(const struct sv_process *p, uint64_t from);
+
+/* ---- go_patches.c ---- */
+
+/* Make the loops of a new mapping of Go code yield. */
+void sv_patch_go(const struct sv_thread *t, const struct sv_mapping *m);
 
 /* ---- thread_watchdog.c ---- */
 

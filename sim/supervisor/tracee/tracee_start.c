@@ -140,6 +140,7 @@ long sv_exec(struct sv_thread *t)
     memset(t->process->call_sites, 0, sizeof t->process->call_sites);
     const struct prctl_mm_map *layout = sv_layout_fix(t, target.program ? target.real : NULL);
     rewrite_auxiliary_vector(t);
+    sv_prepare_processor(t);
     if (target.program) {
         sv_program_map(t, target.program, target.real);
         (void)snprintf(path, sizeof path, "%s", target.real);
@@ -233,6 +234,7 @@ static void await_first_stop(pid_t pid, const char *directory)
 
 pid_t sv_spawn(const struct sv_node *n, const struct muster_supervisor_program *program)
 {
+    sv_check_kernel();
     int gate[2]; /* the child proceeds once it is traced, and exits if we die before that */
     if (pipe2(gate, O_CLOEXEC) != 0)
         sv_fail(NULL, sv_format("cannot create a pipe: %s", strerror(errno)));
@@ -278,6 +280,7 @@ static void create_shared_memory(void)
     sv.shared = memory;
     memcpy(sv.shared->vdso, vdso_image, sizeof vdso_image);
     memcpy(sv.shared->gate, GATE_CODE, sizeof GATE_CODE);
+    __builtin___clear_cache(sv.shared->vdso, sv.shared->stubs);
 }
 
 void sv_tracing_open(void)

@@ -7,9 +7,10 @@
 #include <sys/syscall.h>
 #include <sys/time.h>
 
-long vdso_clock_gettime(int id, struct timespec *out) __asm__("__vdso_clock_gettime");
-long vdso_gettimeofday(struct timeval *out, struct timezone *zone) __asm__("__vdso_gettimeofday");
-time_t vdso_time(time_t *out) __asm__("__vdso_time");
+long vdso_clock_gettime(int id, struct timespec *out) __asm__(VDSO_PREFIX "clock_gettime");
+long vdso_gettimeofday(struct timeval *out,
+                       struct timezone *zone) __asm__(VDSO_PREFIX "gettimeofday");
+time_t vdso_time(time_t *out) __asm__(VDSO_PREFIX "time");
 
 static int64_t read_clock(int id)
 {

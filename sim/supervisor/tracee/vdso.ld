@@ -8,4 +8,3 @@ SECTIONS {
     .text : { *(.text*) *(.rodata*) } :all
     /DISCARD/ : { *(.eh_frame*) *(.note*) *(.comment) }
 }
-VERSION { LINUX_2.6 { global: __vdso_*; local: *; }; }

@@ -208,6 +208,10 @@ static long answer(const struct call *c)
         return fast_ioctl(c);
     case SYS_poll:
         return fast_poll((struct pollfd *)c->arg[0], c->arg[1]);
+#if !HAS_LEGACY_CALLS
+    case SYS_ppoll:
+        return c->arg[3] ? DECLINED : fast_poll((struct pollfd *)c->arg[0], c->arg[1]);
+#endif
     case SYS_recvfrom:
         return fast_receive(c, (int)c->arg[3]);
     case SYS_read:

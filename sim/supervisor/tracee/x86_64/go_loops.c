@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Makes busy goroutines yield, as code_patches.c does for pthread_mutex_lock.
- *
- * Go preempts a goroutine after 10 ms, but computing takes no virtual time. So we count the
- * operations with which a loop usually checks whether to stop, and yield after a fixed number. */
-#include "sim/supervisor/symbols/go_table.h"
+/* Counts operations in Go code, for go_patches.c. */
 #include "sim/supervisor/tracee/x86_64/stubs.h"
 
 #define LOCK         0xf0
@@ -25,12 +21,6 @@ struct __attribute__((packed)) counting_stub {
     uint8_t epilogue[5];
 };
 
-static const char *const counted_functions[] = {
-    "runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "context.(*cancelCtx).Err",
-    "runtime.freeSomeWbufs", /* with several Ps, the sweeper polls for the others */
-    "runtime.releasep",      /* before Go 1.17, so does an idle thread for one that seeks work */
-};
-
 static bool count_at(const struct sv_thread *t, uint64_t at, const uint8_t *replaced, size_t size)
 {
     struct counting_stub stub = {.load = {0x50, 0x48, MOV_CONSTANT},
@@ -44,7 +34,7 @@ static bool count_at(const struct sv_thread *t, uint64_t at, const uint8_t *repl
 }
 
 /* Replaces the jbe of the function's stack check, which is one byte longer than a call. */
-static void count_calls(const struct sv_thread *t, uint64_t at, const uint8_t *code, size_t size)
+void sv_count_go_calls(const struct sv_thread *t, uint64_t at, const uint8_t *code, size_t size)
 {
     uint8_t branch[10] = {0x77, 8, 0x48, 0x81, 0x04, 0x24}; /* ja 1f; addq $distance, (%rsp); 1: */
     const uint8_t *check = memmem(code, MIN(size, PROLOGUE_MAX), STACK_CHECK, strlen(STACK_CHECK));
@@ -76,7 +66,7 @@ static size_t mov_before(const uint8_t *end, const uint8_t *lock)
     return is_atomic && !is_ambiguous && memcmp(end - size, mov + !is_high, size) == 0 ? size : 0;
 }
 
-static void count_atomics(const struct sv_thread *t, uint64_t at, const uint8_t *code, size_t size)
+void sv_count_go_atomics(const struct sv_thread *t, uint64_t at, const uint8_t *code, size_t size)
 {
     const size_t margin = JUMP_BYTES + 1;
     if (size < 2 * margin)
@@ -89,44 +79,6 @@ static void count_atomics(const struct sv_thread *t, uint64_t at, const uint8_t 
         if (moved)
             count_at(t, at + (end - code) - JUMP_BYTES, end - moved, moved);
     }
-}
-
-/* The runtime may have no stack to spare, the FIPS module checksums its own code, and a name
- * without a package is that of C code. */
-static bool is_ordinary(const char *name)
-{
-    static const char *const special[] = {"runtime", "internal/runtime/", "crypto/internal/"};
-    for (size_t i = 0; i < COUNT(special); i++)
-        if (strncmp(name, special[i], strlen(special[i])) == 0)
-            return false;
-    return strchr(name, '.') != NULL;
-}
-
-static void patch_function(const struct sv_thread *t, const struct sv_mapping *m,
-                           const struct sv_elf *file, struct sv_go_function f)
-{
-    const uint8_t *code = sv_elf_bytes(file, f.start, f.size);
-    if (!code)
-        return;
-    const uint64_t offset = code - file->data, at = m->start + offset - m->offset;
-    if (offset < m->offset || at + f.size > m->end)
-        return;
-    for (size_t i = 0; i < COUNT(counted_functions); i++)
-        if (strcmp(f.name, counted_functions[i]) == 0)
-            count_calls(t, at, code, f.size);
-    if (is_ordinary(f.name))
-        count_atomics(t, at, code, f.size);
-}
-
-void sv_patch_go(const struct sv_thread *t, const struct sv_mapping *m)
-{
-    struct sv_elf file;
-    struct sv_go_table go;
-    sv_require(sv_elf_open(&file, m->name) ? 0 : -1, m->name);
-    if (sv_go_open(&go, &file))
-        for (uint32_t i = 0; i < go.count; i++)
-            patch_function(t, m, &file, sv_go_function(&go, i));
-    sv_elf_close(&file);
 }
 
 /* Go ignores its preemption signal unless that finds the thread in Go code. */
