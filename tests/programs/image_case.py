@@ -12,8 +12,10 @@ import subprocess
 import tarfile
 from pathlib import Path
 
+from architecture import IMAGE_ARCH, LOADER
 from real_case import RealCase
 
+IMAGE_LOADER = LOADER.replace("ld-linux", "ld-image")
 USERS = {"etc/passwd": "root:x:0:0::/root:/bin/sh\napp:x:999:998::/home/app:/bin/sh\n",
          "etc/group": "root:x:0:\napp:x:998:\nstaff:x:50:other,app\n"}
 
@@ -69,11 +71,11 @@ def tiny_layer():
     return tar({**USERS, "data": directory(uid=999, gid=50, mode=0o2770),
                 "data/seed": {"uid": 7, "data": "seed\n"},
                 **{name.replace("ld-linux", "ld-image"):
-                   path.read_bytes().replace(b"/lib64/ld-linux", b"/lib64/ld-image")
+                   path.read_bytes().replace(LOADER.encode(), IMAGE_LOADER.encode())
                    for name, path in files.items()}})
 
 
-def config_of(layers, architecture="amd64", **config):
+def config_of(layers, architecture=IMAGE_ARCH, **config):
     return json.dumps({"os": "linux", "architecture": architecture, "config": config, "rootfs":
                        {"type": "layers", "diff_ids": list(map(digest, layers))}}).encode()
 

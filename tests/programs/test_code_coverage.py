@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from code_case import APP, C, LIBRARY, CodeCase, line_of
-from image_case import saved, tar, tiny_layer
+from image_case import IMAGE_LOADER, saved, tar, tiny_layer
 from test_program_keys import shell
 
 COVER = ("--code-coverage", "out")
@@ -62,7 +62,7 @@ class CompiledCode(CoverageCase):
     @pytest.mark.ci
     def test_an_image_that_was_built_in_another_directory(self):
         self.build(f"{C} -ffile-prefix-map={self.folder}=/build/src "
-                   "-Wl,--dynamic-linker=/lib64/ld-image-x86-64.so.2")
+                   f"-Wl,--dynamic-linker={IMAGE_LOADER}")
         image = saved(tiny_layer(), tar({"app": self.folder / "app"}))
         (self.folder / "app.tar").write_bytes(image)
         self.check(None, "journal.c", {"image": "./app.tar", "run": ["/app"]})

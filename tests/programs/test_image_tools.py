@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from image_case import (ImageCase, directory, hard_link, libraries, link, programs, saved, tar,
-                        tiny_layer)
+from image_case import (IMAGE_LOADER, ImageCase, directory, hard_link, libraries, link, programs,
+                        saved, tar, tiny_layer)
 from real_case import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("muster-images")]
@@ -104,12 +104,12 @@ class Tools(ImageCase):
             self.shell(f"musl-gcc {flags} -o app -x c -", PROGRAM)
             (self.folder / "app.tar").write_bytes(saved(
                 tar({"app": self.folder / "app",
-                     "lib/only-here.so": Path("/lib/ld-musl-x86_64.so.1")}),
+                     "lib/only-here.so": next(Path("/lib").glob("ld-musl-*"))}),
                 Cmd=["/app"], User="7"))
             self.assertEqual(self.lines(), ["7 42 0"])
 
     def test_gdb_finds_the_program_and_its_libraries(self):
-        self.shell("cc -g -Wl,-I/lib64/ld-image-x86-64.so.2 -o app -x c -", PROGRAM)
+        self.shell(f"cc -g -Wl,-I{IMAGE_LOADER} -o app -x c -", PROGRAM)
         self.image({"app": self.folder / "app"}, Cmd=["/app"])
         self.write()
         self.mock("gdb", 'exec gdb "$@" -nx -batch -ex bt -ex "print answer" -ex "info shared"')

@@ -12,6 +12,7 @@ import tarfile
 
 import pytest
 
+from architecture import IMAGE_ARCH, OTHER_IMAGE_ARCH
 from image_case import (ImageCase, config_of, digest, directory, hard_link, link, programs, saved,
                         tar, tiny_layer)
 from real_case import SECOND
@@ -214,7 +215,7 @@ class Unpacking(ImageCase):
                 (good.replace(b'"abc"', b'"xyz"'), "has the digest"),
                 (good[:3000], "truncated"), (gzip.compress(good)[:200], "damaged"),
                 (b"text" * 999, "no tar archive"), (tar({"bin/sh": ""}), "`docker save`"),
-                (saved(architecture="arm64"), "it is for linux/arm64"),
+                (saved(architecture=OTHER_IMAGE_ARCH), f"it is for linux/{OTHER_IMAGE_ARCH}"),
                 (saved(huge.tobuf()), "limit of 32 GiB")]:
             self.assertIn(message, self.error(archive))
 
@@ -234,9 +235,11 @@ class Unpacking(ImageCase):
         (self.folder / "oci/index.json").write_text(json.dumps({"manifests": [
             blob({"manifests": list(map(manifest, cpus))},
                  annotations={"org.opencontainers.image.ref.name": tag})
-            for tag, cpus in [("arm", ["arm64"]), ("both", ["arm64", "amd64"])]]}))
-        self.assertEqual(os.listdir(self.unpack("./oci:both")), ["amd64"])
-        for name, message in ("./oci", "tags: arm, both"), ("./oci:arm", "for linux/arm64"):
+            for tag, cpus in [("alien", [OTHER_IMAGE_ARCH]),
+                              ("both", [OTHER_IMAGE_ARCH, IMAGE_ARCH])]]}))
+        self.assertEqual(os.listdir(self.unpack("./oci:both")), [IMAGE_ARCH])
+        for name, message in (("./oci", "tags: alien, both"),
+                              ("./oci:alien", f"for linux/{OTHER_IMAGE_ARCH}")):
             self.write(config={"image": name})
             self.assertIn(message, self.play(65))
 

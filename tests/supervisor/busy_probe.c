@@ -10,6 +10,8 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include "tests/supervisor/probe_arch.h"
+
 static char pool[256 << 20];
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static _Atomic long state, count;
@@ -38,7 +40,7 @@ static void block(int number)
 static void flags(void)
 {
     for (long i = 0; i < 1000000; i++)
-        __asm__ volatile("lea -128(%rsp), %rsp; pushfq; popfq; lea 128(%rsp), %rsp");
+        COPY_FLAGS();
 }
 
 /* Page faults take much CPU time in few instructions, so steps reach the fast path. */
@@ -58,7 +60,7 @@ static void traps(void)
     sigset_t set;
     signal(SIGTRAP, on_signal);
     for (int i = 0; i < 1000; i++, compute(1000))
-        __asm__ volatile("int3");
+        TRAP();
     assert(count == 1000 * SIGTRAP);
     block(SIGTRAP);
     compute(10000000);
@@ -102,7 +104,7 @@ static void long_loop(void)
 static void *answer(void *unused)
 {
     for (state = 1; state != 2;)
-        __builtin_ia32_pause();
+        PAUSE();
     return unused;
 }
 
@@ -112,7 +114,7 @@ static void handshakes(void)
     for (; count < 5; count++, state = 0) {
         pthread_create(&thread, NULL, answer, NULL);
         while (state != 1)
-            __builtin_ia32_pause();
+            PAUSE();
         state = 2;
         pthread_join(thread, NULL);
     }

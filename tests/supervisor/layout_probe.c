@@ -15,6 +15,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "tests/supervisor/probe_arch.h"
+
 #define SHOW(x) (assert((at = (void *)(x)) != MAP_FAILED), printf("%p %s\n", at, #x))
 static void *at;
 
@@ -44,7 +46,7 @@ int main(int argc, char **argv)
     SHOW(sbrk(0)), SHOW(malloc(1)), SHOW(malloc(1 << 24));
     SHOW(map(1, 0)), SHOW(map(1, MAP_32BIT)), SHOW(mremap(map(1, 0), 1, 1 << 22, MREMAP_MAYMOVE));
     SHOW(shmat(shmget(IPC_PRIVATE, 1, 0600), NULL, 0));
-    assert(strcmp((char *)getauxval(AT_PLATFORM), "x86_64") == 0);
+    assert(strcmp((char *)getauxval(AT_PLATFORM), PLATFORM) == 0);
     assert(strcmp((char *)getauxval(AT_EXECFN), argv[0]) == 0);
     assert(read(open("/proc/self/cmdline", O_RDONLY), text, sizeof text) > 0);
     assert(strcmp(text, argv[0]) == 0);
@@ -56,7 +58,7 @@ int main(int argc, char **argv)
     assert(pthread_create(&thread, NULL, descend, NULL) == 0 && pthread_join(thread, NULL) == 0);
 
     const int exactly = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE;
-    SHOW(mmap((void *)0x700000000000, 1, PROT_READ, exactly, -1, 0));
+    SHOW(mmap((void *)RESERVED, 1, PROT_READ, exactly, -1, 0));
     assert(mmap(at, 1, PROT_READ, exactly, -1, 0) == MAP_FAILED);
     assert(mlockall(MCL_CURRENT) == 0 && mlockall(0) != 0);
 

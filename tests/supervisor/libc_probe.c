@@ -29,7 +29,7 @@ static void use_file(const char *path, ino_t inode)
     assert(close(fd) == 0);
     assert(stat(path, &s) == 0 && s.st_ino == inode);
     assert(lstat(path, &s) == 0 && s.st_ino == inode);
-#ifdef __GLIBC__ /* as before 2.33 */
+#if defined __GLIBC__ && defined SYS_stat /* as before 2.33 */
     assert(syscall(SYS_stat, path, &s) == 0 && s.st_ino == inode);
 #endif
 }
@@ -51,8 +51,10 @@ int main(int argc, char **argv)
         assert(poll(&(struct pollfd){pair[0], POLLOUT}, 1, 0) == 1);
     }
     assert(symlink(argv[0], "link") == 0);
+#ifdef SYS_stat
     assert(syscall(SYS_lstat, "link", &s) == 0 && S_ISLNK(s.st_mode));
     assert(syscall(SYS_stat, "link", &s) == 0 && S_ISREG(s.st_mode));
+#endif
     assert(stat("", &s) == -1 && errno == ENOENT);
 #ifndef NO_CANCEL /* static musl has other wrappers without it */
     assert(argc == 1 || (pthread_cancel(thread) == 0 && pthread_join(thread, NULL) == 0));

@@ -12,6 +12,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "tests/supervisor/probe_arch.h"
+
 static atomic_int flag;
 static int fds[2];
 static pthread_t main_thread;
@@ -36,7 +38,7 @@ static void *outlive_main(void *unused)
 int main(int argc, char **argv)
 {
     if (argc > 1)
-        printf("%p %llu %lx %ld\n", (void *)argv, __builtin_ia32_rdtsc(),
+        printf("%p %llu %lx %ld\n", (void *)argv, COUNTER(),
                *(unsigned long *)getauxval(AT_RANDOM), time(NULL));
     if (pipe2(fds, O_CLOEXEC) != 0)
         return 1;

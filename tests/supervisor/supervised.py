@@ -10,6 +10,8 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 CC = os.environ.get('CC', 'cc').split()
+CFLAGS = '-D_GNU_SOURCE', f'-I{HERE.parents[1]}'
+OLD_ARM64_KERNEL = 'use Linux 6.12 or later'  # ends a warning that every run there has
 NOBODY = {'user': 65534, 'group': 65534, 'extra_groups': []} if os.geteuid() == 0 else {}
 PYTHON = (sys.executable, '-BSu')
 # Where an instrumented build writes its reports.
@@ -58,7 +60,9 @@ class Run:
             self.log = pathlib.Path(directory, '.log').read_text().splitlines()
         assert done.returncode == 0, done.stderr
         self.stops = int(done.stderr.split()[-2])
-        self.events = [line.split(' ', 3) for line in done.stdout.splitlines()]
+        self.events = [line.split(' ', 3) for line in done.stdout.splitlines()
+                       if not line.endswith(OLD_ARM64_KERNEL)]
+        self.has_old_kernel = OLD_ARM64_KERNEL in done.stdout
 
     def texts(self, *kinds):
         return [text for _, _, kind, text in self.events if kind in kinds]
@@ -95,7 +99,7 @@ class Compiled(Case):
         self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def build(self, source, *flags, compiler=CC):
-        subprocess.run([*compiler, '-O1', '-D_GNU_SOURCE', '-pthread', source, *flags, '-o',
+        subprocess.run([*compiler, '-O1', *CFLAGS, '-pthread', source, *flags, '-o',
                         self.work / 'probe'], check=True)
         return self.work / 'probe'
 

@@ -10,6 +10,7 @@ import unittest
 
 import pytest
 
+from architecture import IS_ARM64, SYS
 from supervised import HERE, Compiled, Run, python
 
 pytestmark = pytest.mark.ci
@@ -32,12 +33,13 @@ class Layout(Compiled):
                 self.assert_same_in_a_container(('start', 'a', probe))
 
     def test_calls_that_containers_refuse(self):
-        self.assert_same_in_a_container(python('a', '''
+        self.assert_same_in_a_container(python('a', f'''
             import ctypes; libc = ctypes.CDLL(None, use_errno=True)
             for _ in range(99): os.getpid(); libc.syscall(425, 0, 0)  # io_uring_setup
-            print(libc.syscall(239, 0, 0, 0, 0, 0), ctypes.get_errno(), id([]))  # get_mempolicy
+            print(libc.syscall({SYS['get_mempolicy']}, 0, 0, 0, 0, 0), ctypes.get_errno(), id([]))
             '''))
 
+    @unittest.skipIf(IS_ARM64, 'not applicable: test_arm64.py tests that layout')
     def test_sanitizers(self):
         source = self.work / 'main.c'
         source.write_text('#include <stdio.h>\nint main(int n, char **v) { printf("%p", stdout); }')

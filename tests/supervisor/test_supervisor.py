@@ -17,7 +17,8 @@ import tempfile
 import pytest
 
 import probes
-from supervised import ENVIRONMENT, HERE, PYTHON, Case, Run, plan, python
+from architecture import SYS
+from supervised import CFLAGS, ENVIRONMENT, HERE, PYTHON, Case, Run, plan, python
 
 SERVER = python('b', '''
     s = socket(); s.bind(('', 80)); s.listen(); c = s._accept(); time.sleep(1e6)''')
@@ -42,7 +43,7 @@ class SystemCalls(Case):
         link = *os.environ.get('CC', 'cc').split(), '-static', '-pthread', '-o', probe
         if subprocess.run([*link, '-xc', '-'], input=b'int main(void) {}').returncode:
             self.skipTest('this machine has no static libc')
-        subprocess.run([*link, '-D_GNU_SOURCE', HERE / 'static_probe.c'], check=True)
+        subprocess.run([*link, *CFLAGS, HERE / 'static_probe.c'], check=True)
         self.assert_as_native(probe)
         self.assert_repeats(('start', 'a', probe, 'values'), 'wait')
 
@@ -100,16 +101,17 @@ class FastPath(Case):
         self.assertLess(run.stops, 5000)
 
     def test_empty_polls_and_wakes_seldom_stop_and_hide_nothing(self):
-        run = self.assert_repeats(python('a', '''
+        run = self.assert_repeats(python('a', f'''
             import ctypes, select, _thread
+            gettid, futex, read = {SYS['gettid']}, {SYS['futex']}, {SYS['read']}
             call, word = ctypes.CDLL(None).syscall, ctypes.byref(ctypes.c_int())
             left, right = socketpair(); right.setblocking(False)
             poller = select.epoll(); poller.register(right, select.EPOLLIN)
-            def look():  # gettid, FUTEX_WAKE_PRIVATE and read
-                return (call(186), call(202, word, 129, 1), len(poller.poll(0)),
-                        call(0, right.fileno(), word, 1))
-            print({time.sleep(0.001) or look() for _ in range(2000)})
-            _thread.start_new_thread(call, (202, word, 128, 0, None))
+            def look():  # 129 is FUTEX_WAKE_PRIVATE
+                return (call(gettid), call(futex, word, 129, 1), len(poller.poll(0)),
+                        call(read, right.fileno(), word, 1))
+            print(set(time.sleep(0.001) or look() for _ in range(2000)))
+            _thread.start_new_thread(call, (futex, word, 128, 0, None))
             left.send(b'x'); time.sleep(1); print(look())'''), 'wait')
         self.assertEqual(run.texts('printed'), ['{(5000000, 0, 0, -1)}', '(5000000, 1, 1, 1)'])
         self.assertLess(run.stops, 5500)  # a library may hide one of these calls from us
@@ -293,8 +295,8 @@ class Limits(Case):
         self.assertRegex(run.texts('error')[0], '^a: .*spin loop, make it sleep')
 
     def test_restricted_machines_get_cause_and_remedy(self):
-        for number, kind, message in ((101, 'error', 'ptrace.*forbidden.*ptrace_scope'),
-                                      (317, 'error', 'seccomp filter.*Linux 4.17')):
+        for number, kind, message in ((SYS['ptrace'], 'error', 'ptrace.*forbidden.*ptrace_scope'),
+                                      (SYS['seccomp'], 'error', 'seccomp filter.*Linux 4.17')):
             run = Run('start a true', 'wait', before=lambda: forbid(number),
                       environment={'ASAN_OPTIONS': 'detect_leaks=0'})  # which needs ptrace
             self.assertRegex(run.texts(kind)[0], message)

@@ -4,6 +4,7 @@ import shutil
 
 import pytest
 
+from architecture import IS_ARM64
 from supervised import HERE, Compiled
 
 STOPS_MAX = 290
@@ -30,6 +31,7 @@ class Libraries(Compiled):
         self.assert_seldom_stops('-static')
 
     @pytest.mark.ci
+    @pytest.mark.skipif(IS_ARM64, reason='not applicable: arm64 needs no list of wrappers')
     def test_wrappers_of_newer_glibc(self):
         for version, instruction in NEWER_GLIBC.items():
             with self.subTest(version):

@@ -11,8 +11,17 @@ enum { NOT_RAISED, SENT, EXECUTED, ENDS };
 
 static volatile int traps;
 
-static void on_trap(int number)
+#ifdef __aarch64__ /* a handler returns to the instruction, not behind it */
+#define TRAP "brk 0"
+#define SKIP_TRAP(info, at) (((ucontext_t *)(at))->uc_mcontext.pc += 4 * (info->si_code > 0))
+#else
+#define TRAP "int3"
+#define SKIP_TRAP(info, at)
+#endif
+
+static void on_trap(int number, siginfo_t *info, void *context)
 {
+    SKIP_TRAP(info, context);
     traps += number == SIGTRAP;
 }
 
@@ -23,13 +32,14 @@ static void report(int unused)
     sigprocmask(SIG_BLOCK, NULL, &now);
     sigaction(SIGTRAP, NULL, &a);
     dprintf(1, "blocked %d action %ld traps %d; ", sigismember(&now, SIGTRAP),
-            a.sa_handler == on_trap ? -1 : (long)a.sa_handler, traps);
+            a.sa_sigaction == on_trap ? -1 : (long)a.sa_handler, traps);
 }
 
 static void try(int action, int mask, int end)
 {
-    const struct sigaction trap = {.sa_handler = action == IGNORED ? SIG_IGN : on_trap,
-                                   .sa_flags = action == HANDLED_ONCE ? SA_RESETHAND : 0};
+    const struct sigaction trap = {
+        .sa_sigaction = action == IGNORED ? (void *)SIG_IGN : on_trap,
+        .sa_flags = SA_SIGINFO | (action == HANDLED_ONCE ? SA_RESETHAND : 0)};
     struct sigaction other = {.sa_handler = report};
     if (action != DEFAULT)
         sigaction(SIGTRAP, &trap, NULL);
@@ -47,7 +57,7 @@ static void try(int action, int mask, int end)
         if (end == SENT)
             raise(SIGTRAP);
         if (end == EXECUTED)
-            __asm__("int3");
+            __asm__(TRAP);
     }
     _exit(0);
 }

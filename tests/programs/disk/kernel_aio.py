@@ -5,7 +5,8 @@ import errno
 import os
 import struct
 
-SETUP, DESTROY, GETEVENTS, SUBMIT, CANCEL = range(206, 211)
+SETUP, DESTROY, GETEVENTS, SUBMIT, CANCEL = (
+    (0, 1, 4, 2, 3) if os.uname().machine == "aarch64" else range(206, 211))
 READ, WRITE, FSYNC, FDSYNC, WRITEV = 0, 1, 2, 3, 8
 libc = ctypes.CDLL(None, use_errno=True)
 buffers = []
