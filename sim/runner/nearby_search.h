@@ -20,6 +20,7 @@ struct muster_nearby_search {
     /* Runs with the symptom, but with faults aimed at file operations, which the finding did not
      * need. A store has many ways to lose data, and these probably show another one. */
     uint64_t deeper;
+    uint64_t fresh_seeds; /* of `runs`, those that had the saved faults */
 };
 
 /* Whether a scenario is a finding that asks for such a search, and has faults to vary. */

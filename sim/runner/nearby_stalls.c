@@ -10,6 +10,11 @@
 
 #include <err.h>
 #include <string.h>
+#include <sys/param.h>
+
+#define FRESH_SEEDS_MIN 50
+#define FRESH_SEEDS_MAX 600
+#define FRESH_PER_SAVED 3 /* the rarer a failure, the more seeds its finding lists */
 
 struct stall_search {
     struct muster_nearby_search *nearby;
@@ -40,18 +45,20 @@ bool muster_nearby_stalls_apply(const struct muster_scenario *s)
     return muster_doc_get(muster_doc_get(muster_doc_get(s->root, "cluster"), "config"), "test");
 }
 
-static struct muster_scenario *load_with_sample(const struct muster_nearby_search *n,
-                                                uint64_t seed, struct muster_memory *m)
+static struct muster_scenario *load_variant(const struct muster_nearby_search *n, bool samples,
+                                            uint64_t seed, struct muster_memory *m)
 {
     static const char *const dropped[] = {"timeline", "must_reach", "finding", "seeds", NULL};
+    static const char *const seeded[] = {"schedule", "must_reach", "finding", "seeds", NULL};
     const struct muster_scenario *s = n->finding;
-    struct muster_doc *root = muster_doc_without(s->root, dropped, m);
+    struct muster_doc *root = muster_doc_without(s->root, samples ? dropped : seeded, m);
     struct muster_sources sources = {0};
     muster_dur longest = MUSTER_USUAL_STALL;
     size_t size;
     for (uint32_t i = 0; i < s->entry_count; i++)
         longest = muster_time_max(longest, s->timeline[i].stall.by);
-    muster_append_random_stalls(root, longest, m);
+    if (samples)
+        muster_append_random_stalls(root, longest, m);
     muster_doc_append(root, "seeds", muster_doc_of_number(seed, m), m);
     const char *text = muster_document_write(root, &(struct muster_document_style){0}, m, &size);
     muster_source_add(&sources, s->path, text, size);
@@ -91,15 +98,17 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     }
 }
 
-enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
+/* samples: random stalls replace the timeline. */
+static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool samples, uint64_t first,
+                                      uint32_t count)
 {
     struct muster_memory m = {0};
     const struct muster_finding stored = muster_finding_of(n->finding->root);
     struct stall_search x = {
-        .nearby = n, .scenario = load_with_sample(n, 1, &m), .failed_seed = UINT64_MAX};
-    struct muster_jobs_range *ranges = muster_memory_take(&m, stored.search_runs * sizeof *ranges);
-    for (uint32_t i = 0; i < stored.search_runs; i++)
-        ranges[i] = (struct muster_jobs_range){0, i + 1, i + 1};
+        .nearby = n, .scenario = load_variant(n, samples, 1, &m), .failed_seed = UINT64_MAX};
+    struct muster_jobs_range *ranges = muster_memory_take(&m, count * sizeof *ranges);
+    for (uint32_t i = 0; i < count; i++)
+        ranges[i] = (struct muster_jobs_range){0, first + i, first + i};
     muster_symptom_write(n->finding, stored.property, stored.message, x.symptom);
     const size_t deeds_size = 1 + n->finding->expect_count;
     x.runner.deeds = muster_subprocess_share(deeds_size);
@@ -107,7 +116,7 @@ enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
         muster_memory_short();
     const struct muster_jobs jobs = {.workers = n->jobs,
                                      .ranges = ranges,
-                                     .count = x.scenario ? stored.search_runs : 0,
+                                     .count = x.scenario ? count : 0,
                                      .say = warnx,
                                      .cookie = &x,
                                      .open = open_worker,
@@ -116,10 +125,10 @@ enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
                                      .done = on_result};
     const enum muster_jobs_end end = muster_jobs_run(&jobs);
     if (x.failed_seed != UINT64_MAX)
-        n->found = load_with_sample(n, x.failed_seed, &m);
-    else if (n->runs < stored.search_runs)
+        n->found = load_variant(n, samples, x.failed_seed, &m);
+    else if (n->runs < count)
         (void)snprintf(n->problem, sizeof n->problem, "not all of its seeds ran");
-    else if (!(x.runner.deeds[0] & MUSTER_ENTRY_ACTED))
+    else if (samples && !(x.runner.deeds[0] & MUSTER_ENTRY_ACTED))
         (void)snprintf(n->problem, sizeof n->problem,
                        "no thread stalls any more; check that the test has the variables that it "
                        "had under `muster test`, and debug information");
@@ -127,4 +136,17 @@ enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
     muster_scenario_free(x.scenario);
     muster_memory_free(&m);
     return end;
+}
+
+enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
+{
+    return run_seeds(n, true, 1, muster_finding_of(n->finding->root).search_runs);
+}
+
+enum muster_jobs_end muster_nearby_seeds_run(struct muster_nearby_search *n)
+{
+    const struct muster_scenario *s = n->finding;
+    const uint64_t wanted = FRESH_PER_SAVED * (s->seed_last - s->seed_first + 1);
+    const uint32_t count = (uint32_t)MIN(MAX(wanted, FRESH_SEEDS_MIN), FRESH_SEEDS_MAX);
+    return run_seeds(n, false, s->seed_first > count ? 1 : s->seed_last + 1, count);
 }

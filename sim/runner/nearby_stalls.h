@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Scenarios that run one test with sampled stalls. An edit can rename the places in a finding of
- * such a scenario, so the search around it samples new ones. */
+ * such a scenario, so the search around it samples new ones. The same search by seeds serves
+ * findings from another architecture. */
 #ifndef MUSTER_SIM_RUNNER_NEARBY_STALLS_H
 #define MUSTER_SIM_RUNNER_NEARBY_STALLS_H
 
@@ -16,5 +17,7 @@ void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
 bool muster_nearby_stalls_apply(const struct muster_scenario *s);
 /* As muster_nearby_search_run, for such a finding. */
 enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n);
+/* Likewise for any finding, with its saved faults, but without its seeds and its schedule. */
+enum muster_jobs_end muster_nearby_seeds_run(struct muster_nearby_search *n);
 
 #endif

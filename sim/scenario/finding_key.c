@@ -7,10 +7,21 @@
 
 #include <string.h>
 
+#ifdef __aarch64__
+#define ARCHITECTURE "arm64"
+#else
+#define ARCHITECTURE "x86-64"
+#endif
+
+static const char *const architectures[] = {"x86-64", "arm64", NULL};
+
 const struct muster_field muster_finding_fields[] = {
     FIELD("scenario", TEXT, "the name of the scenario in which it was found", .required = true),
     FIELD("property", TEXT, "the property that failed", .required = true),
     FIELD("message", TEXT, "the message of that failure", .required = true),
+    FIELD("architecture", WORD,
+          "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
+          .words = architectures),
     FIELD("own_entries", NUMBER,
           "positions of that scenario's own entries in the timeline; shrinking keeps them",
           .form = MUSTER_FIELD_LIST),
@@ -31,6 +42,20 @@ static const char *read_text(const struct muster_doc *section, const char *key,
                                                                                    : "";
 }
 
+static const char *read_other_architecture(const struct muster_doc *section,
+                                           struct muster_diagnostics *d)
+{
+    const struct muster_doc *node = muster_doc_get(section, "architecture");
+    const char *text = read_text(section, "architecture", d);
+    for (const char *const *name = architectures; *name; name++)
+        if (strcmp(text, *name) == 0)
+            return strcmp(text, ARCHITECTURE) == 0 ? NULL : text;
+    if (node && node->kind == MUSTER_NODE_SCALAR)
+        muster_complain(d, MUSTER_SEVERITY_ERROR, node->mark,
+                        "'architecture' must be x86-64 or arm64");
+    return NULL;
+}
+
 static struct muster_finding read_finding(const struct muster_doc *root,
                                           struct muster_diagnostics *d)
 {
@@ -43,6 +68,7 @@ static struct muster_finding read_finding(const struct muster_doc *root,
     f.scenario = read_text(section, "scenario", d);
     f.property = read_text(section, "property", d);
     f.message = read_text(section, "message", d);
+    f.other_architecture = read_other_architecture(section, d);
     return f;
 }
 
@@ -134,6 +160,8 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     append_text(section, "scenario", f->scenario, m);
     append_text(section, "property", f->property, m);
     append_text(section, "message", f->message, m);
+    if (muster_doc_runs_programs(root))
+        muster_doc_append_text(section, "architecture", ARCHITECTURE, m);
     struct muster_doc *positions = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     const struct muster_doc *entry = muster_doc_child(muster_doc_get(root, "timeline"), 0);
     for (uint32_t position = 1; entry; entry = entry->next, position++)

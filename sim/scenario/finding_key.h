@@ -11,6 +11,8 @@ struct muster_finding {
     const char *property, *message; /* of the verdict */
     uint32_t search_runs; /* of the search that follows a replay that passes; 0: there is none */
     muster_dur search_duration; /* of those runs; 0: the finding's */
+    /* Only read: the architecture on which its seeds failed, if that is not this one; else null. */
+    const char *other_architecture;
 };
 
 extern const struct muster_field muster_finding_fields[];
@@ -24,8 +26,8 @@ const struct muster_doc *muster_finding_own_entries(const struct muster_doc *roo
                                                     struct muster_memory *m);
 /* Whether a list, which may be null, has an entry that is the same apart from `optional`. */
 bool muster_entry_is_among(const struct muster_doc *entry, const struct muster_doc *list);
-/* A copy of a scenario, in *m, with this `finding`. None of its strings may be null. own: the
- * timeline of the fuzzed scenario; may be null. */
+/* A copy of a scenario, in *m, with this `finding`. Its first three strings must not be null. For
+ * real programs it records this architecture. own: the fuzzed scenario's timeline; may be null. */
 const struct muster_doc *muster_finding_set(const struct muster_doc *root,
                                             const struct muster_finding *f,
                                             const struct muster_doc *own, struct muster_memory *m);

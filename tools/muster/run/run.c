@@ -4,7 +4,6 @@
 #include "reports/coverage_report.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/runner/jobs.h"
-#include "sim/runner/nearby_stalls.h"
 #include "tools/muster/all_seeds.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/found_warnings.h"
@@ -255,9 +254,7 @@ static enum muster_jobs_end search_findings(struct run *x)
             continue;
         *n = (struct muster_nearby_search){
             .finding = x->suite.at[i].scenario, .registry = x->registry, .jobs = x->request.jobs};
-        const enum muster_jobs_end end = muster_nearby_stalls_apply(n->finding)
-                                             ? muster_nearby_stalls_run(n)
-                                             : muster_nearby_search_run(n);
+        const enum muster_jobs_end end = muster_finding_search(n);
         if (end == MUSTER_JOBS_INTERRUPTED && !n->found)
             return end;
         muster_finding_report(n, &x->suite.at[i], &x->scenarios[i], failure_request(x, i));

@@ -2,27 +2,56 @@
 /* See run_finding.h. */
 #include "tools/muster/run/run_finding.h"
 
+#include "sim/hosts.h"
+#include "sim/runner/nearby_stalls.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/world/must_reach.h"
 
 #include <inttypes.h>
+
+/* Programs make other calls on another architecture, so a seed means another run there. */
+static bool needs_fresh_seeds(const struct muster_scenario *s)
+{
+    return muster_finding_of(s->root).other_architecture && !s->expect_failure &&
+           (muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME);
+}
 
 bool muster_finding_needs_search(const struct muster_run_request *request,
                                  const struct muster_suite_entry *e,
                                  const struct muster_report_scenario *s)
 {
     struct muster_report_total total;
-    if (!s->runs || s->real_traces || !muster_nearby_search_applies(e->scenario))
+    if (!s->runs || s->real_traces ||
+        !(muster_nearby_search_applies(e->scenario) || needs_fresh_seeds(e->scenario)))
         return false;
     muster_report_sum(s, &total);
     return !request->seeded && total.failed == 0 && total.not_run == 0 &&
            s->seed_first == e->scenario->seed_first && s->seed_last == e->scenario->seed_last;
 }
 
+enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n)
+{
+    struct muster_nearby_search fresh = *n;
+    enum muster_jobs_end end =
+        needs_fresh_seeds(n->finding) ? muster_nearby_seeds_run(&fresh) : MUSTER_JOBS_DONE;
+    if (end != MUSTER_JOBS_DONE || fresh.found || fresh.problem[0] ||
+        !muster_nearby_search_applies(n->finding)) {
+        *n = fresh;
+    } else {
+        end = muster_nearby_stalls_apply(n->finding) ? muster_nearby_stalls_run(n)
+                                                     : muster_nearby_search_run(n);
+        n->runs += fresh.runs;
+        n->others += fresh.others;
+    }
+    n->fresh_seeds = fresh.runs;
+    return end;
+}
+
 void muster_finding_excuse_triggers(const struct muster_nearby_search *n,
                                     struct muster_suite_entry *e, struct muster_report_scenario *s)
 {
     struct muster_report_run *missed = NULL;
-    const bool has_searched = n->others < n->runs;
+    const bool has_searched = n->others < n->runs && n->runs > n->fresh_seeds;
     if (!s->runs || !muster_doc_get(e->scenario->root, "finding"))
         return;
     for (uint64_t k = 0; k <= s->seed_last - s->seed_first; k++) {
@@ -50,7 +79,10 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
     struct muster_run_result result = n->result;
     char text[2 * sizeof result.text];
     if (n->found) {
-        snprintf(text, sizeof text, "the saved faults pass, but similar ones fail: %s",
+        snprintf(text, sizeof text, "%s: %s",
+                 n->runs > n->fresh_seeds
+                     ? "the saved faults pass, but similar ones fail"
+                     : "the seeds from another architecture pass, but a fresh one fails",
                  n->result.text);
         snprintf(result.text, sizeof result.text, "%.*s", (int)sizeof result.text - 1, text);
         result.file[0] = 0; /* its lines are those of the generated input */
@@ -78,6 +110,9 @@ void muster_finding_print(FILE *out, const struct muster_nearby_search *n)
 {
     if (n->runs == 0 || n->found || n->deeper > 0)
         return;
+    if (n->fresh_seeds > 0)
+        fprintf(out, "  found on %s, so the search began with %" PRIu64 " fresh seeds\n",
+                muster_finding_of(n->finding->root).other_architecture, n->fresh_seeds);
     fprintf(out, "  %" PRIu64 " %s with similar faults did not show the failure either", n->runs,
             n->runs == 1 ? "run" : "runs");
     if (n->others > 0)

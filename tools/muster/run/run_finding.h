@@ -7,10 +7,13 @@
 #include "tools/muster/failure.h"
 #include "tools/muster/run/run_options.h"
 
-/* Whether all the finding's own seeds have run and passed, and it asks for a search. */
+/* Whether all the finding's own seeds have run and passed, and it asks for a search or comes from
+ * another architecture. */
 bool muster_finding_needs_search(const struct muster_run_request *request,
                                  const struct muster_suite_entry *e,
                                  const struct muster_report_scenario *s);
+/* Make the searches that apply to the finding; otherwise as muster_nearby_search_run. */
+enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n);
 /* Add the result of a search to *s: a failure goes to its last run, and warnings to e->warnings. */
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
                            struct muster_report_scenario *s, struct muster_failure_request request);
