@@ -73,6 +73,10 @@ class CompiledCode(CoverageCase):
         self.check("g++ -g journal.cc -o app", "journal.cc")
         self.check("rustc -g -O journal.rs -o app", "journal.rs")
 
+    @pytest.mark.ci
+    def test_line_tables_without_descriptions_of_functions(self):
+        self.check("clang -gline-tables-only journal.c -o app", "journal.c")
+
     def test_functions_without_lines(self):
         self.build("cc journal.c -o app")
         self.write(APP, *CRASHES)

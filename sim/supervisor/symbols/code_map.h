@@ -59,7 +59,7 @@ struct sv_code_map {
     size_t size; /* of the block */
 };
 
-#define SV_CODE_FORMAT 5 /* raise it when the same binary gets another map */
+#define SV_CODE_FORMAT 6 /* raise it when the same binary gets another map */
 
 /* A position in the source. */
 struct sv_code_frame {

@@ -47,7 +47,7 @@ struct sv_map_builder {
 void *sv_array_reserve(void *at, uint32_t *capacity, uint64_t count, size_t size)
     __attribute__((returns_nonnull));
 /* The value for a key in the builder's hash table, at first 0. Valid until the next call. */
-enum sv_map_table { BY_TEXT, BY_FILE, BY_FUNCTION, BY_LINE, BY_PART, BY_DIE, BY_POINTER };
+enum sv_map_table { BY_TEXT, BY_FILE, BY_FUNCTION, BY_LINE, BY_PART, BY_DIE, BY_POINTER, BY_START };
 uint32_t *sv_map_slot(struct sv_map_builder *b, enum sv_map_table table, const void *key,
                       size_t size);
 uint32_t sv_map_text(struct sv_map_builder *b, const char *text);

@@ -16,9 +16,15 @@ struct unnamed_scope {
     Dwarf_Die die;
 };
 
+struct function_symbol {
+    const char *name;
+    uint64_t size;
+};
+
 struct reader {
     struct sv_map_builder *b;
     ARRAY(struct unnamed_scope) unnamed; /* a declaration may come later than its code */
+    ARRAY(struct function_symbol) symbols; /* BY_START has 1 + the index */
 };
 
 static uint32_t number_of(Dwarf_Die *die, unsigned name)
@@ -131,13 +137,45 @@ static bool is_in_unit(const struct sv_map_builder *b, uint32_t first, uint32_t 
     return false;
 }
 
-static void read_lines(struct sv_map_builder *b, Dwarf_Die *unit, uint32_t first_range)
+static void note_symbol(void *reader, const char *name, const GElf_Sym *s)
 {
+    struct reader *r = reader;
+    if (GELF_ST_TYPE(s->st_info) != STT_FUNC || s->st_shndx == SHN_UNDEF)
+        return;
+    PUSH(r->symbols, name, s->st_size);
+    *sv_map_slot(r->b, BY_START, &s->st_value, sizeof s->st_value) = r->symbols.count;
+}
+
+/* With line tables only, Clang and Rust describe no function that is free of inlined calls. If a
+ * symbol begins at this row of the user's code, add it as a function and return true. */
+static bool add_undescribed(const struct reader *r, Dwarf_Die *unit, uint64_t address,
+                            uint32_t file, uint32_t line)
+{
+    struct sv_map_builder *b = r->b;
+    char name[SV_NAME_BYTES];
+    if (!r->symbols.at || !sv_map_is_user_file(b, file))
+        return false;
+    const uint32_t number = *sv_map_slot(b, BY_START, &address, sizeof address);
+    if (!number || dwarf_haspc(unit, address) != 1)
+        return false;
+    const struct function_symbol *symbol = &r->symbols.at[number - 1];
+    sv_name_of_symbol(symbol->name, name);
+    const uint32_t function = sv_map_function(b, name, file, line);
+    const uint32_t scope = PUSH(b->scopes, function);
+    if (!sv_map_range(b, scope, address, address + symbol->size))
+        return false;
+    PUSH(b->entries, (uint32_t)address, scope);
+    return true;
+}
+
+static void read_lines(const struct reader *r, Dwarf_Die *unit, uint32_t first_range)
+{
+    struct sv_map_builder *b = r->b;
     const char *directory = directory_of(unit);
     Dwarf_Lines *lines;
     size_t count;
     uint32_t last_found = 0;
-    if (first_range == b->ranges.count || dwarf_getsrclines(unit, &lines, &count) != 0)
+    if (dwarf_getsrclines(unit, &lines, &count) != 0)
         return;
     for (size_t i = 0; i < count; i++) {
         Dwarf_Line *row = dwarf_onesrcline(lines, i);
@@ -146,10 +184,12 @@ static void read_lines(struct sv_map_builder *b, Dwarf_Die *unit, uint32_t first
         bool is_end, is_statement;
         if (dwarf_lineaddr(row, &address) != 0 || dwarf_lineno(row, &line) != 0 ||
             dwarf_lineendsequence(row, &is_end) != 0 || is_end || line <= 0 ||
-            dwarf_linebeginstatement(row, &is_statement) != 0 ||
-            !is_in_unit(b, first_range, &last_found, address))
+            dwarf_linebeginstatement(row, &is_statement) != 0)
             continue;
         const uint32_t file = sv_map_file(b, directory, dwarf_linesrc(row, NULL, NULL));
+        if (!is_in_unit(b, first_range, &last_found, address) &&
+            !add_undescribed(r, unit, address, file, (uint32_t)line))
+            continue;
         const uint32_t order = b->rows.count;
         PUSH(b->rows, (uint32_t)address, order, file, (uint32_t)line, is_statement);
     }
@@ -198,16 +238,18 @@ void sv_map_read_dwarf(struct sv_map_builder *b, const struct sv_elf *file)
     uint8_t type;
     if (!dwarf)
         return;
+    sv_elf_symbols(file, note_symbol, &r);
     for (Dwarf_CU *cu = NULL; dwarf_get_units(dwarf, cu, &cu, NULL, &type, &unit, &split) == 0;) {
         const uint32_t first_range = b->ranges.count;
         if (!unit.addr || dwarf_srclang(&unit) == DW_LANG_Go)
             continue;
         read_children(&r, type == DW_UT_skeleton && split.addr ? &split : &unit, 0, 0, 0);
-        read_lines(b, &unit, first_range);
+        read_lines(&r, &unit, first_range);
     }
     add_statements(b, first_row);
     for (uint32_t i = 0; i < r.unnamed.count; i++)
         b->scopes.at[r.unnamed.at[i].scope].function = function_of(&r, &r.unnamed.at[i].die);
     free(r.unnamed.at);
+    free(r.symbols.at);
     dwarf_end(dwarf);
 }
