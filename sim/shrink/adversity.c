@@ -117,11 +117,18 @@ static bool is_healed_before(const struct search *s, const struct muster_doc *fa
     return false;
 }
 
-static bool steps_further(const struct muster_doc *item, const struct muster_doc *fault)
+static bool steps_wall_clock(const struct muster_doc *item)
+{
+    return muster_word_is_one_of(text_of(item, "which"), WORDS("wall"));
+}
+
+/* Only a step of the same clock in the other direction can undo a step. */
+static bool leaves_step(const struct muster_doc *item, const struct muster_doc *fault)
 {
     const char *step = text_of(item, "step"), *earlier = text_of(fault, "step");
-    return step && earlier && (step[0] == '-') == (earlier[0] == '-') &&
-           !muster_doc_get(item, "drift");
+    return step && earlier && !muster_doc_get(item, "drift") &&
+           ((step[0] == '-') == (earlier[0] == '-') ||
+            steps_wall_clock(item) != steps_wall_clock(fault));
 }
 
 /* Whether `healer` may end `fault`, with any seed. In doubt it does. */
@@ -131,7 +138,7 @@ static bool may_heal(const struct search *s, const struct muster_doc *healer,
     muster_time at;
     const muster_dur lasts = shrink_duration_of(fault, "for");
     /* With `for`, a fault needs a healer only if that cuts it short. */
-    if (healer == fault || steps_further(healer, fault) ||
+    if (healer == fault || leaves_step(healer, fault) ||
         (lasts > 0 && shrink_start_of(healer) >= shrink_start_of(fault) + lasts))
         return false;
     for (const struct remedy *r = remedies; r < remedies + sizeof remedies / sizeof *r; r++) {
@@ -178,6 +185,18 @@ static bool only_heals(const struct muster_doc *item)
     return has_any(item, WORDS("restart", "resume", "heal")) ||
            matches(item, (struct pattern){"store", WORDS("restart", "rejoin")}) ||
            matches(item, (struct pattern){"disk", WORDS("good")});
+}
+
+void shrink_mark_with_healed(const struct search *s, uint32_t index, bool *gone)
+{
+    const struct muster_doc *item = muster_doc_child(shrink_timeline(s), index);
+    uint32_t i = 0;
+    gone[index] = true;
+    for (const struct muster_doc *one = first_item(s); one && !s->goal.is_free; one = one->next) {
+        if (!gone[i] && may_heal(s, item, one))
+            shrink_mark_with_healed(s, i, gone);
+        i++;
+    }
 }
 
 uint32_t shrink_settle_removal(const struct search *s, bool *gone)

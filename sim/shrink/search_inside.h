@@ -107,6 +107,9 @@ void shrink_sampled_stalls(struct search *s, struct muster_memory *m);
 /* adversity.c: which changes leave a scenario that correct code passes. With goal.is_free, all do.
  * `item` is one of the best scenario's timeline. */
 struct shrink_bounds shrink_bounds_of(const struct search *s, struct muster_memory *m);
+/* Set `gone` for an item and, transitively, for the faults that it may heal. Two steps of a clock
+ * may each undo the other, so they can only go together. */
+void shrink_mark_with_healed(const struct search *s, uint32_t index, bool *gone);
 /* `gone` says for each item whether a step wants to remove it. Clear it for those that must stay,
  * and set it for those that only healed a removed fault. Returns how many are set. */
 uint32_t shrink_settle_removal(const struct search *s, bool *gone);

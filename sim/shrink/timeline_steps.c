@@ -75,6 +75,8 @@ static bool offer_without(struct search *s, uint32_t first, uint32_t last, uint6
     bool *gone = muster_memory_take(&m, shrink_items(s) + 1);
     for (uint32_t i = first; i < last && i < shrink_items(s); i++)
         gone[i] = true;
+    if (last == first + 1 && first < shrink_items(s))
+        shrink_mark_with_healed(s, first, gone);
     const bool offered = offer_removal(s, gone, seed);
     muster_memory_free(&m);
     return offered;
