@@ -231,4 +231,5 @@ export interface Search {
     faults: { kind: string; added: number; effective: number }[];
     growth: [runs: number, behaviors: number][]; /* ends with the totals */
     still_growing: boolean;
+    leveled_off: boolean; /* neither is true after too few runs to tell */
 }

@@ -185,7 +185,8 @@ export function suitePage(report: ReportData): HTMLElement {
     page.append(scenarioList(report, suite));
     if (report.search?.faults.length)
         page.append(section(report.search.still_growing ? 'Coverage was still growing'
-            : 'Coverage had leveled off', 'wide', [growthPlot(report.search)]),
+            : report.search.leveled_off ? 'Coverage had leveled off'
+                : 'Too few runs to judge coverage', 'wide', [growthPlot(report.search)]),
         section('Faults', 'wide', [faultTable(report.search)]));
     if (report.coverage)
         page.append(section('Rules that fired, by fault and role', 'wide',

@@ -4,6 +4,8 @@
 
 #include "sim/fuzz/schedule.h"
 
+#define LEVEL_RUNS_MIN 100 /* before that, most faults have had only a few tries */
+
 static void take_sample(struct muster_tally *t)
 {
     if (t->runs >> t->shift == MUSTER_TALLY_SAMPLES) {
@@ -33,7 +35,9 @@ void muster_tally_add(struct muster_tally *t, const struct muster_plan *p, uint6
 struct muster_growth muster_tally_growth(const struct muster_tally *t)
 {
     const uint64_t i = (t->runs >> t->shift) * 3 / 4, added = t->behaviors - t->sample[i];
+    const bool is_growing = added > 0 && added * 100 >= t->behaviors;
     return (struct muster_growth){.runs = t->runs - (i << t->shift),
                                   .behaviors = added,
-                                  .is_growing = added > 0 && added * 100 >= t->behaviors};
+                                  .is_growing = is_growing,
+                                  .is_level = !is_growing && t->runs >= LEVEL_RUNS_MIN};
 }

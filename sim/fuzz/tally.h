@@ -26,6 +26,7 @@ void muster_tally_add(struct muster_tally *t, const struct muster_plan *p, uint6
 struct muster_growth {
     uint64_t runs, behaviors;
     bool is_growing; /* by at least one percent */
+    bool is_level;   /* it is not, after enough runs to tell */
 };
 struct muster_growth muster_tally_growth(const struct muster_tally *t);
 

@@ -100,15 +100,25 @@ class FaultModel(ScriptCase):
                        "expect: [{after: 4s, by: 4.1s, event: done}]")
             self.said("run x.yaml --seed 1")
 
+    def test_shrinking_removes_clock_steps_that_undo_each_other(self):
+        step = "  - {after: %ds, when: in.timer, clock: n1, which: wall, step: %s}"
+        self.model('local n = 0 always("p", function(e) '
+                   'if e.event == "pause" then n = n + 1 end return n < 2, "hit" end)' + GOSSIP,
+                   "timeline:", step % (1, "-1s"), "  - {at: 2s, for: 1s, pause: n1}",
+                   step % (4, "+2s"), "  - {at: 6s, for: 1s, pause: n1}")
+        self.assertIn("entries 4 -> 2", self.said("shrink x.yaml -j1 -o small.yaml"))
+        self.assertNotIn("wall", self.read("small.yaml"))
+
     def test_the_summary_says_what_had_an_effect_and_whether_coverage_grew(self):
         self.model(PASSES, "fuzz: {faults: [pause, partition], count: 1}")
         said = self.fuzz(0, 1)
         self.assertIn("1 of 1 added fault had an effect: pause 1/1\n", said)
         self.assertIn("coverage was still growing", said)
+        self.assertIn("too few runs to judge coverage: the last 10 runs added 0", self.fuzz(0, 40))
         said = self.fuzz(0, 300, "--json r.json")
         search = json.loads(self.read("r.json"))["search"]
         self.assertRegex(said, rf"partition 0/{search['faults'][1]['added']}\n"
                                rf"in {search['idle_runs']} runs no added fault had an effect\n"
                                r"coverage had leveled off: the last 76 runs added 0 of")
         self.assertEqual([runs for runs, _ in search["growth"]], list(range(0, 301, 4)))
-        self.assertFalse(search["still_growing"])
+        self.assertEqual((search["still_growing"], search["leveled_off"]), (False, True))

@@ -91,7 +91,7 @@ export const checks = {
     'a campaign plots its coverage and lists its faults': async (reports) => {
         reports.run('fuzz', 'fine.yaml', '--runs', '3', '--html', 'fuzz.html');
         const page = await reports.open('fuzz.html');
-        assert.match(await textOf(page, '.suite'), /leveled off.*run 3.*Had an effect.*pause/is);
+        assert.match(await textOf(page, '.suite'), /too few runs.*run 3.*Had an effect.*pause/is);
         const heights = await page.$eval('.curve', (line) => [...line.points].map(({ y }) => y));
         assert.equal(heights.length, 4);
         assert.ok(heights[3] === heights[2] && heights[2] < heights[0]);

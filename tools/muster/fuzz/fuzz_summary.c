@@ -39,10 +39,11 @@ void muster_fuzz_print_search(const struct muster_fuzz *x)
     if (x->tally.runs == 0)
         return;
     print_faults(&x->tally);
-    printf("coverage %s: the last %" PRIu64 " run%s added %" PRIu64 " of %" PRIu64
-           " distinct behaviors\n",
-           g.is_growing ? "was still growing" : "had leveled off", g.runs, plural(g.runs),
-           g.behaviors, x->tally.behaviors);
+    const char *trend = g.is_growing ? "coverage was still growing"
+                        : g.is_level ? "coverage had leveled off"
+                                     : "too few runs to judge coverage";
+    printf("%s: the last %" PRIu64 " run%s added %" PRIu64 " of %" PRIu64 " distinct behaviors\n",
+           trend, g.runs, plural(g.runs), g.behaviors, x->tally.behaviors);
 }
 
 const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_memory *m)
@@ -53,8 +54,10 @@ const char *muster_fuzz_search_json(const struct muster_fuzz *x, struct muster_m
     FILE *out = fmemopen(text, room, "w");
     if (!out)
         muster_memory_short();
-    fprintf(out, "{\"idle_runs\": %" PRIu64 ", \"still_growing\": %s, \"faults\": [", t->idle_runs,
-            muster_tally_growth(t).is_growing ? "true" : "false");
+    const struct muster_growth g = muster_tally_growth(t);
+    fprintf(out, "{\"idle_runs\": %" PRIu64 ", \"still_growing\": %s, \"leveled_off\": %s, ",
+            t->idle_runs, g.is_growing ? "true" : "false", g.is_level ? "true" : "false");
+    fputs("\"faults\": [", out);
     for (uint32_t kind = 0, count = 0; kind < MUSTER_FAULT_COUNT; kind++)
         if (t->generated[kind] > 0)
             fprintf(out, "%s{\"kind\": \"%s\", \"added\": %" PRIu64 ", \"effective\": %" PRIu64 "}",
