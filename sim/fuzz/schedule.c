@@ -113,6 +113,9 @@ static void add_commands(struct muster_plan *p, const struct muster_plan_frame *
 {
     if (!(p->allowed & FAULT(EXEC)) || one_in(r, 2))
         return;
+    for (uint32_t i = 0; i < p->count; i++)
+        if (p->entry[i].fault == MUSTER_FAULT_EXEC)
+            return; /* the strategy has chosen its own */
     for (uint32_t left = 1 + below(r, 3); left > 0 && plan_spare(p, f) > 0; left--) {
         struct muster_plan_entry *e = &p->entry[p->count];
         *e = (struct muster_plan_entry){.fault = MUSTER_FAULT_EXEC};

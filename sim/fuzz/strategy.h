@@ -19,20 +19,20 @@ enum muster_stage {
 };
 
 /* A share is relative to the others in its column whose precondition holds. Earlier rows get their
- * first turn sooner. */
+ * first turn sooner. tests/bench/ablation measures what a row adds. */
 /*    name           precondition      generator             program     model    blind */
 #define MUSTER_STRATEGIES(X)                                                                       \
-    X("follow_up",   plan_always,      strategy_follow_up,   0, 10, 10,   0,  0,  0, 0)            \
+    X("follow_up",   plan_always,      strategy_follow_up,   0, 11, 10,   0,  0,  0, 0)            \
     X("sweep",       plan_always,      strategy_sweep,       7,  5,  2,  75,  2,  0, 0)            \
     X("maintenance", plan_can_roll,    strategy_maintenance, 2,  2,  2,   0,  0,  0, 0)            \
     X("tour",        plan_always,      strategy_tour,        5,  1,  1,   0,  0,  0, 0)            \
     X("crash_sweep", plan_has_files,   strategy_crash_sweep, 3,  7,  6,   0,  0,  0, 0)            \
-    X("transitions", plan_always,      strategy_transitions, 4,  7,  8,   0,  0,  0, 0)            \
+    X("transitions", plan_always,      strategy_transitions, 4,  8,  8,   0,  0,  0, 0)            \
     X("delays",      plan_has_routine, strategy_delays,      2,  3,  3,   0,  0,  0, 0)            \
     X("holds",       plan_can_hold,    strategy_holds,       1,  4,  4,   0,  0,  0, 0)            \
-    X("conditions",  plan_always,      strategy_conditions,  0,  1,  2,  22, 73,  0, 0)            \
+    X("conditions",  plan_always,      strategy_conditions,  0,  0,  2,  22, 73,  0, 0)            \
     X("extension",   plan_always,      strategy_extension,   0,  0,  2,   0, 15,  0, 0)            \
-    X("blind",       plan_always,      strategy_blind,       0,  1,  2,   3,  5,  1, 1)            \
+    X("blind",       plan_always,      strategy_blind,       0,  0,  2,   3,  5,  1, 1)            \
     X("mutation",    plan_always,      strategy_mutation,    0,  0,  0,   0,  5,  0, 1)
 
 #define MUSTER_FUZZ_CORPUS_MAX 4096 /* plans kept in memory */

@@ -92,6 +92,13 @@ class Strategies(FaultsCase):
                    fuzz={"faults": ["exec"]})
         self.assertEqual(self.finder(4), "transitions")
 
+    def test_other_commands_meet_the_state_that_one_command_leaves(self):
+        self.write(self.perl("while (sleep 1) { open F, '/tmp/a'; die if <F> =~ /^b[ac]{9}/ }"),
+                   cluster={"commands": {name: ["sh", "-c", f"printf {name} >>/tmp/a"]
+                                         for name in "abc"}},
+                   duration="10s", fuzz={"faults": ["exec"]})
+        self.assertEqual(self.finder(32), "transitions")
+
     def test_the_crash_sweep_reads_what_is_left(self):
         # A leftover of one round spoils the next, which only a start notices.
         self.write(self.perl("""die if -e 'bad';

@@ -5,6 +5,8 @@
 #include "sim/fuzz/aimed_faults.h"
 
 #define HANDSHAKE_TRIPS 4
+#define COMMAND_ROUNDS  10
+#define COMMAND_DRAWS   64
 #define SECOND_FAULTS                                                                              \
     (FAULT(CRASH) | FAULT(PAUSE) | FAULT(PARTITION) | FAULT(PARTITION_ONE_WAY) | FAULT(RESET))
 
@@ -198,6 +200,54 @@ static void add_second_fault(const struct aim *a, const struct transition *x,
     e->when.until = o.after + round.length;
 }
 
+/* Whatever a node has promised while its disk hangs is not durable. */
+static void crash_during(const struct aim *a, uint32_t victim, const struct muster_plan_entry *hang)
+{
+    const muster_dur lag = draw_length(a->r, hang->lasts / 2, hang->lasts / 8 * 7);
+    const struct plan_period down = {hang->when.at + lag, hang->lasts / 4};
+    struct muster_plan_entry *e =
+        plan_add_outage(a->p, a->f, MUSTER_FAULT_CRASH, victim, down, a->r);
+    if (e && hang->when.event != 0) {
+        e->when = hang->when;
+        e->when.then += lag;
+    }
+}
+
+/* ---- commands alone ---- */
+
+/* The first entry runs the opener. The others run other commands on other nodes, where the
+ * scenario has any. False if none fits. */
+static bool draw_command(const struct aim *a, struct muster_plan_entry *e, const char *opener)
+{
+    const bool opens = a->p->count == 0;
+    const char *node = opens ? NULL : entry_value(&a->p->entry[0], "exec");
+    bool is_drawn = false;
+    for (uint32_t i = 0; i < COMMAND_DRAWS; i++) {
+        is_drawn = entry_draw_what(e, a->p, a->f, a->r);
+        if (is_drawn && entry_says(e, "run", opener) == opens &&
+            (!node || i > COMMAND_DRAWS / 2 || !entry_says(e, "exec", node)))
+            break;
+    }
+    return is_drawn;
+}
+
+/* Each command in turn runs once, and the others then meet the state that it leaves. A random mix
+ * rarely keeps such a state: removals soon leave no cluster, and a restart undoes them. */
+static bool open_with_command(const struct aim *a, uint64_t step)
+{
+    const struct muster_doc *all = muster_doc_get(a->f->cluster, "commands");
+    const char *opener = muster_doc_child(all, (uint32_t)(step % all->children))->key;
+    const muster_dur round = a->span / (COMMAND_ROUNDS + 2);
+    /* The first round stays empty, because nodes may be ready before they have found each other. */
+    for (uint32_t i = 1; i <= COMMAND_ROUNDS; i++) {
+        const struct plan_period period = {
+            a->from + i * round + draw_length(a->r, round / 8, round), 0};
+        struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_EXEC, period, a->r);
+        a->p->count += e && draw_command(a, e, opener);
+    }
+    return a->p->count > 0;
+}
+
 bool strategy_transitions(const struct muster_strategy_turn *t)
 {
     struct muster_plan *p = t->plan;
@@ -206,6 +256,8 @@ bool strategy_transitions(const struct muster_strategy_turn *t)
     const bool has_commands = (p->allowed & FAULT(EXEC)) != 0;
     const uint64_t step = has_commands ? t->step / 2 : t->step;
     struct transition x = {0};
+    if (has_commands && t->step % 2 == 0 && step % 3 != 1)
+        return open_with_command(&a, step - (step + 1) / 3);
     if (has_commands && t->step % 2 == 0)
         x = (struct transition){.fault = MUSTER_FAULT_EXEC, .rounds = 6 + below(r, 5)};
     else if (!(step % 4 == 3 && choose_learned(&a, &x)) && !choose_usual(&a, step - step / 4, &x))
@@ -216,7 +268,9 @@ bool strategy_transitions(const struct muster_strategy_turn *t)
     for (uint32_t i = 0; i < x.rounds; i++, round.from += round.length) {
         const struct muster_plan_entry *cause = add_cause(&a, &x, round);
         /* Some transitions must complete, or the next one could not begin. */
-        if (cause && (x.fault == MUSTER_FAULT_RESET || !one_in(r, 3)))
+        if (cause && x.fault == MUSTER_FAULT_DISK_SLOW && i % 2 == 0)
+            crash_during(&a, x.victim, cause);
+        else if (cause && (x.fault == MUSTER_FAULT_RESET || !one_in(r, 3)))
             add_second_fault(&a, &x, find_moment(&a, &x, cause), round, i);
     }
     return p->count > 0;
