@@ -30,7 +30,8 @@ def run_limited(command: Sequence[str | Path], env: Mapping[str, str], log: Path
     with log.open('w') as out, subprocess.Popen(command, env=env, stdout=out, stderr=out) as child:
         try:
             while True:
-                time.sleep(POLL_SECONDS)
+                # On a busy machine the command advances slowly, and polling would compete with it.
+                time.sleep(POLL_SECONDS * max(1, os.getloadavg()[0] / (os.cpu_count() or 1)))
                 seconds = tree_seconds(child.pid)
                 if child.poll() is not None or is_done() or seconds >= limit:
                     return seconds, child.returncode

@@ -12,6 +12,7 @@ from pathlib import Path
 from cpu_limit import run_limited
 from packages import REGISTRIES, BenchError, install, require
 
+BUGS = Path(__file__).resolve().parent / 'published'
 RANGE_SIZE = 1000000
 PASSES, SAME_BUG = 'passes', 'SAME BUG'
 
@@ -75,6 +76,7 @@ class Campaign:
     runs: int = 0
     finding: str = ''  # the path of the first one that shows the bug
     others: list[str] = dataclasses.field(default_factory=list)  # properties of other findings
+    strategy: str = ''  # that first found a failure with the bug's signature
 
 
 @dataclasses.dataclass
@@ -174,6 +176,11 @@ class Version:
             raise BenchError(f'muster fuzz exited with {code}:\n{log.read_text()}')
         if not result.finding and not self.classify(out, seen, result):
             result.runs = int(re.findall(r'(\d+) runs?, ', log.read_text())[-1])
+        elif (out / 'totals.json').exists():
+            findings = json.loads((out / 'totals.json').read_text())['findings']
+            result.strategy = next(
+                (each.get('strategy', '') for each in findings
+                 if re.search(self.bug.signature, f'{each["property"]}: {each["text"]}')), '')
         return result
 
     def shrink(self, finding: Path, small: Path, limit: float) -> float:
