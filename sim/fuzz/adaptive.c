@@ -5,7 +5,7 @@
 #include "sim/fuzz/plan_inside.h"
 
 /* Choose a family first, so that the many kinds of Redis and disk faults do not dominate. */
-uint32_t draw_kind(muster_fault_set among, struct muster_random *r)
+static uint32_t draw_kind(muster_fault_set among, struct muster_random *r)
 {
     static const muster_fault_set families[] = {
         FAULT(CRASH),
@@ -40,9 +40,10 @@ static muster_dur draw_duration(const struct muster_plan_frame *f, struct muster
     }
 }
 
-struct muster_plan_entry *plan_add_after(struct muster_plan *p, const struct muster_plan_frame *f,
-                                         uint32_t fault, struct muster_sampled_event event,
-                                         struct muster_random *r)
+/* Append a fault of the event's node or of its peer, just after the event. Null if none fits. */
+static struct muster_plan_entry *add_after(struct muster_plan *p, const struct muster_plan_frame *f,
+                                           uint32_t fault, struct muster_sampled_event event,
+                                           struct muster_random *r)
 {
     if (fault == MUSTER_FAULT_NONE || plan_room(p) == 0)
         return NULL;
@@ -71,8 +72,8 @@ muster_dur draw_lag(const struct muster_plan_frame *f, struct muster_random *r)
 
 /* With another seed and other faults, the baseline's events happen at other times and nodes. So
  * the fault waits for the next event of that kind. */
-void plan_add_triggered(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
-                        struct muster_random *r)
+static void add_triggered(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
+                          struct muster_random *r)
 {
     const struct muster_sampled_event *seen = muster_sample_pick(&f->baseline->events, r);
     if (!seen || fault == MUSTER_FAULT_RESTART) {
@@ -89,7 +90,7 @@ void plan_add_triggered(struct muster_plan *p, const struct muster_plan_frame *f
         event.at = muster_time_since(event.at + muster_random_below(r, 2 * timeout), timeout);
     if (one_in(r, 4))
         event.node = (uint16_t)draw_index(f, r);
-    struct muster_plan_entry *e = plan_add_after(p, f, fault, event, r);
+    struct muster_plan_entry *e = add_after(p, f, fault, event, r);
     if (!e || !waits)
         return;
     e->when.event = event.kind;
@@ -107,7 +108,7 @@ void plan_add_aimed(struct muster_plan *p, const struct muster_plan_frame *f, ui
     for (uint32_t kinds = 1 + below(r, 4); kinds > 0; kinds--)
         enabled |= muster_fault_only(draw_kind(plan_relevant(p, f), r));
     for (; count > 0; count--)
-        plan_add_triggered(p, f, draw_bit(r, enabled), r);
+        add_triggered(p, f, draw_bit(r, enabled), r);
 }
 
 void plan_inherit(struct muster_plan *p, const struct muster_plan *from, uint64_t seed)

@@ -11,16 +11,8 @@
 
 #define FIRINGS_MAX 64 /* of an entry with `whenever`: a crash loop is slow to simulate */
 
-uint32_t draw_kind(muster_fault_set among, struct muster_random *r);
 /* The time from an event to a fault: up to a round trip. */
 muster_dur draw_lag(const struct muster_plan_frame *f, struct muster_random *r);
-/* Append a fault of the event's node or of its peer, just after the event. Null if none fits. */
-struct muster_plan_entry *plan_add_after(struct muster_plan *p, const struct muster_plan_frame *f,
-                                         uint32_t fault, struct muster_sampled_event event,
-                                         struct muster_random *r);
-/* Append a fault at an event like one of the baseline. */
-void plan_add_triggered(struct muster_plan *p, const struct muster_plan_frame *f, uint32_t fault,
-                        struct muster_random *r);
 /* Make input number `seed` repeat the run of *from. */
 void plan_inherit(struct muster_plan *p, const struct muster_plan *from, uint64_t seed);
 /* Add faults of a few kinds at events like those of the baseline. */

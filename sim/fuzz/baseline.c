@@ -130,6 +130,24 @@ static void watch_start(struct muster_baseline_watch *x, const struct muster_rec
     x->result->leader = elected ? r->process : x->result->leader;
 }
 
+void muster_baseline_record_use(struct muster_baseline *b, const struct muster_record *r)
+{
+    b->sends |= r->kind == SEND;
+    b->uses_disk |= r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK;
+    if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
+        b->uses_store |= r->out_request.endpoint == MUSTER_ENDPOINT_STORE;
+        b->uses_health |= r->out_request.endpoint == MUSTER_ENDPOINT_HEALTH;
+    }
+}
+
+void muster_baseline_merge_use(struct muster_baseline *b, const struct muster_baseline *run)
+{
+    b->sends |= run->sends;
+    b->uses_disk |= run->uses_disk;
+    b->uses_store |= run->uses_store;
+    b->uses_health |= run->uses_health;
+}
+
 void muster_baseline_record(struct muster_baseline_watch *x, const struct muster_world *w,
                             const struct muster_record *r)
 {
@@ -143,13 +161,9 @@ void muster_baseline_record(struct muster_baseline_watch *x, const struct muster
             muster_time_max(b->places[r->process], host->count_places(r->process));
     if (r->kind >= MUSTER_EVENT_NOTE)
         watch_start(x, r);
-    b->sends |= r->kind == SEND;
-    b->uses_disk |= r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK;
     if (r->kind == MUSTER_IN_REPLY && (++x->replies < KEYS_EVERY || x->replies % KEYS_EVERY == 0))
         muster_world_keys(w, on_key, x);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_REQUEST) {
-        b->uses_store |= r->out_request.endpoint == MUSTER_ENDPOINT_STORE;
-        b->uses_health |= r->out_request.endpoint == MUSTER_ENDPOINT_HEALTH;
         add_timeout(x, r->out_request.timeout);
         *asked = r->time + 1;
     } else if (r->kind == SEND && !x->node[r->process].answers) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the fuzzer learns by watching runs: a sample of the events of every run, and the timing of
+/* What the fuzzer learns by watching runs: the resources of each, and the events and timing of
  * the baseline, a run without added faults. Results hold no pointers and are valid after each
  * record, so they can be shared with a worker that may crash. */
 #ifndef MUSTER_SIM_FUZZ_BASELINE_H
@@ -82,9 +82,14 @@ struct muster_baseline {
     char key[MUSTER_BASELINE_KEYS][48]; /* prefixes of Redis keys; need no escaping in YAML */
 };
 
+/* Note whether a record of a node uses the network, the disk, Redis or the health endpoint. */
+void muster_baseline_record_use(struct muster_baseline *b, const struct muster_record *r);
+/* Add the resources of a later run: a system may use some only after a fault. */
+void muster_baseline_merge_use(struct muster_baseline *b, const struct muster_baseline *run);
+
 /* The observer of a baseline. Zero it and *result, and set the first three fields. */
 struct muster_baseline_watch {
-    struct muster_baseline *result; /* all but `events` is filled */
+    struct muster_baseline *result; /* all but `events` and the use of resources is filled */
     muster_time until;              /* the end of the period for faults */
     bool real_programs;
 

@@ -26,7 +26,6 @@ sim_sources += files(
   'strategies/blind.c',
   'strategies/crash_sweep.c',
   'strategies/delays.c',
-  'strategies/extension.c',
   'strategies/follow_up.c',
   'strategies/holds.c',
   'strategies/maintenance.c',

@@ -30,8 +30,7 @@ enum muster_stage {
     X("transitions", plan_always,      strategy_transitions, 4,  8,  8,   0,  0,  0, 0)            \
     X("delays",      plan_has_routine, strategy_delays,      2,  3,  3,   0,  0,  0, 0)            \
     X("holds",       plan_can_hold,    strategy_holds,       1,  4,  4,   0,  0,  0, 0)            \
-    X("conditions",  plan_always,      strategy_conditions,  0,  0,  2,  22, 73,  0, 0)            \
-    X("extension",   plan_always,      strategy_extension,   0,  0,  2,   0, 15,  0, 0)            \
+    X("conditions",  plan_always,      strategy_conditions,  0,  0,  2,  22, 88,  0, 0)            \
     X("blind",       plan_always,      strategy_blind,       0,  0,  2,   3,  5,  1, 1)            \
     X("mutation",    plan_always,      strategy_mutation,    0,  0,  0,   0,  5,  0, 1)
 
@@ -39,7 +38,6 @@ enum muster_stage {
 
 struct muster_fuzz_kept {
     struct muster_plan *plan;
-    struct muster_event_sample *events; /* of its run, if the frame has a baseline */
     uint32_t frame;
 };
 
@@ -66,10 +64,5 @@ struct muster_strategy_turn {
     bool generator(const struct muster_strategy_turn *t);
 MUSTER_STRATEGIES(X)
 #undef X
-
-/* A plan of the frame from the corpus: in half of the cases from its newest quarter, where
- * something new was found last. Null if there is none. */
-const struct muster_fuzz_kept *draw_kept(const struct muster_strategy_turn *t,
-                                         struct muster_random *r);
 
 #endif

@@ -76,7 +76,7 @@ struct muster_fuzz_told {
     bool needs_full_length;             /* its early end has given no verdict */
     /* Only if the frame adapts: */
     struct muster_features features;
-    struct muster_baseline observed; /* only `events`, unless the run is the baseline */
+    struct muster_baseline observed; /* only its resources, unless the run is the baseline */
     struct muster_operations operations; /* only if the frame has a guide */
     struct muster_run_profile profile;   /* only for a baseline of real programs */
 };

@@ -49,11 +49,6 @@ static void keep_plan(struct muster_fuzz *x, uint32_t i)
         return;
     muster_plan_copy(place->plan, &x->plans[i]);
     place->frame = x->frame_of[i];
-    if (x->frames[place->frame].baseline) {
-        if (!place->events)
-            place->events = muster_memory_need(sizeof *place->events);
-        *place->events = x->told[i].observed.events;
-    }
     x->kept_count++;
     x->code = muster_report_graver(x->code, muster_fuzz_save_plan(x, place->plan));
 }
@@ -81,6 +76,8 @@ void muster_fuzz_learn(struct muster_fuzz *x, uint32_t i)
     fresh += teach_guide(x, i);
     const struct muster_plan *p = &x->plans[i];
     const struct muster_plan_frame *f = &x->frames[x->frame_of[i]];
+    if (f->baseline && !f->real_programs && !x->text[i])
+        muster_baseline_merge_use(&x->baselines[x->frame_of[i]].observed, &told->observed);
     if (plan_is_guided(f)) {
         x->turns[x->frame_of[i]].unused = ~plan_relevant(f->base, f);
         x->turns[x->frame_of[i]].uses_disk = f->baseline->uses_disk;
@@ -129,10 +126,8 @@ void muster_fuzz_open_inputs(struct muster_fuzz *x)
 
 void muster_fuzz_close_inputs(struct muster_fuzz *x)
 {
-    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++) {
+    for (uint32_t i = 0; i < MUSTER_FUZZ_CORPUS_MAX; i++)
         free(x->kept[i].plan);
-        free(x->kept[i].events);
-    }
     for (uint32_t i = 0; i < x->frame_count; i++) {
         x->frames[i].baseline = NULL;
         free(x->baselines[i].guide);

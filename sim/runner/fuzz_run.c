@@ -20,7 +20,7 @@ struct watch {
     const struct muster_plan *plan;   /* null: the input has no frame that adapts */
     const struct muster_world *world; /* null: nothing has been observed */
     bool *notes;
-    struct muster_event_sample *events;
+    struct muster_baseline *observed;
     struct muster_order_watch order;
     struct muster_baseline_watch baseline;
     struct muster_operation_watch *operations; /* null: the frame has no guide */
@@ -33,14 +33,16 @@ static void observe(struct watch *x, const struct muster_world *w, const struct 
     if (r->process >= p->scenario->members || (p->trigger && p->trigger(r->kind) != r->kind))
         return;
     x->world = w;
+    muster_baseline_record_use(x->observed, r);
     if (x->baseline.result)
         muster_baseline_record(&x->baseline, w, r);
     const uint32_t class = muster_event_class(r, p->scenario->process->message_names);
     if (class == 0)
         return;
     muster_order_record(&x->order, r, class);
-    if (r->time >= p->first && r->time < p->calm && muster_plan_can_wait_for(p, r->kind))
-        muster_sample_add(x->events, r, class);
+    if (x->baseline.result && r->time >= p->first && r->time < p->calm &&
+        muster_plan_can_wait_for(p, r->kind))
+        muster_sample_add(&x->observed->events, r, class);
 }
 
 static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t input)
@@ -53,8 +55,8 @@ static void start_observing(struct watch *watch, struct muster_fuzz *x, uint32_t
     memset(&told->features, 0, sizeof told->features);
     memset(&told->observed, 0, sizeof told->observed);
     watch->plan = &x->plans[input];
-    watch->events = &told->observed.events;
-    watch->events->random.state = watch->plan->seed;
+    watch->observed = &told->observed;
+    told->observed.events.random.state = watch->plan->seed;
     watch->order.features = &told->features;
     watch->order.salt = x->frame_of[input];
     watch->order.reads_text = x->frames[x->frame_of[input]].real_programs;

@@ -70,7 +70,7 @@ class PlantedBug:
             first, before = seed_range * RANGE_SIZE, cpu_seconds()
             with tempfile.TemporaryDirectory() as out:
                 totals = json.loads(self.run(
-                    self.program, 'fuzz', self.scenario, '-j1', '--first', '--shrink-time=0',
+                    self.program, 'fuzz', self.scenario, '-j1', '--fail-fast', '--shrink-time=0',
                     f'--seeds={first + 1}..{first + self.runs}', '--json=-', '-o', out,
                     *([f'--skip-strategy={without}'] if without else []), codes=(0, 1, 2)))
             found = (totals['findings'] or [{'property': '', 'strategy': ''}])[0]

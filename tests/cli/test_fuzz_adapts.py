@@ -57,6 +57,13 @@ class Adapts(ScriptCase):
             self.model(STREAM % assumption, "fuzz: {faults: [link]}")
             self.find(100)
 
+    def test_a_disk_that_is_used_only_after_a_fault_gets_faults(self):
+        self.model('repeat local start = now() sleep(100) until now() > start + 200 '
+                   'while sleep(100) do assert(disk.write("x"), "cannot write") end',
+                   "fuzz: {faults: [pause, disk_full]}")
+        self.assertIn("cannot write",
+                      self.find(500, "--skip-strategy blind --skip-strategy mutation"))
+
     def test_a_long_fault_leaves_time_for_its_trigger(self):
         self.model(PINGS, "fuzz: {faults: [pause, crash], from: 0s, until: 4s, length: 5s..6s}")
         self.find(100, "--corpus c", 0)

@@ -157,8 +157,10 @@ static const struct muster_fuzz_kept *kept_at(const struct muster_strategy_turn 
     return &t->kept[(t->kept_count - 1 - age) % MUSTER_FUZZ_CORPUS_MAX];
 }
 
-const struct muster_fuzz_kept *draw_kept(const struct muster_strategy_turn *t,
-                                         struct muster_random *r)
+/* A plan of the frame from the corpus: in half of the cases from its newest quarter, where
+ * something new was found last. Null if there is none. */
+static const struct muster_fuzz_kept *draw_kept(const struct muster_strategy_turn *t,
+                                                struct muster_random *r)
 {
     uint16_t ages[MUSTER_FUZZ_CORPUS_MAX];
     uint32_t count = 0;
