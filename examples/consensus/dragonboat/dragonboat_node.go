@@ -18,6 +18,9 @@ import (
 
 const cluster = 1
 
+// unloaded gets a value when the library has let go of a stopped replica.
+var unloaded = make(chan struct{}, 1)
+
 type machine struct{ kv.State }
 
 func newMachine(_, _ uint64) sm.IStateMachine { return &machine{} }
@@ -34,7 +37,10 @@ func (m *machine) RecoverFromSnapshot(r io.Reader, _ []sm.SnapshotFile, _ <-chan
 	return m.Load(r)
 }
 func (m *machine) Lookup(key any) (any, error) { return m.Get(key.(string)), nil }
-func (m *machine) Close() error                { return nil }
+func (m *machine) Close() error {
+	unloaded <- struct{}{}
+	return nil
+}
 
 type node struct {
 	host    *dragonboat.NodeHost

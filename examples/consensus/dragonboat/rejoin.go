@@ -60,6 +60,7 @@ func (n *node) startAnnouncedReplicas() {
 			if err := n.host.StopCluster(cluster); !errors.Is(err, dragonboat.ErrClusterNotFound) {
 				kv.Check(err)
 			}
+			<-unloaded // or a worker that still has it panics: "from two incarnations found"
 			kv.Check(n.start(id))
 		}
 	}
