@@ -95,7 +95,11 @@ def debian(tmp_path):
 
 @pytest.fixture
 def developer(tmp_path):
-    return Root(tmp_path, 'developer', '?essential', 'python3-venv', 'python3-pytest', 'npm')
+    root = Root(tmp_path, 'developer', '?essential', 'python3-venv', 'python3-pytest', 'npm')
+    # pip does not start without this file, which a package script would write.
+    run('sh', '-c', 'cat usr/share/ca-certificates/*/* >etc/ssl/certs/ca-certificates.crt',
+        cwd=root.top)
+    return root
 
 
 @pytest.fixture(scope='module')

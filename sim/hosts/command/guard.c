@@ -29,7 +29,7 @@ static void remove_entry(int parent, const char *name, dev_t device)
         !S_ISDIR(st.st_mode) || (parent != AT_FDCWD && st.st_dev != device))
         return;
     if ((st.st_mode & S_IRWXU) != S_IRWXU)
-        (void)fchmodat(parent, name, S_IRWXU, 0);
+        (void)!fchmodat(parent, name, S_IRWXU, 0);
     const int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     DIR *directory = fd < 0 ? NULL : fdopendir(fd);
     if (!directory)

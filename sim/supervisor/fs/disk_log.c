@@ -360,7 +360,7 @@ void sv_disk_release(struct sv_disk *d, const char *real)
 static void warn_of_limit(const struct sv_disk *d)
 {
     sv_warn(d->node, "the disk's undo log is full, so some unsynced data will survive a crash; "
-                     "write less, or prepare data in `setup` (docs/reference/crash-model.md)");
+                     "write less, or prepare data in `setup` (see `muster docs crash-model`)");
 }
 
 void sv_disk_overflow(struct sv_disk *d, struct sv_disk_file *f)
