@@ -3,7 +3,8 @@
 
 A spec is "npm:a@1.2", "PyPI:a==1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". PyPI and Debian
 packages come without their dependencies. "Go:PACKAGE@v1.2" builds a command, and "Go:./DIRECTORY"
-builds a module below this file's directory."""
+builds a module below this file's directory. "Maven:GROUP:ARTIFACT:1.2" is a jar with its
+dependencies."""
 import fcntl
 import hashlib
 import os
@@ -15,7 +16,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get('MUSTER_BENCH_CACHE') or Path.home() / '.cache/muster-bench').resolve()
-REGISTRIES = ('npm', 'PyPI', 'conda-forge', 'Debian', 'Go')
+REGISTRIES = ('npm', 'PyPI', 'conda-forge', 'Debian', 'Go', 'Maven')
 KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
 SEARCH_PATHS = {
     'PATH': ('Go', 'conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
@@ -25,7 +26,7 @@ SEARCH_PATHS = {
                    'Debian/usr/lib/python3/dist-packages'),
     'RUBYLIB': ('Debian/usr/lib/ruby/vendor_ruby',
                 'Debian/usr/share/rubygems-integration/all/gems/*/lib'),
-    'CLASSPATH': ('Debian/usr/share/java/*.jar',),
+    'CLASSPATH': ('Debian/usr/share/java/*.jar', 'Maven/*.jar'),
     'LD_LIBRARY_PATH': ('Debian/usr/lib/x86_64-linux-gnu',),
 }
 
@@ -86,6 +87,19 @@ def build_go(names: Sequence[str], prefix: Path) -> None:
              '.' if is_local else name, directory=HERE / name if is_local else None)
 
 
+def copy_jars(names: Sequence[str], prefix: Path) -> None:
+    require(['maven'])
+    artifact = '<groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version>'.format
+    listed = ''.join(f'<dependency>{artifact(*name.split(":"))}</dependency>' for name in names)
+    prefix.mkdir()
+    (prefix / 'pom.xml').write_text(
+        f'<project><modelVersion>4.0.0</modelVersion>{artifact("muster", "bench", 0)}'
+        f'<dependencies>{listed}</dependencies></project>')
+    call('mvn', '-q', '-B', f'-DoutputDirectory={prefix}',
+         'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies',
+         directory=prefix)
+
+
 def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
     for registry in {spec.partition(':')[0] for spec in specs}:
         names = [spec.partition(':')[2] for spec in specs if spec.startswith(f'{registry}:')]
@@ -103,6 +117,8 @@ def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
             unpack_debian(names, root / registry)
         elif registry == 'Go':
             build_go(names, root / registry)
+        elif registry == 'Maven':
+            copy_jars(names, root / registry)
         else:
             raise BenchError(f'unknown registry {registry}; use one of {", ".join(REGISTRIES)}')
 

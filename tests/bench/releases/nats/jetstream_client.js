@@ -5,6 +5,8 @@ const {setTimeout : sleep} = require('node:timers/promises');
 const {jetstreamManager} = require('@nats-io/jetstream');
 const {connect} = require('@nats-io/transport-node');
 
+const SERVERS = [ 'nats1', 'nats2', 'nats3', 'nats4' ];
+
 async function retry(action, attempts = Infinity)
 {
     for (;; await sleep(300)) {
@@ -18,10 +20,28 @@ async function retry(action, attempts = Infinity)
     }
 }
 
+// Moves the leaders, and moves replicas to the server without one, which catches up by snapshot.
+async function maintain(nc)
+{
+    const steps = [
+        'STREAM.LEADER.STEPDOWN.items', 'STREAM.PEER.EVACUATE.items',
+        'CONSUMER.LEADER.STEPDOWN.items.c'
+    ];
+    for (const peer of SERVERS) {
+        for (const step of steps) {
+            await sleep(3000);
+            const body = step.includes('PEER') ? JSON.stringify({peer}) : '';
+            const error = await nc.request(`$JS.API.${step}`, body)
+                              .then((reply) => reply.json().error?.description, String);
+            console.log(error ? `${step}: ${error}` : `done: ${step}`);
+        }
+    }
+}
+
 async function main()
 {
     const nc = await retry(() => connect({
-                               servers : [ 'nats1', 'nats2', 'nats3' ],
+                               servers : SERVERS,
                                resolve : false,
                                maxReconnectAttempts : -1,
                                pingInterval : 2000,
@@ -57,6 +77,7 @@ async function main()
             return messages.filter(Boolean).map((message) => message.json());
         },
     };
+    maintain(nc);
     console.log('ready');
     for await (const line of createInterface({input : process.stdin})) {
         const {id, f, value} = JSON.parse(line);

@@ -1,30 +1,33 @@
 # A JetStream stream with three replicas keeps every acknowledged message, once per message ID, and
-# a durable consumer receives each at least once.
+# a durable consumer receives each at least once, while leaders and replicas move.
 duration: 80s
 cluster:
   process: command
   nodes: [client]
   config:
-    time: virtual
     run: [node, jetstream_client.js]
     env: {STORAGE: file, REPLICAS: 3}
     ready: {output: ^ready}
-    events: {published: '^published (\d+)', consumed: '^consumed (\d+)'}
+    events:
+      published: '^published (\d+)'
+      consumed: '^consumed (\d+)'
+      transferred: '^done: STREAM.LEADER'
+      evacuated: '^done: STREAM.PEER'
   groups:
     nats:
-      nodes: 3
-      setup:
-        - sh
-        - -c
-        - |
-          cat >"$MUSTER_STATE/nats.conf" <<END
-          server_name: $MUSTER_NODE
-          ping_interval: 3s
-          jetstream {store_dir: "$MUSTER_STATE", sync_interval: always}
-          cluster {name: c, port: 6222, routes: [nats://nats1:6222, nats://nats2:6222, nats://nats3:6222]}
-          END
-      run: [sh, -c, 'exec nats-server -c "$MUSTER_STATE/nats.conf"']
+      nodes: 4
+      files:
+        /etc/nats.conf:
+          text: |
+            server_name: $(MUSTER_NODE)
+            ping_interval: 3s
+            jetstream {store_dir: "$(MUSTER_STATE)", sync_interval: always}
+            cluster {name: c, port: 6222, routes: [$(MUSTER_PEERS:nats://%:6222)]}
+      run: [nats-server, -c, /etc/nats.conf]
       ready: {output: Server is ready}
+      events:
+        stream_leader: new stream leader
+        caught_up: 'Catchup for stream .* complete'
   script: |
     local published, consumed = {}, {}
     eventually("all_consumed", function(e)
@@ -39,5 +42,5 @@ cluster:
 workload:
   {model: set, clients: [client], operations: {add: 1}, every: 200ms..800ms, timeout: 4s, until: 50s, settle: 10s}
 eventually: [clients_progress]
-# Creating the stream takes some seconds, and needs all three servers.
-fuzz: {nodes: [nats1, nats2, nats3], from: 10s, until: 35s}
+# Creating the stream takes some seconds, and needs all servers.
+fuzz: {nodes: [nats1, nats2, nats3, nats4], from: 10s, until: 35s}

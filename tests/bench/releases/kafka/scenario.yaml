@@ -1,0 +1,2 @@
+version: 2
+include: system.inc.yaml
