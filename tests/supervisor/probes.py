@@ -500,13 +500,14 @@ def probe_message_queues():
 
 
 def probe_scheduling():
+    setattr_call = 274 if os.uname().machine == 'aarch64' else 314  # sched_getattr is the next
     print(os.nice(40), status(child(lambda: os.nice(0))), os.sched_rr_get_interval(0) < 1)
     for policy, priority in (os.SCHED_BATCH, 0), (os.SCHED_OTHER, 1), (os.SCHED_FIFO, 0), (99, 0):
         show(os.sched_setscheduler, 0, policy, os.sched_param(priority))
     attributes = ctypes.create_string_buffer(48)
-    print(checked('syscall', 315, 0, attributes, 48, 0), attributes.raw[:24])  # sched_getattr
+    print(checked('syscall', setattr_call + 1, 0, attributes, 48, 0), attributes.raw[:24])
     attributes[4] = os.SCHED_IDLE
-    print(checked('syscall', 314, 0, attributes, 0), os.sched_getscheduler(0))
+    print(checked('syscall', setattr_call, 0, attributes, 0), os.sched_getscheduler(0))
     show(os.sched_getscheduler, -1)
     show(os.sched_setaffinity, 0, [])
     show(os.getpriority, os.PRIO_PROCESS, 4999999)
