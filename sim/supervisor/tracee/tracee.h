@@ -8,7 +8,7 @@
 #include <assert.h>
 
 #define DOCKER_REMEDY                                                                              \
-    "in Docker, pass --security-opt seccomp=docker-seccomp.json (see docs/reference/limitations.md)"
+    "in Docker, pass --security-opt seccomp=docker-seccomp.json (from `muster docs docker-seccomp`)"
 
 /* ---- tracee.c ---- */
 
