@@ -28,13 +28,16 @@ def needs_feature(name):
                               reason=f'not applicable: the processor lacks {name}')
 
 
-@pytest.fixture(scope='module')
-def built_probe(tmp_path_factory):
-    path = tmp_path_factory.mktemp('arm64') / 'probe'
+def build_probe(path, *flags):
     subprocess.run([*CC, *CFLAGS, '-g', '-O1', '-pthread', '-march=armv8-a', '-mno-outline-atomics',
-                    '-mbranch-protection=standard', '-static', HERE / 'arm64_probe.c', '-o', path],
+                    '-mbranch-protection=standard', *flags, HERE / 'arm64_probe.c', '-o', path],
                    check=True)
     return path
+
+
+@pytest.fixture(scope='module')
+def built_probe(tmp_path_factory):
+    return build_probe(tmp_path_factory.mktemp('arm64') / 'probe', '-static')
 
 
 @pytest.fixture
@@ -87,8 +90,8 @@ class Processor(Compiled):
 @pytest.mark.usefixtures('probe')
 class Code(SnapshotCase):
     def test_breakpoints_spare_constants_and_exclusive_stores(self):
-        shutil.copy(self.probe, self.work)
-        self.scenario('./probe', 'literal',
+        build_probe(self.work / 'probe')  # without the C library, the sample has all its places
+        self.scenario('./probe', 'literal', nodes=2,
                       timeline=[{'at': '0s', 'stall': 'n1', 'places': 999, 'by': '1ms'}])
         self.sh('muster run app.yaml --trace-dir t && grep -q "at literal" t/*')
 
