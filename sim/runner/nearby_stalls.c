@@ -22,6 +22,7 @@ struct stall_search {
     struct muster_scenario *scenario;
     char symptom[MUSTER_SYMPTOM_SIZE];
     uint64_t failed_seed; /* the lowest; UINT64_MAX: none */
+    bool replays;         /* the saved faults, so any violation counts, as with the saved seeds */
 };
 
 void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
@@ -90,7 +91,8 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     char symptom[MUSTER_SYMPTOM_SIZE];
     muster_symptom_write(x->scenario, result->property, result->text, symptom);
     x->nearby->runs++;
-    if (strcmp(symptom, x->symptom) != 0) {
+    if (strcmp(symptom, x->symptom) != 0 &&
+        !(x->replays && result->code == MUSTER_REPORT_VIOLATED)) {
         x->nearby->others += result->code != MUSTER_REPORT_PASSED;
     } else if (result->seed < x->failed_seed) {
         x->failed_seed = result->seed;
@@ -104,8 +106,10 @@ static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool sampl
 {
     struct muster_memory m = {0};
     const struct muster_finding stored = muster_finding_of(n->finding->root);
-    struct stall_search x = {
-        .nearby = n, .scenario = load_variant(n, samples, 1, &m), .failed_seed = UINT64_MAX};
+    struct stall_search x = {.nearby = n,
+                             .scenario = load_variant(n, samples, 1, &m),
+                             .failed_seed = UINT64_MAX,
+                             .replays = !samples};
     struct muster_jobs_range *ranges = muster_memory_take(&m, count * sizeof *ranges);
     for (uint32_t i = 0; i < count; i++)
         ranges[i] = (struct muster_jobs_range){0, first + i, first + i};
