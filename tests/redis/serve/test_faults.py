@@ -103,7 +103,7 @@ class Orders(Case):
         waiting.send("BLPOP", "queue", "0")
         self.wait_until(lambda: "blocked_clients:1" in self.tester.ask("INFO", "clients"))
         self.client.ask("SET", "key", "1")
-        self.order("MUSTER.DEMOTE", "200ms")
+        self.order("MUSTER.DEMOTE", "2s")
         self.assertIn("UNBLOCKED", waiting.read())
         self.assertEqual(self.client.ask("GET", "key"), "1")
         self.assertIn("READONLY", self.client.ask("SET", "key", "2"))

@@ -151,7 +151,8 @@ TEST(the_result_says_what_fails_and_how_to_see_it)
     assert_has(&f, "# From storm.yaml, seed 7: nodes 3 -> 3, entries 3 -> 2.\n");
     assert_has(&f, "# Again: muster run out.yaml --seed ");
     assert_has(&f, "\nname: storm-shrunk\n");
-    assert_has(&f, "\ndefends: not_both, nobody stands still after somebody else has crashed\n");
+    assert_has(&f,
+               "\ndescription: not_both, nobody stands still after somebody else has crashed\n");
     assert_has(&f, "crash: leader}  # hits n");
     done(&f);
 }

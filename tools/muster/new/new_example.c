@@ -83,7 +83,7 @@ static bool has_text(const char *path, const char *text)
     while (*text && getc(in) == (unsigned char)*text)
         text++;
     const bool is_equal = !*text && getc(in) == EOF;
-    fclose(in);
+    (void)fclose(in);
     return is_equal;
 }
 
