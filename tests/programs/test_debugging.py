@@ -225,7 +225,7 @@ class Summaries(Case):
                     for i, f in enumerate(faults.values())]
         timeline.append({"at": "15s", "reset": "a", "endpoint": "b"})
         self.write("idle", nodes=list("abcdefg"), timeline=timeline)
-        self.assertEqual([x[3:] for x in self.logs("x.yaml") if re.match("-- (?!over)", x)],
+        self.assertEqual([x[3:] for x in self.logs("x.yaml") if re.match("-- (?!ended)", x)],
                          [*faults, "the connections of a to b are reset"])
 
 
