@@ -78,16 +78,21 @@ cluster:
     end
 
     local target
+    local answers = {}  -- by node: whether it answered its latest final request, if only to refuse it
     recovers_when("replicas_catch_up", function(e)
       local op, cause = completed(e), likely_cause(e)
       if e.event == "restart" then counts[e.member] = nil end
       if has_count(e) then counts[e.member] = e[1] end
       if e.event == "applied" then positions[e[2]] = e[1] end
+      if e.event == "op_ok" or e.event == "op_fail" or e.event == "op_info" then
+        answers[e.member] = e.event ~= "op_info" and cjson.decode(requests[e.client]).final
+      end
       if op.f == "write" and op.final then target = positions[op.value] end
       if not target then return cause or "the leader does not complete the final reads and write" end
       for i = 1, ${nodes} do
         local count = counts["n" .. i] or 0
         if count < target then return cause or ("n%d has %d of %d writes"):format(i, count, target) end
+        if not answers["n" .. i] then return cause or ("n%d does not answer"):format(i) end
       end
       return true
     end)

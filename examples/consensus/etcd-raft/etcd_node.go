@@ -193,7 +193,8 @@ func main() {
 	n.restore(kv.Must(n.storage.Snapshot()))
 	n.Node = raft.RestartNode(&raft.Config{
 		ID: kv.Number(kv.Self), Storage: n.storage, Applied: n.applied,
-		ElectionTick: 5, HeartbeatTick: 1, MaxSizePerMsg: 4096, MaxInflightMsgs: 256,
+		ElectionTick: 5, HeartbeatTick: 1,
+		MaxSizePerMsg: 64, MaxInflightMsgs: 4, // so that catching up meets both limits
 		CheckQuorum: true, PreVote: true, StepDownOnRemoval: true,
 	})
 	n.connect()

@@ -28,7 +28,7 @@ type storage struct {
 }
 
 func openStorage() *storage {
-	wal.SegmentSizeBytes = 2 << 10 // so that a short run fills a segment
+	wal.SegmentSizeBytes = 8 << 10 // so that a short run fills a segment
 	kv.Check(os.MkdirAll(snapDirectory, 0o700))
 	if !wal.Exist(walDirectory) {
 		kv.Check(kv.Must(wal.Create(logger, walDirectory, nil)).Close())

@@ -58,7 +58,11 @@ func (r request) perform(library Library) (any, error) {
 	case r.F == "read":
 		return library.Read(ctx, r.Key)
 	case r.F == "write":
-		return nil, library.Write(ctx, fmt.Appendf(nil, "%s %s", r.Key, r.Value))
+		command := fmt.Appendf(nil, "%s %s", r.Key, r.Value)
+		if r.ID%3 == 0 { // a power failure can only tear an entry that spans several sectors
+			command = append(command, strings.Repeat(" ", 1200)...)
+		}
+		return nil, library.Write(ctx, command)
 	case r.F == "add":
 		return nil, library.Add(ctx, node)
 	case r.F == "remove":

@@ -111,6 +111,7 @@ func main() {
 	c.LocalID, c.LogLevel, c.ShutdownOnRemove = raft.ServerID(kv.Self), "INFO", false
 	c.HeartbeatTimeout, c.ElectionTimeout = 500*time.Millisecond, 500*time.Millisecond
 	c.CommitTimeout = 200 * time.Millisecond
+	c.MaxAppendEntries = 4 // so that catching up takes several messages
 	c.SnapshotInterval, c.SnapshotThreshold, c.TrailingLogs = 500*time.Millisecond, 10, 5
 
 	store := kv.Must(bolt.NewBoltStore(kv.Directory + "/raft.db"))

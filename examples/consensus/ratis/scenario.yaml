@@ -1,4 +1,5 @@
 version: 2
+name: ratis
 include: ../consensus.inc.yaml
 cluster:
   config: {run: [ratis-node]}
