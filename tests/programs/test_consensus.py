@@ -5,6 +5,7 @@ import json
 import os
 import re
 import subprocess
+from collections import namedtuple
 
 import pytest
 
@@ -12,6 +13,10 @@ from build_directory import BUILD, ROOT
 
 SUITE, STATE, MUSTER = ROOT / "examples/consensus", BUILD / "consensus", BUILD / "tools/muster"
 LIBRARIES = sorted(path.parent.name for path in SUITE.glob("*/build-node"))
+Bug = namedtuple("Bug", "library name found_by faults report search_terms")
+BUGS = [Bug(library, name, *cells.split(" | ")) for library in LIBRARIES
+        for name, cells in re.findall(r"^\| \[(\w+)]\(reproductions/\S+\) \| (.*) \|$",
+                                      (SUITE / library / "README.md").read_text(), re.M)]
 
 pytestmark = pytest.mark.xdist_group("consensus")  # the tests share their builds
 
@@ -72,6 +77,25 @@ def test_a_node_must_report_what_it_applies(tmp_path):
     assert "no node has `applied`" in done.stderr and "| 1 new |" in done.stdout
 
 
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_a_follower_that_catches_up_must_also_answer(tmp_path):
+    library = filtered_library(
+        tmp_path, 'stdbuf -oL sed "$([ $(uname -n) != n3 ] || echo /final/d)" | NODE')
+    scenario = json.loads((library / "scenario.yaml").read_text())
+    scenario["parameters"] = {"request": '{f = "transfer", key = "cluster", value = "n1"}'}
+    (library / "scenario.yaml").write_text(json.dumps(scenario))
+    done = fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state")
+    assert "n3 does not answer" in done.stderr
+
+
+@pytest.mark.ci
+def test_a_variant_changes_the_scenario(tmp_path):
+    library = filtered_library(tmp_path, "[ $(uname -n) != n5 ] && exec NODE")
+    done = fuzz(2, library, "--variant=five-nodes", "--cpu-time=1s", state=tmp_path / "state")
+    assert "n5 exited" in done.stderr
+
+
 @pytest.mark.parametrize("words, message", [
     (["nosuch"], "neither one of dragonboat, "),
     (["dragonboat", "--cpu-time=5"], "such as 90s"),
@@ -99,6 +123,28 @@ def test_known_failures_are_recognized(library, tmp_path):
 
 
 @pytest.mark.slow
-def test_self_removal_reproduces_without_muster():
-    done = call(1, "go", "run", "./self-removal", cwd=SUITE / "hashicorp-raft")
-    assert "2 voters: a leader after the partition: false" in done.stdout
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("library, name", [(bug.library, bug.name) for bug in BUGS])
+def test_bugs_reproduce_without_muster(library, name):
+    directory = SUITE / library
+    command = list(directory.glob("reproductions/reproduce-*")) or ["go", "run", "./reproductions"]
+    options = {"cwd": directory, "env": {**os.environ, "CGO_ENABLED": "0"}}
+    assert call(0, *command, name, **options).stdout.startswith("bug: ")
+    assert call(0, *command, name, "--control", **options).stdout.startswith("correct: ")
+
+
+def test_results_count_the_reproductions():
+    new = [bug for bug in BUGS if bug.report == "none"]
+    assert all(bug.found_by in ("muster", "reading") and bug.search_terms for bug in new)
+    found = sum(bug.found_by == "muster" for bug in new)
+    results = " ".join((ROOT / "docs/results.md").read_text().split())
+    assert (f" {len(new)} bugs are apparently new: muster found {found}, and "
+            f"{len(new) - found} came from reading") in results
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(1800)
+def test_the_rust_node_passes_clippy():
+    """Not in tools/lint-scripts, because it compiles the dependencies."""
+    call(0, "cargo", "clippy", "--locked", "--all-targets", "--target-dir",
+         STATE / "openraft/target", "--", "-D", "warnings", cwd=SUITE / "openraft")

@@ -1,0 +1,19 @@
+# A leader stalls just before it appends an entry. Meanwhile its successor's heartbeat raises its
+# term, which the entry then gets.
+version: 2
+include: ../scenario.yaml
+seeds: 4..19
+parameters:
+  request: '{f = "write", key = "k1", value = id}'
+workload: {concurrency: 1}
+timeline:
+  - {at: 3s, name: leader, as: old}
+  - {after: 3s, when: code.entered, function: dispatchLogs, stall: old, by: 3s}
+  - {after: 3s, when: code.entered, function: dispatchLogs, partition: [[old], [followers]], for: 2s}
+lenient: true
+expect_failure: {writes_durable: sometimes}
+finding:
+  scenario: hashicorp-raft
+  property: writes_durable
+  message: >-
+    n2 lost acknowledged writes: it applied a new one at position 24 of 24

@@ -1,0 +1,13 @@
+# The power fails while Bolt writes the first four pages of a new file.
+version: 2
+include: ../scenario.yaml
+seeds: 7..12
+timeline:
+  - {when: file.written, path: raft.db, of: n3, crash: all, disk: torn, for: 100ms}
+lenient: true
+expect_failure: {service_runs: sometimes}
+finding:
+  scenario: hashicorp-raft
+  property: service_runs
+  message: >-
+    n2 exited with status 2 by itself; its last error: fatal error: fault

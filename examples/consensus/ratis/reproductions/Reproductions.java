@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.apache.ratis.proto.RaftProtos.*;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.ProtoUtils;
+
+/** The bugs in ../README.md. Each method returns "bug: ..." or "correct: ...". */
+final class Reproductions
+{
+    private static List<LocalServer> group;
+    private static int written;
+
+    /** Returns the leader of a new group. */
+    static LocalServer start(int size) throws Exception
+    {
+        group = LocalServer.group(size);
+        for (var each : group)
+            each.start();
+        Thread.sleep(4000); // until the JVM is warm, heartbeats can be late
+        return LocalServer.leader(group);
+    }
+
+    /** Reads from a deposed leader. In the control, it has served no read since its last write. */
+    static String staleRead(boolean control) throws Exception
+    {
+        start(3);
+        for (int attempt = 0; attempt < 20; attempt++, LocalServer.ISOLATED.clear()) {
+            Thread.sleep(2000);
+            var old = LocalServer.leader(group);
+            old.write(++written);
+            Thread.sleep(300); // Ratis commits one more entry, with the commit index
+            if (!control)
+                old.read();
+            LocalServer.ISOLATED.add(old.peer.getId());
+            LocalServer.leader(group).write(++written);
+            if (!old.info().isLeader())
+                continue; // it has noticed the partition
+            try {
+                int value = old.read();
+                return (value < written ? "bug" : "correct") + ": read " + value + " after " +
+                    written + " was acknowledged";
+            } catch (IOException error) {
+                return "correct: the old leader refuses the read";
+            }
+        }
+        throw new IllegalStateException("the old leader always stepped down first");
+    }
+
+    static Recording recordSyncs()
+    {
+        var recording = new Recording();
+        recording.enable("jdk.FileForce").withoutThreshold();
+        recording.start();
+        return recording;
+    }
+
+    /** The names of the files and directories that one server has synced; never none. */
+    static List<String> synced(Recording recording, LocalServer server) throws IOException
+    {
+        recording.dump(Path.of("syncs.jfr"));
+        var names = RecordingFile.readAllEvents(Path.of("syncs.jfr")).stream()
+            .map(event -> Path.of(event.getString("path")))
+            .filter(path -> path.startsWith(server.directory))
+            .map(path -> path.getFileName().toString()).toList();
+        if (names.isEmpty())
+            throw new IllegalStateException("no sync was recorded");
+        return names;
+    }
+
+    /** Returns an isolated follower that has purged its log once, and now needs a snapshot. */
+    static LocalServer laggingFollower() throws Exception
+    {
+        var leader = start(3);
+        var follower = group.get((group.indexOf(leader) + 1) % group.size());
+        while (written < 40)
+            leader.write(++written);
+        LocalServer.await("the first writes", () -> follower.has(written));
+        LocalServer.ISOLATED.add(follower.peer.getId());
+        while (written < 100)
+            leader.write(++written);
+        return follower;
+    }
+
+    static void catchUp(LocalServer follower) throws Exception
+    {
+        LocalServer.ISOLATED.clear();
+        LocalServer.await("the snapshot", () -> follower.has(written));
+        Thread.sleep(1000);
+    }
+
+    static String restart(LocalServer follower, Path files) throws Exception
+    {
+        try {
+            follower.restartFrom(files);
+        } catch (CompletionException error) {
+            return "bug: the follower cannot start: " + error.getCause();
+        }
+        LocalServer.leader(group).write(++written);
+        if (LocalServer.within(30, () -> follower.has(written)))
+            return "correct: the follower catches up";
+        return "bug: the follower does not catch up, and is " + follower.info().getLifeCycleState();
+    }
+
+    /** Empties the snapshot unless it was synced, as a power failure can. The control is a kill. */
+    static String snapshotNotSynced(boolean control) throws Exception
+    {
+        var recording = recordSyncs();
+        var follower = laggingFollower();
+        catchUp(follower);
+        var files = follower.copyFiles();
+        var snapshot = follower.machine.getLatestSnapshot().getFiles().get(0).getPath();
+        var names = synced(recording, follower);
+        String name = snapshot.getFileName().toString();
+        if (!control && !names.contains(name) && !names.contains(name + ".tmp"))
+            Files.write(files.resolve(follower.directory.relativize(snapshot)), new byte[0]);
+        return restart(follower, files);
+    }
+
+    static boolean grantsVote(LocalServer voter, LocalServer candidate) throws IOException
+    {
+        var header = RaftRpcRequestProto.newBuilder()
+            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RatisNode.GROUP))
+            .setRequestorId(candidate.peer.getId().toByteString())
+            .setReplyId(voter.peer.getId().toByteString());
+        var request = RequestVoteRequestProto.newBuilder().setServerRequest(header);
+        var reply = voter.server.requestVote(request.setCandidateTerm(1).build());
+        return reply.getServerReply().getSuccess();
+    }
+
+    /** Undoes a rename that no sync followed, as a power failure can. The control is a kill. */
+    static String voteNotSynced(boolean control) throws Exception
+    {
+        group = LocalServer.group(3);
+        var voter = group.get(0);
+        voter.start();
+        var before = voter.copyFiles();
+        var recording = recordSyncs();
+        if (!grantsVote(voter, group.get(1)))
+            throw new IllegalStateException("the first vote was refused");
+        boolean isDurable = !synced(recording, voter).equals(List.of("raft-meta.tmp"));
+        voter.restartFrom(control || isDurable ? voter.copyFiles() : before);
+        return grantsVote(voter, group.get(2)) ? "bug: n1 votes for both n2 and n3 in term 1"
+                                               : "correct: n1 refuses a second vote in term 1";
+    }
+
+    static String healAndElect() throws Exception
+    {
+        Thread.sleep(1000);
+        LocalServer.ISOLATED.clear();
+        boolean elects = LocalServer.within(30, () -> group.get(0).info().isLeaderReady() ||
+                                                      group.get(1).info().isLeaderReady());
+        return elects ? "correct: a leader is elected" : "bug: no leader for 30 s";
+    }
+
+    /** Restarts one of two servers halfway through its removal. The control leaves it running. */
+    static String restartDuringRemoval(boolean control) throws Exception
+    {
+        var leader = start(2);
+        var follower = group.get(1 - group.indexOf(leader));
+        String appended = "RaftServerImpl.appendEntries.logComplete";
+        CodeInjectionForTesting.put(appended, (local, remote, rest) -> {
+            if (!follower.isJoint())
+                return true;
+            LocalServer.ISOLATED.add(local);
+            throw new IllegalStateException("the acknowledgment is lost");
+        });
+        leader.failToRemove(follower);
+        CodeInjectionForTesting.remove(appended);
+        if (!control)
+            follower.restartFrom(follower.directory);
+        return healAndElect();
+    }
+
+    public static void main(String[] arguments) throws Exception
+    {
+        var result = System.out;
+        System.setOut(System.err);
+        Logger.getLogger("").setLevel(Level.SEVERE);
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> Output.exit(error));
+        String words = String.join(" ", arguments);
+        boolean control = words.endsWith(" --control");
+        result.println(switch (words.replaceFirst(" --control$", "")) {
+            case "stale_read" -> staleRead(control);
+            case "snapshot_not_synced" -> snapshotNotSynced(control);
+            case "vote_not_synced" -> voteNotSynced(control);
+            case "restart_during_removal" -> restartDuringRemoval(control);
+            default -> throw new IllegalArgumentException("expected NAME [--control]");
+        });
+        Runtime.getRuntime().halt(0);
+    }
+}
