@@ -55,6 +55,12 @@ class MissedEvents(RealCase):
                       self.strict(2, script % '{event = "file.*"}', config))
         self.assertNotIn("keep out", self.strict(1, script % '{event = "a*"}', config))
 
+    def test_a_warning_about_an_included_property_points_into_that_file(self):
+        (self.folder / "rules.yaml").write_text(
+            'cluster:\n  script: |\n    -- rules\n    always("p", function() return {} end)\n')
+        output = self.strict(2, include="rules.yaml")
+        self.assertIn("rules.yaml:4:5: warning", output)
+
     def test_a_fault_that_is_spent_on_the_setup_gets_a_warning(self):
         config = {"setup": ["sh", "-c", "echo >/db; sleep 0.5"]}
         crash = {"when": "file.written", "crash": "n1", "for": "1s"}

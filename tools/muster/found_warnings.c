@@ -230,11 +230,12 @@ static void describe_mistake(const struct muster_scenario *s, const struct made 
                  m->count == 1 ? "time" : "times", runs);
 }
 
-/* The file of a scenario's script; null: it is no script, or stands in no file. */
+/* The file of a scenario's script; null: it has none, or that is in no file. */
 static const struct muster_source *find_script(const struct muster_scenario *s)
 {
-    if (!muster_process_is_script(s->process))
-        return NULL;
+    const struct muster_doc *text = muster_doc_get(muster_doc_get(s->root, "cluster"), "script");
+    if (!muster_process_is_script(s->process)) /* real programs can have Lua properties */
+        return text ? text->mark.source : NULL;
     const char *name = ((const struct muster_script_config *)s->config)->script->name;
     for (const struct muster_source *one = s->sources.first; one; one = one->next)
         if (strcmp(muster_path_name(one->path), name) == 0)
@@ -258,15 +259,18 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
     struct made made[MADE_MAX];
     const uint32_t count = sum_mistakes(s, made);
     const struct muster_source *script = count > 0 ? find_script(e->scenario) : NULL;
+    const bool is_model = muster_process_is_script(e->scenario->process);
     for (uint32_t i = 0, added = 0; i < count && added < SHOWN_MAX; i++) {
         if (made[i].mistake.kind == MUSTER_MISTAKE_UNEXERCISED && made[i].runs < runs)
             continue;
         added++;
         char text[400], line[200];
         const uint32_t number = made[i].mistake.line;
-        const struct muster_source *file = script ? script : e->scenario->sources.first;
+        const struct muster_source *file = script && (is_model || number > 0)
+                                               ? script
+                                               : e->scenario->sources.first;
         struct muster_source shown = *file;
-        if (script && e->process)
+        if (script && is_model && e->process)
             shown.path = (char *)(uintptr_t)e->process;
         struct muster_mark mark = {&shown, number, 0};
         snprintf(line, sizeof line, "process: %s", e->scenario->process->name);
