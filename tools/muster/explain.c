@@ -74,7 +74,9 @@ static int report_unknown(const struct muster_registry *registry, const char *na
     if (near)
         muster_options_say("unknown property '%s', did you mean '%s'?", name, near);
     else
-        muster_options_say("unknown property '%s'; 'muster list --properties' lists them", name);
+        muster_options_say("unknown property '%s'; 'muster list --properties' lists the built-in "
+                           "ones, and a scenario's own are in its script",
+                           name);
     free(names);
     return MUSTER_EXIT_USAGE;
 }
