@@ -76,6 +76,17 @@ class Shards(Case):
         self.write("out/1/found/silence-1.yaml", "version: 1\nduration: never\n")
         self.assertIn("shard 1/4 failed with exit code 1", self.merge("speak", 1).stderr)
 
+    def test_the_merge_names_a_shard_whose_findings_are_gone(self):
+        words = shard(1, "speak", "--runs", "1", "--shrink-time", "0")
+        self.run_(*words, code=1)
+        self.assertNotIn("had findings", self.merge("speak", 1).stderr)
+        os.remove(self.path("out/1/found/silence-1.yaml"))
+        self.scenario("speak", "calm")
+        self.assertIn("shard 1/4 had findings, but 'out/1/found' has none",
+                      self.merge("speak", 0).stderr)
+        self.run_(*words)
+        self.assertNotIn("had findings", self.merge("speak", 0).stderr)
+
     def test_the_merge_totals_the_shards_and_names_incomplete_ones(self):
         for number in 1, 2:
             self.run_(*shard(number, "calm", "--runs", "5"))

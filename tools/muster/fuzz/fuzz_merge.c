@@ -2,9 +2,11 @@
 /* Accounts for the shards under `--merge`: their totals, and those whose results are incomplete. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
+#include <dirent.h>
 #include <fnmatch.h>
 #include <ftw.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <stdlib.h>
 
 #define OPEN_DIRECTORIES 16
@@ -63,13 +65,34 @@ static int compare(const void *left, const void *right)
     return a->shard == b->shard ? memcmp(a, b, sizeof *a) : a->shard < b->shard ? -1 : 1;
 }
 
+/* They may have been deleted after a fix, or left out of a copy. */
+static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *state_path,
+                                  const struct muster_shard_state *s)
+{
+    char copy[PATH_MAX];
+    snprintf(copy, sizeof copy, "%s", state_path);
+    const char *directory = dirname(copy);
+    DIR *files = s->finding_code > 0 ? opendir(directory) : NULL;
+    if (!files)
+        return;
+    const struct dirent *one = readdir(files);
+    while (one && fnmatch("*.yaml", one->d_name, 0) != 0)
+        one = readdir(files);
+    if (!one)
+        muster_fuzz_warn(c,
+                         "shard %" PRIu64 "/%" PRIu64 " had findings, but '%s' has none; copy them "
+                         "there, or run the shard again if they are fixed",
+                         s->shard, s->shards, directory);
+    (void)closedir(files);
+}
+
 static void read_states(struct muster_fuzz_command *c)
 {
     size_t count = 0;
     c->shards = muster_memory_need((c->shard_files.count + 1) * sizeof *c->shards);
     for (size_t i = 0; i < c->shard_files.count; i++) {
         if (muster_shard_state_read(c->shard_files.at[i], &c->shards[count]))
-            count++;
+            warn_of_lost_findings(c, c->shard_files.at[i], &c->shards[count++]);
         else
             muster_fuzz_warn(c, "'%s' is damaged, so its runs are not counted",
                              c->shard_files.at[i]);
