@@ -4,7 +4,8 @@
 A spec is "npm:a@1.2", "PyPI:a==1.2", "conda-forge:a=1.2" or "Debian:a/SUITE". PyPI and Debian
 packages come without their dependencies. "Go:PACKAGE@v1.2" builds a command, and "Go:./DIRECTORY"
 builds a module below this file's directory. "Maven:GROUP:ARTIFACT:1.2" is a jar with its
-dependencies."""
+dependencies. "Suite:LIBRARY" builds a Go or Rust node of examples/consensus, and further Suite
+specs change it: DEPENDENCY@VERSION pins another release, and ./FILE is a patch."""
 import fcntl
 import hashlib
 import os
@@ -15,11 +16,12 @@ from collections.abc import Sequence
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+SUITE = HERE.parents[1] / 'examples/consensus'
 CACHE = Path(os.environ.get('MUSTER_BENCH_CACHE') or Path.home() / '.cache/muster-bench').resolve()
-REGISTRIES = ('npm', 'PyPI', 'conda-forge', 'Debian', 'Go', 'Maven')
+REGISTRIES = ('npm', 'PyPI', 'conda-forge', 'Debian', 'Go', 'Maven', 'Suite')
 KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
 SEARCH_PATHS = {
-    'PATH': ('Go', 'conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
+    'PATH': ('Go', 'Suite', 'conda-forge/bin', 'Debian/usr/bin', 'Debian/usr/sbin'),
     'NODE_PATH': ('npm/node_modules',),
     'PYTHONPATH': ('PyPI', 'conda-forge/site-packages', 'conda-forge/lib/python*/site-packages',
                    'conda-forge/*.dist-info/..',  # where pure Python goes without dependencies
@@ -87,6 +89,23 @@ def build_go(names: Sequence[str], prefix: Path) -> None:
              '.' if is_local else name, directory=HERE / name if is_local else None)
 
 
+def build_suite_node(names: Sequence[str], prefix: Path) -> None:
+    library, *changes = names
+    node = shutil.copytree(SUITE, prefix / 'suite') / library
+    for change in changes:
+        if change.startswith('./'):
+            call('patch', '-fp1', '-i', HERE / change, directory=node)
+        elif (node / 'go.mod').exists():
+            call('go', 'mod', 'edit', f'-replace={change.partition("@")[0]}={change}',
+                 directory=node)
+    if (node / 'Cargo.toml').exists():
+        pins = [change.replace('@', '@=') for change in changes if not change.startswith('./')]
+        if pins:
+            call('cargo', 'add', *pins, directory=node)
+    call('env', 'GOFLAGS=-mod=mod', f'CARGO_TARGET_DIR={CACHE}/cargo', './build-node', prefix,
+         directory=node)
+
+
 def copy_jars(names: Sequence[str], prefix: Path) -> None:
     require(['maven'])
     artifact = '<groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version>'.format
@@ -119,16 +138,29 @@ def download(specs: Sequence[str], root: Path, no_deps: bool) -> None:
             build_go(names, root / registry)
         elif registry == 'Maven':
             copy_jars(names, root / registry)
+        elif registry == 'Suite':
+            build_suite_node(names, root / registry)
         else:
             raise BenchError(f'unknown registry {registry}; use one of {", ".join(REGISTRIES)}')
+
+
+def local_sources(spec: str) -> list[Path]:
+    """The files of this project from which a package is built."""
+    registry, _, name = spec.partition(':')
+    if name.startswith('./'):
+        return sorted((HERE / name).iterdir()) if registry == 'Go' else [HERE / name]
+    if registry != 'Suite' or '@' in name:
+        return []
+    return sorted(path for pattern in ('go/*', f'{name}/*', f'{name}/src/*')
+                  for path in SUITE.glob(pattern)
+                  if path.is_file() and path.suffix not in ('.md', '.yaml'))
 
 
 def install(specs: Sequence[str], no_deps: bool = False) -> dict[str, str]:
     """Installs the packages once, and returns the environment variables that select them.
 
     no_deps leaves out the dependencies of conda-forge packages."""
-    sources = b''.join(path.read_bytes() for spec in specs if spec.startswith('Go:./')
-                       for path in sorted((HERE / spec.partition(':')[2]).iterdir()))
+    sources = b''.join(path.read_bytes() for spec in specs for path in local_sources(spec))
     digest = hashlib.sha256(repr((list(specs), no_deps)).encode() + sources).hexdigest()[:8]
     root = CACHE / 'packages' / re.sub(r'[^\w.]+', '-', f'{specs[0]}-{digest}')
     root.parent.mkdir(parents=True, exist_ok=True)

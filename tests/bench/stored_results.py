@@ -6,7 +6,7 @@ import json
 import sys
 from pathlib import Path
 
-from packages import CACHE
+from packages import CACHE, SUITE, local_sources
 from published_bug import Bug, Campaign, Version
 
 
@@ -26,7 +26,10 @@ def save(path: Path, result: Campaign | Shrunk) -> None:
 
 def results_directory(muster: Path, bug: Bug) -> Path:
     digest = hashlib.sha256()
-    for path in (muster, bug.directory / 'bug.json', *sorted(bug.scenario_path().parent.iterdir())):
+    paths = [muster, bug.directory / 'bug.json', *sorted(bug.scenario_path().parent.iterdir())]
+    if bug.registry == 'Suite':
+        paths += [SUITE / 'consensus.inc.yaml', *local_sources(f'Suite:{bug.buggy[0]}')]
+    for path in paths:
         if path.is_file() and not path.name.endswith('reproduce.yaml'):
             digest.update(path.read_bytes())
     return CACHE / 'results' / f'{bug.directory.name}-{digest.hexdigest()[:8]}'
