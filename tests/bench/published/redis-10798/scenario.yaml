@@ -41,6 +41,7 @@ cluster:
         - -c
         - |
           redis-cli -h redis1 cluster addslotsrange 0 16383
+          for n in 1 2 3; do redis-cli -h redis$n cluster set-config-epoch `expr 4 - $n`; done
           for replica in redis2 redis3; do
             until redis-cli -e -h $replica cluster replicate `redis-cli -h redis1 cluster myid`; do
               redis-cli -h $replica cluster meet `getent hosts redis1 | cut -d' ' -f1` 6379
