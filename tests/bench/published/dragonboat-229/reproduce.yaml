@@ -1,3 +1,4 @@
+seeds: 1..4
 parameters:
   request: '{f = id < 60 and "remove" or "add", key = "cluster", value = "n3"}'
 timeline:  # a worker takes its reference after the replica has closed, and before the next one starts
