@@ -2,6 +2,8 @@
 # a node that follows the contract in muster's docs/testing/consensus.md.
 parameters:
   nodes: 3
+  membership: true  # false: no `add` and `remove`
+  transfer: true    # false: no `transfer`
   request: nil  # a Lua expression of `id`; if it gives a request, that replaces the random one
 duration: 12s
 cluster:
@@ -52,6 +54,28 @@ cluster:
       end
       return values[position] == value, ("%s applied write %d at position %d, in place of %d")
         :format(e.member, value, position, values[position])
+    end)
+
+    local failed = {}
+    always("failed_writes_vanish", function(e)
+      local op = e.event == "op_fail" and cjson.decode(requests[e.client]) or none
+      if e.event == "op_invoke" then requests[e.client] = e.data end
+      if op.f == "write" then failed[op.value] = e.member end
+      if e.event == "applied" then positions[e[2]] = e[1] end
+      local value = op.f == "write" and op.value or e.event == "applied" and e[2]
+      if not value then return end
+      return not (failed[value] and positions[value]) or
+        ("%s answered `fail` to write %d, which is applied"):format(failed[value], value)
+    end)
+
+    -- A count may fall, because a node can rejoin with an empty state.
+    always("no_skipped_writes", function(e)
+      if e.event == "restart" then counts[e.member] = nil end
+      if not has_count(e) then return end
+      local before = counts[e.member]
+      counts[e.member] = e[1]
+      if e.event == "restored" or not before then return end
+      return e[1] <= before + 1, ("%s applied position %d right after %d"):format(e.member, e[1], before)
     end)
 
     -- Failures with one message are one finding, so name the likely cause: otherwise a known
@@ -118,14 +142,15 @@ cluster:
     sometimes("read_served", function(e)
       return completed(e).f == "read" and type(cjson.decode(e.data).value) == "number"
     end)
+    local function goal_if(is_supported, ...) if is_supported then sometimes(...) end end
     local removed = {}
-    sometimes("voter_removed_and_added", function(e)
+    goal_if(${membership}, "voter_removed_and_added", function(e)
       local op = completed(e)
       if op.f == "remove" then removed[op.value] = true end
       return op.f == "add" and removed[op.value]
     end)
     local elected, accepted = {}, {}  -- by node: when; the reply may come first or second
-    sometimes("leadership_transferred", function(e)
+    goal_if(${transfer}, "leadership_transferred", function(e)
       local op = completed(e)
       local node = e.member
       if e.event == "leader_elected" then
@@ -146,6 +171,7 @@ workload:
   until: 11s
   script: |
     local nodes, keys = ${nodes}, 3
+    local supported = {add = ${membership}, remove = ${membership}, transfer = ${transfer}}
     local function generate(id)
       local chosen = ${request}
       if chosen then return chosen end
@@ -155,6 +181,7 @@ workload:
       if percent <= 82 then return {f = "read", key = key} end
       -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
       local f = percent <= 94 and "add" or percent <= 98 and "transfer" or "remove"
+      if not supported[f] then return {f = "read", key = key} end
       return {f = f, key = "cluster", value = node}
     end
     local function step(value, op)
@@ -164,5 +191,7 @@ workload:
     local final = {}
     for i = 1, keys do final[i] = {f = "read", key = "k" .. i} end
     table.insert(final, function(id) return {f = "write", key = "final", value = id} end)
-    for i = 1, nodes do table.insert(final, {f = "add", key = "cluster", value = "n" .. i}) end
+    for i = 1, supported.add and nodes or 0 do
+      table.insert(final, {f = "add", key = "cluster", value = "n" .. i})
+    end
     return {generate = generate, step = step, final = final}

@@ -96,6 +96,26 @@ def test_a_variant_changes_the_scenario(tmp_path):
     assert "n5 exited" in done.stderr
 
 
+@pytest.mark.ci
+@pytest.mark.parametrize("edit, message", [
+    ("""'s/"ok"/"fail"/'""", "answered `fail` to write"),
+    ("""-e '/^applied 2 /d' -e 's/"ok"/"info"/'""", "applied position 3 right after 1"),
+])
+def test_false_reports_are_caught(edit, message, tmp_path):
+    library = filtered_library(tmp_path, f"NODE | stdbuf -oL sed {edit}")
+    assert message in fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state").stderr
+
+
+@pytest.mark.ci
+def test_a_library_may_lack_membership_changes_and_transfers(tmp_path):
+    path = filtered_library(tmp_path, "stdbuf -oL sed /cluster/Q | NODE") / "scenario.yaml"
+    path.write_text(json.dumps({**json.loads(path.read_text()),
+                                "parameters": {"membership": False, "transfer": False},
+                                "timeline": [{"at": "2s", "crash": "follower", "for": "6s"}]}))
+    env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
+    call(0, MUSTER, "run", "--strict", path, env=env, cwd=tmp_path)
+
+
 @pytest.mark.parametrize("words, message", [
     (["nosuch"], "neither one of dragonboat, "),
     (["dragonboat", "--cpu-time=5"], "such as 90s"),
