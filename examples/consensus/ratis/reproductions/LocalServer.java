@@ -18,6 +18,8 @@ final class LocalServer
 {
     /** Requests from and to these servers fail, through hooks that Ratis has for its own tests. */
     static final Set<Object> ISOLATED = ConcurrentHashMap.newKeySet();
+    /** This server's requests for votes pass nevertheless. */
+    static volatile RaftPeerId candidate;
 
     final RaftPeer peer;
     final List<RaftPeer> peers;
@@ -37,6 +39,8 @@ final class LocalServer
     {
         for (String call : List.of("requestVote", "appendEntries", "installSnapshot"))
             CodeInjectionForTesting.put("RaftServerImpl." + call, (local, remote, rest) -> {
+                if (call.equals("requestVote") && remote.equals(candidate))
+                    return true;
                 if (ISOLATED.contains(local) || ISOLATED.contains(remote))
                     throw new IllegalStateException("partitioned");
                 return true;
@@ -105,13 +109,16 @@ final class LocalServer
         return Integer.parseInt(submit(RaftClientRequest.readRequestType(), "k"));
     }
 
-    /** Asks this leader to remove a server, in a partition that makes it step down. */
-    void failToRemove(LocalServer other) throws Exception
+    boolean setVoters(List<RaftPeer> voters) throws IOException
     {
-        var rest = peers.stream().filter(each -> !each.equals(other.peer)).toList();
-        var request = new SetConfigurationRequest(
-            ClientId.randomId(), peer.getId(), RatisNode.GROUP, 0, rest);
-        if (server.setConfiguration(request).isSuccess() || !isJoint())
+        return server.setConfiguration(new SetConfigurationRequest(
+            ClientId.randomId(), peer.getId(), RatisNode.GROUP, 0, voters)).isSuccess();
+    }
+
+    /** Asks this leader to remove all other voters, in a partition that makes it step down. */
+    void failToShrinkTo(List<RaftPeer> rest) throws Exception
+    {
+        if (setVoters(rest) || !isJoint())
             throw new IllegalStateException("the removal did not stop halfway");
         await("the end of its leadership", () -> !info().isLeader());
     }

@@ -9,6 +9,7 @@ import java.util.logging.Logger;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.*;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -172,11 +173,60 @@ final class Reproductions
             LocalServer.ISOLATED.add(local);
             throw new IllegalStateException("the acknowledgment is lost");
         });
-        leader.failToRemove(follower);
+        leader.failToShrinkTo(List.of(leader.peer));
         CodeInjectionForTesting.remove(appended);
         if (!control)
             follower.restartFrom(follower.directory);
         return healAndElect();
+    }
+
+    /** Isolates all servers, and lets the leader win again with an uncommitted joint entry. */
+    static void reelectDuringChange(LocalServer leader, List<RaftPeer> voters) throws Exception
+    {
+        group.forEach(each -> LocalServer.ISOLATED.add(each.peer.getId()));
+        leader.failToShrinkTo(voters);
+        LocalServer.candidate = leader.peer.getId();
+        LocalServer.await("its reelection", () -> leader.info().isLeader());
+        LocalServer.candidate = null;
+    }
+
+    /** Shrinks three voters to one. The control keeps two, so all old and new quorums overlap. */
+    static String splitBrain(boolean control) throws Exception
+    {
+        var old = start(3);
+        var next = group.get((group.indexOf(old) + 1) % group.size());
+        old.write(++written);
+        reelectDuringChange(old, control ? List.of(old.peer, next.peer) : List.of(old.peer));
+        LocalServer.ISOLATED.retainAll(List.of(old.peer.getId()));
+        var other = LocalServer.leader(group);
+        if (!LocalServer.within(5, () -> old.info().isLeaderReady()))
+            return "correct: the isolated server cannot commit";
+        old.write(2);
+        other.write(3);
+        return "bug: two leaders acknowledge writes, and read " + old.read() + " and " +
+            other.read();
+    }
+
+    /** Removes a server across an election, and adds it again. The control has no election. */
+    static String cannotAddAgain(boolean control) throws Exception
+    {
+        var leader = start(2);
+        if (control)
+            leader.setVoters(List.of(leader.peer));
+        else
+            reelectDuringChange(leader, List.of(leader.peer));
+        LocalServer.await("the removal", () -> leader.info().isLeaderReady() && !leader.isJoint());
+        var removed = group.get(1 - group.indexOf(leader));
+        removed.restartFrom(removed.directory);
+        LocalServer.ISOLATED.clear();
+        try {
+            LocalServer.await("the addition", () -> leader.setVoters(leader.peers));
+        } catch (IllegalStateException error) {
+            if (!String.valueOf(error.getMessage()).contains("duplicated"))
+                throw error;
+            return "bug: " + error;
+        }
+        return "correct: the server is added again";
     }
 
     public static void main(String[] arguments) throws Exception
@@ -192,6 +242,8 @@ final class Reproductions
             case "snapshot_not_synced" -> snapshotNotSynced(control);
             case "vote_not_synced" -> voteNotSynced(control);
             case "restart_during_removal" -> restartDuringRemoval(control);
+            case "split_brain" -> splitBrain(control);
+            case "cannot_add_again" -> cannotAddAgain(control);
             default -> throw new IllegalArgumentException("expected NAME [--control]");
         });
         Runtime.getRuntime().halt(0);
