@@ -2,6 +2,8 @@
 /* Faults just before, just after or across an operation of a real program. */
 #include "sim/fuzz/aimed_faults.h"
 
+#define OFTEN_FACTOR 16 /* on the weight of a kind in `fuzz.often` */
+
 struct aim aim_of(struct muster_plan *p, const struct muster_plan_frame *f,
                   const struct muster_guide *g, struct muster_random *r)
 {
@@ -14,6 +16,12 @@ struct aim aim_of(struct muster_plan *p, const struct muster_plan_frame *f,
 bool aim_destroys(uint16_t kind)
 {
     return kind == MUSTER_EVENT_FILE_REMOVED || kind == MUSTER_EVENT_FILE_RENAMED;
+}
+
+muster_fault_set aim_favored(const struct aim *a)
+{
+    const muster_fault_set often = a->p->allowed & a->f->bounds.often_kinds;
+    return a->f->bounds.often_kinds == a->f->bounds.kinds ? 0 : often;
 }
 
 uint8_t aim_draw_fault(const struct aim *a, const struct muster_operation *op)
@@ -35,10 +43,12 @@ uint8_t aim_draw_fault(const struct aim *a, const struct muster_operation *op)
     const muster_fault_set allowed = plan_relevant(a->p, a->f) & ~(talks ? 0 : NETWORK_FAULTS);
     uint64_t total = 0;
     muster_fault_set chosen = 0;
-    for (size_t i = 0; i < sizeof choices / sizeof *choices; i++)
-        if ((choices[i].faults & allowed) &&
-            draw_replaces(a->r, choices[i].weight[op->family], &total))
-            chosen = choices[i].faults & allowed;
+    for (size_t i = 0; i < sizeof choices / sizeof *choices; i++) {
+        const muster_fault_set faults = choices[i].faults & allowed;
+        const uint64_t factor = (faults & aim_favored(a)) ? OFTEN_FACTOR : 1;
+        if (faults && draw_replaces(a->r, factor * choices[i].weight[op->family], &total))
+            chosen = faults;
+    }
     return (uint8_t)draw_bit(a->r, chosen);
 }
 

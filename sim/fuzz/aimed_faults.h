@@ -21,6 +21,8 @@ struct aim aim_of(struct muster_plan *p, const struct muster_plan_frame *f,
 bool aim_destroys(uint16_t kind);
 /* MUSTER_FAULT_NONE if the plan allows none that suits the operation. */
 uint8_t aim_draw_fault(const struct aim *a, const struct muster_operation *op);
+/* The allowed kinds in `fuzz.often`; none if it lists all kinds. */
+muster_fault_set aim_favored(const struct aim *a);
 /* Long enough for others to overtake a thread, and mostly too short for a timeout. */
 muster_dur aim_draw_delay(const struct aim *a);
 /* The `call` of a stall at an event of this kind; null if there is none. */

@@ -2,6 +2,7 @@
 """The fuzzer's strategies: their totals, switching them off, and getting past a shallow bug."""
 
 import json
+import re
 
 import pytest
 from test_search import RECOVERY, SearchCase, perl
@@ -40,6 +41,18 @@ class Strategies(SearchCase):
             self.write({}, {"at": "1ms", "pause": "n1", "for": "1ms"}, fuzz={"faults": [kind]})
             sweep = self.used(self.report(0, 1))["sweep"]
             self.assertEqual((sweep["faults"], sweep["effective_faults"]), (1, effective))
+
+    @pytest.mark.ci
+    def test_a_short_campaign_favors_the_kinds_under_often(self):
+        program = ('open F, ">$ENV{MUSTER_STATE}/f"; '
+                   'syswrite F, 1 x 4096 until select undef, undef, undef, .2')
+        kinds = ["crash", "crash_torn", "pause", "slow", "stall", "clock_wall", "disk_full"]
+        counts = []
+        for often in {}, {"often": ["disk_full"]}:
+            self.write({"run": ["perl", "-e", program]}, duration="5s",
+                       fuzz={"from": "500ms", "faults": kinds, **often})
+            counts.append(int(re.search(r"disk_full (\d+)/", self.fuzz(0, 32))[1]))
+        self.assertGreater(counts[1], counts[0])
 
     def test_without_any_strategy_no_fault_is_added(self):
         self.write({})

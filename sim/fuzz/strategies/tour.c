@@ -29,6 +29,8 @@ bool strategy_tour(const struct muster_strategy_turn *t)
         (muster_fault_set_size(all) + MUSTER_GUIDE_TOURS - 1) / MUSTER_GUIDE_TOURS;
     muster_fault_set kinds =
         draw_kinds(all, &t->guide->toured, muster_time_min(share, plan_spare(p, f)), r);
+    if (muster_fault_set_size(kinds | aim_favored(&a)) <= plan_spare(p, f))
+        kinds |= all & aim_favored(&a);
     kinds |= (kinds & FAULT(STORE_RESTORE)) ? p->allowed & FAULT(STORE_DUMP) : 0;
     kinds |= (kinds & FAULT(DISK_RESTORE)) ? p->allowed & FAULT(DISK_DUMP) : 0;
     /* In the order of enum muster_fault, a dump precedes its restore, and crashes come first. A
