@@ -80,8 +80,10 @@ class Campaigns(Case):
             self.assertEqual(os.listdir(self.path("none")), [])
             self.fuzz(0, "--known", path, bug=f"{PAUSE} or {CRASH}")
             self.assertIn("now passes", self.fuzz(1, "--known", path, bug=CRASH).stderr)
-            self.fuzz(1, "--known", path, message="something else")
-            self.fuzz(1, "--known", path, name="x-ray.yaml")
+            self.assertNotIn("not used",
+                             self.fuzz(1, "--known", path, message="something else").stdout)
+            self.assertIn("with another `name`",
+                          self.fuzz(1, "--known", path, name="x-ray.yaml").stdout)
 
     def test_shrinking_keeps_the_message(self):
         message = '" .. (e.at % 1000 == 0 and "round" or "odd") .. "'

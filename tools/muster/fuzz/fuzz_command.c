@@ -118,12 +118,23 @@ static void print_findings(const struct muster_fuzz *x)
             print_counted(x, i);
 }
 
+/* Why a known finding excuses nothing, or "". */
+static const char *known_remark(const struct muster_fuzz *x, const struct muster_known_finding *k)
+{
+    if (!k->still_fails)
+        return " (no longer fails like this)";
+    bool applies = k->count > 0;
+    for (uint32_t i = 0; i < x->frame_count; i++)
+        applies |= muster_finding_comes_from(k->scenario, x->frames[i].name);
+    return applies ? "" : " (not used: it is from a scenario with another `name`)";
+}
+
 static void print_known(const struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < x->known_count; i++) {
         print_count(x->known[i].key.property, x->known[i].count);
         muster_inert_printf(stdout, "known: %s%s\n", x->known[i].path,
-                            x->known[i].still_fails ? "" : " (no longer fails like this)");
+                            known_remark(x, &x->known[i]));
     }
 }
 
