@@ -13,6 +13,7 @@
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -266,10 +267,9 @@ static void add_mistakes(struct muster_suite_entry *e, const struct muster_repor
         added++;
         char text[400], line[200];
         const uint32_t number = made[i].mistake.line;
-        const struct muster_source *file = script && (is_model || number > 0)
-                                               ? script
-                                               : e->scenario->sources.first;
-        struct muster_source shown = *file;
+        assert(e->scenario->sources.first);
+        struct muster_source shown =
+            script && (is_model || number > 0) ? *script : *e->scenario->sources.first;
         if (script && is_model && e->process)
             shown.path = (char *)(uintptr_t)e->process;
         struct muster_mark mark = {&shown, number, 0};
