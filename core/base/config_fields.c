@@ -119,7 +119,7 @@ const struct muster_field muster_config_fields[] = {
     FIELD("hold_history", BOOLEAN,
           "a cluster action waits until a majority of the voters has stored that it begins",
           INTO(muster_config, hold_history), .usual = true),
-    FIELD("work_items", NUMBER, "maximum open work items; set it on all members or on none",
+    FIELD("work_items", NUMBER, "maximum open work items; 0 disables work; set it on all or none",
           INTO(muster_config, work_items), .most = MUSTER_WORK_ITEMS_MAX),
     FIELD("work_timeout", TIME, "timeout per run of a work item", INTO(muster_config, work_timeout),
           .usual = 30 * MUSTER_SECOND, .least = 1),
