@@ -19,7 +19,7 @@ struct muster_leadership known_leader(const void *self)
     if (l->state == MUSTER_LEASE_LEADING)
         return (struct muster_leadership){l->pair.epoch, own, muster_lease_until(l)};
     const bool is_others = !muster_lease_sees_no_leader(l) && strcmp(c->leader.id, own) != 0 &&
-                           !muster_lease_record_may_be_stale(l);
+                           !(muster_lease_guards_record(l) && muster_lease_record_may_be_stale(l));
     if (is_others && (l->trusts_store || majority_has_promised(c, c->leader.pair)))
         return (struct muster_leadership){c->leader.pair.epoch, c->leader.id, 0};
     return (struct muster_leadership){0, "", 0};

@@ -56,6 +56,7 @@ static void start(struct muster_redis_coordinator *c, const struct muster_input 
     muster_subscription_init(&c->subscription, in->start.seed + 1);
     bool is_old = (in->start.flags & MUSTER_START_SETTINGS) == 0 || c->cfg->release_0_1;
     c->lease.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);
+    c->lease.since_0_5 = !is_old && (in->start.flags & MUSTER_START_0_5);
     settings_start(c, in->now, !is_old);
     c->replication.boot = is_old ? 0 : muster_durable_boot(in->data);
     c->members.since_0_3 = !is_old && (in->start.flags & MUSTER_START_0_3);

@@ -112,7 +112,7 @@ uint64_t muster_lease_epoch_floor(const struct muster_lease *l);
 muster_dur muster_lease_record_ttl(const struct muster_lease *l);
 /* When a guarded record counts as dead unless it is renewed; MUSTER_NEVER: no live one is known. */
 muster_time muster_lease_record_ends(const struct muster_lease *l);
-/* True if a guarded record may be older than its lease, so that its writer may be long dead. */
+/* True if the leader record may be older than its lease, so that its writer may be long dead. */
 bool muster_lease_record_may_be_stale(const struct muster_lease *l);
 
 /* ---- the voter's state on disk ---- */

@@ -45,7 +45,7 @@ void lease_acquired(struct muster_lease *l, muster_time now, const struct muster
 
 /* ---- lost_record.c ---- */
 
-/* Remember whether a poll showed a leader record. */
+/* Remember whether a poll showed a leader record, and how old that may be. */
 void lease_watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v);
 /* When the lease of a record that has vanished is surely over; 0: there is none to wait for. */
 muster_time lease_lost_record_end(const struct muster_lease *l);

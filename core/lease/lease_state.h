@@ -63,12 +63,13 @@ struct lease_seen {
     muster_time since; /* it has stood unchanged since then, on the own clock */
     bool is_dead;      /* it has stood unchanged for as long as its lease may last */
     bool nobody_leads; /* it is missing, released or dead */
-    /* The rest is kept only if muster_lease_guards_record. */
+    /* These are kept only if muster_lease_guards_record. */
     bool is_present;           /* the last poll showed a record or a tombstone, … */
     uint64_t counter, known;   /* … this epoch counter, and this was the highest known epoch */
     muster_time missing_since; /* all polls since then showed no record, and those two numbers */
     muster_dur length;         /* of the last record read or presumed; 0: released, or our own */
     uint64_t released;         /* epoch of the last tombstone that was read */
+    /* These are also kept if since_0_5. */
     muster_time asked;         /* when the last poll was sent, … */
     muster_time written_after; /* … and the last one that showed another record; 0: none did */
     bool may_be_stale;         /* that was more than a lease ago */
@@ -135,6 +136,7 @@ struct muster_lease {
     bool trusts_store;    /* the store is the authority; else the voters are */
     bool shares_settings; /* leases carry their length; false: the rules of version 0.1.0 */
     bool since_0_3;       /* false: the rules of version 0.2.0, to replay its recordings */
+    bool since_0_5;       /* false: those of 0.4.0 or earlier */
     enum muster_lease_state state;
     struct muster_pair pair;   /* of the attempt to lead, or of the leadership */
     uint64_t known;            /* highest epoch heard of */

@@ -43,27 +43,49 @@ uint64_t muster_lease_epoch_floor(const struct muster_lease *l)
     return l->known == 0 && l->seen.length > 0 ? 1 : l->known;
 }
 
-void lease_watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v)
+/* The length of the lease that a poll shows; 0 if it is released, or our own. */
+static muster_dur binding_length(const struct muster_lease *l, const struct muster_lease_view *v)
+{
+    if (v->leader.released || lease_wrote(l, &v->leader))
+        return 0;
+    return muster_lease_length_of(l, v->leader.pair.attempt);
+}
+
+static void watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v)
 {
     struct lease_seen *s = &l->seen;
-    if (!muster_lease_guards_record(l))
-        return;
-    if (s->since == now) /* the record has changed */
-        s->written_after = s->asked;
     if (s->asked == 0 || s->is_present || s->counter != v->epoch || s->known != l->known)
         s->missing_since = now;
-    s->asked = v->asked;
     s->is_present = v->has_leader;
     s->counter = v->epoch;
     s->known = l->known;
     if (!v->has_leader)
         return;
-    const bool binds = !v->leader.released && !lease_wrote(l, &v->leader);
-    s->length = binds ? muster_lease_length_of(l, v->leader.pair.attempt) : 0;
-    s->may_be_stale =
-        binds && (s->written_after == 0 || muster_time_since(now, s->written_after) >= s->length);
+    s->length = binding_length(l, v);
     if (v->leader.released)
         s->released = v->leader.pair.epoch;
+}
+
+static void watch_age(struct muster_lease *l, muster_time now, const struct muster_lease_view *v)
+{
+    struct lease_seen *s = &l->seen;
+    if (s->since == now) /* the record has changed */
+        s->written_after = s->asked;
+    s->asked = v->asked;
+    if (!v->has_leader)
+        return;
+    const muster_dur length = binding_length(l, v);
+    s->may_be_stale =
+        length > 0 && (s->written_after == 0 || muster_time_since(now, s->written_after) >= length);
+}
+
+void lease_watch_loss(struct muster_lease *l, muster_time now, const struct muster_lease_view *v)
+{
+    if (muster_lease_guards_record(l))
+        watch_loss(l, now, v);
+    /* The writer's config decides how long a record is kept, and it may differ from ours. */
+    if (muster_lease_guards_record(l) || l->since_0_5)
+        watch_age(l, now, v);
 }
 
 muster_time lease_lost_record_end(const struct muster_lease *l)

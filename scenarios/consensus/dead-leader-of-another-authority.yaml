@@ -1,8 +1,8 @@
-# A limitation: see docs/reference/limitations.md. Under `authority: store`, a leader's record outlives
-# its lease by a day. A member that already has `authority: voters` does not allow for that after a pause.
+# Under `authority: store`, a leader's record outlives its lease by a day. A member that already has
+# `authority: voters` must allow for that after a pause.
 version: 1
 name: dead-leader-of-another-authority
-description: while the authority changes, a dead leader's decision is applied (a limitation)
+description: while the authority changes, a dead leader's decision is not applied
 tags: [consensus]
 seeds: 1..20
 duration: 20s
@@ -15,4 +15,3 @@ timeline:
   - {at: 11s, restart: reader, config: voters}
   - {at: 11.4s, for: 7s, pause: reader}
   - {at: 13s, crash: leader}
-expect_failure: decided_with_quorum

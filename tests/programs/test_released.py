@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What earlier releases stored or accepted still works."""
 
+import gzip
 import json
 import re
 import shutil
@@ -30,6 +31,11 @@ class StoredData(RealCase):
         self.assertRegex(self.muster(None, "replay", "program.jsonl"),  # the schedule may change
                          r"identical|the same failure still occurs")
         self.assertIn("corrupt state", self.muster(0, "logs", "program.jsonl"))
+
+    def test_musterd_replays_a_decision_that_it_no_longer_makes(self):
+        trace = gzip.decompress((self.folder / "stale-decision.jsonl.gz").read_bytes())
+        (self.folder / "stale.jsonl").write_bytes(trace)
+        self.assertRegex(self.muster(0, "replay", "stale.jsonl"), r"identical .* 896 records")
 
     @pytest.mark.ci
     def test_findings_fail_until_the_bug_is_fixed(self):
