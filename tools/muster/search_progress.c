@@ -73,7 +73,7 @@ void muster_search_progress_fuzz(const struct muster_fuzz *x,
 {
     if (!is_due())
         return;
-    if (shrinking)
+    if (shrinking && x->request.shrinks)
         show_shrinking(shrinking, x->findings[x->settled].property);
     else
         show_campaign(x);
