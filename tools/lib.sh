@@ -123,6 +123,11 @@ rust_packages() {
     command -v rustc >/dev/null || echo rustc
 }
 
+# OpenRaft needs a newer compiler than Debian 12's rustc, which these packages replace.
+recent_rust_packages() {
+    cargo clippy --version >/dev/null 2>&1 || echo rustc-web cargo-web rust-web-clippy
+}
+
 go_packages() {
     command -v go >/dev/null || echo golang-go
 }
