@@ -5,7 +5,7 @@ production_tests = {
   'production-sample': ['sample', ['one-address', 'several-addresses', 'dns-failover', 'sentinel',
     'cluster', 'cases/failing-disk', 'cases/slow-lookups', 'cases/once-member-without-redis',
     'cases/once-member-restarts',
-    'cases/stalled-reaper']],
+    'cases/stalled-reaper', 'cases/stalled-guard']],
 }
 foreach name, entry : production_tests
   test(name, find_program('run-production'), args: [meson.project_build_root(), entry[1]],
