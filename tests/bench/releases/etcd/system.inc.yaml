@@ -18,6 +18,8 @@ cluster:
       events:
         snapshot_taken: saved snapshot
         wal_purged: 'purged.*\.wal'
+        log_truncated: found conflict at index
+        log_recovered: restarting local member
     spare:
       run: [python3, spare_member.py]
       after: [etcd]
@@ -29,6 +31,11 @@ cluster:
         transferred: 'done: .*transfer'
         removed: 'done: .*remove'
         defragmented: 'done: .*defragment'
+  script: |
+    for _, name in ipairs({"snapshot_taken", "snapshot_installed", "wal_purged", "log_truncated",
+                           "log_recovered", "promoted", "transferred", "removed", "defragmented"}) do
+      sometimes(name, function(e) return e.event == name end)
+    end
 workload: {model: register, clients: [client1, client2, client3], every: 100ms..600ms, timeout: 10s}
 always: [linearizable, one_leader_per_epoch]
 fuzz: {nodes: [etcd1, etcd2, etcd3, spare]}

@@ -37,6 +37,7 @@ cluster:
         log_trimmed: '__cluster_metadata.*Incremented log start offset'
         log_recovered: Recovering unflushed segment
         snapshot_installed: Fully truncated the log at
+        log_truncated: Truncating to offset
   script: |
     local values = {}
     always("offsets_stable", function(e)
@@ -44,6 +45,10 @@ cluster:
       values[e[1]] = values[e[1]] or e[2]
       return values[e[1]] == e[2], ("offset %d held %d, and then %d"):format(e[1], values[e[1]], e[2])
     end)
+    for _, name in ipairs({"snapshot_taken", "snapshot_installed", "log_trimmed", "log_truncated",
+                           "log_recovered", "reassigned", "transferred", "voter_added"}) do
+      sometimes(name, function(e) return e.event == name end)
+    end
 workload:
   {model: set, clients: [client], operations: {add: 15, read: 1}, every: 200ms..1s, timeout: 10s, until: 80s, settle: 5s}
 fuzz: {nodes: [kafka1, kafka2, kafka3], until: 75s}

@@ -28,6 +28,7 @@ cluster:
       events:
         stream_leader: new stream leader
         caught_up: 'Catchup for stream .* complete'
+        recovered: 'Restored [1-9]\d* messages'
   script: |
     local published, consumed = {}, {}
     eventually("all_consumed", function(e)
@@ -38,6 +39,16 @@ cluster:
         if not consumed[item] then return false, "the consumer never got " .. item end
       end
       return #published > 0, "nothing was published"
+    end)
+    for _, name in ipairs({"caught_up", "recovered", "transferred", "evacuated"}) do
+      sometimes(name, function(e) return e.event == name end)
+    end
+    -- The server does not log these steps of the stream's Raft group.
+    sometimes("snapshot_taken", function(e)
+      return e.event == "file.renamed" and e.path:find("/S%-.*/snapshots/") ~= nil
+    end)
+    sometimes("log_compacted", function(e)
+      return e.event == "file.removed" and e.path:find("/S%-.*%.blk$") ~= nil
     end)
 workload:
   {model: set, clients: [client], operations: {add: 1}, every: 200ms..800ms, timeout: 4s, until: 50s, settle: 10s}
