@@ -3,6 +3,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -104,6 +105,11 @@ final class Reproductions
         } catch (CompletionException error) {
             return "bug: the follower cannot start: " + error.getCause();
         }
+        return replicateTo(follower);
+    }
+
+    static String replicateTo(LocalServer follower) throws Exception
+    {
         LocalServer.leader(group).write(++written);
         if (LocalServer.within(30, () -> follower.has(written)))
             return "correct: the follower catches up";
@@ -123,6 +129,31 @@ final class Reproductions
         if (!control && !names.contains(name) && !names.contains(name + ".tmp"))
             Files.write(files.resolve(follower.directory.relativize(snapshot)), new byte[0]);
         return restart(follower, files);
+    }
+
+    /** Holds a follower's log thread until after a snapshot arrives; in the control, before. */
+    static String snapshotDropsAppend(boolean control) throws Exception
+    {
+        var leader = start(3);
+        var follower = group.get((group.indexOf(leader) + 1) % group.size());
+        var released = new CompletableFuture<Boolean>();
+        CodeInjectionForTesting.put("SegmentedRaftLogWorker.runWorker",
+                                    (local, remote, rest) -> released.join());
+        follower.restartFrom(follower.directory); // the thread passes that hook only at its start
+        var log = follower.server.getDivision(RatisNode.GROUP).getRaftLog();
+        long next = log.getNextIndex();
+        leader.write(++written);
+        LocalServer.await("a queued write", () -> log.getNextIndex() > next);
+        LocalServer.ISOLATED.add(follower.peer.getId());
+        if (control)
+            released.complete(true);
+        while (written < 100)
+            leader.write(++written);
+        LocalServer.ISOLATED.clear();
+        LocalServer.await("the snapshot", () -> follower.info().getLastAppliedIndex() > written);
+        Thread.sleep(1000);
+        released.complete(true);
+        return replicateTo(follower);
     }
 
     static boolean grantsVote(LocalServer voter, LocalServer candidate) throws IOException
@@ -240,6 +271,7 @@ final class Reproductions
         result.println(switch (words.replaceFirst(" --control$", "")) {
             case "stale_read" -> staleRead(control);
             case "snapshot_not_synced" -> snapshotNotSynced(control);
+            case "snapshot_drops_append" -> snapshotDropsAppend(control);
             case "vote_not_synced" -> voteNotSynced(control);
             case "restart_during_removal" -> restartDuringRemoval(control);
             case "split_brain" -> splitBrain(control);
