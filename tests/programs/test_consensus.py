@@ -154,12 +154,21 @@ def test_bugs_reproduce_without_muster(library, name):
 
 
 def test_results_count_the_reproductions():
-    new = [bug for bug in BUGS if bug.report == "none"]
-    assert all(bug.found_by in ("muster", "reading") and bug.search_terms for bug in new)
-    found = sum(bug.found_by == "muster" for bug in new)
+    bugs = [bug for bug in BUGS if bug.report != "the same bug"]
+    assert all(bug.found_by in ("muster", "reading") for bug in bugs)
+    found = sum(bug.found_by == "muster" for bug in bugs)
     results = " ".join((ROOT / "docs/results.md").read_text().split())
-    assert (f" {len(new)} bugs are apparently new: muster found {found}, and "
-            f"{len(new) - found} came from reading") in results
+    assert (f" {len(bugs)} bugs have reproductions without muster: muster found {found}, and "
+            f"{len(bugs) - found} came from reading") in results
+    assert ("None counts as new" in results) == all(bug.report != "none" for bug in bugs)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("library", [path.parent.name for path in sorted(SUITE.glob("*/findings"))])
+def test_kept_findings_still_fail(library):
+    env = {**os.environ, "PATH": f"{build(library)}:{os.environ['PATH']}"}
+    assert "as expected" in call(0, MUSTER, "run", SUITE / library / "findings", env=env).stdout
 
 
 @pytest.mark.slow
