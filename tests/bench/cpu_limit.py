@@ -23,15 +23,17 @@ def tree_seconds(pid: int) -> float:
 
 
 def run_limited(command: Sequence[str | Path], env: Mapping[str, str], log: Path, limit: float,
-                is_done: Callable[[], bool] = lambda: False) -> tuple[float, int | None]:
+                is_done: Callable[[], bool] = lambda: False,
+                poll: float = POLL_SECONDS) -> tuple[float, int | None]:
     """Sends SIGTERM after `limit` CPU seconds, or once is_done() returns true.
 
-    Returns the CPU seconds until then, and the exit code if the command ended by itself."""
+    Checks at most every `poll` seconds. Returns the CPU seconds until then, and the exit code if
+    the command ended by itself."""
     with log.open('w') as out, subprocess.Popen(command, env=env, stdout=out, stderr=out) as child:
         try:
             while True:
                 # On a busy machine the command advances slowly, and polling would compete with it.
-                time.sleep(POLL_SECONDS * max(1, os.getloadavg()[0] / (os.cpu_count() or 1)))
+                time.sleep(poll * max(1, os.getloadavg()[0] / (os.cpu_count() or 1)))
                 seconds = tree_seconds(child.pid)
                 if child.poll() is not None or is_done() or seconds >= limit:
                     return seconds, child.returncode
