@@ -3,6 +3,7 @@
 import argparse
 import inspect
 import os
+import pickle
 import shutil
 import subprocess
 import sys
@@ -56,8 +57,9 @@ def folder(request):
 def run_in_virtual_time(item, folder, **parameters):
     """Call the test under the supervisor, where the load of the machine cannot affect it."""
     module = item.module.__name__
-    source = (f'import tempfile, live_checks, {module}; live_checks.require_all('
-              f'{module}.{item.originalname}, folder=tempfile.mkdtemp(), **{parameters})')
+    source = (f'import pickle, tempfile, live_checks, {module}; live_checks.require_all('
+              f'{module}.{item.originalname}, folder=tempfile.mkdtemp(), '
+              f'**pickle.loads(bytes.fromhex("{pickle.dumps(parameters).hex()}")))')
     output = subprocess.check_output(
         [os.environ['SUPERVISE'], folder, str(item.config.getoption('seed'))], text=True,
         env={'PATH': os.environ['PATH'], 'PYTHONPATH': os.pathsep.join(filter(None, sys.path)),

@@ -16,7 +16,7 @@ import pytest
 from cluster import Cluster
 from live_checks import TOOLS, check, wait
 
-pytestmark = [pytest.mark.ci, pytest.mark.realtime]
+pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
 EXAMPLES = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../../examples/config')
 MORE = """

@@ -24,7 +24,7 @@ import pytest
 from rolling import RollingCluster
 from live_checks import TOOLS, check, wait
 
-pytestmark = [pytest.mark.ci, pytest.mark.realtime]
+pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
 STATE = os.path.join(os.path.dirname(os.path.abspath(__file__)), 'state-0.1.0.json')
 LEASE_TTL = 2
