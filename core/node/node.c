@@ -201,6 +201,7 @@ static void start(struct muster_node *n, const struct muster_input *in, struct m
     n->started = true;
     n->stops_program_last = (in->start.flags & MUSTER_START_0_3) != 0;
     n->since_0_3 = (in->start.flags & MUSTER_START_0_3) && !n->cfg.release_0_1;
+    n->since_0_5 = (in->start.flags & MUSTER_START_0_5) && !n->cfg.release_0_1;
     n->as_0_1 = !(in->start.flags & MUSTER_START_SETTINGS);
     n->sample_at = in->now;
     muster_put_note(out, MUSTER_NOTE_STARTED, 0);
@@ -393,6 +394,8 @@ static void seal(struct muster_node *n, struct muster_effects *out)
     const struct muster_standing s = *standing(n);
     if (s.leads)
         muster_seal_advance(&n->seal, n->now, s.epoch, s.until, out);
+    else if (n->since_0_5 && s.leadership_lasts && !s.yielding)
+        muster_seal_postpone(&n->seal, n->now);
     else if (muster_seal_deadline(&n->seal) != MUSTER_NEVER)
         muster_seal_stop(&n->seal, out);
 }

@@ -35,6 +35,7 @@ struct muster_node {
     uint64_t inherited; /* the epoch for which the orchestrator has the ledger of former leaders */
     struct muster_ledger_version inherited_version; /* of that ledger */
     bool since_0_3;                                 /* MUSTER_START_0_3 */
+    bool since_0_5;                                 /* MUSTER_START_0_5 */
     bool as_0_1;                                    /* no MUSTER_START_SETTINGS */
     muster_time drain_by;
     struct muster_standing standing; /* a cache, valid while `standing_known` is set */

@@ -116,6 +116,12 @@ void muster_seal_advance(struct muster_seal *s, muster_time now, uint64_t epoch,
         muster_put_note(out, MUSTER_NOTE_SEALED, epoch, s->sealed, s->unsealed);
 }
 
+void muster_seal_postpone(struct muster_seal *s, muster_time now)
+{
+    if (s->until != MUSTER_NEVER)
+        s->until = muster_time_add(now, s->cfg->renew_every);
+}
+
 void muster_seal_stop(struct muster_seal *s, struct muster_effects *out)
 {
     for (uint32_t i = 0; i < MUSTER_SEALS_MAX; i++)

@@ -45,6 +45,9 @@ void muster_seal_init(struct muster_seal *s, const struct muster_config *cfg,
 /* This member leads with an epoch, until not_after. Seals the targets if the epoch is new. */
 void muster_seal_advance(struct muster_seal *s, muster_time now, uint64_t epoch,
                          muster_time not_after, struct muster_effects *out);
+/* This leader has stalled, and may not act until its lease is confirmed. Its seals go on, and their
+ * deadline counts from now. Starting them again could cause the next stall, without end. */
+void muster_seal_postpone(struct muster_seal *s, muster_time now);
 /* This member does not lead any more: cancel the seals. */
 void muster_seal_stop(struct muster_seal *s, struct muster_effects *out);
 /* An ACTION input has ended a seal. */

@@ -32,10 +32,12 @@ class StoredData(RealCase):
                          r"identical|the same failure still occurs")
         self.assertIn("corrupt state", self.muster(0, "logs", "program.jsonl"))
 
-    def test_musterd_replays_a_decision_that_it_no_longer_makes(self):
-        trace = gzip.decompress((self.folder / "stale-decision.jsonl.gz").read_bytes())
-        (self.folder / "stale.jsonl").write_bytes(trace)
-        self.assertRegex(self.muster(0, "replay", "stale.jsonl"), r"identical .* 896 records")
+    def test_musterd_replays_decisions_that_it_no_longer_makes(self):
+        for name, records in (("stale-decision", 896), ("repeated-seal", 923)):
+            trace = gzip.decompress((self.folder / f"{name}.jsonl.gz").read_bytes())
+            (self.folder / "old.jsonl").write_bytes(trace)
+            self.assertRegex(self.muster(0, "replay", "old.jsonl"),
+                             rf"identical .* {records} records")
 
     @pytest.mark.ci
     def test_findings_fail_until_the_bug_is_fixed(self):

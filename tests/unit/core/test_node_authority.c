@@ -92,6 +92,37 @@ TEST_IN(with_seals, sealed_targets_are_not_sealed_again_after_a_stall)
     assert_true(played.authority.leads);
 }
 
+TEST_IN(with_seals, a_seal_goes_on_through_repeated_stalls)
+{
+    n->flags |= MUSTER_START_0_5;
+    start_played();
+    become(as_leader());
+    const uint64_t tag = sent_seal().tag;
+    for (int stall = 0; stall < 3; stall++) {
+        become(as_stalled_leader());
+        assert_null(node_effect(n, MUSTER_OUT_CANCEL));
+        node_wait(n, n->config.renew_every);
+        assert_true(muster_node_deadline(n->node) > n->now);
+        become(as_leader());
+        assert_int_equal(node_seals(n), 0);
+        node_timer(n);
+        assert_false(played.authority.leads);
+    }
+    node_end_action(n, tag, 0, MUSTER_RESULT_SUCCESS, 0);
+    node_timer(n);
+    assert_true(played.authority.leads);
+}
+
+TEST_IN(with_seals, a_seal_is_cancelled_when_a_stall_ends_the_leadership)
+{
+    n->flags |= MUSTER_START_0_5;
+    start_played();
+    become(as_leader());
+    become(as_stalled_leader());
+    become(as_follower());
+    assert_non_null(node_effect(n, MUSTER_OUT_CANCEL));
+}
+
 /* ---- probes ---- */
 
 static struct muster_standing with_question(struct muster_standing s)
