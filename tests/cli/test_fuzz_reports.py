@@ -115,6 +115,23 @@ class Campaigns(Case):
         os.close(ours)
         os.close(theirs)
 
+    @pytest.mark.ci
+    def test_confirming_a_finding_is_not_shown_as_shrinking(self):
+        """The runs are long, so that a progress line is due while the finding is confirmed."""
+        self.write("x.yaml", (SCENARIO % ('e.event == "late"', "")).replace(
+            "function main() sleep(99000) end", 'local late = event "late" '
+            "for _ = 1, 850 do for _ = 1, 20000 do end sleep(1) end late()"))
+        ours, theirs = pty.openpty()
+        done = subprocess.run(
+            [PROGRAMS["muster"], "fuzz", "x.yaml", "--runs", "1", "-j1", "--shrink-time", "0"],
+            cwd=self.path("."), stdout=subprocess.DEVNULL, stderr=theirs)
+        shown = os.read(ours, 4096).decode()
+        os.close(ours)
+        os.close(theirs)
+        self.assertEqual(done.returncode, 1, shown)
+        self.assertIn("coverage points", shown)
+        self.assertNotIn("shrinking", shown)
+
     @pytest.mark.slow
     def test_progress_in_a_log(self):
         self.write("x.yaml", SCENARIO % ("false", ""))
