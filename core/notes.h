@@ -49,7 +49,8 @@ extern "C" {
     X(CONSENSUS_APPLIED, consensus_applied, (epoch, sequence, circuit, mode),                      \
       "a decision of the current leader was applied")                                              \
     X(MEMBER_LIVE, member_live, (member), "a member's sequence advances")                          \
-    X(MEMBER_SUSPECT, member_suspect, (member), "two heartbeats were missed")                      \
+    X(MEMBER_SUSPECT, member_suspect, (member),                                                    \
+      "the member was silent for over three heartbeat_every")                                      \
     X(MEMBER_GONE, member_gone, (member), "no advance for a vote's lifetime")                      \
     X(HEALTH, health, (score, MUSTER_CLASS, failed, circuit),                                      \
       "health was sampled and has changed")                                                        \

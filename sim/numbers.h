@@ -28,7 +28,8 @@ extern "C" {
       "succeeds, or the run ends")                                                                 \
     X(ELECTIONS, "elections", false, "elections",                                                  \
       "elections won, including re-elections")                                                     \
-    X(HANDOVERS, "handovers", false, "hand-overs", "leaderships ended by an operator")             \
+    X(HANDOVERS, "handovers", false, "hand-overs",                                                 \
+      "handovers begun by an operator, or by failing health or programs")                          \
     X(STORE_COMMANDS, "store_commands", false, "Redis commands",                                   \
       "commands that Redis executed for the members; a script counts as one")                      \
     X(RECOVERIES, "recoveries", false, "recoveries started",                                       \

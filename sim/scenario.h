@@ -129,12 +129,13 @@ enum muster_store_fault {
 #define MUSTER_DISK_FAULTS(X)                                                                      \
     X(GOOD, "good", "works again")                                                                 \
     X(FULL, "full", "writes that need new space fail")                                             \
-    X(ERROR, "error", "syncs answer an I/O error; what was written is kept or not, at random")     \
-    X(SLOW, "slow", "every operation takes `latency`")                                             \
+    X(ERROR, "error",                                                                              \
+      "syncs and a program's reads fail with EIO; what was written is kept or not, at random")     \
+    X(SLOW, "slow", "every operation (programs: every sync) takes `latency`")                      \
     X(ROT, "rot", "one byte of each file flips, at random")                                        \
-    X(LOST, "lost", "the disk is replaced by an empty one")                                        \
+    X(LOST, "lost", "the disk is replaced by an empty one (programs: once down)")                  \
     X(DUMP, "dump", "backs up the synced data")                                                    \
-    X(RESTORE, "restore", "restores the backup")                                                   \
+    X(RESTORE, "restore", "restores the backup (programs: once down)")                             \
     X(READ_ONLY, "read_only", "every write fails, as on a disk that the kernel has made read-only")
 
 enum muster_disk_fails { MUSTER_FAILS_BOTH, MUSTER_FAILS_READS, MUSTER_FAILS_SYNCS };

@@ -63,7 +63,7 @@ extern "C" {
     X(FIRED, "fired", fired, (entry), "a timeline entry fired (data: the entry as text)")          \
     X(ENDED, "ended", ended, (entry), "the `for` of a timeline entry ran out")                     \
     X(CRASH, "crash", crash, (disk),                                                               \
-      "a process crashed and lost its memory (disk: 0 kept, 1 torn, 2 lost)")                      \
+      "a process crashed and lost its memory (disk: 0 kept, 1 torn, 2 lost, 3 cached)")            \
     X(RESTART, "restart", restart, (incarnation),                                                  \
       "a new incarnation is started; how many this process has had (data: the config, if named)")  \
     X(PAUSE, "pause", pause, (NONE), "a process is paused; its clocks keep running")               \
@@ -72,7 +72,7 @@ extern "C" {
     X(CLOCK, "clock", clock_changed, (which, step, drift),                                         \
       "a clock changed (0 lease, 1 wall, 2 store; step ns, drift ppm: two's complement)")          \
     X(PARTITION, "partition", partition, (from, to),                                               \
-      "packets from one endpoint to the other stop (data: names)")                                 \
+      "packets from one endpoint to the other stop")                                               \
     X(HEAL, "heal", heal, (from, to), "packets from one endpoint to the other flow again")         \
     X(LINK, "link", link, (from, to, latency_min, latency_max), "a link's behaviour changed")      \
     X(RESET, "reset", reset, (endpoint, silent), "a connection of the process was reset")          \

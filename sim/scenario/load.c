@@ -112,7 +112,7 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
     FIELD("recovery", BOOLEAN, "the system must recover after the faults; the run waits for that",
-          .otherwise = "true in a search, and with `finally`"),
+          .otherwise = "true in a search, and with `finally` or `workload.commands`"),
     FIELD("strict", BOOLEAN, "a warning fails its run; searches with `--strict` write this",
           INTO(muster_scenario, strict)),
     FIELD("assumptions", MAPPING,

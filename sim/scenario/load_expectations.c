@@ -51,7 +51,7 @@ const struct muster_field muster_expect_fields[] = {
     FIELD("action", TEXT, "with `result`: the action"),
     FIELD("accepted", NUMBER, "with `target`: this many effects", COUNT_MOST),
     FIELD("count", NUMBER, "exact count", COUNT_MOST),
-    FIELD("at_least", NUMBER, "minimum count", COUNT_MOST, .otherwise = "1"),
+    FIELD("at_least", NUMBER, "minimum count; 0 with only `at_most`", COUNT_MOST, .otherwise = "1"),
     FIELD("at_most", NUMBER, "maximum count", COUNT_MOST, .otherwise = "no limit"),
     {0},
 };

@@ -8,7 +8,8 @@ static const char *const results[] = {"success", "fail", "hang", NULL};
 static const char *const busy[] = {"never", "for_other_leaders", "always", NULL};
 
 #define TARGET_FIELDS                                                                              \
-    FIELD("runs", TEXT, "the action that it carries out; `default`: every other"),                 \
+    FIELD("runs", TEXT,                                                                            \
+          "required in `targets`: the action that it carries out; `default`: every other"),        \
         FIELD("result", WORD, "how its effects end", INTO(muster_target_config, result),           \
               .words = results),                                                                   \
         FIELD("takes", TIME, "how long an effect runs", .otherwise = "100ms"),                     \

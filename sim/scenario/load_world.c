@@ -23,7 +23,8 @@ static const struct muster_field tail_fields[] = {
           .example = "1ms..5ms"),                                                                  \
         FIELD("tail", MAPPING, "packets that take longer", INTO(muster_link_config, latency),      \
               .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),                        \
-        FIELD("loss", SHARE, "fraction of datagrams", INTO(muster_link_config, loss_ppm)),         \
+        FIELD("loss", SHARE, "fraction of datagrams, and of TCP packets between programs",         \
+              INTO(muster_link_config, loss_ppm)),                                                 \
         FIELD("duplicate", SHARE, "rate per datagram", INTO(muster_link_config, duplicate_ppm)),   \
         FIELD("reorder", SHARE, "fraction of datagrams", INTO(muster_link_config, reorder_ppm)),   \
         FIELD("bandwidth", NUMBER, "bytes a second in each direction; packets queue",              \

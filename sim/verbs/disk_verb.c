@@ -9,7 +9,7 @@ static const char *const disk_faults[] = {MUSTER_DISK_FAULTS(X) NULL};
 static const char *const operations[] = {"both", "reads", "syncs", NULL};
 
 static const struct muster_field disk_fields[] = {
-    FIELD("latency", TIME, "with `slow`: of every operation", INTO(muster_entry, disk.latency),
+    FIELD("latency", TIME, "with `slow`: the delay", INTO(muster_entry, disk.latency),
           .otherwise = "the disk hangs until `for` ends"),
     FIELD("on", WHO, "whose disk; `of` does as well, where the entry waits for no event",
           .otherwise = "`all`"),
@@ -238,7 +238,7 @@ static const char *why_idle(const struct muster_scenario *s, const struct muster
 
 const struct muster_timeline_verb muster_verb_disk = {
     .field = FIELD("disk", WORD,
-                   "injects a disk fault, which `for` ends, or backs up or restores a disk",
+                   "injects a disk fault, or backs up or restores a disk; `for` undoes no damage",
                    .words = disk_faults),
     .fields = disk_fields,
     .read = read_disk,

@@ -17,7 +17,8 @@ static const struct muster_field store_fields[] = {
     FIELD("replica", NUMBER,
           "with `failover` and `demote`: the one that is promoted; with `crash` and `restart`: "
           "the one that is hit instead of the master",
-          .least = 1, .most = MUSTER_REPLICAS_MAX, .otherwise = "the first that follows"),
+          .least = 1, .most = MUSTER_REPLICAS_MAX,
+          .otherwise = "the first that follows; `crash`, `restart`: none"),
     FIELD("master", NUMBER, "the affected master, if there are several", .least = 1,
           .most = MUSTER_MASTERS_MAX, .otherwise = "all"),
     FIELD("stay", WHO, "with `failover`: who keeps the old master"),

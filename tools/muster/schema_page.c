@@ -290,7 +290,7 @@ static void print_scenario(struct page *p)
                 "[writing a scenario](../testing/scenarios.md)");
     fputs(
         "| range | `1ms..5ms`; both ends belong to it |\n"
-        "| who | `n2`, `leader`, `follower` (one, random), `followers`, `all`, "
+        "| who | `n2`, a group, `leader`, `follower` (one, random), `followers`, `all`, "
         "`any` (one, random), "
         "`minority`, `majority` (of the last partition), a name given by `as`, or a list of "
         "these |\n",

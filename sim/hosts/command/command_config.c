@@ -149,7 +149,7 @@ static const struct muster_field fields[] = {
           INTO(muster_service_config, restart.is_server), .otherwise = "by its behavior"),
     FIELD("restart_after", TIME, "restart a program this long after it exits",
           INTO(muster_service_config, restart_after), .most = WAIT_MAX,
-          .otherwise = "an exit fails the run"),
+          .otherwise = "without `restart`, an exit fails the run"),
     {0},
 };
 

@@ -184,7 +184,7 @@ static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVEN
 
 static const struct muster_property commands_succeed = {
     .name = "commands_succeed",
-    .rule = "every command of an `exec` entry or a test template exits with 0",
+    .rule = "every command of an `exec` entry or a test template exits with 0, unless it may fail",
     .explain = "A one-off command failed or timed out. `may_fail: true` allows that.",
     .class = MUSTER_SAFETY,
     .by_default = true,

@@ -70,7 +70,7 @@ const struct muster_option muster_run_options[] = {
     [OPT_PROCESS] = {"--process", "FILE.lua", "run this script instead of each scenario's process"},
     [OPT_NAME] = {"--name", "TEXT",
                   "select scenarios with this text in their name or path; repeatable", "-k"},
-    [OPT_VERBOSE] = {"--verbose", NULL, "summarize passing runs too", "-v"},
+    [OPT_VERBOSE] = {"--verbose", NULL, "summarize the first run of passing scenarios too", "-v"},
     [OPT_LAST_FAILED] = {"--last-failed", NULL,
                          "rerun only what failed last time; without PATH, in this directory"},
     [OPT_JUNIT_FILES] = {"--junit-files", NULL,
