@@ -31,8 +31,10 @@ OPTIONS = {
 
 
 def pytest_addoption(parser):
+    """A run of all tests loads this file after parsing, and then sets only explicit defaults."""
     for name, settings in OPTIONS.items():
-        parser.getgroup('musterd').addoption('--' + name.replace('_', '-'), **settings)
+        parser.getgroup('musterd').addoption('--' + name.replace('_', '-'),
+                                             **{'default': None, **settings})
 
 
 @pytest.fixture
