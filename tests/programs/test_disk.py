@@ -3,10 +3,11 @@
 
 import json
 import re
+import signal
 
 import pytest
 
-from real_case import ROOT
+from real_case import ROOT, wait_for
 from test_power_loss import PYTHON, StoreCase
 
 CRASH = {"at": "1s", "crash": "n1", "for": "1s"}
@@ -260,6 +261,17 @@ class CrashPoints(DiskCase):
         self.assertIn("<failure", (self.folder / "r.xml").read_text())
         self.assertIn("SIGSEGV", self.muster(2, "run", "found.yaml"))
         self.assertIn("would replace", self.explore(64, "--json", "x.yaml"))
+
+    @pytest.mark.ci
+    def test_a_failure_outranks_an_interruption(self):
+        failures = self.folder / "failures"
+        failures.touch()
+        self.write(f"cd $MUSTER_STATE; [ -e 1 ] && printf x >>{failures} && exit 1\n"
+                   ": >1; sync; for i in {2..1000}; do : >$i; done; idle", disk={"model": "linux"})
+        search = self.start("explore", "x.yaml", "--jobs", 1)
+        wait_for(lambda: len(failures.read_text()) > 10)
+        search.send_signal(signal.SIGINT)
+        self.assertIn("were not tried", self.finish(search, 1))
 
     def test_a_scenario_must_pass_without_a_crash(self):
         self.write("echo >/tmp/f; exit 1", version=2)

@@ -147,7 +147,7 @@ static int report(struct crash_explorer *x)
     print_checks(x->scenario, &t->runs);
     if (t->done < total)
         printf("not exhausted: %u were not tried\n", total - t->done);
-    if (muster_interrupted)
+    if (muster_interrupted && code == 0)
         return MUSTER_EXIT_INTERRUPTED;
     return code ? code : t->done < total || t->runs.idle == t->runs.all ? MUSTER_REPORT_UNMET : 0;
 }
