@@ -124,6 +124,9 @@ for i = 1, 9 do took(i) sleep(100) end
         self.assertRegex(text, r"never_five violated at 0\.4.*\n    n1 took five\n")
         self.assertNotIn("was never", self.run_("fuzz", "s.yaml", "--runs", "5", "-o", "f",
                                                 "--shrink-time", "0", code=1).stdout)
+        self.assertIn("n1 took five", self.run_("shrink", "s.yaml", "--property=never_five").stdout)
+        self.assertIn("did you mean 'never_five'?",
+                      self.run_("shrink", "s.yaml", "--property=never_fiv", code=64).stderr)
         self.write("s.yaml", self.read("s.yaml").replace("[never_five]", "[never_six]"))
         self.assertIn("unknown property 'never_six', did you mean 'never_five'?",
                       self.run_("lint", "s.yaml", code=65).stderr)

@@ -5,10 +5,10 @@
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
-#include "sim/hosts/command/command_process.h"
 #include "sim/musterd/incident/incident.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/shrink_snapshots.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/scenario/origin.h"
 #include "sim/scenario/relocate.h"
 #include "sim/scenario/search_keys.h"
@@ -98,8 +98,33 @@ static int open_trace(struct run_search *x)
     return code;
 }
 
+static int check_property(const struct muster_options *o, struct run_search *x,
+                          const struct muster_scenario *s)
+{
+    static const char *const verdicts[] = {"expect", "no_crash", "no_livelock", "events_max",
+                                           "strict"};
+    size_t n = sizeof verdicts / sizeof *verdicts, registered = 0;
+    while (x->registry->properties && x->registry->properties[registered])
+        registered++;
+    const char **names =
+        muster_memory_take(&x->memory, (n + registered + s->property_count + 1) * sizeof *names);
+    memcpy(names, verdicts, sizeof verdicts);
+    for (size_t i = 0; i < registered; i++)
+        names[n++] = x->registry->properties[i]->name;
+    for (uint32_t i = 0; i < s->property_count; i++)
+        names[n++] = s->properties[i].property->name;
+    if (muster_word_is_one_of(x->property, names))
+        return 0;
+    const char *near = muster_suggest(x->property, names);
+    if (near)
+        return muster_options_usage(o, "unknown property '%s', did you mean '%s'?", x->property,
+                                    near);
+    return muster_options_usage(o, "unknown property '%s'; 'muster list --properties' names them",
+                                x->property);
+}
+
 /* Load the scenario once, to report every error in the file. */
-static int open_scenario(struct run_search *x)
+static int open_scenario(const struct muster_options *o, struct run_search *x)
 {
     bool trace =
         muster_input_is(x->input) ? muster_input_has_trace() : muster_ends_with(x->input, ".jsonl");
@@ -121,7 +146,8 @@ static int open_scenario(struct run_search *x)
             muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS ? TIME_DEFAULT : TIME_PROGRAMS;
     if (!(muster_host_of(s)->capabilities & MUSTER_HOST_SNAPSHOTS))
         x->pool.sample_time = x->time / SAMPLING;
-    if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME)) {
+    if (muster_host_lacks(s, MUSTER_HOST_VIRTUAL_TIME) ||
+        (x->property && check_property(o, x, s) != 0)) {
         muster_scenario_free(s);
         return MUSTER_EXIT_USAGE;
     }
@@ -422,27 +448,6 @@ static int shrink_incident(struct run_search *x)
     return code;
 }
 
-static int check_property(const struct muster_options *o, const struct run_search *x)
-{
-    const char *names[128] = {"expect", "no_crash", "no_livelock", "events_max", "strict"};
-    size_t n = 5;
-    for (const struct muster_property *const *p = x->registry->properties; p && *p && n < 127; p++)
-        names[n++] = (*p)->name;
-    for (const struct muster_property *const *p = muster_service_properties; *p && n < 127; p++)
-        names[n++] = (*p)->name;
-    names[n] = NULL;
-    for (size_t i = 0; i < n; i++) {
-        if (strcmp(names[i], x->property) == 0)
-            return 0;
-    }
-    const char *near = muster_suggest(x->property, names);
-    if (near)
-        return muster_options_usage(o, "unknown property '%s', did you mean '%s'?", x->property,
-                                    near);
-    return muster_options_usage(o, "unknown property '%s'; 'muster list --properties' names them",
-                                x->property);
-}
-
 static int read_value(const struct muster_options *o, int i, const char *value,
                       struct run_search *x)
 {
@@ -453,7 +458,7 @@ static int read_value(const struct muster_options *o, int i, const char *value,
         return x->seeded ? 0 : muster_options_invalid(o, i, value, "expected a number, such as 7");
     case OPT_PROPERTY:
         x->property = value;
-        return check_property(o, x);
+        return 0;
     case OPT_CLOCK:
         return muster_require_virtual_time(o, value, &x->clock);
     case OPT_TIME:
@@ -509,7 +514,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     x->d = muster_memory_take(&own, sizeof *x->d);
     int code = read_arguments(o, x);
     if (code == 0)
-        code = open_scenario(x);
+        code = open_scenario(o, x);
     if (code == 0)
         code = choose_output(x);
     muster_diagnostics_print(x->d, stderr);
