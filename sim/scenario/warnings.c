@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warnings: what loads, and yet does nothing. */
+#include "sim/scenario/document_parts.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/verb.h"
 #include "sim/world/redaction.h"
@@ -136,6 +137,26 @@ static void lint_variables(const struct muster_scenario *s, const char *key,
             WARN(d, v->key_mark, "this variable is unused: no file reads ${%s}", v->key);
 }
 
+/* After these edits, a finding would pass although its bug is still there. */
+static void lint_finding(const struct muster_scenario *s, struct muster_diagnostics *d)
+{
+    const struct muster_doc *one = muster_doc_child(muster_doc_get(s->root, "must_reach"), 0);
+    for (; one && s->entry_count == 0; one = one->next)
+        if (strcmp(one->text, "timeline") == 0)
+            WARN(d, one->mark, "'must_reach' lists the %s, but it has no entries", one->text);
+
+    const char *names[MUSTER_JUDGED_MAX + 1] = {NULL};
+    for (uint32_t i = 0; i < s->property_count; i++)
+        names[i] = s->properties[i].property->name;
+    one = muster_doc_get(muster_doc_get(s->root, "finding"), "property");
+    /* Not every failure is a property's, so only a near miss is suspect. */
+    const char *near =
+        one && !muster_word_is_one_of(one->text, names) ? muster_suggest(one->text, names) : NULL;
+    if (near)
+        WARN(d, one->mark, "the scenario does not check '%.60s', did you mean '%s'?", one->text,
+             near);
+}
+
 void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     struct muster_mark whole = {s->sources.first, 0, 0};
@@ -162,6 +183,7 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
     lint_variables(s, "env", d);
     lint_variables(s, "parameters", d);
     lint_assumptions(s, d);
+    lint_finding(s, d);
     if (muster_host_of(s)->lint)
         muster_host_of(s)->lint(s, d);
     if (muster_system_of(s)->lint)

@@ -137,6 +137,28 @@ class Edits(Campaign):
                       timeline=[{"at": "1500ms", "crash": "n1", "for": "1s"}])
         self.assertIn("another bug", self.play(2, "--strict", "-j1"))
 
+    def test_edits_that_disable_a_finding_are_warnings(self):
+        good = {"scenario": "x", "property": "service_runs", "message": "n1 exited"}
+        for keys, warning in (({"must_reach": ["timeline"]}, "it has no entries"),
+                              ({"finding": {**good, "property": "service_run"}}, "did you mean")):
+            self.scenario("nap 99", **{"finding": good, **keys})
+            self.assertIn(warning, self.play(2, "--strict"))
+        self.scenario("nap 99", finding={**good, "property": "no_livelock"})
+        self.play(0, "--strict")
+
+    def test_a_finding_need_not_reach_the_goals_of_its_campaign(self):
+        finding = {"scenario": "x", "property": "service_runs", "message": "n1 exited"}
+        cluster = {"process": "command", "nodes": 1, "config": {"run": ["sleep", "99"]},
+                   "script": 'sometimes("rare", function() return false end)'}
+        self.scenario("", cluster=cluster)
+        self.assertIn("goal 'rare'", self.play(2, "--strict"))
+        self.scenario("", cluster=cluster, finding=finding)
+        self.play(0, "--strict")
+
+    def test_too_many_jobs_are_not_a_violation(self):
+        self.scenario("for i in {1..27}; do seq -f \"job $i%05g\" 10000; nap 1; done; nap 99", JOBS)
+        self.assertIn("cannot be told apart", self.play(2))
+
     def test_a_bad_identity_is_an_error(self):
         good = {"scenario": "x", "property": "p", "message": ""}
         for finding, error in (({"property": "p"}, "message"), ({**good, "message": [1]}, "string"),

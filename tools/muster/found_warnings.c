@@ -121,13 +121,15 @@ void muster_goals_list(const struct muster_goals *all, struct muster_warnings *t
         muster_warnings_put(to, (struct muster_mark){0}, MANY_GOALS, NULL);
 }
 
-/* A failure may be why a goal was missed, but a pattern that never matched may be its cause. */
+/* A failure may be why a goal was missed, but a pattern that never matched may be its cause.
+ * A finding has the goals of a whole campaign, but only the faults of one bug. */
 static void find_missed_goals(struct muster_suite_entry *e, const struct muster_goals *all,
                               bool has_failed)
 {
+    const bool is_finding = muster_doc_get(e->scenario->root, "finding") != NULL;
     char text[256];
     for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
-        if (has_failed && !is_pattern(g))
+        if ((has_failed || is_finding) && !is_pattern(g))
             continue;
         snprintf(text, sizeof text, is_pattern(g) ? UNMATCHED : MISSED_GOAL, g->text);
         muster_warnings_put(&e->warnings, service_matches_locate(e->scenario, g->text), text,

@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_process.h"
 
 #include "sim/world.h"
+#include "sim/world/limit_reached.h"
 #include "trace/inline_xxhash.h"
 
 #define NOTE(id)  (MUSTER_EVENT_NOTE + (id))
@@ -122,8 +123,8 @@ static void on_job(void *self, struct muster_world *w, const struct muster_recor
             muster_world_name(w, job->member), job->at / MUSTER_SECOND,
             job->at / MUSTER_MILLISECOND % 1000);
     else if (jobs->count++ == JOBS_MAX)
-        muster_violated(w, "more than %" PRIu32 " jobs cannot be told apart; shorten the run",
-                        JOBS_MAX);
+        muster_limit_reached(w, "more than %" PRIu32 " jobs cannot be told apart; shorten the run",
+                             JOBS_MAX);
     else
         *job = (struct job){name, r->time, r->number & (UINT64_MAX >> 16), r->process};
 }
