@@ -68,14 +68,20 @@ cluster:
         ("%s answered `fail` to write %d, which is applied"):format(failed[value], value)
     end)
 
-    -- A count may fall, because a node can rejoin with an empty state.
+    -- A count may fall, because a node can rejoin with an empty state. After a restart, a
+    -- state machine on disk continues from its own count.
+    local highest = 0
     always("no_skipped_writes", function(e)
-      if e.event == "restart" then counts[e.member] = nil end
+      if e.event == "restart" then counts[e.member] = math.huge end
       if not has_count(e) then return end
-      local before = counts[e.member]
+      local before = counts[e.member] or 0
       counts[e.member] = e[1]
-      if e.event == "restored" or not before then return end
-      return e[1] <= before + 1, ("%s applied position %d right after %d"):format(e.member, e[1], before)
+      if e.event == "restored" then
+        return e[1] <= highest, ("%s restored %d writes, but only %d were ever applied")
+          :format(e.member, e[1], highest)
+      end
+      highest = math.max(highest, e[1])
+      return e[1] <= before + 1 or ("%s applied position %d right after %d"):format(e.member, e[1], before)
     end)
 
     -- Failures with one message are one finding, so name the likely cause: otherwise a known

@@ -100,6 +100,8 @@ def test_a_variant_changes_the_scenario(tmp_path):
 @pytest.mark.parametrize("edit, message", [
     ("""'s/"ok"/"fail"/'""", "answered `fail` to write"),
     ("""-e '/^applied 2 /d' -e 's/"ok"/"info"/'""", "applied position 3 right after 1"),
+    ("""-e '/^applied 1 /d' -e 's/"ok"/"info"/'""", "applied position 2 right after 0"),
+    ("'s/^snapshot .*/restored 9999/'", "restored 9999 writes, but only"),
 ])
 def test_false_reports_are_caught(edit, message, tmp_path):
     library = filtered_library(tmp_path, f"NODE | stdbuf -oL sed {edit}")
