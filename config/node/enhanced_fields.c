@@ -177,7 +177,7 @@ const struct muster_field muster_breaker_fields[] = {
 const struct muster_field muster_enhanced_fields[] = {
     FIELD("orchestrator", WORD, "`recovery` is the basic one", .words = orchestrators,
           .otherwise = "`enhanced` with `dry_run_mode`, `recovery_policies` or `phases`"),
-    FIELD("dry_run_mode", BOOLEAN, "everything is decided and recorded, nothing runs",
+    FIELD("dry_run_mode", BOOLEAN, "recovery actions are recorded, but not run",
           INTO(muster_enhanced_config, dry_run)),
     FIELD("recovery_policies", MAPPING,
           "policy per anomaly type; `unknown_anomaly` is the fallback",

@@ -105,7 +105,8 @@ const struct muster_property muster_finally_property = {
     .rule = "every command under `finally` exits with 0",
     .explain = "The commands run in order after `duration`, once the faults have healed and the "
                "nodes are ready. One with `within` is retried for that long. No fault occurs "
-               "them. If a fault never ends, they cannot start, and the run is not exercised.",
+               "during them. If a fault never ends, they cannot start, and the run is not "
+               "exercised.",
     .class = MUSTER_LIVENESS,
     .kinds = (const uint16_t[]){0},
     .end = judge_checks,
