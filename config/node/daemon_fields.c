@@ -108,8 +108,8 @@ const struct muster_field muster_electorate_fields[] = {
 
 const struct muster_field muster_daemon_fields[] = {
     FIELD("node", TEXT, "the name of this member", .required = true),
-    FIELD("members", TEXT, "the names of all members", .form = MUSTER_FIELD_LIST, .required = true,
-          .least = 1, .most = MUSTER_MEMBERS_MAX),
+    FIELD("members", TEXT, "all member names; optional with `type: local`",
+          .form = MUSTER_FIELD_LIST, .required = true, .least = 1, .most = MUSTER_MEMBERS_MAX),
     FIELD("voters", NUMBER, "number of voters, taken from the start of `members`", .least = 1,
           .most = MUSTER_VOTERS_MAX, .otherwise = "all, at most 15"),
     FIELD("electorate", MAPPING,

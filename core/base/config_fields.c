@@ -51,7 +51,7 @@ const struct muster_field muster_action_fields[] = {
           .otherwise =
               "`cluster`; `circuit_restart`, `cache_purge` and `log_detailed_state` `local`"),
     FIELD("description", IDLE, "has no effect"),
-    FIELD("phase_restrictions", BOOLEAN, "`{LAUNCH: false}`: not in that phase",
+    FIELD("phase_restrictions", BOOLEAN, "false: not in that phase; enhanced orchestrator only",
           .form = MUSTER_FIELD_BY_NAME, .example = "{LAUNCH: false}"),
     {0},
 };
@@ -79,7 +79,7 @@ const struct muster_field muster_config_fields[] = {
           .usual = 3 * MUSTER_SECOND, .least = 1, .late = true, .otherwise = "`lease_ttl` / 5"),
     FIELD("renew_deadline", TIME, "a leader steps down after this long without a renewal",
           INTO(muster_config, renew_deadline), .usual = 10 * MUSTER_SECOND, .least = 1,
-          .late = true, .otherwise = "2/3 of `lease_ttl`"),
+          .late = true, .otherwise = "2/3 of `lease_ttl`, less if `stop_timeout` needs it"),
     FIELD("request_timeout", TIME, "Redis request timeout", INTO(muster_config, request_timeout),
           .usual = MUSTER_SECOND, .least = 1, .otherwise = "`lease_ttl` / 15"),
     FIELD("poll_every", TIME, "Redis poll interval; at most half of `renew_every`",
