@@ -132,7 +132,7 @@ enum muster_store_fault {
     X(ERROR, "error",                                                                              \
       "syncs and a program's reads fail with EIO; what was written is kept or not, at random")     \
     X(SLOW, "slow", "every operation (programs: every sync) takes `latency`")                      \
-    X(ROT, "rot", "one byte of each file flips, at random")                                        \
+    X(ROT, "rot", "one bit of each file flips, at random")                                         \
     X(LOST, "lost", "the disk is replaced by an empty one (programs: once down)")                  \
     X(DUMP, "dump", "backs up the synced data")                                                    \
     X(RESTORE, "restore", "restores the backup (programs: once down)")                             \

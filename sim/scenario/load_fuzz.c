@@ -14,7 +14,7 @@ const struct muster_field muster_fuzz_fields[] = {
           "kinds of faults that may be added: `crash`, or `store` for every "
           "`store_…`",
           .form = MUSTER_FIELD_LIST, .otherwise =
-              "all; `restart` only for unmodified programs in version 2"),
+              "all but those that `muster fuzz --left-out` lists"),
     FIELD("without", TEXT,
           "kinds of faults that are never added, such as `power_loss`, `kill` or `new_address`",
           .form = MUSTER_FIELD_LIST),

@@ -66,7 +66,7 @@ const struct muster_option muster_explore_option_list[] = {
                   "sample N runs within the bound, with one worker; exit code 2 if none fails",
                   .former = "--draw"},
     [OPT_NODE] = {"--node", "NAME", "programs: crash only this node or group [each in turn]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs, up to 16]", "-j"},
     [OPT_OUTPUT] = {"--output", "FILE",
                     "write a counterexample here [NAME-counterexample.yaml]", "-o"},
     [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},

@@ -42,7 +42,7 @@ static const struct muster_option options[] = {
     [OPT_PROPERTY] = {"--property", "NAME",
                       "preserve a failure of this property [the first that fails]"},
     [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect the result [CPUs]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N workers, with the same result [CPUs, up to 16]", "-j"},
     [OPT_OUTPUT] = {"--output", "FILE",
                     "write the scenario here and its trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]", "-o"},

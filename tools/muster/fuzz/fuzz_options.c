@@ -60,7 +60,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_SKIP_STRATEGY] = {"--skip-strategy", "NAME",
                            "switch off a search strategy, to measure what it adds; repeatable"},
     [OPT_NO_BRANCHES] = {"--no-branches", NULL, "do nothing; accepted for compatibility"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect findings [CPUs]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N workers, with equal findings [CPUs, up to 32]", "-j"},
     [OPT_CORPUS] = {"--corpus", "DIR", "load this corpus, and add inputs that reach new coverage"},
     [OPT_OUT] = {"--output", "DIR",
                  "write each finding's scenario and trace here [findings]", "-o"},

@@ -48,7 +48,7 @@ enum {
 const struct muster_option muster_run_options[] = {
     [OPT_SEED] = {"--seed", "N", "run this seed only"},
     [OPT_SEEDS] = {"--seeds", "A..B", "run these seeds, inclusive [those of the file]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes; does not affect output [CPUs]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N workers, with the same output [CPUs, up to 16]", "-j"},
     [OPT_FILTER] = {"--filter", "TAG",
                     "select scenarios with this tag; repeat to match any of several"},
     [OPT_FAIL_FAST] = {"--fail-fast", NULL, "stop at the first failure"},

@@ -32,7 +32,7 @@ const struct muster_option test_options[] = {
                      "fail a run after this much virtual time [1h; in the search, 2m plus four "
                      "times as long as the first run]"},
     [OPT_KEEP_GOING] = {"--keep-going", NULL, "go on with other Go or Rust tests after a finding"},
-    [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N", "use N worker processes [CPUs, up to 16]", "-j"},
     [OPT_OUT] = {"--output", "DIR", "write findings here [findings]", "-o"},
     [OPT_JUNIT] = {"--junit", "FILE", "write JUnit XML with a test case for each run"},
     [OPT_JSON] = {"--json", "FILE", "write the runs as JSON"},
