@@ -51,6 +51,7 @@ static inline struct muster_authority authority_with(const struct muster_node *n
                                      .refusal = s.refusal,
                                      .holds = waits,
                                      .lacks_holders = n->since_0_3 && s.lacks_holders,
+                                     .as_0_4 = !n->since_0_5,
                                      .as_0_2 = !n->since_0_3,
                                      .as_0_1 = n->as_0_1,
                                      .held = s.ledger_stored,
@@ -400,38 +401,37 @@ static void seal(struct muster_node *n, struct muster_effects *out)
         muster_seal_stop(&n->seal, out);
 }
 
+/* Whether a former leader's version has arrived after the takeover, as that of correct_ledger may.
+ * Before 0.5.0, it had to be by the author of the inherited one. */
+static bool is_late_version(const struct muster_node *n, struct muster_ledger_version v)
+{
+    return n->since_0_3 && v.epoch < n->inherited &&
+           muster_ledger_is_newer(v, n->inherited_version) &&
+           (n->since_0_5 || v.epoch == n->inherited_version.epoch);
+}
+
 /* A new leader takes over the ledger of the former ones before it acts (R16). */
 static void inherit(struct muster_node *n, struct muster_effects *out)
 {
     const struct muster_standing s = *standing(n);
-    if (!has_ledger(n) || !s.leads || !s.knows_newest_ledger || n->inherited == s.epoch)
+    const bool corrects = s.epoch > 0 && n->inherited == s.epoch;
+    if (!corrects && (!has_ledger(n) || !s.leads || !s.knows_newest_ledger))
         return;
     const struct muster_ledger *l = n->kind->ledger(n->coordinator);
+    if (corrects && !is_late_version(n, l->version))
+        return;
     n->inherited = s.epoch;
     n->inherited_version = l->version;
     if (l->version.epoch == 0 && !l->damaged)
         return; /* no cluster action ever ran */
     muster_dur passed = muster_time_since(n->now, l->read_at);
     struct muster_authority a = authority(n);
+    a.corrects = corrects;
     struct muster_turn t = turn_of(n, &a, out);
     n->plan->inherit(wake(n), &t, muster_ledger_text(l), passed);
-    muster_put_note(out, MUSTER_NOTE_LEDGER_INHERITED, l->version.epoch, l->version.count, passed);
-}
-
-/* The former leader's last version (correct_ledger) may arrive after the takeover. */
-static void inherit_correction(struct muster_node *n, struct muster_effects *out)
-{
-    if (n->inherited_version.epoch == 0 || !n->since_0_3 || n->inherited != standing(n)->epoch)
-        return;
-    const struct muster_ledger *l = n->kind->ledger(n->coordinator);
-    if (l->version.epoch != n->inherited_version.epoch || l->version.epoch >= n->inherited ||
-        l->version.count <= n->inherited_version.count)
-        return;
-    n->inherited_version = l->version;
-    struct muster_authority a = authority(n);
-    a.corrects = true;
-    struct muster_turn t = turn_of(n, &a, out);
-    n->plan->inherit(wake(n), &t, muster_ledger_text(l), muster_time_since(n->now, l->read_at));
+    if (!corrects)
+        muster_put_note(out, MUSTER_NOTE_LEDGER_INHERITED, l->version.epoch, l->version.count,
+                        passed);
 }
 
 static void advance_orchestrator(struct muster_node *n, struct muster_effects *out)
@@ -568,7 +568,6 @@ void muster_node_handle(struct muster_node *n, const struct muster_input *in,
         sample(n, out);
     apply_decision(n, out);
     inherit(n, out);
-    inherit_correction(n, out);
     if (!n->orchestrator_rests)
         advance_orchestrator(n, out);
     yield(n, out);

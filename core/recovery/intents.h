@@ -296,7 +296,8 @@ bool muster_intents_withdraw(struct muster_intents *intents, muster_time now,
 void muster_intents_take_over(struct muster_intents *intents, muster_time now,
                               struct muster_bytes text, muster_dur passed);
 /* The same for a new leader (`inherit` of orchestrator.h). With `corrects` the text is a late
- * version of the former leader: it can only shorten what was assumed of its open intents. */
+ * version of a former leader: it can only shorten what was assumed of its open intents, and makes a
+ * new version due. */
 void muster_intents_inherit(struct muster_intents *intents, const struct muster_turn *t,
                             struct muster_bytes text, muster_dur passed);
 

@@ -1,10 +1,10 @@
-# Found by muster fuzz, and not fixed. The cause may be in the core or in the property.
+# n1 dies with a ledger version that nobody else has. It spread after n3 had taken over, and nobody replaced it, so n2
+# took its intent for running 25 minutes later. Found by muster fuzz.
 version: 1
 name: cooldown-starts-again
-description: after a crash and a switchover, the leader waits for a cooldown that is long over
+description: a leader replaces a later version of the ledger that it inherited
 seeds: 1
 lenient: true
-expect_failure: cooldown_ends
 duration: 5200s
 cluster:
   nodes: 3
