@@ -59,18 +59,6 @@ HANDLER(on_end, void, own)
     end_attempt(w, r->released.attempt); /* the second integer of all these notes */
 }
 
-/* No note tells of an attempt that is given up before its acquire is answered, if the reply to its
- * release is lost, too. So read the tombstone from the command: EVAL script 1 key old NEW ttl. */
-static void end_by_tombstone(const struct muster_world *w, struct muster_bytes command)
-{
-    enum { NEW = 6 }; /* value 0 is the array */
-    struct muster_flat_value v[NEW + 1];
-    struct muster_leader_record written;
-    if (muster_check_values(command, v, NEW + 1) > NEW &&
-        muster_leader_record_parse(&written, v[NEW].bytes) == 0 && written.released)
-        end_attempt(w, written.pair.attempt);
-}
-
 /* ---- what a voter has promised and echoed ---- */
 
 HANDLER(on_start, struct process, p)
@@ -104,6 +92,8 @@ HANDLER(on_reply, struct process, p)
     if (!muster_check_is_poll_reply(w, r))
         return;
     const struct muster_leader_record *leader = muster_check_polled_leader(w, r);
+    if (leader && leader->released) /* no note tells of it if the release's reply was lost */
+        end_attempt(w, leader->pair.attempt);
     if (!leader || leader->released)
         return;
     if (leader->pair.attempt == v->attempt && leader->counter > v->read) {
@@ -121,8 +111,6 @@ HANDLER(on_reply, struct process, p)
 HANDLER(on_request, struct process, p)
 {
     struct voter *v = &p->voter;
-    if ((r->tag & 0xff) == MUSTER_ASK_SCRIPT)
-        end_by_tombstone(w, r->data);
     if ((r->tag & 0xff) != MUSTER_ASK_RECORD)
         return;
     const struct muster_member_record *said = muster_check_heartbeat(w, r);
@@ -162,7 +150,7 @@ static const struct muster_on on[] = {
     {NOTE(ATTEMPT_RELEASED), on_end}, {NOTE(RELEASED), on_end},
     {NOTE(ZOMBIE_RELEASED), on_end},  {0},
 };
-static const uint8_t tags[] = {MUSTER_ASK_POLL, MUSTER_ASK_RECORD, MUSTER_ASK_SCRIPT, 0};
+static const uint8_t tags[] = {MUSTER_ASK_POLL, MUSTER_ASK_RECORD, 0};
 
 const struct muster_property muster_check_voter_waits = {
     .name = "voter_waits",
