@@ -1,51 +1,19 @@
-# The active controller's own removal times out in the last partition, and commits afterwards.
+# The active controller's own removal times out, and commits afterwards.
 # RemoveVoterHandler resigns only while the request is pending, so it stays the leader. Brokers look
 # up its address among the voters: once disconnected, they send no more heartbeats, and stay fenced.
 version: 2
 include: system.inc.yaml
-seeds: 18
-schedule:
-  - {at: 23.563s, seed: 20}
 timeline:
-  - after: 23.563826s
-    until: 69.74s
-    when: snapshot_taken
-    of: kafka1
-    for: 5.26s
-    partition: [[kafka1], [kafka2, kafka3]]
-  - {at: 28.827667s, reset: kafka1}
-  - after: 32.136521s
-    until: 70.101s
-    when: snapshot_taken
-    of: kafka2
-    for: 4.899s
-    partition: [[kafka2], [kafka1, kafka3]]
-  - after: 40.709216s
-    until: 69.711s
-    when: snapshot_taken
-    of: kafka3
-    for: 5.289s
-    partition: [[kafka3], [kafka1, kafka2]]
-  - {at: 46.137216s, reset: kafka3}
-  - after: 49.281911s
-    until: 70.667s
-    when: snapshot_taken
-    of: kafka3
-    for: 4.333s
-    partition: [[kafka3], [kafka1, kafka2]]
-  - after: 57.854606s
-    until: 69.879s
-    when: snapshot_taken
-    of: kafka3
-    for: 5.121s
-    partition: [[kafka3], [kafka1, kafka2]]
-  - after: 66.427301s
-    until: 69.586s
-    when: snapshot_taken
-    of: kafka3
-    for: 5.414s
-    partition: [[kafka3], [kafka1, kafka2]]
-  - {at: 71.865026s, reset: kafka1}
+  # kafka3 must lead: the client removes it last, and any later removal would make it resign.
+  - {at: 1ms, pause: [kafka1, kafka2], for: 1s}
+  # That happens 4 s after the third `transferred`. The commit needs kafka2, which returns after the
+  # request's timeout of 2 s, but before the leader has missed its quorum for 3 s.
+  - {when: transferred, nth: 3, then: 3.95s, pause: kafka2, for: 2.2s}
+  - {when: transferred, nth: 3, then: 3.95s, reset: client, endpoint: kafka2}  # ask another node
+  # A broker keeps the address until a request fails, so break a heartbeat of each.
+  - {at: 70s, pause: kafka3, for: 1.1s}
+  - {at: 71.05s, reset: kafka3}
+  - {after: 72s, when: net.received, of: kafka3, peer: kafka3, port: 9093, reset: kafka3, endpoint: kafka3}
 recovery: true
 lenient: true
 expect_failure: recovery

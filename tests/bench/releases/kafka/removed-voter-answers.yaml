@@ -1,15 +1,15 @@
 # Found by muster fuzz: service_runs.
 # The active controller exits if a voter answers BeginQuorumEpoch just after its removal:
-# LeaderState.ensureValidVoter throws on the Raft thread. kafka2 is removed as its pause ends.
+# LeaderState.ensureValidVoter throws on the Raft thread.
 version: 2
 include: system.inc.yaml
-seeds: 1
-schedule:
-  - {at: 23.563s, seed: 11}
 timeline:
-  - {after: 23.563826s, when: net.received, of: kafka1, port: 9092, nth: 3, pause: kafka1, for: 6.55s}
-  - {when: resume, of: kafka1, then: 38.114ms, pause: kafka1, for: 4.285s}
-  - {after: 36.422869s, when: net.received, of: kafka2, port: 9092, pause: kafka2, for: 8.172s}
+  - {at: 1ms, pause: kafka1, for: 4s}  # so that another node leads
+  # The client removes kafka1 4 s after `transferred`. The leader sends BeginQuorumEpoch 1 to 2.5 s
+  # into the pause, and waits 2 s for the answer.
+  - {when: transferred, then: 1.25s, pause: kafka1}
+  - {when: transferred, then: 1.25s, reset: client, endpoint: kafka1}  # ask another node
+  - {when: voter_removed, resume: kafka1}
 lenient: true
 expect_failure: service_runs
 finding:
@@ -17,4 +17,4 @@ finding:
   property: service_runs
   message: >-
     kafka3 exited with status 1 by itself; its last error: java.lang.IllegalArgumentException:
-    Unexpected acknowledgement from non-voter 2
+    Unexpected acknowledgement from non-voter 1
