@@ -1,10 +1,10 @@
-# Found by muster fuzz, and not fixed. The cause may be in the core or in the property.
+# Redis crashes after each release and loses the tombstone, so n3 releases its record again at every poll. Each crash also
+# costs a subscription and two scripts sent whole, which the bound of `store_spared` left out. Found by muster fuzz.
 version: 1
 name: burst-of-commands
-description: a member sends Redis more commands than its bound, while the others are paused or cut off
-seeds: 2
+description: a member that reconnects after each of many Redis crashes keeps its pace
+seeds: 1..20
 lenient: true
-expect_failure: store_spared
 duration: 30s
 cluster:
   nodes: 3

@@ -10,6 +10,7 @@
 #define BY_ORDER        16 /* more: an order is published, answered, looked at, led by */
 #define BY_LEDGER       4  /* ledger read and written, record, wake: once for each version */
 #define BY_STALL        4  /* leader record read and renewed, own record, question for a twin */
+#define BY_RESET        4  /* subscription, question for a twin, two scripts sent whole */
 
 /* Commands that a process has sent since `from`, by its own clock. */
 struct process {
@@ -64,6 +65,9 @@ HANDLER_DOES(on_command, void, own, allow(w, BY_ORDER))
 /* After a stall a member trusts nothing that it knew (R13). */
 HANDLER_DOES(on_stalled, struct process, p, p->more += BY_STALL)
 
+/* Only a fault resets a connection, and a store that has restarted knows no script. */
+HANDLER_DOES(on_reset, struct process, p, p->more += BY_RESET)
+
 /* It joins, votes, and leads perhaps. */
 HANDLER(on_restart, void, own)
 {
@@ -91,7 +95,8 @@ static const struct muster_on on[] = {
     {EFFECT(REQUEST), on_request},      {INPUT(COMMAND), on_command},
     {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
-    {EVENT(RESTART), on_restart},       {0},
+    {EVENT(RESTART), on_restart},       {EVENT(RESET), on_reset},
+    {0},
 };
 
 const struct muster_property muster_check_store_spared = {
@@ -106,8 +111,9 @@ const struct muster_property muster_check_store_spared = {
         "ledger and fetch a missing ledger; plus 4 per heartbeat. That is 76 in 3 s for three "
         "members with defaults; unthrottled retries send hundreds. Each cluster action start or "
         "end and each new leader adds 4 for a ledger version and 2 per member, an operator "
-        "command adds 16, and a restart or stall 4, in that window and the next. Work item "
-        "traffic is excluded. A violation means that a failed command is retried immediately.",
+        "command adds 16, and a restart, stall or connection reset 4, in that window and the next. "
+        "Work item traffic is excluded. A violation means that a failed command is retried "
+        "immediately.",
     .by_default = true,
     .applies = muster_to_members,
     .per_process = sizeof(struct process),
