@@ -33,7 +33,8 @@ class StoredData(RealCase):
         self.assertIn("corrupt state", self.muster(0, "logs", "program.jsonl"))
 
     def test_musterd_replays_decisions_that_it_no_longer_makes(self):
-        for name, records in (("stale-decision", 896), ("repeated-seal", 923)):
+        for name, records in (("stale-decision", 896), ("repeated-seal", 923),
+                              ("late-ledger", 1987)):
             trace = gzip.decompress((self.folder / f"{name}.jsonl.gz").read_bytes())
             (self.folder / "old.jsonl").write_bytes(trace)
             self.assertRegex(self.muster(0, "replay", "old.jsonl"),
