@@ -42,9 +42,12 @@ const char *take_line(struct loader *l, const struct muster_doc *node, const cha
 
 bool has_before(const struct muster_scenario *s, uint32_t entry, enum muster_verb_kind verb)
 {
+    const struct muster_entry *later = &s->timeline[entry];
+    const muster_time latest =
+        later->when == 0 ? later->at : later->until > 0 ? later->until : MUSTER_NEVER;
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
-        if (i != entry && e->verb == verb && e->at <= s->timeline[entry].at)
+        if (i != entry && e->verb == verb && e->at <= latest)
             return true;
     }
     return false;

@@ -25,7 +25,7 @@ void take_owners(struct loader *l, const struct muster_doc *node, struct muster_
 /* A text of at most 255 bytes; `otherwise` where there is none, or a longer one. */
 const char *take_line(struct loader *l, const struct muster_doc *node, const char *otherwise);
 
-/* Whether an entry with this verb comes before another. */
+/* Whether an entry with this verb can come before another. */
 bool has_before(const struct muster_scenario *s, uint32_t entry, enum muster_verb_kind verb);
 
 /* idle_store_faults.c */

@@ -119,6 +119,13 @@ class Files(KeysCase):
                                         cluster={"configs": {"next": {"env": {"V": "new"}}}}),
                              ["old", "changed", "old", "new"])
 
+    def test_a_restart_may_wait_for_a_stop_that_comes_later(self):
+        stop, restart = {"at": "5s", "stop": "n1"}, {"when": "stopped", "restart": "n1"}
+        self.assertEqual(self.lines({"run": shell("echo up; exec sleep 99")}, stop, restart),
+                         ["up", "up"])
+        self.write({}, stop, {**restart, "until": "4s"})
+        self.assertIn("no crash or stop before it", self.muster(0, "lint", "x.yaml"))
+
     def test_mistakes(self):
         self.assertIn("cannot read", self.error({"files": {"a": "missing"}}))
         self.assertIn("under 'text'", self.error({"files": {"a": "one\ntwo"}}))
