@@ -106,9 +106,10 @@ void workload_generate_lua(struct muster_world *w, uint32_t client, bool final)
 {
     struct recorder *r = w->recorder;
     struct muster_random random = workload_random(w, client);
-    const char *json =
-        muster_lua_model_generate(r->lua, r->history.count + 1,
-                                  final ? r->client[client].finals_done + 1 : 0, &random);
+    const struct history_client *c = &r->client[client];
+    const bool is_prompted = c->prompted > 0 && c->prompted == w->now;
+    const char *json = muster_lua_model_generate(
+        r->lua, r->history.count + 1, final ? c->finals_done + 1 : 0, is_prompted, &random);
     if (!json) {
         recorder_reject(w, "%s", r->lua->error);
         return;

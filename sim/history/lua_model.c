@@ -62,9 +62,9 @@ static const char driver[] =
     "return function(n, op)\n"
     "  local state = copy(states[n])\n"
     "  return number(state, model.step(state, copy(op)))\n"
-    "end, function(id, n)\n"
+    "end, function(id, n, prompted)\n"
     "  local op = final[n] or model.generate\n"
-    "  if type(op) == 'function' then return op(id) end\n"
+    "  if type(op) == 'function' then return op(id, prompted) end\n"
     "  return op\n"
     "end, model.generate, #final\n";
 
@@ -156,6 +156,7 @@ bool muster_lua_model_open(struct muster_lua_model *m, const struct muster_model
 
 struct generation {
     uint32_t id, final;
+    bool is_prompted;
     const char *json;
 };
 
@@ -165,16 +166,18 @@ static int generate(lua_State *l)
     lua_getfield(l, LUA_REGISTRYINDEX, "generate");
     lua_pushinteger(l, g->id);
     lua_pushinteger(l, g->final);
-    lua_call(l, 2, 1);
+    if (g->is_prompted) /* otherwise nil, as for a script that predates `when` */
+        lua_pushboolean(l, 1);
+    lua_call(l, 2 + g->is_prompted, 1);
     g->json = (const char *)muster_lua_to_json(l).at;
     lua_setfield(l, LUA_REGISTRYINDEX, "generated");
     return 0;
 }
 
 const char *muster_lua_model_generate(struct muster_lua_model *m, uint32_t id, uint32_t final,
-                                      struct muster_random *r)
+                                      bool is_prompted, struct muster_random *r)
 {
-    struct generation g = {id, final, NULL};
+    struct generation g = {id, final, is_prompted, NULL};
     m->random = r;
     const bool generated = call(m, generate, &g);
     m->random = NULL;

@@ -23,9 +23,9 @@ struct muster_lua_model {
  * m->error. */
 bool muster_lua_model_open(struct muster_lua_model *m, const struct muster_model *model, void *span,
                            size_t size);
-/* The JSON of generate(id), or of final operation number `final` if that is not 0. Valid until the
- * next call. Null: see m->error. */
+/* The JSON of generate(id, is_prompted), or of final operation number `final` if that is not 0.
+ * Valid until the next call. Null: see m->error. */
 const char *muster_lua_model_generate(struct muster_lua_model *m, uint32_t id, uint32_t final,
-                                      struct muster_random *r);
+                                      bool is_prompted, struct muster_random *r);
 
 #endif

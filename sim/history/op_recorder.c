@@ -332,6 +332,8 @@ bool muster_history_create(struct muster_world *w)
     for (uint32_t kind = MUSTER_EVENT_OP_INVOKE; kind <= MUSTER_EVENT_OP_CONFLICT; kind++)
         w->interest[kind] &= ~INTEREST_FACTS;
     w->interest[MUSTER_EVENT_OP_DEPENDENCY] &= ~INTEREST_FACTS;
+    if (w->scenario->workload->when != 0)
+        w->interest[kind_index(w->scenario->workload->when)] |= INTEREST_WORKLOAD;
     w->recorder = muster_arena_take(w->arena, sizeof *w->recorder);
     return w->recorder && workload_start(w);
 }
@@ -343,6 +345,8 @@ void muster_history_digest(const struct muster_world *w, struct muster_digest *d
     for (uint32_t i = 0; i < r->clients && !r->client[i].process; i++) {
         muster_digest_word(d, r->client[i].due);
         muster_digest_word(d, r->client[i].draws);
+        if (r->client[i].prompted > 0)
+            muster_digest_word(d, r->client[i].prompted);
         muster_digest_word(d, w->calm_since);
     }
 }

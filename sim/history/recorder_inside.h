@@ -17,6 +17,7 @@ struct history_client {
     /* Of a client that the workload drives: */
     muster_time due; /* its next invocation, or the timeout */
     uint32_t draws, finals_done, key;
+    muster_time prompted; /* when `workload.when` last ended its pause; 0: never */
     enum { LOCK_FREE, LOCK_UNKNOWN, LOCK_HELD } lock;
     muster_time finals_began;      /* when the first of the `finals_done` was invoked */
     muster_time first_ok, last_ok; /* before the first fault, if `recovery` is checked; 0: none */

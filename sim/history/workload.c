@@ -3,10 +3,12 @@
 #include "sim/history/lua_model.h"
 #include "sim/history/models.h"
 #include "sim/history/recorder_inside.h"
+#include "sim/world/goals.h"
 #include "sim/world/overtime.h"
 
 #define BACKOFF_DIVISOR 16
 #define FINALS_INTERVAL (30 * MUSTER_SECOND)
+#define PROMPT_GOAL     "the event of workload.when ends the pause of a client"
 
 static void wake_at(struct muster_world *w, uint32_t client, muster_time at)
 {
@@ -34,6 +36,8 @@ bool workload_start(struct muster_world *w)
             pause_from(w, r->clients - 1, load->from);
         }
     }
+    if (load->when != 0)
+        muster_goal(w, PROMPT_GOAL, false);
     r->history.marks_final = r->clients > 0;
     r->finals = load->model.kind == MUSTER_MODEL_TRANSACTIONS ? 1 : load->keys;
     r->values = muster_arena_take(w->arena, load->keys * sizeof *r->values);
@@ -81,6 +85,23 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
         if (c->open > 0)
             recorder_deliver(w, client);
         wake_at(w, client, w->now + load->timeout);
+    }
+}
+
+void muster_history_prompt(struct muster_world *w, uint32_t process)
+{
+    const struct muster_workload *load = w->scenario->workload;
+    if (w->now < load->from || w->now >= load->until)
+        return;
+    for (uint32_t i = 0; i < w->recorder->clients; i++) {
+        struct history_client *c = &w->recorder->client[i];
+        const bool pauses = c->node == process && !c->process && c->open == 0 && c->due > w->now;
+        /* The operation may cause the event again, and time must advance. */
+        if (pauses && w->now > c->prompted + load->pause_min) {
+            c->prompted = w->now;
+            wake_at(w, i, w->now);
+            muster_goal(w, PROMPT_GOAL, true);
+        }
     }
 }
 

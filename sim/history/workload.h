@@ -30,6 +30,7 @@ struct muster_workload {
     uint32_t weight[MUSTER_F_COUNT];    /* relative frequency of each function */
     uint32_t keys;
     muster_dur pause_min, pause_max; /* between a completion and the client's next invocation */
+    uint16_t when;                   /* a kind of record that ends such a pause; 0: none */
     muster_dur timeout;
     muster_time from, until; /* when operations are generated */
     muster_dur settle;       /* from `until` or the last fault to the final reads */

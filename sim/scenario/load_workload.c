@@ -51,6 +51,8 @@ const struct muster_field muster_workload_fields[] = {
     FIELD("keys", NUMBER, "number of keys in use at a time", INTO(muster_workload, keys),
           .least = 1, .most = 10000, .otherwise = "3 for kv, 5 for transactions"),
     FIELD("every", RANGE, "a client's pause between operations", .otherwise = "10ms..100ms"),
+    FIELD("when", TEXT, "an event that ends this pause for the clients on its node",
+          .example = "leader_elected"),
     FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
@@ -286,6 +288,12 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
     load->pause_min = 10 * MUSTER_MILLISECOND;
     load->pause_max = 100 * MUSTER_MILLISECOND;
     load_pause(l, section, &load->pause_min, &load->pause_max);
+    const struct muster_doc *when = muster_field_value(section, "when");
+    load->when = when ? load_event(l, when) : 0;
+    if (load->when != 0 && load->when < MUSTER_EVENT_NOTE)
+        COMPLAIN(l, when->mark,
+                 "'when' needs an event that a node reports, such as leader_elected or one of "
+                 "`events`");
     /* Not a share of the duration: shrinking that would turn slow replication into lost items. */
     const bool has_items = muster_models[load->model.kind].has_items;
     if (load->settle == 0)
@@ -303,7 +311,7 @@ static void load_schedule(struct loader *l, const struct muster_doc *section,
 
 void load_workload(struct loader *l, const struct muster_doc *root)
 {
-    static const char *const for_clients[] = {"operations", "keys", "settle", NULL};
+    static const char *const for_clients[] = {"operations", "keys", "settle", "when", NULL};
     static const char *const for_both[] = {"concurrency", "every", "timeout", "from",
                                            "until",       NULL};
     const struct muster_doc *section = muster_field_value(root, "workload");

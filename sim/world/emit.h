@@ -4,6 +4,7 @@
 #ifndef MUSTER_SIM_WORLD_EMIT_H
 #define MUSTER_SIM_WORLD_EMIT_H
 
+#include "sim/history/op_recorder.h"
 #include "sim/world/audience.h"
 
 /* world.c: update the claim of the process, the numbers, and the facts for properties. */
@@ -26,11 +27,13 @@ __attribute__((always_inline)) static inline uint64_t emit_record(struct muster_
     if (w->sink)
         w->sink(w->sink_cookie, w, r);
     audience_show(w, calls, r);
-    if (interest & (INTEREST_TIMELINE | INTEREST_EXPECT)) {
+    if (interest & (INTEREST_TIMELINE | INTEREST_EXPECT | INTEREST_WORKLOAD)) {
         if (interest & INTEREST_TIMELINE)
             timeline_on_record(w, r);
         if (interest & INTEREST_EXPECT)
             expect_on_record(w, r);
+        if (interest & INTEREST_WORKLOAD)
+            muster_history_prompt(w, r->process);
     }
     return r->number;
 }

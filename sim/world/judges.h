@@ -24,6 +24,7 @@ enum interest {
     INTEREST_EXPECT = 2,
     INTEREST_NUMBERS = 4,
     INTEREST_FACTS = 8, /* claims, and observed.h */
+    INTEREST_WORKLOAD = 16,
 };
 
 #endif

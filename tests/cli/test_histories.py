@@ -94,6 +94,33 @@ class Workloads(Case):
                 self.run_("check", "--model", model, "h.edn")
                 self.assertIn("identical", self.run_("replay", "s-1.jsonl").stdout)
 
+    def test_an_event_ends_the_pause_of_the_clients_on_its_node(self):
+        script = """local woke = event "woke"
+          task(function() if me == "n2" then sleep(1500) woke() sleep(1e6) end end)
+          while true do workload.ok(workload.next()) end"""
+        self.write("m.lua", """return {step = function() return true end, generate =
+          function(_, prompted) return {f = prompted and "prompted" or "usual"} end}""")
+        keys = ", clients: all, concurrency: 2, every: 1s, when: woke"
+        self.assertNotIn("warning", self.play("m.lua", keys=keys, script=script))
+        records = [json.loads(line) for line in self.read("s-1.jsonl").splitlines()]
+        woke, = (r["t"] for r in records if r.get("k") == "woke")
+        self.assertEqual([(r["p"], r["t"]) for r in records
+                          if r.get("k") == "op_invoke" and "prompted" in str(r)],
+                         [("n2", woke)] * 2)
+        self.assertIn("workload.when", self.play("m.lua", keys=keys + ", from: 2s", script=script))
+
+    def test_time_advances_if_each_operation_causes_that_event(self):
+        script = """local served = event "served"
+          while true do workload.ok(workload.next()) served() end"""
+        self.write("m.lua", "return {step = function() return true end, "
+                            "generate = function() return {f = 'x'} end}")
+        self.play("m.lua", keys=", clients: all, concurrency: 2, when: served", script=script)
+
+    def test_only_an_event_of_a_node_can_end_a_pause(self):
+        for event, error in ("op_ok", "an event that a node reports"), ("electd", "unknown event"):
+            self.assertIn(error, self.play("kv", keys=f", clients: all, when: {event}", code=65))
+        self.assertIn("needs 'clients'", self.play("kv", keys=", when: leader_elected", code=65))
+
     def test_each_planted_bug_is_caught_in_the_run_and_in_its_export(self):
         for model, bug, name in BUGS:
             with self.subTest(model=model, bug=bug):
