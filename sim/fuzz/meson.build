@@ -31,6 +31,7 @@ sim_sources += files(
   'strategies/maintenance.c',
   'strategies/mutation.c',
   'strategies/run_conditions.c',
+  'strategies/succession.c',
   'strategies/sweep.c',
   'strategies/tour.c',
   'strategies/transitions.c',

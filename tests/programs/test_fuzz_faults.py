@@ -42,6 +42,25 @@ int main(void) {
     return 1;
 }"""
 
+# A node leads once those before it stop answering, and the first one starts as the leader.
+BY_RANK = """serve(sub { 'ok' }) unless fork; nap(.1); $rank = substr $ENV{MUSTER_NODE}, 1;
+while (1) { $leads = !grep { ask("n$_", 'x') } 1 .. $rank - 1;
+  print $leads ? "leader $rank\\n" : "follower\\n" if $leads != $led; $led = $leads; nap(.2) }"""
+OVERLAP = """local elected, away = -1000, {}
+always("no_overlap", function(e)
+  if e.event == "leader_elected" then elected = e.at end
+  if e.event == "fired" then away[e.entry] = {at = e.at, is_early = e.at - elected < 20} end
+  if e.event ~= "ended" then return end
+  local back = away[e.entry]
+  away[e.entry] = nil
+  for _, other in pairs(away) do
+    if other.is_early and other.at > back.at and e.at - other.at > 500 then
+      return "a leader returns while its successor, which had hardly begun, is away"
+    end
+  end
+  return true
+end)"""
+
 
 class FaultsCase(SearchCase):
     def perl(self, script):
@@ -114,6 +133,16 @@ class Strategies(FaultsCase):
         self.write(self.compiled(STALE_ROLE), nodes=2, duration="45s",
                    fuzz={"faults": ["stall", "pause"]})
         self.assertEqual(self.finder(60), "holds")
+
+    def test_a_leader_returns_while_its_short_lived_successor_is_away(self):
+        config = {**self.perl(BY_RANK),
+                  "leads": {"output": r"^leader (\d)", "term": 1, "until": "^follower"}}
+        keys = {"nodes": 3, "duration": "30s", "cluster": {"script": OVERLAP},
+                "always": ["no_overlap"]}
+        self.write(config, **keys, fuzz={"faults": ["partition"]})
+        self.assertEqual(self.finder(16), "succession")
+        self.write(config, **keys, fuzz={"faults": ["partition"], "at_once": 1})
+        self.fuzz(0, 16)
 
     def test_a_long_timeline_still_gets_faults(self):
         self.write({"run": shell("echo did 1"), "acts": {"output": r"did (\d+)"}},

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Deposes the leader in the middle of its work, and then each of its successors soon after its
+ * election. The outages overlap, so that an earlier leader returns while a later one is away.
+ * That leaves replicas with entries of different terms, and with commits that only one knows of. */
+#include "sim/fuzz/aimed_faults.h"
+
+#define FIRST_TRIPS 8 /* round trips in which a new leader establishes itself */
+
+bool plan_can_depose(const struct muster_strategy_turn *t)
+{
+    /* Under `at_once`, each leader would have to be back before the next one goes. */
+    return plan_has_roles(t->frame) && !plan_sets(t->frame, "at_once");
+}
+
+/* Mostly partitions: the leader goes on taking requests that it cannot commit. */
+static uint32_t draw_outage_kind(const struct aim *a)
+{
+    const muster_fault_set kinds =
+        plan_outages(a->p, a->f, PLAN_LEADER) & (FAULT(PARTITION) | FAULT(CRASH) | FAULT(PAUSE));
+    return (kinds & FAULT(PARTITION)) && !one_in(a->r, 4) ? MUSTER_FAULT_PARTITION
+                                                          : draw_bit(a->r, kinds);
+}
+
+/* A moment within the replication of some write. Replicas sync it one after the other, so it may be
+ * on the leader's disk alone, or committed without the others knowing. */
+static struct muster_entry_trigger draw_cue(const struct aim *a)
+{
+    static const uint8_t work[MUSTER_FAMILIES] = {
+        [MUSTER_FAMILY_NETWORK] = 1, [MUSTER_FAMILY_EVENT] = 1};
+    const struct muster_baseline *b = a->f->baseline;
+    struct muster_entry_trigger t = {.event = MUSTER_EVENT_FILE_SYNCED};
+    if (!muster_member_set_has(b->syncers, b->leader)) {
+        const struct muster_operation *op = aim_draw_routine(a, work);
+        t.event = op ? op->sample.kind : 0;
+    }
+    if (one_in(a->r, 2)) {
+        t.nth = 2;
+        t.then = draw_length(a->r, plan_round_trip(a->f) / 16, plan_round_trip(a->f) / 2);
+    }
+    return t;
+}
+
+/* `followers` would leave out a predecessor that is down, or still believes that it leads. */
+static bool isolate_from_all(const struct aim *a, struct muster_plan_entry *e)
+{
+    const char *const leader[] = {"leader", NULL};
+    const char *store = a->f->baseline->uses_store ? "store" : NULL;
+    return entry_partition(e, leader, plan_names(a->f, plan_replicas(a->f, PLAN_LEADER), store).at);
+}
+
+/* Take the leader out at an event within the round. */
+static void depose(const struct aim *a, struct plan_period round, struct muster_entry_trigger when,
+                   muster_dur length)
+{
+    const struct plan_period period = {round.from, length};
+    struct muster_plan_entry *e =
+        plan_add_outage(a->p, a->f, draw_outage_kind(a), PLAN_LEADER, period, a->r);
+    if (e && e->fault == MUSTER_FAULT_PARTITION && !isolate_from_all(a, e))
+        a->p->count--;
+    if (!e || when.event == 0)
+        return;
+    when.at = e->when.at;
+    when.until = when.at + round.length;
+    e->when = when;
+}
+
+bool strategy_succession(const struct muster_strategy_turn *t)
+{
+    struct muster_random random = plan_begin(t->plan, t->frame, t->seed), *r = &random;
+    const struct aim a = aim_of(t->plan, t->frame, t->guide, r);
+    const uint32_t rounds = one_in(r, 4) ? 4 : 2; /* each needs time for three elections */
+    const muster_dur trip = plan_round_trip(t->frame);
+    struct plan_period round = {a.from, a.span / rounds / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
+    for (uint32_t i = 0; i < rounds; i++, round.from += round.length) {
+        const struct muster_entry_trigger first = draw_cue(&a);
+        depose(&a, round, first, draw_length(r, round.length / 4, round.length / 5 * 2));
+        const uint32_t successors = 1 + below(r, 2);
+        for (uint32_t nth = 1; nth <= successors; nth++) {
+            struct muster_entry_trigger next = {.event = NOTE(LEADER_ELECTED), .nth = nth};
+            next.then = draw_length(r, trip, FIRST_TRIPS * trip);
+            if (one_in(r, 3))
+                next.then = draw_length(r, next.then, round.length / 8);
+            depose(&a, round, next, draw_length(r, round.length / 2, round.length));
+        }
+    }
+    return t->plan->count > 0;
+}
