@@ -127,7 +127,7 @@ cluster:
       return true
     end)
 
-    -- Such a loop would be slow to simulate until `recovery` gives up.
+    -- These loops would be slow to simulate until `recovery` gives up.
     local repeats = {}
     always("no_snapshot_loop", function(e)
       if e.event == "restart" or e.event == "applied" then counts[e.member] = nil end
@@ -135,6 +135,17 @@ cluster:
       repeats[e.member] = counts[e.member] == e[1] and repeats[e.member] + 1 or 1
       counts[e.member] = e[1]
       return repeats[e.member] < 100, e.member .. " has installed the same snapshot 100 times"
+    end)
+
+    local since, sends  -- from the first final request, which waits for the end of all faults
+    always("no_message_loop", function(e)
+      if e.event == "op_invoke" and not since and cjson.decode(e.data).final then
+        since, sends = e.at, 0
+      end
+      if e.event ~= "net.sent" or not since then return end
+      if e.at - since > 10000 then since, sends = e.at, 0 end
+      sends = sends + 1
+      return sends < 20000, "after the faults, the nodes send 20000 messages within 10 s"
     end)
 
     -- A node that leaves out a part of the contract misses one of these goals.
@@ -172,18 +183,24 @@ fuzz: {until: 10s}
 workload:
   model: lua
   clients: all
-  concurrency: 3
-  every: 1ms..600ms
+  concurrency: 6  # so that an isolated leader collects several entries
+  every: 1ms..1200ms
+  when: leader_elected
   until: 11s
   script: |
     local nodes, keys = ${nodes}, 3
     local supported = {add = ${membership}, remove = ${membership}, transfer = ${transfer}}
-    local function generate(id)
+    local function generate(id, is_new_leader)
       local chosen = ${request}
       if chosen then return chosen end
       local key, node = "k" .. math.random(keys), "n" .. math.random(nodes)
       local percent = math.random(100)
-      if percent <= 55 then return {f = "write", key = key, value = id} end
+      -- A new leader's clients get consecutive ids, so together they read every key.
+      if is_new_leader and percent <= 82 then return {f = "read", key = "k" .. id % keys + 1} end
+      -- The last key is rarely written, so its value often has to come from a snapshot.
+      if percent <= 55 then
+        return {f = "write", key = "k" .. (percent <= 4 and keys or math.random(keys - 1)), value = id}
+      end
       if percent <= 82 then return {f = "read", key = key} end
       -- Mostly `add`, so that the cluster usually has the voters to survive a fault.
       local f = percent <= 94 and "add" or percent <= 98 and "transfer" or "remove"

@@ -109,6 +109,18 @@ def test_false_reports_are_caught(edit, message, tmp_path):
 
 
 @pytest.mark.ci
+@pytest.mark.parametrize("start, code", [(8, 1), (2, 0)])
+def test_a_flood_of_messages_fails_only_after_the_faults(start, code, tmp_path):
+    (tmp_path / "flood.pl").write_text(f"""use Socket; sleep {start};
+        socket S, AF_INET, SOCK_DGRAM, 0; $to = pack_sockaddr_in(9, inet_aton("n2"));
+        send S, "x", 0, $to for 1..20000""")
+    path = filtered_library(tmp_path, "[ $(uname -n) = n1 ] && perl flood.pl & exec NODE")
+    env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
+    done = call(code, MUSTER, "run", path / "scenario.yaml", env=env, cwd=tmp_path)
+    assert ("no_message_loop" in done.stdout) == bool(code)
+
+
+@pytest.mark.ci
 def test_a_library_may_lack_membership_changes_and_transfers(tmp_path):
     path = filtered_library(tmp_path, "stdbuf -oL sed /cluster/Q | NODE") / "scenario.yaml"
     path.write_text(json.dumps({**json.loads(path.read_text()),
