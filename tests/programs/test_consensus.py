@@ -115,8 +115,10 @@ def test_a_flood_of_messages_fails_only_after_the_faults(start, code, tmp_path):
         socket S, AF_INET, SOCK_DGRAM, 0; $to = pack_sockaddr_in(9, inet_aton("n2"));
         send S, "x", 0, $to for 1..20000""")
     path = filtered_library(tmp_path, "[ $(uname -n) = n1 ] && perl flood.pl & exec NODE")
+    path /= "scenario.yaml"
+    path.write_text(json.dumps({**json.loads(path.read_text()), "workload": {"until": "5s"}}))
     env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
-    done = call(code, MUSTER, "run", path / "scenario.yaml", env=env, cwd=tmp_path)
+    done = call(code, MUSTER, "run", path, env=env, cwd=tmp_path)
     assert ("no_message_loop" in done.stdout) == bool(code)
 
 
