@@ -119,6 +119,15 @@ class Files(KeysCase):
                                         cluster={"configs": {"next": {"env": {"V": "new"}}}}),
                              ["old", "changed", "old", "new"])
 
+    def test_lua_limits_name_no_key_that_programs_lack(self):
+        for loop, message in (('t[#t + 1] = ("x"):rep(999) .. #t', "keep less in its variables"),
+                              ("", "an endless loop?")):
+            script = f'local t = {{}} always("x", function() while true do {loop} end end)'
+            self.write({}, cluster={"script": script})
+            output = self.muster(None, "run", "x.yaml")
+            self.assertIn(message, output)
+            self.assertNotIn("cluster.config", output)
+
     def test_a_restart_may_wait_for_a_stop_that_comes_later(self):
         stop, restart = {"at": "5s", "stop": "n1"}, {"when": "stopped", "restart": "n1"}
         self.assertEqual(self.lines({"run": shell("echo up; exec sleep 99")}, stop, restart),

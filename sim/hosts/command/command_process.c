@@ -242,6 +242,7 @@ static void load_properties(struct muster_scenario *s, const struct muster_scrip
     struct muster_service_config *c = s->config;
     const struct muster_mark mark = {text->file, text->line, 1};
     c->lua = (struct muster_script_config){.memory = SCRIPT_MEMORY,
+                                           .has_fixed_limits = true,
                                            .steps = MUSTER_SCRIPT_STEPS,
                                            .masters = s->store.masters};
     c->lua.script = muster_script_load(text, &c->lua, &s->place[0], memory, d);

@@ -313,7 +313,8 @@ void script_machine_failed(struct script_machine *m, lua_State *thread, int stat
     char room[PLACE_SIZE];
     const char *place = locate(m, thread, room);
     if (status == LUA_ERRMEM || m->memory.exhausted) {
-        m->remedy = "raise `memory_kib` in `cluster.config`";
+        m->remedy = m->config->has_fixed_limits ? "keep less in its variables, or shorten the run"
+                                                : "raise `memory_kib` in `cluster.config`";
         snprintf(m->error, sizeof m->error, "%s: out of memory, of which it has %u KiB", place,
                  (unsigned)(m->config->memory / 1024));
         return;
@@ -338,7 +339,8 @@ const char *script_machine_explain(const struct script_machine *m,
         snprintf(text, SCRIPT_EXPLANATION_SIZE, "%s; %s", m->error, m->remedy);
     else
         snprintf(text, SCRIPT_EXPLANATION_SIZE, "%s%s", m->error,
-                 m->steps < m->config->steps ? ""
-                                             : " If not, raise `lua_steps` in `cluster.config`");
+                 m->steps < m->config->steps || m->config->has_fixed_limits
+                     ? ""
+                     : " If not, raise `lua_steps` in `cluster.config`");
     return text;
 }

@@ -46,6 +46,7 @@ struct muster_script_config {
     uint64_t memory;                        /* bytes of the Lua state */
     uint64_t steps;                         /* instructions between two waits */
     uint32_t masters;                       /* of the store: the loader's part, too */
+    bool has_fixed_limits;                  /* no key sets `memory` and `steps` */
     uint32_t count;
     struct muster_script_value value[MUSTER_SCRIPT_VALUES_MAX];
 };
