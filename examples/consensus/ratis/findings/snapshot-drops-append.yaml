@@ -1,9 +1,18 @@
-# After the pause, n1 gets entries and a snapshot at once, and never appends again. It is a race, so
-# another JVM may need another seed.
+# n1 installs a snapshot while a write waits for its log worker, and never appends again.
 version: 2
 include: ../scenario.yaml
-seeds: 2000001
+seeds: 1..3
+parameters:
+  request: '{f = "write", key = "k1", value = id}'
+cluster:
+  # `recovery` passes whenever a later snapshot happens to include the final write.
+  script: |
+    eventually("follower_applies", function(e) return e.event == "applied" and e.member == "n1" end)
+recovery: false
 timeline:
-  - {at: 3.562s, for: 3.797s, pause: n1}
+  - {at: 1ms, pause: n1, for: 1200ms}  # so that another node leads
+  # The worker stalls while it purges, so the next write stays in its queue.
+  - {when: file.removed, path: "current/log_*", of: n1, stall: n1, for: 6s}
+  - {when: file.removed, path: "current/log_*", of: n1, then: 700ms, partition: [[n1], [n2, n3]], for: 3s}
 lenient: true
-expect_failure: recovery
+expect_failure: {follower_applies: sometimes}
