@@ -109,10 +109,11 @@ cluster:
 
     local target
     local answers = {}  -- by node: whether it answered its latest final request, if only to refuse it
+    local restores = {}  -- by node: whether its count came from a snapshot; the final write repeats
     recovers_when("replicas_catch_up", function(e)
       local op, cause = completed(e), likely_cause(e)
       if e.event == "restart" then counts[e.member] = nil end
-      if has_count(e) then counts[e.member] = e[1] end
+      if has_count(e) then counts[e.member], restores[e.member] = e[1], e.event == "restored" end
       if e.event == "applied" then positions[e[2]] = e[1] end
       if e.event == "op_ok" or e.event == "op_fail" or e.event == "op_info" then
         answers[e.member] = e.event ~= "op_info" and cjson.decode(requests[e.client]).final
@@ -122,6 +123,7 @@ cluster:
       for i = 1, ${nodes} do
         local count = counts["n" .. i] or 0
         if count < target then return cause or ("n%d has %d of %d writes"):format(i, count, target) end
+        if restores["n" .. i] then return cause or ("n%d gets writes only in snapshots"):format(i) end
         if not answers["n" .. i] then return cause or ("n%d does not answer"):format(i) end
       end
       return true

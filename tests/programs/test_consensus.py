@@ -79,14 +79,17 @@ def test_a_node_must_report_what_it_applies(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.timeout(900)
-def test_a_follower_that_catches_up_must_also_answer(tmp_path):
-    library = filtered_library(
-        tmp_path, 'stdbuf -oL sed "$([ $(uname -n) != n3 ] || echo /final/d)" | NODE')
+@pytest.mark.parametrize("pipeline, edit, message", [
+    ("{} | NODE", "/final/d", "n3 does not answer"),
+    ("NODE | {}", "/^applied/{s/.[0-9]*$//;s/applied/restored/}", "n3 gets writes only in snap"),
+])
+def test_a_follower_that_catches_up_must_also_answer_and_append(pipeline, edit, message, tmp_path):
+    on_n3 = f"stdbuf -oL sed \"$([ $(uname -n) != n3 ] || echo '{edit}')\""
+    library = filtered_library(tmp_path, pipeline.format(on_n3))
     scenario = json.loads((library / "scenario.yaml").read_text())
     scenario["parameters"] = {"request": '{f = "transfer", key = "cluster", value = "n1"}'}
     (library / "scenario.yaml").write_text(json.dumps(scenario))
-    done = fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state")
-    assert "n3 does not answer" in done.stderr
+    assert message in fuzz(1, library, "--cpu-time=1s", state=tmp_path / "state").stderr
 
 
 @pytest.mark.ci

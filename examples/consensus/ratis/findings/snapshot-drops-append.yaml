@@ -4,15 +4,10 @@ include: ../scenario.yaml
 seeds: 1..3
 parameters:
   request: '{f = "write", key = "k1", value = id}'
-cluster:
-  # `recovery` passes whenever a later snapshot happens to include the final write.
-  script: |
-    eventually("follower_applies", function(e) return e.event == "applied" and e.member == "n1" end)
-recovery: false
 timeline:
   - {at: 1ms, pause: n1, for: 1200ms}  # so that another node leads
   # The worker stalls while it purges, so the next write stays in its queue.
   - {when: file.removed, path: "current/log_*", of: n1, stall: n1, for: 6s}
   - {when: file.removed, path: "current/log_*", of: n1, then: 700ms, partition: [[n1], [n2, n3]], for: 3s}
 lenient: true
-expect_failure: {follower_applies: sometimes}
+expect_failure: {recovery: sometimes}
