@@ -35,8 +35,8 @@ void muster_history_report(struct muster_world *w, uint32_t process, struct must
 bool muster_history_create(struct muster_world *w);
 /* A process has crashed or stopped. */
 void muster_history_orphan(struct muster_world *w, uint32_t process);
-/* A process has had the event `workload.when`: its idle clients send their next operation now. */
-void muster_history_prompt(struct muster_world *w, uint32_t process);
+/* If the record is the event `workload.when`, its node's idle clients send their next operation. */
+void muster_history_on_record(struct muster_world *w, const struct muster_record *r);
 /* ": " and the reason why a history property was not exercised; "" for any other property. */
 const char *muster_history_unexercised(const struct muster_world *w,
                                        const struct muster_property *p);

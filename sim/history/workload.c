@@ -88,14 +88,15 @@ void muster_workload_wake(struct muster_world *w, uint32_t client)
     }
 }
 
-void muster_history_prompt(struct muster_world *w, uint32_t process)
+void muster_history_on_record(struct muster_world *w, const struct muster_record *r)
 {
     const struct muster_workload *load = w->scenario->workload;
-    if (w->now < load->from || w->now >= load->until)
+    if (r->kind != load->when || w->now < load->from || w->now >= load->until)
         return;
     for (uint32_t i = 0; i < w->recorder->clients; i++) {
         struct history_client *c = &w->recorder->client[i];
-        const bool pauses = c->node == process && !c->process && c->open == 0 && c->due > w->now;
+        const bool pauses =
+            c->node == r->process && !c->process && c->open == 0 && c->due > w->now;
         /* The operation may cause the event again, and time must advance. */
         if (pauses && w->now > c->prompted + load->pause_min) {
             c->prompted = w->now;

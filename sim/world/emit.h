@@ -33,7 +33,7 @@ __attribute__((always_inline)) static inline uint64_t emit_record(struct muster_
         if (interest & INTEREST_EXPECT)
             expect_on_record(w, r);
         if (interest & INTEREST_WORKLOAD)
-            muster_history_prompt(w, r->process);
+            muster_history_on_record(w, r);
     }
     return r->number;
 }

@@ -95,8 +95,8 @@ class Workloads(Case):
                 self.assertIn("identical", self.run_("replay", "s-1.jsonl").stdout)
 
     def test_an_event_ends_the_pause_of_the_clients_on_its_node(self):
-        script = """local woke = event "woke"
-          task(function() if me == "n2" then sleep(1500) woke() sleep(1e6) end end)
+        script = """local woke, other = event "woke", event "other"
+          task(function() sleep(1500) if me == "n2" then woke() else other() print(1) end end)
           while true do workload.ok(workload.next()) end"""
         self.write("m.lua", """return {step = function() return true end, generate =
           function(_, prompted) return {f = prompted and "prompted" or "usual"} end}""")
