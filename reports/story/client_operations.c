@@ -57,6 +57,16 @@ const char *operation_words(struct teller *t, const struct muster_record *r, con
     return words;
 }
 
+/* A node that has operations itself is a peer, whose traffic says nothing about who answered. */
+static bool may_answer(const struct teller *t, uint64_t end)
+{
+    const struct muster_story *s = t->story;
+    for (size_t i = 0; end < t->trace->members && i < s->operation_count; i++)
+        if (s->operation[i].lane == MUSTER_LANE_OF_MEMBER(end))
+            return false;
+    return strcmp(end_name(t, end), "dns") != 0;
+}
+
 const char *operation_peers(struct teller *t, const struct muster_story_operation *x)
 {
     const struct muster_kinds received = muster_kinds_of(MUSTER_EVENT_NET_RECEIVED);
@@ -64,7 +74,7 @@ const char *operation_peers(struct teller *t, const struct muster_story_operatio
     bool has_others = false;
     for (size_t i = x->invoked; (i = muster_trace_find(t->trace, &received, i)) < x->ended; i++) {
         const struct muster_record *r = muster_trace_at(t->trace, i);
-        if (MUSTER_LANE_OF_MEMBER(r->process) != x->lane)
+        if (MUSTER_LANE_OF_MEMBER(r->process) != x->lane || !may_answer(t, r->net_received.peer))
             continue;
         const char *peer = end_name(t, r->net_received.peer);
         has_others |= last && strcmp(last, peer) != 0;

@@ -120,7 +120,7 @@ const char *result_words(uint64_t result);
 /* client_operations.c: find them; describe one by its record, as in "read k1 → 3". */
 void find_operations(struct teller *t);
 const char *operation_words(struct teller *t, const struct muster_record *r, const char **ret_key);
-/* "answered by n2": the nodes that a program heard from during an operation. May be empty. */
+/* "answered by n2": the servers that a program heard from during an operation. May be empty. */
 const char *operation_peers(struct teller *t, const struct muster_story_operation *x);
 /* activity_words.c: describe a network, file or process record. */
 void append_activity(struct teller *t, struct muster_text *text, const struct muster_record *r);

@@ -180,6 +180,16 @@ class Summaries(Case):
         trace.write_text(trace.read_text().replace('"reason":"w', '"evidence":[999999],"x":"'))
         self.assertIn("'evidence' is not", self.muster(65, "report", trace, "-o", "r.html"))
 
+    def test_a_peer_is_not_said_to_have_answered(self):
+        script = r'''op() { echo "{\"process\":1,\"type\":\"$1\",\"f\":\"$2\",\"value\":$3}"; }
+            sleep 3; op invoke read null; connect db; ask x; op ok read 5; idle'''
+        own = 'echo \'{"type":"invoke","f":"write","value":1}\'; exec "$@"'
+        for server, is_named in (SERVER, True), (["sh", "-c", own, "sh", *SERVER], False):
+            self.write(script, {}, 1, {"groups": {"db": {"run": server}}},
+                       always=["linearizable"], workload={"model": "register"})
+            output = self.play(1)
+            self.assertEqual("answered by db" in output, is_named, output)
+
     def test_lost_write_shows_who_answered_and_the_failover(self):
         script = r'''op() { echo "{\"process\":1,\"type\":\"$1\",\"f\":\"$2\",\"value\":$3}"; }
             call() { op invoke $2 $3; connect $1; ask "$2 password"; op ok $2 $4; }
