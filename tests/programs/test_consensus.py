@@ -66,8 +66,8 @@ def test_a_campaign_resumes_and_rejects_a_node_that_leaves_out_parts(tmp_path):
                         r"\| none \|\n", first.stdout)
     assert again.stdout == first.stdout and "simulated" not in again.stderr
     missed = again.stderr.splitlines()[-1]
-    assert ("no run reached leadership_transferred, snapshot_installed, snapshot_taken, "
-            "voter_removed_and_added;") in missed
+    assert ("no run reached leader_stepped_down, leadership_transferred, snapshot_installed, "
+            "snapshot_taken, voter_removed_and_added;") in missed
 
 
 @pytest.mark.ci
@@ -130,7 +130,8 @@ def test_a_library_may_lack_membership_changes_and_transfers(tmp_path):
     path = filtered_library(tmp_path, "stdbuf -oL sed /cluster/Q | NODE") / "scenario.yaml"
     path.write_text(json.dumps({**json.loads(path.read_text()),
                                 "parameters": {"membership": False, "transfer": False},
-                                "timeline": [{"at": "2s", "crash": "follower", "for": "6s"}]}))
+                                "timeline": [{"at": "2s", "crash": "follower", "for": "6s"},
+                                             {"at": "9s", "pause": "leader", "for": "1500ms"}]}))
     env = {**os.environ, "PATH": f"{build('hashicorp-raft')}:{os.environ['PATH']}"}
     call(0, MUSTER, "run", "--strict", path, env=env, cwd=tmp_path)
 
