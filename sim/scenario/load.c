@@ -113,7 +113,9 @@ const struct muster_field muster_scenario_fields[] = {
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
     FIELD("recovery", BOOLEAN, "the system must recover after the faults; the run waits for that",
           .otherwise = "true in a search, and with `finally` or `workload.commands`"),
-    FIELD("strict", BOOLEAN, "a warning fails its run; searches with `--strict` write this",
+    FIELD("strict", BOOLEAN,
+          "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
+          "and searches with it write this",
           INTO(muster_scenario, strict)),
     FIELD("assumptions", MAPPING,
           "assumptions that hold; `false` "
