@@ -106,12 +106,12 @@ enum muster_clock_which { MUSTER_CLOCK_LEASE, MUSTER_CLOCK_WALL, MUSTER_CLOCK_ST
       "the old master discards what it has, and all its clients go to the new one")                \
     X(DUMP, "dump", "takes a snapshot of the keys")                                                \
     X(RESTORE, "restore", "restarts from the snapshot")                                            \
-    X(ANSWER, "answer", "commands are answered with `error`; `for` ends it")                       \
+    X(ANSWER, "answer", "commands get `error` (some errors only affect writes); `for` ends it")    \
     X(SLOW, "slow", "every command waits `latency` longer; `for` ends it")                         \
     X(RESET, "reset", "every connection is reset")                                                 \
     X(EVICT, "evict", "every key with `key` in its name is gone")                                  \
     X(LOSE_REPLY, "lose_reply",                                                                    \
-      "the next command is executed, its reply is lost with the connection")                       \
+      "each client's next command (with `for`: all) runs, but loses its reply and connection")     \
     X(FORGET_SCRIPTS, "forget_scripts", "the script cache is emptied")                             \
     X(SET, "set", "somebody writes `value` to `key`; with `for` it expires")                       \
     X(DEMOTE, "demote",                                                                            \
@@ -131,7 +131,7 @@ enum muster_store_fault {
     X(FULL, "full", "writes that need new space fail")                                             \
     X(ERROR, "error",                                                                              \
       "syncs and a program's reads fail with EIO; what was written is kept or not, at random")     \
-    X(SLOW, "slow", "every operation (programs: every sync) takes `latency`")                      \
+    X(SLOW, "slow", "every operation (programs: every sync) takes `latency` longer")               \
     X(ROT, "rot", "one bit of each file flips, at random")                                         \
     X(LOST, "lost", "the disk is replaced by an empty one (programs: once down)")                  \
     X(DUMP, "dump", "backs up the synced data")                                                    \

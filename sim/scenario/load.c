@@ -34,7 +34,7 @@ static const struct muster_field cluster_fields[] = {
     FIELD("nodes", NUMBER,
           "number of "
           "nodes",
-          .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "3"),
+          .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "3; none with only `groups`"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "`n1`, `n2`, …"),
     FIELD("voters", NUMBER, "number of voters, taken from the first nodes", .least = 1,
@@ -82,7 +82,7 @@ const struct muster_field muster_scenario_fields[] = {
           .required = true, .least = 1, .most = TIME_MAX, .example = "60s"),
     FIELD("include", TEXT, "a fragment (`*.inc.yaml`) or scenario that is merged beneath this one"),
     FIELD("include", TEXT, "several of them", .form = MUSTER_FIELD_LIST),
-    FIELD("origin", MAPPING, "in a finding: the scenario whose changes and secrets it uses",
+    FIELD("origin", MAPPING, "in a finding: its scenario, whose changes and secrets programs use",
           .fields = muster_origin_fields),
     FIELD("env", SCALAR, "what `${NAME}` stands for", .form = MUSTER_FIELD_BY_NAME),
     FIELD("parameters", SCALAR, "the same; these win", .form = MUSTER_FIELD_BY_NAME),
@@ -112,7 +112,8 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
     FIELD("recovery", BOOLEAN, "the system must recover after the faults; the run waits for that",
-          .otherwise = "true in a search, and with `finally` or `workload.commands`"),
+          .otherwise = "true in a search of programs or `clients`, and with `finally` or "
+                       "`workload.commands`"),
     FIELD("strict", BOOLEAN,
           "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
           "and searches with it write this",
@@ -130,7 +131,7 @@ const struct muster_field muster_scenario_fields[] = {
           "bytes of each network message of a program that traces keep; 0 also masks secrets",
           INTO(muster_scenario, trace_payloads), .usual = 1 << 20, .most = 1 << 24),
     FIELD("lenient", BOOLEAN,
-          "ignore unmatched selectors, missing events and unexercised properties",
+          "makes every timeline entry `optional`, and ignores unexercised properties",
           INTO(muster_scenario, lenient)),
     FIELD("must_reach", TEXT,
           "properties, and `timeline`, that at least one seed must exercise in virtual time",

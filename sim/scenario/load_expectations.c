@@ -23,7 +23,8 @@ static const struct muster_field not_fields[] = {
 
 #define COUNT_MOST .most = (MUSTER_ANY - 1)
 const struct muster_field muster_expect_fields[] = {
-    FIELD("by", TIME, "must hold at some point up to this time", .otherwise = "the end"),
+    FIELD("by", TIME, "must hold at some point up to this time; limits cover the whole window",
+          .otherwise = "the end"),
     FIELD("after", TIME, "with `by`: start of the window"),
     FIELD("at", TIME, "must hold at this time"),
     FIELD("during", TIME, "must hold throughout this window", .form = MUSTER_FIELD_LIST,
@@ -45,7 +46,7 @@ const struct muster_field muster_expect_fields[] = {
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
     FIELD("recovery", MAPPING, "limits on recovery time", .fields = muster_recovery_fields,
           .example = "{longest: 40s}"),
-    FIELD("of", WHO, "one selector for the nodes to check; not with `target`",
+    FIELD("of", WHO, "one selector, with `event`, `result`, `counter`, `mode` or `state`",
           .otherwise = "any node; with `mode` and `state` all running nodes"),
     FILTER_FIELDS,
     FIELD("action", TEXT, "with `result`: the action"),

@@ -46,11 +46,12 @@ uint32_t load_counter(struct loader *l, const struct muster_doc *value)
 const struct muster_field muster_leaderless_fields[] = {
     LIMIT("longest", "without a break", "21s"),
     LIMIT("in_all", "all such times together", "20s..40s"),
-    LIMIT("start", "until the first leader, which the others leave out", "20s"),
+    LIMIT("start", "until the first leader, which the others omit without `after` or `during`",
+          "20s"),
     {0},
 };
 const struct muster_field muster_recovery_fields[] = {
-    LIMIT("longest", "from a fault to its recovery", "40s"),
+    LIMIT("longest", "from a `health` fault to its recovery", "40s"),
     {0},
 };
 

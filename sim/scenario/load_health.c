@@ -29,7 +29,8 @@ static const struct muster_field circuit_fields[] = {
     {0},
 };
 static const struct muster_field retry_fields[] = {
-    FIELD("state", WORD, "as `retry`", VALUE(RETRY), .words = muster_retry_words),
+    FIELD("state", WORD, "as `retry`", VALUE(RETRY), .words = muster_retry_words,
+          .otherwise = "from `failures_1h`"),
     FIELD("failures_1h", NUMBER, "failed retries of the last hour"),
     {0},
 };

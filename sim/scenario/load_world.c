@@ -25,8 +25,10 @@ static const struct muster_field tail_fields[] = {
               .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),                        \
         FIELD("loss", SHARE, "fraction of datagrams, and of TCP packets between programs",         \
               INTO(muster_link_config, loss_ppm)),                                                 \
-        FIELD("duplicate", SHARE, "rate per datagram", INTO(muster_link_config, duplicate_ppm)),   \
-        FIELD("reorder", SHARE, "fraction of datagrams", INTO(muster_link_config, reorder_ppm)),   \
+        FIELD("duplicate", SHARE, "fraction of datagrams, except programs' UDP",                   \
+              INTO(muster_link_config, duplicate_ppm)),                                            \
+        FIELD("reorder", SHARE, "fraction of datagrams, except programs' UDP",                     \
+              INTO(muster_link_config, reorder_ppm)),                                              \
         FIELD("bandwidth", NUMBER, "bytes a second in each direction; packets queue",              \
               INTO(muster_link_config, bandwidth), .most = UINT64_C(1000000000000),                \
               .otherwise = "no limit")
@@ -83,7 +85,7 @@ const struct muster_field muster_disk_fields[] = {
     FIELD("sync", RANGE, "how long a sync takes", .otherwise = "1ms..3ms", .example = "1ms..3ms"),
     FIELD("tail", MAPPING, "syncs that take longer", INTO(muster_scenario, disk),
           .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),
-    FIELD("file_kib", NUMBER, "KiB that a file can hold; a run that writes more is stopped",
+    FIELD("file_kib", NUMBER, "KiB that a model's file holds; a run that writes more is stopped",
           INTO(muster_scenario, file_kib), .usual = FILE_KIB, .least = FILE_KIB, .most = 4096),
     {0},
 };

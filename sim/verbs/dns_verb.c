@@ -8,7 +8,7 @@ static const char *const errors[] = {"SERVFAIL", "NXDOMAIN", "REFUSED", "timeout
 
 static const struct muster_field dns_fields[] = {
     FIELD("latency", TIME, "with `slow`: the delay of every answer",
-          INTO(muster_entry, dns.latency)),
+          INTO(muster_entry, dns.latency), .otherwise = "required"),
     FIELD("error", WORD, "with `fail`: the answer; `timeout` sends none",
           INTO(muster_entry, dns.error), .words = errors),
     FIELD("on", WHO, "with `slow`, `fail` and `stale`: the nodes whose queries are affected",

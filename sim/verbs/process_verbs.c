@@ -148,7 +148,7 @@ static const struct muster_field restart_fields[] = {
     FIELD("electorate", WORD, "`next`: from here on with the voters of `cluster.next`",
           INTO(muster_entry, restart.electorate), .words = electorates, .least = 1,
           .otherwise = "the one it had"),
-    FIELD("config", TEXT, "from here on with that one of `cluster.configs`, or the `first`",
+    FIELD("config", TEXT, "from here on with that one of `configs`, or the `first`",
           .otherwise = "the one it had"),
     FIELD("bootstrap", BOOLEAN, "may bootstrap the cluster, as all nodes may at time 0",
           INTO(muster_entry, restart.bootstrap)),

@@ -95,7 +95,8 @@ static const char *why_idle(const struct muster_scenario *s, const struct muster
 }
 
 const struct muster_timeline_verb muster_verb_stall = {
-    .field = FIELD("stall", WHO, "delays a program's threads at system calls or in its code"),
+    .field = FIELD("stall", WHO,
+                   "delays a program's threads at system calls, or in compiled or Python code"),
     .fields = stall_fields,
     .read = read_stall,
     .fault = MUSTER_FAULT_STALL,

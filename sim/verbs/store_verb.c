@@ -26,7 +26,8 @@ static const struct muster_field store_fields[] = {
     FIELD("key", TEXT,
           "with `set`: the key; with `evict`: a part of its name, or a pattern for one"),
     FIELD("value", TEXT, "with `set`: what is written"),
-    FIELD("latency", TIME, "with `slow`: of every command", INTO(muster_entry, store.latency)),
+    FIELD("latency", TIME, "with `slow`: of every command", INTO(muster_entry, store.latency),
+          .otherwise = "required"),
     FIELD("on", WHO,
           "with `answer`, `slow`, `reset` and `lose_reply`: the affected clients; `of` does as "
           "well, where the entry waits for no event",

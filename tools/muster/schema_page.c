@@ -208,7 +208,8 @@ static void print_verbs(struct page *p)
     fputs("\n### What `disk` can do\n\n| value | effect |\n| --- | --- |\n", p->out);
     MUSTER_DISK_FAULTS(X)
 #undef X
-    fputs("\n### Keys by fault\n\nAny other combination produces a warning.\n\n"
+    fputs("\n### Keys by fault\n\nAny other combination produces a warning or error. "
+          "Programs support neither `twin`, `target`, `command` nor the verbs from `health` on.\n\n"
           "| verb | values | keys | unsupported in Lua | unsupported for real-time programs |\n"
           "| --- | --- | --- | --- | --- |\n",
           p->out);

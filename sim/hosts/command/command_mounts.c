@@ -11,7 +11,7 @@
 
 const struct muster_field muster_service_mount_fields[] = {
     FIELD("volume", TEXT, "the name of a directory that nodes share during a run"),
-    FIELD("host", TEXT, "a file or directory on the host, relative to the working directory"),
+    FIELD("host", TEXT, "a file or directory on the host, relative to `directory`"),
     FIELD("writable", BOOLEAN, "changes reach the host", INTO(muster_service_mount, is_writable)),
     FIELD("collect", BOOLEAN, "an empty directory that `muster run --collect` saves",
           INTO(muster_service_mount, is_collected)),
