@@ -29,7 +29,7 @@ const struct muster_field muster_step_fields[] = {
 };
 
 const struct muster_field muster_policy_fields[] = {
-    FIELD("severity_threshold", SHARE, "minimum severity for a response",
+    FIELD("severity_threshold", SHARE, "minimum severity for the chain",
           INTO(muster_policy, severity_threshold_ppm), .usual = 800000),
     FIELD("description", IDLE, "has no effect"),
     FIELD("escalation_chain", MAPPING, "steps, the least invasive first", .form = MUSTER_FIELD_LIST,
@@ -122,10 +122,10 @@ const struct muster_field muster_advanced_fields[] = {
           ADVANCED(intents.limits.max_safe_mode_entries_per_day), .most = MUSTER_LIMIT_MAX),
     FIELD("anomaly_active_seconds", SECONDS, "how long an anomaly lasts after its last report",
           ADVANCED(active_for), .least = 1),
-    FIELD("history_retention_days", DAYS, "how long a record stays on disk",
+    FIELD("history_retention_days", DAYS, "how long action results stay on disk",
           ADVANCED(intents.history.retention), .least = MUSTER_HISTORY_DAY,
           .most = MUSTER_HISTORY_DAYS_MAX * MUSTER_HISTORY_DAY),
-    FIELD("max_history_entries", NUMBER, "records on disk; the newest stay",
+    FIELD("max_history_entries", NUMBER, "action results on disk; the newest stay",
           ADVANCED(intents.history.entries_max), .least = MUSTER_HISTORY_ENTRIES_MIN,
           .most = MUSTER_HISTORY_ENTRIES_MAX),
     {0},
@@ -135,7 +135,7 @@ const struct muster_field muster_blast_fields[] = {
     FIELD("share", SHARE, "fraction of members that may be under recovery at once; at least one "
                           "member",
           INTO(muster_blast_config, share_ppm)),
-    FIELD("min_healthy", NUMBER, "nothing starts with fewer healthy members",
+    FIELD("min_healthy", NUMBER, "fewer healthy members are a storm",
           INTO(muster_blast_config, healthy_min), .most = MUSTER_MEMBERS_MAX),
     FIELD("min_healthy_share", SHARE, "the same as a fraction; the greater of the two counts",
           INTO(muster_blast_config, healthy_min_ppm)),
