@@ -31,9 +31,10 @@ extern "C" {
     X(ATTEMPT_RELEASED, attempt_released, (epoch, HEX(attempt)),                                   \
       "an attempt was given up before it led")                                                     \
     X(LEADER_ELECTED, leader_elected, (epoch, HEX(attempt), until),                                \
-      "a majority promised this pair; leads until `until` on its own clock")                       \
+      "leads until `until` on its own clock (with `authority: voters`, a majority promised this "  \
+      "pair)")                                                                                     \
     X(LEASE_EXTENDED, lease_extended, (epoch, HEX(attempt), until, counter),                       \
-      "a majority echoed a renewal")                                                               \
+      "a renewal succeeded (with `authority: voters`, a majority echoed it)")                      \
     X(LEADER_LOST, leader_lost, (epoch, HEX(attempt), reason), "stepped down (enum muster_lost)")  \
     X(RELEASED, released, (epoch, HEX(attempt)), "left a tombstone in the leader record")          \
     X(ZOMBIE_RELEASED, zombie_released, (epoch, HEX(attempt)),                                     \
@@ -45,7 +46,7 @@ extern "C" {
     X(STORE_LOST, store_lost, (NONE), "no answer from the store for a renew_deadline")             \
     X(STORE_BACK, store_back, (NONE), "the store answers again")                                   \
     X(CONSENSUS, consensus, (epoch, sequence, outcome, votes),                                     \
-      "a decision was computed (enum muster_outcome)")                                             \
+      "a new decision was computed (enum muster_outcome)")                                         \
     X(CONSENSUS_APPLIED, consensus_applied, (epoch, sequence, circuit, mode),                      \
       "a decision of the current leader was applied")                                              \
     X(MEMBER_LIVE, member_live, (member), "a member's sequence advances")                          \
@@ -92,7 +93,7 @@ extern "C" {
     X(UNSEALED, unsealed, (epoch, action, result),                                                 \
       "a target could not be told of the new epoch (text: the action)")                            \
     X(SEALED, sealed, (epoch, sealed, unsealed),                                                   \
-      "the targets were told of the new epoch: cluster actions may start")                         \
+      "the targets, except the `unsealed`, were told of the new epoch: cluster actions may start") \
     X(VOTER_INITIALISED, voter_initialised, (epoch),                                               \
       "a new durable state on an operator command: no epoch up to this one is promised")           \
     X(VOTER_INIT_REFUSED, voter_init_refused, (reason, floor, known),                              \

@@ -92,7 +92,7 @@ extern "C" {
     X(TARGET_ENDED, "target_ended", target_ended, (intent, result, attempt, target),               \
       "a target has finished an effect")                                                           \
     X(TARGET_REFUSED, "target_refused", target_refused, (intent, epoch, highest, target),          \
-      "a target refused a stale epoch")                                                            \
+      "a target refused a stale epoch or assignment")                                              \
     X(TARGET_REPEATED, "target_repeated", target_repeated, (intent, epoch, attempt, target),       \
       "a target recognised a repetition and did nothing")                                          \
     X(EXECUTOR_DROPPED, "executor_dropped", executor_dropped, (intent, epoch, not_after, clock),   \
@@ -110,7 +110,8 @@ extern "C" {
       "the process connects to the store again `pause` ns after its last connection began, not "   \
       "sooner; this many have ended since a write was taken")                                      \
     X(KEY_EXPIRED, "key_expired", key_expired, (instance),                                         \
-      "the store removed a key that had expired (data: the key); told where members are scripts")  \
+      "the store removed a key that had expired (data: the key); only for scripts and "            \
+      "virtual-time programs")                                                                     \
     X(CUT, "cut", cut, (bytes), "the trace was truncated here because it is too long")             \
     X(STATE, "state", state, (epoch, HEX(attempt), until, clock),                                  \
       "a recording starts mid-incarnation; the process leads if there is an epoch (data: its "     \
@@ -153,7 +154,7 @@ extern "C" {
     X(FILE_TRUNCATED, "file.truncated", file_truncated, (size),                                    \
       "the size of a file was set (data: its path)")                                               \
     X(FILE_SYNCED, "file.synced", file_synced, (NONE),                                             \
-      "fsync or fdatasync completed (data: the path)")                                             \
+      "fsync, fdatasync or another sync completed (data: the path)")                               \
     X(FILE_RENAMED, "file.renamed", file_renamed, (old_length),                                    \
       "a file or directory was renamed (data: OLD -> NEW; OLD has old_length bytes)")              \
     X(FILE_REMOVED, "file.removed", file_removed, (NONE),                                          \

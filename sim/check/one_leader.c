@@ -101,7 +101,7 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_one_leader = {
     .name = "one_leader",
-    .rule = "no two members believe at one instant that they lead",
+    .rule = "no two unpaused members believe at one instant that they lead",
     .explain =
         "Any code that takes a lock relies on this. Only what members say of themselves "
                "counts, so the property needs no epochs and no leases, and holds for any lock or "

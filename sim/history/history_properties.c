@@ -197,7 +197,7 @@ const struct muster_property muster_history_properties[MUSTER_HISTORY_RULES] = {
     },
     {
         .name = "no_duplicate_items",
-        .rule = "a set or queue returns no item twice",
+        .rule = "a set or queue returns no item twice, unless it was enqueued twice",
         .explain =
             "Checked if `workload` has a set or queue model. A read of a set lists an item "
             "once. A queue delivers it at most as often as it was enqueued. For a queue with "

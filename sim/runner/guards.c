@@ -4,7 +4,7 @@
 
 const struct muster_property muster_guards[MUSTER_GUARDS] = {
     {.name = "no_crash",
-     .rule = "The code under test neither fails an assert nor takes a signal.",
+     .rule = "Code inside the simulator neither fails an assert nor takes a signal.",
      .explain =
          "Runs happen in worker processes. A worker that dies is replaced, and its run is a "
          "violation with the signal and the first line of its standard error. Nothing in a "
@@ -33,7 +33,8 @@ const struct muster_property muster_guards[MUSTER_GUARDS] = {
      .by_default = true},
     {.name = "determinism",
      .rule =
-         "One scenario and one seed give one hash; one seed in twenty is run twice to check it.",
+         "In virtual time, one scenario and seed give one hash; `muster run` repeats one seed in "
+         "twenty.",
      .explain =
          "One seed in twenty (with --check-determinism every one) is run twice, at another address "
          "and in memory filled with other bytes. If the hashes differ, something other than the "

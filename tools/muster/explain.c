@@ -89,7 +89,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
         return MUSTER_EXIT_USAGE;
     for (const struct muster_property *const *p = registry->properties; *p; p++) {
         if (strcmp((*p)->name, name) == 0) {
-            explain(*p, (*p)->by_default ? "checked in every scenario"
+            explain(*p, (*p)->by_default ? "checked by default for C processes"
                                          : "checked if named or implied");
             return 0;
         }

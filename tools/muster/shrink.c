@@ -42,13 +42,15 @@ static const struct muster_option options[] = {
     [OPT_PROPERTY] = {"--property", "NAME",
                       "preserve a failure of this property [the first that fails]"},
     [OPT_TIME] = {"--time", "T", "stop with the best so far after this time [20s; programs: 5m]"},
-    [OPT_JOBS] = {"--jobs", "N", "use N workers, with the same result [CPUs, up to 16]", "-j"},
+    [OPT_JOBS] = {"--jobs", "N",
+                  "use N workers, with the same result unless time runs out [CPUs, up to 16]",
+                  "-j"},
     [OPT_OUTPUT] = {"--output", "FILE",
                     "write the scenario here and its trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]", "-o"},
     [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
-    [OPT_STRICT] = {"--strict", NULL, "treat warnings as failures"},
+    [OPT_STRICT] = {"--strict", NULL, "treat warnings about one run as failures"},
     {NULL, NULL, NULL},
 };
 

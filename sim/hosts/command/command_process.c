@@ -77,7 +77,8 @@ static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
 
 static const struct muster_property service_runs = {
     .name = "service_runs",
-    .rule = "every member starts, runs until it is told to stop, and then stops",
+    .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
+            "stops",
     .explain = "A member could not be started, "
                "exited by itself, ignored its stop signal, or flooded its output.",
     .class = MUSTER_SAFETY,

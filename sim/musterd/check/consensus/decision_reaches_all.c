@@ -82,7 +82,7 @@ const struct muster_property muster_check_decision_reaches_all = {
         "Each leader restarts the sequence, so a decision with a higher epoch is always newer. A "
         "member that compares only sequences ignores a new leader until it catches up, and runs "
         "in the wrong mode meanwhile. The leader republishes with every heartbeat, so two "
-        "heartbeats and two polls suffice forevery live member. Checked at the end if the last "
+        "heartbeats and two polls suffice for every live member. Checked at the end if the last "
         "decision had a majority; not on the legacy protocol, which does not distribute decisions.",
     .class = MUSTER_LIVENESS,
     .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,

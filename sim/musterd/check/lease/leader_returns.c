@@ -259,7 +259,7 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_leader_returns = {
     .name = "leader_returns",
-    .rule = "once faults are over and a majority of the voters is up, a leader is back within "
+    .rule = "once faults are over and a majority of the voters can vote, a leader is back within "
             "lease_ttl + 2 x renew_every",
     .explain =
         "A cluster without a leader is safe but useless. Voters wait a full lease_ttl after their "
