@@ -25,9 +25,9 @@ static const struct muster_field tail_fields[] = {
               .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),                        \
         FIELD("loss", SHARE, "fraction of datagrams, and of TCP packets between programs",         \
               INTO(muster_link_config, loss_ppm)),                                                 \
-        FIELD("duplicate", SHARE, "fraction of datagrams, except programs' UDP",                   \
+        FIELD("duplicate", SHARE, "fraction of datagrams, such as programs' UDP",                  \
               INTO(muster_link_config, duplicate_ppm)),                                            \
-        FIELD("reorder", SHARE, "fraction of datagrams, except programs' UDP",                     \
+        FIELD("reorder", SHARE, "fraction of datagrams, such as programs' UDP",                    \
               INTO(muster_link_config, reorder_ppm)),                                              \
         FIELD("bandwidth", NUMBER, "bytes a second in each direction; packets queue",              \
               INTO(muster_link_config, bandwidth), .most = UINT64_C(1000000000000),                \

@@ -170,6 +170,9 @@ struct muster_supervisor_callbacks {
     /* Whether a packet sent now is lost. TCP retransmits it with Linux's backoff. */
     bool (*is_cut)(void *cookie, int from, int to);
     int64_t (*latency)(void *cookie, int from, int to, size_t size);
+    /* Of a UDP datagram on a link: whether it is sent twice. *ret_delay starts as 0, and may be set
+     * to the least time, in ns, that the first copy takes. May be null. */
+    bool (*disturb_datagram)(void *cookie, int from, int to, int64_t *ret_delay);
     /* Every event ends the step, so the caller can react before any thread's next system call. It
      * may call everything but muster_supervisor_step and _close. */
     void (*event)(void *cookie, const struct muster_supervisor_event *e);

@@ -34,6 +34,27 @@ class Sockets(NetworkCase):
                    + "; idle")
         self.assertIn("setsockopt with IP_ADD_MEMBERSHIP", self.play(0))
 
+    def test_datagrams_are_duplicated_and_reordered_on_request(self):
+        program = self.python("""
+            s = socket(AF_INET, SOCK_DGRAM); s.bind(("", 9))
+            if os.environ["MUSTER_NODE"] == "n1":
+                time.sleep(1)
+                for i in range(100):
+                    s.sendto(b"%d" % i, ("n2", 9)); time.sleep(.003)
+                time.sleep(99)
+            while True:
+                print(int(s.recv(9)), flush=True)""")
+        for fault, is_doubled, is_sorted in (({"latency": "2ms"}, False, True),
+                                             ({"duplicate": "50%"}, True, True),
+                                             ({"reorder": "50%"}, False, False)):
+            self.write(program, nodes=2, network={"latency": "1ms"},
+                       timeline=[{"at": "1ms", "link": "n1-n2", **fault}])
+            self.play(0, "--strict")
+            received = [int(line) for line in self.printed()]
+            self.assertEqual(set(received), set(range(100)))
+            self.assertEqual((len(received) > 100, received == sorted(received)),
+                             (is_doubled, is_sorted))
+
 
 class Segments(NetworkCase):
     def reads(self, size, writes=1, to="n1", no_delay=0, **keys):

@@ -40,6 +40,23 @@ int64_t native_latency(void *self, int from, int to, size_t size)
                                            &run->random[from]);
 }
 
+bool native_disturb_datagram(void *self, int from, int to, int64_t *ret_delay)
+{
+    struct native_run *run = self;
+    struct muster_world *w = run->world;
+    const uint32_t a = native_endpoint_of(run, from, to), b = native_endpoint_of(run, to, from);
+    const struct muster_link_config *l = &w->link[way(w, a, b)];
+    struct muster_random *r = &run->random[from];
+    if (l->reorder_ppm > 0 && muster_random_chance(r, l->reorder_ppm)) {
+        *ret_delay = (int64_t)(l->latency.min + muster_random_below(r, 10 * (l->latency.max + 1)));
+        layers_observe(w, *network_layers(w, a, b), LAYER_BIT(LINK_REORDER), 0);
+    }
+    if (l->duplicate_ppm == 0 || !muster_random_chance(r, l->duplicate_ppm))
+        return false;
+    layers_observe(w, *network_layers(w, a, b), LAYER_BIT(LINK_DUPLICATE), 0);
+    return true;
+}
+
 /* ---- entries ---- */
 
 /* A fault that is spent on `setup` leaves the program untested. */

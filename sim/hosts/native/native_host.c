@@ -146,9 +146,12 @@ static void open_run(struct muster_world *w)
     struct checked_run *x = muster_memory_need(sizeof *x);
     *x = (struct checked_run){
         .run = {.world = w, .scenario = w->scenario, .seed = w->seed, .folder = folder}};
-    struct muster_supervisor_options options = {.callbacks = {.is_cut = native_is_cut,
-                                                              .latency = native_latency,
-                                                              .event = native_on_event},
+    const struct muster_supervisor_callbacks callbacks = {
+        .is_cut = native_is_cut,
+        .latency = native_latency,
+        .disturb_datagram = native_disturb_datagram,
+        .event = native_on_event};
+    struct muster_supervisor_options options = {.callbacks = callbacks,
                                                 .cookie = x,
                                                 .seed = w->seed,
                                                 .realistic_tcp = config->realistic_tcp,

@@ -48,7 +48,16 @@ void sv_udp_send(struct sv_packet p, const void *data, int64_t not_before)
     p.sequence = ++sv.datagrams;
     sv_record_data(p.route.from, data, p.size);
     sv_notify_packet(&p, MUSTER_SV_SENT, data);
-    sv_ip_send(&p, data, not_before);
+    const struct muster_supervisor_callbacks *c = &sv.options.callbacks;
+    const int from = sv_network_of(p.route.from)->index, to = sv_network_of(p.route.to)->index;
+    const bool has_link =
+        from != to && from != MUSTER_SUPERVISOR_DNS && to != MUSTER_SUPERVISOR_DNS;
+    int64_t delay = 0;
+    const bool is_doubled =
+        has_link && c->disturb_datagram && c->disturb_datagram(sv.options.cookie, from, to, &delay);
+    sv_ip_send(&p, data, MAX(not_before, sv_now() + delay));
+    if (is_doubled)
+        sv_ip_send(&p, data, not_before);
 }
 
 static long udp_connect(struct sv_socket *s, const struct sv_name *name)
