@@ -254,6 +254,14 @@ class Expectations(VerdictCase):
                        timeline=[{"at": "1s", "exec": "n1", "run": [program]}])
             self.assertEqual("could not be executed" in self.play(code), code == 2)
 
+    def test_nor_is_a_program_that_a_shell_does_not_find(self):
+        missing = ["sh", "-c", "no-such-program"]
+        for time in "virtual", "real":
+            self.write("", {"run": missing, "time": time}, expect_failure="service_runs")
+            self.assertIn("could not be executed", self.play(2))
+        self.write("idle", {"check": missing}, expect_failure="check")
+        self.assertIn("status 127", self.play(2))
+
     def test_nodes_must_be_able_to_emit_the_event(self):
         config, idle = {**LEADS, **JOBS, **READY, "events": {"bad": "x"}}, {"run": ["sleep", "99"]}
         groups = {"db": {**idle, "nodes": 2}, "later": {**idle, "configs": {"two": config}}}

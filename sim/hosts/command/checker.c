@@ -4,6 +4,7 @@
 
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_exit_quote.h"
+#include "sim/hosts/command/command_verdicts.h"
 #include "sim/hosts/command/service_limits.h"
 #include "sim/world/outside.h"
 
@@ -82,8 +83,9 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     else if (status != 0 && service_tests_failed(&quote.tests))
         fail(w, MUSTER_RUN_SAFETY, "'%s' %s%s", words[0], child_end(status, how), quote.text);
     else if (status != 0)
-        fail(w, MUSTER_RUN_SAFETY, "%s%s'%s' %s%s", child.last, child.last[0] ? " (" : "", words[0],
-             child_end(status, how), child.last[0] ? ")" : "");
+        fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_RUN_SAFETY, "%s%s'%s' %s%s",
+             child.last, child.last[0] ? " (" : "", words[0], child_end(status, how),
+             child.last[0] ? ")" : "");
 }
 
 void run_checker(struct muster_world *w, const char *trace)

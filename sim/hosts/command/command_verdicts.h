@@ -5,6 +5,8 @@
 
 #include "sim/hosts/command/command_process.h"
 
+#include <sys/wait.h>
+
 #define SERVICE_CRASH_LOOP 3 /* failed incarnations */
 /* It names no node, so that it is reported once. */
 #define SERVICE_SLOW_STOP "a node was killed because it did not stop in time; raise `stop_timeout`"

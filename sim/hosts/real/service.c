@@ -317,6 +317,8 @@ static void ended(void *self, uint32_t p, int status)
         service_incarnation_exit(&m->incarnations, s->run->world, p, status, true);
         m->life.restart_at = run_now(s->run) + restart_after;
     } else {
+        if (status == SERVICE_NOT_EXECUTED)
+            service_not_executed(s->run->world, p, "service_runs");
         fail(m, "%s %s by itself%s", name_of(m), child_end(status, how),
              m->life.quote.text);
     }
