@@ -102,7 +102,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     }
     for (const struct muster_property *const *p = muster_service_properties; *p; p++) {
         if (strcmp((*p)->name, name) == 0) {
-            explain(*p, "checked with `process: command`");
+            explain(*p, (*p)->by_default ? "checked with `process: command`"
+                                         : "checked with `process: command`, if named");
             return 0;
         }
     }
