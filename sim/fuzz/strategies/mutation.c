@@ -177,7 +177,11 @@ bool strategy_mutation(const struct muster_strategy_turn *t)
 {
     struct muster_random r = plan_generator(t->seed);
     const struct muster_fuzz_kept *from = draw_kept(t, &r);
-    if (from)
-        muster_plan_mutate(t->plan, t->frame, from->plan, draw_kept(t, &r)->plan, t->seed);
-    return from != NULL;
+    if (!from)
+        return false;
+    const struct muster_plan_frame *f = t->frame;
+    muster_plan_mutate(t->plan, f, from->plan, draw_kept(t, &r)->plan, t->seed);
+    /* A system with fault patterns of its own has more entries than `count` to begin with. */
+    return !f->adapts || !plan_sets(f, "count") ||
+           (t->plan->count >= f->bounds.low && t->plan->count <= f->bounds.high);
 }
