@@ -15,7 +15,8 @@
           .otherwise = "counted from `components`"),                                               \
         FIELD("degraded_components", NUMBER, "number of such components", VALUE(DEGRADED),         \
               .otherwise = "counted from `components`"),                                           \
-        FIELD("total_components", NUMBER, "number of components", VALUE(TOTAL), .otherwise = "3")
+        FIELD("total_components", NUMBER, "number of components, at least those in `components`",  \
+              VALUE(TOTAL), .otherwise = "3")
 
 static const struct muster_field system_fields[] = {
     FIELD("status", WORD, "as `system`", VALUE(SYSTEM), .words = muster_system_words),

@@ -19,7 +19,7 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
               INTO(muster_target_config, deduplicates), .usual = true),                            \
         FIELD("busy", WORD,                                                                        \
-              "while it runs a leader's action, other actions and seals wait, "                    \
+              "with `fences`: while it runs a leader's action, other actions and seals wait, "     \
               "as for the lock of `muster-fence`",                                                 \
               INTO(muster_target_config, busy), .words = busy,                                     \
               .otherwise = "`for_other_leaders` with `process: muster`, else `never`")

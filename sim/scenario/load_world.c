@@ -46,7 +46,8 @@ const struct muster_field muster_network_fields[] = {
 };
 
 const struct muster_field muster_clock_fields[] = {
-    FIELD("offset", TIME, "how far the lease clock is ahead", INTO(muster_clock_config, offset)),
+    FIELD("offset", TIME, "in virtual time: how far the lease clock is ahead",
+          INTO(muster_clock_config, offset)),
     FIELD("drift", DRIFT, "drift of both clocks from true "
                           "time", INTO(muster_clock_config, drift_ppm),
           .example = "300ppm"),
@@ -82,7 +83,8 @@ const struct muster_field muster_disk_fields[] = {
           "even ones; `durable`: everything",
           INTO(muster_scenario, disk_model), .words = disk_models,
           .otherwise = "`linux`; `durable` in version 1"),
-    FIELD("sync", RANGE, "how long a sync takes", .otherwise = "1ms..3ms", .example = "1ms..3ms"),
+    FIELD("sync", RANGE, "how long a sync takes; programs ignore it with `durable`",
+          .otherwise = "1ms..3ms", .example = "1ms..3ms"),
     FIELD("tail", MAPPING, "syncs that take longer", INTO(muster_scenario, disk),
           .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),
     FIELD("file_kib", NUMBER, "KiB that a model's file holds; a run that writes more is stopped",

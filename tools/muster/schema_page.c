@@ -242,7 +242,7 @@ static void print_host_tables(struct page *p, const struct muster_host *host,
         fprintf(p->out, "\n## `%s`%s with `process: %s`\n", path, is_shared ? " and groups" : "",
                 host->process->name);
         if (host->script_suffix)
-            fputs("\nAny other key is passed to the script.\n", p->out);
+            fputs("\nOther keys pass scalar values to the script.\n", p->out);
         print_rows(p, *fields, NULL);
         print_mappings(p, path, *fields, NULL);
     }
