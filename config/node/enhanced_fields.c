@@ -81,7 +81,7 @@ const struct muster_field muster_phase_fields[] = {
 static const struct muster_field global_fields[] = {
     FIELD("default_action", WORD, "response to an anomaly of unknown severity",
           INTO(muster_phase_config, default_decision), .words = decisions),
-    FIELD("min_confidence_for_action", SHARE, "an anomaly below it is logged only",
+    FIELD("min_confidence_for_action", SHARE, "a lower or missing confidence means `NO_ACTION`",
           INTO(muster_phase_config, min_confidence_for_action_ppm)),
     FIELD("min_confidence_for_escalation", SHARE, "an anomaly below it does not escalate",
           INTO(muster_phase_config, min_confidence_for_escalation_ppm)),
@@ -106,7 +106,7 @@ const struct muster_field muster_advanced_fields[] = {
           "multiplies action and step timeouts", ADVANCED(intents.timeout_ppm),
           .least = MUSTER_PPM / 10, .most = 100 * MUSTER_PPM),
     FIELD("verify_recovery_success", BOOLEAN,
-          "recheck health after a success", .otherwise = "true"),
+          "recheck health after a successful repair", .otherwise = "true"),
     FIELD("verification_delay_seconds", SECONDS, "delay before and between verification checks",
           ADVANCED(intents.verify_delay), .least = MUSTER_MILLISECOND),
     FIELD("max_verification_attempts", NUMBER, "checks before the action counts as unverified",
@@ -115,14 +115,15 @@ const struct muster_field muster_advanced_fields[] = {
           ADVANCED(auto_escalate)),
     FIELD("escalation_failure_threshold", NUMBER, "consecutive failures before escalating",
           ADVANCED(escalation_failure_threshold), .least = 1, .most = 1000),
-    FIELD("max_actions_per_hour", NUMBER, "limit per member; a new leader inherits the count",
+    FIELD("max_actions_per_hour", NUMBER,
+          "per member; inherited by a new leader with `hold_history`",
           ADVANCED(intents.limits.max_actions_per_hour), .most = MUSTER_LIMIT_MAX),
     FIELD("max_safe_mode_entries_per_day", NUMBER,
-          "limit per member; a new leader inherits the count",
+          "per member; inherited by a new leader with `hold_history`",
           ADVANCED(intents.limits.max_safe_mode_entries_per_day), .most = MUSTER_LIMIT_MAX),
     FIELD("anomaly_active_seconds", SECONDS, "how long an anomaly lasts after its last report",
           ADVANCED(active_for), .least = 1),
-    FIELD("history_retention_days", DAYS, "how long action results stay on disk",
+    FIELD("history_retention_days", DAYS, "age at which action results may be deleted",
           ADVANCED(intents.history.retention), .least = MUSTER_HISTORY_DAY,
           .most = MUSTER_HISTORY_DAYS_MAX * MUSTER_HISTORY_DAY),
     FIELD("max_history_entries", NUMBER, "action results on disk; the newest stay",
@@ -132,8 +133,8 @@ const struct muster_field muster_advanced_fields[] = {
 };
 
 const struct muster_field muster_blast_fields[] = {
-    FIELD("share", SHARE, "fraction of members that may be under recovery at once; at least one "
-                          "member",
+    FIELD("share", SHARE,
+          "fraction of members that one orchestrator may recover at once; at least one member",
           INTO(muster_blast_config, share_ppm)),
     FIELD("min_healthy", NUMBER, "fewer healthy members are a storm",
           INTO(muster_blast_config, healthy_min), .most = MUSTER_MEMBERS_MAX),
@@ -144,7 +145,7 @@ const struct muster_field muster_blast_fields[] = {
           INTO(muster_blast_config, clear_after)),
     FIELD("zones", TEXT, "members of each zone; one zone per member",
           .form = MUSTER_FIELD_LISTS_BY_NAME, .example = "{east: [n1, n2], west: [n3]}"),
-    FIELD("max_zones", NUMBER, "zones with members under recovery at once",
+    FIELD("max_zones", NUMBER, "zones that one orchestrator may recover at once",
           INTO(muster_blast_config, zones_max), .least = 1, .most = MUSTER_MEMBERS_MAX),
     {0},
 };
@@ -159,7 +160,7 @@ const struct muster_field muster_backoff_fields[] = {
 };
 
 const struct muster_field muster_breaker_fields[] = {
-    FIELD("failure_threshold", NUMBER, "failures that open it",
+    FIELD("failure_threshold", NUMBER, "failures, minus successes, that open it",
           INTO(muster_breaker_config, failure_threshold), .least = 1,
           .most = MUSTER_BREAKER_THRESHOLD_MAX),
     FIELD("success_threshold", NUMBER, "probes that close it",
@@ -202,7 +203,8 @@ const struct muster_field muster_enhanced_fields[] = {
     FIELD("advanced", MAPPING, "limits, verification, escalation, history",
           WITHIN(muster_enhanced_config), .by_code = true, .fields = muster_advanced_fields,
           .example = "{max_actions_per_hour: 10}"),
-    FIELD("blast_radius", MAPPING, "how much may be under recovery at once; no limit without it",
+    FIELD("blast_radius", MAPPING,
+          "how many members one orchestrator may recover at once; no limit without it",
           INTO(muster_enhanced_config, intents.blast), .by_code = true,
           .fields = muster_blast_fields, .example = "{share: 10%}"),
     FIELD("dry_run", BOOLEAN, "older name of `dry_run_mode`"),
