@@ -39,11 +39,12 @@ extern "C" {
     X(REPLY, "in.reply", in_reply, (endpoint), MUSTER_DATA_FLAT, "a request ended")                \
     X(PUSH, "in.push", in_push, (NONE), MUSTER_DATA_FLAT, "a subscription message arrived")        \
     X(MESSAGE, "in.message", in_message, (from, type), MUSTER_DATA_TEXT,                           \
-      "a datagram arrived from another member")                                                    \
+      "a datagram arrived from a member")                                                          \
     X(DISK, "in.disk", in_disk, (operation, file), MUSTER_DATA_BYTES, "a disk operation ended")    \
     X(ACTION, "in.action", in_action, (result, attempt, epoch), MUSTER_DATA_TEXT,                  \
       "an action ended")                                                                           \
-    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT, "an operator command")          \
+    X(COMMAND, "in.command", in_command, (verb), MUSTER_DATA_TEXT,                                 \
+      "an operator command, anomaly report or workload operation")                                 \
     X(PROGRAM, "in.program", in_program, (how, code), MUSTER_DATA_NONE,                            \
       "a program of the user ended")
 #define MUSTER_EFFECT_TABLE(X, HEX, NONE)                                                          \
@@ -82,9 +83,9 @@ extern "C" {
     X(STORE, "store", store, (what, instance, keys, counted),                                      \
       "a Redis fault (data: its name), with the remaining key count if known")                     \
     X(DISK_FAULT, "disk_fault", disk_fault, (what, on),                                            \
-      "a disk began or ceased to misbehave (data: the fault's name)")                              \
+      "a disk fault began or ended (data: its name, except `dump` and `restore`)")                 \
     X(DURABLE, "durable", durable, (file, size, trimmed),                                          \
-      "a sync ended well: ground truth of what the disk holds (data: the file, up to 512 bytes)")  \
+      "a sync succeeded: what the disk really holds (data: the file's last 512 bytes)")            \
     X(HEALTH_SET, "health_set", health_set, (NONE),                                                \
       "a process's health source changed (data: health text)")                                     \
     X(TARGET_STARTED, "target_started", target_started, (intent, epoch, attempt, target),          \
@@ -99,9 +100,10 @@ extern "C" {
       "the executor read its clock and dropped a late effect")                                     \
     X(EXECUTOR_STARTED, "executor_started", executor_started, (intent, epoch, not_after, clock),   \
       "the executor read its clock and sent the effect")                                           \
-    X(DISK_DONE, "disk_done", disk_done, (operation, file, status), "a disk operation ended")      \
+    X(DISK_DONE, "disk_done", disk_done, (operation, file, status),                                \
+      "never emitted; see `in.disk`")                                                              \
     X(CODE_CRASHED, "code_crashed", code_crashed, (signal),                                        \
-      "the code under test failed an assert or took a signal")                                     \
+      "never emitted; see `no_crash`")                                                             \
     X(TARGET_SEALED, "target_sealed", target_sealed, (intent, epoch, highest, target),             \
       "a target was told of an epoch (highest: what it knew before)")                              \
     X(REPLICA_LEFT, "replica_left", replica_left, (endpoint),                                      \

@@ -68,7 +68,7 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_one_leader_at_target = {
     .name = "one_leader_at_target",
-    .rule = "a target that can be busy starts no action while it runs one of another epoch",
+    .rule = "a fencing target that can be busy never runs cluster actions of two epochs at once",
     .explain =
         "An action keeps running at its target after its leader dies or loses the lease. Epochs "
         "cannot stop it, so muster-fence holds a lock until the command ends, and the next leader "

@@ -260,7 +260,7 @@ static const struct muster_on on[] = {
 const struct muster_property muster_check_leader_returns = {
     .name = "leader_returns",
     .rule = "once faults are over and a majority of the voters can vote, a leader is back within "
-            "lease_ttl + 2 x renew_every",
+            "lease_ttl + 2 x renew_every (native protocol)",
     .explain =
         "A cluster without a leader is safe but useless. Voters wait a full lease_ttl after their "
         "last echo, then a campaign takes at most two renewals; Patroni and Kubernetes also state "

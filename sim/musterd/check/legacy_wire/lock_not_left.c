@@ -85,8 +85,8 @@ static const struct muster_on on[] = {
 
 const struct muster_property muster_check_lock_not_left = {
     .name = "lock_not_left",
-    .rule = "the legacy lock never stays with a member that could lead but does not: a shutdown "
-            "releases it, a restart reclaims it",
+    .rule = "without faults, the legacy lock never stays with a member that could lead but does "
+            "not: a shutdown releases it, a restart reclaims it",
     .explain =
         "The legacy lock is a name with a 30 s TTL. Keeping it at shutdown, or being locked out "
         "by one's own name after a restart, leaves the cluster leaderless for that long. A member "
