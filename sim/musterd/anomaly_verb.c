@@ -112,7 +112,7 @@ static void warn_of_anomaly(const struct muster_scenario *s, uint32_t entry,
 
 const struct muster_timeline_verb muster_verb_anomaly = {
     .field = FIELD("anomaly", MAPPING,
-                   "reports an anomaly; repeats get distinct types with suffixes `.1`, `.2`, …",
+                   "reports an anomaly; `every` makes distinct types with suffixes `.1`, `.2`, …",
                    .fields = report_fields, .example = "{type: power_fault, severity: 0.92}"),
     .fields = anomaly_fields,
     .read = read_anomaly,

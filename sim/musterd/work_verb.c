@@ -101,7 +101,7 @@ static uint32_t submit(struct muster_world *w, uint32_t p, const struct muster_e
 const struct muster_timeline_verb muster_verb_work = {
     .field = FIELD(
         "work", MAPPING,
-        "submits a work item (needs `config: {work_items: N}`); repeats add `.1`, "
+        "submits a work item (needs `config: {work_items: N}`); `every` adds `.1`, "
         "`.2`, … to the id, and an entry for several nodes adds the node's name, "
                    "or its number if that is too long",
         .fields = item_fields, .example = "{id: a, action: safe_mode}"),

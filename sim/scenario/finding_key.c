@@ -28,7 +28,7 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("search_runs", NUMBER,
           "if all seeds pass, `muster run` fuzzes for this failure with so many runs",
           INTO(muster_finding, search_runs), .most = 1000000),
-    FIELD("search_duration", TIME, "virtual time of each of those runs",
+    FIELD("search_duration", TIME, "virtual time of each such run, at least `duration`",
           INTO(muster_finding, search_duration), .least = 1, .most = TIME_MAX,
           .otherwise = "`duration`"),
     {0},

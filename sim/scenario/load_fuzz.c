@@ -11,12 +11,12 @@
 
 const struct muster_field muster_fuzz_fields[] = {
     FIELD("faults", TEXT,
-          "kinds of faults that may be added: `crash`, or `store` for every "
+          "fault kinds that may be added: `crash`, or `store` for every "
           "`store_…`",
           .form = MUSTER_FIELD_LIST, .otherwise =
               "all but those that `muster fuzz --left-out` lists"),
     FIELD("without", TEXT,
-          "kinds of faults that are never added, such as `power_loss`, `kill` or `new_address`",
+          "fault kinds that are never added, such as `power_loss`, `kill` or `new_address`",
           .form = MUSTER_FIELD_LIST),
     FIELD("often", TEXT,
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
@@ -24,12 +24,15 @@ const struct muster_field muster_fuzz_fields[] = {
     FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
     FIELD("at_once", NUMBER, "how many nodes may be faulty at the same time", .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "all"),
-    FIELD("at_once", NUMBER, "the same for each of some groups", .form = MUSTER_FIELD_BY_NAME,
+    FIELD("at_once", NUMBER, "the same, by group", .form = MUSTER_FIELD_BY_NAME,
           .example = "{etcd: 1}"),
-    FIELD("count", TEXT, "how many entries are generated", .pattern = "[0-9]+( *[.][.] *[0-9]+)?",
-          .otherwise = "1..24", .example = "1..24"),
-    FIELD("count", NUMBER, "the same, when it is one number", .least = 1, .most = COUNT_MAX),
-    FIELD("length", RANGE, "how long a fault lasts",
+    FIELD("count", TEXT,
+          "how many entries are generated; musterd's built-in core gets more from fault patterns "
+          "and mutations",
+          .pattern = "[0-9]+( *[.][.] *[0-9]+)?", .otherwise = "1..24 before mutations",
+          .example = "1..24"),
+    FIELD("count", NUMBER, "the same, as one number", .least = 1, .most = COUNT_MAX),
+    FIELD("length", RANGE, "how long most faults last; not a strict limit",
           .otherwise = "scaled to the system's timeouts; 1ms..20s for musterd"),
     FIELD("from", TIME, "earliest start of a fault", INTO(muster_fuzz_bounds, from),
           .otherwise = "0s; 2s for musterd"),

@@ -14,7 +14,8 @@ static const char *const calls[] = {"any",  "send",   "receive", "read",   "writ
 static const char *const points[] = {"before", "after", NULL};
 
 static const struct muster_field stall_fields[] = {
-    FIELD("by", TIME, "the delay; with `for`, of each matching call; with `places`, the longest",
+    FIELD("by", TIME,
+          "the delay; with `for`, of one matching call at a time; with `places`, the longest",
           INTO(muster_entry, stall.by), .least = 1, .otherwise = "until `for` ends",
           .example = "100ms"),
     FIELD("call", WORD, "the kind of system call; `send` and `receive` are for sockets",
