@@ -16,14 +16,14 @@
 static const char *const architectures[] = {"x86-64", "arm64", NULL};
 
 const struct muster_field muster_finding_fields[] = {
-    FIELD("scenario", TEXT, "the name of the scenario in which it was found", .required = true),
+    FIELD("scenario", TEXT, "the scenario in which it was found", .required = true),
     FIELD("property", TEXT, "the property that failed", .required = true),
-    FIELD("message", TEXT, "the message of that failure", .required = true),
+    FIELD("message", TEXT, "that failure's message", .required = true),
     FIELD("architecture", WORD,
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),
     FIELD("own_entries", NUMBER,
-          "positions of that scenario's own entries in the timeline; shrinking keeps them",
+          "timeline positions of that scenario's own entries; shrinking keeps them",
           .form = MUSTER_FIELD_LIST),
     FIELD("search_runs", NUMBER,
           "if all seeds pass, `muster run` fuzzes for this failure with so many runs",

@@ -12,7 +12,7 @@ const struct muster_field muster_finally_fields[] = {
     FIELD("run", SCALAR, "the program and its arguments", .form = MUSTER_FIELD_LIST,
           .otherwise = "the program of an idle group", .example = "[pytest, checks/]"),
     FIELD("run", TEXT, "the name of one of `cluster.commands`"),
-    FIELD("within", TIME, "a command that fails is retried for this long",
+    FIELD("within", TIME, "a failing command is retried for this long",
           INTO(muster_entry, lasts), .least = 1, .most = TIME_MAX, .otherwise = "one attempt"),
     FIELD("timeout", TIME, "an attempt is killed, and has failed, after this time",
           INTO(muster_entry, exec.timeout), .least = 1, .most = TIME_MAX,

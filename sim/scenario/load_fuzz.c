@@ -22,7 +22,7 @@ const struct muster_field muster_fuzz_fields[] = {
           "fault kinds that any plan may use; with `surroundings`, also musterd's fault patterns",
           .form = MUSTER_FIELD_LIST),
     FIELD("nodes", TEXT, "which nodes may be hit", .form = MUSTER_FIELD_LIST, .otherwise = "all"),
-    FIELD("at_once", NUMBER, "how many nodes may be faulty at the same time", .least = 1,
+    FIELD("at_once", NUMBER, "how many nodes may be faulty at once", .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "all"),
     FIELD("at_once", NUMBER, "the same, by group", .form = MUSTER_FIELD_BY_NAME,
           .example = "{etcd: 1}"),

@@ -7,7 +7,7 @@
 static const char *const addresses[] = {"same", "new", NULL};
 
 #define ADDRESS_FIELD                                                                              \
-    FIELD("address", WORD, "the IP address of an unmodified program when it next starts",          \
+    FIELD("address", WORD, "an unmodified program's IP address at its next start",                 \
           INTO(muster_entry, new_address), .words = addresses)
 
 static void renew_address(struct muster_world *w, uint32_t p, const struct muster_entry *e)
@@ -90,7 +90,7 @@ static const struct muster_field crash_fields[] = {
     FIELD("disk", WORD,
           "`kept` and `torn`: a power failure loses what was not synced, or a part of it; `lost`: "
           "an empty disk; `cached`: only the process dies, and the next power failure takes the "
-          "rest",
+          "rest; in real time, `kept` means `cached`",
           INTO(muster_entry, crash.disk), .words = disks),
     FIELD("keeps", WORD,
           "with `disk: torn`, of a program: a random part of what was not synced, or only the "
@@ -145,12 +145,13 @@ const struct muster_timeline_verb muster_verb_crash = {
 static const char *const electorates[] = {"first", "next", NULL};
 
 static const struct muster_field restart_fields[] = {
-    FIELD("electorate", WORD, "`next`: from here on with the voters of `cluster.next`",
+    FIELD("electorate", WORD, "`next`: switches to the voters of `cluster.next`",
           INTO(muster_entry, restart.electorate), .words = electorates, .least = 1,
           .otherwise = "the one it had"),
-    FIELD("config", TEXT, "from here on with that one of `configs`, or the `first`",
+    FIELD("config", TEXT, "from now on that one of `configs`, or the `first`",
           .otherwise = "the one it had"),
-    FIELD("bootstrap", BOOLEAN, "may bootstrap the cluster, as all nodes may at time 0",
+    FIELD("bootstrap", BOOLEAN,
+          "may bootstrap the cluster, like all nodes at time 0, until the next `restart`",
           INTO(muster_entry, restart.bootstrap)),
     ADDRESS_FIELD,
     {0},

@@ -209,6 +209,7 @@ static void print_verbs(struct page *p)
     MUSTER_DISK_FAULTS(X)
 #undef X
     fputs("\n### Keys by fault\n\nAny other combination produces a warning or error. "
+          "`keeps`, `address`, `files` and `fails` need programs in virtual time. "
           "Programs support neither `twin`, `target`, `command` nor the verbs from `health` on.\n\n"
           "| verb | values | keys | unsupported in Lua | unsupported for real-time programs |\n"
           "| --- | --- | --- | --- | --- |\n",
