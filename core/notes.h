@@ -36,11 +36,12 @@ extern "C" {
     X(LEASE_EXTENDED, lease_extended, (epoch, HEX(attempt), until, counter),                       \
       "a renewal succeeded (with `authority: voters`, a majority echoed it)")                      \
     X(LEADER_LOST, leader_lost, (epoch, HEX(attempt), reason), "stepped down (enum muster_lost)")  \
-    X(RELEASED, released, (epoch, HEX(attempt)), "left a tombstone in the leader record")          \
+    X(RELEASED, released, (epoch, HEX(attempt)),                                                   \
+      "left a tombstone in the leader record, or released the legacy lock")                        \
     X(ZOMBIE_RELEASED, zombie_released, (epoch, HEX(attempt)),                                     \
-      "released a record of its own that came too late")                                           \
+      "will release a record of its own that came too late")                                       \
     X(STALLED, stalled, (late),                                                                    \
-      "the process stalled or its clock jumped; cluster effects wait for a new echo")              \
+      "the process stalled or its clock jumped; cluster effects wait for a lease renewal")         \
     X(STORE_ERROR, store_error, (reaction),                                                        \
       "Redis returned an error (text), with the reaction (enum muster_reaction)")                  \
     X(STORE_LOST, store_lost, (NONE), "no answer from the store for a renew_deadline")             \
@@ -48,7 +49,7 @@ extern "C" {
     X(CONSENSUS, consensus, (epoch, sequence, outcome, votes),                                     \
       "a new decision was computed (enum muster_outcome)")                                         \
     X(CONSENSUS_APPLIED, consensus_applied, (epoch, sequence, circuit, mode),                      \
-      "a decision of the current leader was applied")                                              \
+      "the leader's decision was applied (legacy protocol: its own)")                              \
     X(MEMBER_LIVE, member_live, (member), "a member's sequence advances")                          \
     X(MEMBER_SUSPECT, member_suspect, (member),                                                    \
       "the member was silent for over three heartbeat_every")                                      \
@@ -69,7 +70,8 @@ extern "C" {
     X(STOPPED, stopped, (restart_after),                                                           \
       "shut down: nothing more comes from this process (text: why); in the simulator it starts "   \
       "again after this many ns, unless that is 0")                                                \
-    X(TWO_VOTERS, two_voters, (NONE), "two voters tolerate no loss")                               \
+    X(TWO_VOTERS, two_voters, (NONE),                                                              \
+      "two voters: with `authority: voters`, they tolerate no loss")                               \
     X(ANOMALY, anomaly, (decision, severity, confidence, recurrence),                              \
       "an anomaly was reported, and what was decided (text: its type, and why)")                   \
     X(PHASE, phase, (phase, from),                                                                 \
@@ -83,9 +85,10 @@ extern "C" {
       "an operator or a failure ends this leadership (planned: drains first; text: who "           \
       "is to follow)")                                                                             \
     X(HANDOVER_REFUSED, handover_refused, (reason),                                                \
-      "leadership stays where it is (enum muster_refusal; text: who was to follow)")               \
+      "no handover takes place (enum muster_refusal; text: who was to follow)")                    \
     X(PAUSE_ASKED, pause_asked, (on, epoch, count),                                                \
-      "an operator pauses the cluster's recovery, or resumes it (text: why); not durable yet")     \
+      "an operator pauses the cluster's recovery, or resumes it (text: why, except with the "      \
+      "local coordinator); not durable yet")                                                       \
     X(PAUSE_DURABLE, pause_durable, (on, epoch, count),                                            \
       "a majority of the voters stored the command: it now holds under any leader")                \
     X(PAUSE_REFUSED, pause_refused, (on, reason),                                                  \
@@ -134,9 +137,10 @@ extern "C" {
     X(ORIGIN_LOCK, origin_lock, (held, until),                                                     \
       "beside the lease: the legacy lock was taken, or is gone")                                   \
     X(ACTION_PREPARED, action_prepared, (intent, epoch, action, subject),                          \
-      "a cluster action waits for a majority of the voters to store it")                           \
+      "a cluster action waits for `ledger_durable`")                                               \
     X(LEDGER_DURABLE, ledger_durable, (epoch, count),                                              \
-      "a majority of the voters has this version of the ledger on disk")                           \
+      "a majority of the voters has this ledger version on disk (`authority: store`: the leader "  \
+      "and Redis have it)")                                                                        \
     X(LEDGER_INHERITED, ledger_inherited, (epoch, count, passed),                                  \
       "a new leader continues with this version of the ledger, read this long ago")                \
     X(DRY_RUN_REFUSED, dry_run_refused, (on),                                                      \
@@ -144,7 +148,7 @@ extern "C" {
     X(ORDERS_KEPT, orders_kept, (dry_run, phase),                                                  \
       "this member stored dry run and phase (text); they survive a restart")                       \
     X(ORDERS_HELD, orders_held, (dry_run, phase, epoch),                                           \
-      "a majority of the voters stored dry run and phase (text); the next leader inherits them")   \
+      "the ledger durably holds dry run and phase (text); the next leader inherits them")          \
     X(ORDERS_LOST, orders_lost, (dry_run, phase),                                                  \
       "stored dry run and phase are unreadable; dry run is on until an operator ends it")          \
     X(STORE_ERROR_OVER, store_error_over, (NONE),                                                  \

@@ -35,7 +35,7 @@ extern "C" {
     X(RECOVERIES, "recoveries", false, "recoveries started",                                       \
       "actions started, excluding retries; for a custom process, every action dispatched")         \
     X(HELD_BACK, "held_back", false, "recoveries held back",                                       \
-      "times that a rule blocked an action")
+      "times that a rule blocked an action; automatic repeats of one block count once")
 
 enum muster_number {
 #define X(id, name, is_time, label, what) MUSTER_NUMBER_##id,

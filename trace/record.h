@@ -165,7 +165,7 @@ extern "C" {
     X(PROCESS_EXECUTED, "process.executed", process_executed, (pid),                               \
       "a process executed a program (data: its file name, without the directory)")                 \
     X(PROCESS_EXITED, "process.exited", process_exited, (pid, code, signal),                       \
-      "a process ended, other than by a crash of its node")                                        \
+      "a process ended, unless muster removed it, as at a crash or timeout")                       \
     X(EXEC_STARTED, "exec.started", exec_started, (entry),                                         \
       "the command of an `exec` entry started (data: the command)")                                \
     X(EXEC_SUCCEEDED, "exec.succeeded", exec_succeeded, (entry),                                   \
@@ -173,13 +173,15 @@ extern "C" {
     X(EXEC_FAILED, "exec.failed", exec_failed, (entry, allowed),                                   \
       "the command of an `exec` entry failed or timed out (data: what happened)")                  \
     X(OBSTACLE, "node.obstacle", obstacle, (NONE),                                                 \
-      "a call that was refused or a special file that was missing, before the node failed")        \
+      "a refused call, missing special file, unknown host name or similar, before the node "       \
+      "failed")                                                                                    \
     X(DNS_LOOKUP, "dns.lookup", dns_lookup, (addresses, first, alias, stale),                      \
-      "a DNS query (data: NAME TYPE: ANSWER; first: the index of the first node in the answer)")   \
+      "a DNS query (data: NAME TYPE: ANSWER; first: the lowest node index in the answer)")         \
     X(DNS_CHANGED, "dns.changed", dns_changed, (NONE),                                             \
       "a DNS fault affects the node, or the node got an alias or a new address (data: which)")     \
     X(THREAD_STALLED, "thread.stalled", thread_stalled, (delay),                                   \
-      "a thread is delayed at a system call (data: before or after, the call, and its file)")      \
+      "a thread is delayed at a system call (data: before or after, the call, its file) or in "    \
+      "code (data: where)")                                                                        \
     X(THREAD_RESUMED, "thread.resumed", thread_resumed, (NONE), "the stall of a thread is over")   \
     X(DISK_REFUSED, "disk.refused", disk_refused, (error),                                         \
       "a disk fault made a call of a program fail with this errno (data: the call and path)")      \
