@@ -85,7 +85,8 @@ class Watchdog(Compiled):
                 self.assert_undisturbed(('start', 'a', probe, name))
 
     def test_interpreter(self):
-        self.assertGreater(self.assert_undisturbed(python('a', 'print(sum(range(300000)))')), 100)
+        # The loop must outlast several ticks of the watchdog on a fast machine, too.
+        self.assertGreater(self.assert_undisturbed(python('a', 'print(sum(range(5000000)))')), 100)
 
     @unittest.skipUnless(shutil.which('strace'), 'needs strace')
     def test_loop_that_only_reads_is_found_without_hashing_memory(self):
