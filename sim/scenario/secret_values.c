@@ -129,6 +129,8 @@ static void add_line(const struct needles *n, const char *line)
     bool is_named = false;
     add_needle(n, line);
     for (const char *at = line; *(at += strspn(at, SEPARATORS));) {
+        if (at > line && at[-1] == ':' && starts_with(at, "//") && strchr(at, '@'))
+            at += strlen("//"); /* a URL's user name may be a token */
         const char *word = muster_memory_copy(n->memory, at, strcspn(at, SEPARATORS));
         const bool is_mixed = strpbrk(word, "0123456789") && word[strspn(word, "0123456789./")];
         if (is_named || is_mixed || (login.begin && at >= login.begin && at < login.end))

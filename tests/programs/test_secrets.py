@@ -96,6 +96,12 @@ class Secrets(RealCase):
         self.assertLessEqual({(name, secret) for name in ("console", "r.html", "crash-1.jsonl")
                               for secret in ("ENV", "FILE", "URL", "VAR", "REDIS")}, self.leaks())
 
+    def test_a_token_in_place_of_a_user_name_is_masked(self):
+        (self.folder / "u.yaml").write_text("""{version: 2, duration: 1s, trace_payloads: 0,
+            cluster: {process: command, nodes: 1, config: {env: {U: "https://tok3f9a1c@db/x"},
+              run: [sh, -c, 'echo using $(echo $U | cut -c9-17); sleep 9']}}}""")
+        self.assertIn("using *********\n", self.muster(0, "logs", "u.yaml"))
+
     @pytest.mark.ci
     def test_replay_reads_the_files_of_the_project(self):
         self.muster(1, "run", "crash.yaml", "--trace-dir", "t")
