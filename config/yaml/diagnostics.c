@@ -69,7 +69,9 @@ static bool continues_secret(struct muster_mark mark, struct muster_bytes line)
         return false;
     const struct muster_bytes before = line_of(mark);
     const char *text = (const char *)before.at, *end = text + before.size;
-    if (before.size > SECRET_REACH || indentation(line) <= indentation(before))
+    /* A line without a key is the value, even if it is not indented as one. */
+    const bool has_key = line.size > 0 && memchr(line.at, ':', line.size);
+    if (before.size > SECRET_REACH || (has_key && indentation(line) <= indentation(before)))
         return false;
     const char *value = muster_secret_find(text, end).begin;
     return value && (value == end || *value == '|' || *value == '>');

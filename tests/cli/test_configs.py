@@ -69,6 +69,7 @@ class Configs(Case):
                       '{"password":"S3cret"}', "{password: *S3cret}", "{password: !S3cret }",
                       '{password: "S3cret}', '{password: "${UNSET_WORD:-S3cret}"}',
                       "\n  password:\n    @S3cret", "\n  password: a: S3cret",
+                      "\n  password:\n  S3cret\n  host: a", "\n  password: >-\nS3cret\n",
                       "{password: " + "S3cret" * 40 + ", datbase: 1}"):
             self.assertNotIn("S3cret", self.lint_daemon(f"store: {store}", 65))
 
