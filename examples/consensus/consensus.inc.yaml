@@ -133,7 +133,7 @@ cluster:
     local repeats = {}
     always("no_snapshot_loop", function(e)
       if e.event == "restart" or e.event == "applied" then counts[e.member] = nil end
-      if e.event ~= "restored" then return e.event == "applied" or nil end
+      if e.event ~= "restored" then return end
       repeats[e.member] = counts[e.member] == e[1] and repeats[e.member] + 1 or 1
       counts[e.member] = e[1]
       return repeats[e.member] < 100, e.member .. " has installed the same snapshot 100 times"
