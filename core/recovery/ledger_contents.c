@@ -268,8 +268,8 @@ void muster_intents_inherit(struct muster_intents *intents, const struct muster_
     if (t->authority->corrects) {
         if (is_valid && !intents->news) /* else `assumed` may lack what has happened here */
             correct(intents, &r);
-        /* Replace it, or the next leader would take its intents for running, however old they are.
-         * But that ends the corrections, so not while it lists just those that are assumed here. */
+        /* Replace this version, or the next leader would treat its old intents as running. That
+         * also shuts out later corrections, so wait while it lists exactly the assumed intents. */
         const bool awaits_correction = r.open != 0 && r.open == intents->assumed.actions;
         intents->news |= !awaits_correction && !t->authority->as_0_4;
         return;

@@ -183,7 +183,7 @@ static void answer(struct process *p, struct muster_world *w, const struct muste
     judge_due(w, r->process);
     for (uint32_t i = 0; i < MUSTER_CHECK_ANOMALIES; i++) {
         struct anomaly *a = &p->anomaly[i];
-        /* An intent answered when it was prepared. A call since then waits for its end. */
+        /* An action counts once, when it is prepared: its start answers no later report. */
         if (!muster_check_names(r->data, a->type) || (intent > 0 && intent == a->intent))
             continue;
         a->intent = intent > 0 ? intent : a->intent;
