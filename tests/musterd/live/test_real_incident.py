@@ -46,6 +46,11 @@ def await_renewals(cluster, count):
     return wait(lambda: len(cluster.accepted()) >= served + count, 60)
 
 
+def await_rotation(cluster):
+    """A follower records little, so its first file can outlast the whole incident."""
+    return wait(lambda: all(os.path.exists(f'{cluster.folder}/{m}.jsonl.1') for m in NAMES), 60)
+
+
 def copy_recordings(cluster, name):
     """As an operator does: while the daemons run. Again if a file got another name meanwhile."""
     folder = os.path.join(cluster.folder, name)
@@ -139,8 +144,6 @@ def move_to_another_machine(folder, member):
 
 
 def check_second_incident(folder, elected, between):
-    check(all(os.path.exists(f'{folder}/{m}.jsonl.1') for m in NAMES),
-          'each recording has several files')
     path, text = make_scenario(folder, 'whole')
     check_reproduced('and a killed leader', path, text, elected)
     check(re.search(r'breaks off .*\n(  #.*\n)*.* for: .* crash: leader', text) and
@@ -170,6 +173,7 @@ def test_real_incident(folder):
         between = datetime.datetime.now(datetime.timezone.utc).strftime('%Y-%m-%dT%H:%M:%S.%fZ')
         if not check(await_renewals(cluster, 1) and kill_leader(cluster), 'and after a kill'):
             return
+        check(await_rotation(cluster), 'each recording has several files')
         second = copy_recordings(cluster, 'second')
     finally:
         cluster.close()
