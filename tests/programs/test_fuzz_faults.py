@@ -60,6 +60,12 @@ always("no_overlap", function(e)
   end
   return true
 end)"""
+VOTER_CRASH = """local leader, elected, crashed
+always("voters_stay", function(e)
+  if e.event == "leader_elected" then leader, elected = e.member, e.at end
+  if e.event == "crash" and e.member ~= leader and e.at == elected then crashed = e.at end
+  return e.event ~= "partition" or e.at ~= crashed, "a voter crashes as its leader is cut off"
+end)"""
 
 
 class FaultsCase(SearchCase):
@@ -143,6 +149,13 @@ class Strategies(FaultsCase):
         self.assertEqual(self.finder(16), "succession")
         self.write(config, **keys, fuzz={"faults": ["partition"], "at_once": 1})
         self.fuzz(0, 16)
+
+    def test_the_voters_restart_at_the_election_of_a_successor(self):
+        config = {**self.perl(BY_RANK),
+                  "leads": {"output": r"^leader (\d)", "term": 1, "until": "^follower"}}
+        self.write(config, nodes=3, duration="30s", cluster={"script": VOTER_CRASH},
+                   always=["voters_stay"], fuzz={"faults": ["partition", "crash"]})
+        self.assertEqual(self.finder(100), "succession")
 
     def test_a_long_timeline_still_gets_faults(self):
         self.write({"run": shell("echo did 1"), "acts": {"output": r"did (\d+)"}},

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Deposes the leader in the middle of its work, and then each of its successors soon after its
  * election. The outages overlap, so that an earlier leader returns while a later one is away.
- * That leaves replicas with entries of different terms, and with commits that only one knows of. */
+ * That leaves replicas with entries of different terms, and with commits that only one knows of.
+ * Some inputs also restart a successor's voters, which must not vote again in that term. */
 #include "sim/fuzz/aimed_faults.h"
 
 #define FIRST_TRIPS 8 /* round trips in which a new leader establishes itself */
@@ -48,6 +49,14 @@ static bool isolate_from_all(const struct aim *a, struct muster_plan_entry *e)
     return entry_partition(e, leader, plan_names(a->f, plan_replicas(a->f, PLAN_LEADER), store).at);
 }
 
+static void trigger_within(struct muster_plan_entry *e, struct plan_period round,
+                           struct muster_entry_trigger when)
+{
+    when.at = e->when.at;
+    when.until = when.at + round.length;
+    e->when = when;
+}
+
 /* Take the leader out at an event within the round. */
 static void depose(const struct aim *a, struct plan_period round, struct muster_entry_trigger when,
                    muster_dur length)
@@ -57,11 +66,30 @@ static void depose(const struct aim *a, struct plan_period round, struct muster_
         plan_add_outage(a->p, a->f, draw_outage_kind(a), PLAN_LEADER, period, a->r);
     if (e && e->fault == MUSTER_FAULT_PARTITION && !isolate_from_all(a, e))
         a->p->count--;
-    if (!e || when.event == 0)
+    if (e && when.event != 0)
+        trigger_within(e, round, when);
+}
+
+/* At the election itself, the voters have nothing from the new leader yet, so they could still
+ * prefer its predecessor. */
+static void restart_voters(const struct aim *a, struct plan_period round,
+                           struct muster_entry_trigger election)
+{
+    const struct plan_period period = {round.from,
+                                       draw_length(a->r, round.length / 64, round.length / 8)};
+    struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_CRASH, period, a->r);
+    if (!e || !ENTRY_SET(e, WORD("crash", "followers")))
         return;
-    when.at = e->when.at;
-    when.until = when.at + round.length;
-    e->when = when;
+    trigger_within(e, round, election);
+    a->p->count++;
+}
+
+/* How long a successor leads. */
+static muster_dur draw_tenure(const struct aim *a, struct plan_period round)
+{
+    const muster_dur trip = plan_round_trip(a->f);
+    const muster_dur brief = draw_length(a->r, trip, FIRST_TRIPS * trip);
+    return one_in(a->r, 3) ? draw_length(a->r, brief, round.length / 8) : brief;
 }
 
 bool strategy_succession(const struct muster_strategy_turn *t)
@@ -69,7 +97,7 @@ bool strategy_succession(const struct muster_strategy_turn *t)
     struct muster_random random = plan_begin(t->plan, t->frame, t->seed), *r = &random;
     const struct aim a = aim_of(t->plan, t->frame, t->guide, r);
     const uint32_t rounds = one_in(r, 4) ? 4 : 2; /* each needs time for three elections */
-    const muster_dur trip = plan_round_trip(t->frame);
+    const bool restarts_voters = (t->plan->allowed & FAULT(CRASH)) && one_in(r, 3);
     struct plan_period round = {a.from, a.span / rounds / MUSTER_MICROSECOND * MUSTER_MICROSECOND};
     for (uint32_t i = 0; i < rounds; i++, round.from += round.length) {
         const struct muster_entry_trigger first = draw_cue(&a);
@@ -77,9 +105,10 @@ bool strategy_succession(const struct muster_strategy_turn *t)
         const uint32_t successors = 1 + below(r, 2);
         for (uint32_t nth = 1; nth <= successors; nth++) {
             struct muster_entry_trigger next = {.event = NOTE(LEADER_ELECTED), .nth = nth};
-            next.then = draw_length(r, trip, FIRST_TRIPS * trip);
-            if (one_in(r, 3))
-                next.then = draw_length(r, next.then, round.length / 8);
+            if (restarts_voters && nth == 1)
+                restart_voters(&a, round, next);
+            else
+                next.then = draw_tenure(&a, round);
             depose(&a, round, next, draw_length(r, round.length / 2, round.length));
         }
     }
