@@ -45,8 +45,16 @@ static void check_key(struct key_check *c)
     muster_memory_free(&c->memory);
 }
 
+static bool is_unwritten(const struct muster_model *model, const char *value)
+{
+    if (model->initial)
+        return strcmp(value, model->initial) == 0;
+    return strcmp(value, "null") == 0 ||
+           (model->kind == MUSTER_MODEL_KV && strcmp(value, "\"\"") == 0);
+}
+
 /* Why even a broken system would have passed, or null. */
-static const char *find_gap(const struct muster_op_history *h, enum muster_model_kind model)
+static const char *find_gap(const struct muster_op_history *h, const struct muster_model *model)
 {
     bool succeeded = false, observed = false, has_value = false;
     for (const struct muster_op *op = h->op; op && op < h->op + h->count; op++) {
@@ -54,11 +62,11 @@ static const char *find_gap(const struct muster_op_history *h, enum muster_model
             continue;
         succeeded = true;
         observed |= op->function == MUSTER_F_READ || op->function == MUSTER_F_CAS;
-        has_value |= op->function != MUSTER_F_READ || strcmp(op->result, "null") != 0;
+        has_value |= op->function != MUSTER_F_READ || !is_unwritten(model, op->result);
     }
     if (!succeeded)
         return "no operation succeeded";
-    if (!muster_models[model].has_values)
+    if (!muster_models[model->kind].has_values)
         return NULL;
     return !observed ? "no read succeeded" : !has_value ? "no write succeeded" : NULL;
 }
@@ -68,7 +76,7 @@ struct muster_history_result muster_history_check(const struct muster_op_history
                                                   enum muster_history_rule rule)
 {
     assert(muster_model_has_rule(model->kind, rule));
-    const char *gap = find_gap(h, model->kind);
+    const char *gap = find_gap(h, model);
     struct muster_history_result result = {gap ? MUSTER_HISTORY_UNEXERCISED : MUSTER_HISTORY_VALID};
     (void)snprintf(result.text, sizeof result.text, "%s", gap ? gap : "");
     struct muster_memory memory = {0};

@@ -110,6 +110,12 @@ class Stored(Case):
     def check(self, model, code, *operations):
         self.run_("check", "--model", model, "-", input=log(*operations), code=code)
 
+    def test_reading_the_initial_value_proves_no_write(self):
+        for write, code in ("fail", 2), ("info", 2), ("ok", 1):
+            self.run_("check", "--model", "register", "--initial", "0", "-", code=code,
+                      input=log(("write", 1, write, 1), ("read", "nil", "ok", 0)))
+        self.check("kv", 2, ("put", "[1 1]", "fail", "[1 1]"), ("get", "[1 nil]", "ok", '[1 ""]'))
+
     def test_values_are_compared_by_meaning(self):
         big = 10 ** 20
         equal = [("#{1 2}", "#{2 1}"), ("#{#{:a :b} 10 9}", '[9 10 ["a" "b"]]'), ("100", "1e2"),
