@@ -98,7 +98,7 @@ void muster_history_on_record(struct muster_world *w, const struct muster_record
         const bool pauses =
             c->node == r->process && !c->process && c->open == 0 && c->due > w->now;
         /* The operation may cause the event again, and time must advance. */
-        if (pauses && w->now > c->prompted + load->pause_min) {
+        if (pauses && w->now > (c->prompted ? c->prompted + load->pause_min : 0)) {
             c->prompted = w->now;
             wake_at(w, i, w->now);
             muster_goal(w, PROMPT_GOAL, true);

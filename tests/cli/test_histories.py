@@ -107,6 +107,8 @@ class Workloads(Case):
         self.assertEqual([(r["p"], r["t"]) for r in records
                           if r.get("k") == "op_invoke" and "prompted" in str(r)],
                          [("n2", woke)] * 2)
+        self.play("m.lua", keys=keys.replace("1s", "2s"), script=script)  # in the first pause
+        self.assertIn("prompted", self.read("s-1.jsonl"))
         self.assertIn("workload.when", self.play("m.lua", keys=keys + ", from: 2s", script=script))
 
     def test_time_advances_if_each_operation_causes_that_event(self):
@@ -258,8 +260,9 @@ class Check(Case):
 
     def test_initial_values(self):
         self.check("register", log(("read", "nil", "ok", 0)), code=1)
-        self.check("register", log(("read", "nil", "ok", 0)), "--initial", "0")
-        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')))
+        self.check("register", log(("read", "nil", "ok", 0), ("write", 1, "ok", 1)),
+                   "--initial", "0")
+        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]'), ("put", "[1 1]", "ok", "[1 1]")))
         self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')), "--initial", "null", code=1)
 
     def test_an_unknown_dequeue_excuses_one_item(self):
