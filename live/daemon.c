@@ -119,7 +119,12 @@ static void on_reopen(uv_signal_t *handle, int number)
 static void on_operator_command(void *cookie, uint64_t verb, const char *text)
 {
     struct daemon *d = cookie;
-    if (!d->stopped)
+    const bool needs_enhanced = verb == MUSTER_VERB_PHASE || verb == MUSTER_VERB_DRY_RUN ||
+                                verb == MUSTER_VERB_ACKNOWLEDGE || verb == MUSTER_VERB_ANOMALY;
+    if (needs_enhanced && !d->config->core.enhanced)
+        say(d, MUSTER_LIVE_WARNING, "not_understood",
+            "this command needs 'orchestrator: enhanced'");
+    else if (!d->stopped)
         muster_live_host_command(d->host, verb, text);
 }
 

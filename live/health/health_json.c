@@ -278,6 +278,8 @@ static void complain_of_misspelt(struct translation *t, const char *part, json_t
 static void check_keys(struct translation *t, json_t *root)
 {
     complain_of_misspelt(t, NULL, root, root_keys);
+    if (!find(root, "system"))
+        complain_of_misspelt(t, NULL, root, (const char *const[]){"status", NULL});
     for (const char *const *part = root_keys; *part; part++) {
         /* The AstraGuard package writes this key, which is no misspelt `failed_components`. */
         const char *keys[1 + FIELDS + 1] = {"healthy_components"};

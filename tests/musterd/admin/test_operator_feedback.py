@@ -33,11 +33,12 @@ def texts(leader):
     expect(leader.post('/trigger', action='circuit_restart', reason='x' * 32), 200, 'only 31',
            'a long reason for an action')
     with open(f'{leader.folder}/{leader.name}/tell', 'wb') as fifo:
-        fifo.write(b'a\xff\xed\xa0\x80\x1b\npause a\0b\n')
-    wait(lambda: len(leader.said('not_understood')) == 2, PATIENCE)
-    first, second = (e['text'] for e in leader.said('not_understood'))
+        fifo.write(b'a\xff\xed\xa0\x80\x1b\npause a\0b\ndry_run on\n')
+    wait(lambda: len(leader.said('not_understood')) == 3, PATIENCE)
+    first, second, third = (e['text'] for e in leader.said('not_understood'))
     check(first.startswith("'a" + '\ufffd' * 4 + "\x1b'"), 'invalid UTF-8 is replaced')
     check('NUL' in second, 'a NUL byte does not cut a command short')
+    check('orchestrator: enhanced' in third, 'a command that would be ignored is refused')
     for addresses in (','.join([leader.socket] * 257), leader.socket + '/' * 5000):
         done = subprocess.run([tool('musterctl'), '--api', addresses, 'leader'], check=False,
                               capture_output=True, text=True)

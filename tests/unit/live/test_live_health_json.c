@@ -438,6 +438,7 @@ TEST(a_key_that_resembles_a_missing_one_is_named)
 {
     assert_becomes("{\"sytem\": {\"status\": \"FAILED\"}}", "",
                    "sytem is ignored: did you mean 'system'?");
+    assert_becomes("{\"stauts\": \"UP\"}", "", "stauts is ignored: did you mean 'status'?");
     assert_becomes("{\"system\": {\"status\": \"OK\", \"failed_component\": 3}}", "system=HEALTHY",
                    "system.failed_component is ignored: did you mean 'failed_components'?");
     assert_becomes("{\"circuit_breaker\": {\"status\": \"OPEN\"}}", "",
