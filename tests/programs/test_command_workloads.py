@@ -88,6 +88,13 @@ finally: [{on: tests}, {on: spare, run: note}]
         self.muster(0, "new", "x.yaml", "--", "sleep", "999")
         self.assertRegex(self.verdict(2, "--seed", 1), "-e check.sh' on tests .*error: lost")
 
+    def test_new_leaves_out_only_the_script_that_is_the_program(self):
+        (self.folder / "load.py").write_text("")
+        for program, is_load in (("upload.py", True), ("load.pyc", True), ("./load.py", False),
+                                 ("cd . && python3 load.py; true", False)):
+            text = self.muster(0, "new", "-", "--", "sh", program)
+            self.assertEqual("\nworkload:" in text, is_load, program)
+
     def test_bad_input(self):
         for workload, error in [({"every": "1s"}, "needs 'model' or 'commands'"),
                                 ({"commands": []}, "1 to 32"),

@@ -30,6 +30,7 @@ class Compose(ImageCase):
             "seed-test": {}, "wait": {"command": ["test", "-e", "/a"]},
             "api-tests": {"depends_on": {"seed-test": {"condition": "service_started"}}},
             "test_runner": {}, "ci": {"command": ["sh", "-c", "sleep 1 && npm run test"]},
+            "load": {"restart": "always"}, "loadgen": {"deploy": {"restart_policy": {}}},
             "load-test": {}, "users": {"image": "grafana/k6:1"}})
         scenario = yaml.load(self.text, yaml.BaseLoader)
         checks = [item["on"] for item in scenario["finally"]]

@@ -16,15 +16,18 @@ static bool stands_alone(const struct compose_service *s)
 {
     static const char *const of_servers[] = {"ports", "expose", "healthcheck", "post_start", NULL};
     const char *name, *restart = compose_string(s->keys, "restart");
-    json_t *other;
+    json_t *other, *policy = json_object_get(json_object_get(s->keys, "deploy"), "restart_policy");
+    const bool always_restarts =
+        json_is_object(policy)
+            ? !compose_is_one_of(s->c, compose_string(policy, "condition"), " none no on-failure ")
+            : compose_is_one_of(s->c, restart, " always unless-stopped ");
     for (const char *const *key = of_servers; *key; key++)
         if (json_object_get(s->keys, *key))
             return false;
     json_object_foreach (s->c->services, name, other)
         if (json_object_get(json_object_get(other, "depends_on"), s->name))
             return false;
-    return json_object_size(s->c->services) > 1 &&
-           !compose_is_one_of(s->c, restart, " always unless-stopped ");
+    return json_object_size(s->c->services) > 1 && !always_restarts;
 }
 
 /* The entrypoint and the command as one text. */

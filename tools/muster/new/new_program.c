@@ -118,17 +118,28 @@ static void add_interpreter(struct muster_doc *run, const char *script, struct m
             muster_doc_append_text(run, NULL, word, m);
 }
 
+/* True if the argument, which may be a path or a shell's command line, has the whole file name. */
+static bool names_file(const char *argument, const char *name)
+{
+    static const char separators[] = "/=;&|()<>'\" \t\n";
+    for (const char *at = argument; (at = strstr(at, name)); at++)
+        if ((at == argument || strchr(separators, at[-1])) && strchr(separators, at[strlen(name)]))
+            return true;
+    return false;
+}
+
 /* A command for each matching script in the current directory, other than the program itself. */
-static const struct muster_doc *find_scripts(const char *pattern, char *const *command,
+static const struct muster_doc *find_scripts(const char *const *patterns, char *const *command,
                                              struct muster_memory *m)
 {
     struct muster_doc *list = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     glob_t found = {0};
-    (void)glob(pattern, GLOB_BRACE, NULL, &found);
+    for (; *patterns; patterns++) /* musl has no GLOB_BRACE */
+        (void)glob(*patterns, found.gl_pathv ? GLOB_APPEND : 0, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc; i++) {
         const char *name = muster_memory_copy(m, found.gl_pathv[i], strlen(found.gl_pathv[i]));
         char *const *word = command;
-        while (*word && !strstr(*word, name))
+        while (*word && !names_file(*word, name))
             word++;
         if (*word)
             continue;
@@ -169,8 +180,10 @@ char *muster_new_program(const char *path, char *const *command)
     write_indented(out, "    ", config);
     fprintf(out, hints, port > 0 ? "" : "# ", port > 0 ? port : 8080);
     write_indented(out, "      ", tests);
-    muster_new_test_sections(out, find_scripts("{load,workload}.{sh,py}", command, &m),
-                             find_scripts("{check.sh,check.py,test_*.py}", command, &m), "tests");
+    static const char *const loads[] = {"load.sh", "load.py", "workload.sh", "workload.py", NULL};
+    static const char *const checks[] = {"check.sh", "check.py", "test_*.py", NULL};
+    muster_new_test_sections(out, find_scripts(loads, command, &m),
+                             find_scripts(checks, command, &m), "tests");
     fputs(tail, out);
     if (fclose(out) != 0)
         muster_memory_short();
