@@ -124,8 +124,13 @@ static const char *variable_at(const struct section *s, uintptr_t offset, uintpt
     return NULL;
 }
 
-/* Add the variables of a section that have changed, and count them. A name with two underscores is
- * the compiler's, such as a counter for coverage. */
+/* Such as a counter for coverage. Libraries put two underscores only inside a name: uv__count. */
+static bool is_compilers(const char *name)
+{
+    return strncmp(name, "__", 2) == 0 || strstr(name, ".__") || strstr(name, ".L__");
+}
+
+/* Add the variables of a section that have changed, and count them. */
 static void add_changes(struct muster_text *t, const struct section *s, uint32_t *count)
 {
     for (uintptr_t offset = 0; offset < s->size;) {
@@ -134,7 +139,7 @@ static void add_changes(struct muster_text *t, const struct section *s, uint32_t
             continue;
         }
         const char *name = variable_at(s, offset, &offset);
-        if ((name && strstr(name, "__")) || ++*count > NAMED_MAX)
+        if ((name && is_compilers(name)) || ++*count > NAMED_MAX)
             continue;
         char words[80];
         if (name) /* gcc numbers the variables inside of functions: calls.0 */

@@ -20,7 +20,7 @@ struct puppet {
 };
 
 /* What a library should not have. */
-static volatile uint64_t forbidden_counter;
+static volatile uint64_t puppet__counter;
 
 static uint8_t *pattern(size_t size)
 {
@@ -91,7 +91,7 @@ static bool step_memory(struct puppet *p, const char *word, const uint64_t *n)
     else if (strcmp(word, "give_back") == 0)
         free(p->kept);
     else if (strcmp(word, "count") == 0)
-        forbidden_counter = forbidden_counter + 1;
+        puppet__counter = puppet__counter + 1;
     else
         return false;
     return true;

@@ -47,9 +47,9 @@ class Memory(Case):
 class StateOutside(Case):
     def test_a_static_variable_is_named(self):
         said = self.play(do("1s", "count"))
-        self.assertRegex(said, r"puppet changes static variables, [^;]*: 'forbidden_counter'; ")
+        self.assertRegex(said, r"puppet changes static variables, [^;]*: 'puppet__counter'; ")
         self.call("run", "s.yaml", "--strict", code=2)
-        self.assertIn("'forbidden_counter'", self.call("fuzz", "s.yaml", "--runs", "1"))
+        self.assertIn("'puppet__counter'", self.call("fuzz", "s.yaml", "--runs", "1"))
 
     def test_memory_from_malloc_is_counted(self):
         for size in 24, 5000, 1000000:
