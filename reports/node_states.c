@@ -85,7 +85,7 @@ void muster_node_states_write(FILE *out, const struct muster_trace *t, size_t fo
 {
     char block[16384];
     int ends[2];
-    if (pipe2(ends, O_CLOEXEC) != 0)
+    if (!muster_subprocess_pipe(ends))
         return;
     const pid_t pid = muster_subprocess_fork(true);
     if (pid == 0) {

@@ -10,7 +10,8 @@ static uint32_t append(struct muster_trie *t, struct muster_trie_node node)
 {
     if (t->count == t->room) {
         t->room = 2 * t->room + 64;
-        void *larger = t->room > t->count ? reallocarray(t->node, t->room, sizeof node) : NULL;
+        const uint64_t size = (uint64_t)t->room * sizeof node;
+        void *larger = t->room > t->count && size == (size_t)size ? realloc(t->node, size) : NULL;
         if (!larger)
             muster_memory_short();
         t->node = larger;

@@ -109,3 +109,12 @@ void muster_subprocess_unshare(void *at, size_t size)
     if (at)
         munmap(at, size);
 }
+
+bool muster_subprocess_pipe(int ends[2])
+{
+    if (pipe(ends) != 0) /* macOS has no pipe2() */
+        return false;
+    fcntl(ends[0], F_SETFD, FD_CLOEXEC);
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC);
+    return true;
+}

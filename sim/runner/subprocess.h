@@ -9,6 +9,8 @@
 /* Like fork(), but buffered output is not printed twice. quiet: the child has no standard error and
  * dumps no core, for a run whose crash is reported elsewhere. */
 pid_t muster_subprocess_fork(bool quiet);
+/* Like pipe(), but both ends close on exec. The caller owns them. False, with errno, on failure. */
+bool muster_subprocess_pipe(int ends[2]);
 /* Fork a child that ends with its parent and leaves Ctrl-C to it. Each of them gets its end of a
  * connection in *ret_socket, and closes it. -1, with errno and without a socket, if that fails. */
 pid_t muster_subprocess_fork_worker(int *ret_socket);

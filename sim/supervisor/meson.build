@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Runs unmodified programs in virtual time.
 has_supervisor = (host_machine.system() == 'linux' and host_machine.endian() == 'little' and
-  host_machine.cpu_family() in ['x86_64', 'aarch64'])
+  host_machine.cpu_family() in ['x86_64', 'aarch64'] and
+  cc.has_member('struct statx', 'stx_mask', prefix: '#include <sys/stat.h>', args: '-D_GNU_SOURCE'))
 if has_supervisor
   supervisor_sources = files(
     'code/breakpoints.c',

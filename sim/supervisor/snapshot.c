@@ -77,7 +77,7 @@ static void run_branch(void (*run)(void *cookie), void *cookie, uint64_t *cpu)
         continue;
     sv_unpin_from_processor();
     if (status != 0)
-        sv_fail(NULL, status == W_EXITCODE(2, 0) ? sv.shared->path[0] : "a restored run crashed");
+        sv_fail(NULL, status == 2 << 8 ? sv.shared->path[0] : "a restored run crashed");
     sv_collect(false);
 }
 

@@ -8,7 +8,6 @@
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/trace_file.h"
 
-#include <fcntl.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -59,7 +58,7 @@ struct muster_trace *muster_growing_trace(const struct muster_scenario *s, uint6
     int ends[2];
     if (!muster_temporary_file_open_large(&file))
         return NULL;
-    if (pipe2(ends, O_CLOEXEC) == 0) {
+    if (muster_subprocess_pipe(ends)) {
         const pid_t pid = muster_subprocess_fork(true);
         (void)close(ends[pid != 0]);
         if (pid == 0) {

@@ -7,6 +7,9 @@
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/relocate.h"
 
+#include <limits.h>
+#include <stdlib.h>
+
 const char *muster_service_file_of(const struct muster_doc *node)
 {
     return node->mark.source ? muster_source_file(node->mark.source) : "";

@@ -6,6 +6,8 @@
 #include "sim/world/limit_reached.h"
 #include "trace/inline_xxhash.h"
 
+#include <inttypes.h>
+
 #define NOTE(id)  (MUSTER_EVENT_NOTE + (id))
 #define JOB_SLOTS (UINT32_C(1) << 19)
 #define JOBS_MAX  (JOB_SLOTS / 2)

@@ -46,7 +46,7 @@ void service_incarnations_finish(const struct service_incarnations *x, struct mu
                                  uint32_t node);
 
 /* The wait status of a command that was not found. No restart will help. */
-#define SERVICE_NOT_EXECUTED W_EXITCODE(127, 0)
+#define SERVICE_NOT_EXECUTED (127 << 8)
 /* Call this before a missing program violates `property`, so that it cannot satisfy
  * `expect_failure`. */
 void service_not_executed(struct muster_world *w, uint32_t node, const char *property);

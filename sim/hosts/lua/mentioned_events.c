@@ -83,5 +83,6 @@ bool script_string_mentions(const char *text, const char *event)
     for (text += is_anchored; *text && *text != '$'; text++)
         if (*text != '%' && *text != *at++)
             return false;
-    return !*at || (at > event && at[-1] == '.') || (is_anchored && at >= strchrnul(event, '.'));
+    return !*at || (at > event && at[-1] == '.') ||
+           (is_anchored && at >= event + strcspn(event, "."));
 }

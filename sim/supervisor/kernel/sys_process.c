@@ -294,7 +294,7 @@ static long call_exit(struct sv_thread *t)
     struct sv_process *p = t->process;
     sv_record_call(t, (int)t->arg[0]);
     if (t->call.number == SYS_exit_group || !other_thread(p, t)) {
-        sv_process_end(p, W_EXITCODE(t->arg[0] & 0xff, 0));
+        sv_process_end(p, (int)(t->arg[0] & 0xff) << 8);
         return GONE;
     }
     sv_futexes_abandon(t);

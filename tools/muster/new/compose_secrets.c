@@ -124,7 +124,10 @@ static void find_passwords(struct compose *c, const char *name, const char *valu
 {
     for (const char *at = value; (at = strstr(at, "://"));) {
         at += strlen("://");
-        add_login(c, name, at, memrchr(at, '@', strcspn(at, "/ ,")));
+        size_t size = strcspn(at, "/ ,");
+        while (size > 0 && at[size - 1] != '@')
+            size--;
+        add_login(c, name, at, size > 0 ? at + size - 1 : NULL);
     }
     if (!strstr(value, "://")) /* as for Go's MySQL driver */
         add_login(c, name, value, strstr(value, "@tcp("));
