@@ -20,7 +20,7 @@ const ORDER: Reach[] = [2, 1, 0];
 const FILES_LISTED = 25;
 const ITEMS_LISTED = 8;
 const DEPENDENCY = [/(^|\/)(vendor|node_modules|(site|dist)-packages|third_party|_deps)\//,
-    /@v\d|\/registry\/src\/|^\/usr\/(local\/)?(include|share|lib)\//];
+    /@v\d|\/registry\/src\/|\/git\/checkouts\/|^\/usr\/(local\/)?(include|share|lib)\//];
 const GENERATED = /\.pb\.|_pb2/;
 const GO_OWNER = /^[\w-]+\.[\w.-]+\/[^/@]+(?=.*\.go$)/; /* of an import path */
 

@@ -94,6 +94,8 @@ void muster_fault_keys_check(const struct muster_scenario *s, const struct muste
     const struct muster_host *host = muster_host_of(s);
     const bool real_time = !(host->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     const char *excluded = host->script_suffix ? row->not_lua : real_time ? row->not_command : "";
+    if (e->verb == MUSTER_DO_CLOCK && e->clock.which == MUSTER_CLOCK_STORE)
+        excluded = ""; /* no node's clock */
     const char *nodes = real_time ? "an unmodified program" : "a Lua model";
     char fault[64];
     snprintf(fault, sizeof fault, "%s%s%s", row->verb, *row->values ? ": " : "",

@@ -230,10 +230,11 @@ static long call_fcntl(struct sv_thread *t)
         return call_dup(t);
     case F_SETOWN:
     case F_SETOWN_EX:
+        return sv_unsupported(t, "F_SETOWN except on a pipe or socket", EINVAL);
     case F_NOTIFY:
+        return sv_unsupported(t, "F_NOTIFY", EINVAL);
     case F_SETLEASE:
-        return sv_unsupported(t, "signal-driven I/O other than F_SETOWN on a pipe or socket",
-                              EINVAL);
+        return sv_unsupported(t, "F_SETLEASE", EINVAL);
     default:
         return NATIVE;
     }
