@@ -90,7 +90,8 @@ extern "C" {
       "an operator pauses the cluster's recovery, or resumes it (text: why, except with the "      \
       "local coordinator); not durable yet")                                                       \
     X(PAUSE_DURABLE, pause_durable, (on, epoch, count),                                            \
-      "a majority of the voters stored the command: it now holds under any leader")                \
+      "a majority of the voters (`authority: store`: all) stored the command: it now holds under " \
+      "any leader")                                                                                \
     X(PAUSE_REFUSED, pause_refused, (on, reason),                                                  \
       "not taken, or not known to be durable (enum muster_refusal)")                               \
     X(UNSEALED, unsealed, (epoch, action, result),                                                 \
@@ -154,7 +155,7 @@ extern "C" {
     X(STORE_ERROR_OVER, store_error_over, (NONE),                                                  \
       "the error reported by store_error (text) has cleared")                                      \
     X(SETTING_DIFFERS, setting_differs, (member),                                                  \
-      "another member has an incompatible setting (text: which, and what to do)")                  \
+      "another member has an incompatible setting (text: which, and its effect)")                  \
     X(NEWCOMER_WAITS, newcomer_waits, (listed_by, needed),                                         \
       "this member has no vote yet: the disks of the others must remember it first (text: for "    \
       "whom it waits)")                                                                            \

@@ -35,7 +35,8 @@ extern "C" {
 #define MUSTER_INPUT_TABLE(X, HEX, NONE)                                                           \
     X(START, "in.start", in_start, (HEX(high), HEX(low), HEX(seed), flags), MUSTER_DATA_NONE,      \
       "a new incarnation takes its first input")                                                   \
-    X(TIMER, "in.timer", in_timer, (NONE), MUSTER_DATA_NONE, "a timer expired")                    \
+    X(TIMER, "in.timer", in_timer, (NONE), MUSTER_DATA_NONE,                                       \
+      "a timer expired, or a program woke")                                                        \
     X(REPLY, "in.reply", in_reply, (endpoint), MUSTER_DATA_FLAT, "a request ended")                \
     X(PUSH, "in.push", in_push, (NONE), MUSTER_DATA_FLAT, "a subscription message arrived")        \
     X(MESSAGE, "in.message", in_message, (from, type), MUSTER_DATA_TEXT,                           \
@@ -75,7 +76,7 @@ extern "C" {
     X(PARTITION, "partition", partition, (from, to),                                               \
       "packets from one endpoint to the other stop")                                               \
     X(HEAL, "heal", heal, (from, to), "packets from one endpoint to the other flow again")         \
-    X(LINK, "link", link, (from, to, latency_min, latency_max), "a link's behaviour changed")      \
+    X(LINK, "link", link, (from, to, latency_min, latency_max), "a `link` entry took effect")      \
     X(RESET, "reset", reset, (endpoint, silent), "a connection of the process was reset")          \
     X(LOST, "lost", lost, (to), "a datagram was lost")                                             \
     X(DUPLICATED, "duplicated", duplicated, (to), "a datagram was duplicated")                     \
@@ -167,9 +168,9 @@ extern "C" {
     X(PROCESS_EXITED, "process.exited", process_exited, (pid, code, signal),                       \
       "a process ended, unless muster removed it, as at a crash or timeout")                       \
     X(EXEC_STARTED, "exec.started", exec_started, (entry),                                         \
-      "the command of an `exec` entry started (data: the command)")                                \
+      "the command of an `exec` entry started (data: the command, abridged)")                      \
     X(EXEC_SUCCEEDED, "exec.succeeded", exec_succeeded, (entry),                                   \
-      "the command of an `exec` entry exited with 0 (data: the command)")                          \
+      "the command of an `exec` entry exited with 0 (data: the command, abridged)")                \
     X(EXEC_FAILED, "exec.failed", exec_failed, (entry, allowed),                                   \
       "the command of an `exec` entry failed or timed out (data: what happened)")                  \
     X(OBSTACLE, "node.obstacle", obstacle, (NONE),                                                 \
@@ -188,17 +189,17 @@ extern "C" {
     X(DISK_DAMAGED, "disk.damaged", disk_damaged, (NONE),                                          \
       "a crash lost unsynced changes of a program, or a file rotted (data: what, and why)")        \
     X(FINAL_STARTED, "finally.started", final_started, (check),                                    \
-      "a command under `finally` started (data: the command)")                                     \
+      "a command under `finally` started (data: the command, abridged)")                           \
     X(FINAL_SUCCEEDED, "finally.succeeded", final_succeeded, (check),                              \
-      "a command under `finally` exited with 0 (data: the command)")                               \
+      "a command under `finally` exited with 0 (data: the command, abridged)")                     \
     X(FINAL_FAILED, "finally.failed", final_failed, (check),                                       \
-      "an attempt of a command under `finally` failed (data: what happened)")        \
+      "an attempt of a command under `finally` failed (data: what happened)")                      \
     X(OP_DEPENDENCY, "op_dependency", op_dependency, (op, next, relation),                         \
       "an edge of a forbidden cycle of transactions (0 ww, 1 wr, 2 rw, 3 real time; data: why)")   \
     X(WORKLOAD_STARTED, "workload.started", workload_started, (command),                           \
-      "a command of the workload started (data: the command)")                                     \
+      "a command of the workload started (data: the command, abridged)")                           \
     X(WORKLOAD_SUCCEEDED, "workload.succeeded", workload_succeeded, (command),                     \
-      "a command of the workload exited with 0 (data: the command)")                               \
+      "a command of the workload exited with 0 (data: the command, abridged)")                     \
     X(WORKLOAD_FAILED, "workload.failed", workload_failed, (command, allowed),                     \
       "a command of the workload failed or was killed (data: what happened)")                      \
     X(FAULTS_PAUSED, "faults_paused", faults_paused, (duration),                                   \

@@ -163,8 +163,8 @@ const struct muster_timeline_verb muster_verb_acknowledge = {
 
 const struct muster_timeline_verb muster_verb_step_down = {
     .field = FIELD("step_down", WHO,
-                   "an operator ends a leadership; that member does not "
-                   "campaign for a `lease_ttl`, unless `switchover` names it"),
+                   "an operator ends a leadership; that member does not campaign for a "
+                   "`lease_ttl`, unless a handover names it"),
     .tells = MUSTER_VERB_STEP_DOWN,
     .read = read_order,
     .fault = MUSTER_FAULT_STEP_DOWN,

@@ -16,7 +16,8 @@
               "with a `file.*` event or `code.entered`: functions or lines in the call stack, "    \
               "innermost first",                                                                   \
               .example = "wal.sync < wal.cut"),                                                    \
-        FIELD("path", TEXT, "with a `file.*` event or `process.executed`: a glob for the path",    \
+        FIELD("path", TEXT, "a glob for the path of a `file.*` event, or the file name of "        \
+                            "`process.executed`",                                                  \
               .example = "snap/*.db")
 
 /* Read them from a mapping whose event has this kind; 0 after an error. Returns null if it has

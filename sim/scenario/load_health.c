@@ -43,7 +43,7 @@ static const struct muster_field component_fields[] = {
 const struct muster_field muster_health_fields[] = {
     FIELD("at", TIME, "from then on; not in a timeline, where the entry says when",
           .example = "20s"),
-    FIELD("healthy", BOOLEAN, "`true`: all is well again"),
+    FIELD("healthy", BOOLEAN, "only `true`: all is well again"),
     FIELD("system", WORD, "the system as a whole", .words = muster_system_words,
           .otherwise = "`HEALTHY`"),
     FIELD("system", MAPPING, "the same with its counts", .fields = system_fields),

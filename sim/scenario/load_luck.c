@@ -22,7 +22,7 @@ static const struct muster_field step_fields[] = {
           INTO(muster_luck_step, nth), .usual = 1, .least = 1),
     FIELD("late", NUMBER,
           "which packets, syncs and actions started by the event take their maximum time, counted "
-          "from 1",
+          "from 1 among those whose time varies",
           .form = MUSTER_FIELD_LIST, .otherwise = "none"),
     FIELD("lost", BOOLEAN, "the message is lost; a connection to Redis breaks with it",
           INTO(muster_luck_step, lost)),

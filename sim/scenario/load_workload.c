@@ -57,7 +57,9 @@ const struct muster_field muster_workload_fields[] = {
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),
     FIELD("until", TIME, "when they stop", INTO(muster_workload, until), .least = 1,
-          .most = TIME_MAX, .otherwise = "after 80% of the time; without `clients`, at its end"),
+          .most = TIME_MAX,
+          .otherwise = "after 80% of the time that `from` and `settle` leave; "
+                       "without `clients`, at its end"),
     FIELD("settle", TIME, "wait between `until` or the last fault and the final reads",
           INTO(muster_workload, settle), .least = MUSTER_MILLISECOND, .most = TIME_MAX,
           .otherwise = "1s for set, queue and transactions, else 1ms"),

@@ -263,8 +263,9 @@ const struct muster_timeline_verb muster_verb_resume = {
 /* ---- slow ---- */
 
 static const struct muster_field slow_fields[] = {
-    FIELD("by", TIME, "the delay of every input", INTO(muster_entry, slow.by), .required = true,
-          .example = "100ms"),
+    FIELD("by", TIME,
+          "the delay of every input; of a program, every thread wake-up",
+          INTO(muster_entry, slow.by), .required = true, .example = "100ms"),
     {0},
 };
 

@@ -18,7 +18,9 @@ static const struct muster_field stall_fields[] = {
           "the delay; with `for`, of one matching call at a time; with `places`, the longest",
           INTO(muster_entry, stall.by), .least = 1, .otherwise = "until `for` ends",
           .example = "100ms"),
-    FIELD("call", WORD, "the kind of system call; `send` and `receive` are for sockets",
+    FIELD("call", WORD,
+          "the kind of system call; `send` and `receive` are for sockets, `sync` is "
+          "`fsync` or `fdatasync`, `read` omits `pread`",
           INTO(muster_entry, stall.call), .words = calls),
     FIELD("point", WORD, "whether the thread waits before the call, or after it has succeeded",
           INTO(muster_entry, stall.point), .words = points),
@@ -27,7 +29,9 @@ static const struct muster_field stall_fields[] = {
           .example = "util.go:103"),
     FIELD("pass", NUMBER, "which execution of `place` stalls", INTO(muster_entry, stall.pass),
           .usual = 1, .least = 1, .most = COUNT_MAX),
-    FIELD("places", TEXT, "instead of a call: about so many places in the code, or `random`",
+    FIELD("places", TEXT,
+          "instead of a call: about so many places per executable, library or 1024 "
+          "Python lines, or `random`",
           .pattern = "[0-9]+|random"),
     FIELD("draw", NUMBER, "the seed of that sample", INTO(muster_entry, stall.draw),
           .most = UINT32_MAX - 1, .otherwise = "the run's"),

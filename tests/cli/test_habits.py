@@ -262,8 +262,8 @@ class Completion(Case):
         found = self.shell("zsh", "-f", "-c", "compdef() { }; _arguments() { print -rl -- $@ }; "
                            "source ./c; words=(muster run --se); CURRENT=3; _muster")
         self.assertIn("--seed[run this seed only]:N: ", found)
-        self.assertIn("(-j --jobs)--jobs[use N workers, with the same output "
-                      "\\[CPUs, up to 16\\]]:N: ", found)
+        self.assertIn("(-j --jobs)--jobs[use N workers, with the same output in virtual time "
+                      r"\[CPUs, up to 16; more in real time\]]:N: ", found)
         self.assertIn("*:file:_files", found)
 
     def test_other_shells(self):

@@ -14,7 +14,7 @@ class Help(Case):
         for words in (["--help"], ["-h"], ["help"]):
             done = self.run_(*words)
             self.assertIn("usage: muster COMMAND", done.stdout)
-            self.assertIn("74 input or output failed", done.stdout)
+            self.assertIn("74 I/O failed", done.stdout)
             self.assertEqual(done.stderr, "")
 
     def test_every_command_has_help(self):

@@ -26,7 +26,7 @@ static const char usage[] =
     "and SIGINT stop it and release the lease. The log goes to standard error by default.\n\n"
     "exit: PROGRAM's own code, 128 + N if signal N ended it or the wait for it,\n"
     "      1 stopped at once, 64 usage, 65 invalid file, 70 internal error,\n"
-    "      74 something cannot be used, 127 PROGRAM cannot be started\n";
+    "      74 something cannot be used, 126 or 127 PROGRAM cannot be started\n";
 
 struct arguments {
     const char *config;

@@ -89,7 +89,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_lint = {
     .name = "lint",
     .operands = "PATH…",
-    .summary = "check scenarios and configs without running anything",
+    .summary = "check scenarios and configs without simulating them",
     .options = options,
     .run = run,
 };

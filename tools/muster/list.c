@@ -15,7 +15,8 @@ enum { OPT_PROPERTIES, OPT_EVENTS, OPT_PROCESSES, OPT_NUMBERS, TABLES };
 static const struct muster_option options[] = {
     [OPT_PROPERTIES] = {"--properties", NULL,
                         "list properties and their rules"},
-    [OPT_EVENTS] = {"--events", NULL, "list trace and trigger events and their arguments"},
+    [OPT_EVENTS] = {"--events", NULL,
+                    "list the simulator's and musterd's events, with their arguments"},
     [OPT_PROCESSES] = {"--processes", NULL, "list process types"},
     [OPT_NUMBERS] = {"--stats", NULL,
                      "list statistics and their definitions", .former = "--numbers"},

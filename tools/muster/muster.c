@@ -81,8 +81,8 @@ static void print_help(void)
     printf("\n'muster help COMMAND' describes a command, 'muster help --all' all of them;\n"
            "defaults are in [brackets]\n\n"
            "exit: 0 passed, 1 a safety property was violated, 2 an expectation was not met,\n"
-           "      3 not deterministic or a trace diverged, 64 usage, 65 invalid input,\n"
-           "      70 internal error, 74 input or output failed, 130 interrupted\n");
+           "      3 not deterministic or a trace diverged (test: no verdict), 64 usage,\n"
+           "      65 invalid input, 70 internal error, 74 I/O failed, 130 interrupted\n");
 }
 
 static int report_unknown(const char *name)

@@ -46,7 +46,7 @@ static const struct muster_option options[] = {
                   "use N workers, with the same result unless time runs out [CPUs, up to 16]",
                   "-j"},
     [OPT_OUTPUT] = {"--output", "FILE",
-                    "write the scenario here and its trace beside it; - is standard output "
+                    "write the scenario here and a failure's trace beside it; - is standard output "
                     "[NAME-shrunk.yaml]", "-o"},
     [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},

@@ -23,7 +23,7 @@ static const char usage[] =
     "file. The log is JSON, one line for each event. It goes to standard output, or to the file\n"
     "under 'log', which SIGUSR1 opens again.\n\n"
     "exit: 0 graceful stop, 1 stopped at once, 64 usage, 65 invalid file, 70 internal error,\n"
-    "      74 state folder, recording, log file or (--check) something else cannot be used\n";
+    "      74 state folder, recording, log file or something else cannot be used\n";
 
 struct arguments {
     const char *config;

@@ -56,7 +56,7 @@ static const struct muster_field acts_fields[] = {
 
 static const struct muster_field ready_fields[] = {
     FIELD("output", TEXT, "ready after a line with this pattern"),
-    FIELD("port", NUMBER, "ready when this port accepts a connection",
+    FIELD("port", NUMBER, "ready when this port accepts a connection at the node's address",
           INTO(muster_service_config, ready.port), .least = 1, .most = UINT16_MAX, .otherwise = ""),
     FIELD("url", TEXT, "ready when this local HTTP URL answers with status 200 to 399"),
     FIELD("command", SCALAR, "ready when this command exits with 0", .form = MUSTER_FIELD_LIST),
@@ -100,7 +100,9 @@ static const struct muster_field fields[] = {
           INTO(muster_service_config, keeps_stdin_open)),
     FIELD("setup", SCALAR, "a command that prepares an empty state directory",
           .form = MUSTER_FIELD_LIST),
-    FIELD("directory", TEXT, "the working directory, relative to this file", .otherwise = "`.`"),
+    FIELD("directory", TEXT,
+          "the working directory (with `image`: the base of host paths), relative to this file",
+          .otherwise = "`.`"),
     FIELD("root", TEXT, "the node's file system: `private`, `shared` or a directory",
           BY_VERSION("private", "shared")),
     FIELD("mounts", MAPPING, "volumes and host files, by their path on the node",
@@ -162,7 +164,7 @@ static const struct muster_field cluster_fields[] = {
           .words = timings, BY_VERSION("virtual", "real")),
     FIELD("resolver", WORD, "names resolve through /etc/hosts or a simulated DNS server",
           INTO(muster_service_config, has_dns), .words = resolvers, BY_VERSION("dns", "hosts")),
-    FIELD("tcp", WORD, "`realistic` splits and coalesces writes, and has TIME_WAIT",
+    FIELD("tcp", WORD, "`realistic` splits and coalesces writes between nodes, and has TIME_WAIT",
           INTO(muster_service_config, realistic_tcp), .words = tcp_models,
           BY_VERSION("realistic", "ideal")),
     FIELD("check", SCALAR, "a program that checks the trace", .form = MUSTER_FIELD_LIST),

@@ -24,13 +24,16 @@ enum { OPT_UNTIL, OPT_FROM, OPT_NODE, OPT_AT, OPT_STATE, OPT_STEP };
 enum { OPT_EXEC = OPT_STEP + 1, OPT_GDB, OPT_SIGNAL, OPT_COPY, OPT_PID, OPT_CODE_COVERAGE };
 
 static const struct muster_option options[] = {
-    [OPT_UNTIL] = {"--until", "TIME", "compare records up to this virtual time, such as 52.3s"},
-    [OPT_FROM] = {"--from", "TIME", "compare records from this virtual time on"},
-    [OPT_NODE] = {"--node", "NAME", "compare this process only, or inspect this node"},
+    [OPT_UNTIL] = {"--until", "TIME",
+                   "compare a model's records up to this virtual time, such as 52.3s"},
+    [OPT_FROM] = {"--from", "TIME", "compare a model's records from this virtual time on"},
+    [OPT_NODE] = {"--node", "NAME", "compare only this process of a model, or inspect this node"},
     [OPT_AT] = {"--at", "INSTANT",
-                "stop at a time (12.5s), after a record (812) or at a real program's 'crash'"},
-    [OPT_STATE] = {"--state", "NAMES", "print the states of these (n1,n2); 'all' is all [all]"},
-    [OPT_STEP] = {"--step", NULL, "step through the records, back and forth; 'h' shows help"},
+                "stop at a time (12.5s), after a record (812) or at a real program's 'crash'; a "
+                "program also needs --exec or the like"},
+    [OPT_STATE] = {"--state", "NAMES",
+                   "print the states of these model nodes (n1,n2); 'all' is all [all]"},
+    [OPT_STEP] = {"--step", NULL, "step through a model's records, back and forth; 'h' shows help"},
     [OPT_EXEC] = {"--exec", "COMMAND", "stop a real program, and run this with its $PID"},
     [OPT_GDB] = {"--gdb", NULL, "stop it, and attach gdb"},
     [OPT_SIGNAL] = {"--signal", "NAME", "send it a signal (QUIT), and print a second of output"},
