@@ -292,14 +292,15 @@ bool shrink_earlier(struct search *s)
 
 static void offer_at(struct search *s, const struct muster_doc *item, muster_time at)
 {
-    static const char *const timing[] = {"when", "whenever", "after", "of", "then", "at",
+    static const char *const timing[] = {"when", "whenever", "after", "then", "at",
                                          "nth", "function", "line", "stack", NULL};
+    static const char *const of_event[] = {"of", "until", NULL}; /* without one, `of` means `on` */
     struct muster_memory m = {0};
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     muster_doc_append(one, "at", muster_doc_of_duration(at, &m), &m);
     for (const struct muster_doc *child = item->first; child; child = child->next)
         if (!muster_word_is_one_of(child->key, timing) &&
-            !(shrink_waits(item) && strcmp(child->key, "until") == 0))
+            !(shrink_waits(item) && muster_word_is_one_of(child->key, of_event)))
             muster_doc_append(one, child->key, child, &m);
     shrink_offer_edit(s, item, one);
     muster_memory_free(&m);

@@ -141,6 +141,18 @@ cluster:
         self.assertIn("nothing.more", self.read("script-shrunk.yaml").split("\n")[line - 1])
         self.assertIn(f"# Why: script-shrunk.yaml:{line}: ", self.read("script-shrunk.yaml"))
 
+    def test_a_fault_at_a_random_time_keeps_its_node(self):
+        self.write("disk.yaml", """version: 2
+duration: 10s
+timeline: [{at: 2s..3s, for: 2s, disk: read_only, of: n2}]
+cluster:
+  process: lua
+  nodes: 3
+  script: while true do sleep(100) assert(disk.write("x")) end
+""")
+        self.run_("shrink", "disk.yaml", program="muster")
+        self.assertRegex(self.read("disk-shrunk.yaml"), r"at: 2s,.*of: n2")
+
     def test_a_trace_needs_no_scenario_beside_it(self):
         self.run_("run", "noisy.yaml", "--seed", "3", "--trace-dir", "t", code=1)
         os.remove(self.path("noisy.yaml"))
