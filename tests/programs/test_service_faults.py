@@ -222,6 +222,11 @@ class Leaders(RealCase):
         self.play(2)
         self.assertEqual([r["p"] for r in self.records("leader_elected")], ["n2"])
 
+    def test_the_owner_of_a_key_may_read_it_at_once(self):
+        self.write("ask SET k token; ask GET k; sleep 600", {"leads": {"key": "k"}},
+                   expect=[{"event": "leader_elected", "at_most": 0}])
+        self.assertIn("leader_elected", self.play(2))
+
     def test_no_leader_within_a_time(self):
         self.write("sleep 600", {"leads": {"key": "k"}}, expect=[{"by": "1s", "leader": "any"}])
         self.assertIn("there is no leader", self.play(2))

@@ -71,7 +71,7 @@ static void end_life(struct service_member *m)
     m->life = (struct life){.config = m->life.config,
                             .kill_at = MUSTER_NEVER,
                             .restart_at = MUSTER_NEVER};
-    m->key_command.used = 0;
+    m->key_commands.used = m->last_key_command = 0;
     leader_forget(&m->service->leaders, m->index);
 }
 

@@ -21,8 +21,18 @@ void service_key_on_command(struct service_member *m, struct muster_bytes comman
     const char *key = service_config_of(m->service->run->scenario)->leads.key;
     if (!key || !has_word(command, muster_text_bytes(key)))
         return;
-    m->key_command.used = 0;
-    muster_buffer_append(&m->key_command, command.at, command.size);
+    m->last_key_command = m->key_commands.used;
+    muster_buffer_append(&m->key_commands, command.at, command.size);
+}
+
+/* Redis may not have executed the last one yet. */
+static void forget_earlier_commands(struct service_member *m)
+{
+    if (m->last_key_command == 0)
+        return;
+    m->key_commands.used -= m->last_key_command;
+    memmove(m->key_commands.at, m->key_commands.at + m->last_key_command, m->key_commands.used);
+    m->last_key_command = 0;
 }
 
 /* Empty if the key is missing or no string, or if Redis is down. */
@@ -44,9 +54,9 @@ static struct muster_bytes read_key(struct real_run *run, const char *key)
 static bool may_own(const struct service_member *m, struct muster_bytes value)
 {
     const struct real_run *run = m->service->run;
-    const struct muster_bytes command = {m->key_command.at, m->key_command.used};
-    return value.size > 0 && command.size > 0 &&
-           (has_word(command, value) || muster_text_equal(value, run->scenario->names[m->index]));
+    const struct muster_bytes commands = {m->key_commands.at, m->key_commands.used};
+    return value.size > 0 && commands.size > 0 &&
+           (has_word(commands, value) || muster_text_equal(value, run->scenario->names[m->index]));
 }
 
 muster_time service_key_tend(struct service *s)
@@ -76,6 +86,8 @@ muster_time service_key_tend(struct service *s)
             owner = p;
         }
     }
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        forget_earlier_commands(&s->member[p]);
     if (owners == 1)
         leader_set(&s->leaders, owner, true, 0);
     return s->key.next;

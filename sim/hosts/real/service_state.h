@@ -41,7 +41,8 @@ struct service_member {
     struct service_matcher matcher;
     struct service_incarnations incarnations;
     int64_t clock_steps;              /* ns: all that the timeline has added to its clock */
-    struct muster_buffer key_command; /* flat: its last command that named `key` */
+    struct muster_buffer key_commands; /* flat: its recent commands that named `key` */
+    size_t last_key_command;           /* its offset there */
 };
 
 struct service {
