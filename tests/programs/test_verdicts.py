@@ -259,6 +259,9 @@ class Expectations(VerdictCase):
         for time in "virtual", "real":
             self.write("", {"run": missing, "time": time}, expect_failure="service_runs")
             self.assertIn("could not be executed", self.play(2))
+        for code, probe in (0, ["false"]), (2, missing):
+            self.write("idle", {"ready": {"command": probe}}, expect_failure="service_runs")
+            self.assertEqual("could not be executed" in self.play(code), code == 2)
         self.write("idle", {"check": missing}, expect_failure="check")
         self.assertIn("status 127", self.play(2))
 

@@ -437,6 +437,8 @@ void native_node_finish(struct native_node *n)
         native_fail(n, "%s did not answer `init` or `topology`; does it flush its output?",
                     n->name);
     } else if (!blocker || (blocker->was_ready && blocker->started_up)) {
+        if (n->now.readiness.lacks_program)
+            service_not_executed(n->run->world, n->index, "service_runs");
         native_fail(n, "%s never became ready: %s%s%s", n->name,
                     n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
                     : blocker                      ? "the run ended before its start"

@@ -116,8 +116,10 @@ bool native_ready_printed(struct native_node *n, int program, const char *line)
 void native_ready_ended(struct native_node *n, int program, int status)
 {
     char how[CHILD_END_ROOM];
-    if (program == n->now.readiness.program)
-        conclude(n, status == 0 ? NULL : child_end(status, how), n->now.readiness.answer);
+    if (program != n->now.readiness.program)
+        return;
+    n->now.readiness.lacks_program = status == SERVICE_NOT_EXECUTED;
+    conclude(n, status == 0 ? NULL : child_end(status, how), n->now.readiness.answer);
 }
 
 /* ---- polling ---- */

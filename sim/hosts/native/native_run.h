@@ -51,6 +51,7 @@ struct native_readiness {
     size_t column;    /* bytes in the current line of the response, without CR */
     char answer[120]; /* the start of the HTTP response, or the command's last line */
     char problem[192]; /* "; " and why the last probe failed; empty: none has */
+    bool lacks_program; /* the last probe could not be executed */
 };
 
 /* A connection that asks for `leads.url`. */
