@@ -14,7 +14,7 @@ extern "C" {
  * NONE: has no integers. Of a record (trace/record.h) `r->leader_lost.reason` is one of them. The
  * names and the order are part of the trace format: append, never insert or rename. */
 #define MUSTER_NOTE_TABLE(X, HEX, NONE)                                                            \
-    X(STARTED, started, (NONE), "the process took its first input")                                \
+    X(STARTED, started, (NONE), "a musterd member took its first input")                           \
     X(JOINED, joined, (NONE), "no duplicate node was seen; the member publishes as active")        \
     X(DUPLICATE_ID, duplicate_id, (HEX(high), HEX(low)),                                           \
       "another incarnation with this id is alive; this one refuses")                               \
@@ -31,8 +31,8 @@ extern "C" {
     X(ATTEMPT_RELEASED, attempt_released, (epoch, HEX(attempt)),                                   \
       "an attempt was given up before it led")                                                     \
     X(LEADER_ELECTED, leader_elected, (epoch, HEX(attempt), until),                                \
-      "leads until `until` on its own clock (with `authority: voters`, a majority promised this "  \
-      "pair)")                                                                                     \
+      "leads; a lease, if it reports one, ends at `until` on its own clock (with `authority: "     \
+      "voters`, a majority promised this pair)")                                                   \
     X(LEASE_EXTENDED, lease_extended, (epoch, HEX(attempt), until, counter),                       \
       "a renewal succeeded (with `authority: voters`, a majority echoed it)")                      \
     X(LEADER_LOST, leader_lost, (epoch, HEX(attempt), reason), "stepped down (enum muster_lost)")  \
@@ -44,7 +44,7 @@ extern "C" {
       "the process stalled or its clock jumped; cluster effects wait for a lease renewal")         \
     X(STORE_ERROR, store_error, (reaction),                                                        \
       "Redis returned an error (text), with the reaction (enum muster_reaction)")                  \
-    X(STORE_LOST, store_lost, (NONE), "no answer from the store for a renew_deadline")             \
+    X(STORE_LOST, store_lost, (NONE), "no successful reply from the store for a renew_deadline")   \
     X(STORE_BACK, store_back, (NONE), "the store answers again")                                   \
     X(CONSENSUS, consensus, (epoch, sequence, outcome, votes),                                     \
       "a new decision was computed (enum muster_outcome)")                                         \
@@ -85,7 +85,7 @@ extern "C" {
       "an operator or a failure ends this leadership (planned: drains first; text: who "           \
       "is to follow)")                                                                             \
     X(HANDOVER_REFUSED, handover_refused, (reason),                                                \
-      "no handover takes place (enum muster_refusal; text: who was to follow)")                    \
+      "no handover takes place (enum muster_refusal; text, if any: who was to follow)")            \
     X(PAUSE_ASKED, pause_asked, (on, epoch, count),                                                \
       "an operator pauses the cluster's recovery, or resumes it (text: why, except with the "      \
       "local coordinator); not durable yet")                                                       \

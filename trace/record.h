@@ -63,7 +63,8 @@ extern "C" {
 /* The world's own events, likewise. Append rows, never reorder them: traces contain the numbers. */
 #define MUSTER_WORLD_TABLE(X, HEX, NONE)                                                           \
     X(FIRED, "fired", fired, (entry), "a timeline entry fired (data: the entry as text)")          \
-    X(ENDED, "ended", ended, (entry), "the `for` of a timeline entry ran out")                     \
+    X(ENDED, "ended", ended, (entry),                                                              \
+      "an entry's `for` ran out, or a test template ended its fault")                              \
     X(CRASH, "crash", crash, (disk),                                                               \
       "a process crashed and lost its memory (disk: 0 kept, 1 torn, 2 lost, 3 cached)")            \
     X(RESTART, "restart", restart, (incarnation),                                                  \
@@ -77,14 +78,15 @@ extern "C" {
       "packets from one endpoint to the other stop")                                               \
     X(HEAL, "heal", heal, (from, to), "packets from one endpoint to the other flow again")         \
     X(LINK, "link", link, (from, to, latency_min, latency_max), "a `link` entry took effect")      \
-    X(RESET, "reset", reset, (endpoint, silent), "a connection of the process was reset")          \
-    X(LOST, "lost", lost, (to), "a datagram was lost")                                             \
-    X(DUPLICATED, "duplicated", duplicated, (to), "a datagram was duplicated")                     \
+    X(RESET, "reset", reset, (endpoint, silent), "a connection of the process, if any, was reset") \
+    X(LOST, "lost", lost, (to), "a model's datagram was lost")                                     \
+    X(DUPLICATED, "duplicated", duplicated, (to), "a model's datagram was duplicated")             \
     X(EXECUTED, "executed", executed, (instance, client), "the store executed a command")          \
     X(STORE, "store", store, (what, instance, keys, counted),                                      \
       "a Redis fault (data: its name), with the remaining key count if known")                     \
     X(DISK_FAULT, "disk_fault", disk_fault, (what, on),                                            \
-      "a disk fault began or ended (data: its name, except `dump` and `restore`)")                 \
+      "a disk fault began or ended (data: its name, or `good` if none is left; empty for `dump` "  \
+      "and `restore`)")                                                                            \
     X(DURABLE, "durable", durable, (file, size, trimmed),                                          \
       "a sync succeeded: what the disk really holds (data: the file's last 512 bytes)")            \
     X(HEALTH_SET, "health_set", health_set, (NONE),                                                \

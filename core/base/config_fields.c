@@ -59,8 +59,8 @@ const struct muster_field muster_action_fields[] = {
 };
 
 const struct muster_field muster_config_fields[] = {
-    FIELD("cluster", TEXT, "names the cluster's keys in Redis", .pattern = "[A-Za-z0-9_.-]{1,31}",
-          .otherwise = "`muster`"),
+    FIELD("cluster", TEXT, "names the cluster's keys in Redis, except `astra:*`",
+          .pattern = "[A-Za-z0-9_.-]{1,31}", .otherwise = "`muster`"),
     FIELD("coordinator", MAPPING, "where leadership comes from", WITHIN(muster_config),
           .fields = coordinator_fields, .example = "{type: redis}"),
     FIELD("authority", WORD, "what grants a lease: a majority of the voters, or Redis alone",
@@ -87,10 +87,9 @@ const struct muster_field muster_config_fields[] = {
           .usual = MUSTER_SECOND, .least = 1, .otherwise = "usually `lease_ttl` / 15"),
     FIELD("poll_every", TIME, "Redis poll interval; at most half of `renew_every`",
           INTO(muster_config, poll_every), .usual = 1500 * MUSTER_MILLISECOND, .least = 1,
-          .otherwise = "`lease_ttl` / 10, up to the longer of 1.5s and `heartbeat_every`"),
-    FIELD("jitter", TIME,
-          "maximum random delay before a campaign; 0: the default",
-          INTO(muster_config, jitter), .otherwise = "`renew_every` / 4"),
+          .otherwise = "usually `lease_ttl` / 10, up to the longer of 1.5s and `heartbeat_every`"),
+    FIELD("jitter", TIME, "maximum random delay before a campaign; 0: the default",
+          INTO(muster_config, jitter), .otherwise = "`renew_every` / 4; `astra`: `poll_every`"),
     FIELD("confirm_timeout", TIME, "time for a candidate to reach a majority",
           INTO(muster_config, confirm_timeout), .otherwise = "2 × `renew_every`"),
     FIELD("stop_time", TIME, "from stepping down until the last action is cancelled",
@@ -122,7 +121,7 @@ const struct muster_field muster_config_fields[] = {
     FIELD("seal_targets", BOOLEAN, "a new leader tells the targets its epoch before it acts",
           INTO(muster_config, seal_targets), .usual = true),
     FIELD("hold_history", BOOLEAN,
-          "a cluster action waits until its start is replicated in the ledger",
+          "a cluster action waits until the ledger replicates its start; not on `wire: astra`",
           INTO(muster_config, hold_history), .usual = true),
     FIELD("work_items", NUMBER,
           "maximum open items per member; 0 disables work; set on all or none",

@@ -26,7 +26,8 @@ const struct muster_field muster_finding_fields[] = {
           "timeline positions of that scenario's own entries; shrinking keeps them",
           .form = MUSTER_FIELD_LIST),
     FIELD("search_runs", NUMBER,
-          "if all seeds pass, `muster run` fuzzes for this failure with so many runs",
+          "if all seeds pass in virtual time, `muster run` tries so many runs with faults like the "
+          "added ones, if any",
           INTO(muster_finding, search_runs), .most = 1000000),
     FIELD("search_duration", TIME, "virtual time of each such run, at least `duration`",
           INTO(muster_finding, search_duration), .least = 1, .most = TIME_MAX,

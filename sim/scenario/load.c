@@ -78,7 +78,7 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("seeds", NUMBER, "runs once with this seed"),
     FIELD("seeds", TEXT, "runs once with each of these seeds", .pattern = "[0-9]+ *[.][.] *[0-9]+",
           .otherwise = "1..1", .example = "1..20"),
-    FIELD("duration", TIME, "virtual time per run", INTO(muster_scenario, duration),
+    FIELD("duration", TIME, "length of a run", INTO(muster_scenario, duration),
           .required = true, .least = 1, .most = TIME_MAX, .example = "60s"),
     FIELD("include", TEXT, "a fragment (`*.inc.yaml`) or scenario that is merged beneath this one"),
     FIELD("include", TEXT, "several of them", .form = MUSTER_FIELD_LIST),

@@ -18,8 +18,9 @@
 const struct muster_field muster_origin_fields[] = {
     FIELD("file", TEXT, "the scenario's path, relative to this file", .required = true),
     FIELD("hash", TEXT, "identifies the system that it described at the time"),
-    FIELD("except", TEXT, "keys that are never taken from it", .form = MUSTER_FIELD_LIST,
-          .example = "[cluster.nodes]"),
+    FIELD("except", TEXT,
+          "keys that are not taken from it, if both have the parent key",
+          .form = MUSTER_FIELD_LIST, .example = "[cluster.nodes]"),
     {0},
 };
 

@@ -90,7 +90,7 @@ static const struct muster_field crash_fields[] = {
     FIELD("disk", WORD,
           "`kept` and `torn`: a power failure loses what was not synced, or a part of it; `lost`: "
           "an empty disk; `cached`: only the process dies, and the next power failure takes the "
-          "rest; in real time, `kept` means `cached`",
+          "rest; unsynced data survives `kept` in real time and with `model: durable`",
           INTO(muster_entry, crash.disk), .words = disks),
     FIELD("keeps", WORD,
           "with `disk: torn`, of a program: a random part of what was not synced, or only the "

@@ -44,7 +44,7 @@
 static const char usage[] =
     "usage: " MUSTER_GUARD_NAME " LOCK|--action|--hook PROGRAM [ARGUMENT...]\n\n"
     "musterd and muster-lead run every command under this program; it is of no use by itself.\n"
-    "It stops PROGRAM and its descendants in time, even if the member is killed or stalls.\n";
+    "It stops an overdue PROGRAM and its descendants, even if the member is killed or stalls.\n";
 
 /* In shared memory. While there is an inner process, the outer one writes only `end`. */
 struct guard {

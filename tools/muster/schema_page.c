@@ -211,8 +211,8 @@ static void print_verbs(struct page *p)
     fputs("\n### Keys by fault\n\nAny other combination produces a warning or error. `keeps`, "
           "`address`, `files` and `fails` need programs in virtual time. Programs support neither "
           "`electorate`, `bootstrap`, `twin`, `target`, `command` nor the verbs from `health` on. "
-          "In real time, `stay` needs `redis: real`, and only Redis can `drift`. Lua has no "
-          "`subscription` connection, and nothing for `deduplicates` to drop.\n\n"
+          "In real time, `stay` needs `redis: real`, and only the fake Redis can `drift`. "
+          "Lua has no `subscription` connection, and nothing for `deduplicates` to drop.\n\n"
           "| verb | values | keys | unsupported in Lua | unsupported for real-time programs |\n"
           "| --- | --- | --- | --- | --- |\n",
           p->out);

@@ -103,7 +103,8 @@ static const struct muster_field fields[] = {
     FIELD("directory", TEXT,
           "the working directory (with `image`: the base of host paths), relative to this file",
           .otherwise = "`.`"),
-    FIELD("root", TEXT, "the node's file system: `private`, `shared` or a directory",
+    FIELD("root", TEXT, "the node's file system in virtual time: `private`, `shared` or a "
+                        "directory",
           BY_VERSION("private", "shared")),
     FIELD("mounts", MAPPING, "volumes and host files, by their path on the node",
           .form = MUSTER_FIELD_BY_NAME, .fields = muster_service_mount_fields),

@@ -67,7 +67,8 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_OUT] = {"--output", "DIR",
                  "write findings and their traces here [findings]", "-o"},
     [OPT_SHRINK] = {"--shrink-time", "T",
-                    "shrink a finding for at most this long; 0 disables [up to 2000 runs]"},
+                    "shrink a finding this long, plus half to test it; 0 disables [up to 2000 "
+                    "runs]"},
     [OPT_SHARD] = {"--shard", "I/N", "run only every N-th input, starting with the I-th"},
     [OPT_MERGE] = {"--merge", "DIR",
                    "run the inputs in this directory, too, and keep what is new; repeatable"},
