@@ -69,6 +69,7 @@ static const struct remedy {
     {{"pause", NULL}, {"crash", NULL}, false},
     {{"partition", NULL}, {"heal", NULL}, true},
     {{"store", WORDS("crash")}, {"store", WORDS("restart", "failover", "restore")}, false},
+    {{"store", WORDS("answer")}, {"store", WORDS("restart", "failover")}, false},
     {{"store", WORDS("failover")}, {"store", WORDS("rejoin", "restart")}, false},
     {{"store", WORDS("flushall", "evict")}, {"store", WORDS("restore")}, false},
     {{"disk", WORDS("full", "error", "slow", "read_only")}, {"disk", WORDS("good")}, false},

@@ -153,6 +153,19 @@ cluster:
         self.run_("shrink", "disk.yaml", program="muster")
         self.assertRegex(self.read("disk-shrunk.yaml"), r"at: 2s,.*of: n2")
 
+    def test_a_restart_of_redis_stays_with_the_errors_that_it_ends(self):
+        self.write("redis.yaml", """version: 2
+duration: 20s
+timeline: [{at: 2s, store: answer, error: OOM}, {at: 4s, store: restart}]
+expect: [{at: 19s, leader: any}]
+cluster:
+  process: lua
+  nodes: 1
+  script: leading(true) while redis("SET", "k", 1) do sleep(100) end leading(false) sleep(99000)
+""")
+        self.run_("shrink", "redis.yaml", program="muster")
+        self.assertIn("store: restart", self.read("redis-shrunk.yaml"))
+
     def test_a_trace_needs_no_scenario_beside_it(self):
         self.run_("run", "noisy.yaml", "--seed", "3", "--trace-dir", "t", code=1)
         os.remove(self.path("noisy.yaml"))
