@@ -36,7 +36,7 @@ extern "C" {
     X(START, "in.start", in_start, (HEX(high), HEX(low), HEX(seed), flags), MUSTER_DATA_NONE,      \
       "a new incarnation takes its first input")                                                   \
     X(TIMER, "in.timer", in_timer, (NONE), MUSTER_DATA_NONE,                                       \
-      "a timer expired, or a program woke")                                                        \
+      "a timer expired, or a program resumed after a pause or stall")                              \
     X(REPLY, "in.reply", in_reply, (endpoint), MUSTER_DATA_FLAT, "a request ended")                \
     X(PUSH, "in.push", in_push, (NONE), MUSTER_DATA_FLAT, "a subscription message arrived")        \
     X(MESSAGE, "in.message", in_message, (from, type), MUSTER_DATA_TEXT,                           \
@@ -88,7 +88,8 @@ extern "C" {
       "a disk fault began or ended (data: its name, or `good` if none is left; empty for `dump` "  \
       "and `restore`)")                                                                            \
     X(DURABLE, "durable", durable, (file, size, trimmed),                                          \
-      "a sync succeeded: what the disk really holds (data: the file's last 512 bytes)")            \
+      "a sync of a model or musterd succeeded: what the disk holds (data: the file's last 512 "    \
+      "bytes)")                                                                                    \
     X(HEALTH_SET, "health_set", health_set, (NONE),                                                \
       "a process's health source changed (data: health text)")                                     \
     X(TARGET_STARTED, "target_started", target_started, (intent, epoch, attempt, target),          \

@@ -19,8 +19,8 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
               INTO(muster_target_config, deduplicates), .usual = true),                            \
         FIELD("busy", WORD,                                                                        \
-              "with `fences`: while it runs a leader's action, other actions and seals wait, "     \
-              "as for the lock of `muster-fence`",                                                 \
+              "with `fences`: while it runs a leader's action, other leaders' actions and seals "  \
+              "wait; `always`: its own too, as with `muster-fence`",                               \
               INTO(muster_target_config, busy), .words = busy,                                     \
               .otherwise = "`for_other_leaders` with `process: muster`, else `never`")
 

@@ -12,7 +12,7 @@ enum { OPT_VERBOSE, OPT_TIME };
 static const struct muster_option options[] = {
     [OPT_VERBOSE] = {"--verbose", NULL, "print the times that follow from lease_ttl, too", "-v"},
     [OPT_TIME] = {"--clock", "CLOCK",
-                  "check programs for 'virtual' or 'real' time [as in the file]",
+                  "check program keys for 'virtual' or 'real' time [as in the file]",
                   .former = "--time"},
     {NULL, NULL, NULL},
 };

@@ -16,7 +16,7 @@ static const char usage[] =
     "usage: musterd --config FILE [--check] [--local]\n\n"
     "run a member of a muster cluster: leader election and recovery\n\n"
     "  --config FILE  read the name, Redis, health and actions (muster docs deployment)\n"
-    "  --check        check the file and everything that it names, then exit\n"
+    "  --check        check the file and what it names, except arguments, then exit\n"
     "  --local        run as a cluster of one member, without Redis\n"
     "  --version      print the version\n\n"
     "SIGTERM drains, releases the lease and stops; a second one stops at once. SIGHUP reloads the\n"

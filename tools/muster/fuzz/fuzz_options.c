@@ -43,7 +43,7 @@ enum {
 };
 
 const struct muster_option muster_fuzz_options[] = {
-    [OPT_NODES] = {"--nodes", "N", "without a scenario, fuzz N musterd nodes [3]"},
+    [OPT_NODES] = {"--nodes", "N", "without a scenario: musterd nodes in most configs [3]"},
     [OPT_STOCK] = {"--stock", "NAME,…",
                    "use these built-in configs if no scenario is given; 'none': random configs "
                    "only [all]"},
@@ -67,8 +67,8 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_OUT] = {"--output", "DIR",
                  "write findings and their traces here [findings]", "-o"},
     [OPT_SHRINK] = {"--shrink-time", "T",
-                    "shrink a finding this long, plus half to test it; 0 disables [up to 2000 "
-                    "runs]"},
+                    "shrink a finding at most this long, plus half to test it; 0 disables [up to "
+                    "2000 runs]"},
     [OPT_SHARD] = {"--shard", "I/N", "run only every N-th input, starting with the I-th"},
     [OPT_MERGE] = {"--merge", "DIR",
                    "run the inputs in this directory, too, and keep what is new; repeatable"},

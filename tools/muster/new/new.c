@@ -24,7 +24,7 @@ static const struct muster_option options[] = {
                      "write an example, such as 'tutorial', into the directory PATH [examples]"},
     [OPT_COMPOSE] = {"--compose", "FILE",
                      "convert this Compose file, or the output of `docker compose config --format "
-                     "json`; - is standard input"},
+                     "json` (- reads that output)"},
     [OPT_FROM] = {"--recording", "FILE",
                   "reproduce the incident in this recording of musterd; one for each member. Its "
                   "older files, FILE.1, FILE.2, …, are read, too",

@@ -55,7 +55,7 @@ const struct muster_option muster_run_options[] = {
                     "select scenarios with this tag; repeat to match any of several"},
     [OPT_FAIL_FAST] = {"--fail-fast", NULL, "stop at the first failed run"},
     [OPT_MAX_EVENTS] = {"--max-events", "N",
-                        "fail a run that takes more events [events_max in the file]"},
+                        "fail a run that takes more non-program events [events_max in the file]"},
     [OPT_JUNIT] = {"--junit", "FILE", "write JUnit XML; - is standard output"},
     [OPT_JSON] = {"--json", "FILE", "write JSON, with the hash of every run; - is standard output"},
     [OPT_TRACE_DIR] = {"--trace-dir", "DIR",
