@@ -420,8 +420,7 @@ static bool remove_irrelevant_keys(struct search *s, struct muster_memory *m)
 {
     const uint32_t warnings = s->goal.warnings;
     shrink_offer_root(s, shrink_strip(s, m), s->request->seed);
-    if (!s->goal.expectation)
-        s->goal.warnings = UINT32_MAX;
+    s->goal.warnings = UINT32_MAX;
     bool took = shrink_take_first(s) >= 0;
     if (!took)
         s->goal.warnings = warnings;

@@ -166,6 +166,16 @@ cluster:
         self.run_("shrink", "redis.yaml", program="muster")
         self.assertIn("store: restart", self.read("redis-shrunk.yaml"))
 
+    def test_a_name_that_only_another_expectation_uses_goes(self):
+        self.write("named.yaml", """version: 2
+duration: 60s
+timeline: [{at: 10s, pause: follower, for: 1s}, {at: 30s, crash: leader, as: old}]
+expect: [{at: 31s, leader: any}, {by: 55s, after: 30s, leader: {not: old}}]
+""")
+        done = self.run_("shrink", "named.yaml", program="muster")
+        self.assertIn("entries 2 -> 1", done.stdout)
+        self.assertNotIn("old", self.read("named-shrunk.yaml").partition("version")[2])
+
     def test_a_trace_needs_no_scenario_beside_it(self):
         self.run_("run", "noisy.yaml", "--seed", "3", "--trace-dir", "t", code=1)
         os.remove(self.path("noisy.yaml"))
