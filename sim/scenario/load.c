@@ -112,9 +112,10 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("eventually", TEXT, "liveness properties", .form = MUSTER_FIELD_LIST),
     FIELD("finally", MAPPING, "commands that must succeed once the system has recovered",
           .form = MUSTER_FIELD_LIST, .fields = muster_finally_fields),
-    FIELD("recovery", BOOLEAN, "the system must recover after the faults; the run waits for that",
-          .otherwise = "true in a search of programs or `clients`, and with `finally` or "
-                       "`workload.commands`"),
+    FIELD("recovery", BOOLEAN,
+          "in virtual time, the system must recover after the faults; the run waits for that",
+          .otherwise = "true in a search of programs or (not `explore`) `clients`, and with "
+                       "`finally` or `workload.commands`"),
     FIELD("strict", BOOLEAN,
           "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
           "and searches with it write this",
@@ -175,7 +176,7 @@ static void load_name(struct loader *l, const struct muster_doc *root, const cha
     l->s->name = stem(l, path);
     l->s->defends = "";
     if (defends && muster_doc_text(defends, text, sizeof text, l->d) == 0)
-        l->s->defends = defends->text;
+        l->s->defends = muster_memory_copy(&l->memory, defends->text, strlen(defends->text));
     if (!name || muster_doc_text(name, text, 128, l->d) != 0)
         return;
     l->s->name = name->text;
@@ -363,6 +364,8 @@ static void mask_entries(const struct muster_scenario *s)
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->finals[i].text);
     for (uint32_t i = 0; i < s->expect_count; i++)
         muster_redact_text(s->redaction, (char *)(uintptr_t)s->expect[i].text);
+    if (s->defends && s->defends[0])
+        muster_redact_text(s->redaction, (char *)(uintptr_t)s->defends);
 }
 
 /* Keep secrets out of diagnostics and traces. Without a document, only the text can tell. */

@@ -26,6 +26,7 @@ die "corrupt $all\n" if -e "/ran" && lc $all eq "env_leak file_leak url_leak var
 open R, ">/ran"; system "sync"; sleep 999;
 '''
 SCENARIO = """version: 2
+description: logs in with ARG_LEAK
 duration: 5s
 include: secrets.inc.yaml
 trace_payloads: 0
@@ -152,7 +153,7 @@ class Secrets(RealCase):
     def test_errors_quote_no_line(self):
         for old, new in ("SHORT:", "a=b:"), ("a=b:", "]"):
             self.edit("x.yaml", old, new)
-            self.assertIn("x.yaml:12:", self.muster(65, "run", "x.yaml", *REPORTS))
+            self.assertIn("x.yaml:13:", self.muster(65, "run", "x.yaml", *REPORTS))
         self.assertEqual(self.leaks(), set())
 
     def test_checks_see_the_real_output(self):
