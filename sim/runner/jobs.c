@@ -236,6 +236,9 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
                  said[0] ? ": " : "", said);
     if (strcmp(said, "muster: out of memory") == 0)
         muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "machine", "the host lacks memory");
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ)
+        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "machine",
+                               "a file exceeds the host's size limit; raise `ulimit -f`");
 }
 
 /* Returns false, after a message, if the host has left the run without a verdict. */

@@ -76,8 +76,9 @@ class HostTrouble(RealCase):
             self.prefix = ["prlimit", f"--nofile={limit}"]
             self.blames_the_host("ulimit -Hn", COMMANDS[:2])
         self.script(FILL)
-        self.prefix = ["prlimit", "--fsize=2000000"]
-        self.blames_the_host("ulimit -f", COMMANDS[:1])
+        for limit in 500000, 2000000:  # the first is too low for the worker itself
+            self.prefix = ["prlimit", f"--fsize={limit}"]
+            self.blames_the_host("ulimit -f", COMMANDS[:1])
 
     @pytest.mark.ci
     def test_a_process_limit(self):
