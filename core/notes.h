@@ -50,7 +50,7 @@ extern "C" {
       "a new decision was computed (enum muster_outcome)")                                         \
     X(CONSENSUS_APPLIED, consensus_applied, (epoch, sequence, circuit, mode),                      \
       "the leader's decision was applied (legacy protocol: its own)")                              \
-    X(MEMBER_LIVE, member_live, (member), "a member's sequence advances")                          \
+    X(MEMBER_LIVE, member_live, (member), "the member became live: its sequence advanced twice")   \
     X(MEMBER_SUSPECT, member_suspect, (member),                                                    \
       "the member was silent for over three heartbeat_every")                                      \
     X(MEMBER_GONE, member_gone, (member), "no advance for a vote's lifetime")                      \
@@ -164,7 +164,8 @@ extern "C" {
     X(FOREIGN_CLUSTER, foreign_cluster, (refuses),                                                 \
       "another cluster has this one's name in the same Redis (text: one of its members)")          \
     X(SETTING_AGREES, setting_agrees, (member),                                                    \
-      "another member's settings are compatible again; clears setting_differs")                    \
+      "another member's settings are compatible again; clears setting_differs, except for "        \
+      "`database`")                                                                                \
     X(COUNTED, counted, (counter, amount), "a custom process counts something (text: what)")       \
     X(LOCAL_COOLDOWNS_LOST, local_cooldowns_lost, (NONE),                                          \
       "the file with the cooldowns of local actions is damaged: they may run again at once")       \

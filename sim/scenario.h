@@ -111,11 +111,11 @@ enum muster_clock_which { MUSTER_CLOCK_LEASE, MUSTER_CLOCK_WALL, MUSTER_CLOCK_ST
     X(RESET, "reset", "every connection is reset")                                                 \
     X(EVICT, "evict", "every key with `key` in its name is gone")                                  \
     X(LOSE_REPLY, "lose_reply",                                                                    \
-      "each client's next command (with `for`: all) runs, but loses its reply and connection")     \
+      "each node's next command (with `for`: all) runs, but loses its reply and connection")       \
     X(FORGET_SCRIPTS, "forget_scripts", "the script cache is emptied")                             \
     X(SET, "set", "somebody writes `value` to `key`; with `for` it expires")                       \
     X(DEMOTE, "demote",                                                                            \
-      "a replica is promoted; the old master follows it, read-only, and keeps its connections")    \
+      "a replica is promoted; the old master follows it, and closes only blocked connections")     \
     X(STALE_ADDRESS, "stale_address",                                                              \
       "new connections keep reaching the current server despite `demote`, until `for` ends")
 
@@ -127,12 +127,12 @@ enum muster_store_fault {
 };
 
 #define MUSTER_DISK_FAULTS(X)                                                                      \
-    X(GOOD, "good", "works again")                                                                 \
+    X(GOOD, "good", "works again, but delays that have begun go on")                               \
     X(FULL, "full", "writes that need new space fail")                                             \
     X(ERROR, "error",                                                                              \
       "syncs and a program's reads fail with EIO; what was written is kept or not, at random")     \
     X(SLOW, "slow", "every operation (programs: every sync) takes `latency` longer")               \
-    X(ROT, "rot", "one bit of each file flips, at random")                                         \
+    X(ROT, "rot", "a random bit flips in each synced file (programs: see the crash model)")        \
     X(LOST, "lost", "the disk is replaced by an empty one (programs: once down)")                  \
     X(DUMP, "dump", "backs up the synced data")                                                    \
     X(RESTORE, "restore", "restores the backup (programs: once down)")                             \

@@ -83,7 +83,7 @@ extern "C" {
     X(DUPLICATED, "duplicated", duplicated, (to), "a model's datagram was duplicated")             \
     X(EXECUTED, "executed", executed, (instance, client), "the store executed a command")          \
     X(STORE, "store", store, (what, instance, keys, counted),                                      \
-      "a Redis fault (data: its name), with the remaining key count if known")                     \
+      "a Redis fault (data: its name and any `error`), with the remaining key count if known")     \
     X(DISK_FAULT, "disk_fault", disk_fault, (what, on),                                            \
       "a disk fault began or ended (data: its name, or `good` if none is left; empty for `dump` "  \
       "and `restore`)")                                                                            \

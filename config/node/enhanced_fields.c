@@ -204,7 +204,7 @@ const struct muster_field muster_enhanced_fields[] = {
           WITHIN(muster_enhanced_config), .by_code = true, .fields = muster_advanced_fields,
           .example = "{max_actions_per_hour: 10}"),
     FIELD("blast_radius", MAPPING,
-          "how many members one orchestrator may recover at once; no limit without it",
+          "how many members one orchestrator may recover at once; off by default",
           INTO(muster_enhanced_config, intents.blast), .by_code = true,
           .fields = muster_blast_fields, .example = "{share: 10%}"),
     FIELD("dry_run", BOOLEAN, "older name of `dry_run_mode`"),

@@ -48,7 +48,7 @@ const struct muster_field muster_action_fields[] = {
           INTO(muster_action_config, max_retries), .most = 10),
     FIELD("cooldown", SECONDS, "minimum time from the action's end to its next start",
           INTO(muster_action_config, cooldown), .usual = 300 * MUSTER_SECOND),
-    FIELD("scope", WORD, "who may run it: every member, or the leader alone",
+    FIELD("scope", WORD, "whose orchestrator runs it: every member's, or only the leader's",
           INTO(muster_action_config, scope), .words = scopes, .usual = MUSTER_SCOPE_CLUSTER,
           .otherwise =
               "`cluster`; `circuit_restart`, `cache_purge` and `log_detailed_state` `local`"),
@@ -69,7 +69,7 @@ const struct muster_field muster_config_fields[] = {
     FIELD("bootstrap", WORD,
           "may bootstrap the cluster with a majority of voters (`true`) or one more (`all`)",
           INTO(muster_config, bootstrap), .words = bootstraps, .least = MUSTER_BOOTSTRAP_NO,
-          .otherwise = "`false`; in scenarios `true` at time 0"),
+          .otherwise = "`false`; in scenarios `true` at first start"),
     FIELD("release", WORD, "`0.1.0`: behaves like a member of that version, to simulate an upgrade",
           INTO(muster_config, release_0_1), .words = releases),
     FIELD("lease_ttl", TIME, "lease duration without renewal", INTO(muster_config, lease_ttl),

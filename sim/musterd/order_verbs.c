@@ -114,7 +114,7 @@ static void warn_of_phase(const struct muster_scenario *s, uint32_t entry,
 }
 
 const struct muster_timeline_verb muster_verb_phase = {
-    .field = FIELD("phase", TEXT, "enters this mission phase"),
+    .field = FIELD("phase", TEXT, "enters this mission phase, if the transition is valid"),
     .fields = to_all,
     .tells = MUSTER_VERB_PHASE,
     .read = read_order,

@@ -93,8 +93,8 @@ static const struct muster_field crash_fields[] = {
           "rest; unsynced data survives `kept` in real time and with `model: durable`",
           INTO(muster_entry, crash.disk), .words = disks),
     FIELD("keeps", WORD,
-          "with `disk: torn`, of a program: a random part of what was not synced, or only the "
-          "changes of names and sizes",
+          "with `disk: torn`, of a program: a random part of what was not synced, or only what a "
+          "metadata commit saves",
           INTO(muster_entry, crash.keeps_metadata), .words = survivors),
     ADDRESS_FIELD,
     {0},
@@ -151,7 +151,7 @@ static const struct muster_field restart_fields[] = {
     FIELD("config", TEXT, "from now on that one of `configs`, or the `first`",
           .otherwise = "the one it had"),
     FIELD("bootstrap", BOOLEAN,
-          "may bootstrap the cluster, like all nodes at time 0, until the next `restart`",
+          "may bootstrap the cluster, like all nodes at first start, until the next `restart`",
           INTO(muster_entry, restart.bootstrap)),
     ADDRESS_FIELD,
     {0},

@@ -34,7 +34,7 @@ static const struct muster_field stall_fields[] = {
           "Python lines, or `random`",
           .pattern = "[0-9]+|random"),
     FIELD("draw", NUMBER, "the seed of that sample", INTO(muster_entry, stall.draw),
-          .most = UINT32_MAX - 1, .otherwise = "the run's"),
+          .most = UINT32_MAX - 1, .otherwise = "derived from the run's"),
     {0},
 };
 

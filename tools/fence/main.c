@@ -40,7 +40,7 @@ static const char help[] =
     "  64  invalid arguments or environment        70  the state is damaged\n"
     "  71  no process could be created             74  the state cannot be read or written\n"
     "  75  started before, outcome unknown; or the lock stayed taken too long\n"
-    "  76  fenced: too late, or from a leader that has been succeeded\n"
+    "  76  fenced: too late, or a later leader or attempt was seen\n"
     "With these COMMAND is not run. Unless fenced, the last 128 attempts repeat their status.\n";
 
 struct options {

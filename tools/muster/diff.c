@@ -96,7 +96,8 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
 const struct muster_command muster_command_diff = {
     .name = "diff",
     .operands = "TRACE TRACE",
-    .summary = "show the first differing record of two runs, or event across seeds or scenarios",
+    .summary = "show the first differing record of two runs, or major event across seeds or "
+               "scenarios",
     .options = options,
     .run = run,
 };

@@ -27,7 +27,7 @@ static const struct muster_option options[] = {
     [OPT_PERFETTO] = {"--perfetto", NULL, "write a timeline for ui.perfetto.dev"},
     [OPT_MERMAID] = {"--mermaid", NULL,
                      "write a sequence diagram of what led to the end, for Markdown"},
-    [OPT_PCAPNG] = {"--pcapng", NULL, "write the network traffic for Wireshark"},
+    [OPT_PCAPNG] = {"--pcapng", NULL, "write TCP, UDP and Redis traffic for Wireshark"},
     [OPT_JSONL] = {"--jsonl", NULL, "write the trace in the full format, not compacted"},
     [OPT_EDN] = {"--edn", NULL, "write the client operations for Knossos and Elle"},
     [OPT_OUTPUT] = {"--output", "FILE",

@@ -8,7 +8,7 @@
 enum { OPTION_PORT, OPTION_SOCKET, OPTION_SCENARIO };
 
 static const struct muster_option options[] = {
-    {"--port", "P", "listen on port P of 127.0.0.1; 0: any free one (default 6379)"},
+    {"--port", "P", "listen on port P of 127.0.0.1; 0: any free one [6379]"},
     {"--socket", "PATH", "listen on a Unix socket, too"},
     {"--scenario", "FILE", "inject this scenario's Redis faults"},
     {NULL, NULL, NULL},

@@ -208,8 +208,9 @@ static void print_verbs(struct page *p)
     fputs("\n### What `disk` can do\n\n| value | effect |\n| --- | --- |\n", p->out);
     MUSTER_DISK_FAULTS(X)
 #undef X
-    fputs("\n### Keys by fault\n\nAny other combination produces a warning or error. `keeps`, "
-          "`address`, `files` and `fails` need programs in virtual time. Programs support neither "
+    fputs("\n### Keys by fault\n\nA key that a fault does not list produces a warning or error. "
+          "`keeps`, `address`, `files` and `fails` need programs in virtual time. "
+          "Programs support neither "
           "`electorate`, `bootstrap`, `twin`, `target`, `command` nor the verbs from `health` on. "
           "In real time, `stay` needs `redis: real`, and only the fake Redis can `drift`. "
           "Lua has no `subscription` connection, and nothing for `deduplicates` to drop.\n\n"

@@ -39,7 +39,7 @@ static const struct muster_field leads_fields[] = {
     FIELD("url", TEXT, "the node leads while this path at its PORT answers with `status`"),
     FIELD("status", NUMBER, "the HTTP status for `url`", INTO(muster_service_config, leads.status),
           .usual = 200, .least = 100, .most = 599),
-    FIELD("key", TEXT, "the node leads while it owns this Redis key"),
+    FIELD("key", TEXT, "the node leads while it owns this string key in Redis database 0"),
     FIELD("term", NUMBER, "the capture group of `output` that holds the term",
           INTO(muster_service_config, leads.term), .least = 1, .most = TEXT_MAX, .otherwise = ""),
     FIELD("grace", TIME, "`no_stale_holder` allows this long after a pause",
@@ -177,8 +177,9 @@ static const struct muster_field cluster_fields[] = {
 };
 
 static const struct muster_field group_fields[] = {
-    FIELD("nodes", NUMBER, "number of nodes, named GROUP1, GROUP2, …", .least = 1,
-          .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
+    FIELD("nodes", NUMBER,
+          "number of nodes, named GROUP1, GROUP2, …; at most 250 in the cluster",
+          .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
     FIELD("idle", BOOLEAN, "its nodes start no program, and only run commands",
           INTO(muster_service_config, is_idle)),

@@ -229,8 +229,9 @@ static long call_fcntl(struct sv_thread *t)
     case F_DUPFD_CLOEXEC:
         return call_dup(t);
     case F_SETOWN:
-    case F_SETOWN_EX:
         return sv_unsupported(t, "F_SETOWN except on a pipe or socket", EINVAL);
+    case F_SETOWN_EX:
+        return sv_unsupported(t, "F_SETOWN_EX", EINVAL);
     case F_NOTIFY:
         return sv_unsupported(t, "F_NOTIFY", EINVAL);
     case F_SETLEASE:

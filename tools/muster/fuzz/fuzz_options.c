@@ -82,7 +82,7 @@ const struct muster_option muster_fuzz_options[] = {
     [OPT_LEFT_OUT] = {"--left-out", NULL,
                       "first list the faults that each scenario never gets, and why"},
     [OPT_STRICT] = {"--strict", NULL, "fail on warnings; one about a single run is a finding"},
-    [OPT_QUIET] = {"--quiet", NULL, "print findings only", "-q"},
+    [OPT_QUIET] = {"--quiet", NULL, "print only findings and the campaign's warnings", "-q"},
     [OPT_CLOCK] = {"--clock", "CLOCK", "run programs in 'virtual' time [as in the file]"},
     [OPT_REAL] = {"--real", NULL, "run the real musterd and redis-server, in virtual time"},
     [OPT_CODE_COVERAGE] = MUSTER_CODE_COVERAGE_OPTION,

@@ -79,14 +79,14 @@ const struct muster_option muster_run_options[] = {
                   "select scenarios with this text in their name or path; repeatable", "-k"},
     [OPT_VERBOSE] = {"--verbose", NULL, "summarize the first run of passing scenarios too", "-v"},
     [OPT_LAST_FAILED] = {"--last-failed", NULL,
-                         "rerun what failed last time, or else all of PATH; without PATH, in this "
-                         "directory"},
+                         "rerun what last failed without --clock, --real or a comparison, or else "
+                         "all of PATH; without PATH, in this directory"},
     [OPT_JUNIT_FILES] = {"--junit-files", NULL,
                          "add the 'file' attribute to --junit test cases; Jenkins' xUnit plugin "
                          "rejects it"},
     [OPT_STATS] = {"--stats", NULL, "print p50, p99 and the worst seed of each statistic"},
     [OPT_WITH] = {"--with", "KEY=VALUE",
-                  "override a config key, or `cluster` with a file; repeat to compare"},
+                  "override a config key; --with FILE overrides `cluster`; repeat to compare"},
     [OPT_HTML] = {"--html", "FILE", "write an HTML report with details of failed runs"},
     [OPT_STRICT] = {"--strict", NULL,
                     "fail a scenario with warnings, such as of a fault without "
