@@ -126,7 +126,9 @@ func elects(servers []*server) bool {
 
 func main() {
 	reproduction.Main(map[string]reproduction.Func{
+		"pipeline_deadlock":  pipelineDeadlock,
 		"self_removal":       selfRemoval,
+		"stale_voter":        staleVoter,
 		"verify_nonvoter":    verifyNonvoter,
 		"verify_stale_reply": verifyStaleReply,
 	})

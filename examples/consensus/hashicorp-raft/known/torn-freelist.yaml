@@ -1,0 +1,14 @@
+# As torn-first-start.yaml, but with seeds that lose Bolt's freelist page.
+version: 2
+include: ../scenario.yaml
+seeds: 12..13
+timeline:
+  - {when: file.written, path: raft.db, of: n3, crash: all, disk: torn, for: 100ms}
+lenient: true
+expect_failure: {service_runs: sometimes}
+finding:
+  scenario: hashicorp-raft
+  property: service_runs
+  message: >-
+    n2 exited with status 2 by itself; its last error: panic: invalid freelist page: 0, page type
+    is unknown<00>
