@@ -6,6 +6,7 @@ replace kv => ../go
 
 require (
 	github.com/lni/dragonboat/v3 v3.3.8
+	github.com/lni/goutils v1.3.0
 	kv v0.0.0
 )
 
@@ -31,7 +32,6 @@ require (
 	github.com/juju/ratelimit v1.0.2-0.20191002062651-f60b32039441 // indirect
 	github.com/kr/pretty v0.1.0 // indirect
 	github.com/kr/text v0.1.0 // indirect
-	github.com/lni/goutils v1.3.0 // indirect
 	github.com/miekg/dns v1.1.26 // indirect
 	github.com/pkg/errors v0.9.1 // indirect
 	github.com/sean-/seed v0.0.0-20170313163322-e2103e2c3529 // indirect

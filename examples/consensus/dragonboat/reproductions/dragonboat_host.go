@@ -67,15 +67,17 @@ func start(host *dragonboat.NodeHost, id uint64, initial map[uint64]string, m *m
 		config.Config{ClusterID: cluster, NodeID: id, ElectionRTT: 10, HeartbeatRTT: 1})
 }
 
+func canRead(host *dragonboat.NodeHost) bool {
+	read, err := host.ReadIndex(cluster, time.Second)
+	if err != nil {
+		return false
+	}
+	result := <-read.ResultC()
+	return result.Completed()
+}
+
 func awaitLeader(host *dragonboat.NodeHost) {
-	reproduction.Await("a leader", func() bool {
-		read, err := host.ReadIndex(cluster, time.Second)
-		if err != nil {
-			return false
-		}
-		result := <-read.ResultC()
-		return result.Completed()
-	})
+	reproduction.Await("a leader", func() bool { return canRead(host) })
 }
 
 // panics runs the steps in a child process and an empty directory. The bug is a panic with this text.
@@ -103,6 +105,7 @@ func panics(text string, steps func(control bool)) reproduction.Func {
 
 func main() {
 	reproduction.Main(map[string]reproduction.Func{
+		"clock_steps_back": clockStepsBack,
 		"empty_flag_file":  emptyFlagFile,
 		"replaced_replica": panics("from two incarnations found", replacedReplica),
 	})

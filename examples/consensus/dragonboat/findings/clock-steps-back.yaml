@@ -1,0 +1,12 @@
+# The connections of the leader, n2, are reset. While its circuit breakers are open, its wall clock
+# steps back, and so they stay open for an hour.
+version: 2
+include: ../scenario.yaml
+seeds: 1
+parameters:
+  request: '{f = "read", key = "k1"}'
+timeline:
+  - {at: 3s, reset: all}
+  - {at: 3.25s, clock: n2, which: wall, step: -1h}
+lenient: true
+expect_failure: recovery
