@@ -56,14 +56,18 @@ static bool is_unwritten(const struct muster_model *model, const char *value)
 /* Why even a broken system would have passed, or null. */
 static const char *find_gap(const struct muster_op_history *h, const struct muster_model *model)
 {
-    bool succeeded = false, observed = false, has_value = false;
+    bool succeeded = false, observed = false, has_value = false, tried_write = false;
+    bool saw_initial = false; /* enough for a workload that only reads preloaded data */
     for (const struct muster_op *op = h->op; op && op < h->op + h->count; op++) {
+        tried_write |= op->function != MUSTER_F_READ;
         if (op->type != MUSTER_OP_OK)
             continue;
         succeeded = true;
         observed |= op->function == MUSTER_F_READ || op->function == MUSTER_F_CAS;
         has_value |= op->function != MUSTER_F_READ || !is_unwritten(model, op->result);
+        saw_initial |= op->function == MUSTER_F_READ && strcmp(op->result, "null") != 0;
     }
+    has_value |= saw_initial && !tried_write;
     if (!succeeded)
         return "no operation succeeded";
     if (!muster_models[model->kind].has_values)

@@ -260,9 +260,8 @@ class Check(Case):
 
     def test_initial_values(self):
         self.check("register", log(("read", "nil", "ok", 0)), code=1)
-        self.check("register", log(("read", "nil", "ok", 0), ("write", 1, "ok", 1)),
-                   "--initial", "0")
-        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]'), ("put", "[1 1]", "ok", "[1 1]")))
+        self.check("register", log(("read", "nil", "ok", 0)), "--initial", "0")
+        self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')))
         self.check("kv", log(("get", "[1 nil]", "ok", '[1 ""]')), "--initial", "null", code=1)
 
     def test_an_unknown_dequeue_excuses_one_item(self):
