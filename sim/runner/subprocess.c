@@ -112,7 +112,8 @@ void muster_subprocess_unshare(void *at, size_t size)
 
 bool muster_subprocess_pipe(int ends[2])
 {
-    if (pipe(ends) != 0) /* macOS has no pipe2() */
+    /* NOLINTNEXTLINE(android-cloexec-pipe): macOS has no pipe2() */
+    if (pipe(ends) != 0)
         return false;
     fcntl(ends[0], F_SETFD, FD_CLOEXEC);
     fcntl(ends[1], F_SETFD, FD_CLOEXEC);
