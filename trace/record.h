@@ -73,7 +73,8 @@ extern "C" {
     X(RESUME, "resume", resume, (NONE), "a paused process continues")                              \
     X(SLOW, "slow", slow, (delay), "every input is delayed (0: no longer)")                        \
     X(CLOCK, "clock", clock_changed, (which, step, drift),                                         \
-      "a clock changed (0 lease, 1 wall, 2 store; step ns, drift ppm: two's complement)")          \
+      "a clock changed, unless a drift just ended (0 lease, 1 wall, 2 store; step ns, drift ppm: " \
+      "two's complement)")                                                                         \
     X(PARTITION, "partition", partition, (from, to),                                               \
       "packets from one endpoint to the other stop")                                               \
     X(HEAL, "heal", heal, (from, to), "packets from one endpoint to the other flow again")         \
@@ -114,7 +115,7 @@ extern "C" {
       "the process ended a connection because its server is a replica")                            \
     X(RECONNECT_PAUSE, "reconnect_pause", reconnect_pause, (endpoint, pause, in_vain),             \
       "the process connects to the store again `pause` ns after its last connection began, not "   \
-      "sooner; this many have ended since a write was taken")                                      \
+      "sooner; this many have ended since Redis last replied OK")                                  \
     X(KEY_EXPIRED, "key_expired", key_expired, (instance),                                         \
       "the store removed a key that had expired (data: the key); only for scripts and "            \
       "virtual-time programs")                                                                     \

@@ -92,7 +92,7 @@ const struct muster_field muster_config_fields[] = {
           INTO(muster_config, jitter), .otherwise = "`renew_every` / 4; `astra`: `poll_every`"),
     FIELD("confirm_timeout", TIME, "time for a candidate to reach a majority",
           INTO(muster_config, confirm_timeout), .otherwise = "2 × `renew_every`"),
-    FIELD("stop_time", TIME, "from stepping down until the last action is cancelled",
+    FIELD("stop_time", TIME, "from stepping down until cluster actions are cancelled",
           INTO(muster_config, stop_time), .usual = 100 * MUSTER_MILLISECOND),
     FIELD("margin", TIME, "safety margin subtracted from the lease; `astra` uses the default",
           INTO(muster_config, margin),

@@ -11,7 +11,8 @@ static const char *const faults[] = {MUSTER_STEP_FAULTS(X) NULL};
 #undef X
 
 static const struct muster_field step_fields[] = {
-    FIELD("at", TIME, "the instant; its other events follow the steps in their usual order",
+    FIELD("at", TIME, "the instant; the timeline acts first, then the steps, then its other events "
+                      "as usual",
           INTO(muster_luck_step, at), .required = true, .most = TIME_MAX, .example = "3002ms"),
     FIELD("event", WORD, "the event that happens next", INTO(muster_luck_step, kind),
           .words = events, .otherwise = "none"),

@@ -13,7 +13,7 @@ static const struct muster_field dns_fields[] = {
           INTO(muster_entry, dns.error), .words = errors),
     FIELD("on", WHO, "with `slow`, `fail` and `stale`: the nodes whose queries are affected",
           .otherwise = "`all`"),
-    FIELD("alias", TEXT, "with `move`: a name from `aliases`"),
+    FIELD("alias", TEXT, "with `move`: a name from `aliases`, without `all` or `each`"),
     FIELD("to", WHO, "with `move`: the node that gets the alias"),
     {0},
 };

@@ -178,7 +178,7 @@ static const struct muster_field cluster_fields[] = {
 
 static const struct muster_field group_fields[] = {
     FIELD("nodes", NUMBER,
-          "number of nodes, named GROUP1, GROUP2, …; at most 250 in the cluster",
+          "number of nodes, named GROUP1, GROUP2, …; at most 249 in the cluster",
           .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "one, named GROUP"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1),
     FIELD("idle", BOOLEAN, "its nodes start no program, and only run commands",

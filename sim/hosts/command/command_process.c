@@ -80,7 +80,7 @@ static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
 static const struct muster_property service_runs = {
     .name = "service_runs",
     .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
-            "stops",
+            "stops (if `slow_stop: fail`)",
     .explain = "A member could not be started, "
                "exited by itself, ignored its stop signal, or flooded its output.",
     .class = MUSTER_SAFETY,

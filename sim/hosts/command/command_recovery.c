@@ -21,7 +21,7 @@ static const uint16_t processes[] = {MUSTER_EVENT_PROCESS_STARTED, MUSTER_EVENT_
 
 const struct muster_property muster_service_no_fatal_signal = {
     .name = "no_fatal_signal",
-    .rule = "no process dies of SIGSEGV, SIGABRT or a similar signal",
+    .rule = "in virtual time, no process dies of SIGSEGV, SIGABRT or a similar signal",
     .explain = "This includes child processes, and programs that `restart_after` would restart. "
                "It needs virtual time.",
     .class = MUSTER_SAFETY,
@@ -72,7 +72,8 @@ static const uint16_t failures[] = {FAILED, 0};
 
 const struct muster_property muster_services_recover = {
     .name = "services_recover",
-    .rule = "after the faults, every `ready` probe passes again and no node is in a crash loop",
+    .rule = "in virtual time, after the faults every `ready` probe passes again and no node is in "
+            "a crash loop",
     .explain = "Each probe must pass once in the last 5 s of a run in virtual time. It is checked "
                "if the last 30 s had no fault, and no fault has left a node down.",
     .class = MUSTER_LIVENESS,

@@ -86,7 +86,8 @@ const struct muster_option muster_run_options[] = {
                          "rejects it"},
     [OPT_STATS] = {"--stats", NULL, "print p50, p99 and the worst seed of each statistic"},
     [OPT_WITH] = {"--with", "KEY=VALUE",
-                  "override a config key; --with FILE overrides `cluster`; repeat to compare"},
+                  "override a config key; --with FILE overrides several, or the process and its "
+                  "config; repeat to compare"},
     [OPT_HTML] = {"--html", "FILE", "write an HTML report with details of failed runs"},
     [OPT_STRICT] = {"--strict", NULL,
                     "fail a scenario with warnings, such as of a fault without "
