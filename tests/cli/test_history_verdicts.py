@@ -116,6 +116,12 @@ class Stored(Case):
                       input=log(("write", 1, write, 1), ("read", "nil", "ok", 0)))
         self.check("kv", 2, ("put", "[1 1]", "fail", "[1 1]"), ("get", "[1 nil]", "ok", '[1 ""]'))
 
+    def test_a_value_is_no_command_for_ci(self):
+        done = self.run_("check", "--model", "register", "-", code=1,
+                         input=log(("read", "nil", "ok", '"##vso[task.complete]"')))
+        self.assertIn("task.complete", done.stdout)
+        self.assertNotIn("##vso[", done.stdout)
+
     def test_values_are_compared_by_meaning(self):
         big = 10 ** 20
         equal = [("#{1 2}", "#{2 1}"), ("#{#{:a :b} 10 9}", '[9 10 ["a" "b"]]'), ("100", "1e2"),

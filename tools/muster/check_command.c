@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster check` checks stored histories against a model. */
+#include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "config/yaml/saved_text.h"
 #include "reports/report.h"
@@ -82,14 +83,14 @@ static void print_conflict(const struct muster_op_history *h,
         printf("  %c line %" PRIu64, op == result->culprit ? '>' : ' ', op->began);
         if (op->type == MUSTER_OP_OK)
             printf(" to %" PRIu64, op->ended);
-        printf(": %s\n", text);
+        muster_inert_printf(stdout, ": %s\n", text);
     }
     for (uint32_t i = 0; i < result->cycle_length; i++) {
         const struct muster_dependency *d = &result->cycle[i];
         if (i == 0)
             printf("    cycle: T%" PRIu32, d->from + 1);
-        printf(" -%s-> T%" PRIu32 "%s", muster_relation_names[d->relation], d->to + 1,
-               i + 1 < result->cycle_length ? "" : "\n");
+        muster_inert_printf(stdout, " -%s-> T%" PRIu32 "%s", muster_relation_names[d->relation],
+                            d->to + 1, i + 1 < result->cycle_length ? "" : "\n");
     }
 }
 
@@ -101,25 +102,28 @@ static int check_rule(const char *path, const struct muster_op_history *h,
                                                      : muster_history_properties[rule].name;
     switch (result.verdict) {
     case MUSTER_HISTORY_VALID:
-        printf("%s: %s (%" PRIu32 " operation%s)\n", path, name, h->count,
-               h->count == 1 ? "" : "s");
+        muster_inert_printf(stdout, "%s: %s (%" PRIu32 " operation%s)\n", path, name, h->count,
+                            h->count == 1 ? "" : "s");
         return MUSTER_RUN_PASSED;
     case MUSTER_HISTORY_UNEXERCISED:
-        printf("%s: not exercised: %s: %s\n", path, name, result.text);
+        muster_inert_printf(stdout, "%s: not exercised: %s: %s\n", path, name, result.text);
         return MUSTER_RUN_UNMET;
     case MUSTER_HISTORY_UNKNOWN:
-        printf("%s: unknown: %s; raise --steps or --memory\n", path, result.text);
+        muster_inert_printf(stdout, "%s: unknown: %s; raise --steps or --memory\n", path,
+                            result.text);
         return MUSTER_RUN_UNMET;
     case MUSTER_HISTORY_VIOLATED:
-        printf("%s: %s %s: %s\n", path, rule == MUSTER_RULE_LINEARIZABLE ? "not" : "violates", name,
-               result.text);
+        muster_inert_printf(stdout, "%s: %s %s: %s\n", path,
+                            rule == MUSTER_RULE_LINEARIZABLE ? "not" : "violates", name,
+                            result.text);
         print_conflict(h, &result);
         return MUSTER_RUN_SAFETY;
     case MUSTER_HISTORY_MODEL_ERROR:
         break;
     }
     if (result.culprit)
-        fprintf(stderr, "%s:%" PRIu64 ": error: %s\n", path, result.culprit->began, result.text);
+        muster_inert_printf(stderr, "%s:%" PRIu64 ": error: %s\n", path, result.culprit->began,
+                            result.text);
     else
         muster_options_say("%s", result.text);
     return MUSTER_EXIT_INVALID;
@@ -141,7 +145,7 @@ static int check_file(const char *path, const struct muster_model *model)
     free(text);
     int code = error ? MUSTER_EXIT_INVALID : 0;
     if (error)
-        fprintf(stderr, "%s:%" PRIu32 ": error: %s\n", path, line, error);
+        muster_inert_printf(stderr, "%s:%" PRIu32 ": error: %s\n", path, line, error);
     for (enum muster_history_rule rule = 0; !error && rule < MUSTER_HISTORY_RULES; rule++)
         if (muster_model_has_rule(model->kind, rule))
             code = muster_report_graver(code, check_rule(path, &h, model, rule));
