@@ -103,8 +103,8 @@ extern "C" {
     X(VOTER_INIT_REFUSED, voter_init_refused, (reason, floor, known),                              \
       "no new durable state (enum muster_init_refusal)")                                           \
     X(AUTHORITY_STORE, authority_store, (voters),                                                  \
-      "the store says who leads: no promises (R3), no wait (R5), no durable state (R7), no "       \
-      "electorate (R8), and no safety when the store forgets")                                     \
+      "the store says who leads: no promises (R3), no wait (R5), no durable votes (R7), no "       \
+      "electorate (R8), and no safety if it splits or loses recent writes")                        \
     X(ELECTORATE_HELD, electorate_held, (generation, HEX(digest)),                                 \
       "the voter has the next electorate on its disk, and votes in no other from here")            \
     X(ELECTORATE_SETTLED, electorate_settled, (generation, HEX(digest)),                           \
@@ -131,7 +131,7 @@ extern "C" {
       "(R5), durable state (R7), electorate (R8), incarnations (R9), fences (R14), attempts "      \
       "(R15), and its own times for the lease (R6)")                                               \
     X(WIRE_BRIDGE, wire_bridge, (voters),                                                          \
-      "both protocols: leads only while it has the lease and the legacy lock")                     \
+      "both protocols: until wire_settled, leading needs the lease and the legacy lock")           \
     X(WIRE_SETTLED, wire_settled, (voters),                                                        \
       "every configured voter speaks the native protocol: the legacy one is left, its lock "       \
       "released")                                                                                  \
@@ -176,7 +176,8 @@ extern "C" {
     X(PROGRAM_STOPPING, program_stopping, (epoch, reason),                                         \
       "the program is to get TERM, then KILL (enum muster_stop_reason)")                           \
     X(PROGRAM_ENDED, program_ended, (epoch, how, code),                                            \
-      "all processes of the program are gone (enum muster_program_end; code: as in a shell)")      \
+      "all tracked processes of the program are gone (enum muster_program_end; code: as in a "     \
+      "shell)")                                                                                    \
     X(PROGRAM_FAILED, program_failed, (epoch, failures, delay, gives_up),                          \
       "the program ended by itself: it starts again after the delay, unless the member gives up "  \
       "and another one can take over")                                                             \

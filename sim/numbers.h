@@ -33,7 +33,8 @@ extern "C" {
     X(STORE_COMMANDS, "store_commands", false, "Redis commands",                                   \
       "commands that Redis executed for the members; a script counts as one")                      \
     X(RECOVERIES, "recoveries", false, "recoveries started",                                       \
-      "actions started, excluding retries; for a custom process, every action dispatched")         \
+      "actions started, excluding retries and work items; for a custom process, every action "     \
+      "dispatched")                                                                                \
     X(HELD_BACK, "held_back", false, "recoveries held back",                                       \
       "times that a rule blocked an action; automatic repeats of one block count once")
 

@@ -149,7 +149,7 @@ extern "C" {
     X(NET_CLOSED, "net.closed", net_closed, (peer, local_port, peer_port),                         \
       "the node closed a connection")                                                              \
     X(NET_SENT, "net.sent", net_sent, (peer, local_port, peer_port, size),                         \
-      "a program sent TCP or UDP data (data: the payload, with `trace_payloads`)")                 \
+      "a program sent TCP or UDP data (data: the payload, cut to `trace_payloads`)")               \
     X(NET_RECEIVED, "net.received", net_received, (peer, local_port, peer_port, size),             \
       "TCP or UDP data reached a socket, and the program has yet to read it")                      \
     X(NET_LOST, "net.lost", net_lost, (peer, local_port, peer_port, size),                         \
@@ -209,7 +209,7 @@ extern "C" {
     X(FAULTS_PAUSED, "faults_paused", faults_paused, (duration),                                   \
       "a program asked for a quiet period: faults end, and timeline entries wait")                 \
     X(NET_HALF_CLOSED, "net.half_closed", net_half_closed, (peer, local_port, peer_port),          \
-      "the node ended its output on a connection with `shutdown`, and may still receive")          \
+      "the node ended its output on a connection with `shutdown`, and perhaps its input")          \
     X(CODE_ENTERED, "code.entered", code_entered, (NONE),                                          \
       "a thread reached a `function` or `line` that the scenario waits for (data: which)")
 

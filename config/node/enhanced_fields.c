@@ -53,7 +53,7 @@ static const struct muster_field level_fields[] = {
 const struct muster_field muster_rule_fields[] = {
     FIELD("condition", TEXT, "when the rule applies", .required = true,
           .example = "severity >= CRITICAL"),
-    FIELD("action", TEXT, "a response, an action, or NO_ESCALATION, which ends the rules",
+    FIELD("action", TEXT, "as in `allowed_actions`, or NO_ESCALATION, which ends the rules",
           .required = true),
     FIELD("justification", TEXT, "free-form rationale, at most 95 bytes"),
     {0},
@@ -86,7 +86,8 @@ static const struct muster_field global_fields[] = {
     FIELD("min_confidence_for_escalation", SHARE,
           "minimum for `ESCALATE_SAFE_MODE` and `escalation_rules`, not for chains",
           INTO(muster_phase_config, min_confidence_for_escalation_ppm)),
-    FIELD("recurrence_window_seconds", SECONDS, "how far back `recurrence_count` counts",
+    FIELD("recurrence_window_seconds", SECONDS,
+          "how far back `recurrence_count` counts; a higher reported count wins",
           INTO(muster_phase_config, recurrence_window), .least = 1),
     FIELD("recurrence_threshold", IDLE, "has no effect"),
     FIELD("anomaly_classification_timeout_ms", IDLE, "has no effect"),

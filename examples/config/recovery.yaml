@@ -20,7 +20,7 @@ cooldowns:
 
 recovery_actions:
   circuit_restart:
-    timeout: 20                   # from its start at the target
+    timeout: 20                   # including any wait for the target
     max_retries: 2                # further attempts after a failure
   cache_purge:
     enabled: true

@@ -37,9 +37,11 @@ static const struct muster_field cluster_fields[] = {
           .least = 1, .most = MUSTER_MEMBERS_MAX, .otherwise = "3; none with only `groups`"),
     FIELD("nodes", TEXT, "their names", .form = MUSTER_FIELD_LIST, .least = 1,
           .most = MUSTER_MEMBERS_MAX, .otherwise = "`n1`, `n2`, …"),
-    FIELD("voters", NUMBER, "number of voters, taken from the first nodes", .least = 1,
-          .most = MUSTER_VOTERS_MAX, .otherwise = "all of `nodes`, at most 15; up to 3 with only "
-                                                  "`groups`"),
+    FIELD("voters", NUMBER,
+          "number of voters, taken from the first nodes; at most `nodes`, or 3 without it",
+          .least = 1, .most = MUSTER_VOTERS_MAX,
+          .otherwise = "all of `nodes`, at most 15; up to 3 with only "
+                       "`groups`"),
     FIELD("start", RANGE, "start time; a range is sampled per node", .otherwise = "0s",
           .example = "0s..3s"),
     FIELD("next", TEXT, "the voters after a change, for `restart: n1, electorate: next`",

@@ -35,7 +35,7 @@ const struct muster_field muster_expect_fields[] = {
           .form = MUSTER_FIELD_LIST, .example = "[n1, n3, n1]"),
     FIELD("event", TEXT, "count this event"),
     FIELD("mode", WORD, "the fallback mode", .words = modes),
-    FIELD("result", WORD, "count musterd's actions with this result", .words = results),
+    FIELD("result", WORD, "count musterd's recovery actions with this result", .words = results),
     FIELD("target", TEXT, "count the effects that this target accepts"),
     FIELD("state", SCALAR, "values that the process reports", .form = MUSTER_FIELD_BY_NAME,
           .example = "{lease: leading}"),

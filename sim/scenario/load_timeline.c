@@ -27,7 +27,8 @@ const struct muster_field muster_entry_fields[] = {
           INTO(muster_entry, nth), .least = 1, .most = UINT32_MAX, .otherwise = "1"),
     FIELD("after", TIME, "with an event: not before this time"),
     FIELD("until", TIME,
-          "with an event: waited for up to this time; with `every` and `at`: repeated up to then",
+          "with an event: waited for up to this time; with `every` and `at`: repeated as often as "
+          "fits from the latest `at` to then",
           .otherwise = "the end"),
     FIELD("then", TIME, "with an event: this long after it", INTO(muster_entry, delay)),
     FIELD("for", TIME, "duration, after which it is undone", INTO(muster_entry, lasts), .least = 1,

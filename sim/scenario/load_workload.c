@@ -52,7 +52,8 @@ const struct muster_field muster_workload_fields[] = {
           .least = 1, .most = 10000, .otherwise = "3 for kv, 5 for transactions"),
     FIELD("every", RANGE, "a client's pause between operations", .otherwise = "10ms..100ms"),
     FIELD("when", TEXT,
-          "`leader_elected` or one of your own events; it ends this pause for the node's clients"),
+          "`leader_elected` or one of your own events; it ends this pause for the node's clients, "
+          "at most once per shortest pause"),
     FIELD("timeout", TIME, "time after which an operation's outcome is unknown",
           INTO(muster_workload, timeout), .usual = MUSTER_SECOND, .least = 1, .most = TIME_MAX),
     FIELD("from", TIME, "when operations start", INTO(muster_workload, from), .most = TIME_MAX),

@@ -212,7 +212,8 @@ static void print_verbs(struct page *p)
           "`keeps`, `address`, `files` and `fails` need programs in virtual time. "
           "Programs support neither "
           "`electorate`, `bootstrap`, `twin`, `target`, `command` nor the verbs from `health` on. "
-          "In real time, `stay` needs `redis: real`, and only the fake Redis can `drift`. "
+          "In real time, `disk: torn` is refused, `stay` needs `redis: real`, "
+          "and only the fake Redis can `drift`. "
           "Lua has no `subscription` connection, and nothing for `deduplicates` to drop.\n\n"
           "| verb | values | keys | unsupported in Lua | unsupported for real-time programs |\n"
           "| --- | --- | --- | --- | --- |\n",
