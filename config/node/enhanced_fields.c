@@ -53,7 +53,7 @@ static const struct muster_field level_fields[] = {
 const struct muster_field muster_rule_fields[] = {
     FIELD("condition", TEXT, "when the rule applies", .required = true,
           .example = "severity >= CRITICAL"),
-    FIELD("action", TEXT, "as in `allowed_actions`, or NO_ESCALATION, which ends the rules",
+    FIELD("action", TEXT, "a name that a phase may allow, or NO_ESCALATION, which ends the rules",
           .required = true),
     FIELD("justification", TEXT, "free-form rationale, at most 95 bytes"),
     {0},

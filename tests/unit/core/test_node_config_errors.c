@@ -163,10 +163,9 @@ TEST(rules_say_what_is_wrong)
         "  {condition: always, action: SAFE_MOD, justification: \"\"}]}}",
         "1:33: error: 'condition' is missing: when the rule applies, such as condition: severity "
         ">= CRITICAL",
-        "1:33: error: 'action' is missing: a response, an action, or NO_ESCALATION, which ends "
-        "the rules",
-        "1:37: error: expected a rule such as {condition: always, action: NO_ESCALATION}, not "
-        "'5'",
+        "1:33: error: 'action' is missing: a name that a phase may allow, or NO_ESCALATION, "
+        "which ends the rules",
+        "1:37: error: expected a rule such as {condition: always, action: NO_ESCALATION}, not '5'",
         "1:70: error: 'FIRE_THRUSTERS' stands for no action here; map it under 'responses'",
         "2:31: error: unknown response 'SAFE_MOD', did you mean 'SAFE_MODE'?",
         "2:56: error: expected a text of 1 to 95 bytes, not 0", "1:59: error: unknown name 'y'");
