@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # For Fedora. docs/installation.md says how the archive is made.
 Name:           muster
-Version:        0.5.0
+Version:        0.6.0
 Release:        1%{?dist}
 Summary:        Simulator that tests software which must have one leader
 License:        Apache-2.0
@@ -105,7 +105,7 @@ getent passwd muster >/dev/null ||
 
 %files libs
 %license LICENSE
-%{_libdir}/libmuster.so.0.5*
+%{_libdir}/libmuster.so.0.6*
 
 %files devel
 %{_includedir}/muster
@@ -115,6 +115,9 @@ getent passwd muster >/dev/null ||
 %{_libdir}/pkgconfig/muster.pc
 
 %changelog
+* Thu Dec 31 2026 muster maintainers <maintainers@muster.invalid> - 0.6.0-1
+- See CHANGELOG.md for what has changed.
+
 * Tue Dec 29 2026 muster maintainers <maintainers@muster.invalid> - 0.5.0-1
 - See CHANGELOG.md for what has changed.
 
