@@ -104,6 +104,12 @@ struct muster_system {
      * is state rather than a pointer or cache. The mask is zeroed, has `size` bytes, and is reused
      * for nodes with the same config. Applies only to `process` itself, not to a namesake. */
     void (*mark_state)(void *self, uint8_t *mask, size_t size);
+
+    /* ---- Verdicts ---- */
+
+    /* Why a property does not apply to a loaded scenario, as a clause; null if it applies. Such a
+     * property is not checked, and is listed as off with this reason. */
+    const char *(*why_off)(const struct muster_scenario *s, const struct muster_property *p);
 };
 
 /* Register hooks, before muster_main or any scenario is loaded. *system must outlive all scenarios.

@@ -10,6 +10,7 @@ import unittest.mock
 import pytest
 
 from build_directory import BUILD, built, has_option, has_target, introspect
+from user_project import Project
 
 NOT_APPLICABLE = 'not applicable: '  # starts the reason of a skip that no package would prevent
 ALL_SKIPPED = 77  # as Meson and Automake read it
@@ -73,6 +74,19 @@ def working_directory(request):
     """A test may enter a directory that it then deletes."""
     yield
     os.chdir(request.config.invocation_params.dir)
+
+
+@pytest.fixture
+def project(tmp_path, monkeypatch):
+    monkeypatch.delenv('MALLOC_PERTURB_', raising=False)  # it doubles the cost of short runs
+    return Project(tmp_path / 'project')
+
+
+@pytest.fixture
+def pair(request, project):
+    """Takes the name of a directory in tests/verdicts as an indirect parameter."""
+    from program_pairs import Pair  # its imports need the environment of pytest_configure
+    return Pair(request.param, project.path)
 
 
 def obstacles(item):
