@@ -143,7 +143,7 @@ static void put_run(struct place *p, const struct muster_report_scenario *s, uin
     open_piece(p, '{');
     put_integer(p, "seed", r->seed);
     put_text(p, "verdict", muster_report_verdict(r->code));
-    const char *outcome = r->failure ? muster_failure_kind_name(r->failure->kind) : NULL;
+    const char *outcome = r->failure ? muster_cause_traits(r->failure->cause).outcome : NULL;
     put_text(p, "outcome", outcome ? outcome : muster_report_verdict(r->code));
     put_hash(p, "hash", r->hash);
     put_integer(p, "events", r->events);

@@ -45,7 +45,7 @@ static void print_seconds(FILE *out, const char *name, muster_dur d)
 /* An error, unlike a failure, leaves open whether the code under test is correct. */
 static bool is_error(const struct muster_report_run *r)
 {
-    return r->failure->kind != MUSTER_FAILURE_VIOLATED && r->failure->kind != MUSTER_FAILURE_UNMET;
+    return !muster_cause_is_failed_check(r->failure->cause);
 }
 
 static void print_failure(FILE *out, const struct muster_report_run *r)
@@ -69,8 +69,8 @@ static void print_failure(FILE *out, const struct muster_report_run *r)
     fputc('\n', out);
     print_text(out, f->difference, false);
     print_text(out, f->story, false);
-    if (muster_failure_kind_name(f->kind))
-        fprintf(out, "outcome: %s\n", muster_failure_kind_name(f->kind));
+    if (muster_cause_traits(f->cause).outcome)
+        fprintf(out, "outcome: %s\n", muster_cause_traits(f->cause).outcome);
     fputs("reproduce: ", out);
     print_text(out, f->command, false);
     if (f->trace[0]) {

@@ -27,8 +27,9 @@ struct muster_report_failure {
     const char *trace;    /* path of the trace; empty: none was written */
     const char *named_in; /* the file that names the property, and its line; empty: none does */
     uint32_t named_line;
-    enum muster_failure_kind kind;
+    enum muster_failure_cause cause;
     bool of_all_seeds; /* the runs have failed together; this one alone may pass */
+    const char *identity; /* see sim/cause.h */
 };
 
 /* An error in a file that did not load. */

@@ -171,9 +171,9 @@ static void print_failure(FILE *out, const struct muster_report_run *r, bool col
             style(color, PLAIN));
     if (f->file[0])
         muster_inert_printf(out, " %s:%" PRIu32 ":%" PRIu32, f->file, f->line, f->column);
-    fputs(f->kind == MUSTER_FAILURE_VIOLATED ? " violated"
-          : f->kind == MUSTER_FAILURE_UNMET  ? " not met"
-                                             : muster_failure_kind_note(f->kind),
+    fputs(!muster_cause_is_failed_check(f->cause) ? muster_cause_traits(f->cause).note
+          : muster_cause_traits(f->cause).code == MUSTER_REPORT_VIOLATED ? " violated"
+                                                                         : " not met",
           out);
     if (f->timed) {
         muster_report_instant(f->at, instant, sizeof instant);

@@ -8,6 +8,7 @@
 #define MUSTER_SIM_WORLD_H
 
 #include "sim/arena.h"
+#include "sim/cause.h"
 #include "sim/numbers.h"
 #include "sim/scenario.h"
 #include "trace/reasons.h"
@@ -80,6 +81,8 @@ struct muster_verdict {
     struct muster_mistakes mistakes;
     struct muster_evidence evidence;
     bool cannot_start; /* a program did not even start, although no fault had been injected */
+    enum muster_failure_cause cause;
+    char identity[MUSTER_IDENTITY_SIZE]; /* of a failure; may be empty */
 };
 
 /* Like muster_violated, with the records that reports should show. */

@@ -285,7 +285,7 @@ static void run_once(struct muster_crash_search *x, const struct point *p,
                 own < s->property_count && muster_exercised_has(verdict.judged, own);
         }
     } else {
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "scenario", "it cannot be run");
+        muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "scenario", "it cannot be run");
     }
     muster_mistakes_merge(&result->mistakes, &earlier);
     muster_scenario_free(s);
@@ -360,7 +360,7 @@ static void count_run(struct muster_crash_search *x, const struct aftermath *aft
     __atomic_fetch_add(&runs->all, 1, __ATOMIC_RELAXED);
     for (uint32_t i = 0; i < x->scenario->property_count; i++)
         __atomic_fetch_add(&runs->exercised[i], after->exercised[i], __ATOMIC_RELAXED);
-    if (result->kind == MUSTER_FAILURE_NOT_EXERCISED) {
+    if (result->cause == MUSTER_CAUSE_UNEXERCISED || result->cause == MUSTER_CAUSE_TIMELINE) {
         __atomic_fetch_add(&runs->idle, 1, __ATOMIC_RELAXED);
         *result = (struct muster_run_result){.mistakes = result->mistakes};
     }

@@ -107,7 +107,7 @@ static void confirm_failure(const struct muster_walk_setup *setup, struct worker
         muster_order_shorten(setup, me->order, result->property, arena);
         take_verdict(muster_order_run(setup, me->order, arena, &memory), result);
     } else {
-        muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism",
+        muster_run_result_fail(result, MUSTER_CAUSE_DIVERGED, "determinism",
                                "a run has failed in the search, but differs when rerun from the "
                                "start: does the process keep state outside of its memory?");
     }
@@ -303,7 +303,7 @@ static enum muster_explore_end judge_death(const struct muster_explore_pool *poo
         return MUSTER_EXPLORE_BROKEN;
     }
     snprintf(text, sizeof text, "the run has ended with %s", death);
-    muster_run_result_fail(&w->desk->result, MUSTER_REPORT_VIOLATED, "no_crash", text);
+    muster_run_result_fail(&w->desk->result, MUSTER_CAUSE_CRASH, "no_crash", text);
     return MUSTER_EXPLORE_FOUND;
 }
 

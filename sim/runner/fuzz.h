@@ -59,7 +59,7 @@ struct muster_fuzz_order {
 /* Where a stored input comes from. Zero for a generated one. */
 struct muster_fuzz_source {
     const char *path;
-    int32_t reported; /* the code with which a shard has reported it as a finding; else 0 */
+    enum muster_failure_cause reported; /* with which a shard has reported it as a finding; else none */
     bool has_passed;  /* here, nevertheless */
     char property[64], message[512]; /* of that report */
 };
@@ -142,7 +142,7 @@ struct muster_fuzz_finding {
     uint8_t strategy; /* of that input */
     uint64_t count;
     int32_t code;
-    enum muster_failure_kind kind;
+    enum muster_failure_cause cause;
     char property[64];
     char message[512];
     uint32_t frame;

@@ -384,8 +384,7 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
     struct muster_shrink_result small = {0};
     const struct muster_sources *origin = origin_of(x, x->queue);
     /* A run that hits a limit of muster may take very long, and shrinking needs hundreds. */
-    const bool too_long =
-        strcmp(f->property, MUSTER_LIMITS) == 0 || strcmp(f->property, "supervisor") == 0;
+    const bool too_long = muster_cause_traits(f->cause).is_slow;
     int error = 0;
     if (!f->path[0])
         return 0;

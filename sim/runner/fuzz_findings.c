@@ -138,7 +138,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     struct muster_fuzz_finding *f = &x->findings[x->finding_count];
     *f = (struct muster_fuzz_finding){.count = 1,
                                       .code = result->code,
-                                      .kind = result->kind,
+                                      .cause = result->cause,
                                       .faults = failure->faults,
                                       .frame = x->frame_of[input],
                                       .runs_needed = x->turns[x->frame_of[input]].runs,

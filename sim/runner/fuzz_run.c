@@ -152,7 +152,7 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     struct muster_world *w = muster_world_start(arena, POISON, s, s->seed_first, start, on_record,
                                                 &watch);
     if (!w) {
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory",
+        muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory",
                                "the simulation does not fit into its arena");
         return false;
     }
@@ -232,7 +232,7 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
     const char *text = muster_fuzz_text_of(x, input, room);
     struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &d);
     if (!s) {
-        muster_run_result_fail(result, MUSTER_REPORT_INVALID, "plan",
+        muster_run_result_fail(result, MUSTER_CAUSE_INVALID, "plan",
                                d.count > 0 ? d.at[0].text : "");
         return;
     }

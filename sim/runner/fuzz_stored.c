@@ -153,10 +153,10 @@ static void read_report(struct muster_fuzz *x, uint32_t input, const struct must
     if (!message || !muster_shard_state_beside(source->path, &shard))
         return;
     if (diverges)
-        source->reported = MUSTER_REPORT_DIVERGED;
+        source->reported = MUSTER_CAUSE_DIVERGED;
     else if (shard.finding_code > 0)
-        source->reported = shard.finding_code == MUSTER_REPORT_UNMET ? MUSTER_REPORT_UNMET
-                                                                     : MUSTER_REPORT_VIOLATED;
+        source->reported = shard.finding_code == MUSTER_REPORT_UNMET ? MUSTER_CAUSE_UNMET
+                                                                     : MUSTER_CAUSE_VIOLATION;
     snprintf(source->property, sizeof source->property, "%s", key.property);
     snprintf(source->message, sizeof source->message, "%s", message);
 }

@@ -225,9 +225,8 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
     result->scenario = w->left.scenario;
     result->seed = w->left.first;
     result->hung = WIFSIGNALED(status) && WTERMSIG(status) == MUSTER_WATCHDOG_SIGNAL;
-    result->code = killed ? MUSTER_REPORT_INTERNAL : MUSTER_REPORT_VIOLATED;
-    snprintf(result->property, sizeof result->property, killed ? "worker" : "no_crash");
-    result->kind = muster_failure_kind_of(result->code, result->property, false);
+    muster_run_result_fail(result, killed ? MUSTER_CAUSE_MACHINE : MUSTER_CAUSE_CRASH,
+                           killed ? "worker" : "no_crash", "");
     if (killed)
         snprintf(result->text, sizeof result->text,
                  "the worker was killed from outside twice: %s; the run has no verdict", death);
@@ -235,17 +234,16 @@ static void make_crash(const struct worker *w, int status, struct muster_run_res
         snprintf(result->text, sizeof result->text, "the code under test died of %s%s%s", death,
                  said[0] ? ": " : "", said);
     if (strcmp(said, "muster: out of memory") == 0)
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "machine", "the host lacks memory");
+        muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine", "the host lacks memory");
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ)
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "machine",
+        muster_run_result_fail(result, MUSTER_CAUSE_MACHINE, "machine",
                                "a file exceeds the host's size limit; raise `ulimit -f`");
 }
 
 /* Returns false, after a message, if the host has left the run without a verdict. */
 static bool deliver(struct pool *p, const struct muster_run_result *result)
 {
-    p->has_said_why = result->code == MUSTER_REPORT_INTERNAL && !p->jobs->reports_host_trouble &&
-                      (!strcmp(result->property, "machine") || !strcmp(result->property, "worker"));
+    p->has_said_why = result->cause == MUSTER_CAUSE_MACHINE && !p->jobs->reports_host_trouble;
     if (p->has_said_why)
         p->jobs->say("stopped by a problem of this machine: %s", result->text);
     else

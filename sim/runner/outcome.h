@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_RUNNER_OUTCOME_H
 #define MUSTER_SIM_RUNNER_OUTCOME_H
 
-#include <stdbool.h>
+#include "sim/cause.h"
 
 /* How a run ended. The values are exit codes of the program. */
 enum muster_report_code {
@@ -25,23 +25,6 @@ enum muster_report_code {
 
 /* The more serious of two exit codes, in the order 70, 74, 65, 64, 3, 1, 2, 0. */
 int muster_report_graver(int a, int b);
-
-/* Why a run failed. Several kinds share an exit code. */
-enum muster_failure_kind {
-    MUSTER_FAILURE_OTHER,         /* the exit code says it all: 3 and above */
-    MUSTER_FAILURE_VIOLATED,      /* a safety property */
-    MUSTER_FAILURE_UNMET,         /* an expectation, a liveness property or --strict */
-    MUSTER_FAILURE_NOT_EXERCISED, /* a named property, or an entry of the timeline */
-    MUSTER_FAILURE_SCRIPT_ERROR,
-    MUSTER_FAILURE_RESOURCE_LIMIT,
-};
-
-/* Classify a failure by these fields of its verdict. */
-enum muster_failure_kind muster_failure_kind_of(int code, const char *property, bool never_judged);
-/* The name in JSON, such as "script_error"; null for MUSTER_FAILURE_OTHER. */
-const char *muster_failure_kind_name(enum muster_failure_kind kind);
-/* What people read after the property, such as " (script error)". Empty for the first three. */
-const char *muster_failure_kind_note(enum muster_failure_kind kind);
 
 /* Receives an error or a warning: one line, without its newline. */
 typedef void (*muster_message_sink)(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -61,20 +61,14 @@ void muster_runner_finish(const struct muster_arena *a, struct muster_world *w,
     muster_watchdog_end();
 }
 
-void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,
-                            const char *text)
+void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
+                            const char *property, const char *text)
 {
-    result->code = muster_report_graver(result->code, code);
-    result->kind = muster_failure_kind_of(code, property, false);
+    result->code = muster_report_graver(result->code, muster_cause_traits(cause).code);
+    result->cause = cause;
+    result->identity[0] = 0;
     snprintf(result->property, sizeof result->property, "%s", property);
     snprintf(result->text, sizeof result->text, "%s", text);
-}
-
-/* Other seeds would fare no better. */
-static bool cannot_run(const struct muster_verdict *v)
-{
-    return v->code == MUSTER_RUN_INTERNAL && v->property &&
-           (strcmp(v->property, "supervisor") == 0 || strcmp(v->property, "machine") == 0);
 }
 
 void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v)
@@ -92,11 +86,11 @@ void muster_run_result_set(struct muster_run_result *result, const struct muster
         return;
     result->timed = true;
     result->cannot_start = v->cannot_start;
-    result->hung = cannot_run(v);
+    result->hung = v->cause == MUSTER_CAUSE_SUPERVISOR || v->cause == MUSTER_CAUSE_MACHINE;
     result->failed_at = v->failed_at;
     result->failed_record = v->failed_record;
-    muster_run_result_fail(result, (int)v->code, v->property ? v->property : "internal", v->text);
-    result->kind = muster_failure_kind_of(v->code, result->property, v->never_judged);
+    muster_run_result_fail(result, v->cause, v->property ? v->property : "internal", v->text);
+    memcpy(result->identity, v->identity, sizeof result->identity);
     if (v->mark.source) {
         snprintf(result->file, sizeof result->file, "%s", v->mark.source->path);
         result->line = v->mark.line;
@@ -114,7 +108,7 @@ static bool run_once(struct muster_arena *a, uint8_t poison, const struct muster
     char text[128];
     snprintf(text, sizeof text, "this scenario needs more than %zu MiB of memory",
              MUSTER_RUNNER_ARENA >> 20);
-    muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "memory", text);
+    muster_run_result_fail(result, MUSTER_CAUSE_MEMORY, "memory", text);
     return false;
 }
 
@@ -157,14 +151,14 @@ void muster_runner_repeat(struct muster_runner *r, const struct muster_scenario 
         return;
     if (!run_second(r, s, seed, &again, result) || again.hash == result->hash)
         return;
-    if (cannot_run(&again) && strcmp(again.property, "machine") == 0) {
+    if (again.cause == MUSTER_CAUSE_MACHINE) {
         muster_run_result_set(result, &again);
         return;
     }
     snprintf(text, sizeof text,
              "%s, seed %" PRIu64 ": two runs give two hashes, %016" PRIx64 " and %016" PRIx64,
              s->name, seed, result->hash, again.hash);
-    muster_run_result_fail(result, MUSTER_REPORT_DIVERGED, "determinism", text);
+    muster_run_result_fail(result, MUSTER_CAUSE_DIVERGED, "determinism", text);
     result->timed = false;
     result->file[0] = 0;
     const struct timespec began = r->log.began;
@@ -211,7 +205,7 @@ static void close_trace(struct muster_trace_writer *writer, const char *path,
     if (error) {
         unlink(path); /* an incomplete trace looks like an interrupted run */
         snprintf(text, sizeof text, "cannot write trace '%s': %s", path, strerror(-error));
-        muster_run_result_fail(result, MUSTER_REPORT_IO, "trace", text);
+        muster_run_result_fail(result, MUSTER_CAUSE_IO, "trace", text);
     } else {
         snprintf(result->trace, sizeof result->trace, "%s", path);
     }
@@ -236,7 +230,7 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     if (trace && !(audience.writer = muster_trace_create_as(trace, s, seed, r->compact))) {
         char text[512];
         snprintf(text, sizeof text, "cannot create trace '%s': %s", trace, strerror(errno));
-        muster_run_result_fail(result, MUSTER_REPORT_IO, "trace", text);
+        muster_run_result_fail(result, MUSTER_CAUSE_IO, "trace", text);
         return;
     }
     muster_time before = muster_runner_now();

@@ -16,7 +16,7 @@ struct muster_run_result {
     uint64_t hash, events;
     muster_dur simulated, wall;
     muster_dur worker_cpu; /* used by the worker so far; set by muster_jobs_run */
-    enum muster_failure_kind kind;
+    enum muster_failure_cause cause;
     bool expected_failure, timed;
     bool exercised; /* any property */
     bool cannot_start; /* as in the verdict */
@@ -28,15 +28,16 @@ struct muster_run_result {
     struct muster_numbers numbers;
     struct muster_mistakes mistakes;
     char property[64];
+    char identity[MUSTER_IDENTITY_SIZE];
     char text[512];
     char file[256];
     char trace[512];                         /* path of the trace, if one was written */
     char difference[MUSTER_DIFFERENCE_SIZE]; /* both records where two runs of one seed differ */
 };
 
-/* Record a failure. The more serious of two codes is kept, the last property and text. */
-void muster_run_result_fail(struct muster_run_result *result, int code, const char *property,
-                            const char *text);
+/* Record a failure. The more serious of two codes is kept, the last cause, property and text. */
+void muster_run_result_fail(struct muster_run_result *result, enum muster_failure_cause cause,
+                            const char *property, const char *text);
 /* Copy the verdict of a run. */
 void muster_run_result_set(struct muster_run_result *result, const struct muster_verdict *v);
 

@@ -48,8 +48,8 @@ static void run_try(void *cookie, uint64_t seed, struct muster_run_result *resul
     muster_shrink_run_in_pool(p, &p->tries[i], &p->outcomes[i]);
     muster_watchdog_end();
     const struct muster_shrink_outcome *o = &p->outcomes[i];
-    if (o->code == MUSTER_RUN_INTERNAL && strcmp(o->property, "machine") == 0)
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, o->property, o->text);
+    if (o->cause == MUSTER_CAUSE_MACHINE)
+        muster_run_result_fail(result, o->cause, o->property, o->text);
 }
 
 /* ---- in the parent ---- */
@@ -67,7 +67,7 @@ static void on_result(void *cookie, const struct muster_run_result *result)
     p->runs++;
     p->stats.runs++;
     p->done[result->scenario] = true;
-    if (strstr(result->text, "standing still"))
+    if (result->hung)
         muster_watchdog_shorten(); /* most of the next tries will hang, too */
     if (result->code != MUSTER_REPORT_PASSED && o->loaded)
         muster_shrink_crashed(o, result->text);

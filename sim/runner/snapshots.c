@@ -89,7 +89,7 @@ static void discard(struct snapshot *x, const char *problem)
     if (problem)
         refuse(x->scenario, problem);
     if (x->start.world) {
-        world_fail(x->start.world, MUSTER_RUN_INTERNAL, "snapshot", "", (struct muster_mark){0});
+        world_fail(x->start.world, MUSTER_CAUSE_INTERNAL, "snapshot", "", (struct muster_mark){0});
         muster_world_finish(x->start.world, &unused);
     }
     muster_memory_free(&x->start.memory);

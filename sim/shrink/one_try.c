@@ -210,6 +210,8 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     struct muster_verdict v;
     muster_world_finish(w, &v);
     o->code = (int32_t)v.code;
+    o->cause = v.cause;
+    memcpy(o->identity, v.identity, sizeof o->identity);
     o->never_judged = v.never_judged;
     o->events = v.events;
     o->failed_at = v.failed_at;
@@ -221,13 +223,13 @@ static void copy_verdict(const struct observer *x, struct muster_world *w)
     o->symptom = symptom_of(s, o);
     o->is_property = muster_scenario_property_index(s, o->property) < s->property_count;
     o->at_end = !muster_system_of(s)->bounded_liveness && v.code == MUSTER_RUN_UNMET &&
-                v.failed_at == s->duration && strcmp(o->property, "expect") != 0;
+                v.failed_at == s->duration && v.cause != MUSTER_CAUSE_EXPECTATION;
     o->quiet = muster_time_since(v.ended, muster_world_calm_since(w));
-    if (v.mark.source && strcmp(o->property, "expect") == 0) {
+    if (v.mark.source && v.cause == MUSTER_CAUSE_EXPECTATION) {
         o->expectation = find_expectation(s, v.mark);
         write_way(s, v.mark, o->text, o->way);
     }
-    if (strcmp(o->property, "script_runs") == 0)
+    if (v.cause == MUSTER_CAUSE_SCRIPT_ERROR)
         write_error(s, o->text, o->way);
     if (v.code != MUSTER_RUN_PASSED)
         muster_signature_write(&x->signature, s, o->property, o->text, o->signature);
@@ -267,6 +269,7 @@ void muster_shrink_run_loaded(const struct muster_scenario *s, const struct must
     struct muster_world *w = muster_world_start(a, POISON, s, t->seed, start, on_record, &x);
     if (!w) {
         o->code = MUSTER_RUN_INTERNAL;
+        o->cause = MUSTER_CAUSE_MEMORY;
         snprintf(o->text, sizeof o->text, "the simulation does not fit into its arena");
     } else {
         const bool is_cut_short = t->until > 0 && muster_world_run(w, t->until);
@@ -316,6 +319,7 @@ void muster_shrink_run(const struct muster_shrink_try *t, const struct muster_re
 void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
 {
     o->code = MUSTER_RUN_SAFETY;
+    o->cause = MUSTER_CAUSE_CRASH;
     snprintf(o->property, sizeof o->property, "no_crash");
     snprintf(o->text, sizeof o->text, "%s", text);
     muster_signature_crash(text, o->signature);
@@ -324,7 +328,5 @@ void muster_shrink_crashed(struct muster_shrink_outcome *o, const char *text)
 
 bool muster_shrink_fails(const struct muster_shrink_outcome *o)
 {
-    bool code = o->code == MUSTER_RUN_SAFETY || o->code == MUSTER_RUN_UNMET;
-    return o->loaded && code && !o->never_judged && strcmp(o->property, "timeline") != 0 &&
-           strcmp(o->property, "expect_failure") != 0 && strcmp(o->property, MUSTER_LIMITS) != 0;
+    return o->loaded && o->code != MUSTER_RUN_PASSED && muster_cause_traits(o->cause).is_bug;
 }

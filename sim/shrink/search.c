@@ -373,8 +373,8 @@ static bool set_goal(struct search *s)
     goal->code = o->code;
     goal->limits = o->limits;
     goal->warnings = o->warnings;
-    goal->expectation = strcmp(o->property, "expect") == 0;
-    goal->script_error = strcmp(o->property, "script_runs") == 0;
+    goal->expectation = o->cause == MUSTER_CAUSE_EXPECTATION;
+    goal->script_error = o->cause == MUSTER_CAUSE_SCRIPT_ERROR;
     goal->is_free = o->knows_its_limits && !goal->expectation;
     goal->symptom = o->symptom;
     goal->down = o->down;
@@ -384,10 +384,10 @@ static bool set_goal(struct search *s)
     goal->members = o->members;
     goal->changes = o->changes;
     memcpy(goal->way, o->way, sizeof goal->way);
-    if (strcmp(o->property, "events_max") != 0)
+    if (o->cause != MUSTER_CAUSE_EVENTS_MAX)
         goal->events_max = 4 * o->events + EVENTS_LEAST;
     const bool says_why = strstr(o->text, "Assertion") || strstr(o->text, "(Aborted): ");
-    if (strcmp(o->property, "no_crash") == 0 && says_why)
+    if (o->cause == MUSTER_CAUSE_CRASH && says_why)
         memcpy(goal->crash, o->signature, sizeof goal->crash);
     return true;
 }

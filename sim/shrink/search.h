@@ -111,6 +111,8 @@ struct muster_shrink_outcome {
     bool knows_its_limits; /* the system has `bounded_liveness` and `shrink_constraints` */
     /* The stalls at sampled places, as far as they fit: "ITEM NODE DELAY PASS PLACE" per line. */
     char stalls[32768];
+    enum muster_failure_cause cause;
+    char identity[MUSTER_IDENTITY_SIZE];
 };
 
 /* A scenario and a seed to run it with. */

@@ -141,7 +141,7 @@ void expect_fail(struct muster_world *w, uint32_t i, const char *format, ...)
     w->expect->at[i].done = true;
     if (!w->failed)
         w->verdict.evidence = evidence_of(w, i);
-    world_fail(w, MUSTER_RUN_UNMET, "expect", text, x->mark);
+    world_fail(w, MUSTER_CAUSE_EXPECTATION, "expect", text, x->mark);
 }
 
 /* A `by` is met before its deadline. `after: 0s` says that any time will do. */

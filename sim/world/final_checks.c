@@ -96,7 +96,7 @@ static void judge_checks(void *self, struct muster_world *w)
         return;
     muster_judged(w);
     if (x->stage == OVERTIME_CHECK_FAILED)
-        world_fail(w, MUSTER_RUN_UNMET, muster_finally_property.name, x->text,
+        world_fail(w, MUSTER_CAUSE_UNMET, muster_finally_property.name, x->text,
                    w->scenario->finals[x->check.index].mark);
 }
 

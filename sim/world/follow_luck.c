@@ -16,7 +16,7 @@ static void report_misfit(struct muster_world *w, const struct muster_luck_step 
              "this step does not fit the run: no such %s is possible at that instant; say "
              "`lenient: true` if that may be",
              muster_step_names[step->kind]);
-    world_fail(w, MUSTER_RUN_UNMET, "timeline", text, mark);
+    world_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", text, mark);
 }
 
 /* The timeline acts first in its instant, also where no step names it. */

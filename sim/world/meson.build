@@ -4,6 +4,7 @@ sim_sources += files(
   'ask_property.c',
   'audience.c',
   'call_stack.c',
+  'cause_traits.c',
   'change_luck.c',
   'entry_effects.c',
   'event_filter.c',

@@ -134,10 +134,10 @@ void muster_outside_heal(struct muster_world *w, uint32_t member)
         health_restore(w, member, NULL);
 }
 
-void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
+void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause,
                          const char *property, const char *text)
 {
-    world_fail(w, code, property, text, (struct muster_mark){0});
+    world_fail(w, cause, property, text, (struct muster_mark){0});
 }
 
 bool muster_outside_has_failed(const struct muster_world *w)

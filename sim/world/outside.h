@@ -44,7 +44,7 @@ void muster_outside_restart(struct muster_world *w, uint32_t process);
 /* A target has made a member healthy. */
 void muster_outside_heal(struct muster_world *w, uint32_t member);
 /* End the run as failed, unless it has failed already. `property` must outlive the world. */
-void muster_outside_fail(struct muster_world *w, enum muster_outcome_code code,
+void muster_outside_fail(struct muster_world *w, enum muster_failure_cause cause,
                          const char *property, const char *text);
 bool muster_outside_has_failed(const struct muster_world *w);
 

@@ -32,7 +32,7 @@ void muster_violated(struct muster_world *w, const char *format, ...)
     vsnprintf(text, sizeof text, format, ap);
     va_end(ap);
     bool safety = u->property->class == MUSTER_SAFETY;
-    world_fail(w, safety ? MUSTER_RUN_SAFETY : MUSTER_RUN_UNMET, u->property->name, text,
+    world_fail(w, safety ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET, u->property->name, text,
                (struct muster_mark){0});
 }
 

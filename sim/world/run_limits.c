@@ -164,7 +164,7 @@ static void fail(struct muster_world *w, const char *what)
     for (uint32_t i = 0; i < w->scenario->entry_count && main_source(w) == ENTRY; i++)
         if (!mark.source && w->entry[i].recent >= w->sources[ENTRY] / 10)
             mark = w->scenario->timeline[i].mark;
-    world_fail(w, MUSTER_RUN_UNMET, MUSTER_LIMITS, text, mark);
+    world_fail(w, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS, text, mark);
 }
 
 void limits_check(struct muster_world *w)
@@ -175,7 +175,7 @@ void limits_check(struct muster_world *w)
         write_reason(w, reason, sizeof reason);
         snprintf(text, sizeof text, "more than %d events within one instant; %s",
                  INSTANT_EVENTS_MAX, reason);
-        world_fail(w, MUSTER_RUN_SAFETY, "no_livelock", text, (struct muster_mark){0});
+        world_fail(w, MUSTER_CAUSE_VIOLATION, "no_livelock", text, (struct muster_mark){0});
     } else if (w->instant_events > INSTANT_EVENTS_MAX) {
         fail(w, "too many events within one instant");
     } else if (w->second_events > SECOND_EVENTS_MAX) {
@@ -187,7 +187,7 @@ void limits_check(struct muster_world *w)
         write_reason(w, reason, sizeof reason);
         snprintf(whole, sizeof whole, "the run took more than events_max (%llu) events; %s",
                  (unsigned long long)w->scenario->events_max, reason);
-        world_fail(w, MUSTER_RUN_UNMET, "events_max", whole, (struct muster_mark){0});
+        world_fail(w, MUSTER_CAUSE_EVENTS_MAX, "events_max", whole, (struct muster_mark){0});
     }
 }
 
@@ -198,7 +198,7 @@ void muster_limit_reached(struct muster_world *w, const char *format, ...)
     va_start(ap, format);
     (void)vsnprintf(text, sizeof text, format, ap);
     va_end(ap);
-    world_fail(w, MUSTER_RUN_UNMET, MUSTER_LIMITS, text, (struct muster_mark){0});
+    world_fail(w, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS, text, (struct muster_mark){0});
 }
 
 void world_full(struct muster_world *w, enum world_limit limit, uint32_t process, uint64_t number)
@@ -249,5 +249,5 @@ void world_full(struct muster_world *w, enum world_limit limit, uint32_t process
         snprintf(text, sizeof text, "%s has more than %" PRIu64 " actions under way", name, number);
         break;
     }
-    world_fail(w, MUSTER_RUN_UNMET, MUSTER_LIMITS, text, (struct muster_mark){0});
+    world_fail(w, MUSTER_CAUSE_LIMIT, MUSTER_LIMITS, text, (struct muster_mark){0});
 }

@@ -104,7 +104,7 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
             return;
         char text[256];
         entry_explain_miss(w, entry, text, sizeof text);
-        world_fail(w, MUSTER_RUN_UNMET, "timeline", text, e->mark);
+        world_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
         return;
     }
     if (e->lasts > 0) {
@@ -205,6 +205,6 @@ void timeline_finish(struct muster_world *w)
         snprintf(text, sizeof text,
                  "this entry never fired%s; say `optional: true` if that may be: %s", seen,
                  e->text);
-        world_fail(w, MUSTER_RUN_UNMET, "timeline", text, e->mark);
+        world_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
     }
 }

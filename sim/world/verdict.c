@@ -49,8 +49,7 @@ static void fail_unexercised(struct muster_world *w, const struct use *u)
                        "%s is named by the scenario but was never exercised%s", name,
                        u->in_force ? muster_history_unexercised(w, u->property)
                                    : ": the scenario drops an assumption that it needs");
-    w->verdict.never_judged = true;
-    world_fail(w, MUSTER_RUN_UNMET, name, text, (struct muster_mark){0});
+    world_fail(w, MUSTER_CAUSE_UNEXERCISED, name, text, (struct muster_mark){0});
 }
 
 static void judge_warnings(struct muster_world *w)
@@ -59,7 +58,7 @@ static void judge_warnings(struct muster_world *w)
     char text[sizeof w->verdict.text];
     for (uint32_t i = 0; w->scenario->strict && i < all->count; i++)
         if (muster_mistake_is_of_one_run(&all->at[i]))
-            world_fail(w, MUSTER_RUN_UNMET, "strict",
+            world_fail(w, MUSTER_CAUSE_UNMET, "strict",
                        muster_mistake_describe(&all->at[i], text, sizeof text),
                        (struct muster_mark){0});
 }
@@ -89,12 +88,13 @@ static void judge_expected_failure(struct muster_world *w)
         char text[160];
         snprintf(text, sizeof text, "%s was expected to fail, but was not violated",
                  expected->name);
-        world_fail(w, MUSTER_RUN_UNMET, "expect_failure", text, (struct muster_mark){0});
+        world_fail(w, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text, (struct muster_mark){0});
     } else if (w->failed && !v->never_judged && v->property &&
                strcmp(v->property, expected->name) == 0 &&
                (v->code == MUSTER_RUN_SAFETY) == (expected->class == MUSTER_SAFETY)) {
         v->expected_failure = true;
         v->code = MUSTER_RUN_PASSED;
+        v->cause = MUSTER_CAUSE_NONE;
     }
 }
 

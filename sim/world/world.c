@@ -142,14 +142,18 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
     return world_emit(w, &r);
 }
 
-void world_fail(struct muster_world *w, enum muster_outcome_code code, const char *property,
+void world_fail(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                 const char *text, struct muster_mark mark)
 {
     if (w->failed)
         return;
     w->failed = true;
     struct muster_verdict *v = &w->verdict;
-    v->code = code;
+    v->cause = cause;
+    v->code = (enum muster_outcome_code)muster_cause_traits(cause).code;
+    v->never_judged = cause == MUSTER_CAUSE_UNEXERCISED;
+    if (!muster_cause_traits(cause).is_bug || (w->identified && w->identified->name != property))
+        v->identity[0] = 0;
     v->property = property;
     v->mark = mark;
     v->failed_at = w->now;
@@ -162,6 +166,15 @@ void world_fail(struct muster_world *w, enum muster_outcome_code code, const cha
     while (kept > 0 && (v->text[kept] & 0xc0) == 0x80)
         kept--;
     memcpy(v->text + kept, "…", sizeof "…");
+}
+
+void world_identify(struct muster_world *w, const struct muster_property *p, const char *identity)
+{
+    if (w->failed)
+        return;
+    w->identified = p;
+    (void)snprintf(w->verdict.identity, sizeof w->verdict.identity, "%s", identity);
+    muster_redact_text(w->scenario->redaction, w->verdict.identity);
 }
 
 /* ---- creation ---- */

@@ -250,6 +250,7 @@ struct muster_world {
     bool failed, stopped;
     struct steering steering;
     struct muster_verdict verdict;
+    const struct muster_property *identified; /* see world_identify */
 
     struct muster_queue queue;
     struct pool pool;
@@ -331,8 +332,11 @@ uint64_t world_say(struct muster_world *w, uint16_t kind, uint16_t process, uint
 /* The true time at which the lease that a process claims ends, as its clock goes now; 0: it claims
  * none; MUSTER_NEVER: it leads until it says otherwise. */
 muster_time world_lease_end(const struct muster_world *w, uint32_t process);
-void world_fail(struct muster_world *w, enum muster_outcome_code code, const char *property,
+void world_fail(struct muster_world *w, enum muster_failure_cause cause, const char *property,
                 const char *text, struct muster_mark mark);
+/* Set the identity (sim/cause.h) that a failure gets from now on; "" takes it back. p: only if this
+ * property fails; null: any. */
+void world_identify(struct muster_world *w, const struct muster_property *p, const char *identity);
 void list_add(struct muster_world *w, struct event_list *l, uint32_t slot);
 uint32_t list_take(struct muster_world *w, struct event_list *l);
 

@@ -40,7 +40,7 @@ void muster_all_seeds_check_sometimes(struct muster_report_scenario *s,
     if (violations == 0) {
         snprintf(text, sizeof text, "%s was expected to fail in some runs, but no run violated it",
                  s->expected);
-        muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "expect_failure", text);
+        muster_run_result_fail(&result, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text);
         fail_all(s, &result, request);
     } else if (violations == count && violations >= ALWAYS_MIN && !s->real_traces) {
         snprintf(text, sizeof text, "expect_failure: %s", s->expected);
@@ -65,8 +65,7 @@ void muster_all_seeds_check_reached(struct muster_report_scenario *s,
     muster_unreached_describe(scenario, s->runs[last].unreached, missed, sizeof missed);
     snprintf(text, sizeof text, "no seed reached everything under `must_reach`; in the last, %s",
              missed);
-    muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "must_reach", text);
-    result.kind = MUSTER_FAILURE_NOT_EXERCISED;
+    muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "must_reach", text);
     fail_all(s, &result, request);
 }
 

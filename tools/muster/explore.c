@@ -378,7 +378,7 @@ static bool check_exercised(const struct muster_scenario *s, const uint64_t *exe
     if (muster_exercised_any(exercised, s))
         return true;
     printf("\nFAILED  %s%s: no run within this bound checked a property under `always`\n", s->name,
-           muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED));
+           muster_cause_traits(MUSTER_CAUSE_UNEXERCISED).note);
     return false;
 }
 
@@ -454,7 +454,7 @@ static int report_finding(struct explorer *x)
     const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
     text = muster_stored_scenario(text, x->options.output, &x->sources, &x->memory);
     muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
-                        muster_failure_kind_note(run.kind), run.text);
+                        muster_cause_traits(run.cause).note, run.text);
     fflush(stdout);
     if (!write_file(x->options.output, text)) {
         printf("\n%s", text);

@@ -50,7 +50,7 @@ static void print_story(const struct crash_explorer *x, uint32_t point, const ch
     const struct muster_run_result run = *muster_crash_failure(x->search, point);
     struct muster_scenario *s = muster_crash_scenario(x->search, point);
     muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
-                        muster_failure_kind_note(run.kind), run.text);
+                        muster_cause_traits(run.cause).note, run.text);
     muster_explore_add_finding(x->results, &run, s, path, x->program);
     muster_scenario_free(s);
 }

@@ -82,7 +82,8 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
     f->file = strdup(result->file);
     f->line = result->line;
     f->column = result->column;
-    f->kind = result->kind;
+    f->cause = result->cause;
+    f->identity = strdup(result->identity);
     f->timed = result->timed;
     f->at = result->failed_at;
     f->record = result->failed_record;
@@ -92,7 +93,7 @@ struct muster_report_failure *muster_failure_make(const struct muster_run_result
     f->story = strdup("");
     find_name(f, request->scenario);
     if (f->property && f->text && f->file && f->command && f->trace && f->difference && f->story &&
-        f->named_in)
+        f->named_in && f->identity)
         return f;
     muster_failure_free(f);
     return NULL;
@@ -133,5 +134,6 @@ void muster_failure_free(struct muster_report_failure *f)
     free((void *)(uintptr_t)f->command);
     free((void *)(uintptr_t)f->trace);
     free((void *)(uintptr_t)f->named_in);
+    free((void *)(uintptr_t)f->identity);
     free(f);
 }

@@ -182,7 +182,7 @@ static bool is_failure(const void *goal, const struct muster_shrink_outcome *o)
 
 static const char *note_of(const struct muster_shrink_outcome *o)
 {
-    return muster_failure_kind_note(muster_failure_kind_of(o->code, o->property, o->never_judged));
+    return muster_cause_traits(o->cause).note;
 }
 
 /* Explain why there is nothing to shrink. o: the result of `seed`, which passed or failed in

@@ -75,7 +75,7 @@ void muster_warnings_fail(const struct muster_warnings *w, struct muster_run_res
     snprintf(text, sizeof text, "%" PRIu32 " %s: %s%s%s", w->count,
              w->count == 1 ? "warning" : "warnings, the first", first->text,
              first->entry ? "\n" : "", first->entry ? first->entry : "");
-    muster_run_result_fail(result, MUSTER_REPORT_UNMET, "strict", text);
+    muster_run_result_fail(result, MUSTER_CAUSE_UNMET, "strict", text);
     snprintf(result->file, sizeof result->file, "%s", first->file);
     result->line = first->line;
     result->column = first->column;

@@ -40,14 +40,14 @@ static bool wait_for_end(struct child *c, struct service_exit_quote *quote)
 }
 
 static __attribute__((format(printf, 3, 4))) void
-fail(struct muster_world *w, enum muster_outcome_code code, const char *format, ...)
+fail(struct muster_world *w, enum muster_failure_cause cause, const char *format, ...)
 {
     char text[PATH_MAX];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    muster_outside_fail(w, code, muster_service_check.name, text);
+    muster_outside_fail(w, cause, muster_service_check.name, text);
 }
 
 static void run_program(struct muster_world *w, const char *trace, uv_loop_t *loop,
@@ -67,10 +67,10 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
                                                                              memory)};
     /* A checker that gives no verdict must not satisfy `expect_failure`. */
     const bool is_expected = muster_world_scenario(w)->expect_failure == &muster_service_check;
-    const enum muster_outcome_code broken = is_expected ? MUSTER_RUN_UNMET : MUSTER_RUN_SAFETY;
+    const enum muster_failure_cause broken = is_expected ? MUSTER_CAUSE_UNMET : MUSTER_CAUSE_VIOLATION;
     const int error = child_start(&child, loop, &options);
     if (error == -EAGAIN || error == -EMFILE || error == -ENFILE || error == -ENOMEM)
-        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "machine",
+        muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
                             "the host lacks processes, descriptors or memory to start `check`");
     if (error) {
         fail(w, broken, "cannot start '%s': %s", words[0], strerror(-error));
@@ -81,9 +81,9 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     if (!has_ended)
         fail(w, broken, "'%s' has not ended within %d s", words[0], CHECK_SECONDS);
     else if (status != 0 && service_tests_failed(&quote.tests))
-        fail(w, MUSTER_RUN_SAFETY, "'%s' %s%s", words[0], child_end(status, how), quote.text);
+        fail(w, MUSTER_CAUSE_VIOLATION, "'%s' %s%s", words[0], child_end(status, how), quote.text);
     else if (status != 0)
-        fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_RUN_SAFETY, "%s%s'%s' %s%s",
+        fail(w, status == SERVICE_NOT_EXECUTED ? broken : MUSTER_CAUSE_VIOLATION, "%s%s'%s' %s%s",
              child.last, child.last[0] ? " (" : "", words[0], child_end(status, how),
              child.last[0] ? ")" : "");
 }

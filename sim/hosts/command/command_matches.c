@@ -44,7 +44,7 @@ static bool was_due(const struct muster_world *w, const char *key, const char *n
     if (e->reason == MUSTER_REASON_EVENT_COUNT && e->record[0] == 0) /* not one too many */
         return strcmp(e->subject, *name ? name : is_leads ? "leader_elected" : "job_done") == 0;
     return is_leads && (e->reason == MUSTER_REASON_NO_LEADER ||
-                        strcmp(w->verdict.property, "timeline") == 0);
+                        w->verdict.cause == MUSTER_CAUSE_TIMELINE);
 }
 
 static void describe(const struct muster_scenario *s, uint32_t config, const char *key,

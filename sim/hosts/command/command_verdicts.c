@@ -29,7 +29,7 @@ void service_not_executed(struct muster_world *w, uint32_t node, const char *pro
     (void)snprintf(text, sizeof text,
                    "a program of %s could not be executed, which does not count as the expected "
                    "failure; check its path", muster_world_name(w, node));
-    world_fail(w, MUSTER_RUN_UNMET, "expect_failure", text, (struct muster_mark){0});
+    world_fail(w, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text, (struct muster_mark){0});
 }
 
 static uint64_t count_faults(const struct muster_world *w)

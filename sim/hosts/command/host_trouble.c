@@ -26,7 +26,7 @@ void host_trouble_check(struct muster_world *w, const char *directory, const cha
         error = "the host's temporary directory is full; free some space in $TMPDIR or /tmp";
     if (!error)
         return;
-    w->failed = w->verdict.never_judged = false;
+    w->failed = false;
     w->verdict.evidence = (struct muster_evidence){0};
-    world_fail(w, MUSTER_RUN_INTERNAL, "machine", error, (struct muster_mark){0});
+    world_fail(w, MUSTER_CAUSE_MACHINE, "machine", error, (struct muster_mark){0});
 }

@@ -65,7 +65,8 @@ static void report_failure(struct muster_world *w, const struct script_machine *
     if (m->remedy)
         muster_limit_reached(w, "%s", text);
     else
-        world_fail(w, MUSTER_RUN_SAFETY, muster_script_runs.name, text, (struct muster_mark){0});
+        world_fail(w, MUSTER_CAUSE_SCRIPT_ERROR, muster_script_runs.name, text,
+                   (struct muster_mark){0});
 }
 
 /* ---- the variables of nodes ---- */

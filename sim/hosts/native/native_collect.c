@@ -105,7 +105,7 @@ void native_collect_stop(struct native_run *run)
     if (!wanted)
         return;
     const struct muster_service_config *config = run->scenario->config;
-    muster_outside_fail(run->world, MUSTER_RUN_INTERNAL, "collected", ""); /* ends all checks */
+    muster_outside_fail(run->world, MUSTER_CAUSE_INTERNAL, "collected", ""); /* ends all checks */
     run->is_collecting = true;
     muster_supervisor_set_callbacks(
         &(struct muster_supervisor_callbacks){.is_cut = is_never_cut,

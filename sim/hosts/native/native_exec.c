@@ -122,7 +122,7 @@ void native_exec(void *self, uint32_t node, const struct muster_entry *e)
     (void)snprintf(text, sizeof text,
                    "%s has %d unfinished commands already; start fewer, or give them a `timeout`",
                    n->name, NATIVE_COMMANDS);
-    world_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text, e->mark);
+    world_fail(n->run->world, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
 }
 
 static void start(struct native_node *n, struct native_command *c)
@@ -197,7 +197,7 @@ void native_exec_finish(struct native_node *n)
                        "%s on %s had not finished when the run ended; raise `duration`, or add "
                        "`may_fail: true`",
                        describe(n, e, command), n->name);
-        world_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text, e->mark);
+        world_fail(n->run->world, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
     }
 }
 

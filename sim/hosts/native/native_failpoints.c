@@ -166,7 +166,7 @@ static void check_places(struct native_run *run, const struct native_failpoint *
     else if (run->scenario->lenient && run->saw_fault)
         service_warn(run->world, "%s", text);
     else
-        world_fail(run->world, MUSTER_RUN_UNMET, "timeline", text, f->mark);
+        world_fail(run->world, MUSTER_CAUSE_TIMELINE, "timeline", text, f->mark);
 }
 
 void native_failpoints_finish(struct native_run *run)

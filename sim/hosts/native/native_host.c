@@ -40,13 +40,13 @@ static void give_up(struct muster_world *w, const char *what, int error)
 {
     char text[256];
     (void)snprintf(text, sizeof text, "cannot %s in $TMPDIR or /tmp: %s", what, strerror(error));
-    muster_outside_fail(w, MUSTER_RUN_INTERNAL, "machine", text);
+    muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine", text);
 }
 
 static void check_supervisor(struct muster_world *w)
 {
     if (muster_supervisor_error())
-        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "supervisor", muster_supervisor_error());
+        muster_outside_fail(w, MUSTER_CAUSE_SUPERVISOR, "supervisor", muster_supervisor_error());
 }
 
 /* ---- opening ---- */
@@ -128,7 +128,7 @@ static bool load_images(struct muster_world *w)
 {
     struct muster_diagnostics d = {0};
     if (!native_images_load(w->scenario, &d))
-        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "machine", d.at[0].text);
+        muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine", d.at[0].text);
     return d.errors == 0;
 }
 

@@ -49,6 +49,6 @@ bool native_inspect_poll(struct native_run *run, bool is_end)
         wanted->look(wanted, native_now(),
                      muster_supervisor_hand_over((int)wanted->node, wanted->pid));
     }
-    muster_outside_fail(run->world, MUSTER_RUN_INTERNAL, "inspected", "");
+    muster_outside_fail(run->world, MUSTER_CAUSE_INTERNAL, "inspected", "");
     return true;
 }

@@ -449,6 +449,6 @@ void native_node_finish(struct native_node *n)
         (void)snprintf(text, sizeof text,
                        "%s never started, because %s went down before it was ready", n->name,
                        blocker->name);
-        muster_outside_fail(n->run->world, MUSTER_RUN_UNMET, "timeline", text);
+        muster_outside_fail(n->run->world, MUSTER_CAUSE_TIMELINE, "timeline", text);
     }
 }

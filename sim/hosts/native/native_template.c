@@ -31,7 +31,7 @@ static const char *const prefixes[WORKER_LOAD] = {
 static void reject(struct native_run *run, const char *text)
 {
     run->world->verdict.cannot_start |= !run->world->failed;
-    muster_outside_fail(run->world, MUSTER_RUN_UNMET, "workload", text);
+    muster_outside_fail(run->world, MUSTER_CAUSE_UNMET, "workload", text);
 }
 
 /* ---- the environment ---- */
@@ -81,7 +81,7 @@ void native_template_open(struct native_run *run)
 {
     run->workload->test.support = TEXT(run, "%s/.antithesis", run->folder.path);
     if (!create_support(run, run->workload->test.support))
-        muster_outside_fail(run->world, MUSTER_RUN_INTERNAL, "machine",
+        muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine",
                             TEXT(run, "cannot write to $TMPDIR or /tmp: %s", strerror(errno)));
     run->world->overtime->awaits_host = true;
     timeline_keep_quiet(run->world, MUSTER_NEVER);
@@ -328,5 +328,5 @@ void native_template_finish(struct native_run *run)
         reject(run, "the first_ command of the test template did not finish; raise `duration`");
     else if (overtime->stage == OVERTIME_NOT_RECOVERED &&
              run->scenario->recovery == MUSTER_RECOVERY_UNSTATED)
-        muster_outside_fail(run->world, MUSTER_RUN_UNMET, "recovery", overtime->text);
+        muster_outside_fail(run->world, MUSTER_CAUSE_UNMET, "recovery", overtime->text);
 }

@@ -8,7 +8,7 @@
 
 static void refuse(struct muster_world *w)
 {
-    muster_outside_fail(w, MUSTER_RUN_INTERNAL, "supervisor",
+    muster_outside_fail(w, MUSTER_CAUSE_SUPERVISOR, "supervisor",
                         "virtual time for real programs needs Linux on x86-64 or arm64; run "
                         "muster on such a machine, or use 'time: real'");
 }

@@ -45,7 +45,7 @@ void run_give_up(struct real_run *run, const char *format, ...)
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    muster_outside_fail(run->world, MUSTER_RUN_INTERNAL, "machine", text);
+    muster_outside_fail(run->world, MUSTER_CAUSE_MACHINE, "machine", text);
 }
 
 void run_fail(struct real_run *run, const char *property, const char *format, ...)
@@ -55,7 +55,7 @@ void run_fail(struct real_run *run, const char *property, const char *format, ..
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    muster_outside_fail(run->world, MUSTER_RUN_SAFETY, property, text);
+    muster_outside_fail(run->world, MUSTER_CAUSE_VIOLATION, property, text);
 }
 
 const char *run_text(struct real_run *run, const char *format, ...)

@@ -36,7 +36,7 @@ static void give_up(struct outer_run *x, const char *what, const char *why)
 {
     char text[512];
     (void)snprintf(text, sizeof text, "%s: %s", what, why);
-    muster_outside_fail(x->world, MUSTER_RUN_INTERNAL, "machine", text);
+    muster_outside_fail(x->world, MUSTER_CAUSE_MACHINE, "machine", text);
 }
 
 /* Valid until the next call. */
@@ -99,7 +99,7 @@ static void supervise(struct outer_run *x)
            muster_supervisor_step(limit))
         continue;
     if (muster_supervisor_error())
-        muster_outside_fail(w, MUSTER_RUN_INTERNAL, "supervisor", muster_supervisor_error());
+        muster_outside_fail(w, MUSTER_CAUSE_SUPERVISOR, "supervisor", muster_supervisor_error());
     else if (!x->has_ended || x->status != 0)
         give_up(x, x->has_ended ? child_end(x->status, how) : "the run hangs", x->last_line);
     (void)muster_supervisor_close();
@@ -185,7 +185,7 @@ static void open_run(struct muster_world *w)
     struct outer_run x = {.world = w};
     char why[256];
     if (!real_can_play(w->scenario, why, sizeof why)) {
-        muster_outside_fail(w, MUSTER_RUN_UNMET, "timeline", why);
+        muster_outside_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", why);
         return;
     }
     const int error = guard_open_folder(&x.folder);

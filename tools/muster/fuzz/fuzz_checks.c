@@ -76,7 +76,7 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
 {
     const struct muster_scenario *s = c->campaign.frames[frame].scenario;
     const struct muster_turns *t = &c->campaign.turns[frame];
-    const char *note = muster_failure_kind_note(MUSTER_FAILURE_NOT_EXERCISED);
+    const char *note = muster_cause_traits(MUSTER_CAUSE_UNEXERCISED).note;
     bool has_other_checks = false;
     if (t->runs == 0) {
         muster_fuzz_warn(c, "%s got no run; raise '--runs' or '--time'", s->name);

@@ -80,7 +80,7 @@ static void print_count(const char *label, uint64_t count)
 static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     char label[sizeof f->property + 32], rate[MUSTER_RATE_TEXT_SIZE];
-    snprintf(label, sizeof label, "%s%s", f->property, muster_failure_kind_note(f->kind));
+    snprintf(label, sizeof label, "%s%s", f->property, muster_cause_traits(f->cause).note);
     print_count(label, f->count);
     if (f->unrepeatable) {
         printf(
@@ -95,7 +95,7 @@ static void print_finding(const struct muster_fuzz *x, const struct muster_fuzz_
     puts(f->code == MUSTER_REPORT_DIVERGED ? " --check-determinism" : "");
     muster_rate_describe(&f->rate, rate);
     print_indented(f->message);
-    if (strcmp(f->property, "supervisor") == 0)
+    if (f->cause == MUSTER_CAUSE_SUPERVISOR)
         print_indented("muster could not complete this run; that does not show a bug in your code");
     print_indented(f->difference);
     print_indented(rate);

@@ -39,8 +39,7 @@ static struct muster_report_failure *failure_of(const struct muster_fuzz *x,
                                                 const struct muster_fuzz_finding *f)
 {
     struct muster_run_result result = {.seed = f->seed};
-    muster_run_result_fail(&result, f->code, f->property, f->message);
-    result.kind = f->kind;
+    muster_run_result_fail(&result, f->cause, f->property, f->message);
     memcpy(result.difference, f->difference, sizeof result.difference);
     if (f->path[0])
         muster_fuzz_trace_path(f, result.trace, sizeof result.trace);
@@ -89,7 +88,7 @@ static void put_variants(FILE *out, const struct muster_fuzz_finding *f)
 static void put_finding(FILE *out, const struct muster_fuzz *x, const struct muster_fuzz_finding *f)
 {
     struct muster_report_failure *failure = failure_of(x, f);
-    const char *outcome = muster_failure_kind_name(f->kind);
+    const char *outcome = muster_cause_traits(f->cause).outcome;
     const char *path = f->path[0] ? f->path : f->aside;
     fprintf(out, "{\"count\": %" PRIu64 ", \"seed\": %" PRIu64 ", \"shrunk\": %s", f->count,
             f->seed, f->shrunk[0] ? "true" : "false");

@@ -135,7 +135,7 @@ static void repeat_failures(struct run *x, uint32_t i)
         if (!f)
             continue;
         watched++;
-        if (f->difference[0] || strcmp(f->property, MUSTER_LIMITS) == 0 || /* it is too long */
+        if (f->difference[0] || muster_cause_traits(f->cause).is_slow ||
             s->runs[k].code == MUSTER_REPORT_IO || s->runs[k].code == MUSTER_REPORT_INTERNAL)
             continue;
         if (muster_interrupted && muster_service_is_virtual(x->suite.at[i].scenario))

@@ -95,7 +95,7 @@ void muster_collect_run(const char *directory, const struct muster_suite *suite,
     (void)muster_runner_once(arena, s, result->seed, NULL, NULL, &unused);
     muster_host_of(s)->collect(NULL);
     if (!x.collection.is_saved && result->code == MUSTER_REPORT_PASSED)
-        muster_run_result_fail(result, MUSTER_REPORT_IO, "collect", "cannot save the files");
+        muster_run_result_fail(result, MUSTER_CAUSE_IO, "collect", "cannot save the files");
     else if (!x.collection.is_saved) /* keep the failure of the run itself */
         add_warning(&x.collection, "cannot save", "the collected files");
     free(path);

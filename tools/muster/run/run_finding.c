@@ -88,8 +88,7 @@ void muster_finding_report(const struct muster_nearby_search *n, struct muster_s
         result.file[0] = 0; /* its lines are those of the generated input */
     } else if (n->problem[0]) {
         snprintf(text, sizeof text, "cannot search around this finding: %s", n->problem);
-        muster_run_result_fail(&result, MUSTER_REPORT_UNMET, "finding", text);
-        result.kind = MUSTER_FAILURE_NOT_EXERCISED;
+        muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "finding", text);
     } else {
         if (n->deeper > 0)
             muster_warnings_put(&e->warnings, muster_doc_get(e->scenario->root, "finding")->mark,

@@ -30,8 +30,8 @@
 
 static bool has_verdict(const struct muster_run_result *result)
 {
-    return (result->kind == MUSTER_FAILURE_VIOLATED || result->kind == MUSTER_FAILURE_UNMET) &&
-           strcmp(result->property, "no_crash") != 0; /* that is a crash of our worker */
+    /* A crash is one of our worker. */
+    return muster_cause_is_failed_check(result->cause) && result->cause != MUSTER_CAUSE_CRASH;
 }
 
 /* `go test` deletes such a binary. `go test -c` builds it in the working directory instead. */
@@ -260,7 +260,7 @@ int test_explain(struct test_search *x, struct test_case *c)
     muster_options_say("%s fails with seed %" PRIu64 "; shrinking it", c->name, c->failure->seed);
     if (!shrink(x, c, path, result) || !show(x, c, result)) {
         if (!muster_interrupted)
-            muster_run_result_fail(c->failure, MUSTER_REPORT_DIVERGED, "determinism",
+            muster_run_result_fail(c->failure, MUSTER_CAUSE_DIVERGED, "determinism",
                                    muster_text_joined("this failure does not repeat: ",
                                                       c->failure->text, &x->memory));
         return test_report_failure(x, c, c->failure, run);

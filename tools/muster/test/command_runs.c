@@ -159,11 +159,11 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
         muster_world_finish(w, &verdict);
         muster_run_result_set(result, &verdict);
         if (!has_ended)
-            muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "abandoned",
+            muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "abandoned",
                                    "it outlasted the time of the whole search; it may hang, or its "
                                    "threads may compute while one is stalled");
     } else {
-        muster_run_result_fail(result, MUSTER_REPORT_INTERNAL, "scenario", "it could not start");
+        muster_run_result_fail(result, MUSTER_CAUSE_INTERNAL, "scenario", "it could not start");
     }
     result->wall = muster_runner_now() - before;
     muster_scenario_free(s);
