@@ -75,6 +75,7 @@ struct muster_host {
                           struct muster_diagnostics *d);
     /* A null-terminated list whose `by_default` entries replace the default properties. */
     const struct muster_property *const *(*properties)(const struct muster_scenario *s);
+    const struct muster_property *token_property; /* checks reported fencing tokens; or null */
     const struct muster_property *error_property; /* is checked before them; may be null */
     bool (*implies_one_leader)(const struct muster_scenario *s);
     /* Whether nodes can emit this kind of effect or built-in note; null: all of them. */

@@ -68,7 +68,10 @@ HANDLER(on_record, struct member, m)
 {
     struct state *s = muster_shared(w);
     const bool pauses = r->kind == EVENT(PAUSE) || r->kind == EVENT(THREAD_STALLED);
-    if (!s->has_sleepers && !pauses)
+    /* A message to a real process is only queued, so it shows nothing about its threads. */
+    if ((!s->has_sleepers && !pauses) ||
+        (r->kind == MUSTER_IN_MESSAGE &&
+         !(muster_world_host(w)->capabilities & MUSTER_HOST_SNAPSHOTS)))
         return;
     if (r->kind < MUSTER_EVENT_NOTE) /* notes are part of a step */
         judge_woken(s, w);

@@ -36,3 +36,20 @@ const struct muster_property muster_check_one_leader_per_epoch = {
     .shared = sizeof(struct muster_elections),
     .on = on,
 };
+
+static void on_token(void *elections, struct muster_world *w, const struct muster_record *r)
+{
+    if (r->leader_elected.epoch != 0)
+        on_elected(elections, w, r);
+}
+
+const struct muster_property muster_check_reported_tokens = {
+    .name = "one_leader_per_epoch",
+    .rule = "no two nodes report the same fencing token",
+    .explain = "Checked for a script that calls `leading(true, token)`. A resource cannot tell two "
+               "holders of one token apart, and accepts the writes of both.",
+    .assumes = MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .shared = sizeof(struct muster_elections),
+    .on = (const struct muster_on[]){{NOTE(LEADER_ELECTED), on_token}, {0}},
+};

@@ -10,6 +10,7 @@
 #include "sim/explore/sparse_snapshot.h"
 #include "sim/explore/state_digest.h"
 #include "sim/explore/symmetry.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/merge_mistakes.h"
 
 #define GAP       12
@@ -283,6 +284,8 @@ static enum muster_walk_end finish_run(struct muster_walk *k, struct muster_trai
 {
     const enum muster_walk_end end = go_down(k, t);
     muster_exercised_add(k->setup.counts->exercised, k->w);
+    if (k->setup.tally)
+        muster_check_tally_add_variant(k->setup.tally, k->w->arena);
     muster_mistakes_merge(&k->setup.counts->mistakes, &k->w->verdict.mistakes);
     return end;
 }

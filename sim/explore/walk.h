@@ -99,6 +99,7 @@ struct muster_walk_setup {
     bool (*goes_on)(void *cookie); /* asked between runs; may be null */
     /* A run has reached the end of the bound; may be null. */
     void (*at_end)(void *cookie, struct muster_world *w);
+    struct muster_check_tally *tally; /* of the scenario as it is written; may be null */
 };
 
 struct muster_walk;

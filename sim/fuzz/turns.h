@@ -24,10 +24,7 @@ struct muster_turns {
     bool uses_disk;                         /* real programs have changed files */
     bool notes[MUSTER_TURNS_NOTES]; /* custom notes that were emitted */
     uint64_t failed; /* runs, other than those of known findings */
-    struct {
-        uint64_t runs;   /* that have exercised it */
-        bool was_missed; /* a run has warned that it did not */
-    } check[MUSTER_JUDGED_MAX]; /* by property of the scenario */
+    uint64_t checked[MUSTER_JUDGED_MAX]; /* runs that exercised each property of the scenario */
 };
 
 /* Count a run of the frame. */

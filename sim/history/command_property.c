@@ -2,6 +2,7 @@
 /* The property that keeps a run from passing when its load has done nothing. */
 #include "sim/history/workload.h"
 
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 struct command_results {
@@ -20,8 +21,8 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
 {
     struct command_results *x = self;
     const uint64_t i = r->workload_failed.command;
-    (void)w;
-    if (i >= MUSTER_WORKLOAD_COMMANDS_MAX) /* of a test template */
+    /* It is of a test template, or came too late for the final checks. */
+    if (i >= MUSTER_WORKLOAD_COMMANDS_MAX || (w->overtime && w->overtime->last_step > 0))
         return;
     if (r->kind == MUSTER_EVENT_WORKLOAD_SUCCEEDED)
         x->has_succeeded[i] = true;

@@ -189,14 +189,23 @@ static bool do_all_serve(const struct muster_world *w, uint32_t readers)
     return all_began < first_ended;
 }
 
+/* The name of a client's latest final operation. Those of the built-in models all read. */
+static const char *final_function(const struct recorder *r, uint32_t client)
+{
+    for (uint32_t i = r->lua ? r->history.count : 0; i-- > 0;)
+        if (r->history.op[i].client == client)
+            return r->history.op[i].final ? r->history.op[i].f : "operation";
+    return "read";
+}
+
 void muster_workload_check_recovery(struct muster_world *w, struct recovery_status *status)
 {
     const struct muster_workload *load = w->scenario->workload;
     const uint32_t readers = count_readers(w);
     const bool repeats = load->model.kind != MUSTER_MODEL_QUEUE; /* a drain leaves nothing */
-    /* Such a condition says who must serve. It may depend on the effect of a final operation, which
-     * a delayed request can undo, so those are repeated while the run waits. */
-    const bool has_condition = w->overtime->conditions;
+    /* Such a condition may depend on the effect of a final operation, which a delayed request can
+     * undo, so those are repeated while the run waits. */
+    const bool has_condition = overtime_has_condition(w);
     const bool waits = has_condition && status->level != RECOVERY_DONE;
     const muster_time outdated = muster_time_max(
         muster_world_calm_since(w), waits ? muster_time_since(w->now, FINALS_INTERVAL) : 0);
@@ -208,15 +217,19 @@ void muster_workload_check_recovery(struct muster_world *w, struct recovery_stat
             wake_at(w, i, w->now + 1);
         }
     }
-    const bool must_succeed =
-        workload_lacks_final_reads(w) || (!has_condition && do_all_serve(w, readers));
+    /* Where leadership moves, all nodes may have served although only a leader can. The condition
+     * then says what followers owe. */
+    const bool all_serve = do_all_serve(w, readers);
+    const bool has_roles = has_condition && w->counting.has_led;
+    const bool must_succeed = workload_lacks_final_reads(w) || (all_serve && !has_roles);
+    w->overtime->spares_followers = all_serve && has_roles && readers > load->concurrency;
     const bool must_answer = muster_models[load->model.kind].has_items;
     for (uint32_t i = 0; i < readers; i += load->concurrency) {
         const struct history_client *c = &w->recorder->client[i];
         if (has_final_work(w, i) && (must_succeed || (must_answer && !c->is_answered)) &&
-            !layers_value(w->process[c->node].layers, NODE_DOWN, false))
-            recovery_report(status, RECOVERY_STUCK, "the final read of %s still fails%s%s",
-                            w->process[c->node].name, c->final_error ? ": " : "",
-                            c->final_error ? c->final_error : "");
+            !overtime_spares(w, c->node))
+            recovery_report(status, RECOVERY_STUCK, "the final %s of %s still fails%s%s",
+                            final_function(w->recorder, i), w->process[c->node].name,
+                            c->final_error ? ": " : "", c->final_error ? c->final_error : "");
     }
 }

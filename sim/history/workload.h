@@ -19,6 +19,7 @@ struct muster_workload_command {
     bool runs_on[MUSTER_MEMBERS_MAX];
     uint32_t concurrency; /* on each of these nodes */
     muster_dur pause_min, pause_max;
+    bool may_fail; /* even after the faults */
 };
 
 struct muster_workload {

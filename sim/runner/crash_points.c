@@ -9,6 +9,7 @@
 #include "sim/runner/snapshots.h"
 #include "sim/scenario/entry_trigger.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
 #include "sim/world/must_reach.h"
@@ -134,6 +135,8 @@ static const struct muster_doc *document_of(const struct muster_crash_search *x,
                                     picks_model ? "disk" : NULL, NULL};
     const struct muster_doc *old = muster_doc_get(x->root, "timeline");
     struct muster_doc *root = muster_doc_without(x->root, replaced, m);
+    if (p && p->operation.time > x->options.expect_until)
+        root = without(root, "expect", m);
     struct muster_doc *timeline = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
     muster_doc_append(root, "seeds", muster_doc_of_number(x->options.seed, m), m);
     if (picks_model) {
@@ -148,7 +151,7 @@ static const struct muster_doc *document_of(const struct muster_crash_search *x,
         muster_doc_append_text(optional, "optional", "true", m);
         /* The crash may get in its way. But a time from a range depends on the entry's text. */
         const struct muster_doc *at = muster_field_value(e, "at");
-        muster_doc_append(timeline, NULL, p && !(at && strstr(at->text, "..")) ? optional : e, m);
+        muster_doc_append(timeline, NULL, at && strstr(at->text, "..") ? e : optional, m);
     }
     if (p)
         muster_doc_append(timeline, NULL, crash_entry(x, p, m), m);
@@ -203,7 +206,8 @@ static muster_time latest_crash(const struct muster_crash_search *x, muster_time
 {
     const struct muster_workload *load = x->scenario->workload;
     const muster_time reads = load ? muster_time_add(load->until, load->settle) : 0;
-    const muster_time end = x->scenario->duration - x->options.downtime;
+    const muster_time end =
+        muster_time_max(time, muster_time_since(x->scenario->duration, x->options.downtime));
     const muster_time latest = muster_time_max(muster_time_min(end, x->scenario->duration / 5 * 4),
                                                time + (end - time) / 4);
     return time < reads ? muster_time_min(latest, reads) : latest;
@@ -278,6 +282,7 @@ static void run_once(struct muster_crash_search *x, const struct point *p,
     if (w) {
         muster_runner_finish(a, w, &verdict);
         muster_run_result_set(result, &verdict);
+        muster_check_tally_add_variant(x->options.tally, a);
         for (uint32_t i = 0; i < x->scenario->property_count; i++) {
             const uint32_t own =
                 muster_scenario_property_index(s, x->scenario->properties[i].property->name);
@@ -374,6 +379,8 @@ static void run_job(void *cookie, uint64_t job, struct muster_run_result *result
     if (job == 0) {
         x->points->count = 0;
         run_once(x, NULL, NULL, &after, result);
+        if (result->cause == MUSTER_CAUSE_UNEXERCISED) /* a crash may exercise it */
+            *result = (struct muster_run_result){.mistakes = result->mistakes};
     }
     for (size_t i = 0; job > 0 && i < sizeof variants / sizeof *variants && !result->code; i++) {
         if (!is_new(x, &x->points->at[job - 1], &variants[i], &after))

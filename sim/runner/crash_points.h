@@ -30,6 +30,8 @@ struct muster_crash_options {
     bool (*has_setup)(const struct muster_world *w, uint32_t node);
     uint64_t seed;
     muster_time from, until; /* of the operations, inclusive */
+    muster_time expect_until; /* a later crash leaves no time to meet `expect`, and drops it */
+    struct muster_check_tally *tally; /* of the scenario, in shared memory */
     muster_dur downtime;
     muster_time deadline; /* by muster_runner_now; no point starts after it */
     uint32_t workers;

@@ -74,15 +74,11 @@ bool muster_fuzz_next_input(struct muster_fuzz *x, uint32_t input)
 static void count_checks(struct muster_fuzz *x, uint32_t input)
 {
     const struct muster_scenario *s = x->frames[x->frame_of[input]].scenario;
-    const struct muster_mistakes *made = &x->results[input].mistakes;
     struct muster_turns *frame = &x->turns[x->frame_of[input]];
     for (uint32_t i = 0; s && i < s->property_count; i++) {
         const char *name = s->properties[i].property->name;
-        frame->check[i].runs +=
+        frame->checked[i] +=
             x->told[input].judged[i] || strcmp(x->results[input].property, name) == 0;
-        for (const struct muster_mistake *m = made->at; m < made->at + made->count; m++)
-            frame->check[i].was_missed |=
-                m->kind == MUSTER_MISTAKE_UNEXERCISED && strcmp(m->text, name) == 0;
     }
 }
 
@@ -160,8 +156,6 @@ static enum muster_jobs_end run_baselines(struct muster_fuzz *x)
         x->baselines[i].observed = x->told[0].observed;
         x->baselines[i].profile = x->told[0].profile;
         x->baselines[i].failed = x->results[0].code != MUSTER_REPORT_PASSED;
-        if (x->baselines[i].failed && f->real_programs && end == MUSTER_JOBS_DONE)
-            x->say("%s fails without added faults; see why with `muster run`", f->name);
         muster_fuzz_learn_baseline(x, i);
     }
     x->learns = false;

@@ -175,6 +175,7 @@ struct muster_fuzz {
     const char *program;
     struct muster_plan_frame *frames;
     struct muster_turns *turns;     /* of each frame */
+    struct muster_check_tally **tallies; /* likewise, in shared memory; may be null */
     uint32_t frame_count;
     muster_message_sink say;
     struct muster_known_finding *known; /* failures like these are only counted there */

@@ -21,7 +21,7 @@ static bool open_worker(void *cookie)
     if (c->hangs)
         muster_watchdog_shorten();
     c->fuzz->runner.check_all = strcmp(c->property, "determinism") == 0;
-    c->fuzz->runner.goals = NULL; /* they are about the campaign's own runs */
+    c->fuzz->tallies = NULL; /* they are about the campaign's own runs */
     return muster_runner_open(&c->fuzz->runner);
 }
 

@@ -2,8 +2,8 @@
 /* Runs and observes one input of `muster fuzz`, in a worker. */
 #include "sim/runner/fuzz.h"
 #include "sim/runner/snapshots.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/exercised.h"
-#include "sim/world/goals.h"
 #include "sim/world/must_reach.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
@@ -164,8 +164,8 @@ static bool run_scenario(struct muster_fuzz *x, struct muster_scenario *s, uint3
     if (x->learns || (early_end > 0 && told->needs_full_length))
         return false;
     report_judged(told, x->frames[x->frame_of[input]].scenario, s, &v);
-    if (x->runner.goals)
-        muster_goals_add(x->runner.goals, arena);
+    if (x->tallies && !x->text[input])
+        muster_check_tally_add_variant(x->tallies[x->frame_of[input]], arena);
     if (watch.world)
         muster_order_finish(&watch.order, watch.world);
     told->tried = muster_coverage_tried(arena, s);

@@ -6,6 +6,7 @@
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/shrink/symptom.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/stall_places.h"
 
 #include <err.h>
@@ -114,10 +115,11 @@ static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool sampl
     for (uint32_t i = 0; i < count; i++)
         ranges[i] = (struct muster_jobs_range){0, first + i, first + i};
     muster_symptom_write(n->finding, stored.property, stored.message, x.symptom);
-    const size_t deeds_size = 1 + n->finding->expect_count;
-    x.runner.deeds = muster_subprocess_share(deeds_size);
-    if (!x.runner.deeds)
+    const size_t tally_size = muster_check_tally_size(x.scenario ? x.scenario : n->finding);
+    x.runner.tally = muster_subprocess_share(tally_size);
+    if (!x.runner.tally)
         muster_memory_short();
+    x.runner.tally->scenario = x.scenario;
     const struct muster_jobs jobs = {.workers = n->jobs,
                                      .ranges = ranges,
                                      .count = x.scenario ? count : 0,
@@ -132,11 +134,11 @@ static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool sampl
         n->found = load_variant(n, samples, x.failed_seed, &m);
     else if (n->runs < count)
         (void)snprintf(n->problem, sizeof n->problem, "not all of its seeds ran");
-    else if (samples && !(x.runner.deeds[0] & MUSTER_ENTRY_ACTED))
+    else if (samples && !(x.runner.tally->deeds[0] & MUSTER_ENTRY_ACTED))
         (void)snprintf(n->problem, sizeof n->problem,
                        "no thread stalls any more; check that the test has the variables that it "
                        "had under `muster test`, and debug information");
-    muster_subprocess_unshare(x.runner.deeds, deeds_size);
+    muster_subprocess_unshare(x.runner.tally, tally_size);
     muster_scenario_free(x.scenario);
     muster_memory_free(&m);
     return end;

@@ -4,10 +4,8 @@
 #include "sim/hosts.h"
 #include "sim/runner/differing_call.h"
 #include "sim/runner/watchdog.h"
-#include "sim/world/exercised.h"
-#include "sim/world/goals.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/must_reach.h"
-#include "sim/world/vacuity.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -243,12 +241,8 @@ void muster_runner_run(struct muster_runner *r, const struct muster_scenario *s,
     }
     if (ran && r->coverage) /* other workers share it */
         muster_coverage_add_tried(r->coverage, muster_coverage_tried(&r->first, s));
-    if (ran && r->deeds) {
-        muster_world_entries(&r->first, r->deeds);
-        muster_vacuity_add(&r->first, r->deeds + s->entry_count);
-    }
-    if (ran && r->goals)
-        muster_goals_add(r->goals, &r->first);
+    if (ran && r->tally)
+        muster_check_tally_add(r->tally, &r->first);
     if (trace)
         close_trace(audience.writer, trace, &v, result);
     result->wall = muster_runner_now() - before;

@@ -48,8 +48,7 @@ struct muster_runner {
     bool check_all;                    /* run every seed twice, not only every 20th */
     bool compact;                      /* traces are written compact */
     struct muster_coverage *coverage;  /* receives the coverage of all runs; may be null */
-    uint8_t *deeds;                    /* of the entries, then muster_vacuity_add's; may be null */
-    struct muster_goals *goals;        /* receives the goals of all runs; may be null */
+    struct muster_check_tally *tally;  /* receives what all runs exercise; may be null */
     struct muster_run_log log;         /* of a first run that is to be compared with a second */
     /* Sees the records of a first run, unless nothing else needs them, as in most seeds of a model.
      * May be null. */

@@ -118,6 +118,9 @@ const struct muster_field muster_scenario_fields[] = {
           "in virtual time, the system must recover after the faults; the run waits for that",
           .otherwise = "true in a search of programs or (not `explore`) `clients`, and with "
                        "`finally` or `workload.commands`"),
+    FIELD("recovery", TEXT,
+          "as true, and these nodes or groups must recover even if others stay down or lose data",
+          .form = MUSTER_FIELD_LIST, .example = "[n1]"),
     FIELD("strict", BOOLEAN,
           "a warning about one run, such as of a crashed child, fails it; `--strict` checks more, "
           "and searches with it write this",

@@ -59,13 +59,28 @@ static void load_check(struct loader *l, const struct muster_doc *item, struct m
     load_nodes(l, muster_field_value(item, "on"), &e->who);
 }
 
+static void check_survivors(struct loader *l, const struct muster_doc *list)
+{
+    struct muster_selection who = {0};
+    if (!list->first)
+        COMPLAIN(l, list->mark, "list at least one node, or write 'recovery: false'");
+    if (!list->first || !load_selection(l, list, false, &who))
+        return;
+    for (uint32_t i = 0; i < who.count; i++)
+        if (who.at[i].selector.kind != MUSTER_SELECT_MEMBER &&
+            who.at[i].selector.kind != MUSTER_SELECT_GROUP)
+            COMPLAIN(l, list->mark, "'recovery' lists nodes or groups by name, or is true");
+}
+
 static void load_recovery(struct loader *l, const struct muster_doc *root)
 {
     const struct muster_doc *node = muster_field_value(root, "recovery");
     const bool is_implied =
         l->s->final_count > 0 || (l->s->workload && l->s->workload->command_count > 0);
     bool is_required = true;
-    if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : !is_implied)
+    if (node && node->kind == MUSTER_NODE_SEQUENCE)
+        check_survivors(l, node);
+    else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : !is_implied)
         return;
     l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
     if (node && is_required && !muster_recovery_applies(root))

@@ -157,6 +157,17 @@ static void use_one_leader(struct loader *l, struct muster_property_use *all)
         use(l, all, one_leader);
 }
 
+/* The same holds for the fencing tokens of a model, and for a finding of another property. */
+static void use_tokens(struct loader *l, const struct muster_doc *root,
+                       struct muster_property_use *all)
+{
+    const struct muster_property *p = muster_host_of(l->s)->token_property;
+    const struct muster_doc *found = muster_doc_get(muster_doc_get(root, "finding"), "property");
+    if (p && !l->s->expect_failure && (!found || (found->text && !strcmp(found->text, p->name))) &&
+        muster_scenario_property_index(l->s, p->name) == l->s->property_count)
+        use(l, all, p);
+}
+
 /* PROPERTY, or {PROPERTY: sometimes}. */
 static void load_expected_failure(struct loader *l, const struct muster_doc *root,
                                   struct muster_property_use *all)
@@ -241,7 +252,7 @@ static void check_must_reach(struct loader *l, const struct muster_doc *root)
 
 void load_properties(struct loader *l, const struct muster_doc *root)
 {
-    const size_t implied = MUSTER_HISTORY_RULES + 3; /* a registry need not list these */
+    const size_t implied = MUSTER_HISTORY_RULES + 4; /* a registry need not list these */
     struct muster_property_use *all =
         muster_memory_take(&l->memory, (count_properties(l) + implied) * sizeof *all);
     l->s->properties = all;
@@ -254,6 +265,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
     load_assumptions(l, root);
     load_expected_failure(l, root, all);
     use_one_leader(l, all);
+    use_tokens(l, root, all);
     use_final_checks(l, root, all);
     check_must_reach(l, root);
     if (l->s->property_count > MUSTER_JUDGED_MAX)

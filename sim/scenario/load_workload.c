@@ -25,6 +25,8 @@ static const struct muster_field command_fields[] = {
     FIELD("timeout", TIME, "a copy is killed after this time",
           INTO(muster_workload_command, entry.exec.timeout), .least = 1, .most = TIME_MAX,
           .otherwise = "that of `workload` if given, or none"),
+    FIELD("may_fail", BOOLEAN, "it need not succeed again after the faults",
+          INTO(muster_workload_command, may_fail)),
     {0},
 };
 

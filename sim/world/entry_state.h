@@ -9,6 +9,7 @@ struct entry_state {
     bool triggered;     /* its event has occurred */
     uint64_t record;    /* number of the record that said that it fired last */
     bool fired, active; /* active: its `for` is running */
+    bool has_matched;   /* it has fired, and found something to act on */
     uint32_t recent;    /* its events near a limit (run_limits.h) */
     bool acted;         /* it has changed something (entry_effects.c) … */
     bool counting;      /* … or has if the packets that it can touch are more than `before` */

@@ -4,6 +4,13 @@
 
 #include "sim/world/world_inside.h"
 
+const char *muster_property_why_off(const struct muster_scenario *s,
+                                    const struct muster_property *p)
+{
+    const struct muster_system *system = muster_system_of(s);
+    return system->why_off ? system->why_off(s, p) : NULL;
+}
+
 void muster_exercised_add(uint64_t *set, const struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->use_count; i++)

@@ -24,7 +24,7 @@ bool muster_mistake_is_of_one_run(const struct muster_mistake *m)
 
 static const char *const property_mistakes[] = {
     [MUSTER_MISTAKE_BARE_FALSE] =
-        "returned false, which is NOT a violation: "
+        "returned false for an event for which it never returned true, which is NOT a violation: "
         "write `return ok, \"what is wrong\"`, or return true if it holds",
     [MUSTER_MISTAKE_RESULT_TYPE] = "returned a table, number or function, which counts as true: "
                                    "write `return ok, \"what is wrong\"` with a boolean",

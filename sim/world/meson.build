@@ -6,6 +6,7 @@ sim_sources += files(
   'call_stack.c',
   'cause_traits.c',
   'change_luck.c',
+  'check_tally.c',
   'entry_effects.c',
   'event_filter.c',
   'exercised.c',

@@ -48,13 +48,10 @@ bool muster_entry_says_optional(const struct muster_scenario *s, const struct mu
     return e->optional;
 }
 
-static uint32_t unreached_entry(const struct muster_arena *a, const struct muster_scenario *s)
+static uint32_t unreached_entry(const struct muster_scenario *s, const uint8_t *deeds)
 {
-    struct muster_memory memory = {0};
-    uint8_t *deeds = muster_memory_take(&memory, s->entry_count + 1);
     const struct muster_doc *timeline = muster_doc_get(s->root, "timeline");
     uint32_t code = 0, i = 0;
-    muster_world_entries(a, deeds);
     for (const struct muster_doc *item = timeline ? timeline->first : NULL; item && code == 0;
          item = item->next) {
         const uint32_t first = i; /* an item may have become several entries */
@@ -64,22 +61,34 @@ static uint32_t unreached_entry(const struct muster_arena *a, const struct muste
         if (i > first && !reached && !says_optional(item))
             code = first + 1;
     }
-    muster_memory_free(&memory);
     return code;
 }
 
-uint32_t muster_unreached(const struct muster_arena *a, const struct muster_scenario *s,
-                          const struct muster_verdict *v)
+uint32_t muster_unreached_among(const struct muster_scenario *s, const uint8_t *deeds,
+                                const uint64_t *exercised)
 {
     const struct muster_doc *list = muster_doc_get(s->root, "must_reach");
     uint32_t code = 0;
     for (const struct muster_doc *one = list ? list->first : NULL; one && !code; one = one->next) {
         const uint32_t i = muster_scenario_property_index(s, one->text);
         if (i == s->property_count) /* the loader allows only `timeline` */
-            code = unreached_entry(a, s);
-        else if (!muster_exercised_has(v->judged, i))
+            code = unreached_entry(s, deeds);
+        else if (!muster_exercised_has(exercised, i))
             code = s->entry_count + i + 1;
     }
+    return code;
+}
+
+uint32_t muster_unreached(const struct muster_arena *a, const struct muster_scenario *s,
+                          const struct muster_verdict *v)
+{
+    struct muster_memory memory = {0};
+    if (!muster_doc_get(s->root, "must_reach"))
+        return 0;
+    uint8_t *deeds = muster_memory_take(&memory, s->entry_count + 1);
+    muster_world_entries(a, deeds);
+    const uint32_t code = muster_unreached_among(s, deeds, v->judged);
+    muster_memory_free(&memory);
     return code;
 }
 

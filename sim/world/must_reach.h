@@ -17,6 +17,9 @@ uint32_t muster_scenario_property_index(const struct muster_scenario *s, const c
  * otherwise a code for muster_unreached_describe. */
 uint32_t muster_unreached(const struct muster_arena *a, const struct muster_scenario *s,
                           const struct muster_verdict *v);
+/* The same for the deeds of the entries and the exercised properties of any number of runs. */
+uint32_t muster_unreached_among(const struct muster_scenario *s, const uint8_t *deeds,
+                                const uint64_t *exercised);
 void muster_unreached_describe(const struct muster_scenario *s, uint32_t code, char *text,
                                size_t size);
 

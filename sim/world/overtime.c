@@ -5,7 +5,7 @@
 #include "sim/history/workload.h"
 #include "sim/verb.h"
 #include "sim/world/calm.h"
-#include "sim/world/goals.h"
+#include "sim/world/mistakes.h"
 #include "sim/world/world_inside.h"
 
 #include <inttypes.h>
@@ -13,6 +13,7 @@
 #include <stdio.h>
 
 #define STEP            (100 * MUSTER_MILLISECOND)
+#define TRIAL_PAUSE     MUSTER_SECOND /* each trial copies a Lua state */
 #define PATIENCE_FACTOR 4
 #define PATIENCE_MIN    (120 * MUSTER_SECOND) /* twice the longest of the usual timeouts */
 #define QUIET_MIN       MUSTER_SECOND /* a program that has just started has had no time to fail */
@@ -36,28 +37,36 @@ void recovery_report(struct recovery_status *status, enum recovery_level level, 
 
 bool overtime_create(struct muster_world *w)
 {
-    return (w->scenario->recovery != MUSTER_RECOVERY_REQUIRED && w->scenario->final_count == 0) ||
-           overtime_require(w);
-}
-
-bool overtime_require(struct muster_world *w)
-{
-    if (w->overtime)
+    const struct muster_scenario *s = w->scenario;
+    const bool is_demanded = s->recovery == MUSTER_RECOVERY_REQUIRED || s->final_count > 0;
+    bool can_wait = is_demanded || w->host->check_recovery;
+    for (uint32_t p = 0; s->workload && p < s->members; p++)
+        can_wait |= s->workload->is_client[p];
+    if (!can_wait)
         return true;
     w->overtime = muster_arena_take(w->arena, sizeof *w->overtime);
     if (w->overtime)
-        w->overtime->first_fault = MUSTER_NEVER;
+        *w->overtime = (struct overtime){.first_fault = MUSTER_NEVER, .is_demanded = is_demanded};
     return w->overtime;
 }
 
-void overtime_await(struct muster_world *w, struct recovery_condition *c, const char *name)
+void overtime_await(struct muster_world *w, struct recovery_condition *c)
 {
-    assert(name);
+    assert(c->holds_at_end);
     if (!w->overtime || c->name)
         return;
-    c->name = name;
+    c->name = muster_world_judging(w)->name;
+    c->property = w->judging;
     c->next = w->overtime->conditions;
     w->overtime->conditions = c;
+}
+
+bool overtime_has_condition(const struct muster_world *w)
+{
+    const struct recovery_condition *c = w->overtime->conditions;
+    while (c && !c->is_recovery)
+        c = c->next;
+    return c;
 }
 
 bool overtime_has_begun(const struct muster_world *w)
@@ -102,20 +111,58 @@ static bool stays_down(const struct process *x)
     return !x->removed && layers_value(x->layers, NODE_DOWN, false);
 }
 
-/* Why a correct system may fail to recover in this run; null: it must recover. */
-static const char *find_excuse(const struct muster_world *w)
+void overtime_note_fault(struct muster_world *w, uint32_t entry)
 {
-    const struct muster_scenario *s = w->scenario;
+    const struct muster_entry *e = &w->scenario->timeline[entry];
+    const struct muster_timeline_verb *verb = muster_verbs[e->verb];
+    const struct entry_state *state = &w->entry[entry];
+    if (!w->overtime || !verb->breaks ||
+        !(verb->breaks(w->scenario, e) & (MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE)))
+        return;
+    for (uint32_t i = 0; i < state->count; i++)
+        if (state->found[i] < w->process_count)
+            muster_member_set_add(&w->overtime->damaged, w->process[state->found[i]].member);
+}
+
+/* Whether `recovery` is a list that has neither the node nor its group. */
+static bool is_unlisted(const struct muster_scenario *s, uint32_t node)
+{
+    const struct muster_doc *list = muster_doc_get(s->root, "recovery");
+    const char *group = "";
+    if (!list || list->kind != MUSTER_NODE_SEQUENCE)
+        return false;
+    for (const struct muster_group *g = s->groups; g && g < s->groups + s->group_count; g++)
+        group = node >= g->first && node < g->first + g->count ? g->name : group;
+    for (const struct muster_doc *one = list->first; one; one = one->next)
+        if (strcmp(one->text, s->names[node]) == 0 || strcmp(one->text, group) == 0)
+            return false;
+    return true;
+}
+
+static const char *harm_to(const struct muster_world *w, uint32_t p)
+{
+    if (stays_down(&w->process[p]))
+        return "the timeline leaves a node down";
+    return muster_member_set_has(w->overtime->damaged, w->process[p].member)
+               ? "the timeline destroys synced data or duplicates a node"
+               : NULL;
+}
+
+const char *overtime_excuse(const struct muster_world *w)
+{
     for (uint32_t p = 0; p < w->process_count; p++)
-        if (stays_down(&w->process[p]))
-            return "the timeline leaves a node down";
-    for (uint32_t i = 0; i < s->entry_count; i++) {
-        const struct muster_timeline_verb *verb = muster_verbs[s->timeline[i].verb];
-        if (w->entry[i].fired && verb->breaks &&
-            verb->breaks(s, &s->timeline[i]) & (MUSTER_ASSUME_DURABLE | MUSTER_ASSUME_UNIQUE))
-            return "the timeline destroys synced data or duplicates a node";
-    }
-    return s->recovery == MUSTER_RECOVERY_WAIVED ? "`recovery` is false" : NULL;
+        if (harm_to(w, p) && !is_unlisted(w->scenario, w->process[p].member))
+            return harm_to(w, p);
+    return w->scenario->recovery == MUSTER_RECOVERY_WAIVED ? "`recovery` is false" : NULL;
+}
+
+bool overtime_spares(const struct muster_world *w, uint32_t node)
+{
+    if (is_unlisted(w->scenario, w->process[node].member))
+        for (uint32_t p = 0; p < w->process_count; p++)
+            if (harm_to(w, p))
+                return true;
+    return stays_down(&w->process[node]);
 }
 
 /* ---- waiting ---- */
@@ -130,10 +177,10 @@ static void conclude(struct overtime *x, enum overtime_stage stage, const char *
     x->stage = stage;
 }
 
-static void give_up(struct muster_world *w, const struct recovery_status *status)
+static void give_up(struct muster_world *w, const struct recovery_status *status,
+                    const char *excuse)
 {
     const bool had_fault = w->overtime->first_fault != MUSTER_NEVER;
-    const char *excuse = find_excuse(w);
     char waited[64];
     (void)snprintf(waited, sizeof waited, "waited %" PRIu64 " s %s",
                    (w->now - muster_world_calm_since(w)) / MUSTER_SECOND,
@@ -144,56 +191,136 @@ static void give_up(struct muster_world *w, const struct recovery_status *status
              excuse ? excuse : waited, status->text);
 }
 
+static bool holds(struct muster_world *w, struct recovery_condition *c)
+{
+    if (c->held && c->held_at >= muster_world_calm_since(w))
+        return true;
+    if (w->now < c->next_trial)
+        return false;
+    w->judging = c->property;
+    if (c->holds_at_end(w->use[c->property].self, w))
+        return true;
+    c->next_trial = w->now + TRIAL_PAUSE;
+    return false;
+}
+
+static void check_system(struct muster_world *w, struct recovery_status *status)
+{
+    for (uint32_t p = 0; w->outside && p < w->process_count; p++)
+        if (!overtime_spares(w, p))
+            w->host->check_recovery(w->outside, p, status);
+    if (!w->overtime->is_demanded)
+        return;
+    for (struct recovery_condition *c = w->overtime->conditions; c; c = c->next)
+        if (c->is_recovery && !holds(w, c))
+            recovery_report(status, RECOVERY_STUCK, "%s does not hold%s", c->name, c->reason);
+    if (w->recorder)
+        muster_workload_check_recovery(w, status);
+}
+
 static void await_recovery(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
+    struct overtime *x = w->overtime;
     const muster_time heals = end_of_faults(w), calm = muster_world_calm_since(w);
     struct recovery_status status = {0};
-    if (heals > 0 && heals <= s->duration + overtime_patience(s))
+    if (x->is_demanded && heals > 0 && heals <= s->duration + overtime_patience(s))
         return;
-    if (has_lasting_fault(w)) {
-        conclude(w->overtime, OVERTIME_RULED_OUT,
-                 heals > 0 ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
-                           : "a fault never ends; give it a `for`",
-                 NULL);
+    const char *lasting =
+        !has_lasting_fault(w) ? NULL
+        : heals > 0           ? "a fault outlasts the run; shorten its `for`, or raise `duration`"
+                              : "a fault never ends; give it a `for`";
+    if (lasting && (x->is_demanded || world_is_disturbed(w))) {
+        conclude(x, OVERTIME_RULED_OUT, lasting, NULL);
         return;
     }
-    if (w->now < calm + QUIET_MIN)
+    if (x->is_demanded && w->now < calm + QUIET_MIN)
         return;
-    for (uint32_t p = 0; w->outside && p < w->process_count; p++)
-        if (!stays_down(&w->process[p]))
-            w->host->check_recovery(w->outside, p, &status);
-    for (const struct recovery_condition *c = w->overtime->conditions; c; c = c->next)
-        if (!c->held || c->held_at < calm)
-            recovery_report(&status, RECOVERY_STUCK, "%s does not hold%s", c->name, c->reason);
-    if (w->recorder)
-        muster_workload_check_recovery(w, &status);
+    check_system(w, &status);
+    const char *excuse = status.is_inexcusable ? NULL : lasting ? lasting : overtime_excuse(w);
     if (status.level == RECOVERY_DONE)
-        w->overtime->stage = OVERTIME_CHECKING;
+        x->stage = OVERTIME_CHECKING;
     else if (w->now >= muster_time_max(calm, s->duration) + overtime_patience(s) ||
-             (s->final_count == 0 && find_excuse(w)))
-        give_up(w, &status);
+             (s->final_count == 0 && excuse))
+        give_up(w, &status, excuse);
+}
+
+/* Step 3. Its conditions report their own failures, when the run ends. */
+static bool awaits_progress(struct muster_world *w)
+{
+    const struct muster_scenario *s = w->scenario;
+    struct overtime *x = w->overtime;
+    if (s->recovery == MUSTER_RECOVERY_WAIVED || world_is_disturbed(w) || w->now < s->duration)
+        return false;
+    x->last_step = x->last_step ? x->last_step : w->now;
+    if (w->now >= x->last_step + overtime_patience(s))
+        return false;
+    bool waits = x->awaits_commands && x->stage == OVERTIME_PASSED && !overtime_excuse(w);
+    for (struct recovery_condition *c = x->conditions; c; c = c->next) {
+        if ((c->is_recovery && x->is_demanded) ||
+            w->use[c->property].property == s->expect_failure || holds(w, c))
+            continue;
+        waits = true;
+        if (c->is_recovery && w->recorder) /* this repeats the final operations */
+            muster_workload_check_recovery(w, &(struct recovery_status){RECOVERY_STUCK});
+    }
+    return waits;
 }
 
 bool overtime_extend(struct muster_world *w)
 {
     struct overtime *x = w->overtime;
     assert(w->now == w->end && !w->failed);
-    if (w->outside && !w->host->check_recovery)
+    if (w->outside && !w->host->check_recovery) {
         conclude(x, OVERTIME_RULED_OUT, "it needs virtual time", NULL);
+        return false;
+    }
     if (x->awaits_host && !overtime_has_begun(w)) /* a test template expects all faults to end */
         timeline_keep_quiet(w, MUSTER_NEVER);
     if (x->stage == OVERTIME_RECOVERING)
         await_recovery(w);
     if (x->stage == OVERTIME_CHECKING)
         final_checks_advance(w);
-    if (x->stage != OVERTIME_RECOVERING && x->stage != OVERTIME_CHECKING)
+    if (x->stage == OVERTIME_NOT_RECOVERED || x->stage == OVERTIME_CHECK_FAILED ||
+        ((x->stage == OVERTIME_PASSED || x->stage == OVERTIME_RULED_OUT) && !awaits_progress(w)))
         return false;
     w->end += STEP;
     return true;
 }
 
-/* ---- the property ---- */
+/* ---- the verdict ---- */
+
+static void violate(struct muster_world *w, const struct muster_property *p, const char *text)
+{
+    world_fail(w, p->class == MUSTER_SAFETY ? MUSTER_CAUSE_VIOLATION : MUSTER_CAUSE_UNMET, p->name,
+               text, (struct muster_mark){0});
+}
+
+void overtime_defer(struct muster_world *w, const struct muster_property *p, const char *text)
+{
+    struct overtime *x = w->overtime;
+    if (x->deferred.property)
+        return;
+    x->deferred.property = p;
+    (void)snprintf(x->deferred.text, sizeof x->deferred.text, "%s", text);
+}
+
+void overtime_finish(struct muster_world *w)
+{
+    const struct overtime *x = w->overtime;
+    if (!x)
+        return;
+    if (x->stage == OVERTIME_NOT_RECOVERED)
+        violate(w, &muster_recovery_property, x->text);
+    if (x->deferred.property)
+        violate(w, x->deferred.property, x->deferred.text);
+    /* The author may have meant `duration` as a deadline. */
+    if (!w->failed && !x->is_demanded && !w->scenario->lenient && x->last_step > 0 &&
+        w->now > x->last_step)
+        (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
+                          "a liveness property held only after `duration`; `recovery: true` "
+                          "allows that, and `false` forbids it", 0);
+}
 
 const char *overtime_unexercised(const struct muster_world *w, const struct muster_property *p)
 {
@@ -203,22 +330,19 @@ const char *overtime_unexercised(const struct muster_world *w, const struct must
 
 static void judge_recovery(void *self, struct muster_world *w)
 {
-    const bool is_decided = w->overtime && w->overtime->stage >= OVERTIME_NOT_RECOVERED;
     (void)self;
-    /* In a finding, the search wrote the key, and the user does not rely on it. */
-    if (!w->scenario->lenient && !muster_doc_get(w->scenario->root, "finding"))
-        muster_goal(w, "the faults end, so that `recovery` can be checked", is_decided);
-    if (!is_decided)
-        return;
-    muster_judged(w);
-    if (w->overtime->stage == OVERTIME_NOT_RECOVERED)
+    if (w->overtime && w->overtime->is_demanded && w->overtime->stage >= OVERTIME_NOT_RECOVERED)
+        muster_judged(w);
+    if (w->overtime && w->overtime->stage == OVERTIME_NOT_RECOVERED)
         muster_violated(w, "%s", w->overtime->text);
 }
 
 const struct muster_property muster_recovery_property = {
     .name = "recovery",
-    .rule = "after the faults, nodes are ready, none is in a crash loop, and final reads succeed",
-    .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`. Before "
+    .rule = "after the faults, nodes are ready, none is in a crash loop, and final reads and "
+            "workload commands succeed",
+    .explain = "Checked by searches, and by scenarios with `recovery: true` or `finally`; any "
+               "other run checks only nodes that end it unready or in a crash loop. Before "
                "it fails, the run continues for four times its `duration`, and at least two "
                "minutes. A fault that never ends, or that destroys synced data, excuses the "
                "system. `recovery: false` turns the check off.",

@@ -1,11 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The end of a run with `recovery` or `finally`. No timeline entry fires after `duration`, but the
- * run goes on until the system has recovered and the final checks have ended, or until it has
- * waited several times as long. It is one mechanism with final_checks.c, and with the final reads
- * of workload.c, op_recorder.c and recorder_inside.h.
+/* The wait for recovery, in runs of programs and of models with clients. No timeline entry fires
+ * after `duration`, but the run goes on while one of these is open, in this order:
  *
- * The two properties report the outcome only when the run ends, and after all others: a system
- * that has lost data and also hangs fails for the lost data. */
+ *   1. the nodes, `recovers_when` and the final operations of a history;
+ *   2. the commands under `finally`;
+ *   3. `eventually`, and workload commands that must succeed again. They come last so that waiting
+ *      for them does not change what `finally` sees.
+ *
+ * A scenario that demands recovery has it probed. Any other only waits for what is visibly open at
+ * `duration`. This is one mechanism with final_checks.c, and with the final reads of workload.c,
+ * op_recorder.c and recorder_inside.h.
+ *
+ * The outcome is reported only when the run ends, and after all other properties: a system that has
+ * lost data and also hangs fails for the lost data. */
 #ifndef MUSTER_SIM_WORLD_OVERTIME_H
 #define MUSTER_SIM_WORLD_OVERTIME_H
 
@@ -24,6 +31,7 @@ enum recovery_level {
 /* Zeroed: nothing is wrong. */
 struct recovery_status {
     enum recovery_level level;
+    bool is_inexcusable;           /* even by a node that is down, or has lost data */
     char text[OVERTIME_TEXT_SIZE]; /* a clause such as "n1 is not ready" */
 };
 
@@ -45,8 +53,14 @@ struct recovery_condition {
     bool held;
     muster_time held_at; /* most recently */
     char reason[160];    /* why it does not: empty, or ": " and a message */
-    const char *name;    /* set by overtime_await */
-    const struct recovery_condition *next;
+    bool is_recovery;    /* `recovers_when`, as opposed to `eventually` */
+    /* Whether it would hold if the run ended now. Gets its property's state, and must keep it. */
+    bool (*holds_at_end)(void *self, struct muster_world *w);
+    /* Private: */
+    const char *name;
+    uint32_t property;
+    muster_time next_trial; /* of holds_at_end */
+    struct recovery_condition *next;
 };
 
 /* In the world's arena. */
@@ -62,22 +76,41 @@ struct overtime {
         bool is_running;
     } check; /* the current one of `finally` */
     bool awaits_host; /* it runs a check of its own after those, and then clears this */
-    const struct recovery_condition *conditions;
+    struct recovery_condition *conditions;
+    bool is_demanded;                 /* by `recovery`, `finally` or a workload of commands */
+    bool awaits_commands;             /* in step 3; the host keeps this current */
+    bool spares_followers;            /* from the final operations */
+    muster_time last_step;            /* when step 3 began; 0: it has not */
+    struct muster_member_set damaged; /* nodes that lost synced data, or were duplicated */
+    struct {
+        const struct muster_property *property; /* null: none */
+        char text[OVERTIME_TEXT_SIZE];
+    } deferred;
 };
 
 extern const struct muster_property muster_recovery_property, muster_finally_property;
 
 /* ---- overtime.c ---- */
 
-/* Sets w->overtime if the scenario needs it. False if the arena is full. */
+/* Sets w->overtime if the scenario can wait. False if the arena is full. */
 bool overtime_create(struct muster_world *w);
-/* The same for a host that needs it regardless. Call this before the run begins. */
-bool overtime_require(struct muster_world *w);
+/* A timeline entry has acted. */
+void overtime_note_fault(struct muster_world *w, uint32_t entry);
 /* Call this when the run reaches w->end. Returns true if it has moved that further. */
 bool overtime_extend(struct muster_world *w);
-/* Makes recovery wait for the condition, which the caller keeps current in the world's arena. Does
- * nothing if it waits already, or if the run has no overtime. */
-void overtime_await(struct muster_world *w, struct recovery_condition *c, const char *name);
+/* Makes the run wait for a condition of the property being judged, which keeps it current in the
+ * world's arena. Does nothing if it waits already, or if the run has no overtime. */
+void overtime_await(struct muster_world *w, struct recovery_condition *c);
+/* Whether the scenario has a `recovers_when`. */
+bool overtime_has_condition(const struct muster_world *w);
+/* Why a correct system may fail to recover in this run; null: it must recover. */
+const char *overtime_excuse(const struct muster_world *w);
+/* Whether one node need not recover, even if the others must. */
+bool overtime_spares(const struct muster_world *w, uint32_t node);
+/* Violate a property when the run ends, unless another has failed by then. The first call wins. */
+void overtime_defer(struct muster_world *w, const struct muster_property *p, const char *text);
+/* Call this once all properties have ended. */
+void overtime_finish(struct muster_world *w);
 bool overtime_has_begun(const struct muster_world *w);
 /* How long a run waits for recovery, and for one command of `finally`. */
 muster_dur overtime_patience(const struct muster_scenario *s);

@@ -107,6 +107,8 @@ void timeline_fire(struct muster_world *w, uint32_t entry, uint64_t cause)
         world_fail(w, MUSTER_CAUSE_TIMELINE, "timeline", text, e->mark);
         return;
     }
+    state->has_matched = true;
+    overtime_note_fault(w, entry);
     if (e->lasts > 0) {
         state->active = true;
         w->active_faults++;

@@ -36,12 +36,18 @@ bool steering_finish(struct muster_world *w, muster_time until)
     return !w->failed;
 }
 
+const char *muster_unexercised_reason(const struct muster_world *w, uint32_t property)
+{
+    const struct use *u = &w->use[property];
+    return u->property == &muster_workload_runs ? muster_workload_runs_unexercised(u->self)
+                                                : overtime_unexercised(w, u->property);
+}
+
 static void fail_unexercised(struct muster_world *w, const struct use *u)
 {
     char text[sizeof w->verdict.text];
-    const char *name = u->property->name, *reason = overtime_unexercised(w, u->property);
-    if (u->property == &muster_workload_runs)
-        reason = muster_workload_runs_unexercised(u->self);
+    const char *name = u->property->name;
+    const char *reason = muster_unexercised_reason(w, (uint32_t)(u - w->use));
     if (reason)
         (void)snprintf(text, sizeof text, "`%s` could not be checked: %s", name, reason);
     else
@@ -68,6 +74,7 @@ static void finish_properties(struct muster_world *w)
 {
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++)
         end_property(w, i);
+    overtime_finish(w);
     for (uint32_t i = 0; i < w->use_count && !w->failed; i++) {
         const struct use *u = &w->use[i];
         const bool must_fail =

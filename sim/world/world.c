@@ -199,8 +199,9 @@ static bool properties_create(struct muster_world *w)
     w->use_count = s->property_count;
     for (uint32_t i = 0; i < s->property_count; i++) {
         const struct muster_property *p = s->properties[i].property;
-        w->use[i] = (struct use){.property = p, .named = s->properties[i].named};
-        w->use[i].in_force = (p->assumes & ~s->assumptions) == 0;
+        const bool is_off = w->system->why_off && w->system->why_off(s, p);
+        w->use[i] = (struct use){.property = p, .named = s->properties[i].named && !is_off};
+        w->use[i].in_force = !is_off && (p->assumes & ~s->assumptions) == 0;
         /* Every run exercises `script_runs`, but that is a check only where it is asked for. */
         w->use[i].judged =
             p == w->host->error_property && (w->use[i].named || p == s->expect_failure);

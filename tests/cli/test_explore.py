@@ -18,6 +18,7 @@ SMALL = ["--memory", "16"]
 # packet lets it look before n1 has taken the lock.
 RACE = """version: 1
 name: race
+seeds: 4  # one that passes
 always: [one_leader]
 duration: 1s
 network: {latency: 1ms..4ms}
@@ -134,9 +135,10 @@ class Findings(Exploring):
         self.assertIn("default properties: one_leader\n", self.explore("race.yaml", code=1).stdout)
         self.assertNotIn("NOT looked for", self.explore(*BOUND).stdout)
 
-    def test_expectations_and_liveness_are_not_judged(self):
+    def test_expectations_and_liveness_are_judged_as_written(self):
         for name in ("unmet", "mute"):
-            self.explore(name + ".yaml", "--from", "18s")
+            self.assertIn("fails as it is written",
+                          self.explore(name + ".yaml", "--from", "18s", code=2).stdout)
 
 
 class Drawing(Exploring):

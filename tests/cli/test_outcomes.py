@@ -82,7 +82,9 @@ class Outcomes(ScriptCase):
         self.model(ONE_LEADS, NAMED, "fuzz: {faults: [pause]}", name="good.yaml")
         for script, line, code, text in [("", NAMED, 2, "x (not exercised)"),
                                          ("", "fuzz: {faults: [twin]}", 65, "is left out"),
-                                         ("", "expect_failure: one_leader", 0, "is left out")]:
+                                         ("", "expect_failure: one_leader", 2, "as it is written"),
+                                         ("leading(true)", "expect_failure: one_leader", 0,
+                                          "is left out")]:
             self.model(script, line)
             self.assertIn(text, self.said("fuzz good.yaml x.yaml --runs 8", code))
         self.said("fuzz good.yaml --seeds 1..2 --shard 2/3")

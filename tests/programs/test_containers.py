@@ -93,8 +93,7 @@ class LifeCycle(ContainerCase):
         self.convert(db=sh(WAIT), app=sh("while getent hosts db >/tmp/x; do sleep 3; done; exit 1",
                                          restart="always"))
         fault = {"at": "11s", "dns": "fail", "for": "54s"}
-        self.up(fault, duration="100s", strict=False)
-        self.assertIn("back-off of app", self.output)
+        self.up(fault, duration="100s")
         self.up(fault, duration="100s", recovery=True)
 
     def test_a_service_may_finish_and_then_stays_finished(self):

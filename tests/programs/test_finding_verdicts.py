@@ -115,8 +115,7 @@ class Edits(Campaign):
         self.scenario("echo job 1; nap 99", JOBS, finding=finding, lenient=True,
                       must_reach=["no_job_twice", "timeline"],
                       timeline=[{"when": "file.renamed", "pause": "n1", "for": "1s"}])
-        self.assertIn("replay tests nothing", self.play(0))
-        self.play(2, "--strict")
+        self.assertIn("replay tests nothing", self.play(0, "--strict"))
         self.edit("nap 99")
         self.assertIn("never exercised", self.play(2))
 

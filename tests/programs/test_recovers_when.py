@@ -8,7 +8,7 @@ import pytest
 
 from build_directory import BUILD
 
-# Both nodes serve until the final operations, which only n1 accepts.
+# Both nodes serve until the final operations, which only the leader accepts.
 NODE = """
 local wrote = event "wrote"
 local seen, count = {}, 0
@@ -16,6 +16,7 @@ local seen, count = {}, 0
   if e.event == "wrote" and not seen[e[1]] then seen[e[1]], count = true, count + 1 end
   return count >= %d, count .. " distinct writes"
 end)
+leading(me == "n1")
 while true do
   local op = workload.next()
   if op.value and me == "n1" then wrote(op.value) end
@@ -28,13 +29,15 @@ MODEL = """return {step = function() return true end, generate = function() retu
 
 @pytest.mark.parametrize("declaration, writes, keys, failure", [
     ("recovers_when", 1, {"recovery": True}, None),
-    ("eventually", 1, {"recovery": True}, "the final read of n2 still fails"),
+    ("eventually", 1, {"recovery": True}, "the final put of n2 still fails"),
     ("recovers_when", 3, {"recovery": True}, None),
     ("recovers_when", 9, {"recovery": True}, "enough does not hold: 5 distinct writes"),
     ("recovers_when", 9, {"recovery": True, "lenient": True,
                           "timeline": [{"at": "1s", "crash": "n2"}]}, None),
     ("recovers_when", 1, {}, None),
-    ("recovers_when", 3, {}, "never true in the final"),
+    ("recovers_when", 3, {}, None),
+    ("recovers_when", 9, {}, "never true in the final"),
+    ("recovers_when", 3, {"recovery": False}, "never true in the final"),
 ])
 def test_verdict(tmp_path, declaration, writes, keys, failure):
     (tmp_path / "x.yaml").write_text(json.dumps({

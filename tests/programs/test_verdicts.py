@@ -31,7 +31,7 @@ class Incarnations(VerdictCase):
         self.write(script, READY, timeline=[CRASH])
         self.assertIn("never became ready after its restart", self.play(1))
         self.write(script, READY, timeline=[CRASH], duration="8s")
-        self.warns("not ready after its restart")
+        self.assertIn("n1 is still not ready", self.play(2))
         self.write(script, READY, 2, timeline=[CRASH, {"at": "1s", "crash": "n2"}])
         self.warns("not ready after its restart")
         self.write(FIRST + " || echo up; idle", READY, timeline=[{**CRASH, "at": "15s"}])
@@ -47,7 +47,7 @@ class Incarnations(VerdictCase):
                    timeline=[CRASH, {"at": "4s", "every": "3s", "count": 6, **command}])
         self.assertIn("never became ready after its restart", self.play(1))
         self.write(script, READY, timeline=[CRASH, {"at": "19s", **command}])
-        self.warns("not ready after its restart")
+        self.assertIn("n1 is still not ready", self.play(2))
 
     def test_an_old_disk_error_excuses_no_exit(self):
         for code, delay, fault in (0, 20, "2s"), (1, 40, "2s"), (0, 40, "45s"):
@@ -65,11 +65,12 @@ class Incarnations(VerdictCase):
         self.assertIn("crash loop", self.play(1))
         self.write("idle", cluster={"groups": {"db": {"run": ["false"], **RESTARTS}}},
                    timeline=[{"at": "1s", "pause": "n1", "for": "1s"}])
-        self.warns("db ends the run in a crash loop")
-        self.write(FIRST + " && idle; exit 1", RESTARTS, timeline=[CRASH])
+        self.assertIn("db is still in a crash loop", self.play(2))
+        self.write(FIRST + " && idle; exit 1", RESTARTS, 2,
+                   timeline=[CRASH, {"at": "1s", "crash": "n2"}])
         self.warns("n1 ends the run in a crash loop")
         self.write(FIRST + " && echo up && idle; exit 0", {**RESTARTS, **READY}, timeline=[CRASH])
-        self.warns("n1 ends the run in a crash loop")
+        self.assertIn("n1 is still in a crash loop", self.play(2))
 
     def test_a_crash_loop_may_last_as_long_as_its_fault(self):
         self.write("connect && ask PING && idle", RESTARTS,
@@ -188,7 +189,7 @@ class Patterns(VerdictCase):
         self.play(0, "--strict")
         self.assertIn("never seen: promoted",
                       self.muster(0, "fuzz", "x.yaml", "--runs", 2, "--strict"))
-        for keys in ({"expect": [{"event": "promoted", "count": 0}]},
+        for keys in ({"expect": [{"event": "promoted", "at_most": 1}]},
                      {"cluster": {"script": "require 'p'"}}, {"config": {"check": ["true"]}},
                      {"config": {"events": {"own": "x"}}}):
             self.write("idle", include="db.inc.yaml", **keys)
@@ -205,7 +206,7 @@ class Patterns(VerdictCase):
       run: [sleep, "99"]
       acts: {output: 'job (.)'}
 """)
-        self.write("idle", include="app.inc.yaml", expect=[{"event": "saved", "count": 0}])
+        self.write("idle", include="app.inc.yaml", expect=[{"event": "saved", "at_most": 1}])
         places = re.findall(r"app.inc.yaml:(\d+):\d+: warning: `(\S+)`", self.play(0))
         self.assertEqual(sorted(places), [("3", "leads"), ("5", "events.saved"), ("9", "acts")])
 
@@ -368,7 +369,8 @@ class Histories(VerdictCase):
                 printf qq({"id":$id,"type":"%s","value":[@all]}\n), $rejects ? "fail" : "ok" }'''
         for timeline in [], [CRASH]:
             self.write("", {"run": ["perl", "-e", script], **READY}, 2, duration="6s",
-                       workload={"model": "set", "clients": "all"}, timeline=timeline)
+                       workload={"model": "set", "clients": "all"}, timeline=timeline,
+                       recovery=False)
             self.assertIn("no final read was answered by n1", self.agree(2, "set"))
 
     def test_a_report_without_a_newline_warns(self):

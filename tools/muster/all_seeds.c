@@ -2,10 +2,6 @@
 /* Checks of all runs of a scenario: see all_seeds.h. */
 #include "tools/muster/all_seeds.h"
 
-#include "sim/world/must_reach.h"
-
-#define ALWAYS_MIN 10 /* fewer runs may all fail by chance */
-
 static void fail_all(struct muster_report_scenario *s, struct muster_run_result *result,
                      struct muster_failure_request request)
 {
@@ -20,52 +16,30 @@ static void fail_all(struct muster_report_scenario *s, struct muster_run_result 
         r->failure->of_all_seeds = true;
 }
 
-void muster_all_seeds_check_sometimes(struct muster_report_scenario *s,
-                                      struct muster_warnings *warnings,
-                                      struct muster_failure_request request)
+void muster_all_seeds_check(struct muster_report_scenario *s, struct muster_check_runs runs,
+                            struct muster_check_list *list, struct muster_warnings *warnings,
+                            struct muster_failure_request request)
 {
-    const struct muster_scenario *scenario = request.scenario;
-    const uint64_t count = s->seed_last - s->seed_first + 1;
-    struct muster_run_result result = {0};
-    uint64_t violations = 0;
-    char text[160];
-    if (!s->expected || !scenario->fails_sometimes || request.real ||
-        s->seed_first > scenario->seed_first || s->seed_last < scenario->seed_last)
-        return;
-    for (uint64_t k = 0; k < count; k++) {
-        if (!s->runs[k].done || s->runs[k].failure)
-            return;
-        violations += s->runs[k].expected_failure;
-    }
-    if (violations == 0) {
-        snprintf(text, sizeof text, "%s was expected to fail in some runs, but no run violated it",
-                 s->expected);
-        muster_run_result_fail(&result, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text);
-        fail_all(s, &result, request);
-    } else if (violations == count && violations >= ALWAYS_MIN && !s->real_traces) {
-        snprintf(text, sizeof text, "expect_failure: %s", s->expected);
-        muster_warnings_put(
-            warnings, muster_doc_get(scenario->root, "expect_failure")->mark,
-            "the property fails in every run, not `sometimes`; add seeds, or write:", text);
-    }
-}
-
-void muster_all_seeds_check_reached(struct muster_report_scenario *s,
-                                    struct muster_failure_request request)
-{
-    const struct muster_scenario *scenario = request.scenario;
+    const struct muster_scenario *own = request.scenario;
     const uint64_t last = s->seed_last - s->seed_first;
+    struct muster_report_total total;
     struct muster_run_result result = {0};
-    char missed[384], text[sizeof result.text];
-    if (!s->runs || last < scenario->seed_last - scenario->seed_first)
+    muster_report_sum(s, &total);
+    if (!s->runs || total.runs == 0)
         return;
-    for (uint64_t k = 0; k <= last; k++)
-        if (!s->runs[k].done || s->runs[k].failure || s->runs[k].unreached == 0)
-            return;
-    muster_unreached_describe(scenario, s->runs[last].unreached, missed, sizeof missed);
-    snprintf(text, sizeof text, "no seed reached everything under `must_reach`; in the last, %s",
-             missed);
-    muster_run_result_fail(&result, MUSTER_CAUSE_UNEXERCISED, "must_reach", text);
+    runs.count = total.runs;
+    runs.is_complete = total.not_run == 0;
+    runs.has_failed = total.failed > 0;
+    runs.has_fewer_seeds = last < own->seed_last - own->seed_first;
+    runs.lacks_own_seeds =
+        request.real || s->seed_first > own->seed_first || s->seed_last < own->seed_last;
+    runs.unreached = UINT32_MAX;
+    for (uint64_t k = 0; k <= last; k++) /* an entry's code is below that of any property */
+        runs.unreached = (uint32_t)muster_time_min(runs.unreached, s->runs[k].unreached);
+    const struct muster_check *failed = muster_checks_judge(list, &runs, warnings);
+    if (!failed)
+        return;
+    muster_run_result_fail(&result, failed->fails, failed->name, failed->reason);
     fail_all(s, &result, request);
 }
 

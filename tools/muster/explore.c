@@ -13,6 +13,7 @@
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/time_option.h"
 #include "sim/system.h"
+#include "sim/world/must_reach.h"
 #include "tools/muster/explore_crashes.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/explore_progress.h"
@@ -36,7 +37,7 @@ struct explorer {
     const struct muster_registry *registry;
     const char *program;
     struct muster_memory memory;
-    struct muster_sources sources; /* of the input */
+    struct muster_scenario *model; /* as it is written */
     struct muster_diagnostics *d;
     const char *text; /* of the scenario that is explored */
     struct muster_scenario *scenario;
@@ -46,6 +47,7 @@ struct explorer {
     struct muster_search_identity identity;
     struct muster_explore_results results;
     bool terminal; /* standard error is one */
+    bool is_resumed;
     bool suggested; /* `--runs` */
 };
 
@@ -146,9 +148,7 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
         x->text = write_text(x, muster_explored_scenario(root, x->options.seed, &x->memory), NULL);
         x->scenario = load_text(x, path, x->text);
     }
-    x->sources = s->sources;
-    s->sources = (struct muster_sources){0};
-    muster_scenario_free(s);
+    x->model = s;
     return code ? code : x->scenario ? 0 : MUSTER_EXIT_INVALID;
 }
 
@@ -248,17 +248,12 @@ static void print_merging(const struct explorer *x)
                obstacle ? obstacle : "");
 }
 
-static bool is_in_force(const struct muster_scenario *s, uint32_t property)
-{
-    return (s->properties[property].property->assumes & ~s->assumptions) == 0;
-}
-
 /* Few properties judge a process of the user's by default, and not the one that most users want. */
 static void print_judged(const struct muster_scenario *s)
 {
     bool any = false;
     for (uint32_t i = 0; i < s->property_count; i++) {
-        if (s->properties[i].named && is_in_force(s, i)) {
+        if (s->properties[i].named && !(s->properties[i].property->assumes & ~s->assumptions)) {
             printf("%s%s", any ? ", " : "  checked besides the default properties: ",
                    s->properties[i].property->name);
             any = true;
@@ -368,18 +363,21 @@ static void print_table_note(const struct explorer *x)
                "more\n");
 }
 
-/* List the named properties that could not have failed. False if that leaves nothing. */
-static bool check_exercised(const struct muster_scenario *s, const uint64_t *exercised)
+static int judge_checks(struct explorer *x, bool is_complete)
 {
-    for (uint32_t i = 0; i < s->property_count; i++)
-        if (s->properties[i].named && !muster_exercised_has(exercised, i))
-            printf("%s was never exercised%s\n", s->properties[i].property->name,
-                   is_in_force(s, i) ? "" : ": the scenario drops an assumption that it needs");
-    if (muster_exercised_any(exercised, s))
-        return true;
-    printf("\nFAILED  %s%s: no run within this bound checked a property under `always`\n", s->name,
-           muster_cause_traits(MUSTER_CAUSE_UNEXERCISED).note);
-    return false;
+    const uint64_t *exercised = x->search.totals.counts.exercised;
+    struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_ORDERS,
+                                     .count = x->model->seed_last - x->model->seed_first + 1,
+                                     .is_complete = is_complete,
+                                     .is_idle = !muster_exercised_any(exercised, x->scenario),
+                                     .is_resumed = x->is_resumed};
+    for (uint32_t i = 0; i < x->model->property_count; i++) {
+        const uint32_t own =
+            muster_scenario_property_index(x->scenario, x->model->properties[i].property->name);
+        runs.exercised[i] =
+            own < x->scenario->property_count && muster_exercised_has(exercised, own);
+    }
+    return muster_explore_judge(&x->results, &runs, x->options.input, x->program);
 }
 
 static int report_exhausted(const struct explorer *x)
@@ -391,8 +389,6 @@ static int report_exhausted(const struct explorer *x)
         muster_options_say("nothing happens between '--from' and '--until'; widen the window");
         return MUSTER_EXIT_USAGE;
     }
-    if (!check_exercised(x->scenario, t->counts.exercised))
-        return MUSTER_REPORT_UNMET;
     muster_report_duration(t->wall_before, wall, sizeof wall);
     printf("\nexhausted: no safety property is violated within this bound (%" PRIu64
            " states in %s)\n",
@@ -452,7 +448,7 @@ static int report_finding(struct explorer *x)
     snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
     muster_inert_comment(head);
     const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
-    text = muster_stored_scenario(text, x->options.output, &x->sources, &x->memory);
+    text = muster_stored_scenario(text, x->options.output, &x->model->sources, &x->memory);
     muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
                         muster_cause_traits(run.cause).note, run.text);
     fflush(stdout);
@@ -545,9 +541,13 @@ static int run_rounds(struct explorer *x)
         return MUSTER_EXIT_INTERNAL;
     if (end == MUSTER_EXPLORE_FOUND)
         return report_finding(x);
+    const int code = x->options.draws > 0 ? 0 : save_progress(x);
+    const int failure =
+        judge_checks(x, end == MUSTER_EXPLORE_DONE && x->search.totals.states_before > 0);
+    if (failure)
+        return muster_report_graver(code, failure);
     if (x->options.draws > 0)
         return report_drawn(x);
-    const int code = save_progress(x);
     if (code)
         x->options.progress = NULL;
     const int verdict = end == MUSTER_EXPLORE_DONE ? report_exhausted(x) : report_stopped(x);
@@ -559,6 +559,10 @@ static int explore_model(struct explorer *x)
     int code = choose_output(x);
     if (code == 0)
         code = prepare_search(x);
+    if (code == 0)
+        code = muster_explore_begin(&x->results, &x->options, x->model, x->registry);
+    x->setup.tally = x->results.written.tally;
+    x->is_resumed = all_states(&x->search) > 0;
     return code ? code : run_rounds(x);
 }
 
@@ -580,7 +584,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     muster_subprocess_unshare(x.search.seen, x.options.memory + TABLE_HEAD);
     muster_exploration_free(&x.search);
     muster_scenario_free(x.scenario);
-    muster_sources_free(&x.sources);
+    muster_scenario_free(x.model);
     muster_memory_free(&x.memory);
     return code;
 }

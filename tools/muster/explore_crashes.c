@@ -8,6 +8,7 @@
 #include "sim/runner/crash_points.h"
 #include "sim/scenario/origin.h"
 #include "sim/shrink/known_finding.h"
+#include "sim/world/overtime.h"
 #include "tools/muster/paths.h"
 
 #include <errno.h>
@@ -26,7 +27,7 @@ struct crash_explorer {
     struct muster_memory memory;
     struct muster_crash_search *search;
     struct muster_explore_results *results;
-    muster_time shown_at;
+    muster_time shown_at, expect_until;
 };
 
 static bool has_setup(const struct muster_world *w, uint32_t node)
@@ -107,27 +108,28 @@ static int save_findings(struct crash_explorer *x)
     return code;
 }
 
-static void print_checks(const struct muster_scenario *s, const struct muster_crash_runs *runs)
+static int judge_checks(struct crash_explorer *x, const struct muster_crash_totals *t)
 {
-    uint32_t listed = 0;
-    printf("of %u runs, those that exercised each check:", runs->all);
-    for (uint32_t i = 0; i < s->property_count; i++)
-        if (s->properties[i].named || runs->exercised[i] > 0)
-            muster_inert_printf(stdout, "%s %s %u", listed++ > 0 ? "," : "",
-                                s->properties[i].property->name, runs->exercised[i]);
-    puts(listed > 0 ? "" : " none");
-    if (runs->idle > 0)
-        printf("in %u of them a property was not exercised; a longer workload would help\n",
-               runs->idle);
-    if (s->recovery == MUSTER_RECOVERY_WAIVED)
-        puts("not checked: `recovery`, which is false");
+    struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_CRASH_POINTS,
+                                     .count = t->runs.all,
+                                     .is_complete = t->done == t->points && t->failed == 0,
+                                     .has_failed = t->failed > 0,
+                                     .is_idle = t->runs.idle == t->runs.all};
+    for (uint32_t i = 0; i < x->scenario->property_count; i++)
+        runs.exercised[i] = t->runs.exercised[i];
+    runs.has_late_crashes =
+        t->points > 0 && muster_crash_operation(x->search, t->points)->time > x->expect_until;
+    if (t->runs.idle > 0)
+        printf("in %u of %u runs a property was not exercised; a longer workload would help\n",
+               t->runs.idle, t->runs.all);
+    return muster_explore_judge(x->results, &runs, x->options.input, x->program);
 }
 
 static int report(struct crash_explorer *x)
 {
     const struct muster_crash_totals *t = muster_crash_search_totals(x->search);
     const uint32_t total = t->points;
-    const int code = save_findings(x);
+    int code = save_findings(x);
     char time[32];
     x->results->crashes = *t;
     muster_explore_add_mistakes(x->results, &t->mistakes);
@@ -144,12 +146,12 @@ static int report(struct crash_explorer *x)
     }
     if (t->failed > LISTED_MAX)
         printf("  and %u more\n", t->failed - LISTED_MAX);
-    print_checks(x->scenario, &t->runs);
+    code = muster_report_graver(code, judge_checks(x, t));
     if (t->done < total)
         printf("not exhausted: %u were not tried\n", total - t->done);
     if (muster_interrupted && code == 0)
         return MUSTER_EXIT_INTERRUPTED;
-    return code ? code : t->done < total || t->runs.idle == t->runs.all ? MUSTER_REPORT_UNMET : 0;
+    return code ? code : t->done < total ? MUSTER_REPORT_UNMET : 0;
 }
 
 static int search(struct crash_explorer *x, const struct muster_options *o,
@@ -170,6 +172,8 @@ static int search(struct crash_explorer *x, const struct muster_options *o,
         printf("\nthe scenario fails without an added crash\n");
         return muster_crash_failure(x->search, 0)->code;
     }
+    if (x->results->written.failure.code != 0 && !x->scenario->expect_failure)
+        return judge_checks(x, &(struct muster_crash_totals){0});
     const uint32_t points = muster_crash_search_totals(x->search)->points;
     if (points > MUSTER_CRASH_POINTS_MAX)
         return muster_options_usage(o, "%u crash points are more than %d; narrow them with "
@@ -207,8 +211,12 @@ static int fit_options(struct crash_explorer *x, const struct muster_options *o)
     }
     if (!has_node)
         return muster_options_usage(o, "there is no node or group '%s'", name);
-    b->until = b->until == MUSTER_NEVER ? s->duration / 5 * 4 : b->until;
-    if (muster_time_add(b->until, downtime) >= s->duration)
+    /* A late crash needs a run that waits for recovery. */
+    const bool waits = s->recovery == MUSTER_RECOVERY_REQUIRED;
+    x->expect_until = b->until == MUSTER_NEVER ? s->duration / 5 * 4 : b->until;
+    b->until = b->until == MUSTER_NEVER && waits ? s->duration : x->expect_until;
+    if (waits ? downtime > overtime_patience(s)
+              : muster_time_add(b->until, downtime) >= s->duration)
         return muster_options_usage(o, "a node needs time to recover; lower '--until' or '--for'");
     b->length_count = 0;
     const int code = muster_explore_options_fit(o, s, &x->options);
@@ -225,6 +233,8 @@ int muster_explore_crash_points(const struct muster_options *o,
                                .results = results, .shown_at = muster_runner_now()};
     x.is_selected = muster_memory_take(&x.memory, s->members * sizeof *x.is_selected);
     int code = fit_options(&x, o);
+    if (code == 0)
+        code = muster_explore_begin(results, &x.options, s, registry);
     const struct muster_crash_options bound = {
         .scenario = s,
         .path = options->input,
@@ -234,6 +244,8 @@ int muster_explore_crash_points(const struct muster_options *o,
         .seed = x.options.seed,
         .from = x.options.bound.from,
         .until = x.options.bound.until,
+        .expect_until = x.expect_until,
+        .tally = results->written.tally,
         .downtime = x.options.bound.length[0],
         .deadline = muster_time_add(muster_runner_now(), options->time),
         .workers = options->jobs,

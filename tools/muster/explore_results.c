@@ -6,7 +6,6 @@
 #include "reports/json_text.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/found_warnings.h"
 #include "tools/muster/paths.h"
 
 void muster_explore_add_finding(struct muster_explore_results *x,
@@ -32,10 +31,51 @@ void muster_explore_add_mistakes(struct muster_explore_results *x,
                                  const struct muster_mistakes *all)
 {
     char text[400];
-    muster_mistakes_print(all);
-    for (uint32_t i = 0; i < all->count; i++)
-        muster_warnings_put(&x->warnings, (struct muster_mark){0},
-                            muster_mistake_describe(&all->at[i], text, sizeof text), NULL);
+    struct muster_mistakes merged = *all;
+    muster_mistakes_merge(&merged, &x->written.mistakes);
+    for (uint32_t i = 0; i < merged.count; i++) {
+        (void)muster_mistake_describe(&merged.at[i], text, sizeof text);
+        muster_options_say("warning: %s", text);
+        muster_warnings_put(&x->warnings, (struct muster_mark){0}, text, NULL);
+    }
+}
+
+int muster_explore_begin(struct muster_explore_results *x,
+                         const struct muster_explore_options *options,
+                         const struct muster_scenario *s, const struct muster_registry *registry)
+{
+    const uint64_t *seed = options->has_seed ? &options->seed : NULL;
+    const struct muster_written_request request = {.scenario = s,
+                                                   .registry = registry,
+                                                   .seed = seed,
+                                                   .jobs = options->jobs,
+                                                   .time = options->time};
+    const enum muster_jobs_end end = muster_written_run(&x->written, &request);
+    if (end != MUSTER_JOBS_DONE)
+        return end == MUSTER_JOBS_FAILED ? MUSTER_EXIT_INTERNAL : MUSTER_EXIT_INTERRUPTED;
+    return 0;
+}
+
+int muster_explore_judge(struct muster_explore_results *x, struct muster_check_runs *runs,
+                         const char *path, const char *program)
+{
+    const struct muster_run_result *r = &x->written.failure;
+    const char *name = x->written.scenario->name;
+    if (r->code != 0 && !runs->has_failed) {
+        muster_inert_printf(stdout, "\nFAILED  %s fails as it is written: %s%s: %s\n", name,
+                            r->property, muster_cause_traits(r->cause).note, r->text);
+        muster_explore_add_finding(x, r, x->written.scenario, path, program);
+        return r->code;
+    }
+    runs->tally = x->written.tally;
+    runs->lacks_own_seeds = x->written.lacks_seeds;
+    const struct muster_check *failed = muster_checks_judge(&x->checks, runs, &x->warnings);
+    muster_checks_print(stdout, &x->checks, name);
+    if (!failed)
+        return 0;
+    muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", name,
+                        muster_cause_traits(failed->fails).note, failed->reason);
+    return MUSTER_REPORT_UNMET;
 }
 
 /* ---- reports ---- */
@@ -126,5 +166,7 @@ int muster_explore_conclude(struct muster_explore_results *x,
     for (uint32_t i = 0; i < x->finding_count; i++)
         muster_failure_free(x->finding[i].failure);
     muster_warnings_free(&x->warnings);
+    muster_checks_free(&x->checks);
+    muster_written_run_close(&x->written);
     return code;
 }

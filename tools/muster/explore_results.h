@@ -5,7 +5,7 @@
 
 #include "sim/runner/crash_points.h"
 #include "tools/muster/explore_options.h"
-#include "tools/muster/warning_list.h"
+#include "tools/muster/written_run.h"
 
 #define MUSTER_EXPLORE_FINDINGS_MAX 10
 
@@ -15,7 +15,19 @@ struct muster_explore_results {
     struct muster_report_run finding[MUSTER_EXPLORE_FINDINGS_MAX]; /* own their failures */
     uint32_t finding_count;
     struct muster_crash_totals crashes; /* zero for a model */
+    struct muster_written_run written;
+    struct muster_check_list checks;
 };
+
+/* Run `s`, which must outlive *x, as it is written. Returns 0 if the search can begin, or an exit
+ * code. */
+int muster_explore_begin(struct muster_explore_results *x,
+                         const struct muster_explore_options *options,
+                         const struct muster_scenario *s, const struct muster_registry *registry);
+/* After the search, report a failure of those runs unless it has a finding, and judge and print the
+ * checks. Completes *runs. Returns 0 or an exit code. */
+int muster_explore_judge(struct muster_explore_results *x, struct muster_check_runs *runs,
+                         const char *path, const char *program);
 
 /* Print a failure's summary and command, and keep it. `path` is the file of `s`, which may be null
  * after an error. `program` is the name by which muster was called. */

@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Collects the warnings of scenarios, and finds entries without effect: see found_warnings.h. */
+/* Collects the warnings of scenarios: see found_warnings.h. */
 #include "tools/muster/found_warnings.h"
 #include "config/yaml/memory.h"
 #include "config/yaml/path_beside.h"
-#include "sim/hosts.h"
-#include "sim/hosts/command/command_matches.h"
 #include "sim/hosts/lua/script.h"
-#include "sim/runner/jobs.h"
 #include "sim/runner/outside_state.h"
 #include "sim/world/merge_mistakes.h"
-#include "sim/world/vacuity.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
 
@@ -17,127 +13,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-/* ---- entries without effect ---- */
-
-bool muster_deeds_open(struct muster_deeds *x, const struct muster_suite *suite)
-{
-    x->first = calloc(suite->count + 1, sizeof *x->first);
-    x->size = 1;
-    for (uint32_t i = 0; x->first && i < suite->count; i++) {
-        x->first[i] = x->size;
-        const struct muster_scenario *s = suite->at[i].scenario;
-        x->size += s ? s->entry_count + s->expect_count : 0;
-    }
-    x->at = x->first ? muster_subprocess_share(x->size) : NULL;
-    x->goals_size = suite->count * sizeof *x->goals + 1;
-    x->goals = muster_subprocess_share(x->goals_size);
-    return x->at && x->goals;
-}
-
-void muster_deeds_close(struct muster_deeds *x)
-{
-    muster_subprocess_unshare(x->at, x->size);
-    muster_subprocess_unshare(x->goals, x->goals_size);
-    free(x->first);
-    *x = (struct muster_deeds){0};
-}
-
-static bool same_mark(struct muster_mark a, struct muster_mark b)
-{
-    return a.source == b.source && a.line == b.line && a.column == b.column;
-}
-
-/* What an item of the file has done, which may have become several entries. */
-static uint8_t deeds_of_item(const struct muster_scenario *s, const uint8_t *deeds, uint32_t entry)
-{
-    uint8_t all = 0;
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (same_mark(s->timeline[i].mark, s->timeline[entry].mark))
-            all |= deeds[i];
-    return all;
-}
-
-static void find_idle(struct muster_warnings *w, const struct muster_scenario *s,
-                      const uint8_t *deeds, uint64_t runs)
-{
-    char text[256];
-    /* An expected failure ends the run, but should not come before every fault. */
-    bool fails_unprovoked = s->expect_failure;
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (deeds[i] & MUSTER_ENTRY_FIRED && s->timeline[i].verb != MUSTER_DO_NAME)
-            fails_unprovoked = false;
-    for (uint32_t i = 0; i < s->entry_count; i++) {
-        const struct muster_entry *e = &s->timeline[i];
-        const uint8_t deed = deeds_of_item(s, deeds, i);
-        const bool fired = deed & MUSTER_ENTRY_FIRED;
-        const char *why = muster_entry_idle(s, i, fired);
-        if (fired && (e->verb == MUSTER_DO_PARTITION || e->verb == MUSTER_DO_LINK) &&
-            !(muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME))
-            why = "it affected no Redis traffic, and muster cannot affect other traffic of real "
-                  "processes";
-        const char *shortfall = muster_entry_shortfall(e, deed);
-        if (shortfall && !e->optional && !muster_warnings_know(w, e->mark, NULL))
-            muster_warnings_put(w, e->mark, shortfall, e->text);
-        const bool is_too_late = !fired && !e->when && !fails_unprovoked;
-        if (deed & MUSTER_ENTRY_ACTED || is_too_late || e->optional || !why ||
-            muster_warnings_know(w, e->mark, NULL))
-            continue;
-        snprintf(text, sizeof text, "no effect in %s%" PRIu64 " %s: %s", runs == 1 ? "" : "any of ",
-                 runs, runs == 1 ? "run" : "runs", why);
-        muster_warnings_put(w, e->mark, text, e->text);
-    }
-}
-
-static void find_vacuous(struct muster_warnings *w, const struct muster_scenario *s,
-                         const uint8_t *bits)
-{
-    for (uint32_t i = 0; i < s->expect_count; i++) {
-        const char *text = muster_vacuity_warning(bits[i]);
-        if (text && !muster_warnings_know(w, s->expect[i].mark, NULL))
-            muster_warnings_put(w, s->expect[i].mark, text, s->expect[i].text);
-    }
-}
-
-/* ---- goals ---- */
-
-#define MISSED_GOAL "no run reached the goal '%s'"
-#define MANY_GOALS  "there are more than 1024 goals; the others were not checked"
-#define UNMATCHED   "%s; `muster run -v` shows the output"
-
-static bool is_pattern(const struct muster_goal *g)
-{
-    return strstr(g->text, SERVICE_UNMATCHED) != NULL;
-}
-
-void muster_goals_list(const struct muster_goals *all, struct muster_warnings *to)
-{
-    char text[256];
-    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
-        snprintf(text, sizeof text, is_pattern(g) ? UNMATCHED : MISSED_GOAL, g->text);
-        muster_warnings_put(to, (struct muster_mark){0}, text, NULL);
-    }
-    if (all->overflowed)
-        muster_warnings_put(to, (struct muster_mark){0}, MANY_GOALS, NULL);
-}
-
-/* A failure may be why a goal was missed, but a pattern that never matched may be its cause.
- * A finding has the goals of a whole campaign, but only the faults of one bug. */
-static void find_missed_goals(struct muster_suite_entry *e, const struct muster_goals *all,
-                              bool has_failed)
-{
-    const bool is_finding = muster_doc_get(e->scenario->root, "finding") != NULL;
-    char text[256];
-    for (const struct muster_goal *g = NULL; (g = muster_goals_next_missed(all, g));) {
-        if ((has_failed || is_finding) && !is_pattern(g))
-            continue;
-        snprintf(text, sizeof text, is_pattern(g) ? UNMATCHED : MISSED_GOAL, g->text);
-        muster_warnings_put(&e->warnings, service_matches_locate(e->scenario, g->text), text,
-                            "check the condition, or add seeds or faults");
-    }
-    if (all->overflowed)
-        muster_warnings_put(&e->warnings, e->scenario->root->mark, MANY_GOALS, "use fixed names");
-}
 
 /* ---- mistakes of members ---- */
 
@@ -155,13 +30,6 @@ struct made {
 };
 #define MADE_MAX  (MUSTER_JUDGED_MAX + 8) /* unexercised properties cannot crowd out the rest */
 #define SHOWN_MAX 8
-
-void muster_mistakes_print(const struct muster_mistakes *all)
-{
-    char text[400];
-    for (const struct muster_mistake *m = all->at; m < all->at + all->count; m++)
-        muster_options_say("warning: %s", muster_mistake_describe(m, text, sizeof text));
-}
 
 /* Add up the mistakes of all runs, in the order of the seeds. Returns how many there are. */
 static uint32_t sum_mistakes(const struct muster_report_scenario *s, struct made made[MADE_MAX])
@@ -320,18 +188,11 @@ static void add_nothing_checked(struct muster_suite_entry *e,
             : "add `expect`, or name a property under `always`");
 }
 
-void muster_warnings_report(struct muster_suite_entry *e, const uint8_t *deeds,
-                            const struct muster_goals *goals, struct muster_report_scenario *s,
+void muster_warnings_report(struct muster_suite_entry *e, struct muster_report_scenario *s,
                             bool measures)
 {
     struct muster_report_total total;
     muster_report_sum(s, &total);
-    if (s->runs && total.runs > 0 && total.not_run == 0 && total.failed == 0) {
-        find_idle(&e->warnings, e->scenario, deeds, total.runs);
-        find_vacuous(&e->warnings, e->scenario, deeds + e->scenario->entry_count);
-    }
-    if (s->runs && total.runs > 0 && total.not_run == 0)
-        find_missed_goals(e, goals, total.failed > 0);
     if (e->scenario)
         add_mistakes(e, s, total.runs);
     if (e->scenario && total.runs > 0)

@@ -92,6 +92,17 @@ static bool is_only_offered(const struct muster_scenario *s, const struct muster
     return mentions == 1;
 }
 
+static bool is_forbidden(const struct muster_scenario *s, uint32_t note)
+{
+    for (uint32_t i = 0; i < s->expect_count; i++) {
+        const struct muster_expectation *e = &s->expect[i];
+        if (e->kind == MUSTER_EXPECT_EVENT && e->max == 0 &&
+            e->event == MUSTER_EVENT_NOTE + MUSTER_NOTE_CUSTOM + note)
+            return true;
+    }
+    return false;
+}
+
 void service_matches_declare(const struct service_matches *m, struct muster_world *w)
 {
     const char *const *names = w->scenario->process->note_names;
@@ -106,8 +117,13 @@ void service_matches_declare(const struct service_matches *m, struct muster_worl
             declare(w, i, "acts", "", has_note(seen, MUSTER_SERVICE_JOB_DONE - MUSTER_NOTE_CUSTOM));
         for (uint32_t note = 0; c->events && names[note]; note++) {
             const struct muster_doc *pattern = muster_field_value(c->events, names[note]);
-            if (pattern && !is_only_offered(w->scenario, pattern, names[note]))
-                declare(w, i, "events.", names[note], has_note(seen, note));
+            /* A search drops `expect` and merges files, so the goal must count as reached. A
+             * finding has the events of a whole scenario, but only the faults of one bug. */
+            if (pattern)
+                declare(w, i, "events.", names[note],
+                        has_note(seen, note) || is_forbidden(w->scenario, note) ||
+                            is_only_offered(w->scenario, pattern, names[note]) ||
+                            (!w->failed && muster_doc_get(w->scenario->root, "finding")));
         }
     }
 }
@@ -142,10 +158,4 @@ struct muster_mark service_matches_locate(const struct muster_scenario *s, const
 {
     const struct muster_doc *pattern = find_pattern(s, goal);
     return pattern ? pattern->key_mark : s->root->mark;
-}
-
-bool service_matches_is_unused(const struct muster_scenario *s, const char *goal)
-{
-    const struct muster_doc *pattern = strstr(goal, "`events.") ? find_pattern(s, goal) : NULL;
-    return pattern && is_only_offered(s, pattern, pattern->key);
 }

@@ -24,8 +24,5 @@ void service_matches_see(struct service_matches *m, const struct muster_world *w
 void service_matches_declare(const struct service_matches *m, struct muster_world *w);
 /* Where the pattern of such a goal is written. For any other goal, the start of the scenario. */
 struct muster_mark service_matches_locate(const struct muster_scenario *s, const char *goal);
-/* Whether a goal, or the warning that begins with it, is for an included event that the scenario
- * does not use. A fuzzer's input cannot tell, because its includes are merged. */
-bool service_matches_is_unused(const struct muster_scenario *s, const char *goal);
 
 #endif

@@ -65,7 +65,7 @@ const struct muster_process muster_process_command = {
 static void on_failure(void *self, struct muster_world *w, const struct muster_record *r)
 {
     (void)self;
-    if (r->kind == NOTE(MUSTER_SERVICE_FAILED) && r->arg[0] != SERVICE_NOT_RECOVERED)
+    if (r->kind == NOTE(MUSTER_SERVICE_FAILED))
         muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
 }
 
@@ -77,7 +77,7 @@ static void judge_at_end(void *self, struct muster_world *w)
 
 static const uint16_t failures[] = {NOTE(MUSTER_SERVICE_FAILED), 0};
 
-static const struct muster_property service_runs = {
+const struct muster_property muster_service_runs = {
     .name = "service_runs",
     .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
             "stops (if `slow_stop: fail`)",
@@ -186,7 +186,7 @@ static void on_command_end(void *self, struct muster_world *w, const struct must
 static const uint16_t command_ends[] = {MUSTER_EVENT_EXEC_SUCCEEDED, MUSTER_EVENT_EXEC_FAILED,
                                         MUSTER_EVENT_WORKLOAD_FAILED, 0};
 
-static const struct muster_property commands_succeed = {
+const struct muster_property muster_service_commands_succeed = {
     .name = "commands_succeed",
     .rule = "every command of an `exec` entry or a test template exits with 0, unless it may fail",
     .explain = "A one-off command failed or timed out. `may_fail: true` allows that.",
@@ -217,9 +217,9 @@ const struct muster_property muster_service_check = {
 };
 
 const struct muster_property *const muster_service_properties[] = {
-    &service_runs,    &no_job_twice, &muster_service_check, &muster_service_no_stale_holder,
-    &assertions_hold, &commands_succeed, &muster_service_no_fatal_signal, &muster_services_recover,
-    NULL};
+    &muster_service_runs, &no_job_twice, &muster_service_check, &muster_service_no_stale_holder,
+    &assertions_hold, &muster_service_commands_succeed, &muster_service_no_fatal_signal,
+    &muster_services_recover, NULL};
 
 /* ---- the host, as far as loading needs it; conductor.c runs the programs ---- */
 

@@ -118,8 +118,7 @@ extern const struct muster_property *const muster_service_properties[];
 extern const struct muster_property muster_service_check;
 extern const struct muster_property muster_service_no_stale_holder;
 extern const struct muster_property muster_service_no_fatal_signal, muster_services_recover;
-/* The arg[0] of a MUSTER_SERVICE_FAILED note that violates services_recover, not service_runs. */
-#define SERVICE_NOT_RECOVERED 1
+extern const struct muster_property muster_service_runs, muster_service_commands_succeed;
 /* Bits in the arg[0] of a test's MUSTER_SERVICE_PRINTED note. */
 #define SERVICE_LINE_IS_STDERR 1
 #define SERVICE_LINE_CONTINUES 2 /* in the next note */

@@ -3,9 +3,8 @@
 #include "sim/hosts/command/command_recovery.h"
 
 #include "sim/hosts/command/command_verdicts.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
-
-#define FAILED (MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED)
 
 static void on_process(void *self, struct muster_world *w, const struct muster_record *r)
 {
@@ -37,47 +36,25 @@ bool service_checks_recovery(const struct muster_scenario *s)
     return false;
 }
 
-bool service_had_time_to_recover(const struct muster_world *w)
-{
-    return muster_service_is_virtual(muster_world_scenario(w)) &&
-           muster_time_since(muster_world_now(w), muster_world_calm_since(w)) >=
-               SERVICE_RECOVERY_TIME;
-}
-
-static void on_failure(void *self, struct muster_world *w, const struct muster_record *r)
-{
-    (void)self;
-    if (r->kind == FAILED && r->arg[0] == SERVICE_NOT_RECOVERED)
-        muster_violated(w, "%.*s", (int)r->data.size, (const char *)r->data.at);
-}
-
-/* A job with `restart: always` is down most of the time. */
-static bool awaits_restart(const struct muster_world *w, uint32_t node)
-{
-    return muster_service_config_of(w, node)->restart.policy > RESTART_NO &&
-           !layers_value(w->process[node].layers, NODE_DOWN, false);
-}
-
 static void judge_recovery(void *self, struct muster_world *w)
 {
+    const struct overtime *x = w->overtime;
     (void)self;
-    for (uint32_t p = 0; p < muster_world_scenario(w)->members; p++)
-        if (!muster_world_running(w, p) && !awaits_restart(w, p))
-            return;
-    if (service_had_time_to_recover(w))
-        muster_judged(w);
+    if (!x || x->stage < OVERTIME_NOT_RECOVERED)
+        return;
+    muster_judged(w);
+    if (x->stage == OVERTIME_NOT_RECOVERED && w->scenario->recovery != MUSTER_RECOVERY_REQUIRED)
+        muster_violated(w, "%s", x->text);
 }
-
-static const uint16_t failures[] = {FAILED, 0};
 
 const struct muster_property muster_services_recover = {
     .name = "services_recover",
     .rule = "in virtual time, after the faults every `ready` probe passes again and no node is in "
             "a crash loop",
-    .explain = "Each probe must pass once in the last 5 s of a run in virtual time. It is checked "
-               "if the last 30 s had no fault, and no fault has left a node down.",
+    .explain = "These are two conditions of `recovery`, which reports them where it is demanded. "
+               "Otherwise each probe must pass in the last 5 s of `duration`, or the run waits for "
+               "it. A fault that outlasts `duration` leaves this unexercised.",
     .class = MUSTER_LIVENESS,
-    .kinds = failures,
-    .see = on_failure,
+    .kinds = (const uint16_t[]){0},
     .end = judge_recovery,
 };

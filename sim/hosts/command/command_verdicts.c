@@ -3,6 +3,7 @@
 #include "sim/hosts/command/command_verdicts.h"
 
 #include "sim/world/mistakes.h"
+#include "sim/world/overtime.h"
 
 #include <signal.h>
 #include <stdarg.h>
@@ -72,15 +73,27 @@ void service_incarnation_begin(struct service_incarnations *x, const struct must
     x->faults = count_faults(w);
 }
 
+/* A restart hides the crash from every other check. Searches write the key `recovery`. */
+static void report_fatal_exit(struct muster_world *w, uint32_t node, int status)
+{
+    char text[128];
+    (void)snprintf(text, sizeof text, "%s died of %s; `restart%s` restarts it",
+                   muster_world_name(w, node), service_fatal_signal(status),
+                   muster_service_config_of(w, node)->restart_after ? "_after" : "");
+    if (w->scenario->recovery == MUSTER_RECOVERY_REQUIRED &&
+        muster_doc_get(w->scenario->root, "recovery"))
+        overtime_defer(w, &muster_service_runs, text);
+    else
+        service_warn(w, "%s", text);
+}
+
 void service_incarnation_exit(struct service_incarnations *x, struct muster_world *w, uint32_t node,
                               int status, bool was_ready)
 {
     const bool has_failed = status != 0 || !was_ready;
     assert(x->started <= w->now);
     if (service_is_fatal(status))
-        service_warn(w, "%s died of %s; `restart%s` restarts it", muster_world_name(w, node),
-                     service_fatal_signal(status),
-                     muster_service_config_of(w, node)->restart_after ? "_after" : "");
+        report_fatal_exit(w, node, status);
     if (!has_failed || service_has_outlived_failures(x, w))
         x->longest = x->failures = 0;
     if (has_failed && x->faults == count_faults(w)) {

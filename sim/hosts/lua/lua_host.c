@@ -4,6 +4,8 @@
 
 #include "sim/hosts/lua/script_config.h"
 
+extern const struct muster_property muster_check_reported_tokens;
+
 static bool runs(const struct muster_scenario *s)
 {
     return muster_process_is_script(s->process);
@@ -50,6 +52,7 @@ const struct muster_host muster_host_lua = {
     .lint = lint_script,
     .lint_override = warn_of_lost_unit,
     .properties = properties,
+    .token_property = &muster_check_reported_tokens,
     .error_property = &muster_script_runs,
     .emits = emits,
     .records_expiry = true,

@@ -23,6 +23,7 @@ struct script_machine {
     struct muster_random random; /* of math.random */
     uint64_t steps;
     struct muster_world *checks; /* the world, once a property runs here; else null */
+    bool is_silent;              /* that property's `print` does nothing */
     const char *remedy; /* set once a resource limit is reached: what the user can do */
     char error[256]; /* of the last failure */
 };

@@ -18,6 +18,7 @@
 #define NOTE(note) (uint16_t)(MUSTER_EVENT_NOTE + (note))
 
 #define CAPTURED_MAX 32
+#define KINDS        (UINT16_MAX + 1) /* of records */
 
 /* A top-level variable that a property's function uses, and the hash of its initial value. */
 struct captured {
@@ -31,6 +32,8 @@ struct judge {
     int function;  /* registry */
     uint32_t line; /* where the function is defined */
     bool answered; /* it has returned something other than nil */
+    const struct muster_record *asked; /* during a call; null: the run has ended */
+    uint8_t was_true[KINDS / 8];       /* a bit for each kind for which it has returned true */
     int nodes;     /* registry: the function's second argument */
     bool listed[MUSTER_PROCESSES_MAX]; /* which nodes that has */
     struct recovery_condition truth;   /* of every kind but `always` */
@@ -208,7 +211,9 @@ static int ask(lua_State *l)
     script_push_event(l, j->w, q->r, &q->scratch);
     push_nodes(l, j);
     lua_call(l, 2, 2);
+    j->asked = q->r;
     q->take(j, l);
+    j->asked = NULL;
     return 0;
 }
 
@@ -216,6 +221,7 @@ static void take_invariant(struct judge *j, lua_State *l)
 {
     const int type = lua_type(l, -2);
     const bool truthy = lua_toboolean(l, -2);
+    const struct muster_record *r = j->asked;
     j->answered |= type != LUA_TNIL;
     if (type == LUA_TSTRING || (!truthy && lua_toboolean(l, -1))) {
         const char *message = lua_tostring(l, truthy ? -2 : -1);
@@ -225,6 +231,11 @@ static void take_invariant(struct judge *j, lua_State *l)
         muster_judged(j->w);
         if (type != LUA_TBOOLEAN)
             warn(j, MUSTER_MISTAKE_RESULT_TYPE);
+        else if (r)
+            j->was_true[r->kind / 8] |= (uint8_t)(1U << r->kind % 8);
+    } else if (type == LUA_TBOOLEAN && r && j->was_true[r->kind / 8] >> r->kind % 8 & 1) {
+        /* For other events, false may only mean that they are irrelevant: `e.event == "x" and`. */
+        muster_violated(j->w, "it returned false; `return ok, \"message\"` would say why");
     } else if (type == LUA_TBOOLEAN) {
         warn(j, MUSTER_MISTAKE_BARE_FALSE);
     }
@@ -294,9 +305,31 @@ static void end_always(void *self, struct muster_world *w)
         warn(j, MUSTER_MISTAKE_UNEXERCISED);
 }
 
+static void take_trial(struct judge *j, lua_State *l)
+{
+    j->truth.held = lua_type(l, -2) != LUA_TSTRING && lua_toboolean(l, -2);
+}
+
+/* Asks about the event `end`, and restores the Lua state, which must see that event only once. An
+ * error also ends the wait, and is reported when it happens again. */
+static bool holds_at_end(void *self, struct muster_world *w)
+{
+    struct judge *j = self;
+    struct question q = {.take = take_trial};
+    const void *before = memcpy(muster_memory_take(&q.scratch, size(w)), j, size(w));
+    j->machine.is_silent = true;
+    const bool holds = !script_machine_call(&j->machine, ask, &q) || j->truth.held;
+    memcpy(j, before, size(w));
+    muster_memory_free(&q.scratch);
+    return holds;
+}
+
 static void see_eventually(void *self, struct muster_world *w, const struct muster_record *r)
 {
-    evaluate(self, w, r, take_condition);
+    struct judge *j = self;
+    j->truth.holds_at_end = holds_at_end;
+    overtime_await(w, &j->truth);
+    evaluate(j, w, r, take_condition);
 }
 
 /* If a fault lasts until the end, there is no quiet period, and nothing can be demanded. */
@@ -320,20 +353,22 @@ static void end_eventually(void *self, struct muster_world *w)
 static void see_recovery(void *self, struct muster_world *w, const struct muster_record *r)
 {
     struct judge *j = self;
-    overtime_await(w, &j->truth, muster_world_judging(w)->name);
-    evaluate(j, w, r, take_condition);
+    j->truth.is_recovery = true;
+    see_eventually(j, w, r);
 }
 
-/* In a run that waits, `recovery` reports the failure, since it knows what excuses the system. */
+/* Where `recovery` is demanded, it reports the failure, since it knows what excuses the system. */
 static void end_recovery(void *self, struct muster_world *w)
 {
-    if (!w->overtime) {
+    if (!w->overtime || !w->overtime->is_demanded) {
         end_eventually(self, w);
         return;
     }
     see_eventually(self, w, NULL);
     if (w->overtime->stage >= OVERTIME_NOT_RECOVERED)
         muster_judged(w);
+    else if (!w->use[w->judging].named && !w->scenario->lenient)
+        warn(self, MUSTER_MISTAKE_UNEXERCISED);
 }
 
 static void see_sometimes(void *self, struct muster_world *w, const struct muster_record *r)

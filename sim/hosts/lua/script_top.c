@@ -65,7 +65,7 @@ static int call_print(lua_State *l)
 {
     char text[SCRIPT_TEXT_MAX];
     struct muster_world *w = script_machine_of(l)->checks;
-    if (!w)
+    if (!w || script_machine_of(l)->is_silent)
         return 0;
     lua_pushfstring(l, "%s:", muster_world_judging(w)->name);
     lua_insert(l, 1);

@@ -84,8 +84,11 @@ static void conclude(struct native_node *n, struct native_command *c, const char
     }
     if (final_check_is(n->run->world, e))
         final_check_ended(n->run->world, n->index, problem ? text : NULL);
-    if (native_worker_of(n->run, e))
-        native_worker_ended(n->run, native_worker_of(n->run, e), !problem);
+    struct native_worker *worker = native_worker_of(n->run, e);
+    if (worker) {
+        native_retries_note(n->run, worker, c->started, problem ? text : NULL);
+        native_worker_ended(n->run, worker, !problem);
+    }
     *c = (struct native_command){0};
 }
 
@@ -191,7 +194,7 @@ void native_exec_finish(struct native_node *n)
     for (size_t i = 0; i < NATIVE_COMMANDS && !n->run->world->failed; i++) {
         const struct muster_entry *e = n->now.command[i].entry;
         if (!e || e->exec.may_fail || e->optional || native_worker_of(n->run, e) ||
-            (overtime && overtime->stage != OVERTIME_RULED_OUT))
+            (overtime->is_demanded && overtime->stage != OVERTIME_RULED_OUT))
             continue;
         (void)snprintf(text, sizeof text,
                        "%s on %s had not finished when the run ended; raise `duration`, or add "

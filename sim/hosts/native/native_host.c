@@ -300,6 +300,8 @@ static void close_run(void *self)
         close_trace(x);
     native_redis_close(run);
     native_collect_save(run);
+    if (run->workload)
+        native_retries_judge(run);
     if (!x->is_branch)
         guard_close_folder(&run->folder);
     free(run->files.at);

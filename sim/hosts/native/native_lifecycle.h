@@ -18,8 +18,6 @@ bool native_is_job(const struct native_node *n);
 bool native_may_finish(const struct native_node *n);
 /* Whether it is a server whose exit now counts toward a crash loop, whatever its status. */
 bool native_quits_early(const struct native_node *n);
-/* Whether the node has not had a fair attempt since the faults, because of its back-off. */
-bool native_is_backing_off(const struct native_node *n);
 /* The run is over: fail it if `restart` has not got the program running, although no fault came. */
 void native_restarts_finish(struct native_node *n);
 

@@ -423,6 +423,8 @@ void native_node_finish(struct native_node *n)
         if (line)
             record_line(n, line, strlen(line), 0);
     }
+    if (n->lacks_probe && n->run->scenario->expect_failure)
+        service_not_executed(n->run->world, n->index, n->run->scenario->expect_failure->name);
     native_restarts_finish(n);
     if (n->now.hook.program && !n->started_up && !native_skips_readiness(n->run))
         native_fail(n, "`post_start` hook %u of %s did not finish", n->hooks_done + 1, n->name);
@@ -437,8 +439,6 @@ void native_node_finish(struct native_node *n)
         native_fail(n, "%s did not answer `init` or `topology`; does it flush its output?",
                     n->name);
     } else if (!blocker || (blocker->was_ready && blocker->started_up)) {
-        if (n->now.readiness.lacks_program)
-            service_not_executed(n->run->world, n->index, "service_runs");
         native_fail(n, "%s never became ready: %s%s%s", n->name,
                     n->now.phase == NATIVE_RUNNING ? "its `ready` condition was not met"
                     : blocker                      ? "the run ended before its start"

@@ -118,7 +118,7 @@ void native_ready_ended(struct native_node *n, int program, int status)
     char how[CHILD_END_ROOM];
     if (program != n->now.readiness.program)
         return;
-    n->now.readiness.lacks_program = status == SERVICE_NOT_EXECUTED;
+    n->lacks_probe = status == SERVICE_NOT_EXECUTED;
     conclude(n, status == 0 ? NULL : child_end(status, how), n->now.readiness.answer);
 }
 
@@ -147,8 +147,10 @@ static muster_time final_probes_begin(const struct native_node *n)
 {
     const struct muster_world *w = n->run->world;
     const muster_dur slowness = n->probe_time / MUSTER_SECOND * MUSTER_SECOND;
-    if (!w->overtime)
-        return muster_time_since(w->end, SERVICE_FINAL_PROBES + slowness);
+    const muster_dur duration = muster_time_min(w->end, w->scenario->duration);
+    if (!w->overtime->is_demanded)
+        return muster_time_max(muster_time_since(duration, SERVICE_FINAL_PROBES + slowness),
+                               w->now >= duration ? muster_world_calm_since(w) : 0);
     return overtime_has_begun(w) && !world_is_disturbed(w)
                ? muster_time_max(w->scenario->duration, muster_world_calm_since(w))
                : MUSTER_NEVER;
@@ -157,7 +159,7 @@ static muster_time final_probes_begin(const struct native_node *n)
 bool native_owes_probe(const struct native_node *n)
 {
     return has_probe(n->config) && !native_is_job(n) && n->passed_at < final_probes_begin(n) &&
-           (n->run->world->overtime || service_checks_recovery(n->run->scenario));
+           (n->run->world->overtime->is_demanded || service_checks_recovery(n->run->scenario));
 }
 
 /* Health checks wait for an exposed port too, because database images initialize with a temporary

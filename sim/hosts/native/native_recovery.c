@@ -2,6 +2,7 @@
 /* Decides whether a node has recovered, for sim/world/overtime.h. */
 #include "sim/hosts/native/native_workload.h"
 
+#include "sim/hosts/command/command_recovery.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -35,10 +36,41 @@ static void check_readiness(struct native_node *n, struct recovery_status *statu
     }
 }
 
+/* In a run that does not demand recovery. A node that never starts, and a test that hangs, fail
+ * such a run at once. */
+static bool is_worth_waiting_for(const struct native_node *n)
+{
+    const struct muster_world *w = n->run->world;
+    if (n->config->is_test || w->now < w->scenario->duration ||
+        (!n->run->saw_fault && !n->was_ready))
+        return false;
+    if (service_checks_recovery(w->scenario) || overtime_has_begun(w))
+        return true;
+    return n->run->saw_fault && (service_is_in_crash_loop(&n->incarnations, w) ||
+                                 (n->now.phase != NATIVE_DOWN && !n->now.is_ready));
+}
+
+/* Whether `service_runs` or `services_recover` would fail, which lost data does not excuse. */
+static bool is_inexcusable(const struct native_node *n, enum recovery_level level)
+{
+    const struct muster_scenario *s = n->run->scenario;
+    bool all_return = true;
+    if (s->lenient && s->recovery == MUSTER_RECOVERY_REQUIRED)
+        return false; /* the faults are generated, and nobody has promised to survive them */
+    for (uint32_t p = 0; p < s->members; p++)
+        all_return &= !overtime_spares(n->run->world, p);
+    if (level >= RECOVERY_STUCK && all_return && service_checks_recovery(s))
+        return true;
+    return s->recovery != MUSTER_RECOVERY_WAIVED &&
+           (native_is_hung(n) || (!n->was_ready && n->now.phase >= NATIVE_SETTING_UP));
+}
+
 void native_check_recovery(void *self, uint32_t node, struct recovery_status *status)
 {
     struct native_node *n = &((struct native_run *)self)->node[node];
-    assert(n->run->world->overtime);
+    const bool is_demanded = n->run->world->overtime->is_demanded;
+    if (!is_demanded && !is_worth_waiting_for(n))
+        return;
     if (n->run->workload)
         native_workload_check_recovery(n, status);
     /* A periodic job is down most of the time. */
@@ -47,5 +79,7 @@ void native_check_recovery(void *self, uint32_t node, struct recovery_status *st
     check_restarts(n, status);
     if (n->now.phase != NATIVE_DOWN)
         check_readiness(n, status);
-    native_exec_check_recovery(n, status);
+    status->is_inexcusable |= is_inexcusable(n, status->level);
+    if (is_demanded)
+        native_exec_check_recovery(n, status);
 }

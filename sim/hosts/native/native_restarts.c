@@ -3,7 +3,6 @@
 #include "sim/hosts/native/native_lifecycle.h"
 
 #include "config/yaml/fields.h"
-#include "sim/world/calm.h"
 
 #define BACKOFF_MIN (100 * MUSTER_MILLISECOND)
 #define BACKOFF_MAX (60 * MUSTER_SECOND)
@@ -32,7 +31,6 @@ muster_dur native_restart_delay(struct native_node *n)
     n->restarts.backoff = n->restarts.count++ == 0 || was_stable
                               ? BACKOFF_MIN
                               : muster_time_min(2 * n->restarts.backoff, BACKOFF_MAX);
-    n->restarts.exited_at = native_now();
     return n->config->restart_after ? n->config->restart_after : n->restarts.backoff;
 }
 
@@ -61,15 +59,6 @@ bool native_quits_early(const struct native_node *n)
 {
     return n->config->restart.policy != RESTART_UNSTATED && !native_is_job(n) &&
            native_now() < n->incarnations.started + STABLE_TIME;
-}
-
-/* Its last failure may have come while the others were still recovering. */
-bool native_is_backing_off(const struct native_node *n)
-{
-    const muster_time calm = muster_world_calm_since(n->run->world);
-    return n->run->saw_fault && !n->config->restart_after && n->restarts.count > 0 &&
-           n->restarts.backoff > STABLE_TIME && n->restarts.exited_at < calm + STABLE_TIME &&
-           native_now() < n->restarts.exited_at + n->restarts.backoff + STABLE_TIME;
 }
 
 void native_restarts_finish(struct native_node *n)

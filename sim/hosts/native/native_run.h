@@ -51,7 +51,6 @@ struct native_readiness {
     size_t column;    /* bytes in the current line of the response, without CR */
     char answer[120]; /* the start of the HTTP response, or the command's last line */
     char problem[192]; /* "; " and why the last probe failed; empty: none has */
-    bool lacks_program; /* the last probe could not be executed */
 };
 
 /* A connection that asks for `leads.url`. */
@@ -99,6 +98,7 @@ struct native_node {
     const struct muster_image *image; /* of its latest start, or null */
     bool is_initialized, is_committed; /* since its disk was new; see native_is_initializing */
     bool has_listened;
+    bool lacks_probe;      /* the latest one could not be executed */
     muster_time passed_at; /* its latest successful probe */
     muster_dur probe_time; /* that the slowest successful one took */
     int first_program;     /* the pid that `run` first had, or 0 */
@@ -107,7 +107,6 @@ struct native_node {
     struct {
         uint32_t count;     /* since the timeline last started the node */
         muster_dur backoff; /* of the latest */
-        muster_time exited_at;
         bool is_automatic;                            /* the next start */
         const struct muster_service_config *finished; /* whose program is done; may be null */
     } restarts;
@@ -325,7 +324,9 @@ void native_node_finish(struct native_node *n);
 
 /* ---- native_verdicts.c ---- */
 
-/* Whether the key `recovery` replaces the fixed deadlines for becoming ready. */
+/* Whether the node was still not ready at `duration`, long after all nodes were up again. */
+bool native_is_hung(const struct native_node *n);
+/* Whether the key `recovery` has settled the question of readiness. */
 bool native_skips_readiness(const struct native_run *run);
 /* A node is about to fail the run: note in the verdict if it has not even started. */
 void native_judge_start(struct native_node *n);

@@ -320,13 +320,9 @@ bool native_template_tick(struct native_run *run)
 void native_template_finish(struct native_run *run)
 {
     const struct native_workload *all = run->workload;
-    const struct overtime *overtime = run->world->overtime;
     if (all->stage == WORKLOAD_STARTING)
         reject(run, "the test template did not run, because no program reported setup_complete in "
                     "time; raise `duration`, or write `workload: {template: none}`");
     else if (all->stage == WORKLOAD_PREPARING)
         reject(run, "the first_ command of the test template did not finish; raise `duration`");
-    else if (overtime->stage == OVERTIME_NOT_RECOVERED &&
-             run->scenario->recovery == MUSTER_RECOVERY_UNSTATED)
-        muster_outside_fail(run->world, MUSTER_CAUSE_UNMET, "recovery", overtime->text);
 }

@@ -3,9 +3,8 @@
 #include "sim/hosts/native/native_run.h"
 
 #include "sim/history/op_recorder.h"
-#include "sim/hosts/command/command_recovery.h"
-#include "sim/hosts/native/native_lifecycle.h"
 #include "sim/world/calm.h"
+#include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
 /* Recovery may take twice as long as the first start, and this much more. */
@@ -15,9 +14,10 @@
 
 static bool is_overdue(const struct native_node *n, muster_time since, muster_dur allowance)
 {
+    const muster_time now = muster_time_min(native_now(), n->run->scenario->duration);
     since = muster_time_max(since, n->incarnations.started);
     return n->now.phase >= NATIVE_SETTING_UP && !n->now.is_ready && !n->now.is_paused &&
-           muster_time_since(native_now(), since) > 2 * n->first_startup + allowance;
+           muster_time_since(now, since) > 2 * n->first_startup + allowance;
 }
 
 /* A node may rightly wait for a peer that is down. */
@@ -44,9 +44,20 @@ static void warn_of_lost_output(struct native_node *n)
     }
 }
 
+bool native_is_hung(const struct native_node *n)
+{
+    return is_overdue(n, world_undisturbed_since(n->run->world), RECOVERY_MAX) &&
+           are_all_up(n->run);
+}
+
+/* An excuse lifts only what `recovery` has added, unless the faults are generated ones. */
 bool native_skips_readiness(const struct native_run *run)
 {
-    return run->saw_fault && run->scenario->recovery != MUSTER_RECOVERY_UNSTATED;
+    const struct muster_scenario *s = run->scenario;
+    if (s->recovery == MUSTER_RECOVERY_REQUIRED && !s->lenient &&
+        run->world->overtime->stage == OVERTIME_RULED_OUT)
+        return false;
+    return run->saw_fault && s->recovery != MUSTER_RECOVERY_UNSTATED;
 }
 
 void native_judge_start(struct native_node *n)
@@ -71,42 +82,12 @@ void native_judge_incarnation(struct native_node *n)
                      n->name);
 }
 
-static void judge_recovery(struct native_node *n)
-{
-    const struct native_run *run = n->run;
-    const char *problem = n->now.readiness.problem;
-    char text[512];
-    if (!service_checks_recovery(run->scenario) || !service_had_time_to_recover(run->world))
-        return;
-    for (uint32_t p = 0; p < run->scenario->members; p++)
-        if (run->node[p].now.phase == NATIVE_DOWN && !run->node[p].now.restart_at)
-            return;
-    for (uint32_t p = 0; p < run->scenario->members; p++) {
-        if (native_is_backing_off(&run->node[p])) {
-            service_warn(run->world, "the restart back-off of %s left no time to recover; add "
-                                     "`recovery: true`", run->node[p].name);
-            return;
-        }
-    }
-    if (service_is_in_crash_loop(&n->incarnations, run->world))
-        (void)snprintf(text, sizeof text, "%s is still in a crash loop after the faults", n->name);
-    else if (n->was_ready && native_owes_probe(n))
-        (void)snprintf(text, sizeof text, "%s is still unhealthy after the faults%s", n->name,
-                       problem[0] ? problem : "; its probe did not finish");
-    else
-        return;
-    (void)native_record(n, (struct muster_record){.kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED,
-                                                  .arg = {SERVICE_NOT_RECOVERED},
-                                                  .data = muster_text_bytes(text)});
-}
-
 void native_judge_last_incarnation(struct native_node *n)
 {
     struct muster_world *w = n->run->world;
     const bool is_down = n->now.phase == NATIVE_DOWN;
-    if (!w->overtime)
-        judge_recovery(n);
-    if (!native_skips_readiness(n->run))
+    const bool has_failed = w->overtime->stage == OVERTIME_NOT_RECOVERED;
+    if (!native_skips_readiness(n->run) && !has_failed)
         service_incarnations_finish(&n->incarnations, w, n->index);
     if (!is_down)
         warn_of_lost_output(n);
@@ -117,11 +98,11 @@ void native_judge_last_incarnation(struct native_node *n)
             native_fail(n, "%s never became ready: it exited first", n->name);
         else if (is_down && n->has_launched)
             service_warn(w, "%s went down and had never been ready; check `ready`", n->name);
-    } else if (is_overdue(n, world_undisturbed_since(w), RECOVERY_MAX) && are_all_up(n->run)) {
+    } else if (native_is_hung(n)) {
         native_fail(n, "%s never became ready after its restart%s; if it needs longer to recover, "
                        "raise `duration`", n->name, n->now.readiness.problem);
-    } else if (is_overdue(n, 0, RECOVERY_SUSPECT)) {
-        service_warn(w, "%s is not ready after its restart; end all faults, or raise `duration`",
-                     n->name);
+    } else if (is_overdue(n, 0, RECOVERY_SUSPECT) && !has_failed) {
+        service_warn(w, "%s is not ready after its restart; end all faults, or list it under "
+                        "`recovery`", n->name);
     }
 }

@@ -36,10 +36,7 @@ void native_workload_open(struct native_run *run)
     }
     if (all.commands == 0 && !all.test.is_present)
         return;
-    if (!overtime_require(run->world)) {
-        world_full(run->world, MUSTER_FULL_MEMORY, MUSTER_NOBODY, run->world->arena->size >> 20);
-        return;
-    }
+    run->world->overtime->is_demanded = true;
     run->workload = muster_memory_take(&run->memory, sizeof all);
     *run->workload = all;
     for (uint32_t i = 0; load && i < all.commands; i++) {
@@ -110,8 +107,8 @@ static bool is_available(const struct native_run *run, const struct native_worke
     const muster_time until = x->role == WORKER_LOAD         ? run->scenario->workload->until
                               : WORKER_CHECKS >> x->role & 1 ? MUSTER_NEVER
                                                              : run->scenario->duration;
-    return x->due <= native_now() && native_now() < until && node->phase >= NATIVE_RUNNING &&
-           !node->is_paused && !node->kill_at;
+    return x->due <= native_now() && (native_now() < until || native_retries_allow(run, x)) &&
+           node->phase >= NATIVE_RUNNING && !node->is_paused && !node->kill_at;
 }
 
 /* A serial driver runs beside no other driver, and makes later ones wait for a while. */
@@ -171,8 +168,9 @@ void native_workload_tick(struct native_run *run)
             if (x->role == WORKER_LOAD)
                 native_worker_schedule(run, x);
     }
-    if (is_overdue(run))
+    if (is_overdue(run) && run->world->overtime->last_step == 0)
         native_workers_kill(run, ~WORKER_CHECKS);
+    native_retries_tick(run);
     start_next(run);
     native_wake_at(run, (native_now() / POLL + 1) * POLL);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs commands over and over during the faults: those under `workload.commands`, and those of an
  * Antithesis test template. Each is started like the command of an `exec` entry.
- * native_workload.c and native_template.c are one mechanism. */
+ * native_workload.c, native_retries.c and native_template.c are one mechanism. */
 #ifndef MUSTER_SIM_HOSTS_NATIVE_NATIVE_WORKLOAD_H
 #define MUSTER_SIM_HOSTS_NATIVE_NATIVE_WORKLOAD_H
 
+#include "sim/history/workload.h"
 #include "sim/hosts/native/native_run.h"
 
 /* All but the last are prefixes of a template's commands. */
@@ -42,7 +43,18 @@ enum workload_stage {
     WORKLOAD_CHECKING,
 };
 
+/* The results of one of `workload.commands`, over all its copies. */
+struct command_record {
+    muster_time succeeded;    /* the start of the latest run that did */
+    uint32_t successes;       /* before the retries */
+    uint32_t retry_successes;
+    bool is_spent;            /* it has begun to fail, with no fault since that success */
+    char failure[400];        /* the latest; empty: none since that success */
+};
+
 struct native_workload {
+    struct command_record record[MUSTER_WORKLOAD_COMMANDS_MAX];
+    bool is_control; /* this is the run without faults of native_retries.c */
     enum workload_stage stage;
     struct native_worker *workers;
     uint32_t commands;
@@ -73,6 +85,18 @@ void native_worker_schedule(struct native_run *run, struct native_worker *x);
 /* Kill the running commands of some roles, given as bits. That is not their failure. */
 void native_workers_kill(struct native_run *run, uint32_t roles);
 struct muster_random native_workload_random(struct native_run *run);
+
+/* ---- native_retries.c ---- */
+
+/* A command that began at `started` has ended. problem: null if it has succeeded. */
+void native_retries_note(struct native_run *run, const struct native_worker *x, muster_time started,
+                         const char *problem);
+/* Tell the world whether a command has yet to succeed again. */
+void native_retries_tick(struct native_run *run);
+/* Whether a worker may start now, although the workload is over. */
+bool native_retries_allow(const struct native_run *run, const struct native_worker *x);
+/* Violate `recovery` if the faults are why a command still fails. The supervisor must be closed. */
+void native_retries_judge(struct native_run *run);
 
 /* ---- native_template.c ---- */
 

@@ -10,9 +10,8 @@
 #include "sim/hosts/real/service.h"
 #include "sim/hosts/real/stores.h"
 #include "sim/trace/trace.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/exercised.h"
-#include "sim/world/goals.h"
-#include "sim/world/vacuity.h"
 
 #include <errno.h>
 #include <string.h>
@@ -330,10 +329,7 @@ void conduct(const struct muster_real_request *request, const char *folder,
     if (!muster_outside_has_failed(run->world))
         (void)muster_world_run(run->world, MUSTER_NEVER);
     muster_world_finish(run->world, &result->verdict);
-    if (request->goals)
-        muster_goals_add(request->goals, &c->arena);
-    muster_world_entries(&c->arena, request->deeds);
-    muster_vacuity_add(&c->arena, request->deeds + request->scenario->entry_count);
+    muster_check_tally_add(request->tally, &c->arena);
     result->verdict.hash = c->hash;
     renumber_judged(&result->verdict, &c->scenario, request->scenario);
     result->late = c->late;

@@ -12,8 +12,7 @@ struct muster_real_request {
     uint64_t seed;
     const struct muster_real_folder *folder;
     const char *trace; /* where to write it; null: the records only go to `sink` */
-    uint8_t *deeds;    /* shared memory, for muster_world_entries, then muster_vacuity_add */
-    struct muster_goals *goals; /* shared memory; may be null */
+    struct muster_check_tally *tally; /* shared memory */
     muster_record_sink sink;
     void *cookie;
 };

@@ -5,6 +5,7 @@
 #include "sim/hosts/real/conductor.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
+#include "sim/world/check_tally.h"
 
 #include <err.h>
 #include <signal.h>
@@ -52,7 +53,7 @@ static void write_result(const struct muster_real_request *request, const struct
     for (uint32_t p = 0; w && p < s->members; p++)
         result.running[p] = muster_world_running(w, p);
     fwrite(&result, sizeof result, 1, file);
-    fwrite(request->deeds, 1, s->entry_count + s->expect_count, file);
+    fwrite(request->tally->deeds, 1, s->entry_count + s->expect_count, file);
     finish(file);
 }
 
@@ -72,10 +73,12 @@ int muster_inner_run(const char *events_max, const char *expects_failure)
     if (expects_failure[0] == '0')
         s->expect_failure = NULL;
     struct inner_run x = {.records = create(INNER_RECORDS)};
+    struct muster_check_tally *tally = muster_memory_take(&memory, muster_check_tally_size(s));
+    tally->scenario = s;
     const struct muster_real_request request = {
         .scenario = s,
         .seed = t->seed,
-        .deeds = muster_memory_take(&memory, s->entry_count + s->expect_count + 1),
+        .tally = tally,
         .sink = write_record,
         .cookie = &x};
     (void)signal(SIGPIPE, SIG_IGN);

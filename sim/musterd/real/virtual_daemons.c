@@ -9,6 +9,7 @@
 #include "sim/scenario/time_option.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
+#include "sim/world/check_tally.h"
 #include "sim/world/expectations.h"
 #include "sim/world/mistakes.h"
 #include "sim/world/outside.h"
@@ -136,6 +137,7 @@ static bool take_deeds(struct muster_world *w, FILE *file)
         if (i < s->entry_count)
             w->entry[i] =
                 (struct entry_state){.fired = bits & MUSTER_ENTRY_FIRED,
+                                     .has_matched = bits & MUSTER_ENTRY_MATCHED,
                                      .acted = bits & MUSTER_ENTRY_ACTED,
                                      .cut_short = bits & MUSTER_ENTRY_CUT_SHORT,
                                      .skipped = bits & MUSTER_ENTRY_SKIPPED,

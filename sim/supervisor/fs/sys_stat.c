@@ -6,9 +6,11 @@
 #include "sim/supervisor/tracee/tracee.h"
 
 #include <sys/statfs.h>
+#include <sys/sysmacros.h>
 
 #define DISK_BLOCKS     (UINT64_C(1) << 24)
 #define FLAGS_ARE_VALID 0x20 /* ST_VALID of statfs */
+#define PTY_MAJOR       136
 
 /* The supervisor asks the kernel itself, which saves a stop. */
 static struct stat look_up(const struct sv_thread *t, uint64_t flags)
@@ -30,6 +32,10 @@ static struct stat look_up(const struct sv_thread *t, uint64_t flags)
     }
     sv_inode_virtualize(t->node, &s, p.real, no_follow ? NULL : p.file);
     s.st_nlink += p.generated != NULL;
+    if (!path[0] && sv_is_channel(p.file)) { /* glibc flushes each line only to a terminal */
+        s.st_mode = S_IFCHR | (s.st_mode & ~S_IFMT);
+        s.st_rdev = makedev(PTY_MAJOR, 0);
+    }
     return s;
 }
 

@@ -3,27 +3,14 @@
  * exercised each check, which checks were dropped, and all warnings. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
-#include "config/yaml/fields.h"
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
-#include "sim/history/workload.h"
-#include "sim/builtin/registry.h"
-#include "sim/hosts/command/command_matches.h"
 #include "sim/world/merge_mistakes.h"
-#include "sim/world/overtime.h"
-#include "tools/muster/found_warnings.h"
+#include "tools/muster/failure.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
-
-/* These describe the scenario's own timeline, and need not hold under other faults. */
-static const char *const dropped_keys[] = {"expect", "must_reach", NULL};
-
-static bool has_key(const struct muster_scenario *s, const char *key)
-{
-    const struct muster_doc *list = muster_field_value(s->root, key);
-    return list && list->first;
-}
+#include <stdlib.h>
 
 /* Built-in configs are not the user's scenarios. */
 static uint32_t count_scenarios(const struct muster_fuzz_command *c)
@@ -31,20 +18,63 @@ static uint32_t count_scenarios(const struct muster_fuzz_command *c)
     return c->suite.count > 0 ? c->campaign.frame_count : 0;
 }
 
-static bool has_checking_command(const struct muster_scenario *s)
+/* ---- the scenarios as they are written ---- */
+
+static bool is_known(void *campaign, const struct muster_scenario *s,
+                     const struct muster_run_result *failure)
 {
-    for (uint32_t i = 0; i < s->entry_count; i++)
-        if (s->timeline[i].verb == MUSTER_DO_EXEC && !s->timeline[i].exec.may_fail)
+    const struct muster_fuzz *x = campaign;
+    struct muster_failure_key key;
+    muster_failure_key_make(s, failure->property, failure->text, &key);
+    for (uint32_t i = 0; i < x->known_count; i++)
+        if (strcmp(x->known[i].key.message, key.message) == 0 &&
+            muster_finding_comes_from(x->known[i].scenario, s->name))
             return true;
     return false;
 }
 
-/* Whether the user relies on a check, as opposed to a default one that may not apply. */
-static bool is_expected(const struct muster_scenario *s, const struct muster_turns *t, uint32_t i)
+enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)
 {
-    const struct muster_property *p = s->properties[i].property;
-    return s->properties[i].named || t->check[i].was_missed || p == &muster_recovery_property ||
-           (strcmp(p->name, "commands_succeed") == 0 && has_checking_command(s));
+    struct muster_fuzz *x = &c->campaign;
+    const muster_dur time = x->request.time ? x->request.time : x->request.cpu_time;
+    enum muster_jobs_end end = MUSTER_JOBS_DONE;
+    if (c->suite.count == 0)
+        return end;
+    c->written = calloc(c->suite.count, sizeof *c->written);
+    c->checks = calloc(c->suite.count, sizeof *c->checks);
+    x->tallies = calloc(c->suite.count, sizeof *x->tallies);
+    if (!c->written || !c->checks || !x->tallies)
+        muster_memory_short();
+    for (uint32_t i = 0, frame = 0; i < c->suite.count && end == MUSTER_JOBS_DONE; i++) {
+        const struct muster_written_request request = {
+            .scenario = c->suite.at[i].scenario,
+            .registry = x->registry,
+            .jobs = x->request.jobs,
+            .time = time / c->suite.count,
+            .is_known = x->known_count > 0 ? is_known : NULL,
+            .cookie = x};
+        if (x->request.first <= x->request.last)
+            end = muster_written_run(&c->written[i], &request);
+        else /* it only merges or lists */
+            c->written[i].tally = muster_check_tally_open(request.scenario);
+        if (c->written[i].failure.code != 0)
+            muster_options_say("%s fails without added faults; see why with `muster run`",
+                               request.scenario->name);
+        if (frame < x->frame_count && x->frames[frame].scenario == request.scenario)
+            x->tallies[frame++] = c->written[i].tally;
+    }
+    return end;
+}
+
+void muster_fuzz_close_checks(struct muster_fuzz_command *c)
+{
+    for (uint32_t i = 0; c->written && i < c->suite.count; i++) {
+        muster_written_run_close(&c->written[i]);
+        muster_checks_free(&c->checks[i]);
+    }
+    free(c->written);
+    free(c->checks);
+    free(c->campaign.tallies);
 }
 
 /* ---- warnings and the exit code ---- */
@@ -71,52 +101,60 @@ __attribute__((format(printf, 2, 3))) static void fail(struct muster_fuzz_comman
     c->campaign.code = muster_report_graver(c->campaign.code, MUSTER_REPORT_UNMET);
 }
 
-/* A campaign does not pass if the runs of one of its scenarios could not have failed. */
+/* A finding of the same property already reports it. */
+static void judge_written(struct muster_fuzz_command *c, uint32_t i)
+{
+    struct muster_fuzz *x = &c->campaign;
+    const struct muster_suite_entry *e = &c->suite.at[i];
+    const struct muster_run_result *r = &c->written[i].failure;
+    if (r->code == 0)
+        return;
+    for (const struct muster_fuzz_finding *f = x->findings; f < x->findings + x->finding_count; f++)
+        if (!f->known && strcmp(f->property, r->property) == 0 &&
+            x->frames[f->frame].scenario == e->scenario)
+            return;
+    const struct muster_failure_request request = {.scenario = e->scenario,
+                                                   .path = e->path,
+                                                   .program = x->program,
+                                                   .process = e->process,
+                                                   .change = e->change,
+                                                   .time = c->time};
+    char *command = muster_failure_command(&request, r->seed, r->cause == MUSTER_CAUSE_DIVERGED);
+    fail(c, "%s fails as it is written: %s%s: %s", e->scenario->name, r->property,
+         muster_cause_traits(r->cause).note, r->text);
+    x->code = muster_report_graver(x->code, r->code);
+    if (command)
+        muster_inert_printf(stdout, "  again:  %s\n", command);
+    free(command);
+}
+
+static bool has_searched(const struct muster_fuzz *x)
+{
+    return x->runs > 0 && !(x->request.stops_at_first && x->failed > 0);
+}
+
 static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool would_pass)
 {
     const struct muster_scenario *s = c->campaign.frames[frame].scenario;
     const struct muster_turns *t = &c->campaign.turns[frame];
-    const char *note = muster_cause_traits(MUSTER_CAUSE_UNEXERCISED).note;
-    bool has_other_checks = false;
-    if (t->runs == 0) {
+    const struct muster_written_run *written = c->written;
+    while (written->tally != c->campaign.tallies[frame])
+        written++;
+    struct muster_check_runs runs = {.scope = MUSTER_CHECKS_OF_FUZZING,
+                                     .tally = written->tally,
+                                     .count = t->runs,
+                                     .is_complete = has_searched(&c->campaign),
+                                     .has_failed = !would_pass || written->failure.code != 0,
+                                     .lacks_own_seeds = written->lacks_seeds,
+                                     .is_idle = !t->exercised,
+                                     .is_resumed = c->campaign.resumed.runs > 0};
+    memcpy(runs.exercised, t->checked, sizeof runs.exercised);
+    if (t->runs == 0 && runs.is_complete)
         muster_fuzz_warn(c, "%s got no run; raise '--runs' or '--time'", s->name);
-        return;
-    }
-    for (uint32_t i = 0; i < s->property_count; i++) {
-        const struct muster_property *p = s->properties[i].property;
-        has_other_checks |= t->check[i].runs > 0 && p != &muster_recovery_property &&
-                            strcmp(p->name, "service_runs") != 0;
-        if (t->check[i].runs > 0 || !is_expected(s, t, i))
-            continue;
-        if (p == &muster_finally_property && would_pass && t->exercised)
-            fail(c, "%s%s: `finally` could start in no run; `muster run` says why", s->name, note);
-        else if (p == &muster_workload_runs && would_pass && t->exercised)
-            fail(c, "%s%s: a workload command never succeeded; `muster run` says why", s->name,
-                 note);
-        else
-            muster_fuzz_warn(c, "%s: %s was never exercised", s->name, p->name);
-    }
-    if (has_key(s, "expect") && !has_other_checks && would_pass)
-        muster_fuzz_warn(c, "%s: `expect` is its only check, and a campaign drops it; write a "
-                            "property or `finally` instead", s->name);
-    if (!t->exercised && would_pass)
-        fail(c, "%s%s: no run checked a property under `always` or `eventually`%s", s->name, note,
-             s->final_count > 0 ? ", or started `finally`" : "");
-}
-
-static void warn_of_goals(struct muster_fuzz_command *c)
-{
-    struct muster_warnings missed = {0};
-    muster_goals_list(c->campaign.runner.goals, &missed);
-    for (uint32_t i = 0; i < missed.count; i++) {
-        bool is_unused = count_scenarios(c) > 0;
-        for (uint32_t k = 0; is_unused && k < count_scenarios(c); k++)
-            is_unused =
-                service_matches_is_unused(c->campaign.frames[k].scenario, missed.at[i].text);
-        if (!is_unused)
-            muster_fuzz_warn(c, "%s", missed.at[i].text);
-    }
-    muster_warnings_free(&missed);
+    runs.is_complete &= t->runs > 0;
+    const struct muster_check *failed = muster_checks_judge(&c->checks[frame], &runs, &c->warnings);
+    if (failed)
+        fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note, failed->reason);
 }
 
 /* They were printed when the files were loaded. */
@@ -133,16 +171,18 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
 {
     struct muster_fuzz *x = &c->campaign;
     const bool would_pass = x->runs > 0 && x->failed == 0 && is_complete;
-    const bool has_searched = x->runs > 0 && !(x->request.stops_at_first && x->failed > 0);
+    /* Under --strict the campaign's have failed their runs, and may be known findings. */
+    struct muster_mistakes mistakes = c->strict ? (struct muster_mistakes){0} : x->mistakes;
     char text[400];
-    for (uint32_t i = 0; i < c->suite.count; i++)
+    for (uint32_t i = 0; i < c->suite.count; i++) {
         add_lint_warnings(c, &c->suite.at[i].warnings);
-    /* Under --strict these have failed their runs, and may be known findings. */
-    for (uint32_t i = 0; i < x->mistakes.count && !c->strict; i++)
-        muster_fuzz_warn(c, "%s", muster_mistake_describe(&x->mistakes.at[i], text, sizeof text));
-    if (x->runner.goals && has_searched)
-        warn_of_goals(c);
-    for (uint32_t i = 0; has_searched && i < count_scenarios(c); i++)
+        judge_written(c, i);
+        if (!c->strict || x->mistakes.count == 0)
+            muster_mistakes_merge(&mistakes, &c->written[i].mistakes);
+    }
+    for (uint32_t i = 0; i < mistakes.count; i++)
+        muster_fuzz_warn(c, "%s", muster_mistake_describe(&mistakes.at[i], text, sizeof text));
+    for (uint32_t i = 0; i < count_scenarios(c) && x->tallies[i]; i++)
         judge_scenario(c, i, would_pass);
     if (would_pass && x->tally.runs > 0 && x->tally.idle_runs == x->tally.runs)
         muster_fuzz_warn(c, "no added fault had an effect; allow other kinds under `fuzz`, or add "
@@ -155,56 +195,11 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
 
 /* ---- output ---- */
 
-static void print_scenario(const struct muster_scenario *s, const struct muster_turns *t)
-{
-    uint32_t listed = 0, built_in = 0;
-    muster_inert_printf(stdout, "%s: runs that exercised each check:", s->name);
-    for (uint32_t i = 0; i < s->property_count; i++) {
-        const struct muster_property *p = s->properties[i].property;
-        if (is_expected(s, t, i) || (t->check[i].runs > 0 && !muster_property_is_of_musterd(p)))
-            muster_inert_printf(stdout, "%s %s %" PRIu64, listed++ > 0 ? "," : "", p->name,
-                                t->check[i].runs);
-        else
-            built_in += t->check[i].runs > 0;
-    }
-    if (built_in > 0)
-        printf(" (%" PRIu32 " more with --json)", built_in);
-    puts(listed + built_in > 0 ? "" : " none");
-    for (const char *const *key = dropped_keys; *key; key++)
-        if (has_key(s, *key))
-            muster_inert_printf(stdout, "%s: not checked: `%s`, which added faults may break\n",
-                                s->name, *key);
-    if (s->recovery == MUSTER_RECOVERY_WAIVED)
-        muster_inert_printf(stdout, "%s: not checked: `recovery`, which is false\n", s->name);
-}
-
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c)
 {
     for (uint32_t i = 0; i < count_scenarios(c); i++)
         if (c->campaign.turns[i].runs > 0)
-            print_scenario(c->campaign.frames[i].scenario, &c->campaign.turns[i]);
-}
-
-static void write_scenario(FILE *out, const struct muster_scenario *s, const struct muster_turns *t)
-{
-    uint32_t checks = 0, dropped = 0;
-    fputs("{\"name\": ", out);
-    muster_json_text(out, s->name);
-    fprintf(out, ", \"runs\": %" PRIu64 ", \"exercised\": {", t->runs);
-    for (uint32_t i = 0; i < s->property_count; i++) {
-        if (t->check[i].runs == 0 && !is_expected(s, t, i))
-            continue;
-        fputs(checks++ > 0 ? ", " : "", out);
-        muster_json_text(out, s->properties[i].property->name);
-        fprintf(out, ": %" PRIu64, t->check[i].runs);
-    }
-    fputs("}, \"dropped\": [", out);
-    for (const char *const *key = dropped_keys; *key; key++)
-        if (has_key(s, *key))
-            fprintf(out, "%s\"%s\"", dropped++ > 0 ? ", " : "", *key);
-    if (s->recovery == MUSTER_RECOVERY_WAIVED)
-        fprintf(out, "%s\"recovery\"", dropped > 0 ? ", " : "");
-    fputs("]}", out);
+            muster_checks_print(stdout, &c->checks[i], c->campaign.frames[i].scenario->name);
 }
 
 void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c)
@@ -212,7 +207,11 @@ void muster_fuzz_write_checks(FILE *out, const struct muster_fuzz_command *c)
     fputs(",\n \"scenarios\": [", out);
     for (uint32_t i = 0; i < count_scenarios(c); i++) {
         fputs(i > 0 ? ",\n  " : "\n  ", out);
-        write_scenario(out, c->campaign.frames[i].scenario, &c->campaign.turns[i]);
+        fputs("{\"name\": ", out);
+        muster_json_text(out, c->campaign.frames[i].scenario->name);
+        fprintf(out, ", \"runs\": %" PRIu64 ", ", c->campaign.turns[i].runs);
+        muster_checks_write(out, &c->checks[i]);
+        fputc('}', out);
     }
     fputs("],\n \"warnings\": [", out);
     for (uint32_t i = 0; i < c->warnings.count; i++) {

@@ -7,7 +7,6 @@
 #include "sim/runner/outside_state.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
-#include "sim/world/goals.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/repeat_run.h"
 #include "tools/muster/search_progress.h"
@@ -273,7 +272,6 @@ static int prepare(struct muster_fuzz_command *c)
                                                  .search = muster_search_option(c->strict)};
     if (c->suite.paths.count > 0)
         muster_suite_load(&c->suite, &request);
-    c->campaign.runner.goals = muster_subprocess_share(sizeof(struct muster_goals));
     int code = c->suite.code ? c->suite.code : muster_fuzz_make_frames(c);
     if (code == 0)
         code = load_known(c);
@@ -286,7 +284,10 @@ static int run_campaign(struct muster_fuzz_command *c)
     look_for_outside_state(c);
     x->progress = c->quiet ? NULL : muster_search_progress_fuzz;
     muster_catch_interrupts();
-    enum muster_jobs_end end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
+    x->started = muster_runner_now();
+    enum muster_jobs_end end = muster_fuzz_open_checks(c);
+    if (end == MUSTER_JOBS_DONE)
+        end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     if (c->coverage) /* before the summary, whose reader may have gone */
         x->code = muster_report_graver(x->code, muster_coverage_save(c->coverage, &x->coverage));
     if (end == MUSTER_JOBS_DONE && !x->problem[0] && !c->lists_left_out &&
@@ -334,7 +335,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     int code = muster_fuzz_read(o, c);
     if (code == 0)
         code = run_and_report(c);
-    muster_subprocess_unshare(c->campaign.runner.goals, sizeof(struct muster_goals));
+    muster_fuzz_close_checks(c);
     muster_warnings_free(&c->warnings);
     muster_fuzz_free_frames(c);
     muster_paths_free(&c->merge);

@@ -6,6 +6,7 @@
 #include "sim/runner/fuzz.h"
 #include "tools/muster/options.h"
 #include "tools/muster/suite.h"
+#include "tools/muster/written_run.h"
 
 enum { MUSTER_FUZZ_JSON, MUSTER_FUZZ_JUNIT, MUSTER_FUZZ_HTML, MUSTER_FUZZ_REPORTS };
 
@@ -25,6 +26,8 @@ struct muster_fuzz_command {
     bool quiet, lists_left_out, strict;
     struct muster_warnings warnings;
     struct muster_left_out excluded[MUSTER_PLAN_EXCLUDED_MAX]; /* from any frame */
+    struct muster_written_run *written; /* of each entry of `suite`; null: none has run */
+    struct muster_check_list *checks;   /* of each frame, once judged */
     struct muster_plan *bases;       /* of each frame */
     struct muster_scenario **loaded; /* the stock configs that frames use; ends with null */
 };
@@ -53,6 +56,9 @@ void muster_fuzz_trace_path(const struct muster_fuzz_finding *f, char *path, siz
 /* fuzz_checks.c: print a warning, and keep it for the reports. */
 void muster_fuzz_warn(struct muster_fuzz_command *c, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Run the user's scenarios as they are written, before the campaign. */
+enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c);
+void muster_fuzz_close_checks(struct muster_fuzz_command *c);
 /* Add the warnings of a finished campaign. Fail it if it has checked too little, or by --strict. */
 void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete);
 void muster_fuzz_print_checks(const struct muster_fuzz_command *c);

@@ -32,7 +32,7 @@ static const char checks[] =
     "eventually: [services_recover]  # health checks pass again, and nothing is in a crash loop\n"
     "fuzz:\n"
     "  from: 10s   # after start-up\n"
-    "  until: %lds  # services_recover needs 30s without faults\n";
+    "  until: %lds  # leaves 30s without faults\n";
 
 struct muster_doc *compose_scalar(struct compose *c, const char *text)
 {

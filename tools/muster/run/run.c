@@ -57,14 +57,13 @@ static void run_seed(void *cookie, uint64_t seed, struct muster_run_result *resu
 {
     struct run *x = cookie;
     const struct muster_scenario *s = x->suite.at[result->scenario].scenario;
-    x->runner.deeds = x->deeds.at + x->deeds.first[result->scenario];
-    x->runner.goals = &x->deeds.goals[result->scenario];
+    x->runner.tally = x->tallies[result->scenario];
     char *path = x->request.trace_dir ? trace_path(x, result->scenario, seed) : NULL;
     bool traced = is_traced(x, result->scenario, seed);
     muster_progress_begin(&x->progress, result->scenario, seed, traced ? path : NULL);
     if (x->scenarios[result->scenario].real_traces) {
-        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.deeds,
-                              x->runner.goals, result);
+        muster_real_runs_play(&x->real, s, &x->scenarios[result->scenario], seed, x->runner.tally,
+                              result);
         free(path);
         return;
     }
@@ -185,16 +184,16 @@ static void print_story(const struct run *x, uint32_t i)
 }
 
 /* With --strict, a scenario with warnings has failed. */
-static void check_all_seeds(struct run *x, uint32_t i)
+static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list *checks)
 {
     struct muster_suite_entry *e = &x->suite.at[i];
     const struct muster_failure_request request = failure_request(x, i);
-    muster_all_seeds_check_sometimes(&x->scenarios[i], &e->warnings, request);
-    muster_finding_excuse_triggers(&x->searches[i], e, &x->scenarios[i]);
-    muster_all_seeds_check_reached(&x->scenarios[i], request);
+    const struct muster_nearby_search *n = &x->searches[i];
+    const struct muster_check_runs runs = {
+        .tally = x->tallies[i], .was_searched = n->others < n->runs && n->runs > n->fresh_seeds};
+    muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
     const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
-    muster_warnings_report(e, x->deeds.at + x->deeds.first[i], &x->deeds.goals[i], &x->scenarios[i],
-                           measures);
+    muster_warnings_report(e, &x->scenarios[i], measures);
     if (x->request.strict)
         muster_all_seeds_check_strict(&x->scenarios[i], &e->warnings, request);
 }
@@ -206,7 +205,8 @@ static void print_scenario(struct run *x, uint32_t i)
     if (x->unread)
         return;
     repeat_failures(x, i);
-    check_all_seeds(x, i);
+    struct muster_check_list checks = {0};
+    check_all_seeds(x, i, &checks);
     delete_empty_traces(x, i);
     muster_report_sum(s, &total);
     muster_progress_clear(&x->progress);
@@ -215,6 +215,8 @@ static void print_scenario(struct run *x, uint32_t i)
     if ((total.runs > 0 || !s->runs) && (!x->request.quiet || total.code != MUSTER_REPORT_PASSED)) {
         muster_report_line(x->out, s, x->name_width, x->color);
         muster_finding_print(x->out, &x->searches[i]);
+        if (total.code == MUSTER_REPORT_PASSED)
+            muster_checks_print(x->out, &checks, NULL);
         muster_report_warnings(x->out, s, x->color);
         if (x->request.stats)
             muster_report_numbers(x->out, s);
@@ -225,6 +227,7 @@ static void print_scenario(struct run *x, uint32_t i)
             muster_report_github(x->out, s);
         fflush(x->out);
     }
+    muster_checks_free(&checks);
     x->unread = !muster_run_writes_files(&x->request) && muster_reader_has_gone();
     x->code = muster_report_graver(x->code, total.code);
     if (x->request.change_count > 1)

@@ -5,7 +5,6 @@
 #include "sim/hosts.h"
 #include "sim/runner/nearby_stalls.h"
 #include "sim/scenario/finding_key.h"
-#include "sim/world/must_reach.h"
 
 #include <inttypes.h>
 
@@ -45,31 +44,6 @@ enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n)
     }
     n->fresh_seeds = fresh.runs;
     return end;
-}
-
-void muster_finding_excuse_triggers(const struct muster_nearby_search *n,
-                                    struct muster_suite_entry *e, struct muster_report_scenario *s)
-{
-    struct muster_report_run *missed = NULL;
-    const bool has_searched = n->others < n->runs && n->runs > n->fresh_seeds;
-    if (!s->runs || !muster_doc_get(e->scenario->root, "finding"))
-        return;
-    for (uint64_t k = 0; k <= s->seed_last - s->seed_first; k++) {
-        struct muster_report_run *r = &s->runs[k];
-        if (r->unreached == 0 || r->failure)
-            return;
-        if (r->unreached <= e->scenario->entry_count &&
-            (has_searched || muster_event_is_file(e->scenario->timeline[r->unreached - 1].when)))
-            missed = r;
-    }
-    if (!missed)
-        return;
-    const struct muster_entry *entry = &e->scenario->timeline[missed->unreached - 1];
-    muster_warnings_put(&e->warnings, entry->mark,
-                        "this fault never fired or had no effect, so its replay tests nothing; "
-                        "aim it again, or add `optional: true`:",
-                        entry->text);
-    missed->unreached = 0;
 }
 
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,

@@ -17,10 +17,6 @@ enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n);
 /* Add the result of a search to *s: a failure goes to its last run, and warnings to e->warnings. */
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
                            struct muster_report_scenario *s, struct muster_failure_request request);
-/* A fix often removes the operation that triggered a fault. Turn that failure of `must_reach` into
- * a warning if it was a file operation, or if a search has aimed at the new operations. */
-void muster_finding_excuse_triggers(const struct muster_nearby_search *n,
-                                    struct muster_suite_entry *e, struct muster_report_scenario *s);
 /* Print a line about a search that has run and found nothing. */
 void muster_finding_print(FILE *out, const struct muster_nearby_search *n);
 

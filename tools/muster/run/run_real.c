@@ -153,13 +153,13 @@ static void add_hints(struct muster_run_result *result, const struct muster_real
 }
 
 void muster_real_runs_play(const struct muster_real_runs *x, const struct muster_scenario *scenario,
-                           const struct muster_report_scenario *s, uint64_t seed, uint8_t *deeds,
-                           struct muster_goals *goals, struct muster_run_result *result)
+                           const struct muster_report_scenario *s, uint64_t seed,
+                           struct muster_check_tally *tally, struct muster_run_result *result)
 {
     char path[PATH_MAX];
     struct muster_real_result real;
     const struct muster_real_request request = {scenario, seed,  &x->folder, path,
-                                                deeds,    goals, x->watch,   x->watch_cookie};
+                                                tally, x->watch, x->watch_cookie};
     const muster_time before = muster_runner_now();
     trace_path(path, s, seed);
     runner->run(&request, &real);

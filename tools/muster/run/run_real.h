@@ -39,8 +39,8 @@ void muster_real_runs_add(struct muster_real_runs *x, const struct muster_run_re
 uint32_t muster_real_runs_jobs(const struct muster_real_runs *x);
 /* In a worker: run a seed. Overwrites *result except `scenario`. */
 void muster_real_runs_play(const struct muster_real_runs *x, const struct muster_scenario *scenario,
-                           const struct muster_report_scenario *s, uint64_t seed, uint8_t *deeds,
-                           struct muster_goals *goals, struct muster_run_result *result);
+                           const struct muster_report_scenario *s, uint64_t seed,
+                           struct muster_check_tally *tally, struct muster_run_result *result);
 /* Wait until all is cleared up. Returns 0, or an exit code after a message if every scenario of the
  * suite was skipped. */
 int muster_real_runs_close(struct muster_real_runs *x, uint32_t scenarios);

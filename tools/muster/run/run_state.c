@@ -35,6 +35,7 @@ static bool prepare_scenario(struct run *x, uint32_t i)
         return true;
     if (x->request.logs && strcmp(e->scenario->process->name, "command") != 0)
         muster_options_say("%s has no logs: it does not use `process: command`", e->path);
+    x->tallies[i] = muster_check_tally_open(e->scenario);
     s->name = e->name;
     s->change = e->change;
     s->process = e->process;
@@ -101,7 +102,8 @@ bool muster_run_prepare(struct run *x)
     x->left = calloc(x->suite.count + 1, sizeof *x->left);
     x->hung = calloc(x->suite.count + 1, sizeof *x->hung);
     x->searches = calloc(x->suite.count + 1, sizeof *x->searches);
-    if (!x->scenarios || !x->left || !x->hung || !x->searches)
+    x->tallies = calloc(x->suite.count + 1, sizeof *x->tallies);
+    if (!x->scenarios || !x->left || !x->hung || !x->searches || !x->tallies)
         return false;
     for (uint32_t i = 0; i < x->suite.count; i++) {
         if (!prepare_scenario(x, i))
@@ -128,14 +130,16 @@ bool muster_run_prepare(struct run *x)
         if (!x->coverage)
             return false;
     }
-    return muster_deeds_open(&x->deeds, &x->suite) && make_ranges(x);
+    return make_ranges(x);
 }
 
 void muster_run_free(struct run *x)
 {
     muster_subprocess_unshare(x->coverage, sizeof *x->coverage);
     muster_progress_close(&x->progress);
-    muster_deeds_close(&x->deeds);
+    for (uint32_t i = 0; x->tallies && i < x->suite.count; i++)
+        muster_check_tally_close(x->tallies[i]);
+    free(x->tallies);
     for (uint32_t i = 0; x->scenarios && i < x->suite.count; i++) {
         struct muster_report_scenario *s = &x->scenarios[i];
         for (uint64_t k = 0; s->runs && k < seeds_of(s); k++) {

@@ -4,6 +4,7 @@
 #define MUSTER_TOOLS_RUN_STATE_H
 
 #include "sim/runner/nearby_search.h"
+#include "tools/muster/check_list.h"
 #include "tools/muster/found_warnings.h"
 #include "tools/muster/last_failed.h"
 #include "tools/muster/run/run_options.h"
@@ -31,7 +32,7 @@ struct run {
     struct muster_runner runner; /* used by a worker */
     struct muster_real_runs real;
     struct muster_coverage *coverage; /* shared with the workers; null: not requested */
-    struct muster_deeds deeds;        /* shared, too */
+    struct muster_check_tally **tallies; /* for each scenario that has loaded; shared, too */
     FILE *out;                        /* for the report that people read */
     int name_width;
     bool color;

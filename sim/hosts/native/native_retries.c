@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A workload command that works without faults must work again after them. If it has not succeeded
+ * since the last fault, it is retried after the final checks.
+ *
+ * A command may also stop succeeding by design, as when stock runs out, and that can coincide with
+ * a fault. So before a run fails, a control run without the faults must show that it would not. */
+#include "sim/hosts/native/native_workload.h"
+
+#include "sim/world/calm.h"
+#include "sim/world/overtime.h"
+#include "sim/world/world_inside.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#define BACKOFF_DIVISOR 8 /* each attempt costs real time, so pauses grow with the time waited */
+#define CONTROL_BROKEN  255 /* an exit status */
+
+/* Failed attempts may have used up stock too, so the control run must have some to spare. */
+static uint32_t control_margin(const struct command_record *c)
+{
+    return 2 + c->successes / 2;
+}
+
+static bool can_run(const struct native_run *run, uint32_t command)
+{
+    for (uint32_t p = 0; p < run->scenario->members; p++)
+        if (run->scenario->workload->commands[command].runs_on[p] &&
+            !overtime_spares(run->world, p))
+            return true;
+    return false;
+}
+
+static bool is_owed(const struct native_run *run, uint32_t command)
+{
+    const struct command_record *c = &run->workload->record[command];
+    if (run->scenario->workload->commands[command].may_fail)
+        return false;
+    if (run->workload->is_control)
+        return c->retry_successes < control_margin(c);
+    return run->saw_fault && !c->is_spent && c->retry_successes == 0 &&
+           (c->successes == 0 || c->succeeded < world_undisturbed_since(run->world)) &&
+           can_run(run, command);
+}
+
+void native_retries_note(struct native_run *run, const struct native_worker *x, muster_time started,
+                         const char *problem)
+{
+    if (x->role != WORKER_LOAD)
+        return;
+    struct command_record *c = &run->workload->record[x->command];
+    (void)snprintf(c->failure, sizeof c->failure, "%s", problem ? problem : "");
+    if (problem) {
+        c->is_spent |= c->successes > 0 && c->succeeded >= world_undisturbed_since(run->world);
+    } else {
+        c->is_spent = false;
+        c->succeeded = muster_time_max(c->succeeded, started);
+        ++*(run->world->overtime->last_step > 0 ? &c->retry_successes : &c->successes);
+    }
+    native_retries_tick(run);
+}
+
+void native_retries_tick(struct native_run *run)
+{
+    bool is_any_owed = false;
+    for (uint32_t i = 0; i < run->workload->commands; i++)
+        is_any_owed |= is_owed(run, i);
+    run->world->overtime->awaits_commands = is_any_owed;
+}
+
+static bool has_begun(const struct muster_world *w)
+{
+    return w->overtime->last_step > 0 && w->overtime->stage == OVERTIME_PASSED &&
+           !overtime_excuse(w);
+}
+
+bool native_retries_allow(const struct native_run *run, const struct native_worker *x)
+{
+    if (x->role != WORKER_LOAD || !has_begun(run->world) || !is_owed(run, x->command))
+        return false;
+    const muster_time since = muster_time_max(run->world->overtime->last_step,
+                                              run->workload->record[x->command].succeeded);
+    return native_now() >= x->due + muster_time_since(x->due, since) / BACKOFF_DIVISOR;
+}
+
+/* ---- the control run ---- */
+
+/* `exec` entries stay, since they may prepare or end what the commands need. */
+static struct muster_scenario without_faults(struct native_run *run)
+{
+    struct muster_scenario s = *run->scenario;
+    struct muster_entry *kept = muster_memory_take(&run->memory, s.entry_count * sizeof *kept);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < s.entry_count; i++) {
+        if (s.timeline[i].verb != MUSTER_DO_EXEC && s.timeline[i].verb != MUSTER_DO_NAME)
+            continue;
+        kept[count] = s.timeline[i];
+        kept[count++].optional = true;
+    }
+    s.timeline = kept;
+    s.entry_count = count;
+    s.expect_count = s.property_count = 0;
+    s.expect_failure = NULL;
+    return s;
+}
+
+/* In a child process. Returns 1 + the first owed command that keeps succeeding there, or 0. */
+static int run_control(struct native_run *run)
+{
+    const struct muster_scenario s = without_faults(run);
+    const struct muster_host *host = run->world->host;
+    struct muster_arena arena;
+    struct muster_verdict verdict;
+    int found = 0;
+    host->log_calls(NULL);
+    host->log_files(NULL);
+    host->collect(NULL);
+    struct muster_world *w = muster_arena_map(&arena, run->world->arena->size, NULL) == 0
+                                 ? muster_world_create(&arena, &s, run->world->first_seed)
+                                 : NULL;
+    if (w)
+        host->open(w);
+    if (!w || !w->outside)
+        return CONTROL_BROKEN;
+    const struct native_run *control = w->outside;
+    control->workload->is_control = true;
+    while (muster_world_run(w, MUSTER_NEVER))
+        continue;
+    for (uint32_t i = run->workload->commands; i-- > 0;)
+        found = is_owed(run, i) && !is_owed(control, i) ? (int)i + 1 : found;
+    w->failed = true; /* nothing else about this run needs judging */
+    muster_world_finish(w, &verdict);
+    return verdict.code == MUSTER_RUN_INTERNAL ? CONTROL_BROKEN : found;
+}
+
+static int ask_control(struct native_run *run)
+{
+    int status = 0;
+    const pid_t child = fork();
+    if (child == 0) {
+        (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+        _exit(run_control(run));
+    }
+    while (child > 0 && waitpid(child, &status, 0) < 0)
+        if (errno != EINTR)
+            return CONTROL_BROKEN;
+    return child > 0 && WIFEXITED(status) ? WEXITSTATUS(status) : CONTROL_BROKEN;
+}
+
+void native_retries_judge(struct native_run *run)
+{
+    struct muster_world *w = run->world;
+    char text[OVERTIME_TEXT_SIZE];
+    if (w->failed || w->now < w->end || !has_begun(w) || !w->overtime->awaits_commands)
+        return;
+    const int found = ask_control(run);
+    if (found > (int)run->workload->commands) {
+        muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
+                            "a workload command still fails, and the run without faults that "
+                            "would show why could not be completed");
+    } else if (found > 0) {
+        const char *failure = run->workload->record[found - 1].failure;
+        (void)snprintf(text, sizeof text,
+                       "a workload command that succeeds without faults no longer %s: %s",
+                       failure[0] ? "does" : "ends",
+                       failure[0] ? failure
+                                  : w->scenario->workload->commands[found - 1].entry.text);
+        overtime_defer(w, &muster_recovery_property, text);
+    }
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What any of the runs of one scenario has exercised. Runs only ever set bits, so workers can add
+ * to one tally in shared memory, in any order, and a repeated run changes nothing. */
+#ifndef MUSTER_SIM_WORLD_CHECK_TALLY_H
+#define MUSTER_SIM_WORLD_CHECK_TALLY_H
+
+#include "sim/world/exercised.h"
+#include "sim/world/goals.h"
+
+/* Beside enum muster_entry_deed: the entry has fired, and found something to act on. */
+#define MUSTER_ENTRY_MATCHED 128
+
+/* To begin, zero muster_check_tally_size bytes and set `scenario`, which must outlive them. */
+struct muster_check_tally {
+    const struct muster_scenario *scenario;
+    uint64_t exercised[MUSTER_EXERCISED_WORDS];
+    uint64_t missed[MUSTER_EXERCISED_WORDS];    /* a run has warned that it was not exercised */
+    uint64_t explained[MUSTER_EXERCISED_WORDS]; /* it has a `reason` */
+    _Atomic bool has_leader, has_token;         /* a node has reported one */
+    _Atomic bool spared_followers;              /* from the final operations of a history */
+    _Atomic bool failed_as_expected, passed;
+    struct muster_goals goals;
+    char reason[MUSTER_JUDGED_MAX][400]; /* why some run did not exercise a property */
+    uint8_t deeds[];                     /* of each entry, and then muster_vacuity_add's bytes */
+};
+
+size_t muster_check_tally_size(const struct muster_scenario *s);
+
+/* Add a finished run of the scenario as it is written, possibly from another load. */
+void muster_check_tally_add(struct muster_check_tally *t, const struct muster_arena *a);
+/* Add a run of a variant that a search has made of it, with more faults or fewer checks. */
+void muster_check_tally_add_variant(struct muster_check_tally *t, const struct muster_arena *a);
+
+#endif

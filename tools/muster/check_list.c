@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges and prints a list of checks: see check_list.h. */
+#include "tools/muster/check_list.h"
+
+#include "config/yaml/inert_text.h"
+#include "reports/json_text.h"
+#include "sim/runner/subprocess.h"
+#include "tools/muster/options.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+struct muster_check_tally *muster_check_tally_open(const struct muster_scenario *s)
+{
+    struct muster_check_tally *t = muster_subprocess_share(muster_check_tally_size(s));
+    if (!t)
+        muster_memory_short();
+    t->scenario = s;
+    return t;
+}
+
+void muster_check_tally_close(struct muster_check_tally *t)
+{
+    if (t)
+        muster_subprocess_unshare(t, muster_check_tally_size(t->scenario));
+}
+
+/* An entry of `timeline` or `expect` gets one warning, which the linter may have given. */
+static bool is_repeated(const struct muster_check *c, const struct muster_warnings *warnings)
+{
+    return c->is_item && muster_warnings_know(warnings, c->mark, NULL);
+}
+
+const struct muster_check *muster_checks_judge(struct muster_check_list *list,
+                                               const struct muster_check_runs *runs,
+                                               struct muster_warnings *warnings)
+{
+    const struct muster_check *failed = NULL;
+    muster_checks_collect(list, runs);
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        if (c->fails && !failed && runs->is_complete && !runs->has_failed) {
+            failed = c;
+        } else if (c->warns && runs->is_complete && !is_repeated(c, warnings)) {
+            muster_warnings_put(warnings, c->mark, c->reason, c->entry);
+            if (runs->scope != MUSTER_CHECKS_OF_SEEDS)
+                muster_options_say("warning: %s: %s%s%s", runs->tally->scenario->name, c->reason,
+                                   c->is_item ? ": " : "", c->is_item ? c->entry : "");
+        }
+    }
+    return failed;
+}
+
+static void print_counts(FILE *out, const struct muster_check_list *list, const char *name)
+{
+    uint32_t listed = 0, minor = 0;
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        if (!c->is_counted)
+            continue;
+        if (listed + minor == 0)
+            muster_inert_printf(out, "%s: runs that exercised each check:", name);
+        if (c->is_minor)
+            minor++;
+        else
+            muster_inert_printf(out, "%s %s %" PRIu64, listed++ > 0 ? "," : "", c->name, c->runs);
+    }
+    if (minor > 0)
+        fprintf(out, " (%" PRIu32 " more with --json)", minor);
+    if (listed + minor > 0)
+        fputc('\n', out);
+}
+
+static bool is_off_for(const struct muster_check *c, const char *reason)
+{
+    return c->state == MUSTER_CHECK_OFF && !c->warns && strcmp(c->reason, reason) == 0;
+}
+
+void muster_checks_print(FILE *out, const struct muster_check_list *list, const char *name)
+{
+    if (name)
+        print_counts(out, list, name);
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        const struct muster_check *same = list->first;
+        if (!is_off_for(c, c->reason))
+            continue;
+        while (!is_off_for(same, c->reason))
+            same = same->next;
+        if (same != c)
+            continue;
+        muster_inert_printf(out, "%s%s not checked:", name ? name : " ", name ? ":" : "");
+        for (; same; same = same->next)
+            if (is_off_for(same, c->reason))
+                muster_inert_printf(out, " `%s`,", same->name);
+        muster_inert_printf(out, " %s\n", c->reason);
+    }
+}
+
+void muster_checks_write(FILE *out, const struct muster_check_list *list)
+{
+    uint32_t counted = 0, off = 0;
+    fputs("\"exercised\": {", out);
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        if (!c->is_counted)
+            continue;
+        fputs(counted++ > 0 ? ", " : "", out);
+        muster_json_text(out, c->name);
+        fprintf(out, ": %" PRIu64, c->runs);
+    }
+    fputs("}, \"dropped\": [", out);
+    for (const struct muster_check *c = list->first; c; c = c->next) {
+        if (c->state != MUSTER_CHECK_OFF)
+            continue;
+        fputs(off++ > 0 ? ", " : "", out);
+        muster_json_text(out, c->name);
+    }
+    fputc(']', out);
+}
+
+void muster_checks_free(struct muster_check_list *list)
+{
+    muster_memory_free(&list->memory);
+    *list = (struct muster_check_list){0};
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The first step of a search: run the scenario as `muster run` would. A search adds faults, and so
+ * must relax some checks; this keeps it from passing a scenario that fails as it is written. */
+#ifndef MUSTER_TOOLS_WRITTEN_RUN_H
+#define MUSTER_TOOLS_WRITTEN_RUN_H
+
+#include "sim/runner/jobs.h"
+#include "tools/muster/check_list.h"
+
+struct muster_written_request {
+    const struct muster_scenario *scenario; /* as the search has loaded it */
+    const struct muster_registry *registry;
+    const uint64_t *seed; /* the only one to run; null: the scenario's */
+    uint32_t jobs;        /* 0: the default */
+    muster_dur time;      /* real time after which no further seed starts; 0: no limit */
+    /* Whether the search accepts a failure of `scenario`. May be null. */
+    bool (*is_known)(void *cookie, const struct muster_scenario *s,
+                     const struct muster_run_result *failure);
+    void *cookie;
+};
+
+struct muster_written_run {
+    struct muster_scenario *scenario; /* without the keys that a search adds */
+    struct muster_check_tally *tally; /* of the request's scenario; the search adds its runs */
+    /* Of the lowest seed that fails; its code is 0 if none does. Something unexercised is no
+     * failure yet, because added faults may exercise it. */
+    struct muster_run_result failure;
+    struct muster_mistakes mistakes;
+    bool lacks_seeds; /* not all of the scenario's have run */
+};
+
+/* Sets *x, which the caller must close however the jobs have ended. */
+enum muster_jobs_end muster_written_run(struct muster_written_run *x,
+                                        const struct muster_written_request *request);
+/* Accepts a zeroed *x. The request's scenario must still exist. */
+void muster_written_run_close(struct muster_written_run *x);
+
+#endif
