@@ -274,7 +274,7 @@ bool muster_live_duty_can_run(const struct muster_live_duty_config *duty, char *
 {
     char guard[PATH_MAX];
     if (!muster_live_guard_path(guard, sizeof guard)) {
-        (void)snprintf(text, size, "'%.200s' is missing: install it beside this program", guard);
+        (void)snprintf(text, size, "'%.200s' is missing: install it there or in PATH", guard);
         return false;
     }
     return can_run(duty->program, "while_leading", text, size) &&

@@ -5,6 +5,7 @@
 #include "live/cgroup.h"
 #include "live/descendants.h"
 #include "live/memory_or_exit.h"
+#include "live/program_path.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -24,7 +25,13 @@ bool muster_live_guard_path(char *path, size_t size)
     const char *slash = strrchr(own, '/');
     const int folder = slash ? (int)(slash - own) + 1 : 0;
     const int length = snprintf(path, size, "%.*s" MUSTER_GUARD_NAME, folder, own);
-    return slash && (size_t)length < size && access(path, X_OK) == 0;
+    if (slash && (size_t)length < size && access(path, X_OK) == 0)
+        return true;
+    /* A custom daemon can lie anywhere. PATH comes first, because the prefix may have moved. */
+    char found[PATH_MAX];
+    return (muster_live_locate_program(MUSTER_GUARD_NAME, found) ||
+            muster_live_locate_program(MUSTER_BINDIR "/" MUSTER_GUARD_NAME, found)) &&
+           (size_t)snprintf(path, size, "%s", found) < size;
 }
 
 /* ---- the end ---- */

@@ -47,7 +47,8 @@ struct muster_guarded {
     void (*closed)(void *owner);
 };
 
-/* The path of the guard, which lies beside the running executable. False: it cannot be executed. */
+/* The path of the guard, which lies beside the running executable, in PATH, or where this build
+ * installs it. False: there is none, and path names the first of these places. */
 bool muster_live_guard_path(char *path, size_t size);
 
 /* Returns 0, or libuv's error if the guard was not started. Either way, close it afterwards. */

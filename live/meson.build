@@ -29,6 +29,7 @@ live_sources = files(
   'clock.c',
   'config_check.c',
   'daemon.c',
+  'daemon_main.c',
   'descendants.c',
   'disk.c',
   'disk_files.c',
@@ -75,10 +76,11 @@ live_sources = files(
   'tap.c',
 )
 subdir('admin')
-live_lib = static_library('muster-live', live_sources,
-  include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep,
-    curl_dep])
+daemon_deps = [yaml_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep,
+  curl_dep]
+bindir = get_option('prefix') / get_option('bindir')
+live_lib = static_library('muster-live', live_sources, include_directories: root_inc,
+  c_args: [library_args, '-DMUSTER_BINDIR="' + bindir + '"'],
+  dependencies: [trace_dep, daemon_deps])
 live_dep = declare_dependency(link_with: live_lib, include_directories: root_inc,
-  dependencies: [trace_dep, uv_dep, hiredis_dep, sqlite_dep, jansson_dep, openssl_dep, http_dep,
-    curl_dep])
+  dependencies: [trace_dep, daemon_deps])

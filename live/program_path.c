@@ -41,6 +41,16 @@ bool muster_live_is_program(const char *name)
     return find(name, is_executable, found);
 }
 
+static bool is_absolute_executable_file(const char *path)
+{
+    return path[0] == '/' && is_executable_file(path);
+}
+
+bool muster_live_locate_program(const char *name, char found[PATH_MAX])
+{
+    return find(name, is_absolute_executable_file, found);
+}
+
 /* As for the kernel, a carriage return is part of the word before it. */
 static const char *interpreter_problem(char *line)
 {

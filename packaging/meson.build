@@ -10,7 +10,7 @@ installed_targets = [muster_archive] # for the test that installs them
 # The list defines the API: the installed headers, the exports of libmuster.so and the reference.
 public_headers = []
 foreach header : fs.read('public-headers.txt').split()
-  public_headers += files('..' / header)
+  public_headers += header.startswith('live/') ? [] : files('..' / header) # in libmusterd.a
   install_headers('..' / header, subdir: 'muster' / fs.parent(header))
 endforeach
 exports = custom_target(output: 'libmuster.exports', input: public_headers, capture: true,
@@ -45,6 +45,18 @@ import('pkgconfig').generate(name: 'muster', subdirs: 'muster',
   requires: with_shared ? [] : archive_needs, requires_private: archive_needs,
   install_dir: get_option('libdir') / 'pkgconfig')
 
+daemon_needs = []
+if live_dep.found()
+  installed_targets += musterd_archive
+  foreach dep : daemon_deps
+    daemon_needs += dep.name()
+  endforeach
+  import('pkgconfig').generate(name: 'musterd', subdirs: 'muster',
+    description: 'The daemon musterd, for programs with their own recovery policy',
+    libraries: ['-L${libdir}', '-lmusterd', '-lm', '-pthread'], requires: daemon_needs,
+    install_dir: get_option('libdir') / 'pkgconfig')
+endif
+
 # CMake finds the prefix by the place of this file, so that an installed tree can be moved.
 cmake_dir = get_option('libdir') / 'cmake' / 'muster'
 cmake_prefix = '${CMAKE_CURRENT_LIST_DIR}'
@@ -57,6 +69,7 @@ cmake_values = {
   'ABI_VERSION': abi_version,
   'SHARED_NAME': with_shared ? shared_name : '',
   'ARCHIVE_NEEDS': ' '.join(archive_needs),
+  'DAEMON_NEEDS': ' '.join(daemon_needs),
   'BINDIR': get_option('bindir'),
   'LIBDIR': get_option('libdir'),
   'INCLUDEDIR': get_option('includedir'),
@@ -78,7 +91,6 @@ install_data('../README.md', '../CHANGELOG.md', '../LICENSE', install_dir: docdi
 # ---- the service ----
 
 if live_dep.found()
-  bindir = get_option('prefix') / get_option('bindir')
   configure_file(input: 'musterd.service', output: 'musterd.service', capture: true,
     command: ['sed', 's|=/usr/bin/musterd|="' + bindir / 'musterd"|', '@INPUT@'],
     install_dir: 'lib/systemd/system')

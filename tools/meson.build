@@ -164,6 +164,17 @@ if live_dep.found()
     dependencies: fence_dep, install: true)
   lead_exe = executable('muster-lead', 'lead/main.c', dependencies: live_dep, install: true,
     link_depends: guard_exe)
+
+  # For custom daemons. It is static only, so that a package upgrade cannot change the core under a
+  # policy that was simulated with another.
+  musterd_archive = custom_target('musterd-library', output: 'libmusterd.a',
+    input: [live_lib, trace_lib, config_lib, core_lib], depends: guard_exe,
+    install: standalone, install_dir: get_option('libdir'),
+    command: [find_program('library.sh'), '@OUTPUT@', find_program('ar'), objcopy, cc.cmd_array(),
+      to_machine_code, '--', '@INPUT@'])
+  musterd_dep = declare_dependency(link_with: musterd_archive, include_directories: root_inc,
+    dependencies: daemon_deps, link_args: ['-lm', '-pthread'])
+  meson.override_dependency('musterd', musterd_dep)
 endif
 
 # The client of musterd's admin API.

@@ -55,6 +55,16 @@ Provides:       %{name}-static = %{version}-%{release}
 The headers and the static library of muster, and its files for pkg-config and
 CMake.
 
+%package -n musterd-devel
+Summary:        Static library of the daemon musterd
+Requires:       %{name}-devel%{?_isa} = %{version}-%{release}
+Requires:       musterd%{?_isa} = %{version}-%{release}
+Provides:       musterd-static = %{version}-%{release}
+
+%description -n musterd-devel
+A program that links this library is musterd with its own recovery policy,
+orchestrator or coordinator.
+
 %prep
 %autosetup
 
@@ -113,6 +123,10 @@ getent passwd muster >/dev/null ||
 %{_libdir}/libmuster.a
 %{_libdir}/libmuster.so
 %{_libdir}/pkgconfig/muster.pc
+
+%files -n musterd-devel
+%{_libdir}/libmusterd.a
+%{_libdir}/pkgconfig/musterd.pc
 
 %changelog
 * Thu Dec 31 2026 muster maintainers <maintainers@muster.invalid> - 0.6.0-1

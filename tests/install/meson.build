@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 test('library-names', find_program('../../tools/library-names'), args: muster_archive,
   suite: 'style')
+if live_dep.found()
+  test('daemon-library-names', find_program('../../tools/library-names'), args: musterd_archive,
+    suite: 'style')
+endif
 test('released-headers', find_program('compile-released-headers'),
   args: ['-I', meson.project_source_root()], suite: ['install', 'ci'], timeout: 120)
 if has_supervisor and host_machine.cpu_family() == 'x86_64' # where it was recorded

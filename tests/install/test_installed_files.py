@@ -10,10 +10,12 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+import unittest.mock
 
 import pytest
 
 from build_directory import BUILD
+from installed_prefix import has_system_guard, install
 
 # Its programs are built by the plain `cc` of this machine. One worker installs for all tests.
 pytestmark = [pytest.mark.ci, pytest.mark.uninstrumented('b_sanitize', 'b_coverage'),
@@ -41,19 +43,8 @@ def setUpModule():
                for option in json.loads(run('meson', 'introspect', '--buildoptions', BUILD))}
     WORK = pathlib.Path(tempfile.mkdtemp())
     unittest.addModuleCleanup(shutil.rmtree, WORK)
-    log = BUILD / 'meson-logs/install-log.txt'  # `ninja uninstall` needs that of the user
-    before = log.read_bytes() if log.exists() else None
-    run('meson', 'install', '-C', BUILD, '--no-rebuild', '--destdir', WORK / 'staged')
-    log.unlink()
-    if before is not None:
-        log.write_bytes(before)
-    PREFIX = (WORK / 'staged' / OPTIONS['prefix'].lstrip('/')).rename(WORK / 'prefix')
+    PREFIX = install(WORK)
     LIBRARIES = PREFIX / OPTIONS['libdir']
-    package = LIBRARIES / 'pkgconfig/muster.pc'
-    package.write_text(re.sub('^prefix=.*', f'prefix={PREFIX}', package.read_text()))
-    os.environ.update(PKG_CONFIG_PATH=str(package.parent), LD_LIBRARY_PATH=str(LIBRARIES),
-                      CMAKE_PREFIX_PATH=str(PREFIX), XDG_CACHE_HOME=str(WORK / 'cache'),
-                      PATH=f'{PREFIX}/bin:{os.environ["PATH"]}')
 
 
 def recipe(first_line):
@@ -157,6 +148,69 @@ class Project(unittest.TestCase):
         self.assertNotRegex(commands, r'tools/musterd|muster/main\.c|muster/(tests|live)/')
         self.assertEqual(json.loads(run('meson', 'introspect', 'build', '--installed')), {})
         self.assertEqual(len(json.loads(run('meson', 'introspect', 'build', '--tests'))), 1)
+
+
+@pytest.mark.needs('musterd')
+class CustomDaemon(unittest.TestCase):
+    def setUp(self):
+        self.folder = WORK / self.id() / 'mon démon'
+        self.folder.mkdir(parents=True)
+        os.chdir(self.folder)
+        pathlib.Path('daemon.c').write_text(recipe('/* daemon.c */'))
+        pathlib.Path('member.yaml').write_text(
+            'node: a\ncoordinator: {type: local}\nstate: state\n'
+            "while_leading: [sh, -c, 'echo guard=$(readlink /proc/$PPID/exe) >&2; sleep 60']\n")
+
+    def guard_of(self, program):
+        """Run the daemon until it leads, and return the guard that started its command."""
+        with subprocess.Popen(['timeout', '--foreground', '30', program, '--config', 'member.yaml'],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              encoding='utf-8') as daemon:
+            log = ''
+            for line in daemon.stdout:
+                log += line
+                if 'guard=/' in line:
+                    daemon.terminate()
+        self.assertEqual(daemon.returncode, 0, log)
+        return pathlib.Path(re.search('guard=(/.*muster-guard)', log)[1])
+
+    def test_pkg_config_links_a_daemon_that_prefers_the_guard_beside_it(self):
+        run('sh', '-ec', recipe('# a daemon with pkg-config'))
+        self.assertNotRegex(run('readelf', '-d', 'mydaemon'), 'libmuster|lua')
+        self.assertEqual(self.guard_of('./mydaemon'), PREFIX / 'bin/muster-guard')
+        shutil.copy(PREFIX / 'bin/muster-guard', '.')
+        self.assertEqual(self.guard_of('./mydaemon'), self.folder / 'muster-guard')
+
+    def test_a_relative_directory_in_path_provides_no_guard(self):
+        run('c++', '-o', 'mydaemon', 'daemon.c',
+            *shlex.split(run('pkg-config', '--cflags', '--libs', 'musterd')))
+        os.symlink(PREFIX / 'bin', 'relative')
+        with unittest.mock.patch.dict(os.environ, PATH=''):
+            if has_system_guard():
+                self.skipTest('not applicable: muster is installed')
+        with self.assertRaisesRegex(AssertionError, "(?s)exit 74.*muster-guard' is missing"):
+            run('./mydaemon', '--config', 'member.yaml', '--check', env={'PATH': 'relative'})
+
+    def test_meson_finds_it(self):
+        pathlib.Path('meson.build').write_text(recipe('# a daemon in meson.build'))
+        run('meson', 'setup', 'build')
+        run('ninja', '-C', 'build')
+        self.assertEqual(self.guard_of('build/mydaemon'), PREFIX / 'bin/muster-guard')
+
+    def test_cmake_finds_it_and_installs_the_guard(self):
+        pathlib.Path('CMakeLists.txt').write_text(
+            recipe('# CMakeLists.txt').split('\n\n')[0] + recipe('# a daemon in CMakeLists.txt'))
+        run('cmake', '-B', 'build', '-G', 'Ninja', f'-DCMAKE_INSTALL_PREFIX={self.folder}')
+        run('ninja', '-C', 'build', 'install')
+        self.assertEqual(self.guard_of('bin/mydaemon'), self.folder / 'bin/muster-guard')
+
+    def test_the_drop_in_replaces_the_program_of_the_unit(self):
+        shutil.copy(PREFIX / 'lib/systemd/system/musterd.service', '.')
+        os.mkdir('musterd.service.d')
+        pathlib.Path('musterd.service.d/program.conf').write_text(
+            recipe('# /etc/systemd/system/musterd.service.d/program.conf').replace(
+                '/usr/local/bin/mydaemon', f'{PREFIX}/bin/musterd'))
+        run('systemd-analyze', 'verify', '--man=no', './musterd.service')
 
 
 class Library(unittest.TestCase):

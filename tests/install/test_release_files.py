@@ -113,7 +113,7 @@ def prefix(tmp_path_factory):
 def test_checksums_cover_every_file():
     checked = run('sha256sum', '--check', released('SHA256SUMS-*'), cwd=RELEASE)
     assert checked.count(': OK') == len(list(RELEASE.iterdir())) - 1
-    assert checked.count('.deb: OK') == 4
+    assert checked.count('.deb: OK') == 5
 
 
 def test_lgpl_libraries_come_with_license_and_source(prefix):

@@ -11,6 +11,7 @@ import subprocess
 import pytest
 
 from cluster import Redis
+from installed_prefix import has_system_guard
 from live_checks import TOOLS, check, wait
 from written import Written, guard_of, is_gone
 
@@ -148,6 +149,8 @@ def refusals(folder):
     check(result.returncode == 74 and 'missing' in result.stdout, '--check finds it, too')
     member.configure(f'{ALONE}while_leading: [sleep, 600]\n')
     check(member.run(MUSTERD, '--check').returncode == 0, '--check needs no health file')
+    if has_system_guard():
+        return
     result = member.run(shutil.copy(MUSTERD, member.folder))
     check(result.returncode == 74 and 'muster-guard' in result.stdout, 'a missing guard: exit 74')
 
