@@ -22,7 +22,7 @@ OPTIONS = {
     'seed': {'type': int, 'default': 1, 'help': 'choose other faults, or another schedule'},
     'steps': {'type': int, 'default': 6, 'help': 'take so many steps between two versions'},
     'old_musterd': {'type': os.path.abspath, 'help': 'upgrade from this released daemon'},
-    'record': {'type': os.path.abspath, 'help': 'record the state of this 0.1.0 daemon again'},
+    'record': {'type': os.path.abspath, 'help': 'record the state of this released daemon'},
     'default_times': {**FLAG, 'help': 'fail over with the default timeouts'},
     'long_leases': {**FLAG, 'help': 'change between leases of 15 to 30 s'},
     'measure': {**FLAG, 'help': 'take the measurements for the docs'},

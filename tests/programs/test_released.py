@@ -14,12 +14,17 @@ from real_case import ROOT, RealCase
 KINDS = {"model": "one_leader", "program": "service_runs"}
 
 
-class StoredData(RealCase):
+class StoredData:
     """tests/released/README.md tells how the files were made."""
+
+    release = model_trace = None
 
     def setUp(self):
         super().setUp()
-        shutil.copytree(ROOT / "tests/released/0.4.0", self.folder, dirs_exist_ok=True)
+        shutil.copytree(ROOT / "tests/released" / self.release, self.folder, dirs_exist_ok=True)
+        for packed in list(self.folder.rglob("*.gz")):
+            packed.with_suffix("").write_bytes(gzip.decompress(packed.read_bytes()))
+            packed.unlink()
 
     def test_traces_open_whole(self):
         for kind in KINDS:
@@ -27,18 +32,10 @@ class StoredData(RealCase):
             self.muster(0, "export", trace, "-o", "copy.jsonl")
             self.assertEqual((self.folder / "copy.jsonl").read_text(), trace.read_text())
             self.muster(0, "report", trace, "-o", "report.html")
-        self.assertIn("44 records  700f3beef803780f", self.muster(0, "replay", "model.jsonl"))
+        self.assertIn(self.model_trace, self.muster(0, "replay", "model.jsonl"))
         self.assertRegex(self.muster(None, "replay", "program.jsonl"),  # the schedule may change
                          r"identical|the same failure still occurs")
         self.assertIn("corrupt state", self.muster(0, "logs", "program.jsonl"))
-
-    def test_musterd_replays_decisions_that_it_no_longer_makes(self):
-        for name, records in (("stale-decision", 896), ("repeated-seal", 923),
-                              ("late-ledger", 1987)):
-            trace = gzip.decompress((self.folder / f"{name}.jsonl.gz").read_bytes())
-            (self.folder / "old.jsonl").write_bytes(trace)
-            self.assertRegex(self.muster(0, "replay", "old.jsonl"),
-                             rf"identical .* {records} records")
 
     @pytest.mark.ci
     def test_findings_fail_until_the_bug_is_fixed(self):
@@ -65,6 +62,90 @@ class StoredData(RealCase):
                                  "--runs", 1, "--shrink-time", 0, "-j1")
             self.assertNotIn("left out", output)
             self.assertGreaterEqual(int(re.search(r"(\d+) kept", output)[1]), len(inputs))
+
+
+class Release04(StoredData, RealCase):
+    release, model_trace = "0.4.0", "44 records  700f3beef803780f"
+
+    def test_musterd_replays_decisions_that_it_no_longer_makes(self):
+        for name, records in (("stale-decision", 896), ("repeated-seal", 923),
+                              ("late-ledger", 1987)):
+            self.assertRegex(self.muster(0, "replay", f"{name}.jsonl"),
+                             rf"identical .* {records} records")
+
+
+class Release05(StoredData, RealCase):
+    release, model_trace = "0.5.0", "36 records  0ac70faeb249dc66"
+
+    @pytest.mark.ci
+    def test_a_finding_follows_its_origin(self):
+        origin = self.folder / "program.yaml"
+        origin.write_text(origin.read_text().replace("store.sh", "fixed.sh"))
+        (self.folder / "fixed.sh").write_text("echo 1 >>/state; echo up; exec sleep 999\n")
+        self.muster(0, "run", "program-findings/shrunk.yaml", "-j1")
+
+    @pytest.mark.ci
+    def test_a_finding_of_a_test_suite_fails_until_the_race_is_fixed(self):
+        self.assertIn("AssertionError: overdrawn", self.muster(1, "run", "test-findings", "-j1"))
+        test = self.folder / "race.py"
+        test.write_text(test.read_text().replace("balance -= 1", "balance = 0"))
+        self.muster(0, "run", "test-findings", "-j1")
+
+    def test_shards_merge(self):
+        output = self.muster(1, "fuzz", "model.yaml", "--runs", 0, "--merge", "shards", "-j1")
+        self.assertIn("merged 2 shards (2 finished): 12 runs", output)
+        self.assertIn("7 failed (1 distinct failure)", output)
+
+    def test_a_shard_continues_and_keeps_its_finding(self):
+        self.muster(1, "fuzz", "model.yaml", "--runs", 1, "--shard", "1/2", "-j1",
+                    "--corpus", "shards/1/corpus", "-o", "shards/1/findings")
+        findings = self.folder / "shards/1/findings"
+        self.assertIn("\nruns 7\n", (findings / "shard-1-of-2.txt").read_text())
+        self.assertEqual([path.name for path in findings.glob("*.yaml")], ["one_leader-1.yaml"])
+
+    def test_transactions_keep_their_anomaly(self):
+        self.assertIn("938 records  0c47e5c242f8fc29",
+                      self.muster(0, "replay", "transactions.jsonl"))
+        self.assertEqual(self.muster(0, "export", "transactions.jsonl", "--edn"),
+                         (self.folder / "transactions.edn").read_text())
+        self.assertIn("G0 (dirty write): T3 read key 2 with 40",
+                      self.muster(1, "check", "--model", "transactions", "transactions.edn"))
+
+    def test_rule_coverage_is_added_to(self):
+        def cells():
+            faults = json.loads((self.folder / "coverage.json").read_text())["cells"]
+            return {(fault, phase, state, rule) for fault, phases in faults.items()
+                    for phase, states in phases.items() for state, rules in states.items()
+                    for rule in rules}
+
+        before = cells()
+        (self.folder / "x.yaml").write_text("version: 2\nduration: 90s\ncluster: {nodes: 3}\n"
+                                            "timeline: [{at: 30s, for: 30s, pause: leader}]\n")
+        self.muster(0, "run", "x.yaml", "--seed", 1, "--coverage", "coverage.json")
+        self.assertLess(before, cells())
+
+    def test_line_coverage_is_added_to(self):
+        def lines():
+            return sorted(re.findall(r"(?m)^(?:FN)?DA:.*", (self.folder / "lcov.info").read_text()))
+
+        before = lines()
+        self.assertIn("15 only after a fault, 2 never", self.muster(
+            1, "fuzz", "model.yaml", "--runs", 0, "--merge", "shards", "--code-coverage", "."))
+        self.assertEqual(lines(), before)
+
+    def test_a_scenario_of_the_core_passes_and_its_trace_replays(self):
+        self.muster(0, "run", "failover.yaml", "--seeds", "1..5", "--strict")
+        self.assertRegex(self.muster(0, "replay", "failover.jsonl"),
+                         "identical .* 5006 records  dc42ae64cb511a69")
+
+    def test_recordings_replay_from_the_start_and_from_snapshots(self):
+        for orchestrator in "recovery", "enhanced":
+            parts = sorted(self.folder.glob(f"{orchestrator}-recordings/*"))
+            self.assertGreaterEqual(len(parts), 4)
+            for part in parts:
+                self.assertRegex(self.muster(0, "replay", part),
+                                 "identical as far as" if part.name == "n2.jsonl" else "^identical")
+            self.muster(0, "report", *parts, "-o", "report.html")
 
 
 class Scenarios(RealCase):

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Members of this version take over what members of version 0.1.0 have left.
+"""Members of this version take over what members of a release have left.
 
-Options: [--record OLD_MUSTERD]
+Options: [-k VERSION --record OLD_MUSTERD]
 
-state-0.1.0.json has the state folders of three old members, and what they wrote to Redis
+state-VERSION.json has the state folders of three old members, and what they wrote to Redis
 in a few seconds. First n1 runs with this version while Redis shows the records of the others, as
 they came; then all three run. Votes, cooldowns, orders and history go on. --record makes the file
 anew.
@@ -26,7 +26,7 @@ from live_checks import TOOLS, check, wait
 
 pytestmark = [pytest.mark.ci, pytest.mark.virtual_time]
 
-STATE = os.path.join(os.path.dirname(os.path.abspath(__file__)), 'state-0.1.0.json')
+STATE = os.path.join(os.path.dirname(os.path.abspath(__file__)), 'state-{}.json')
 LEASE_TTL = 2
 RECORDED = 3.0  # seconds of Redis
 KEY = '{muster:live}:'
@@ -68,7 +68,8 @@ def watch_store(cluster):
     return changes
 
 
-def record(folder, tools, old):
+def record(folder, tools, old, release):
+    assert release in subprocess.check_output([old, '--version'], text=True)
     cluster = start_cluster(folder, tools)
     try:
         for daemon in cluster.daemons.values():
@@ -87,7 +88,7 @@ def record(folder, tools, old):
     finally:
         cluster.close()
     members = {n: pack(os.path.join(folder, n)) for n in cluster.daemons}
-    with open(STATE, 'w', encoding='utf-8') as file:
+    with open(STATE.format(release), 'w', encoding='utf-8') as file:
         file.write('{"members": ' + json.dumps(members, indent=1) + ',\n"store": [\n'
                    + ',\n'.join(map(json.dumps, changes)) + ']}\n')
 
@@ -127,6 +128,8 @@ def beside_the_old(cluster, state):
     pair, counter = leader[1:3], int(leader[3])
     check(own[5:7] == pair and counter - 3 <= int(own[7]) <= counter,
           f'n1 acknowledges the renewals of an old leader: {own[7]} of {counter}')
+    if state['release'] != '0.1.0':
+        return int(pair[0])  # they publish their lease, so n1 need not measure it
     settings = dict(word.split('=') for word in
                     cluster.master.ask('GET', KEY + 'settings:n1').split()[2:])
     check(int(settings.get('old_least', 0)) <= 1000 * LEASE_TTL <= int(settings.get('old_most', 0)),
@@ -160,12 +163,13 @@ def take_over(cluster, tools, state):
     check(any(before.values()) and after == before, f'the history is still there: {after}')
 
 
-def test_takeover(folder, options):
+@pytest.mark.parametrize('release', ['0.1.0', '0.5.0'])
+def test_takeover(folder, options, release):
     if options.record:
         os.mkdir(os.path.join(folder, 'old'))
-        record(os.path.join(folder, 'old'), TOOLS, os.path.abspath(options.record))
-    with open(STATE, encoding='utf-8') as file:
-        state = json.load(file)
+        record(os.path.join(folder, 'old'), TOOLS, os.path.abspath(options.record), release)
+    with open(STATE.format(release), encoding='utf-8') as file:
+        state = {**json.load(file), 'release': release}
     cluster = start_cluster(folder, TOOLS)
     try:
         for name, files in state['members'].items():
