@@ -21,7 +21,7 @@ class Tree:
         self.root = root
         for name in ('pytest.ini tests/conftest.py tests/lib/build_directory.py tests/run-suites '
                      'tests/musterd/conftest.py tests/musterd/live/live_checks.py '
-                     'tools/run tools/test tools/lib.sh .ci/run').split():
+                     'tools/run tools/test tools/coverage tools/lib.sh .ci/run').split():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, root / name)
 
@@ -48,7 +48,7 @@ def test_a_run_of_skipped_tests_has_not_passed(tree):
     assert 'a package is missing' in tree.pytest(77, SKIPS)
 
 
-@pytest.mark.parametrize('script', ['tools/run', 'tools/test', '.ci/run'])
+@pytest.mark.parametrize('script', ['tools/run', 'tools/test', 'tools/coverage', '.ci/run'])
 def test_help_builds_nothing(tree, script):
     assert tree.run(0, script, '--help').startswith('usage: tools/')
     assert not (tree.root / 'build').exists()

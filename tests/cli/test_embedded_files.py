@@ -64,6 +64,7 @@ class Embedded(Case):
             for path in (ROOT / top).rglob("*.[ch]"):
                 source = re.sub(r'"[\s\\]*\n\s*"|#include.*', "", path.read_text())
                 text += "\n".join(re.findall(r'/\*.*?\*/|("(?:[^"\\\n]|\\.)*")', source, re.S))
+        text = re.sub(r"'[^']*' in muster's source tree", "", text)  # this says where it is
         self.assertEqual(re.findall(r"(?<![\w/])(?:docs|examples|tools|tests)/\w\S+", text), [])
         pages = set(re.findall(r"muster docs ([a-z][\w-]+)", text))
         self.assertIn("lua-models", pages)

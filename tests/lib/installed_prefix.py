@@ -11,7 +11,7 @@ from build_directory import BUILD, introspect
 
 
 def option(name: str) -> str:
-    return next(entry['value'] for entry in introspect('buildoptions') if entry['name'] == name)
+    return next(str(row['value']) for row in introspect('buildoptions') if row['name'] == name)
 
 
 def has_system_guard() -> bool:

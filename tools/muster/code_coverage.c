@@ -145,7 +145,8 @@ static void print_summary(const char *page)
                            count[MUSTER_LINE_AFTER_FAULT], count[MUSTER_LINE_NEVER], page);
     if (!has_lines)
         muster_options_say("warning: no lines to cover; that needs 'process: command' in virtual "
-                           "time with Go, Python, Node, or C, C++ or Rust built with -g");
+                           "time with Go, Python, Node, or C, C++ or Rust built with -g. For "
+                           "musterd's core, run 'tools/coverage SCENARIO' in muster's source tree");
     if (request.is_damaged)
         muster_options_say("warning: a script's coverage is malformed, so the report is partial");
     if (request.has_hooks)
