@@ -59,7 +59,7 @@ def output_pattern(shown):
 
 
 class Transcripts(unittest.TestCase):
-    def follow(self, page, directories=("examples", "scenarios")):
+    def follow(self, page, directories=("examples", "scenarios"), prelude=""):
         """Run the page's `console` blocks in one shell, in a stand-in for a built checkout."""
         blocks = "".join(re.findall(r"^```console\n(.*?)^```", read(page), re.M | re.S))
         steps = [step.split("\n", 1) for step in re.split(r"^\$ ", blocks, flags=re.M)[1:]]
@@ -70,12 +70,14 @@ class Transcripts(unittest.TestCase):
             for name in directories:
                 shutil.copytree(os.path.join(ROOT, name), os.path.join(checkout, name))
             tools = os.path.join(checkout, "build", "tools")
-            os.makedirs(tools)
-            os.symlink(PROGRAMS["muster"], os.path.join(tools, "muster"))
+            os.mkdir(os.path.dirname(tools))
+            os.symlink(os.path.dirname(PROGRAMS["muster"]), tools)
+            os.symlink(os.path.join(ROOT, "tools"), os.path.join(checkout, "tools"))
             # Only the guides may assume that muster is already on the PATH.
             path = f"{tools}:{os.defpath}" if page.startswith("docs/") else os.defpath
-            done = subprocess.run(["sh", "-c", script], cwd=checkout, encoding="utf-8", check=False,
+            done = subprocess.run(["sh", "-c", prelude + script], cwd=checkout, encoding="utf-8",
                                   env={**os.environ, "PATH": path, "LC_ALL": "C.UTF-8"},
+                                  check=False,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=300)
         outputs = done.stdout.split("\0")[:-1]
         self.assertEqual(len(outputs), len(steps), done.stdout)
@@ -83,8 +85,17 @@ class Transcripts(unittest.TestCase):
             self.assertTrue(re.fullmatch(output_pattern(shown), output),
                             f"{page}: $ {command}\nthe page shows:\n{shown}it prints:\n{output}")
 
+    @pytest.mark.ci
+    @pytest.mark.needs("musterd", "muster-native")
+    @pytest.mark.uninstrumented("b_sanitize", "b_coverage")
+    @pytest.mark.skipif(not shutil.which("gcovr"), reason="needs gcovr")
     def test_readme(self):
-        self.follow("README.md")
+        path = re.search(r"^export PATH=.*\n", read("README.md"), re.M)[0]
+        with tempfile.TemporaryDirectory() as temporary:
+            self.follow("README.md", prelude=f"{path}export TMPDIR='{temporary}'\n")
+
+    def test_readme_shows_the_example_file(self):
+        self.assertIn(read("examples/three-faults.yaml").split("\n", 1)[1], read("README.md"))
 
     @pytest.mark.ci
     def test_tutorial(self):
