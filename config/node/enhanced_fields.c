@@ -30,7 +30,7 @@ const struct muster_field muster_step_fields[] = {
 
 const struct muster_field muster_policy_fields[] = {
     FIELD("severity_threshold", SHARE, "minimum severity for the chain",
-          INTO(muster_policy, severity_threshold_ppm), .usual = 800000),
+          INTO(muster_chain_policy, severity_threshold_ppm), .usual = 800000),
     FIELD("description", IDLE, "has no effect"),
     FIELD("escalation_chain", MAPPING, "steps, the least invasive first", .form = MUSTER_FIELD_LIST,
           .required = true, .fields = muster_step_fields, .least = 1,

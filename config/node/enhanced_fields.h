@@ -9,7 +9,7 @@ extern const struct muster_field muster_enhanced_fields[]; /* of struct muster_e
 extern const struct muster_field muster_attempt_fields[];  /* of struct muster_intents_options */
 
 /* Mappings within those. */
-extern const struct muster_field muster_policy_fields[];   /* of struct muster_policy */
+extern const struct muster_field muster_policy_fields[];   /* of struct muster_chain_policy */
 extern const struct muster_field muster_step_fields[];     /* of struct muster_policy_step */
 extern const struct muster_field muster_phase_fields[];    /* of struct muster_phase_policy */
 extern const struct muster_field muster_rule_fields[];     /* of struct muster_phase_rule */

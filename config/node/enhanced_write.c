@@ -78,7 +78,7 @@ static void put_policies(const struct writer *w)
 {
     muster_text_add(w->t, ", recovery_policies: {");
     for (uint32_t i = 0; i < w->c->policy_count; i++) {
-        const struct muster_policy *p = &w->c->policy[i];
+        const struct muster_chain_policy *p = &w->c->policy[i];
         muster_field_write_key(w->t, p->type);
         muster_text_add(w->t, "{");
         muster_fields_write(muster_policy_fields, p, w->t);

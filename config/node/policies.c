@@ -66,7 +66,7 @@ static void load_policy(struct enhanced_load *e, const struct muster_doc *node)
         muster_refuse(e->d, node->key_mark, "more than %d policies", MUSTER_POLICIES_MAX);
         return;
     }
-    struct muster_policy *policy = &c->policy[c->policy_count];
+    struct muster_chain_policy *policy = &c->policy[c->policy_count];
     muster_fields_default(muster_policy_fields, policy);
     if (!muster_fields_read(muster_policy_fields, node, "a mapping such as {escalation_chain: […]}",
                             policy, e->d))

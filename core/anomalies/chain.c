@@ -17,8 +17,8 @@ bool chain_is_active(const struct muster_enhanced_recovery *e, const struct must
     return chain_is_taken(x) && now < muster_time_add(x->last_seen, e->cfg->active_for);
 }
 
-const struct muster_policy *chain_policy(const struct muster_enhanced_recovery *e,
-                                         const struct muster_anomaly *x)
+const struct muster_chain_policy *chain_policy(const struct muster_enhanced_recovery *e,
+                                               const struct muster_anomaly *x)
 {
     assert(x->policy < e->cfg->policy_count);
     return &e->cfg->policy[x->policy];
@@ -228,7 +228,7 @@ static bool is_under_recovery(const struct muster_enhanced_recovery *e,
 static void take_blocked_step(struct muster_enhanced_recovery *e, const struct muster_turn *t,
                               struct muster_anomaly *x)
 {
-    const struct muster_policy *policy = chain_policy(e, x);
+    const struct muster_chain_policy *policy = chain_policy(e, x);
     x->due = MUSTER_NEVER;
     for (uint32_t i = 0; i < policy->count && !is_under_recovery(e, x); i++) {
         if ((x->blocked >> i & 1) == 0)

@@ -48,8 +48,8 @@ static inline bool chain_is_taken(const struct muster_anomaly *x)
 bool chain_is_active(const struct muster_enhanced_recovery *e, const struct muster_anomaly *x,
                      muster_time now);
 /* The policy of an anomaly that has one (asserted). */
-const struct muster_policy *chain_policy(const struct muster_enhanced_recovery *e,
-                                         const struct muster_anomaly *x);
+const struct muster_chain_policy *chain_policy(const struct muster_enhanced_recovery *e,
+                                               const struct muster_anomaly *x);
 /* The facts that conditions of this anomaly's chain refer to, as they are now. */
 const struct muster_condition_facts *chain_facts(struct muster_enhanced_recovery *e,
                                                  struct muster_anomaly *x, muster_time now);

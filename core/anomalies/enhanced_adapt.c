@@ -22,7 +22,7 @@ static bool is_same_policy(const struct muster_enhanced_config *a, uint32_t i,
 {
     if (i == MUSTER_POLICIES_MAX || k == MUSTER_POLICIES_MAX)
         return i == k;
-    const struct muster_policy *p = &a->policy[i], *q = &b->policy[k];
+    const struct muster_chain_policy *p = &a->policy[i], *q = &b->policy[k];
     return p->severity_threshold_ppm == q->severity_threshold_ppm && p->count == q->count &&
            has_same_bytes(&a->step[p->first], &b->step[q->first], p->count * sizeof a->step[0]);
 }

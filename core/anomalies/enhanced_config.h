@@ -17,7 +17,7 @@ struct muster_policy_step {
     char params[MUSTER_PARAMS_MAX + 1]; /* JSON, handed to the action; may be empty */
 };
 
-struct muster_policy {
+struct muster_chain_policy {
     char type[MUSTER_NAME_MAX + 1];  /* of anomaly */
     uint32_t severity_threshold_ppm; /* at least */
     uint32_t first, count;           /* its steps */
@@ -31,7 +31,7 @@ struct muster_zoned {
 
 /* Plain data, filled by config/node/. It outlives the node, which does not copy it. */
 struct muster_enhanced_config {
-    struct muster_policy policy[MUSTER_POLICIES_MAX];
+    struct muster_chain_policy policy[MUSTER_POLICIES_MAX];
     uint32_t policy_count;
     struct muster_policy_step step[MUSTER_POLICY_STEPS_MAX];
     uint32_t step_count;

@@ -220,7 +220,7 @@ static void note_report(struct muster_enhanced_recovery *e, struct muster_turn *
 static void refuse_chain(struct muster_enhanced_recovery *e, struct muster_turn *t,
                          struct muster_anomaly *x, const char *remedy)
 {
-    const struct muster_policy *p = chain_policy(e, x);
+    const struct muster_chain_policy *p = chain_policy(e, x);
     struct muster_trigger trigger = chain_trigger(e, x, e->cfg->step[p->first].action);
     trigger.remedy = remedy;
     muster_intents_refuse(&e->base.intents, t, &trigger, MUSTER_RESULT_CONDITION_NOT_MET,

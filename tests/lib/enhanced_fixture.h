@@ -42,7 +42,7 @@ static inline void add_action(const char *name, enum muster_scope scope)
 
 static inline void add_policy(const char *type, uint32_t threshold_ppm)
 {
-    struct muster_policy *p = &enhanced.policy[enhanced.policy_count++];
+    struct muster_chain_policy *p = &enhanced.policy[enhanced.policy_count++];
     snprintf(p->type, sizeof p->type, "%s", type);
     p->severity_threshold_ppm = threshold_ppm;
     p->first = enhanced.step_count;

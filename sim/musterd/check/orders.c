@@ -143,10 +143,10 @@ struct muster_check_report muster_check_read_report(struct muster_bytes text)
     return report;
 }
 
-const struct muster_policy *muster_check_policy(const struct muster_enhanced_config *e,
-                                                const char *type)
+const struct muster_chain_policy *muster_check_policy(const struct muster_enhanced_config *e,
+                                                      const char *type)
 {
-    const struct muster_policy *other = NULL;
+    const struct muster_chain_policy *other = NULL;
     for (uint32_t i = 0; i < e->policy_count; i++) {
         if (strcmp(e->policy[i].type, type) == 0)
             return &e->policy[i];

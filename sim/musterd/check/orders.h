@@ -57,8 +57,8 @@ struct muster_check_report muster_check_read_report(struct muster_bytes text);
 /* Types of anomalies that are followed: more than a process keeps, for some are crowded out. */
 #define MUSTER_CHECK_ANOMALIES (4 * MUSTER_ANOMALIES_MAX)
 /* The policy for a type; null: there is none. */
-const struct muster_policy *muster_check_policy(const struct muster_enhanced_config *e,
-                                                const char *type);
+const struct muster_chain_policy *muster_check_policy(const struct muster_enhanced_config *e,
+                                                      const char *type);
 /* Whether the text of a note has this part. */
 bool muster_check_contains(struct muster_bytes text, const char *part);
 /* The type of anomaly in the text of action_started or action_prepared, a span of it; empty: the

@@ -39,7 +39,7 @@ static void init(void *self, const struct muster_world *w)
 
 static void call_policy(struct anomaly *a, const struct muster_enhanced_config *e, muster_time now)
 {
-    const struct muster_policy *policy = muster_check_policy(e, a->type);
+    const struct muster_chain_policy *policy = muster_check_policy(e, a->type);
     if (a->called || !policy || policy->count == 0 || a->severity_ppm == MUSTER_FACT_UNKNOWN ||
         a->severity_ppm < policy->severity_threshold_ppm)
         return;

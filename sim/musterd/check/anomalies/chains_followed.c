@@ -10,7 +10,7 @@ enum progress { RESTS, DUE, RUNS };
 /* Times are true time. */
 struct chain {
     char type[MUSTER_NAME_MAX + 1]; /* empty: a free place */
-    const struct muster_policy *policy;
+    const struct muster_chain_policy *policy;
     muster_time last_told, first_told;
     uint32_t severity_ppm; /* when it was answered last */
     enum progress progress;

@@ -128,7 +128,7 @@ static bool may_be(bool value, const struct muster_condition *condition, const s
 static bool has_step(const struct muster_enhanced_config *e, const struct process *p,
                      const struct anomaly *x, uint64_t action, bool value, muster_time now)
 {
-    const struct muster_policy *policy = muster_check_policy(e, x->type);
+    const struct muster_chain_policy *policy = muster_check_policy(e, x->type);
     struct muster_condition_facts facts = facts_of(e, p, x, now);
     for (uint32_t i = 0; policy && i < policy->count; i++) {
         const struct muster_policy_step *step = &e->step[policy->first + i];
@@ -144,7 +144,7 @@ static bool has_step(const struct muster_enhanced_config *e, const struct proces
 static bool may_escalate(const struct muster_enhanced_config *e, const struct anomaly *x,
                          uint64_t action)
 {
-    const struct muster_policy *policy = muster_check_policy(e, x->type);
+    const struct muster_chain_policy *policy = muster_check_policy(e, x->type);
     if (!policy || !e->auto_escalate || x->failures == 0 ||
         x->failures < e->escalation_failure_threshold)
         return false;
