@@ -30,6 +30,13 @@ enum muster_scope {
     MUSTER_SCOPE_CLUSTER = 1, /* runs on the leader alone, with its epoch */
 };
 
+/* Whether a run of a cluster action for one member delays it for the others, too. */
+enum muster_cooldown_per {
+    MUSTER_COOLDOWN_DEFAULT = 0, /* cluster */
+    MUSTER_COOLDOWN_PER_CLUSTER = 1,
+    MUSTER_COOLDOWN_PER_MEMBER = 2,
+};
+
 /* An action of the recovery orchestrator. */
 struct muster_action_config {
     char name[MUSTER_NAME_MAX + 1];
@@ -38,6 +45,7 @@ struct muster_action_config {
     muster_dur cooldown;  /* time from the end of an action to its next start */
     muster_dur timeout;   /* for each attempt, from its start at the target */
     uint32_t max_retries; /* attempts after a failure */
+    enum muster_cooldown_per cooldown_per;
 };
 
 /* The basic recovery orchestrator (docs/musterd/recovery.md). */
@@ -50,6 +58,7 @@ struct muster_recovery_config {
     uint32_t min_anomaly_accuracy_ppm; /* below, when reported -> safe_mode */
     struct muster_action_config action[MUSTER_ACTIONS_MAX];
     uint32_t action_count; /* circuit_restart, cache_purge, safe_mode come first */
+    bool system_failed;    /* `system: FAILED` -> safe_mode */
 };
 
 enum muster_action_index {
@@ -105,6 +114,9 @@ enum muster_health_failover {
 };
 
 struct muster_enhanced_config;
+struct muster_policy;
+
+#define MUSTER_POLICY_SETTINGS_MAX 256 /* bytes */
 
 /* The name of each in files, its default and its limits: base/config_fields.c. */
 struct muster_config {
@@ -149,6 +161,8 @@ struct muster_config {
     muster_dur old_lease_ttl; /* the lease_ttl of members of version 0.1.0; 0: not stated */
     enum muster_health_failover health_failover;
     muster_dur health_start_period, health_recovery_time; /* 0: set by muster_config_finish */
+    const struct muster_policy *policy;                   /* recovery/policy.h; may be null */
+    uint64_t policy_settings[MUSTER_POLICY_SETTINGS_MAX / sizeof(uint64_t)];
 };
 
 static inline bool muster_config_fails_over(const struct muster_config *c)

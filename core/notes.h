@@ -190,7 +190,13 @@ extern "C" {
     X(ELIGIBILITY, eligibility, (state),                                                           \
       "whether this member may succeed an unhealthy leader has changed (text: the state)")         \
     X(UNHEALTHY, unhealthy, (epoch, hands_over, successor),                                        \
-      "this leader is unhealthy (text: whether another member takes over)")
+      "this leader is unhealthy (text: whether another member takes over)")                        \
+    X(POLICY_STATE, policy_state, (lost),                                                          \
+      "the policy's state has changed or was lost (text: its fields that are not 0, or why)")      \
+    X(POLICY_FAULT, policy_fault, (NONE),                                                          \
+      "an invalid or nondeterministic decision of the policy was dropped (text: why)")             \
+    X(ANOMALY_FORWARDED, anomaly_forwarded, (decision, severity, confidence, subject),             \
+      "the leader has decided on another member's anomaly (text: its type, and why)")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

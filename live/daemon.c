@@ -3,6 +3,7 @@
 #include "live/daemon.h"
 
 #include "core/anomalies/enhanced_state.h"
+#include "core/node/status_exchange.h"
 #include "live/admin/admin_api.h"
 #include "live/duty_port.h"
 #include "live/health/health_probe.h"
@@ -120,7 +121,8 @@ static void on_operator_command(void *cookie, uint64_t verb, const char *text)
 {
     struct daemon *d = cookie;
     const bool needs_enhanced = verb == MUSTER_VERB_PHASE || verb == MUSTER_VERB_DRY_RUN ||
-                                verb == MUSTER_VERB_ACKNOWLEDGE || verb == MUSTER_VERB_ANOMALY;
+                                verb == MUSTER_VERB_ACKNOWLEDGE ||
+                                (verb == MUSTER_VERB_ANOMALY && !d->config->core.policy);
     if (needs_enhanced && !d->config->core.enhanced)
         say(d, MUSTER_LIVE_WARNING, "not_understood",
             "this command needs 'orchestrator: enhanced'");
@@ -161,9 +163,8 @@ static bool open_all(struct daemon *d)
                                                .state = c->state,
                                                .health = c->health[0] ? c->health : NULL,
                                                .health_options = &c->health_options,
-                                               .anomalies = c->core.enhanced
-                                                                ? c->core.enhanced->active_for
-                                                                : 0,
+                                               .anomalies =
+                                                   muster_config_anomaly_lifetime(&c->core),
                                                .actions = &c->actions,
                                                .duty = &c->duty,
                                                .record = record,

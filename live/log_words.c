@@ -39,7 +39,10 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_VOTER_UNFIT:
     case MUSTER_NOTE_ORDERS_LOST:
     case MUSTER_NOTE_FOREIGN_CLUSTER:
+    case MUSTER_NOTE_POLICY_FAULT:
         return MUSTER_LIVE_ERROR;
+    case MUSTER_NOTE_POLICY_STATE:
+        return r->policy_state.lost ? MUSTER_LIVE_WARNING : MUSTER_LIVE_INFO;
     case MUSTER_NOTE_PROMISE_FAILED:
     case MUSTER_NOTE_STALLED:
     case MUSTER_NOTE_LOCAL_COOLDOWNS_LOST:

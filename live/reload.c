@@ -7,6 +7,7 @@
 #include "config/yaml/fields.h"
 #include "core/node/node_report.h"
 #include "core/node/reconfigure.h"
+#include "core/node/status_exchange.h"
 #include "live/duty_port.h"
 #include "live/health/health_probe.h"
 #include "live/memory_or_exit.h"
@@ -187,9 +188,8 @@ static void configure_ports(const struct muster_live_reload *r)
     const struct muster_live_host_options ports = {.store = &c->store,
                                                    .health = c->health,
                                                    .health_options = &c->health_options,
-                                                   .anomalies = c->core.enhanced
-                                                                    ? c->core.enhanced->active_for
-                                                                    : 0,
+                                                   .anomalies =
+                                                       muster_config_anomaly_lifetime(&c->core),
                                                    .actions = &actions,
                                                    .duty = &duty};
     muster_live_host_configure_ports(r->parts.host, &ports);

@@ -118,7 +118,7 @@ const char *muster_word_of(const struct muster_record *r, const char *argument, 
         return muster_fallback_cause_text(value);
     if (note == MUSTER_NOTE_CONSENSUS && is(argument, "outcome"))
         return WORD(outcome_words, value);
-    if (note == MUSTER_NOTE_ANOMALY)
+    if (note == MUSTER_NOTE_ANOMALY || note == MUSTER_NOTE_ANOMALY_FORWARDED)
         return anomaly_text(argument, value);
     if (note == MUSTER_NOTE_HEALTH && is(argument, "class"))
         return WORD(class_words, value);

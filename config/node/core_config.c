@@ -4,6 +4,7 @@
 
 #include "config/node/action_fields.h"
 #include "config/node/duty_config.h"
+#include "config/node/policy_config.h"
 #include "config/node/time_advice.h"
 #include "config/yaml/fields.h"
 #include "core/base/config_fields.h"
@@ -44,6 +45,8 @@ static void load_actions(struct muster_recovery_config *r, const struct muster_d
         struct muster_action_config *a = take_action(r, one, d);
         if (a && !muster_doc_is_null(one))
             muster_fields_read(muster_action_fields, one, "a mapping such as {timeout: 30s}", a, d);
+        if (a && a->scope == MUSTER_SCOPE_LOCAL && a->cooldown_per == MUSTER_COOLDOWN_PER_CLUSTER)
+            muster_refuse(d, one->key_mark, "'cooldown_per: cluster' needs 'scope: cluster'");
     }
 }
 
@@ -207,8 +210,10 @@ int muster_core_config_load(struct muster_config *c, const struct muster_doc *ma
         muster_fields_check(keys ? keys : &own, mapping, d);
         muster_fields_load(muster_config_fields, mapping, c, d);
         load_cluster(c, muster_field_value(mapping, "cluster"), d);
+        muster_policy_config_load(c, mapping, d);
         load_actions(&c->recovery, mapping, d);
-        load_cooldowns(&c->recovery, mapping, d);
+        if (c->policy || !muster_field_value(mapping, "policy")) /* else its actions are unknown */
+            load_cooldowns(&c->recovery, mapping, d);
         muster_duty_config_load(c, mapping, d);
         warn_of_wire(c, mapping, d);
         check_failover(c, mapping, d);

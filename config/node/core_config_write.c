@@ -4,6 +4,7 @@
 
 #include "config/node/duty_config.h"
 #include "config/node/enhanced_parts.h"
+#include "config/node/policy_config.h"
 #include "core/base/config_fields.h"
 #include "core/recovery/action_names.h"
 
@@ -57,6 +58,7 @@ void muster_core_config_write_after(const struct muster_config *c,
     muster_text_add(t, "'");
     muster_fields_write(muster_config_fields, c, t);
     muster_duty_config_write(c, t);
+    muster_policy_config_write(c, t);
     write_actions(t, c, before);
     if (c->enhanced)
         write_enhanced(t, c);

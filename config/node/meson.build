@@ -21,6 +21,8 @@ config_sources += files(
   'params.c',
   'phases.c',
   'policies.c',
+  'policy_config.c',
+  'policy_registry.c',
   'reload_rules.c',
   'retry_fields.c',
   'time_advice.c',

@@ -4,6 +4,7 @@
 
 #include "config/yaml/memory.h"
 #include "core/base/config_fields.h"
+#include "core/node/status_exchange.h"
 
 #include <string.h>
 
@@ -51,6 +52,10 @@ static bool has_same_indices(const struct muster_recovery_config *next,
 int muster_reload_keep_actions(struct muster_node_config *next, const struct muster_config *running,
                                struct muster_diagnostics *d)
 {
+    if (next->core.policy != running->policy) {
+        muster_reload_refuse(d, "policy.name' or 'policy.version");
+        return MUSTER_E_INVALID;
+    }
     if (has_same_indices(&next->core.recovery, &running->recovery))
         return 0;
     struct muster_memory memory = {0};
@@ -212,6 +217,11 @@ int muster_reload_check(const struct muster_config *next, const struct muster_co
     check_scopes(&next->recovery, &running->recovery, d);
     check_switch(next->duty.has_program, running->duty.has_program, "while_leading", d);
     check_switch(next->duty.has_on_change, running->duty.has_on_change, "on_change", d);
+    check_switch(muster_config_shares_status(next), muster_config_shares_status(running),
+                 next->recovery.system_failed != running->recovery.system_failed
+                     ? "thresholds.system_failed"
+                     : "forward_anomalies",
+                 d);
     if ((next->enhanced != NULL) != (running->enhanced != NULL)) {
         muster_reload_refuse(d, "orchestrator");
         return MUSTER_E_INVALID;

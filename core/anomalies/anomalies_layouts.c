@@ -12,7 +12,7 @@ static const struct muster_layout muster_recurrence_slot_layout =
                   INDEX(struct muster_recurrence_slot, first, MUSTER_RECURRENCE_TIMES_MAX - 1),
                   INDEX(struct muster_recurrence_slot, count, MUSTER_RECURRENCE_TIMES_MAX));
 
-static const struct muster_layout muster_recurrence_layout =
+const struct muster_layout muster_recurrence_layout =
     MUSTER_LAYOUT(struct muster_recurrence,
                   PART(struct muster_recurrence, slot, muster_recurrence_slot_layout));
 
@@ -41,6 +41,8 @@ static const struct muster_layout muster_anomaly_layout = MUSTER_LAYOUT(
     KEPT(struct muster_anomaly, policy, type, name, metadata, first_seen, last_seen, answered,
          strength, chain, step, phase, beyond, failures, blocked, comes_again, due),
     KEPT(struct muster_anomaly, intent, answer, answer_phase, answer_decision, answer_due),
+    KEPT(struct muster_anomaly, report_id, occurrence_id),
+    INDEX(struct muster_anomaly, origin, MUSTER_MEMBERS_MAX),
     PART(struct muster_anomaly, facts, muster_condition_facts_layout),
     PART(struct muster_anomaly, block, muster_why_not_layout),
     PART(struct muster_anomaly, answer_block, muster_why_not_layout));
@@ -50,7 +52,7 @@ static const struct muster_layout muster_enhanced_recovery_layout =
                   LEFT_OUT(struct muster_enhanced_recovery, cfg, node_cfg),
                   KEPT(struct muster_enhanced_recovery, phase_ordered, dry_run_ordered, changes,
                        heard_from, was_blind, vote_ttl, dry_run_by_config, orders_unsent,
-                       orders_version, asked_at),
+                       orders_version, asked_at, is_crowded),
                   PART(struct muster_enhanced_recovery, base, muster_basic_recovery_layout),
                   PART(struct muster_enhanced_recovery, phase, muster_phase_layout),
                   PART(struct muster_enhanced_recovery, orders, muster_orders_layout),

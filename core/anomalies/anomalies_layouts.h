@@ -5,6 +5,8 @@
 
 #include "core/base/layout.h"
 
+extern const struct muster_layout muster_recurrence_layout;
+
 /* For struct muster_orchestrator_kind: of a struct muster_enhanced_recovery. */
 void muster_enhanced_recovery_state(void *self, struct muster_state *s);
 

@@ -33,7 +33,7 @@ const struct muster_condition_facts *chain_facts(struct muster_enhanced_recovery
     x->facts.simultaneous_faults = 0;
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         const struct muster_anomaly *other = &e->anomaly[i];
-        if (!chain_is_active(e, other, now))
+        if (!chain_is_active(e, other, now) || other->origin != x->origin)
             continue;
         x->facts.simultaneous_faults++;
         if (other->type != MUSTER_NAME_NONE)
@@ -46,7 +46,7 @@ struct muster_trigger chain_trigger(const struct muster_enhanced_recovery *e,
                                     const struct muster_anomaly *x, uint32_t action)
 {
     return (struct muster_trigger){.action = action,
-                                   .subject = e->base.place->index,
+                                   .subject = chain_subject(e, x),
                                    .is_true = true,
                                    .cause = MUSTER_CAUSE_ANOMALY,
                                    .value = x->facts.severity_ppm == MUSTER_FACT_UNKNOWN
@@ -64,6 +64,9 @@ static enum muster_result consider(struct muster_enhanced_recovery *e, struct mu
                                    const struct muster_trigger *d, struct muster_why_not *block)
 {
     struct muster_intents *intents = &e->base.intents;
+    if (d->subject != e->base.place->index &&
+        intents->cfg->action[d->action].scope == MUSTER_SCOPE_LOCAL)
+        return MUSTER_RESULT_CONDITION_NOT_MET; /* only that member can run it */
     if (muster_intents_runs(intents, d->action, d->subject) == 0)
         return muster_intents_consider(intents, t, d, block);
     muster_intents_refuse(intents, t, d, MUSTER_RESULT_SKIPPED_CONCURRENCY, block);
@@ -88,17 +91,19 @@ static bool is_passing(uint32_t result)
 
 /* The rule that stops an action now. */
 static struct muster_why_not ask(const struct muster_enhanced_recovery *e,
-                                 const struct muster_turn *t, uint32_t action)
+                                 const struct muster_turn *t, const struct muster_anomaly *x,
+                                 uint32_t action)
 {
-    return muster_intents_ask(&e->base.intents, t, action, e->base.place->index);
+    return muster_intents_ask(&e->base.intents, t, action, chain_subject(e, x));
 }
 
 /* Whether an action that a rule has stopped is due again: at its time, or when no rule stops it. */
 static bool is_due(const struct muster_enhanced_recovery *e, const struct muster_turn *t,
-                   muster_time due, const struct muster_why_not *block, uint32_t action)
+                   const struct muster_anomaly *x, muster_time due,
+                   const struct muster_why_not *block, uint32_t action)
 {
     return t->now >= due || (block->result != MUSTER_RESULT_SUCCESS &&
-                             ask(e, t, action).result == MUSTER_RESULT_SUCCESS);
+                             ask(e, t, x, action).result == MUSTER_RESULT_SUCCESS);
 }
 
 void chain_answer(struct muster_enhanced_recovery *e, struct muster_turn *t,
@@ -203,23 +208,24 @@ static bool take_step(struct muster_enhanced_recovery *e, struct muster_turn *t,
     return false;
 }
 
-static bool is_run_for(const struct muster_run *run, const struct muster_anomaly *x)
+static bool is_run_for(const struct muster_enhanced_recovery *e, const struct muster_run *run,
+                       const struct muster_anomaly *x)
 {
     return run->state != MUSTER_RUN_NONE && run->record.cause == MUSTER_CAUSE_ANOMALY &&
-           strcmp(run->record.text, x->name) == 0;
+           strcmp(run->record.text, x->name) == 0 && run->record.subject == chain_subject(e, x);
 }
 
 void chain_mark_dropped(struct muster_enhanced_recovery *e, const struct muster_anomaly *x)
 {
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
-        e->base.intents.run[i].is_cause_dropped |= is_run_for(&e->base.intents.run[i], x);
+        e->base.intents.run[i].is_cause_dropped |= is_run_for(e, &e->base.intents.run[i], x);
 }
 
 static bool is_under_recovery(const struct muster_enhanced_recovery *e,
                               const struct muster_anomaly *x)
 {
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
-        if (is_run_for(&e->base.intents.run[i], x))
+        if (is_run_for(e, &e->base.intents.run[i], x))
             return true;
     return false;
 }
@@ -233,7 +239,7 @@ static void take_blocked_step(struct muster_enhanced_recovery *e, const struct m
     for (uint32_t i = 0; i < policy->count && !is_under_recovery(e, x); i++) {
         if ((x->blocked >> i & 1) == 0)
             continue;
-        struct muster_why_not why = ask(e, t, e->cfg->step[policy->first + i].action);
+        struct muster_why_not why = ask(e, t, x, e->cfg->step[policy->first + i].action);
         if (why.until > t->now)
             x->due = muster_time_min(x->due, why.until);
         if (why.result != MUSTER_RESULT_SUCCESS)
@@ -290,7 +296,7 @@ void chain_advance(struct muster_enhanced_recovery *e, struct muster_turn *t)
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         struct muster_anomaly *x = &e->anomaly[i];
         if (chain_is_taken(x) && x->answer != MUSTER_NAME_NONE && t->notes_left > 0 &&
-            is_due(e, t, x->answer_due, &x->answer_block, x->answer))
+            is_due(e, t, x, x->answer_due, &x->answer_block, x->answer))
             answer_again(e, t, x);
     }
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
@@ -298,7 +304,7 @@ void chain_advance(struct muster_enhanced_recovery *e, struct muster_turn *t)
         if (chain_is_taken(x) && x->chain == MUSTER_CHAIN_RESTS && x->blocked != 0)
             take_blocked_step(e, t, x);
         while (chain_is_taken(x) && x->chain == MUSTER_CHAIN_DUE &&
-               is_due(e, t, x->due, &x->block, step_of(e, x)->action) && take_step(e, t, x))
+               is_due(e, t, x, x->due, &x->block, step_of(e, x)->action) && take_step(e, t, x))
             continue;
     }
 }
@@ -325,7 +331,8 @@ static struct muster_anomaly *find_cause(struct muster_enhanced_recovery *e,
 {
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX && end->cause == MUSTER_CAUSE_ANOMALY; i++) {
         struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_taken(x) && strcmp(x->name, end->text) == 0)
+        if (chain_is_taken(x) && strcmp(x->name, end->text) == 0 &&
+            chain_subject(e, x) == end->subject)
             return x;
     }
     return NULL;
@@ -391,15 +398,16 @@ void chain_ended(struct muster_enhanced_recovery *e, struct muster_turn *t,
     escalate(e, t, x);
 }
 
-enum muster_look chain_look(const struct muster_enhanced_recovery *e, const struct muster_run *run)
+enum muster_look chain_look(const struct muster_enhanced_recovery *e, const struct muster_run *run,
+                            enum muster_system_status system)
 {
-    if (e->health.system == MUSTER_SYSTEM_UNKNOWN)
+    if (system == MUSTER_SYSTEM_UNKNOWN)
         return MUSTER_LOOK_UNKNOWN;
-    if (e->health.system == MUSTER_SYSTEM_FAILED)
+    if (system == MUSTER_SYSTEM_FAILED)
         return MUSTER_LOOK_PERSISTS;
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         const struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_taken(x) && strcmp(x->name, run->record.text) == 0)
+        if (chain_is_taken(x) && is_run_for(e, run, x))
             return x->last_seen > run->since ? MUSTER_LOOK_PERSISTS : MUSTER_LOOK_GONE;
     }
     /* The anomaly is over, unless it was dropped to make room for others. */
@@ -414,6 +422,10 @@ void chain_describe(const struct muster_enhanced_recovery *e, struct muster_text
             continue;
         muster_text_add(t, " anomaly=");
         muster_text_add(t, x->name);
+        if (x->origin > 0) {
+            muster_text_add(t, " of=");
+            muster_text_add(t, e->base.place->names[x->origin - 1]);
+        }
         muster_text_add_number(t, " step=", x->chain == MUSTER_CHAIN_RESTS ? 0 : x->step + 1);
     }
 }

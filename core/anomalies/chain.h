@@ -13,6 +13,10 @@
 void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
                   struct muster_bytes text);
 
+/* Answer what is new about the anomalies of the other members. */
+void chain_forward(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                   const struct muster_sight *sight);
+
 /* The index of the policy for a type of anomaly; MUSTER_POLICIES_MAX: there is none. */
 uint32_t chain_find_policy(const struct muster_enhanced_config *cfg, struct muster_bytes type);
 
@@ -31,8 +35,9 @@ void chain_ended(struct muster_enhanced_recovery *e, struct muster_turn *t,
                  const struct muster_end *end);
 /* The anomaly is dropped to make room, so the actions that it called for cannot be verified. */
 void chain_mark_dropped(struct muster_enhanced_recovery *e, const struct muster_anomaly *x);
-/* Whether the anomaly that called for this action is still there. */
-enum muster_look chain_look(const struct muster_enhanced_recovery *e, const struct muster_run *run);
+/* Whether the anomaly that called for this action is still there. system: of its subject. */
+enum muster_look chain_look(const struct muster_enhanced_recovery *e, const struct muster_run *run,
+                            enum muster_system_status system);
 /* " anomaly=power_fault step=2 …" for people; step 0: at rest. */
 void chain_describe(const struct muster_enhanced_recovery *e, struct muster_text *t);
 
@@ -43,6 +48,13 @@ void chain_answer(struct muster_enhanced_recovery *e, struct muster_turn *t,
 static inline bool chain_is_taken(const struct muster_anomaly *x)
 {
     return x->policy != MUSTER_NAME_NONE;
+}
+
+/* The member that has the anomaly. */
+static inline uint32_t chain_subject(const struct muster_enhanced_recovery *e,
+                                     const struct muster_anomaly *x)
+{
+    return x->origin > 0 ? x->origin - 1 : e->base.place->index;
 }
 
 bool chain_is_active(const struct muster_enhanced_recovery *e, const struct muster_anomaly *x,

@@ -15,7 +15,7 @@ void muster_enhanced_config_defaults(struct muster_enhanced_config *c,
     muster_phase_config_defaults(&c->phases, &actions);
     c->auto_escalate = true;
     c->escalation_failure_threshold = 2;
-    c->active_for = 300 * MUSTER_SECOND;
+    c->active_for = MUSTER_ANOMALY_LIFETIME;
     muster_intents_options_basic(&c->intents);
     muster_history_bounds_defaults(&c->intents.history);
     c->intents.timeout_ppm = 1500000;

@@ -9,6 +9,7 @@
 
 #define MUSTER_POLICIES_MAX     24
 #define MUSTER_POLICY_STEPS_MAX 64 /* of all policies together */
+#define MUSTER_ANOMALY_LIFETIME (300 * MUSTER_SECOND) /* the default of active_for */
 
 struct muster_policy_step {
     uint32_t action;
@@ -46,6 +47,7 @@ struct muster_enhanced_config {
     struct muster_intents_options intents;
     struct muster_zoned zoned[MUSTER_MEMBERS_MAX]; /* by zone; all other members are in zone 0 */
     uint32_t zoned_count;
+    bool forward_anomalies; /* the leader also answers those of other members */
 };
 
 /* The defaults of docs/reference/config-keys.md: no policies, phases that do not decide, breaker

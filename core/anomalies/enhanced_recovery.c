@@ -12,7 +12,8 @@
 #include <assert.h>
 #include <string.h>
 
-_Static_assert(MUSTER_ORDERS_TEXT_MAX + 1 + MUSTER_LEDGER_TEXT_MAX <= MUSTER_LEDGER_MAX,
+_Static_assert(MUSTER_ORDERS_TEXT_MAX + 1 + MUSTER_LEDGER_TEXT_MAX + MUSTER_RECENT_TEXT_MIN <=
+                   MUSTER_LEDGER_MAX,
                "the longest orders and the longest text of the intents fit into the ledger");
 
 static size_t size(const struct muster_config *cfg, const struct muster_place *place)
@@ -44,6 +45,7 @@ static void init(void *self, const struct muster_config *cfg, const struct muste
     e->vote_ttl = cfg->vote_ttl;
     e->node_cfg = cfg;
     muster_basic_recovery_init(&e->base, &cfg->recovery, place, &e->cfg->intents, intent_base);
+    muster_basic_recovery_use_policy(&e->base, cfg);
     if (e->cfg->intents.bounded)
         place_in_zones(e);
     muster_phase_init(&e->phase, &e->cfg->phases);
@@ -159,7 +161,8 @@ static enum muster_look look_at(const struct muster_enhanced_recovery *e,
                                 const struct muster_sight *sight, const struct muster_run *run)
 {
     const struct muster_recovery_config *cfg = e->base.cfg;
-    const struct muster_health *h = &e->health;
+    const struct muster_health *h =
+        sight->status ? &sight->status[run->record.subject].health : &e->health;
     uint64_t failed = failed_of(e, sight, run->record.subject);
     switch ((enum muster_cause)run->record.cause) {
     case MUSTER_CAUSE_CIRCUIT_OPEN:
@@ -173,7 +176,9 @@ static enum muster_look look_at(const struct muster_enhanced_recovery *e,
         return look_of(h->accuracy_ppm != MUSTER_COUNT_UNKNOWN,
                        h->accuracy_ppm < cfg->min_anomaly_accuracy_ppm);
     case MUSTER_CAUSE_ANOMALY:
-        return chain_look(e, run);
+        return chain_look(e, run, h->system);
+    case MUSTER_CAUSE_POLICY: /* never verified */
+    case MUSTER_CAUSE_SYSTEM_FAILED:
     case MUSTER_CAUSE_MANUAL:
         break;
     }
@@ -198,6 +203,8 @@ static enum muster_fallback_mode observe(void *self, struct muster_turn *t,
     struct muster_enhanced_recovery *e = self;
     e->health = *sight->own;
     muster_fallback_observe(&e->base.fallback, t->now, sight->own, t->out);
+    if (e->cfg->forward_anomalies && t->authority->leads)
+        chain_forward(e, t, sight);
     verify(e, t, sight);
     /* Neither the end of a storm nor the count after an outage waits for the next cycle. */
     enum muster_storm storm = e->base.intents.blast.storm;

@@ -66,17 +66,20 @@
  * without waiting for verification. Phase and dry run are standing orders (standing_orders.h): they
  * outlive the process and its leadership, and no action starts before the disk has been read.
  * Knowledge of anomalies is the member's own and ends with it.
+ *
+ * With forward_anomalies the leader also answers the anomalies in the other members' status. Each
+ * has its own chain, whose conditions and verification refer to that member, and which leaves out
+ * local actions. They take only free places, and are the first to be dropped.
  */
 #ifndef MUSTER_CORE_ANOMALIES_ENHANCED_STATE_H
 #define MUSTER_CORE_ANOMALIES_ENHANCED_STATE_H
 
+#include "core/anomalies/anomaly_report.h"
 #include "core/anomalies/enhanced_config.h"
 #include "core/anomalies/standing_orders.h"
 #include "core/recovery/basic_recovery.h"
 
-#define MUSTER_ANOMALIES_MAX   16 /* active at a time */
-#define MUSTER_CHAIN_PAUSE     (2 * MUSTER_SECOND)
-#define MUSTER_ANOMALY_UNKNOWN "unknown_anomaly" /* has the policy of all types without one */
+#define MUSTER_CHAIN_PAUSE (2 * MUSTER_SECOND)
 
 enum muster_chain {
     MUSTER_CHAIN_RESTS,
@@ -111,6 +114,8 @@ struct muster_anomaly {
     enum muster_decision answer_decision;
     muster_time answer_due;
     struct muster_why_not answer_block;
+    uint32_t origin;                   /* 1 + the member that it was forwarded from; 0: own */
+    uint64_t report_id, occurrence_id; /* of a forwarded one, as last seen */
 };
 
 struct muster_enhanced_recovery {
@@ -131,6 +136,7 @@ struct muster_enhanced_recovery {
     struct muster_anomaly anomaly[MUSTER_ANOMALIES_MAX];
     struct muster_health health; /* the newest sample */
     muster_time asked_at;        /* when a look last asked for health */
+    bool is_crowded;             /* a forwarded anomaly waits for a place, and that was noted */
 };
 
 #endif

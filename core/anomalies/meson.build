@@ -2,6 +2,7 @@
 # Reports of anomalies, escalation chains, mission phases, standing orders.
 core_sources += files(
   'anomalies_layouts.c',
+  'anomaly_report.c',
   'apply_orders.c',
   'chain.c',
   'condition.c',

@@ -34,7 +34,7 @@ void muster_phase_config_defaults(struct muster_phase_config *c, const struct mu
     c->default_decision = MUSTER_DECISION_LOG_ONLY;
     c->min_confidence_for_action_ppm = 700000;
     c->min_confidence_for_escalation_ppm = 800000;
-    c->recurrence_window = 3600 * MUSTER_SECOND;
+    c->recurrence_window = MUSTER_RECURRENCE_WINDOW;
     for (uint32_t i = 0; i < MUSTER_DECISION_COUNT; i++) {
         const char *name = muster_decision_action((enum muster_decision)i);
         c->action_of[i] = MUSTER_NAME_NONE;

@@ -12,6 +12,7 @@
 
 #define MUSTER_RECURRENCE_TYPES_MAX 32
 #define MUSTER_RECURRENCE_TIMES_MAX 32 /* counts saturate here */
+#define MUSTER_RECURRENCE_WINDOW    (3600 * MUSTER_SECOND) /* the default */
 
 /* A ring of the newest times, oldest at `first`. */
 struct muster_recurrence_slot {

@@ -2,7 +2,6 @@
 /* Reports of anomalies: where each is remembered, and how it is answered. See
  * enhanced_state.h. */
 #include "core/anomalies/chain.h"
-#include "core/base/json.h"
 #include "core/notes.h"
 
 #include <string.h>
@@ -49,6 +48,8 @@ static bool is_dropped_before(const struct muster_anomaly *x, const struct muste
 {
     if (!chain_is_taken(x) || !chain_is_taken(y))
         return chain_is_taken(y);
+    if ((x->origin > 0) != (y->origin > 0))
+        return x->origin > 0;
     if (is_at_rest(x) != is_at_rest(y))
         return is_at_rest(x);
     return x->last_seen < y->last_seen;
@@ -79,98 +80,34 @@ static void drop(struct muster_enhanced_recovery *e, struct muster_turn *t,
                           &x->block);
 }
 
+static void take_place(const struct muster_enhanced_recovery *e, struct muster_anomaly *place,
+                       struct muster_bytes type, muster_time now)
+{
+    memset(place, 0, sizeof *place);
+    memcpy(place->name, type.at, type.size);
+    place->policy = chain_find_policy(e->cfg, type);
+    place->type = muster_anomaly_type_find(&e->cfg->types, type);
+    reset(place, now);
+}
+
 static struct muster_anomaly *place_of(struct muster_enhanced_recovery *e, struct muster_turn *t,
                                        struct muster_bytes type)
 {
     struct muster_anomaly *place = &e->anomaly[0];
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_taken(x) && muster_text_equal(type, x->name))
+        if (chain_is_taken(x) && x->origin == 0 && muster_text_equal(type, x->name))
             return x;
         if (is_dropped_before(x, place))
             place = x;
     }
     if (chain_is_active(e, place, t->now))
         drop(e, t, place);
-    memset(place, 0, sizeof *place);
-    memcpy(place->name, type.at, type.size);
-    place->policy = chain_find_policy(e->cfg, type);
-    place->type = muster_anomaly_type_find(&e->cfg->types, type);
-    reset(place, t->now);
+    take_place(e, place, type, t->now);
     return place;
 }
 
 /* ---- reports ---- */
-
-struct report {
-    struct muster_bytes type;
-    struct muster_bytes metadata; /* as it came */
-    uint32_t severity_ppm, confidence_ppm, recurrence;
-    bool stands;
-};
-
-static uint32_t number_of(struct muster_bytes text, uint64_t most)
-{
-    uint64_t value;
-    bool good = muster_text_parse_u64(text, &value) == 0 && value <= most;
-    return good ? (uint32_t)value : MUSTER_FACT_UNKNOWN;
-}
-
-/* A type is written into records and the history, so it must not be able to forge a line there. */
-static bool is_type(struct muster_bytes text)
-{
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.at[i] <= ' ' || text.at[i] > '~' || text.at[i] == '"' || text.at[i] == '\\')
-            return false;
-    }
-    return text.size > 0 && text.size <= MUSTER_NAME_MAX;
-}
-
-/* Metadata is handed to other programs, so it must be one JSON object without control
- * characters. */
-static bool is_metadata(struct muster_bytes text)
-{
-    struct muster_json json;
-    struct muster_json_member member;
-    int error = text.size > MUSTER_METADATA_MAX ? MUSTER_E_NOSPACE : muster_json_open(&json, text);
-    while (error == 0)
-        error = muster_json_next(&json, &member);
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.at[i] < ' ' || text.at[i] == 0x7f)
-            return false;
-    }
-    return error == MUSTER_E_NOTFOUND;
-}
-
-static struct report parse(struct muster_bytes text)
-{
-    const uint8_t *end = text.at + text.size;
-    struct report r = {.type = muster_text_bytes(MUSTER_ANOMALY_UNKNOWN),
-                       .severity_ppm = MUSTER_FACT_UNKNOWN,
-                       .confidence_ppm = MUSTER_FACT_UNKNOWN,
-                       .recurrence = MUSTER_FACT_UNKNOWN};
-    for (;;) {
-        struct muster_bytes value = muster_text_token(&text), key;
-        if (value.size == 0)
-            return r;
-        if (!muster_text_split(&value, '=', &key))
-            continue;
-        if (muster_text_equal(key, "metadata")) {
-            r.metadata = (struct muster_bytes){value.at, (size_t)(end - value.at)};
-            return r;
-        }
-        if (muster_text_equal(key, "type") && is_type(value))
-            r.type = value;
-        else if (muster_text_equal(key, "severity_ppm"))
-            r.severity_ppm = number_of(value, MUSTER_PPM);
-        else if (muster_text_equal(key, "confidence_ppm"))
-            r.confidence_ppm = number_of(value, MUSTER_PPM);
-        else if (muster_text_equal(key, "recurrence"))
-            r.recurrence = number_of(value, UINT32_MAX - 1);
-        else if (muster_text_equal(key, "stands"))
-            r.stands = muster_text_equal(value, "yes");
-    }
-}
 
 /* Decide on a report: by the phase-aware handler, or else leave it to the policy, if there is one.
  * comes: count it as a recurrence. */
@@ -179,7 +116,7 @@ static struct muster_phase_decision decide(struct muster_enhanced_recovery *e,
                                            bool comes)
 {
     struct muster_phase_decision d;
-    if (comes)
+    if (comes && x->origin == 0) /* each member counts its own */
         muster_phase_handle(&e->phase, t->now, muster_text_bytes(x->name), &x->facts, &d);
     else
         muster_phase_decide(&e->cfg->phases, e->phase.current, &x->facts, &d);
@@ -193,7 +130,7 @@ static struct muster_phase_decision decide(struct muster_enhanced_recovery *e,
 
 static void note_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
                         const struct muster_anomaly *x, const struct muster_phase_decision *d,
-                        const struct report *r)
+                        const struct muster_anomaly_report *r)
 {
     char text[REPORT_MAX];
     bool left = d->decision == MUSTER_DECISION_CONTROLLED_ACTION && d->action == MUSTER_NAME_NONE;
@@ -204,7 +141,8 @@ static void note_report(struct muster_enhanced_recovery *e, struct muster_turn *
         muster_phase_reason(&shown, &e->cfg->phases, d);
     }
     if (x->policy == MUSTER_POLICIES_MAX && (left || !e->cfg->phases_decide))
-        muster_text_add(&shown, ": no policy speaks of it");
+        muster_text_add(&shown, e->base.intents.policy ? ": left to the recovery policy"
+                                                       : ": no policy speaks of it");
     else if (left)
         muster_text_add(&shown, ": left to its policy");
     if (x->metadata[0])
@@ -212,8 +150,9 @@ static void note_report(struct muster_enhanced_recovery *e, struct muster_turn *
     else if (r->metadata.size > 0)
         muster_text_add(&shown, ", metadata left out: no JSON object, or too long");
     muster_text_add(&shown, x->metadata);
-    muster_put_note_text(t->out, MUSTER_NOTE_ANOMALY, text, d->decision, x->facts.severity_ppm,
-                         x->facts.confidence_ppm, x->facts.recurrence_count);
+    muster_put_note_text(t->out, x->origin ? MUSTER_NOTE_ANOMALY_FORWARDED : MUSTER_NOTE_ANOMALY,
+                         text, d->decision, x->facts.severity_ppm, x->facts.confidence_ppm,
+                         x->origin ? x->origin - 1 : x->facts.recurrence_count);
 }
 
 /* Note why a chain does not start, for its first step. */
@@ -256,11 +195,11 @@ static uint32_t strength_of(const struct muster_enhanced_recovery *e,
 
 /* The active anomaly that a report says persists; null: the report is about a new one. */
 static struct muster_anomaly *find_persisting(struct muster_enhanced_recovery *e, muster_time now,
-                                              const struct report *r)
+                                              const struct muster_anomaly_report *r)
 {
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX && r->stands; i++) {
         struct muster_anomaly *x = &e->anomaly[i];
-        if (chain_is_active(e, x, now) && muster_text_equal(r->type, x->name))
+        if (chain_is_active(e, x, now) && x->origin == 0 && muster_text_equal(r->type, x->name))
             return x;
     }
     return NULL;
@@ -269,7 +208,7 @@ static struct muster_anomaly *find_persisting(struct muster_enhanced_recovery *e
 /* Take the new facts of an anomaly that persists. True when it needs no new answer: nothing has
  * changed since the last one, and it calls for no more. */
 static bool is_answered(struct muster_enhanced_recovery *e, muster_time now,
-                        struct muster_anomaly *x, const struct report *r)
+                        struct muster_anomaly *x, const struct muster_anomaly_report *r)
 {
     struct muster_phase_decision d = {.decision = MUSTER_DECISION_NO_ACTION};
     x->last_seen = now;
@@ -280,25 +219,19 @@ static bool is_answered(struct muster_enhanced_recovery *e, muster_time now,
     return x->answered == e->changes && strength_of(e, x, d.decision) <= x->strength;
 }
 
-void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
-                  struct muster_bytes text)
+/* comes: the report is of a new occurrence. */
+static void answer_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                          struct muster_anomaly *x, struct muster_anomaly_report r, bool comes)
 {
-    struct report r = parse(text);
-    struct muster_anomaly *x = find_persisting(e, t->now, &r);
-    bool comes = x == NULL;
-    if (x && is_answered(e, t->now, x, &r))
+    if (!comes && is_answered(e, t->now, x, &r))
         return;
-    if (comes)
-        x = place_of(e, t, r.type);
-    if (!chain_is_active(e, x, t->now))
-        reset(x, t->now);
     x->last_seen = t->now;
     x->facts.severity_ppm = r.severity_ppm;
     x->facts.confidence_ppm = r.confidence_ppm;
     if (comes)
         x->facts.recurrence_count = r.recurrence;
     memset(x->metadata, 0, sizeof x->metadata);
-    if (is_metadata(r.metadata))
+    if (muster_anomaly_is_metadata(r.metadata))
         memcpy(x->metadata, r.metadata.at, r.metadata.size);
     (void)chain_facts(e, x, t->now);
     struct muster_phase_decision d = decide(e, t, x, comes);
@@ -317,4 +250,83 @@ void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
         start_chain(e, t, x);
     else
         refuse_chain(e, t, x, "another decision of the phase-aware handler");
+}
+
+void chain_report(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                  struct muster_bytes text)
+{
+    const struct muster_anomaly_report r = muster_anomaly_parse(text);
+    struct muster_anomaly *x = find_persisting(e, t->now, &r);
+    bool comes = x == NULL;
+    if (comes)
+        x = place_of(e, t, r.type);
+    if (!chain_is_active(e, x, t->now))
+        reset(x, t->now);
+    answer_report(e, t, x, r, comes);
+}
+
+/* ---- anomalies of other members ---- */
+
+/* The place that it has, else a free one, else null. */
+static struct muster_anomaly *forwarded_place(struct muster_enhanced_recovery *e, muster_time now,
+                                              uint32_t member, const char *type)
+{
+    struct muster_anomaly *unused = NULL;
+    for (struct muster_anomaly *x = e->anomaly; x < e->anomaly + MUSTER_ANOMALIES_MAX; x++) {
+        if (!chain_is_taken(x))
+            unused = x;
+        else if (x->origin == 1 + member && strcmp(x->name, type) == 0)
+            return x;
+    }
+    if (unused) {
+        take_place(e, unused, muster_text_bytes(type), now);
+        unused->origin = 1 + member;
+    }
+    return unused;
+}
+
+static void answer_forwarded(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                             struct muster_anomaly *x, const struct muster_active_anomaly *a)
+{
+    const struct muster_anomaly_report r = {.metadata = muster_text_bytes(a->metadata),
+                                            .severity_ppm = a->severity_ppm,
+                                            .confidence_ppm = a->confidence_ppm,
+                                            .recurrence = a->recurrence};
+    const bool is_new = x->report_id == 0 || !chain_is_active(e, x, t->now);
+    if (is_new)
+        reset(x, muster_time_since(t->now, a->active_for));
+    answer_report(e, t, x, r, is_new || x->occurrence_id != a->occurrence_id);
+    x->last_seen = muster_time_since(t->now, a->reported_ago);
+    x->report_id = a->report_id;
+    x->occurrence_id = a->occurrence_id;
+}
+
+static void note_crowded(const struct muster_turn *t, uint32_t member,
+                         const struct muster_active_anomaly *a)
+{
+    char room[REPORT_MAX];
+    struct muster_text text = muster_text_in(room, sizeof room);
+    muster_text_add(&text, a->type);
+    muster_text_add(&text, ": it and later ones wait, because the leader has 16 active anomalies");
+    muster_put_note_text(t->out, MUSTER_NOTE_ANOMALY_FORWARDED, room, MUSTER_DECISION_NO_ACTION,
+                         a->severity_ppm, a->confidence_ppm, member);
+}
+
+void chain_forward(struct muster_enhanced_recovery *e, struct muster_turn *t,
+                   const struct muster_sight *sight)
+{
+    bool is_crowded = false;
+    for (uint32_t i = 0; i < sight->count; i++) {
+        const struct muster_member_status *m = &sight->status[i];
+        for (uint32_t k = 0; k < m->anomaly_count && i != e->base.place->index; k++) {
+            const struct muster_active_anomaly *a = &m->anomaly[k];
+            struct muster_anomaly *x = forwarded_place(e, t->now, i, a->type);
+            if (x && x->report_id != a->report_id)
+                answer_forwarded(e, t, x, a);
+            else if (!x && !is_crowded && !e->is_crowded)
+                note_crowded(t, i, a);
+            is_crowded |= !x;
+        }
+    }
+    e->is_crowded = is_crowded;
 }

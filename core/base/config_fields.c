@@ -13,6 +13,7 @@ static const char *const releases[] = {"this", "0.1.0", NULL};
 static const char *const store_lost[] = {"local_only", "freeze", NULL};
 static const char *const failovers[] = {"none", "node", "program", NULL};
 static const char *const scopes[] = {"local", "cluster", NULL};
+static const char *const cooldown_units[] = {"cluster", "member", NULL};
 static const char *const on_exits[] = {"restart", "stop", NULL};
 
 static const struct muster_field coordinator_fields[] = {
@@ -34,6 +35,9 @@ static const struct muster_field threshold_fields[] = {
     FIELD("min_anomaly_accuracy", SHARE,
           "a lower reported accuracy calls for `safe_mode`; the leader sees only its own",
           INTO(muster_recovery_config, min_anomaly_accuracy_ppm), .usual = 800000),
+    FIELD("system_failed", BOOLEAN,
+          "`system: FAILED`, as after a failed probe, calls for `safe_mode`; set on all members",
+          INTO(muster_recovery_config, system_failed), .least = true, .otherwise = "false"),
     {0},
 };
 
@@ -50,6 +54,9 @@ const struct muster_field muster_action_fields[] = {
     FIELD("cooldown", SECONDS,
           "minimum time between the orchestrator's runs of it, from end to start",
           INTO(muster_action_config, cooldown), .usual = 300 * MUSTER_SECOND),
+    FIELD("cooldown_per", WORD, "`member`: a run for one member does not delay it for the others",
+          INTO(muster_action_config, cooldown_per), .words = cooldown_units,
+          .least = MUSTER_COOLDOWN_PER_CLUSTER, .otherwise = "`cluster`"),
     FIELD("scope", WORD, "whose orchestrator runs it: every member's, or only the leader's",
           INTO(muster_action_config, scope), .words = scopes, .usual = MUSTER_SCOPE_CLUSTER,
           .otherwise =
@@ -136,7 +143,7 @@ const struct muster_field muster_config_fields[] = {
           INTO(muster_config, work_remembered)),
     FIELD("enabled", BOOLEAN, "false: the orchestrator starts nothing, even on `trigger`",
           INTO(muster_config, recovery.enabled), .usual = true),
-    FIELD("poll_interval", SECONDS, "how often `thresholds` are evaluated",
+    FIELD("poll_interval", SECONDS, "how often `thresholds` or the `policy` are evaluated",
           INTO(muster_config, recovery.poll_interval), .usual = 30 * MUSTER_SECOND, .least = 1),
     FIELD("thresholds", MAPPING, "health thresholds that trigger actions",
           INTO(muster_config, recovery), .fields = threshold_fields,
@@ -147,6 +154,8 @@ const struct muster_field muster_config_fields[] = {
     FIELD("cooldowns", SECONDS, "the same as `cooldown` of the action",
           .form = MUSTER_FIELD_BY_NAME, .names = MUSTER_ACTION_NAME,
           .example = "{safe_mode: 300s}"),
+    FIELD("policy", ANY, "`name` and settings of a recovery policy that is built into the program",
+          .example = "{name: careful}"),
     FIELD("logging", IDLE, "has no effect"),
     FIELD("services", IDLE, "has no effect"),
     FIELD("redis", ANY, "the AstraGuard package's name for `store` of musterd"),

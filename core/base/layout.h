@@ -17,6 +17,10 @@
 
 #include "core/base/text.h"
 
+#ifdef __cplusplus
+extern "C" {
+#endif
+
 #define MUSTER_STATE_FORM 1
 
 struct muster_layout_row {
@@ -95,7 +99,7 @@ struct muster_layout {
 #define EACH_16(row, type, field, ...) row(type, field), EACH_15(row, type, __VA_ARGS__)
 
 /* The parts of a process's state: structs, or arrays of them, each with a name. */
-#define MUSTER_STATE_PARTS_MAX 8
+#define MUSTER_STATE_PARTS_MAX 16
 struct muster_state {
     uint32_t count;
     struct muster_state_part {
@@ -115,5 +119,9 @@ void muster_state_write(const struct muster_state *s, struct muster_text *t);
  * must not be used then. */
 const char *muster_state_read(const struct muster_state *s, struct muster_bytes text, char *room,
                               size_t size);
+
+#ifdef __cplusplus
+}
+#endif
 
 #endif

@@ -29,6 +29,7 @@ extern "C" {
 #define MUSTER_TAG_SAMPLE       0x40 /* request for health */
 #define MUSTER_TAG_ORDERS       0x47 /* to 0x49: disk effects (anomalies/standing_orders.h) */
 #define MUSTER_TAG_LOCAL_LEDGER 0x4a /* to 0x4c: disk effects (node/local_ledger.h) */
+#define MUSTER_TAG_STATUS       0x4d /* and 0x4e: requests (node/status_exchange.h) */
 
 /* The result of the last health sample, for `health_failover`. */
 enum muster_health_check {

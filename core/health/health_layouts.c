@@ -10,9 +10,16 @@
 
 const struct muster_layout muster_health_layout =
     MUSTER_LAYOUT(struct muster_health,
-                  KEPT(struct muster_health, system, failed_components, degraded_components,
-                       total_components, circuit, open_duration, retry, failures_1h, fallback,
-                       accuracy_ppm, unknown_components, member_unknown));
+                  INDEX(struct muster_health, system, MUSTER_SYSTEM_FAILED),
+                  KEPT(struct muster_health, failed_components, degraded_components,
+                       total_components),
+                  INDEX(struct muster_health, circuit, MUSTER_CIRCUIT_OPEN),
+                  KEPT(struct muster_health, open_duration),
+                  INDEX(struct muster_health, retry, MUSTER_RETRY_CRITICAL),
+                  KEPT(struct muster_health, failures_1h),
+                  INDEX(struct muster_health, fallback, MUSTER_MODE_SAFE),
+                  KEPT(struct muster_health, accuracy_ppm, unknown_components),
+                  INDEX(struct muster_health, member_unknown, true));
 
 static const struct muster_layout muster_retry_config_layout =
     MUSTER_LAYOUT(struct muster_retry_config,

@@ -38,3 +38,17 @@ void node_check_health(struct muster_node *n)
         muster_time_min(n->sample_at, muster_time_add(n->now, MUSTER_FAILOVER_SAMPLE_EVERY));
     (void)touch(n);
 }
+
+/* Parse the health text only if it has changed since the last sample; mostly it has not. */
+void node_read_health(struct muster_node *n, struct muster_bytes text)
+{
+    if (text.size > 0 && text.size == n->sampled_size &&
+        memcmp(n->sampled, text.at, text.size) == 0)
+        return;
+    muster_health_unknown(&n->health);
+    if (text.size > 0)
+        muster_health_parse(&n->health, text);
+    n->sampled_size = text.size <= sizeof n->sampled ? text.size : 0;
+    if (n->sampled_size > 0)
+        memcpy(n->sampled, text.at, text.size);
+}

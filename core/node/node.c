@@ -7,6 +7,7 @@
 #include "core/node/health_check.h"
 #include "core/node/node_duty.h"
 #include "core/node/node_rest.h"
+#include "core/node/status_exchange.h"
 #include "core/notes.h"
 
 #include <assert.h>
@@ -114,26 +115,14 @@ static void observe(struct muster_node *n, struct muster_effects *out)
     for (uint32_t i = 0; i < n->place.count; i++)
         member[i] = n->kind->member(n->coordinator, n->now, i);
     struct muster_sight sight = {&n->health, member, n->place.count};
+    if (n->status)
+        sight.status = muster_status_sampled(n->status, n->now, standing(n), &sight, out);
     struct muster_authority a = authority(n);
     struct muster_turn t = turn_of(n, &a, out);
     vote(n, n->plan->observe(wake(n), &t, &sight));
     if (n->cycle_due)
         n->plan->cycle(wake(n), &t, &sight);
     n->cycle_due = false;
-}
-
-/* Parse the health text only if it has changed since the last sample; mostly it has not. */
-static void read_health(struct muster_node *n, struct muster_bytes text)
-{
-    if (text.size > 0 && text.size == n->sampled_size &&
-        memcmp(n->sampled, text.at, text.size) == 0)
-        return;
-    muster_health_unknown(&n->health);
-    if (text.size > 0)
-        muster_health_parse(&n->health, text);
-    n->sampled_size = text.size <= sizeof n->sampled ? text.size : 0;
-    if (n->sampled_size > 0)
-        memcpy(n->sampled, text.at, text.size);
 }
 
 static void sampled(struct muster_node *n, const struct muster_input *in,
@@ -145,7 +134,7 @@ static void sampled(struct muster_node *n, const struct muster_input *in,
     struct muster_flat_reader r = muster_flat_reader_of(in->data);
     bool told =
         in->status == MUSTER_STATUS_OK && muster_flat_next(&r, &v) == 0 && muster_flat_is_text(&v);
-    read_health(n, told ? v.bytes : (struct muster_bytes){NULL, 0});
+    node_read_health(n, told ? v.bytes : (struct muster_bytes){NULL, 0});
     uint32_t score = muster_health_score(&n->health);
     bool news = score != n->self.score || n->health.circuit != before.circuit ||
                 n->health.failed_components != before.failed_components;
@@ -332,6 +321,8 @@ static void disk(struct muster_node *n, const struct muster_input *in, struct mu
 static void take_input(struct muster_node *n, const struct muster_input *in,
                        struct muster_effects *out)
 {
+    if (n->status)
+        muster_status_handle(n->status, in, out);
     switch ((enum muster_input_kind)in->kind) {
     case MUSTER_IN_START:
         start(n, in, out);

@@ -2,6 +2,7 @@
 /* The parts of a member: which ones its config asks for, their memory, and their first state. */
 #include "core/base/configured.h"
 #include "core/node/node_state.h"
+#include "core/node/status_exchange.h"
 
 #include <assert.h>
 
@@ -27,16 +28,33 @@ static const struct muster_orchestrator_kind *orchestrator_of(const struct muste
     return cfg->enhanced ? &muster_orchestrator_enhanced : &muster_orchestrator_recovery;
 }
 
+struct muster_parts muster_node_default_parts(const struct muster_config *cfg)
+{
+    return (struct muster_parts){coordinator_of(cfg, NULL), orchestrator_of(cfg, NULL)};
+}
+
 static size_t aligned(size_t size)
 {
     return (size + 15) & ~(size_t)15;
 }
 
+static size_t status_size(const struct muster_config *cfg, const struct muster_place *place)
+{
+    return muster_config_shares_status(cfg) ? aligned(muster_status_size(place)) : 0;
+}
+
+static const struct muster_parts *parts_of(const struct muster_config *cfg,
+                                           const struct muster_parts *given)
+{
+    return given || !cfg->policy ? given : cfg->policy->parts;
+}
+
 size_t muster_node_size(const struct muster_config *cfg, const struct muster_place *place,
                         const struct muster_parts *parts)
 {
+    parts = parts_of(cfg, parts);
     return sizeof(struct muster_node) + aligned(orchestrator_of(cfg, parts)->size(cfg, place)) +
-           aligned(coordinator_of(cfg, parts)->size(place)) +
+           aligned(coordinator_of(cfg, parts)->size(place)) + status_size(cfg, place) +
            (cfg->work_items > 0 ? muster_work_size(cfg) : 0);
 }
 
@@ -45,6 +63,7 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
 {
     char text[8];
     assert(muster_config_check(cfg, 0, text, sizeof text) == NULL);
+    parts = parts_of(cfg, parts);
     n->cfg = *cfg;
     n->place = *place;
     n->kind = coordinator_of(cfg, parts);
@@ -59,9 +78,14 @@ void muster_node_init(struct muster_node *n, const struct muster_config *cfg,
     n->orchestrator = n->block;
     n->coordinator = n->block + aligned(n->plan->size(&n->cfg, &n->place));
     n->kind->init(n->coordinator, &n->cfg, &n->place);
+    unsigned char *rest = (unsigned char *)n->coordinator + aligned(n->kind->size(&n->place));
+    if (muster_config_shares_status(cfg)) {
+        n->status = (void *)rest;
+        muster_status_init(n->status, &n->cfg, &n->place);
+    }
     if (cfg->work_items == 0)
         return;
-    n->work = (void *)((unsigned char *)n->coordinator + aligned(n->kind->size(&n->place)));
+    n->work = (void *)(rest + status_size(cfg, place));
     muster_work_init(n->work, &n->cfg, &n->place,
                      parts && parts->work_strategy ? parts->work_strategy
                                                    : &muster_work_rendezvous);

@@ -6,6 +6,7 @@
 #include "core/base/configured.h"
 #include "core/lease/electorate.h"
 #include "core/node/node_state.h"
+#include "core/node/status_exchange.h"
 
 #include <assert.h>
 
@@ -26,7 +27,7 @@ static const struct muster_coordinator_view *view_of(const struct muster_node *n
         return &muster_view_of_astra;
     if (MUSTER_LEGACY_WIRE && n->kind == &muster_coordinator_bridge)
         return &muster_view_of_bridge;
-    return n->kind == &muster_coordinator_redis ? &muster_view_of_redis : NULL;
+    return n->kind->init == muster_coordinator_redis.init ? &muster_view_of_redis : NULL;
 }
 
 /* An error reply, such as NOPERM or MOVED, is an answer but tells nothing about the cluster. */
@@ -74,8 +75,14 @@ static void report_other(const struct muster_node *n, const struct muster_node_r
     m->is_fresh = view.fresh;
     m->score_ppm = view.score;
     m->failed_components = view.failed_components;
-    if (!view_of(n))
+    m->policy_differs = n->status && muster_status_differs(n->status, index);
+    if (!view_of(n)) {
+        m->liveness = view.live   ? MUSTER_MEMBER_LIVE
+                      : view.gone ? MUSTER_MEMBER_GONE
+                                  : MUSTER_MEMBER_UNSEEN;
+        m->state = view.live ? MUSTER_MEMBER_ACTIVE : m->state;
         return;
+    }
     const struct muster_member *known = &view_of(n)->members(n->coordinator)->at[index];
     m->liveness = r->is_stale ? MUSTER_MEMBER_UNSEEN : known->liveness;
     m->heard_at = known->advanced;
@@ -153,9 +160,9 @@ static void report_phases(const struct muster_enhanced_recovery *e,
 static void report_recovery(const struct muster_node *n, struct muster_node_report *report)
 {
     struct muster_recovery_report *r = &report->recovery;
-    if (n->plan == &muster_orchestrator_enhanced)
+    if (node_orchestrator_is(n, &muster_orchestrator_enhanced))
         report_phases(n->orchestrator, r);
-    else if (n->plan != &muster_orchestrator_recovery)
+    else if (!node_orchestrator_is(n, &muster_orchestrator_recovery))
         return;
     const struct muster_basic_recovery *basic = n->orchestrator; /* the enhanced one begins so */
     const struct muster_authority authority = muster_node_authority(n, &report->standing);
@@ -167,6 +174,23 @@ static void report_recovery(const struct muster_node *n, struct muster_node_repo
     r->action_count = basic->cfg->action_count;
     for (uint32_t i = 0; i < r->action_count; i++)
         report_action(&basic->intents, &turn, i, &r->actions[i]);
+}
+
+/* The ledger has the leader's current state, and is all that a follower knows of it. */
+static void report_policy(const struct muster_node *n, muster_time now,
+                          struct muster_policy_report *r)
+{
+    r->policy = n->cfg.policy;
+    r->knows_state = r->policy && muster_policy_has_state(r->policy) &&
+                     (n->cfg.local || n->place.index < n->place.voters);
+    const struct muster_ledger *l = r->knows_state ? n->kind->ledger(n->coordinator) : NULL;
+    if (!l || (l->version.epoch == 0 && !l->damaged))
+        return;
+    struct muster_recent_runs recent = {0};
+    muster_policy_from_ledger(r->policy, &n->place, muster_ledger_text(l), &r->state);
+    muster_recent_inherit(&recent, (struct muster_recent_names){&n->cfg.recovery, &n->place}, now,
+                          muster_ledger_text(l), muster_time_since(now, l->read_at));
+    r->now = muster_recent_clock(&recent, now);
 }
 
 void muster_node_report(const struct muster_node *n, muster_time now, struct muster_node_report *r)
@@ -190,6 +214,7 @@ void muster_node_report(const struct muster_node *n, muster_time now, struct mus
     report_members(n, r);
     muster_node_report_votes(n, view_of(n), now, &r->votes);
     report_recovery(n, r);
+    report_policy(n, now, &r->policy);
 }
 
 const struct muster_member_report *muster_report_member(const struct muster_node_report *r,

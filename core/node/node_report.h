@@ -8,6 +8,7 @@
 #include "core/coordinator/members.h"
 #include "core/node/node.h"
 #include "core/node/vote_report.h"
+#include "core/recovery/policy_state.h"
 #include "core/recovery/rules.h"
 
 #define MUSTER_REPORT_PHASES_MAX 16
@@ -23,6 +24,7 @@ struct muster_member_report {
     bool is_fresh;                  /* its record is recent; false: ignore the next two */
     uint32_t score_ppm;
     uint64_t failed_components; /* may be MUSTER_COUNT_UNKNOWN */
+    bool policy_differs;
 };
 
 struct muster_action_report {
@@ -47,6 +49,13 @@ struct muster_recovery_report {
     struct muster_action_report actions[MUSTER_ACTIONS_MAX];
 };
 
+struct muster_policy_report {
+    const struct muster_policy *policy; /* null: there is none */
+    bool knows_state; /* false: it has none, or this member has no vote and so no ledger */
+    struct muster_policy_state state; /* in the newest ledger that this member has */
+    muster_time now;                  /* on the policy's clock */
+};
+
 struct muster_node_report {
     muster_time now;
     char cluster[MUSTER_NAME_MAX + 1];
@@ -63,6 +72,7 @@ struct muster_node_report {
     struct muster_leader_program program;
     struct muster_vote_report votes;
     struct muster_recovery_report recovery;
+    struct muster_policy_report policy;
     uint32_t index, member_count, voter_count; /* index: of this member */
     struct muster_member_report members[MUSTER_MEMBERS_MAX];
 };

@@ -7,6 +7,7 @@
 #include "core/coordinator/coordinator_layouts.h"
 #include "core/health/health_layouts.h"
 #include "core/node/node_duty.h"
+#include "core/node/status_exchange.h"
 #include "core/records/records_layouts.h"
 
 #include <assert.h>
@@ -45,7 +46,7 @@ static const struct muster_layout muster_node_layout =
     MUSTER_LAYOUT(struct muster_node,
                   LEFT_OUT(struct muster_node, cfg, place, kind, plan, standing, standing_known,
                            orchestrator_rests, coordinator_rest, inside, coordinator, orchestrator,
-                           work, duty),
+                           work, duty, status),
                   KEPT(struct muster_node, now, promised_deadline, sample_at, sample_tag, samples,
                        sampled, inherited, drain_by, started, led, draining, stopped, cycle_due,
                        stops_program_last, passed_run, since_0_3),
@@ -70,6 +71,8 @@ bool muster_node_list_parts(struct muster_node *n, struct muster_state *s)
         muster_work_state(n->work, s);
     if (node_has_duty(n))
         muster_duty_state(&n->duty, s);
+    if (n->status)
+        muster_status_state(n->status, s);
     return true;
 }
 

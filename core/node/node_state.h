@@ -47,14 +47,25 @@ struct muster_node {
     bool cycle_due;                   /* an evaluation waits for the health sample under way */
     void *coordinator, *orchestrator; /* in `block` */
     struct muster_work *work;         /* in `block`; null: this member takes no part in work */
+    struct muster_status_exchange *status; /* in `block`; null: the config needs none */
     _Alignas(16) unsigned char block[];
 };
+
+/* True if the orchestrator is this one, or a changed copy of its table that has the same state. */
+static inline bool node_orchestrator_is(const struct muster_node *n,
+                                        const struct muster_orchestrator_kind *kind)
+{
+    return n->plan->init == kind->init;
+}
 
 /* True if no action and no work item is under way. */
 static inline bool node_is_drained(const struct muster_node *n)
 {
     return n->plan->drained(n->orchestrator) && (!n->work || muster_work_drained(n->work));
 }
+
+/* The coordinator and the orchestrator that a config has unless they are replaced. */
+struct muster_parts muster_node_default_parts(const struct muster_config *cfg);
 
 /* The rights that the orchestrator has with this standing. */
 struct muster_authority muster_node_authority(const struct muster_node *n,

@@ -24,9 +24,9 @@ void muster_node_adapt(struct muster_node *n, const struct muster_config *before
 {
     assert(n->started);
     assert((n->cfg.enhanced != NULL) == (before->enhanced != NULL));
-    if (n->cfg.enhanced)
+    if (node_orchestrator_is(n, &muster_orchestrator_enhanced))
         muster_enhanced_recovery_adapt(n->orchestrator, &n->cfg, before, n->now);
-    else
+    else if (node_orchestrator_is(n, &muster_orchestrator_recovery))
         muster_basic_recovery_adapt(n->orchestrator, &before->recovery, n->now);
     /* Let the next input take the sample: a deadline in the past would look like a stall. */
     const muster_time wanted = n->plan->sample_at(n->orchestrator);

@@ -3,6 +3,7 @@
 #include "core/recovery/basic_recovery.h"
 
 #include "core/recovery/action_names.h"
+#include "core/recovery/policy_decision.h"
 #include "core/recovery/recovery_layouts.h"
 
 #include <assert.h>
@@ -19,6 +20,13 @@ void muster_basic_recovery_init(struct muster_basic_recovery *r,
     r->again_at = MUSTER_NEVER;
     muster_intents_init(&r->intents, cfg, place, options, intent_base);
     muster_fallback_init(&r->fallback);
+}
+
+void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
+                                      const struct muster_config *cfg)
+{
+    r->intents.policy = muster_deciding_policy(cfg);
+    r->intents.policy_settings = cfg->policy_settings;
 }
 
 bool muster_basic_recovery_poll(void *self, muster_time now)
@@ -80,6 +88,13 @@ static struct muster_trigger safe_mode_trigger(const struct muster_recovery_conf
     return trigger;
 }
 
+/* safe_mode for any member: its system is FAILED, if the config asks for that. */
+static bool has_failed_system(const struct muster_recovery_config *cfg,
+                              const struct muster_sight *sight, uint32_t member)
+{
+    return cfg->system_failed && sight->status[member].health.system == MUSTER_SYSTEM_FAILED;
+}
+
 /* ---- a cycle ---- */
 
 static void consider(struct muster_basic_recovery *r, struct muster_turn *t,
@@ -105,7 +120,11 @@ static void consider_safe_mode(struct muster_basic_recovery *r, struct muster_tu
     for (uint32_t i = 0; i < count; i++) {
         uint32_t member = (first + i) % count;
         bool served = muster_intents_runs(&r->intents, MUSTER_ACTION_SAFE_MODE, member) != 0;
-        if (member == r->place->index)
+        if ((for_all || member == r->place->index) && has_failed_system(r->cfg, sight, member))
+            consider(r, t,
+                     (struct muster_trigger){MUSTER_ACTION_SAFE_MODE, member, true,
+                                             MUSTER_CAUSE_SYSTEM_FAILED});
+        else if (member == r->place->index)
             consider(r, t, safe_mode_trigger(r->cfg, member, sight->own));
         else if (for_all && sight->member[member].fresh)
             consider(r, t,
@@ -158,35 +177,31 @@ void muster_basic_recovery_look_again(struct muster_basic_recovery *r, const str
         r->next_poll = muster_time_add(t->now, 1);
 }
 
-void muster_basic_recovery_cycle(void *self, struct muster_turn *t,
-                                 const struct muster_sight *sight)
+static void apply_thresholds(struct muster_basic_recovery *r, struct muster_turn *t,
+                             const struct muster_sight *sight)
 {
-    struct muster_basic_recovery *r = self;
     uint32_t member = r->place->index;
-    assert(sight->count == r->place->count);
-    muster_fallback_observe(&r->fallback, t->now, sight->own, t->out);
     consider(r, t, circuit_trigger(r->cfg, member, sight->own));
     consider(r, t, retries_trigger(r->cfg, member, sight->own));
     consider_safe_mode(r, t, sight);
     r->is_blocked = has_block(r);
     r->looks_again = false;
+}
+
+void muster_basic_recovery_cycle(void *self, struct muster_turn *t,
+                                 const struct muster_sight *sight)
+{
+    struct muster_basic_recovery *r = self;
+    assert(sight->count == r->place->count);
+    muster_fallback_observe(&r->fallback, t->now, sight->own, t->out);
+    if (!r->intents.policy)
+        apply_thresholds(r, t, sight);
+    else if (t->authority->leads)
+        muster_policy_decide(&r->intents, t, sight, r->subject);
     muster_history_save(&r->intents.history, r->cfg, r->place, t->now, t->out);
 }
 
 /* ---- events ---- */
-
-/* Cut an operator's reason to what a record can keep. A character that could forge a line of the
- * history becomes '_'. */
-static void copy_reason(char text[MUSTER_HISTORY_TEXT_MAX + 1], struct muster_bytes reason)
-{
-    size_t size = reason.size < MUSTER_HISTORY_TEXT_MAX ? reason.size : MUSTER_HISTORY_TEXT_MAX;
-    for (size_t i = 0; i < size; i++) {
-        uint8_t c = reason.at[i];
-        bool plain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
-        text[i] = plain ? (char)c : '_';
-    }
-    text[size] = 0;
-}
 
 void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muster_turn *t,
                                    struct muster_bytes text)
@@ -201,7 +216,7 @@ void muster_basic_recovery_trigger(struct muster_basic_recovery *r, struct muste
     };
     for (; text.size > 0 && *text.at == ' '; text.size--)
         text.at++;
-    copy_reason(reason, text);
+    muster_history_copy_reason(reason, text);
     muster_intents_consider_manual(&r->intents, t, &trigger);
 }
 
@@ -222,6 +237,7 @@ static void init(void *self, const struct muster_config *cfg, const struct muste
         options = *cfg->intents;
     assert(options.verify_delay == 0);
     muster_basic_recovery_init(self, &cfg->recovery, place, &options, intent_base);
+    muster_basic_recovery_use_policy(self, cfg);
 }
 
 static muster_time sample_at(const void *self)

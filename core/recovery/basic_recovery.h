@@ -23,6 +23,9 @@ void muster_basic_recovery_init(struct muster_basic_recovery *r,
                                 const struct muster_recovery_config *cfg,
                                 const struct muster_place *place,
                                 const struct muster_intents_options *options, uint64_t intent_base);
+/* Let the config's policy decide in place of the thresholds, if it has one. cfg outlives r. */
+void muster_basic_recovery_use_policy(struct muster_basic_recovery *r,
+                                      const struct muster_config *cfg);
 
 /* An operator's trigger, "<action> [reason…]", for this member. It needs no condition and obeys
  * every rule. 31 printable characters of the reason are kept. */

@@ -15,7 +15,7 @@ struct muster_basic_recovery {
     struct muster_fallback fallback;
     /* The rule that stopped each trigger last time, so that it is noted once. */
     struct muster_why_not own[MUSTER_ACTIONS_MAX];     /* of this member, but for safe_mode */
-    struct muster_why_not subject[MUSTER_MEMBERS_MAX]; /* of safe_mode, by member */
+    struct muster_why_not subject[MUSTER_MEMBERS_MAX]; /* of safe_mode or the policy, by member */
     uint32_t first_subject; /* the next cycle asks for this member first */
     bool is_blocked;        /* one of these rules stopped a trigger in the last cycle … */
     bool looks_again;       /* … and does so no longer: a cycle is due at once */

@@ -14,6 +14,21 @@ struct muster_cooldowns {
     muster_time until[MUSTER_ACTIONS_MAX]; /* by action: free from then on; 0: it never ran */
 };
 
+/* Whether the action has a cooldown for each member (recent_runs.h). `until` is then the latest of
+ * them. A local action is only ever for one member. */
+static inline bool muster_action_cools_per_member(const struct muster_action_config *a)
+{
+    return a->cooldown_per == MUSTER_COOLDOWN_PER_MEMBER && a->scope == MUSTER_SCOPE_CLUSTER;
+}
+
+static inline bool muster_has_member_cooldowns(const struct muster_recovery_config *cfg)
+{
+    for (uint32_t i = 0; i < cfg->action_count; i++)
+        if (muster_action_cools_per_member(&cfg->action[i]))
+            return true;
+    return false;
+}
+
 void muster_cooldown_init(struct muster_cooldowns *c);
 /* The action has just ended. */
 void muster_cooldown_start(struct muster_cooldowns *c, uint32_t action, muster_time now,

@@ -69,6 +69,17 @@ bool muster_history_saved(const struct muster_history *h)
     return h->batch_count == 0 && next_waiting(h) == h->next;
 }
 
+void muster_history_copy_reason(char text[MUSTER_HISTORY_TEXT_MAX + 1], struct muster_bytes reason)
+{
+    size_t size = reason.size < MUSTER_HISTORY_TEXT_MAX ? reason.size : MUSTER_HISTORY_TEXT_MAX;
+    for (size_t i = 0; i < size; i++) {
+        uint8_t c = reason.at[i];
+        bool plain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
+        text[i] = plain ? (char)c : '_';
+    }
+    text[size] = 0;
+}
+
 void muster_history_reason(struct muster_text *t, const struct muster_history_record *record)
 {
     switch ((enum muster_cause)record->cause) {
@@ -91,6 +102,13 @@ void muster_history_reason(struct muster_text *t, const struct muster_history_re
     case MUSTER_CAUSE_MANUAL:
         muster_text_add(t, record->text[0] ? "manual: " : "manual");
         muster_text_add(t, record->text);
+        break;
+    case MUSTER_CAUSE_POLICY:
+        muster_text_add(t, record->text[0] ? "by policy: " : "by policy");
+        muster_text_add(t, record->text);
+        break;
+    case MUSTER_CAUSE_SYSTEM_FAILED:
+        muster_text_add(t, "system FAILED");
         break;
     case MUSTER_CAUSE_ANOMALY:
         muster_text_add(t, record->text);

@@ -50,6 +50,8 @@ enum muster_cause {
     MUSTER_CAUSE_ACCURACY,          /* value: ppm */
     MUSTER_CAUSE_MANUAL,            /* an operator's trigger; text: the reason given */
     MUSTER_CAUSE_ANOMALY,           /* text: its type; value: severity, ppm; UINT64_MAX: not said */
+    MUSTER_CAUSE_POLICY,            /* a policy's request; text: the reason given */
+    MUSTER_CAUSE_SYSTEM_FAILED,
 };
 
 struct muster_history_record {
@@ -112,6 +114,9 @@ bool muster_history_owns(uint64_t tag);
 /* Every terminal record in the ring is on disk. */
 bool muster_history_saved(const struct muster_history *h);
 
+/* Cut a given reason to what a record can keep. A character that could forge a line of the history
+ * becomes '_'. */
+void muster_history_copy_reason(char text[MUSTER_HISTORY_TEXT_MAX + 1], struct muster_bytes reason);
 /* The cause of the action, for people: "circuit OPEN for 320s", "manual: <text>". */
 void muster_history_reason(struct muster_text *t, const struct muster_history_record *record);
 

@@ -194,6 +194,7 @@ static struct muster_end end_of(const struct muster_intents *intents,
                                 const struct muster_history_record *r, uint64_t result)
 {
     struct muster_end end = {.action = r->action,
+                             .subject = r->subject,
                              .result = (enum muster_result)result,
                              .intent = r->intent,
                              .cause = (enum muster_cause)r->cause,
@@ -241,6 +242,8 @@ static void finish(struct muster_intents *intents, struct muster_turn *t, struct
         intents->news = true;
     else
         intents->local_version++;
+    if (is_cluster(intents, run) && run->state != MUSTER_RUN_PREPARED && keeps_recent_runs(intents))
+        add_recent_run(&intents->recent, t->now, r, r->result);
     muster_history_add(&intents->history, r);
     memset(run, 0, sizeof *run);
     muster_history_save(&intents->history, intents->cfg, intents->place, t->now, t->out);
@@ -273,7 +276,8 @@ enum muster_stage muster_intents_ended(struct muster_intents *intents, struct mu
         attempt_follow(intents, t, run, result);
         return MUSTER_STAGE_RUNS;
     }
-    bool verify = intents->options.verify_delay > 0 &&
+    /* Only a policy knows what its action was meant to repair. */
+    bool verify = intents->options.verify_delay > 0 && run->record.cause != MUSTER_CAUSE_POLICY &&
                   muster_action_repairs(intents->cfg, run->record.action);
     if (result == MUSTER_RESULT_SUCCESS && verify && !run->cancelled && !t->authority->draining) {
         run->state = MUSTER_RUN_VERIFYING;
@@ -419,4 +423,6 @@ void muster_intents_describe(const struct muster_intents *intents, struct muster
         muster_text_add(t, muster_result_text(intents->latest[i].result));
     }
     muster_text_add_number(t, " durable=", intents->history.durable);
+    if (intents->policy)
+        muster_policy_describe(intents->policy, intents->place, &intents->policy_state, t);
 }

@@ -49,6 +49,8 @@
 #include "core/port.h"
 #include "core/recovery/history.h"
 #include "core/recovery/orchestrator.h"
+#include "core/recovery/policy_state.h"
+#include "core/recovery/recent_runs.h"
 #include "core/recovery/rules.h"
 
 /* Fixed at init. The basic orchestrator has the defaults of muster_intents_options_basic. */
@@ -107,12 +109,14 @@ struct muster_assumed_runs {
 };
 
 /* Part of its orchestrator's block. Queries and tests read the fields; only intents write them, but
- * for `restrictions`, which the orchestrator sets. */
+ * for `restrictions` and the policy, which the orchestrator sets. */
 struct muster_intents {
     const struct muster_recovery_config *cfg;
     const struct muster_place *place;
     struct muster_intents_options options;
     struct muster_restrictions restrictions;
+    const struct muster_policy *policy; /* null: the built-in thresholds decide */
+    const void *policy_settings;
 
     uint64_t next_intent;
     bool news;      /* the ledger must be written anew */
@@ -132,6 +136,8 @@ struct muster_intents {
     struct muster_why_not latest[MUSTER_ACTIONS_MAX];  /* by action: what stopped it last */
     uint64_t counts[MUSTER_RESULT_COUNT];              /* results: ends and refusals */
     struct muster_history history;
+    struct muster_recent_runs recent; /* only kept for a policy, or for cooldowns per member */
+    struct muster_policy_state policy_state;
 };
 
 /* One action at a time, retried at once, no limits, nothing verified, all history kept. */
@@ -181,7 +187,7 @@ void muster_intents_refuse(struct muster_intents *intents, struct muster_turn *t
 
 /* How an intent ended, or how it stands after a success. */
 struct muster_end {
-    uint32_t action;
+    uint32_t action, subject;
     enum muster_result result;
     uint64_t intent;
     enum muster_cause cause;
@@ -239,6 +245,9 @@ const char *muster_intents_remedy(const struct muster_intents *intents, const st
 /* The intent under way of this action for this subject; 0: none. */
 uint64_t muster_intents_runs(const struct muster_intents *intents, uint32_t action,
                              uint32_t subject);
+/* The recent runs, in which those under way count as ended just now, with an unknown result. */
+struct muster_recent_runs muster_intents_recent(const struct muster_intents *intents,
+                                                muster_time now);
 /* The epoch of an enter_safe_mode of the cluster that is under way and has not succeeded yet; 0:
  * there is none. */
 uint64_t muster_intents_enters_safe_mode(const struct muster_intents *intents);
@@ -274,8 +283,8 @@ void muster_intents_describe(const struct muster_intents *intents, struct muster
 #define MUSTER_LEDGER_TEXT_MAX                                                                     \
     ((MUSTER_ACTIONS_MAX + MUSTER_RUNS_MAX) * MUSTER_LEDGER_TEXT_ENTRY_MAX +                       \
      MUSTER_LIMITS_TEXT_MAX + 64)
-/* Append the ledger's text, at most MUSTER_LEDGER_TEXT_MAX bytes. False: nothing has changed since
- * the last version. */
+/* Append the ledger's text, at most MUSTER_LEDGER_TEXT_MAX bytes besides the policy's state and
+ * the recent runs. False: nothing has changed since the last version. */
 bool muster_intents_to_ledger(const struct muster_intents *intents, muster_time now,
                               struct muster_text *t);
 /* Write a new version of a ledger when a cooldown is over. Without it a reboot of all machines

@@ -19,6 +19,19 @@ static inline bool is_cluster(const struct muster_intents *intents, const struct
            intents->cfg->action[run->record.action].scope == MUSTER_SCOPE_CLUSTER;
 }
 
+static inline bool keeps_recent_runs(const struct muster_intents *intents)
+{
+    return intents->policy || muster_has_member_cooldowns(intents->cfg);
+}
+
+static inline void add_recent_run(struct muster_recent_runs *recent, muster_time now,
+                                  const struct muster_history_record *r, uint8_t result)
+{
+    const struct muster_recent_run run = {muster_recent_clock(recent, now), r->action, r->subject,
+                                          result};
+    muster_recent_add(recent, run, r->epoch);
+}
+
 /* ---- intents.c ---- */
 
 /* Give a closed breaker to each action from this one on. */

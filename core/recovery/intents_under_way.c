@@ -40,6 +40,16 @@ uint64_t muster_intents_runs(const struct muster_intents *intents, uint32_t acti
     return 0;
 }
 
+struct muster_recent_runs muster_intents_recent(const struct muster_intents *intents,
+                                                muster_time now)
+{
+    struct muster_recent_runs recent = intents->recent;
+    for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
+        if (is_cluster(intents, &intents->run[i]))
+            add_recent_run(&recent, now, &intents->run[i].record, MUSTER_RESULT_UNKNOWN);
+    return recent;
+}
+
 bool muster_intents_idle(const struct muster_intents *intents)
 {
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
@@ -76,6 +86,7 @@ static struct muster_why_not ask(const struct muster_intents *intents, const str
         .subject = subject,
         .epoch = epoch,
         .cooldowns = &intents->cooldowns,
+        .recent = &intents->recent,
         .breaker = intents->options.breaks ? &intents->breaker[action] : NULL,
         .limits = intents->options.limited ? &intents->limits : NULL,
         .blast = intents->options.bounded ? &intents->blast : NULL,

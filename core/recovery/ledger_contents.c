@@ -12,8 +12,12 @@
  * storm rule's state changes. A leader that loses its office before a prepared intent has started
  * writes one version more, without it. Its successor accepts that version until it writes its own.
  *
+ * The recent runs (recent_runs.h) and a policy's state (policy_state.h) are entries of `ended`.
+ * Members that need neither, including older releases, pass over them as unknown actions.
+ *
  * The local ledger has the first two lists, of local actions.
  */
+#include "core/notes.h"
 #include "core/recovery/action_names.h"
 #include "core/recovery/intents_inside.h"
 
@@ -35,11 +39,17 @@ static void add_entry(const struct muster_intents *intents, struct muster_text *
     muster_text_add_number(t, " ", value);
 }
 
+static struct muster_recent_names names_of(const struct muster_intents *intents)
+{
+    return (struct muster_recent_names){intents->cfg, intents->place};
+}
+
+/* more: the number of entries that the caller appends. */
 static void write_ends(const struct muster_intents *intents, muster_time now,
-                       enum muster_scope scope, struct muster_text *t)
+                       enum muster_scope scope, uint32_t more, struct muster_text *t)
 {
     muster_dur age[MUSTER_ACTIONS_MAX] = {0};
-    uint64_t ended = 0;
+    uint64_t ended = more;
     for (uint32_t i = 0; i < intents->cfg->action_count; i++) {
         age[i] =
             has_scope(intents, i, scope)
@@ -86,10 +96,18 @@ static void write_limits(const struct muster_intents *intents, muster_time now,
     muster_limits_export(&l, now, t);
 }
 
-static void write_ledger(const struct muster_intents *intents, muster_time now,
-                         struct muster_text *t)
+/* room: the bytes that recent runs may take. */
+static void write_lists(const struct muster_intents *intents, muster_time now, size_t room,
+                        struct muster_text *t)
 {
-    write_ends(intents, now, MUSTER_SCOPE_CLUSTER, t);
+    const bool has_runs = keeps_recent_runs(intents);
+    write_ends(intents, now, MUSTER_SCOPE_CLUSTER, has_runs + (intents->policy != NULL), t);
+    if (has_runs) {
+        const struct muster_recent_runs recent = muster_intents_recent(intents, now);
+        muster_recent_write(&recent, names_of(intents), now, room, t);
+    }
+    if (intents->policy)
+        muster_policy_to_ledger(intents->policy, &intents->policy_state, t);
     write_open(intents, MUSTER_SCOPE_CLUSTER, t);
     muster_text_add(t, " storm");
     muster_text_add_number(t, " ", intents->blast.storm);
@@ -98,11 +116,21 @@ static void write_ledger(const struct muster_intents *intents, muster_time now,
     assert(!muster_text_is_cut(t));
 }
 
+/* The recent runs get the space that everything else leaves. */
+static void write_ledger(const struct muster_intents *intents, muster_time now,
+                         struct muster_text *t)
+{
+    struct muster_text trial = *t;
+    if (keeps_recent_runs(intents))
+        write_lists(intents, now, 0, &trial);
+    write_lists(intents, now, trial.size - 1 - trial.length, t);
+}
+
 uint64_t muster_intents_local_ledger(const struct muster_intents *intents, muster_time now,
                                      struct muster_text *t)
 {
     if (t) {
-        write_ends(intents, now, MUSTER_SCOPE_LOCAL, t);
+        write_ends(intents, now, MUSTER_SCOPE_LOCAL, 0, t);
         write_open(intents, MUSTER_SCOPE_LOCAL, t);
         assert(!muster_text_is_cut(t));
     }
@@ -259,6 +287,18 @@ static void correct(struct muster_intents *intents, const struct reading *r)
     intents->assumed.actions &= ~settled;
 }
 
+static void inherit_policy_state(struct muster_intents *intents, const struct muster_turn *t,
+                                 struct muster_bytes text)
+{
+    const struct muster_policy *policy = intents->policy;
+    muster_policy_from_ledger(policy, intents->place, text, &intents->policy_state);
+    if (muster_policy_has_state(policy) && intents->policy_state.is_lost)
+        muster_put_note_text(t->out, MUSTER_NOTE_POLICY_STATE,
+                             "lost: the ledger is damaged, was written without this policy, or has "
+                             "state of unknown members or fields",
+                             true);
+}
+
 void muster_intents_inherit(struct muster_intents *intents, const struct muster_turn *t,
                             struct muster_bytes text, muster_dur passed)
 {
@@ -280,6 +320,12 @@ void muster_intents_inherit(struct muster_intents *intents, const struct muster_
         intents->cooling |= r.cooling; /* write its end, even if that came while nobody led */
     }
     muster_intents_take_over(intents, t->now, text, passed);
+    if (intents->policy)
+        inherit_policy_state(intents, t, text);
+    if (keeps_recent_runs(intents)) {
+        muster_recent_inherit(&intents->recent, names_of(intents), t->now, text, passed);
+        intents->recent.epoch = t->authority->epoch;
+    }
 }
 
 /* The text is written again: after another reboot the ages in it would be too low. */

@@ -11,7 +11,7 @@
 #include "core/base/text.h"
 #include "core/config.h"
 #include "core/coordinator/coordinator.h"
-#include "core/health/health.h"
+#include "core/health/member_status.h"
 #include "core/port.h"
 
 #ifdef __cplusplus
@@ -56,6 +56,9 @@ struct muster_sight {
     const struct muster_health *own;         /* the newest sample; all unknown when there is none */
     const struct muster_member_view *member; /* by index; the own entry is not read */
     uint32_t count;                          /* all members */
+    /* By index, including this member. Null unless the config has `policy`, `forward_anomalies` or
+     * `thresholds.system_failed`. */
+    const struct muster_member_status *status;
 };
 
 struct muster_orchestrator_kind {

@@ -31,6 +31,11 @@ void muster_basic_recovery_adapt(struct muster_basic_recovery *r,
         assert(before->action[i].scope == r->cfg->action[i].scope);
         adapt_cooldown(&r->intents, i, before->action[i].cooldown);
     }
+    if (!r->intents.policy && !muster_has_member_cooldowns(before) &&
+        muster_has_member_cooldowns(r->cfg)) {
+        r->intents.recent.count = 0; /* the runs until now were not recorded */
+        r->intents.recent.horizon = muster_recent_clock(&r->intents.recent, now);
+    }
     intents_init_breakers(&r->intents, before->action_count);
     for (uint32_t i = 0; i < MUSTER_RUNS_MAX; i++)
         adapt_retries(&r->intents, &r->intents.run[i]);

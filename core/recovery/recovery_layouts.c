@@ -51,9 +51,24 @@ static const struct muster_layout muster_history_layout =
                   INDEX(struct muster_history, batch_count, MUSTER_HISTORY_BATCH),
                   PART(struct muster_history, at, muster_history_record_layout));
 
+static const struct muster_layout muster_recent_run_layout =
+    MUSTER_LAYOUT(struct muster_recent_run, KEPT(struct muster_recent_run, ended, subject),
+                  INDEX(struct muster_recent_run, action, MUSTER_ACTIONS_MAX - 1),
+                  INDEX(struct muster_recent_run, result, MUSTER_RESULT_UNKNOWN));
+
+static const struct muster_layout muster_recent_runs_layout =
+    MUSTER_LAYOUT(struct muster_recent_runs,
+                  KEPT(struct muster_recent_runs, clock_offset, epoch, horizon),
+                  INDEX(struct muster_recent_runs, count, MUSTER_RECENT_RUNS_MAX),
+                  PART(struct muster_recent_runs, at, muster_recent_run_layout));
+
+static const struct muster_layout muster_policy_state_layout =
+    MUSTER_LAYOUT(struct muster_policy_state, KEPT(struct muster_policy_state, is_lost, text));
+
 static const struct muster_layout muster_intents_layout =
     MUSTER_LAYOUT(struct muster_intents,
                   LEFT_OUT(struct muster_intents, cfg, place, options, is_empty),
+                  LEFT_OUT(struct muster_intents, policy, policy_settings),
                   KEPT(struct muster_intents, next_intent, news, withdrawn, unstored_epoch,
                        unstored, local_version, cooling, counts),
                   PART(struct muster_intents, restrictions, muster_restrictions_layout),
@@ -64,6 +79,8 @@ static const struct muster_layout muster_intents_layout =
                   PART(struct muster_intents, blast, muster_blast_layout),
                   PART(struct muster_intents, breaker, muster_breaker_layout),
                   PART(struct muster_intents, latest, muster_why_not_layout),
+                  PART(struct muster_intents, recent, muster_recent_runs_layout),
+                  PART(struct muster_intents, policy_state, muster_policy_state_layout),
                   PART(struct muster_intents, history, muster_history_layout));
 
 const struct muster_layout muster_basic_recovery_layout =

@@ -67,6 +67,12 @@ static struct muster_why_not check_phase(const struct muster_rule_facts *f)
 static struct muster_why_not check_cooldown(const struct muster_rule_facts *f)
 {
     muster_time until = muster_cooldown_until(f->cooldowns, f->action, f->now);
+    const struct muster_action_config *action = &f->cfg->action[f->action];
+    if (muster_action_cools_per_member(action)) {
+        const muster_dur age = muster_recent_age(f->recent, f->now, f->action, f->subject);
+        const muster_dur left = muster_time_since(action->cooldown, age);
+        until = left > 0 ? muster_time_min(until, muster_time_add(f->now, left)) : 0;
+    }
     return stop_if(until > 0, MUSTER_RESULT_SKIPPED_COOLDOWN, until);
 }
 

@@ -16,6 +16,7 @@
 #include "core/recovery/cooldown.h"
 #include "core/recovery/limits.h"
 #include "core/recovery/orchestrator.h"
+#include "core/recovery/recent_runs.h"
 
 /* The moments in the life of an intent at which the rules are asked. */
 enum muster_moment {
@@ -44,6 +45,7 @@ struct muster_rule_facts {
     uint32_t subject; /* index of the member that the action is for */
     uint64_t epoch;   /* the leadership under which the action was decided */
     const struct muster_cooldowns *cooldowns;
+    const struct muster_recent_runs *recent;
     const struct muster_breaker *breaker; /* of the action; null: it has none */
     const struct muster_limits *limits;   /* null: there are none */
     const struct muster_blast *blast;     /* null: its size is not limited */

@@ -304,7 +304,8 @@ uint64_t admin_command_begin(struct admin_command *c, struct admin_request *requ
     assert(commands[route].verb != 0);
     *c = (struct admin_command){request, report, muster_time_add(report->now, request->wait)};
     c->warning = muster_live_reason_warning(commands[route].verb, request->text);
-    if (commands[route].needs_enhanced && !report->recovery.is_enhanced)
+    if (commands[route].needs_enhanced && !report->recovery.is_enhanced &&
+        (route != ADMIN_ANOMALY || !report->policy.policy))
         admin_command_end(c, ADMIN_REFUSED, "this command needs 'orchestrator: enhanced'");
     else if (route == ADMIN_TRIGGER)
         check_action(c);

@@ -127,7 +127,8 @@ static json_t *recovery(const struct muster_node_report *report)
     static const char *const storms[] = {"none", "on", "over", "acknowledged"};
     const struct muster_recovery_report *r = &report->recovery;
     json_t *answer = json_object(), *running = json_array();
-    put_text(answer, "orchestrator", r->is_enhanced ? "enhanced" : "basic");
+    put_text(answer, "orchestrator",
+             r->is_enhanced ? "enhanced" : r->action_count > 0 ? "basic" : "custom");
     put(answer, "paused", json_boolean(report->standing.paused));
     put(answer, "dry_run", json_boolean(r->dry_run));
     put_text(answer, "phase", r->phase_count > 0 ? r->phases[r->phase] : NULL);
@@ -137,6 +138,61 @@ static json_t *recovery(const struct muster_node_report *report)
         if (r->actions[i].under_way > 0)
             (void)json_array_append_new(running, admin_json_text(r->actions[i].name));
     put(answer, "running", running);
+    return answer;
+}
+
+/* A time becomes its age in seconds, or null if it was never set. */
+static json_t *policy_fields(const struct muster_field *fields, const void *values, muster_time now)
+{
+    json_t *answer = json_object();
+    for (const struct muster_field *f = fields; f && f->key; f++) {
+        const uint64_t value = muster_field_get(f, values);
+        if (f->type == MUSTER_FIELD_TIME)
+            put(answer, f->key,
+                value == 0 ? json_null()
+                           : json_real((double)((int64_t)(now - value) / 1000000) / 1000));
+        else if (f->type == MUSTER_FIELD_WORD)
+            put_text(answer, f->key, f->words[value]);
+        else if (f->type == MUSTER_FIELD_BOOLEAN)
+            put(answer, f->key, json_boolean(value));
+        else
+            put(answer, f->key, json_integer((json_int_t)value));
+    }
+    return answer;
+}
+
+static json_t *policy_state(const struct muster_node_report *r)
+{
+    const struct muster_policy_report *p = &r->policy;
+    const char *names[MUSTER_MEMBERS_MAX];
+    struct muster_policy_values values;
+    for (uint32_t i = 0; i < r->member_count; i++)
+        names[i] = r->members[i].name;
+    const struct muster_place place = {.count = r->member_count, .names = names};
+    (void)muster_policy_decode(p->policy, &place, p->state.text, &values);
+    json_t *answer = json_object(), *by_member = json_object();
+    put(answer, "lost", json_boolean(p->state.is_lost));
+    put(answer, "cluster", policy_fields(p->policy->state, values.cluster, p->now));
+    for (uint32_t i = 0; i < r->member_count && p->policy->member_state; i++)
+        put(by_member, names[i], policy_fields(p->policy->member_state, values.member[i], p->now));
+    put(answer, "members", by_member);
+    return answer;
+}
+
+static json_t *policy(const struct admin_snapshot *s)
+{
+    const struct muster_node_report *r = &s->report;
+    if (!r->policy.policy)
+        return json_null();
+    json_t *answer = json_object(), *differing = json_array();
+    put_text(answer, "name", r->policy.policy->name);
+    put(answer, "version", json_integer(r->policy.policy->version));
+    put(answer, "faults", admin_json_count(s->counters.notes[MUSTER_NOTE_POLICY_FAULT], true));
+    for (const struct muster_member_report *m = r->members; m < r->members + r->member_count; m++)
+        if (m->policy_differs)
+            (void)json_array_append_new(differing, admin_json_text(m->name));
+    put(answer, "differs_at", differing);
+    put(answer, "state", r->policy.knows_state ? policy_state(r) : json_null());
     return answer;
 }
 
@@ -156,6 +212,7 @@ static json_t *status(const struct admin_snapshot *s)
     put(answer, "health", member_health(s, self));
     put(answer, "program", program(r));
     put(answer, "recovery", recovery(r));
+    put(answer, "policy", policy(s));
     put_text(answer, "log_level", s->log_level);
     put_text(answer, "version", MUSTER_VERSION);
     put_span(answer, "uptime_seconds", s->started_at, r->now);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The systems that have hooks: musterd, and those that the program registers at start-up. */
+#include "sim/musterd/custom_build.h"
 #include "sim/musterd/musterd.h"
 
 const struct muster_system *const muster_default_system = &musterd_system;
@@ -39,5 +40,7 @@ const struct muster_system *muster_system_named(const char *process)
 
 const struct muster_system *muster_system_of(const struct muster_scenario *s)
 {
-    return s->process ? muster_system_named(s->process->name) : &no_hooks;
+    const struct muster_system *named = s->process ? muster_system_named(s->process->name) : NULL;
+    const struct muster_system *own = named == &no_hooks ? musterd_system_for(s->process) : named;
+    return own ? own : &no_hooks;
 }

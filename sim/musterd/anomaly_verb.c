@@ -82,12 +82,27 @@ static uint32_t read_anomaly(struct loader *l, const struct muster_doc *node,
     return 1;
 }
 
+/* A recovery policy that lists no types may react to any. */
+static bool policy_reacts(const struct muster_policy *policy, const char *type)
+{
+    return !policy->anomalies || muster_word_is_one_of(type, policy->anomalies);
+}
+
 /* A report that nobody answers, or that is likely misspelt. */
 static void warn_of_anomaly(const struct muster_scenario *s, uint32_t entry,
                             struct muster_diagnostics *d)
 {
-    const struct muster_enhanced_config *c = warn_of_basic(s, entry, d);
     const struct muster_entry *e = &s->timeline[entry];
+    const struct muster_policy *policy = own_config(s) ? own_config(s)->policy : NULL;
+    if (policy && policy_reacts(policy, e->order.type))
+        return;
+    if (policy && !own_config(s)->enhanced) {
+        char hint[MUSTER_SUGGEST_TEXT_MAX];
+        WARN(d, e->mark, "the policy does not list the anomaly '%.31s'%s", e->order.type,
+             muster_suggest_text(e->order.type, policy->anomalies, hint));
+        return;
+    }
+    const struct muster_enhanced_config *c = warn_of_basic(s, entry, d);
     const char *known[MUSTER_POLICIES_MAX + 1];
     uint32_t n = 0;
     if (!c)

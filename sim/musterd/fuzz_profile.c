@@ -56,6 +56,8 @@ static muster_fault_set accepted_commands(const struct muster_config *c)
         set &= ~PLAN_ENHANCED_FAULTS;
     else if (!c->enhanced->intents.bounded)
         set &= ~FAULT(ACKNOWLEDGE);
+    if (c->policy && c->policy->anomalies)
+        set |= FAULT(ANOMALY);
     if (c->work_items == 0)
         set &= ~FAULT(WORK);
     if (!c->duty.has_program && !c->duty.has_on_change)
@@ -68,6 +70,15 @@ static void add_anomalies(struct muster_fuzz_profile *p, const struct muster_enh
     for (uint32_t i = 0; i < c->policy_count && i < MUSTER_PLAN_ANOMALIES_MAX; i++) {
         const char *type = c->policy[i].type;
         p->anomalies[i] = strcmp(type, MUSTER_ANOMALY_UNKNOWN) == 0 ? "odd" : type;
+    }
+}
+
+/* They come first, because only a few types fit. */
+static void add_policy_anomalies(struct muster_fuzz_profile *p, const char *const *types)
+{
+    for (; types && *types; types++) {
+        memmove(p->anomalies + 1, p->anomalies, sizeof p->anomalies - sizeof *p->anomalies);
+        p->anomalies[0] = *types;
     }
 }
 
@@ -100,6 +111,8 @@ void musterd_fuzz_profile(const struct muster_scenario *s, struct muster_fuzz_pr
     p->liveness = is_quick(s) ? "leader_returns, leadership_stable, " LIVENESS : LIVENESS;
     if (first->enhanced)
         add_anomalies(p, first->enhanced);
+    if (first->policy)
+        add_policy_anomalies(p, first->policy->anomalies);
     for (uint32_t i = 0; i < s->config_count; i++) {
         const struct muster_config *c = s->configs[i];
         muster_dur quiet =

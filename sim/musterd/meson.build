@@ -4,6 +4,7 @@ sim_sources += files(
   'anomaly_verb.c',
   'changed_settings.c',
   'claims.c',
+  'custom_build.c',
   'fuzz_profile.c',
   'musterd_system.c',
   'order_verbs.c',

@@ -5,8 +5,10 @@
 #include "config/node/node_config.h"
 #include "core/base/layout.h"
 #include "core/node/node_state.h"
+#include "sim/musterd/check/check.h"
 #include "sim/musterd/check/parsed_records.h"
 #include "sim/musterd/claims.h"
+#include "sim/musterd/custom_build.h"
 #include "sim/musterd/musterd.h"
 
 const struct muster_config *own_config(const struct muster_scenario *s)
@@ -22,6 +24,7 @@ static void check_config(const struct muster_scenario *s, const struct muster_do
 
 static void lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
+    musterd_lint_custom_build(s, d);
     if (s->voters == 2 && !muster_config_trusts_store(s->config, s->voters) &&
         !muster_doc_get(muster_doc_get(s->root, "cluster"), "voters"))
         muster_complain(d, MUSTER_SEVERITY_WARNING, (struct muster_mark){s->sources.first, 0, 0},
@@ -100,8 +103,8 @@ static void mark_fields(const struct muster_layout *layout, uint32_t items, uint
 static void mark_state(void *self, uint8_t *mask, size_t size)
 {
     struct muster_state state = {0};
-    const bool told = muster_node_list_parts(self, &state);
-    assert(told);
+    if (!muster_node_list_parts(self, &state)) /* a replaced part: any byte may be state */
+        memset(mask, UINT8_MAX, size);
     for (uint32_t i = 0; i < state.count; i++) {
         const struct muster_state_part *part = &state.part[i];
         const size_t offset = (size_t)((uint8_t *)part->at - (uint8_t *)self);
@@ -129,4 +132,24 @@ const struct muster_system musterd_system = {
     .fuzz_profile = musterd_fuzz_profile,
     .shrink_constraints = shrink_constraints,
     .mark_state = mark_state,
+    .why_off = musterd_why_off,
 };
+
+/* A renamed core may have actions that its config lacks, so it gets no hook that would refuse them
+ * or change its runs. */
+const struct muster_system *musterd_system_for(const struct muster_process *p)
+{
+    static const struct muster_system renamed = {.config_includes = true,
+                                                 .lint = musterd_lint_custom_build,
+                                                 .checks_leaders = true,
+                                                 .cache_size = sizeof(struct muster_parsers),
+                                                 .fuzz_profile = musterd_fuzz_profile,
+                                                 .shrink_constraints = shrink_constraints,
+                                                 .why_off = musterd_why_off};
+    static const struct muster_system wrapped = {.lint = musterd_lint_custom_build};
+    if (musterd_is_renamed(p))
+        return &renamed;
+    const bool has_core = p->handle == muster_process_node.handle ||
+                          p->config_load == muster_process_node.config_load;
+    return has_core ? &wrapped : NULL;
+}

@@ -85,6 +85,49 @@ void ctl_show_members(const struct ctl_survey *s, const json_t *answer)
     show_recovery("recovery: ", ctl_survey_status_of(s, ctl_text(answer, "member")));
 }
 
+/* "n2: restarts 3, drained true". Times are the only fractions, and are ages. */
+static void show_policy_fields(const char *owner, json_t *fields)
+{
+    char room[4096];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    const char *key;
+    json_t *value;
+    json_object_foreach (fields, key, value) {
+        const double age = json_real_value(value);
+        char seconds[48];
+        snprintf(seconds, sizeof seconds, age < 0 ? "in %.0fs" : "%.0fs ago", age < 0 ? -age : age);
+        muster_text_add(&t, t.length > 0 ? ", " : "");
+        muster_text_add(&t, key);
+        muster_text_add(&t, " ");
+        if (json_is_integer(value))
+            muster_text_add_u64(&t, (uint64_t)json_integer_value(value));
+        else
+            muster_text_add(&t, json_is_string(value) ? json_string_value(value)
+                                : json_is_real(value) ? seconds
+                                : json_is_null(value) ? "never"
+                                : json_is_true(value) ? "true"
+                                                      : "false");
+    }
+    if (t.length > 0)
+        ctl_say("          %s: %s", owner, room);
+}
+
+static void show_policy(const json_t *policy)
+{
+    const json_t *state = json_object_get(policy, "state");
+    const json_t *differing = json_object_get(policy, "differs_at");
+    const char *name;
+    json_t *fields;
+    ctl_say("policy    %s version %s, %s dropped decisions%s", ctl_text(policy, "name"),
+            ctl_count(policy, "version").text, ctl_count(policy, "faults").text,
+            is_true(state, "lost") ? ", STATE LOST" : "");
+    for (size_t i = 0; (name = json_string_value(json_array_get(differing, i))); i++)
+        ctl_say("          DIFFERS at %s", name);
+    show_policy_fields("cluster", json_object_get(state, "cluster"));
+    json_object_foreach (json_object_get(state, "members"), name, fields)
+        show_policy_fields(name, fields);
+}
+
 void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
 {
     (void)s;
@@ -110,6 +153,8 @@ void ctl_show_status(const struct ctl_survey *s, const json_t *answer)
         ctl_say("program   %s; %s failures in a row", program_word(answer).text,
                 ctl_count(json_object_get(answer, "program"), "failures").text);
     show_recovery("recovery  ", answer);
+    if (has(answer, "policy"))
+        show_policy(json_object_get(answer, "policy"));
     ctl_say("daemon    version %s, up for %s, log level %s", ctl_text(answer, "version"),
             ctl_duration(answer, "uptime_seconds").text, ctl_text(answer, "log_level"));
 }

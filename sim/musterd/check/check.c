@@ -9,6 +9,7 @@
 #include "core/lease/electorate.h"
 #include "core/lease/voter_state.h"
 #include "sim/scenario.h"
+#include "sim/system.h"
 #include "sim/world.h"
 
 #include <stdarg.h>
@@ -18,7 +19,8 @@
 /* Asked of nearly every record: the name is looked at where it is another's table. */
 static bool is_ours(const struct muster_process *p)
 {
-    return p == &muster_process_node || strcmp(p->name, muster_process_node.name) == 0;
+    return p == &muster_process_node || strcmp(p->name, muster_process_node.name) == 0 ||
+           (p->handle == muster_process_node.handle && musterd_is_renamed(p));
 }
 
 const struct muster_config *muster_check_config(const struct muster_world *w)
@@ -60,6 +62,12 @@ bool muster_to_enhanced(const struct muster_world *w, uint32_t process)
 {
     const struct muster_config *c = find_config(w, process);
     return c && c->enhanced;
+}
+
+bool muster_to_policies(const struct muster_world *w, uint32_t process)
+{
+    const struct muster_config *c = find_config(w, process);
+    return c && muster_deciding_policy(c);
 }
 
 bool muster_to_duty(const struct muster_world *w, uint32_t process)
@@ -117,7 +125,8 @@ void muster_check_find_calls(const struct muster_health *h, const struct muster_
     calls[MUSTER_ACTION_CIRCUIT_RESTART] = h->circuit == MUSTER_CIRCUIT_OPEN && too_long;
     calls[MUSTER_ACTION_CACHE_PURGE] =
         h->failures_1h != MUSTER_COUNT_UNKNOWN && h->failures_1h > limit->retry_failures_1h;
-    calls[MUSTER_ACTION_SAFE_MODE] = failed || inaccurate;
+    calls[MUSTER_ACTION_SAFE_MODE] =
+        failed || inaccurate || (limit->system_failed && h->system == MUSTER_SYSTEM_FAILED);
 }
 
 bool muster_check_damages_disk(const struct muster_record *r)
@@ -279,4 +288,11 @@ bool muster_check_is_heartbeat_taken(const struct muster_record *r)
     struct muster_flat_reader reader = muster_flat_reader_of(r->data);
     return (r->tag & 0xff) == MUSTER_ASK_RECORD && r->status == MUSTER_STATUS_OK &&
            muster_flat_next(&reader, &v) == 0 && v.type != MUSTER_FLAT_ERROR;
+}
+
+bool musterd_is_renamed(const struct muster_process *p)
+{
+    return p->handle == muster_process_node.handle &&
+           p->config_load == muster_process_node.config_load &&
+           !muster_system_named(p->name)->process;
 }

@@ -12,6 +12,8 @@
 
 /* ---- configs ---- */
 
+/* Whether the process is the core under another name, and has no hooks of its own. */
+bool musterd_is_renamed(const struct muster_process *p);
 /* The config of process `muster`; null when the scenario runs another. */
 const struct muster_config *muster_check_config(const struct muster_world *w);
 /* That of one process, as it was started with last; null for MUSTER_NOBODY, too. */
@@ -25,6 +27,7 @@ bool muster_to_clustered(const struct muster_world *w, uint32_t process);
 bool muster_to_native_wire(const struct muster_world *w, uint32_t process);
 bool muster_to_enhanced(const struct muster_world *w, uint32_t process);
 bool muster_to_duty(const struct muster_world *w, uint32_t process);
+bool muster_to_policies(const struct muster_world *w, uint32_t process); /* with `decide` */
 
 /* The cluster of a process: 0, or its own number where each is a cluster of its own. A property
  * keeps what it knows of a cluster in the state of the process with that number. */
@@ -171,7 +174,8 @@ struct muster_bytes muster_check_refused_id(const struct muster_record *r);
     X(program_goes_round) X(errors_told_once) X(room_kept) X(work_taken) X(work_id_remembered) \
     X(waits_for_deadline) X(vote_kept) X(votes_heard) X(worse_storm_blocks) X(stranger_named) \
     X(subscription_watched) X(past_votes_ignored) \
-    X(twin_leaves_lock) X(health_failover_kept) X(claim_once)
+    X(twin_leaves_lock) X(health_failover_kept) X(claim_once) X(policy_is_sound) \
+    X(policy_state_kept) X(anomalies_forwarded)
 #define MUSTER_LIVENESS_PROPERTIES(X) \
     X(leader_returns) X(members_listed) X(intents_end) X(faults_answered) X(anomalies_answered) \
     X(chains_followed) X(leadership_stable) X(decision_reaches_all) X(lock_not_left) X(twins_part) \

@@ -189,3 +189,14 @@ bool muster_check_names(struct muster_bytes text, const char *type)
     }
     return false;
 }
+
+bool muster_check_is_own(const struct muster_world *w, const struct muster_record *r)
+{
+    return r->action_started.subject == muster_world_place(w, r->process)->index;
+}
+
+bool muster_check_answers(const struct muster_world *w, const struct muster_record *r,
+                          const char *type)
+{
+    return muster_check_names(r->data, type) && muster_check_is_own(w, r);
+}

@@ -59,6 +59,11 @@ struct muster_check_report muster_check_read_report(struct muster_bytes text);
 /* The policy for a type; null: there is none. */
 const struct muster_chain_policy *muster_check_policy(const struct muster_enhanced_config *e,
                                                       const char *type);
+/* Whether action_prepared, action_started or action_skipped is for the process's own member. */
+bool muster_check_is_own(const struct muster_world *w, const struct muster_record *r);
+/* Whether it is for that member's anomaly of this type, and not for a forwarded one. */
+bool muster_check_answers(const struct muster_world *w, const struct muster_record *r,
+                          const char *type);
 /* Whether the text of a note has this part. */
 bool muster_check_contains(struct muster_bytes text, const char *part);
 /* The type of anomaly in the text of action_started or action_prepared, a span of it; empty: the

@@ -184,7 +184,7 @@ static void answer(struct process *p, struct muster_world *w, const struct muste
     for (uint32_t i = 0; i < MUSTER_CHECK_ANOMALIES; i++) {
         struct anomaly *a = &p->anomaly[i];
         /* An action counts once, when it is prepared: its start answers no later report. */
-        if (!muster_check_names(r->data, a->type) || (intent > 0 && intent == a->intent))
+        if (!muster_check_answers(w, r, a->type) || (intent > 0 && intent == a->intent))
             continue;
         a->intent = intent > 0 ? intent : a->intent;
         if ((a->step.open && a->step.action == action) ||

@@ -122,7 +122,7 @@ HANDLER(on_skipped, struct process, p)
     const muster_time until = r->time + muster_time_since(r->action_skipped.until, clock_of(w, r));
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         struct anomaly *a = &p->anomaly[i];
-        if (!muster_check_names(r->data, a->type))
+        if (!muster_check_answers(w, r, a->type))
             continue;
         if (a->waits && a->action == action)
             muster_judged(w);
@@ -145,7 +145,7 @@ static void begin_action(struct process *p, struct muster_world *w, const struct
     x->safe_modes += muster_check_is_safe_mode(config_of(w, r), action);
     for (uint32_t i = 0; i < MUSTER_ANOMALIES_MAX; i++) {
         struct anomaly *a = &p->anomaly[i];
-        if (a->waits && a->action == action && muster_check_names(r->data, a->type))
+        if (a->waits && a->action == action && muster_check_answers(w, r, a->type))
             muster_judged(w);
         a->waits &= a->action != action;
     }

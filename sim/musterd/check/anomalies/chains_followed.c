@@ -204,7 +204,7 @@ HANDLER(on_begun, struct process, p)
     }
     for (uint32_t i = 0; i < CHAINS; i++) {
         struct chain *x = &p->chain[i];
-        if (!muster_check_names(r->data, x->type))
+        if (!muster_check_answers(w, r, x->type))
             continue;
         if (place)
             *place = (struct run){intent, i, r->time};
@@ -245,7 +245,7 @@ HANDLER(on_skipped, struct process, p)
                         result == MUSTER_RESULT_SKIPPED_CIRCUIT_OPEN;
     for (uint32_t i = 0; i < CHAINS && !muster_check_is_obstacle(result); i++) {
         struct chain *x = &p->chain[i];
-        if (!muster_check_names(r->data, x->type))
+        if (!muster_check_answers(w, r, x->type))
             continue;
         if (ends_with(r->data, "cleared by fewer anomalies at a time")) {
             *x = (struct chain){.unsure = true};

@@ -2,6 +2,7 @@
 # Answers to anomalies, phases, dry run, standing orders.
 sim_sources += files(
   'anomalies_answered.c',
+  'anomalies_forwarded.c',
   'blocked_steps_return.c',
   'chains_followed.c',
   'dry_run_ends.c',

@@ -31,6 +31,10 @@ HANDLER(on_handed_out, const struct process, p)
     if (!muster_check_is_action(r))
         return;
     muster_check_values(r->data, v, VALUES);
+    for (uint32_t i = 0; i < muster_world_members(w); i++) /* it may have been forwarded */
+        if (i != muster_world_place(w, r->process)->index &&
+            muster_text_equal(v[SUBJECT].bytes, muster_world_name(w, i)))
+            p = muster_state_of(w, i);
     struct muster_bytes reason = v[REASON].bytes, metadata = v[METADATA].bytes;
     uint64_t type = hash_of(muster_text_token(&reason)); /* the first word */
     bool known = false;
@@ -50,10 +54,17 @@ HANDLER(on_handed_out, const struct process, p)
              r->tag, (int)metadata.size, metadata.size > 0 ? (const char *)metadata.at : "");
 }
 
+/* The leader may still answer a report that it has from the previous incarnation. */
+HANDLER(on_restart, void, own)
+{
+    if (!config_of(w, r)->enhanced->forward_anomalies)
+        muster_forget(own, w, r);
+}
+
 static const struct muster_on on[] = {
     {INPUT(COMMAND), on_command},
     {EFFECT(ACTION), on_handed_out},
-    {EVENT(RESTART), muster_forget},
+    {EVENT(RESTART), on_restart},
     {0},
 };
 

@@ -121,7 +121,7 @@ HANDLER(on_begun, struct process, p)
         return;
     for (uint32_t i = 0; i < MUSTER_CHECK_ANOMALIES; i++) {
         const struct report *report = &p->report[i];
-        if (report->newest == 0 || !muster_check_names(r->data, report->type))
+        if (report->newest == 0 || !muster_check_answers(w, r, report->type))
             continue;
         JUDGE(w, r, may_answer(c, p->phase, report, action),
               "began %s for %s (intent " U64 ") in %s, which answers such a fault otherwise",

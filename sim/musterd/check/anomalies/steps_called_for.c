@@ -180,7 +180,7 @@ HANDLER(on_begun, struct process, p)
         run->began = clock_of(w, r);
         return;
     }
-    if (type.size == 0 || p->is_crowded)
+    if (type.size == 0 || p->is_crowded || !muster_check_is_own(w, r))
         return;
     struct anomaly *x = find_anomaly(p, type);
     JUDGE(w, r, x, "acts on %.*s, of which it was not told", (int)type.size, (const char *)type.at);
@@ -202,7 +202,7 @@ HANDLER(on_skipped, const struct process, p)
         !muster_check_contains(r->data, "cleared by its condition"))
         return;
     for (const struct anomaly *x = p->anomaly; x < p->anomaly + p->count; x++)
-        if (muster_check_names(r->data, x->type))
+        if (muster_check_answers(w, r, x->type))
             JUDGE(w, r, has_step(c->enhanced, p, x, action, false, clock_of(w, r)),
                   "passes %s for %s over, though its condition is true",
                   c->recovery.action[action].name, x->type);

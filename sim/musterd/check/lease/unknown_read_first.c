@@ -42,8 +42,9 @@ HANDLER(on_request, struct process, p)
 {
     const struct muster_bytes command = muster_check_word(r->data, 0);
     const uint64_t ask = r->tag & 0xff;
-    /* Ledgers and settings tell nothing of a script. */
-    bool tells = ask != MUSTER_ASK_LEDGER_GET && ask != MUSTER_ASK_SETTINGS_GET;
+    /* Ledgers, settings and status tell nothing of a script. */
+    bool tells = ask != MUSTER_ASK_LEDGER_GET && ask != MUSTER_ASK_SETTINGS_GET &&
+                 ask < MUSTER_TAG_STATUS;
     if (muster_text_equal(command, "MGET") && tells)
         lane_of(p, r->tag)->reading = r->tag;
     else if (muster_text_equal(command, "HGETALL"))

@@ -96,7 +96,7 @@ static const struct muster_on on[] = {
     {NOTE(ACTION_PREPARED), on_ledger}, {NOTE(ACTION_ENDED), on_ended},
     {NOTE(LEADER_ELECTED), on_elected}, {NOTE(STALLED), on_stalled},
     {EVENT(RESTART), on_restart},       {EVENT(RESET), on_reset},
-    {0},
+    {NOTE(POLICY_STATE), on_ledger},    {0},
 };
 
 const struct muster_property muster_check_store_spared = {
@@ -110,9 +110,9 @@ const struct muster_property muster_check_store_spared = {
         "that can request a poll; times four, because a poll may resend a rejected record and "
         "ledger and fetch a missing ledger; plus 4 per heartbeat. That is 76 in 3 s for three "
         "members with defaults; unthrottled retries send hundreds. Each cluster action start or "
-        "end and each new leader adds 4 for a ledger version and 2 per member, an operator "
+        "end, new policy state and new leader adds 4 for a ledger and 2 per member, an operator "
         "command adds 16, and a restart, stall or connection reset 4, in that window and the next. "
-        "Work item traffic is excluded. A violation means that a failed command is retried "
+        "Work and status traffic is excluded. A violation means that a failed command is retried "
         "immediately.",
     .by_default = true,
     .applies = muster_to_members,

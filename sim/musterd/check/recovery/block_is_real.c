@@ -71,7 +71,9 @@ static bool has_started_action(const struct muster_observed *o)
 
 HANDLER(on_prepared, struct process, p)
 {
-    if (!has_started_action(muster_world_observed(w, r->process))) /* its end begins a cooldown */
+    const uint64_t action = r->action_prepared.action % MUSTER_ACTIONS_MAX;
+    if (!has_started_action(muster_world_observed(w, r->process)) && /* its end begins a cooldown */
+        !muster_action_cools_per_member(&config_of(w, r)->recovery.action[action]))
         p->cooled |= bit_of(r->action_prepared.action);
     answered(p, w, r, r->action_prepared.action, r->action_prepared.subject);
     (void)replace(p, 0, (struct prepared){r->action_prepared.intent, r->action_prepared.action});
@@ -195,6 +197,7 @@ static bool is_looked_at(const struct muster_world *w, const struct process *p,
                          const struct muster_record *r, uint64_t action, uint64_t subject)
 {
     return action == MUSTER_ACTION_SAFE_MODE && subject < MUSTER_MEMBERS_MAX &&
+           !muster_deciding_policy(config_of(w, r)) &&
            !config_of(w, r)->enhanced && (r->cause == 0 || r->cause != p->order);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: an action for a fault begins only while there is reason to think that it stands. */
+#include "core/node/status_exchange.h"
 #include "sim/musterd/check/orders.h"
 
 struct process {
@@ -29,6 +30,7 @@ HANDLER(on_reply, struct process, p)
     p->calls[MUSTER_ACTION_CIRCUIT_RESTART] |=
         h->circuit == MUSTER_CIRCUIT_OPEN && h->open_duration == MUSTER_NEVER;
     p->has_failed = h->failed_components != MUSTER_COUNT_UNKNOWN && h->failed_components > 0;
+    p->has_failed |= h->system == MUSTER_SYSTEM_FAILED && muster_config_shares_status(c);
     if (p->has_failed)
         p->told_until = MUSTER_NEVER;
     else

@@ -3,6 +3,7 @@
  * cluster action anywhere. */
 #include "core/node/local_ledger.h"
 #include "sim/musterd/check/check.h"
+#include "sim/world.h"
 
 /* The last start or known end of a cluster action. An end that comes when a successor has been
  * elected already is no news to that one: for it, the action has just ended. */
@@ -19,7 +20,7 @@ struct process {
     muster_time ended[MUSTER_ACTIONS_MAX];
     /* The same of local actions, as its disk has them, or as they are being written. */
     muster_time on_disk[MUSTER_ACTIONS_MAX], writing[MUSTER_ACTIONS_MAX];
-    /* Of its cluster. */
+    /* Of its cluster; `last` of an action with cooldowns per member is of this member. */
     uint64_t newest_epoch;
     struct last last[MUSTER_ACTIONS_MAX];
 };
@@ -29,6 +30,18 @@ static struct process *cluster_of(const struct muster_world *w, const struct mus
     return muster_state_of(w, muster_check_cluster(w, r->process));
 }
 
+/* Whether any config gives the action a cooldown for each member. */
+static bool is_per_member(const struct muster_world *w, uint64_t action)
+{
+    const struct muster_scenario *s = muster_world_scenario(w);
+    for (uint32_t i = 0; i < s->config_count; i++) {
+        const struct muster_config *c = s->configs[i];
+        if (!c->local && muster_action_cools_per_member(&c->recovery.action[action]))
+            return true;
+    }
+    return false;
+}
+
 /* Nobody knows when the actions end that a former leader had under way: they may run on. */
 HANDLER(on_elected, void, own)
 {
@@ -36,21 +49,27 @@ HANDLER(on_elected, void, own)
     if (r->leader_elected.epoch <= cluster->newest_epoch)
         return;
     cluster->newest_epoch = r->leader_elected.epoch;
-    for (uint32_t i = 0; i < MUSTER_ACTIONS_MAX; i++) {
-        struct last *last = &cluster->last[i];
-        last->at = last->open ? r->time + 1 : last->at;
-        last->open = false;
+    for (uint32_t m = 0; m < muster_world_members(w); m++) {
+        struct process *p = config_of(w, r)->local ? cluster : muster_state_of(w, m);
+        for (struct last *last = p->last; last < p->last + MUSTER_ACTIONS_MAX; last++) {
+            last->at = last->open ? r->time + 1 : last->at;
+            last->open = false;
+        }
     }
 }
 
 static void judge_cluster(struct muster_world *w, const struct muster_record *r,
                           const struct muster_action_config *action)
 {
-    struct last *last = &cluster_of(w, r)->last[r->action_started.action], before = *last;
+    const bool per_member = is_per_member(w, r->action_started.action);
+    struct process *owner =
+        per_member ? muster_state_of(w, (uint32_t)r->action_started.subject) : cluster_of(w, r);
+    struct last *last = &owner->last[r->action_started.action], before = *last;
     *last = (struct last){r->time + 1, r->action_started.intent, r->action_started.epoch, true};
     /* One leadership goes by its own ledger, in which a cooldown begins with the end: while one
      * member's recovery is verified, another's may start. */
-    if (before.at == 0 || before.epoch == last->epoch || !muster_check_hands_on(w, r->process))
+    if (before.at == 0 || (before.epoch == last->epoch && !per_member) ||
+        !muster_check_hands_on(w, r->process))
         return;
     muster_dur age = muster_time_since(r->time, before.at - 1);
     JUDGE(w, r, muster_check_with_drift(muster_check_config(w), age) >= action->cooldown,
@@ -69,7 +88,7 @@ HANDLER(on_started, struct process, p)
     const struct muster_action_config *action = &c->action[which];
     if (r->action_started.epoch > 0)
         judge_cluster(w, r, action);
-    if (p->ended[which] == 0)
+    if (p->ended[which] == 0 || is_per_member(w, which))
         return;
     muster_dur age = muster_time_since(clock_of(w, r), p->ended[which] - 1);
     JUDGE(w, r, age >= action->cooldown,
@@ -87,6 +106,8 @@ static void on_ended(void *own, struct muster_world *w, const struct muster_reco
         return;
     p->ended[which] = clock_of(w, r) + 1;
     struct last *last = &cluster->last[which];
+    for (uint32_t m = 0; m < muster_world_members(w) && last->intent != r->action_ended.intent; m++)
+        last = &((struct process *)muster_state_of(w, m))->last[which];
     if (epoch == 0 || last->intent != r->action_ended.intent)
         return;
     last->open = false;
@@ -177,7 +198,8 @@ const struct muster_property muster_check_cooldown_kept = {
         "local actions once stored; retries of an intent are one start. Cluster actions are also "
         "checked in true time across leaders and restarts, from the last start or end known to a "
         "leader, or the election of one that found the action running (rule R16); not if Redis is "
-        "the authority, or without the drift, durable voters or unique ids assumptions. A "
+        "the authority, or without the drift, durable voters or unique ids assumptions. With "
+        "`cooldown_per: member`, only this check applies, to each member, also under one leader. A "
         "violation means that failures do not count, the wrong clock was used, or a leader did "
         "not inherit the ledger.",
     .by_default = true,

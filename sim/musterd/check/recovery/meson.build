@@ -22,6 +22,8 @@ sim_sources += files(
   'pause_held.c',
   'pause_is_real.c',
   'pause_kept.c',
+  'policy_is_sound.c',
+  'policy_state_kept.c',
   'storm_is_real.c',
   'storm_noticed.c',
   'success_verified.c',

@@ -31,6 +31,10 @@ HANDLER(on_reply, struct process, p)
 
 HANDLER(on_came_back, struct process, p)
 {
+    const struct muster_observed *o = muster_world_observed(w, r->process);
+    for (const struct muster_open_action *a = o->open; a < o->open + MUSTER_RUNS_MAX; a++)
+        if (a->intent == r->tag && a->subject != muster_world_place(w, r->process)->index)
+            return; /* the health of another member decides */
     if (r->in_action.result == MUSTER_RESULT_SUCCESS)
         *RING_ADD(&p->successes) = (struct success){r->tag, r->time};
 }

@@ -1,0 +1,395 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Exchanges the members' status through Redis: see status_exchange.h. */
+#include "core/node/status_exchange.h"
+
+#include "core/anomalies/anomalies_layouts.h"
+#include "core/notes.h"
+#include "core/records/store_key.h"
+
+#define KEYS_PER_READ 32 /* so that the longest records still fit into one reply */
+#define REPORTS_MAX   4  /* differences per sample, which bounds the effects of a call */
+#define SENTENCE_MAX  384
+
+enum { TAG_WRITE = MUSTER_TAG_STATUS, TAG_READ };
+
+struct status_peer {
+    struct muster_status_head head; /* of its newest record */
+    muster_time read_at;            /* sending of the last answered read; 0: none */
+    muster_time written_after;      /* that of the read before the newest record; 0: unknown */
+    muster_time bare_since;         /* it has a heartbeat but no status; 0: not so */
+    bool differs;
+};
+
+struct muster_status_exchange {
+    const struct muster_config *cfg;
+    const struct muster_place *place;
+    struct status_peer *peer;            /* by index, behind this struct */
+    struct muster_member_status *status; /* likewise; ages are as of aged_at */
+    muster_time aged_at;
+    uint64_t life, serial;        /* serial: numbers requests and reports */
+    uint64_t write_tag, read_tag; /* 0: no such request is in flight */
+    uint32_t read_from;           /* first member of that read */
+    muster_time read_sent;
+    muster_time hears_since; /* the own record has come back without a gap; 0: it does not */
+    struct muster_recurrence recurrence;
+    char command[MUSTER_STATUS_TEXT_MAX + 2 * MUSTER_KEY_MAX]; /* of the last write */
+};
+
+size_t muster_status_size(const struct muster_place *place)
+{
+    return sizeof(struct muster_status_exchange) +
+           place->count * (sizeof(struct status_peer) + sizeof(struct muster_member_status));
+}
+
+void muster_status_init(struct muster_status_exchange *x, const struct muster_config *cfg,
+                        const struct muster_place *place)
+{
+    assert(muster_config_shares_status(cfg));
+    x->cfg = cfg;
+    x->place = place;
+    x->peer = (void *)(x + 1);
+    x->status = (void *)(x->peer + place->count);
+}
+
+static void age_all(struct muster_status_exchange *x, muster_time now)
+{
+    for (uint32_t i = 0; i < x->place->count; i++)
+        muster_status_age(&x->status[i], now - x->aged_at, muster_config_anomaly_lifetime(x->cfg));
+    x->aged_at = now;
+}
+
+static struct muster_status_head own_head(const struct muster_status_exchange *x)
+{
+    const struct muster_config *c = x->cfg;
+    struct muster_status_head head = {x->life, x->serial + 1, c->heartbeat_every};
+    if (c->policy) {
+        memcpy(head.policy, c->policy->name, strlen(c->policy->name) + 1);
+        head.policy_version = c->policy->version;
+        head.policy_settings = muster_crc32c(0, c->policy_settings, sizeof c->policy_settings);
+    }
+    return head;
+}
+
+/* The age up to which a record counts. Both the writer and the reader may be one beat late. */
+static muster_dur fresh_for(const struct muster_status_exchange *x, uint32_t member)
+{
+    const muster_dur own = x->cfg->heartbeat_every;
+    return 2 * (own + muster_time_max(own, x->peer[member].head.heartbeat_every));
+}
+
+static bool is_fresh(const struct muster_status_exchange *x, muster_time now, uint32_t member)
+{
+    const muster_time after = x->peer[member].written_after;
+    return after > 0 && now - after <= fresh_for(x, member);
+}
+
+/* ---- requests ---- */
+
+static void put_key(const struct muster_status_exchange *x, uint32_t member,
+                    struct muster_flat_writer *w)
+{
+    struct muster_store_key key;
+    muster_store_key_init(&key, x->cfg->cluster, "status", x->place->names[member]);
+    muster_store_key_put(&key, w);
+}
+
+static struct muster_effect *add_request(struct muster_status_exchange *x, uint8_t kind,
+                                         struct muster_effects *out)
+{
+    struct muster_effect *e = muster_effects_add(out, MUSTER_OUT_REQUEST);
+    e->tag = ++x->serial << 8 | kind;
+    e->request.endpoint = MUSTER_ENDPOINT_STORE;
+    e->request.timeout = x->cfg->request_timeout;
+    return e;
+}
+
+static void send_write(struct muster_status_exchange *x, struct muster_effects *out)
+{
+    char room[MUSTER_STATUS_TEXT_MAX];
+    struct muster_status_head head = own_head(x);
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_status_write(&head, &x->status[x->place->index], &t);
+    assert(!muster_text_is_cut(&t));
+    struct muster_flat_writer w = muster_flat_writer_in(x->command, sizeof x->command);
+    muster_flat_array(&w, 5);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, "SET");
+    put_key(x, x->place->index, &w);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, room);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, "PX");
+    t = muster_text_in(room, sizeof room);
+    muster_text_add_milliseconds(&t, "", x->cfg->health_ttl);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, room);
+    assert(!w.full);
+    struct muster_effect *e = add_request(x, TAG_WRITE, out);
+    e->data = muster_flat_written(&w);
+    x->write_tag = e->tag;
+}
+
+static uint32_t read_end(const struct muster_status_exchange *x)
+{
+    const uint32_t end = x->read_from + KEYS_PER_READ;
+    return end < x->place->count ? end : x->place->count;
+}
+
+static void send_read(struct muster_status_exchange *x, muster_time now, uint32_t from,
+                      struct muster_effects *out)
+{
+    uint8_t room[(1 + KEYS_PER_READ) * (MUSTER_FLAT_HEAD + MUSTER_KEY_MAX)];
+    struct muster_flat_writer w = muster_flat_writer_in(room, sizeof room);
+    x->read_from = from;
+    x->read_sent = now;
+    muster_flat_array(&w, 1 + read_end(x) - from);
+    muster_flat_text(&w, MUSTER_FLAT_BULK, "MGET");
+    for (uint32_t i = from; i < read_end(x); i++)
+        put_key(x, i, &w);
+    assert(!w.full);
+    struct muster_effect *e = add_request(x, TAG_READ, out);
+    muster_effects_data(out, e, room, w.used);
+    x->read_tag = e->tag;
+}
+
+/* ---- inputs ---- */
+
+/* The transit time of a record is unknown. Keep the ages from the first one that had a report, so
+ * that an anomaly expires once, and does not return with the next record. */
+static void keep_ages(struct muster_member_status *next, const struct muster_member_status *known,
+                      uint64_t first_new_report)
+{
+    for (uint32_t i = 0; i < next->anomaly_count; i++) {
+        struct muster_active_anomaly *a = &next->anomaly[i];
+        if (a->report_id < first_new_report)
+            a->reported_ago = MUSTER_NEVER;
+        for (uint32_t k = 0; k < known->anomaly_count; k++)
+            if (a->report_id == known->anomaly[k].report_id)
+                *a = known->anomaly[k];
+    }
+}
+
+/* Rises within a life, and differs from those of other lives. */
+static uint64_t report_id(uint64_t life, uint64_t serial)
+{
+    return (life >> 24) + serial;
+}
+
+static void take_record(struct muster_status_exchange *x, muster_time now, uint32_t member,
+                        struct muster_bytes text)
+{
+    struct status_peer *p = &x->peer[member];
+    struct muster_status_head head;
+    struct muster_member_status status;
+    /* A delayed write can replace a newer one. */
+    if (!muster_status_parse(text, &head, &status) ||
+        (head.life == p->head.life && head.sequence <= p->head.sequence))
+        return;
+    if (head.life == p->head.life && is_fresh(x, now, member))
+        keep_ages(&status, &x->status[member], report_id(head.life, p->head.sequence));
+    p->head = head;
+    p->written_after = p->read_at;
+    status.status = x->status[member].status;
+    status.status_for = x->status[member].status_for;
+    if (member != x->place->index)
+        x->status[member] = status;
+}
+
+static void take_records(struct muster_status_exchange *x, const struct muster_input *in,
+                         struct muster_effects *out)
+{
+    struct muster_flat_value v;
+    struct muster_flat_reader r = muster_flat_reader_of(in->data);
+    x->read_tag = 0;
+    if (muster_flat_next(&r, &v) != 0 || v.type != MUSTER_FLAT_ARRAY)
+        return;
+    age_all(x, in->now);
+    for (uint32_t i = x->read_from; i < read_end(x) && muster_flat_next(&r, &v) == 0; i++) {
+        take_record(x, in->now, i, v.bytes);
+        x->peer[i].read_at = x->read_sent;
+    }
+    if (read_end(x) < x->place->count)
+        send_read(x, in->now, read_end(x), out);
+}
+
+static void take_report(struct muster_status_exchange *x, const struct muster_input *in,
+                        struct muster_effects *out)
+{
+    const struct muster_enhanced_config *enhanced = x->cfg->enhanced;
+    const struct muster_anomaly_report r = muster_anomaly_parse(in->data);
+    age_all(x, in->now);
+    struct muster_active_anomaly *a = muster_status_anomaly(&x->status[x->place->index], r.type);
+    const bool persists = r.stands && a->report_id != 0;
+    a->report_id = report_id(x->life, ++x->serial);
+    a->reported_ago = 0;
+    a->severity_ppm = r.severity_ppm;
+    a->confidence_ppm = r.confidence_ppm;
+    memset(a->metadata, 0, sizeof a->metadata);
+    if (muster_anomaly_is_metadata(r.metadata))
+        memcpy(a->metadata, r.metadata.at, r.metadata.size);
+    if (persists)
+        return;
+    const muster_dur window =
+        enhanced ? enhanced->phases.recurrence_window : MUSTER_RECURRENCE_WINDOW;
+    a->occurrence_id = a->report_id;
+    a->recurrence = muster_recurrence_add(&x->recurrence, in->now, window, r.type);
+    if (r.recurrence != MUSTER_NOT_REPORTED && r.recurrence > a->recurrence)
+        a->recurrence = r.recurrence;
+    if (!enhanced) /* which notes the report itself */
+        muster_put_note_text(out, MUSTER_NOTE_ANOMALY, a->type, MUSTER_DECISION_CONTROLLED_ACTION,
+                             a->severity_ppm, a->confidence_ppm, a->recurrence);
+}
+
+void muster_status_handle(struct muster_status_exchange *x, const struct muster_input *in,
+                          struct muster_effects *out)
+{
+    if (in->kind == MUSTER_IN_START) {
+        x->life = in->start.incarnation_low;
+        x->aged_at = in->now;
+    } else if (in->kind == MUSTER_IN_REPLY && in->tag == x->write_tag) {
+        x->write_tag = 0;
+    } else if (in->kind == MUSTER_IN_REPLY && in->tag == x->read_tag) {
+        take_records(x, in, out);
+    } else if (in->kind == MUSTER_IN_COMMAND && in->command.verb == MUSTER_VERB_ANOMALY &&
+               muster_config_anomaly_lifetime(x->cfg) > 0) {
+        take_report(x, in, out);
+    }
+}
+
+/* ---- the status of each member ---- */
+
+static enum muster_member_health classify(const struct muster_health *h)
+{
+    const uint64_t failed = muster_health_failed(h), degraded = h->degraded_components;
+    if (h->system == MUSTER_SYSTEM_FAILED || (failed != MUSTER_COUNT_UNKNOWN && failed > 0))
+        return MUSTER_IS_FAILED;
+    if (failed == MUSTER_COUNT_UNKNOWN)
+        return MUSTER_IS_UNKNOWN;
+    if (h->system == MUSTER_SYSTEM_DEGRADED || (degraded != MUSTER_COUNT_UNKNOWN && degraded > 0))
+        return MUSTER_IS_DEGRADED;
+    return MUSTER_IS_HEALTHY;
+}
+
+static void update_member(struct muster_status_exchange *x, muster_time now,
+                          const struct muster_sight *sight, uint32_t i)
+{
+    struct muster_member_status *m = &x->status[i];
+    struct status_peer *p = &x->peer[i];
+    const bool has_record = i == x->place->index || is_fresh(x, now, i);
+    const bool has_heartbeat = sight->member[i].fresh && !sight->member[i].maybe_old;
+    const bool is_missed =
+        !has_record && x->hears_since > 0 && now - x->hears_since > fresh_for(x, i);
+    if (i == x->place->index)
+        m->health = *sight->own;
+    if (!has_record) {
+        muster_status_age(m, 0, 0);
+        muster_health_unknown(&m->health);
+        if (has_heartbeat)
+            m->health.failed_components = sight->member[i].failed_components;
+    }
+    p->bare_since = !is_missed || !has_heartbeat ? 0 : p->bare_since > 0 ? p->bare_since : now;
+    const enum muster_member_health status =
+        is_missed && !has_heartbeat ? MUSTER_IS_SILENT : classify(&m->health);
+    m->status_for = status == m->status ? m->status_for : 0;
+    m->status = status;
+}
+
+/* ---- differing policies ---- */
+
+static void add_policy(struct muster_text *t, const struct muster_status_head *head)
+{
+    muster_text_add(t, head->policy[0] ? head->policy : "none");
+    if (head->policy[0])
+        muster_text_add_number(t, " version ", head->policy_version);
+}
+
+/* Describe how a member differs; nothing if it agrees. its: null if it publishes no status. */
+static void describe_difference(const struct muster_status_head *own,
+                                const struct muster_status_head *its, const char *name,
+                                struct muster_text *t)
+{
+    static const struct muster_status_head none;
+    const struct muster_status_head *other = its ? its : &none;
+    if (strcmp(own->policy, other->policy) != 0 || own->policy_version != other->policy_version) {
+        muster_text_add(t, "policy is ");
+        add_policy(t, own);
+        muster_text_add(t, " here and ");
+        add_policy(t, other);
+        muster_text_add(t, " at ");
+    } else if (own->policy_settings != other->policy_settings) {
+        muster_text_add(t, "the settings under policy differ at ");
+    } else if (!its) {
+        muster_text_add(t, "forward_anomalies or system_failed is on here and off at ");
+    } else {
+        return;
+    }
+    muster_text_add(t, name);
+    muster_text_add(t, ": recovery depends on who leads");
+}
+
+static void compare_policies(struct muster_status_exchange *x, muster_time now,
+                             struct muster_effects *out)
+{
+    const struct muster_status_head own = own_head(x);
+    for (uint32_t i = 0, reports = 0; i < x->place->count && reports < REPORTS_MAX; i++) {
+        char room[SENTENCE_MAX];
+        struct muster_text t = muster_text_in(room, sizeof room);
+        struct status_peer *p = &x->peer[i];
+        const bool has_none = p->bare_since > 0 && now - p->bare_since > fresh_for(x, i);
+        if (i == x->place->index || (!has_none && !is_fresh(x, now, i)))
+            continue;
+        describe_difference(&own, has_none ? NULL : &p->head, x->place->names[i], &t);
+        if (p->differs == (t.length > 0))
+            continue;
+        p->differs = !p->differs;
+        reports++;
+        if (p->differs)
+            muster_put_note_text(out, MUSTER_NOTE_SETTING_DIFFERS, room, i);
+        else
+            muster_put_note_text(out, MUSTER_NOTE_SETTING_AGREES, "policy", i);
+    }
+}
+
+bool muster_status_differs(const struct muster_status_exchange *x, uint32_t member)
+{
+    return x->peer[member].differs;
+}
+
+const struct muster_member_status *muster_status_sampled(struct muster_status_exchange *x,
+                                                         muster_time now,
+                                                         const struct muster_standing *standing,
+                                                         const struct muster_sight *sight,
+                                                         struct muster_effects *out)
+{
+    const uint32_t own = x->place->index;
+    age_all(x, now);
+    x->hears_since = !is_fresh(x, now, own) ? 0 : x->hears_since > 0 ? x->hears_since : now;
+    for (uint32_t i = 0; i < x->place->count; i++)
+        update_member(x, now, sight, i);
+    compare_policies(x, now, out);
+    if (x->cfg->local || standing->refused || standing->leaving)
+        return x->status;
+    if (x->write_tag == 0 && standing->joined) /* before that, the key may be a duplicate's */
+        send_write(x, out);
+    if (x->read_tag == 0 && own < x->place->voters)
+        send_read(x, now, 0, out);
+    return x->status;
+}
+
+/* ---- state ---- */
+
+static const struct muster_layout status_peer_layout =
+    MUSTER_LAYOUT(struct status_peer,
+                  KEPT(struct status_peer, read_at, written_after, bare_since, differs),
+                  PART(struct status_peer, head, muster_status_head_layout));
+
+static const struct muster_layout muster_status_exchange_layout =
+    MUSTER_LAYOUT(struct muster_status_exchange,
+                  LEFT_OUT(struct muster_status_exchange, cfg, place, peer, status, command),
+                  KEPT(struct muster_status_exchange, aged_at, life, serial, write_tag, read_tag,
+                       read_sent, hears_since),
+                  INDEX(struct muster_status_exchange, read_from, MUSTER_MEMBERS_MAX),
+                  PART(struct muster_status_exchange, recurrence, muster_recurrence_layout));
+
+void muster_status_state(struct muster_status_exchange *x, struct muster_state *s)
+{
+    muster_state_add(s, "exchange", &muster_status_exchange_layout, x, 1);
+    muster_state_add(s, "peer", &status_peer_layout, x->peer, x->place->count);
+    muster_state_add(s, "status", &muster_member_status_layout, x->status, x->place->count);
+}

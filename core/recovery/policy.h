@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Your own recovery policy: one pure function that decides which action to run for which member.
+ *
+ * It replaces the built-in `thresholds`. Leases, fencing, cooldowns, retries, limits, the history,
+ * the API and reload work beneath it. Register the policy, then call muster_main (sim/process.h) or
+ * muster_daemon_main (live/daemon_main.h). A config selects it with `policy: {name: NAME, …}`.
+ * `muster docs policies` is the guide. All times are in ns. */
+#ifndef MUSTER_CORE_RECOVERY_POLICY_H
+#define MUSTER_CORE_RECOVERY_POLICY_H
+
+#include "core/base/field.h"
+#include "core/health/member_status.h"
+#include "core/port.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+#define MUSTER_POLICY_STATE_MAX 64 /* bytes of your struct for the cluster, or for a member */
+#define MUSTER_NO_ACTION        UINT32_MAX
+
+/* A run of one of the policy's actions, under any leader. An operator may have triggered it. */
+struct muster_policy_run {
+    uint32_t action; /* index into the policy's `actions` */
+    uint32_t member; /* index into the situation's `members` */
+    bool running;
+    /* MUSTER_RESULT_UNKNOWN while it runs, and if its leader was lost before it stored a result.
+     * A run with any result may have had an effect. */
+    enum muster_result result;
+    muster_dur ago; /* since its end; 0 while it runs. A failover can lower it. */
+};
+
+struct muster_policy_member {
+    const char *name;
+    enum muster_member_health status;
+    muster_dur status_for;              /* how long the leader's daemon has seen that status */
+    const struct muster_health *health; /* its last sample; never null */
+    const struct muster_active_anomaly *anomalies;
+    uint32_t anomaly_count;
+    /* Its newest run in `history`. Without one: MUSTER_NO_ACTION, and MUSTER_NEVER ago. */
+    struct muster_policy_run last;
+    void *state; /* your struct for `member_state`, which the decision may change */
+};
+
+/* Everything that a decision may depend on. Pointers and member indices hold for one call only. */
+struct muster_situation {
+    const void *settings; /* your struct for `settings` */
+    const struct muster_policy_member *members;
+    uint32_t member_count;
+    uint32_t leader; /* index of the member that decides */
+    /* The last run of each action for each member, newest first. The oldest make room for new ones,
+     * but none is missing that ended less than `history_span` ago. */
+    const struct muster_policy_run *history;
+    uint32_t history_count;
+    muster_dur history_span;
+    /* A clock that passes from leader to leader, so the state can hold its readings. A failover or
+     * restart can make it lag. The time 0 is years ago. */
+    muster_time now;
+    void *state; /* your struct for `state`, which the decision may change */
+    /* Some or all of the state is missing and reads as 0: the ledger was damaged, or a leader
+     * without this policy wrote it. Put safe values into the state, then set this to false. A
+     * decision that requests an action and leaves it true is invalid. */
+    bool state_lost;
+};
+
+/* Request an action for a member, from `decide`. reason: for the log and the history, which keep 31
+ * ASCII characters; may be null.
+ *
+ * True: granted. A majority of the voters stores the new state, and only then does the action
+ * start. If the leader is lost in between, the state may count an action that never ran.
+ * False: a rule such as a cooldown stops it, one of the policy's actions is running for that
+ * member, or this decision already has its one grant. */
+bool muster_policy_request(struct muster_situation *s, uint32_t action, uint32_t member,
+                           const char *reason);
+/* The same with parameters, which the action gets in MUSTER_PARAMS: at most MUSTER_PARAMS_MAX
+ * bytes, or null. Both strings are copied. */
+bool muster_policy_request_with(struct muster_situation *s, uint32_t action, uint32_t member,
+                                const char *reason, const char *params);
+
+struct muster_parts;
+
+/* Names have 1 to 31 of a-z, 0-9 and _. Lists end with null, and tables of fields with {0}. A
+ * policy needs `name`, and either `decide` and `actions`, or `parts`. */
+struct muster_policy {
+    const char *name; /* the state belongs to the name, whatever the version */
+    uint32_t version; /* raise it when decisions change: a recording needs the same version */
+    const char *const *actions;   /* cluster actions; `recovery_actions` configures them */
+    const char *const *anomalies; /* the types that it reacts to, which the fuzzer then reports */
+    /* Its config keys: BOOLEAN, NUMBER, TIME, SECONDS, DAYS, SHARE, WORD, or TEXT in a char array.
+     * The struct has at most MUSTER_POLICY_SETTINGS_MAX bytes. */
+    const struct muster_field *settings;
+    /* Its durable state, for the cluster and for each member: BOOLEAN, unsigned NUMBER, WORD, or
+     * TIME for a reading of `now`. Fields start at 0 and are stored by key, so a later version can
+     * add or reorder them. */
+    const struct muster_field *state, *member_state;
+    /* The leader calls it twice every `poll_interval`, with equal situations. If the two decisions
+     * differ or are invalid, nothing of them counts, and `policy_fault` is logged. It runs on the
+     * thread that renews the lease, so it must not block. */
+    void (*decide)(struct muster_situation *s);
+    /* Whole parts to replace (core/node/node.h). An orchestrator excludes `decide`. */
+    const struct muster_parts *parts;
+};
+
+/* Make a policy available to all configs of this program. Call it before either main function.
+ * *policy and its tables must live until the program ends. If it is invalid, this prints the reason
+ * on standard error and returns false. */
+bool muster_policy_register(const struct muster_policy *policy);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

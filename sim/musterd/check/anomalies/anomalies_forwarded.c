@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Property: the leader decides on the anomalies that other members have, and on no others. */
+#include "sim/musterd/check/disturbances.h"
+#include "sim/musterd/check/orders.h"
+
+/* A type that was reported to a member. Times are true time. */
+struct anomaly {
+    char type[MUSTER_NAME_MAX + 1];
+    muster_time reported;
+    bool is_owed; /* no leader has decided on it since it occurred */
+};
+
+struct process {
+    uint32_t count;
+    struct anomaly anomaly[MUSTER_ANOMALIES_MAX];
+};
+
+struct cluster {
+    uint32_t count; /* of all members; beyond a leader's places, nothing is demanded */
+};
+
+static bool forwards(const struct muster_world *w, uint32_t process)
+{
+    return muster_to_one_config(w, process) && muster_to_enhanced(w, process) &&
+           muster_check_config(w)->enhanced->forward_anomalies;
+}
+
+static bool is_crowded(const struct muster_world *w)
+{
+    return ((const struct cluster *)muster_shared(w))->count > MUSTER_ANOMALIES_MAX;
+}
+
+static struct anomaly *find_anomaly(struct process *p, struct muster_bytes type)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (muster_text_equal(type, p->anomaly[i].type))
+            return &p->anomaly[i];
+    return NULL;
+}
+
+HANDLER(on_command, struct process, p)
+{
+    if (r->in_command.verb != MUSTER_VERB_ANOMALY)
+        return;
+    const struct muster_check_report report = muster_check_read_report(r->data);
+    struct anomaly *a = find_anomaly(p, report.type);
+    ((struct cluster *)muster_shared(w))->count += !a;
+    if (is_crowded(w))
+        return;
+    a = a ? a : &p->anomaly[p->count++];
+    memcpy(a->type, report.type.at, report.type.size);
+    a->is_owed |= !report.stands;
+    a->reported = r->time;
+}
+
+/* The anomaly that a record of the leader refers to; null after a violation. */
+static struct anomaly *judge_cause(struct muster_world *w, const struct muster_record *r,
+                                   uint32_t subject, struct muster_bytes type)
+{
+    const struct muster_config *c = config_of(w, r);
+    struct anomaly *a = find_anomaly(muster_state_of(w, subject), type);
+    const muster_time since = a ? muster_time_max(a->reported, muster_world_calm_since(w)) : 0;
+    const muster_dur lasts =
+        muster_check_with_drift(c, c->enhanced->active_for) + muster_check_time_to_hear(c);
+    JUDGE(w, r, a && muster_time_since(r->time, since) <= lasts,
+          "answers %.*s for %s, which does not have it", (int)type.size, (const char *)type.at,
+          muster_world_name(w, subject));
+    return a;
+}
+
+HANDLER(on_forwarded, void, own)
+{
+    struct muster_bytes rest = r->data, type;
+    if (is_crowded(w))
+        return;
+    if (muster_text_split(&rest, ' ', &type))
+        type.size--; /* a colon or a comma */
+    struct anomaly *a = judge_cause(w, r, (uint32_t)r->anomaly_forwarded.subject, type);
+    if (a)
+        a->is_owed = false;
+}
+
+HANDLER(on_prepared, void, own)
+{
+    const struct muster_bytes type = muster_check_anomaly_in(r->data);
+    if (type.size > 0 && !muster_check_is_own(w, r) && !is_crowded(w))
+        (void)judge_cause(w, r, (uint32_t)r->action_prepared.subject, type);
+}
+
+HANDLER(on_restart, struct process, p)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        p->anomaly[i].is_owed = false;
+}
+
+static void judge_owed(struct muster_world *w, uint32_t leader, uint32_t member)
+{
+    const struct muster_config *c = muster_check_config(w);
+    const struct process *p = muster_state_of(w, member);
+    const struct muster_observed *o = muster_world_observed(w, member);
+    muster_time from = muster_time_max(muster_world_calm_since(w), o->joined);
+    from = muster_time_max(from, muster_world_observed(w, leader)->led_since);
+    for (const struct anomaly *a = p->anomaly; a < p->anomaly + p->count; a++) {
+        const muster_time until =
+            muster_time_min(muster_world_now(w), a->reported + c->enhanced->active_for);
+        if (a->is_owed && muster_time_since(until, muster_time_max(from, a->reported)) >
+                              muster_check_time_to_hear(c) + muster_check_time_to_act(c))
+            muster_violated(w, "%s has not decided on %s, which %s has had since " SECONDS,
+                            muster_world_name(w, leader), a->type, muster_world_name(w, member),
+                            SECONDS_OF(a->reported));
+    }
+}
+
+static void end(void *self, struct muster_world *w)
+{
+    const uint32_t count =
+        forwards(w, MUSTER_NOBODY) && !is_crowded(w) ? muster_world_members(w) : 0;
+    for (uint32_t leader = 0; leader < count; leader++)
+        for (uint32_t i = 0; i < count && muster_leads(w, leader); i++)
+            if (i != leader && muster_check_is_steady(w, i, 0) &&
+                muster_check_is_near(w, i, muster_check_config(w)))
+                judge_owed(w, leader, i);
+}
+
+static const struct muster_on on[] = {
+    {INPUT(COMMAND), on_command},
+    {NOTE(ANOMALY_FORWARDED), on_forwarded},
+    {NOTE(ACTION_PREPARED), on_prepared},
+    {EVENT(RESTART), on_restart},
+    {0},
+};
+
+const struct muster_property muster_check_anomalies_forwarded = {
+    .name = "anomalies_forwarded",
+    .rule = "with `forward_anomalies`, the leader decides on each active anomaly of another "
+            "member, and acts on none that this member does not have",
+    .explain = "Only the leader can run a cluster action, so it must learn of a follower's "
+               "anomaly. Checked against the reports that each member received: a leader must "
+               "decide within about five heartbeats and a lease, once faults have ended. Not "
+               "checked with over 16 anomalies in the cluster. A violation means that a status "
+               "was not published, was attributed to the wrong member, or did not expire.",
+    .assumes = MUSTER_ASSUME_DRIFT | MUSTER_ASSUME_UNIQUE,
+    .by_default = true,
+    .applies = forwards,
+    .shared = sizeof(struct cluster),
+    .per_process = sizeof(struct process),
+    .on = on,
+    .end = end,
+};
