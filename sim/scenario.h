@@ -11,6 +11,7 @@
 #include "sim/fault_kinds.h"
 #include "sim/numbers.h"
 #include "sim/process.h"
+#include "sim/target_config.h"
 
 #ifdef __cplusplus
 extern "C" {
@@ -203,34 +204,6 @@ enum muster_verb_kind {
 /* The size of a health text (core/health/health.h). */
 #define MUSTER_HEALTH_TEXT_MAX 512
 struct muster_health_state;
-
-/* How the programs of `while_leading` and `on_change` behave on a machine. */
-struct muster_program_way {
-    muster_dur exits_after; /* MUSTER_NEVER: it runs until it is stopped */
-    uint32_t code;
-    muster_dur stops_in, on_change_takes; /* MUSTER_NEVER: drawn each time */
-};
-#define MUSTER_PROGRAM_WAY_USUAL                                                                   \
-    {                                                                                              \
-        MUSTER_NEVER, 1, MUSTER_NEVER, MUSTER_NEVER                                                \
-    }
-
-enum muster_target_result { MUSTER_TARGET_SUCCESS, MUSTER_TARGET_FAIL, MUSTER_TARGET_HANG };
-/* For which commands a target is busy while it runs one for a leader. */
-enum muster_target_busy {
-    MUSTER_BUSY_NEVER,
-    MUSTER_BUSY_FOR_OTHER_LEADERS,
-    MUSTER_BUSY_ALWAYS,
-};
-struct muster_target_config {
-    char name[MUSTER_NAME_MAX + 1];
-    char runs[MUSTER_NAME_MAX + 1]; /* the action that this target serves; `default`: all others */
-    enum muster_target_result result;
-    muster_dur takes;          /* how long an action takes; HANG: for ever, or until `for` ends */
-    uint32_t heals;            /* member that a success makes healthy; MUSTER_ANY: none */
-    bool fences, deduplicates; /* default true */
-    enum muster_target_busy busy;
-};
 
 /* A command for a process. */
 struct muster_order {
@@ -546,6 +519,10 @@ struct muster_scenario {
     uint32_t final_count;
     enum muster_recovery_demand recovery;
     bool strict; /* a warning fails its run */
+
+    /* `cluster.script` beside nodes that are not scripts, and what it declares; else null. */
+    const struct muster_script_config *rules_script;
+    const struct muster_property *const *rules;
 };
 
 /* The keys of a scenario file. */

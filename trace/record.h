@@ -252,6 +252,11 @@ static inline bool muster_event_is_file(uint16_t kind)
 #define MUSTER_FOUR_NAMES(...)            MUSTER_ONLY_FOUR(__VA_ARGS__, pad_1, pad_2, pad_3, )
 #define MUSTER_ONLY_FOUR(a, b, c, d, ...) a, b, c, d
 
+/* Neither text is null. */
+struct muster_action_label {
+    const char *name, *subject;
+};
+
 struct muster_record {
     uint64_t number;   /* i: 1, 2, … without gaps */
     muster_time time;  /* t: true (virtual) time */
@@ -298,6 +303,8 @@ struct muster_record {
     /* Of a compiled program: "FUNCTION (FILE:LINE) < CALLER (FILE:LINE) < …", or null. Valid as
      * long as `data`. Not part of the run hash. */
     const char *stack;
+    /* Which action the record is about, and for whom; else null. Likewise valid and not hashed. */
+    const struct muster_action_label *action;
 };
 
 /* How the data of a kind is written and read. */
@@ -314,6 +321,21 @@ struct muster_event_type {
     const char *what;
     enum muster_data_form form;
 };
+
+/* Whether an executor or a target reports on an action with this kind. */
+static inline bool muster_event_is_action_step(uint16_t kind)
+{
+    return (kind >= MUSTER_EVENT_TARGET_STARTED && kind <= MUSTER_EVENT_EXECUTOR_STARTED) ||
+           kind == MUSTER_EVENT_TARGET_BUSY;
+}
+
+/* Whether records of this kind can have an `action`. */
+static inline bool muster_event_has_action(uint16_t kind)
+{
+    const int note = kind - MUSTER_EVENT_NOTE;
+    return muster_event_is_action_step(kind) || note == MUSTER_NOTE_ACTION_PREPARED ||
+           (note >= MUSTER_NOTE_ACTION_STARTED && note <= MUSTER_NOTE_ACTION_SKIPPED);
+}
 
 /* The row of a kind; null if there is no such kind. All custom notes share one row with generic
  * names. */

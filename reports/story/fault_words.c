@@ -43,7 +43,8 @@ static bool is_common_key(const char *key)
                                          "of",       "then",  "until", "for",
                                          "optional", "as",    "count", "every",
                                          "peer",     "port",  "path",  "nth",
-                                         "function", "line",  "stack"};
+                                         "function", "line",  "stack", "action",
+                                         "subject"};
     for (size_t i = 0; i < sizeof common / sizeof *common; i++)
         if (strcmp(key, common[i]) == 0)
             return true;

@@ -524,6 +524,13 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
         muster_text_add(&text, " ");
         muster_text_add(&text, muster_event_type(r->kind)->name);
     }
+    if (r->action && muster_event_is_action_step(r->kind)) {
+        muster_text_add(&text, " (");
+        append(&text, r->action->name, strlen(r->action->name), DATA_SHOWN);
+        muster_text_add(&text, r->action->subject[0] ? " for " : "");
+        append(&text, r->action->subject, strlen(r->action->subject), DATA_SHOWN);
+        muster_text_add(&text, ")");
+    }
     if (r->stack && r->kind != MUSTER_EVENT_THREAD_STALLED) {
         const int frames = muster_event_is_file(r->kind) ? 1 : FRAMES_SHOWN;
         muster_text_add(&text, r->kind == MUSTER_EVENT_CODE_ENTERED ? ": " : " in ");

@@ -4,7 +4,8 @@
 #include "sim/hosts/lua/script.h"
 
 /* C state machines and wrapped libraries need nothing beyond their struct muster_process. */
-static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SIMULATED};
+static const struct muster_host state_machines = {.capabilities = MUSTER_HOST_SIMULATED,
+                                                  .load = muster_script_load_rules};
 
 const struct muster_host *const muster_hosts[] = {&muster_host_lua, &muster_host_command, NULL};
 

@@ -2,6 +2,7 @@
 /* Makes entries from YAML: the timeline of a scenario, that of a corpus file, or a hook's text. */
 #include "sim/fuzz/plan_inside.h"
 
+#include "sim/world/event_filter.h"
 #include "sim/world/must_reach.h"
 
 #include <string.h>
@@ -52,6 +53,10 @@ static bool read_filter(struct muster_entry_trigger *t, const struct muster_doc 
     }
     if (strcmp(node->key, "stack") == 0 && strlen(node->text) < sizeof t->stack) {
         memcpy(t->stack, node->text, strlen(node->text) + 1);
+        return true;
+    }
+    if (strcmp(node->key, "action") == 0 && strlen(node->text) < sizeof t->action) {
+        memcpy(t->action, node->text, strlen(node->text) + 1);
         return true;
     }
     if (strcmp(node->key, "port") != 0 ||
@@ -138,7 +143,8 @@ static bool read_generated(struct muster_plan *p, const struct muster_scenario *
 {
     struct muster_plan_entry e = {.given_after = given_after};
     /* muster_plan_mutate may change the event, which its filter would not fit. */
-    if (!plan_runs_programs(p) && (from->filter || from->nth > 0))
+    const bool has_filter = from->filter && (!from->filter->action || from->filter->has_subject);
+    if (!plan_runs_programs(p) && (has_filter || from->nth > 0))
         return false;
     read_timing(&e, from);
     e.early = e.when.at < muster_time_min(p->first, PLAN_FIRST);

@@ -7,9 +7,10 @@
 bool may_run_action(const struct muster_scenario *s, const char *action)
 {
     const struct muster_system *system = muster_system_of(s);
-    for (uint32_t i = 0; system->action_name && system->action_name(s->config, i); i++)
-        if (strcmp(system->action_name(s->config, i), action) == 0)
-            return true;
+    for (uint32_t c = 0; system->action_name && c < s->config_count; c++)
+        for (uint32_t i = 0; system->action_name(s->configs[c], i); i++)
+            if (strcmp(system->action_name(s->configs[c], i), action) == 0)
+                return true;
     return !system->action_name;
 }
 

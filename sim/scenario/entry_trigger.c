@@ -6,7 +6,7 @@
 
 const char *const muster_trigger_keys[] = {"at",   "after", "until", "when", "whenever", "of",
                                            "then", "peer",  "path",  "port", "nth",      "function",
-                                           "line", "stack", NULL};
+                                           "line", "stack", "action", "subject", NULL};
 
 static void append_unless_zero(struct muster_doc *entry, const char *key, muster_dur value,
                                struct muster_memory *m)
@@ -30,6 +30,8 @@ void muster_trigger_append(struct muster_doc *entry, const struct muster_entry_t
     if (of)
         muster_doc_append_text(entry, "of", of, m);
     append_unless_zero(entry, "then", t->then, m);
+    if (t->action[0] && muster_event_has_action(t->event))
+        muster_doc_append_text(entry, "action", t->action, m);
     if (t->path[0])
         muster_doc_append(entry, "path", muster_doc_scalar(t->path, true, m), m);
     if (t->stack[0])

@@ -5,6 +5,7 @@
 #define MUSTER_SIM_SCENARIO_ENTRY_TRIGGER_H
 
 #include "sim/scenario/document_parts.h"
+#include "trace/record.h"
 
 #define MUSTER_TRIGGER_PATH_SIZE  128
 #define MUSTER_TRIGGER_STACK_SIZE 256
@@ -21,6 +22,7 @@ struct muster_entry_trigger {
     uint32_t nth;      /* the match that fires it, counted from `at`; 0 and 1: the first */
     char path[MUSTER_TRIGGER_PATH_SIZE]; /* a glob; empty: any file */
     char stack[MUSTER_TRIGGER_STACK_SIZE]; /* functions, as in call_stack.h; empty: any caller */
+    char action[32];                       /* empty: any; only for an event of an action */
 };
 
 /* The keys of an entry that belong to its trigger. Ends with null. */

@@ -107,7 +107,7 @@ void muster_fault_keys_check(const struct muster_scenario *s, const struct muste
     for (const struct muster_doc *one = node->first; one; one = one->next) {
         if (one == verb || muster_doc_is_null(one) ||
             lists("at when whenever after until then every count optional", one->key) ||
-            lists("peer port path nth function line stack", one->key))
+            lists("peer port path nth function line stack action subject", one->key))
             continue;
         const bool is_of = strcmp(one->key, "of") == 0;
         const char *key = is_of && !muster_field_value(node, "on") ? "on" : one->key;

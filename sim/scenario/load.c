@@ -28,7 +28,7 @@
 static const struct muster_field cluster_fields[] = {
     FIELD("process", TEXT, "`muster`, one of your own, a script such as `lock.lua`, or `command`",
           .otherwise = "`muster`"),
-    FIELD("script", TEXT, "with `process: lua`: the script itself; with `command`: Lua properties"),
+    FIELD("script", TEXT, "with `process: lua`: the script itself; otherwise Lua properties"),
     FIELD("modules", TEXT, "Lua source for `require`, in place of files; findings embed it here",
           .form = MUSTER_FIELD_BY_NAME),
     FIELD("nodes", NUMBER,
@@ -400,7 +400,11 @@ struct muster_scenario *muster_scenario_load(const char *path, struct muster_sou
     const struct muster_doc *root = read_files(l, path, sources);
     if (root)
         load_all(l, root, path);
-    l->s->root = root && d->errors == errors ? inline_script(root, sources, &l->memory, d) : root;
+    if (root && d->errors == errors) {
+        root = inline_configs(l, root, muster_system_of(l->s));
+        root = inline_script(root, sources, &l->memory, d);
+    }
+    l->s->root = root;
     struct muster_scenario *s = l->s;
     if (root && d->errors == errors)
         check_daemons(l);

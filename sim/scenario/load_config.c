@@ -4,6 +4,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
+#include "sim/scenario/document_parts.h"
 
 #include <string.h>
 
@@ -113,4 +114,21 @@ void load_configs(struct loader *l, const struct muster_doc *cluster)
         load_others(l, cluster, config, system->config_includes ? &reading : NULL);
     for (uint32_t g = 0; g < l->s->group_count && l->d->errors == errors; g++)
         name_group_configs(l, cluster, g);
+}
+
+const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,
+                                        const struct muster_system *system)
+{
+    const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
+    const struct muster_doc *cluster = muster_field_value(root, "cluster"),
+                            *others = muster_field_value(cluster, "configs");
+    struct muster_doc_edit edits[1 + MUSTER_CONFIGS_MAX];
+    size_t count = 0;
+    for (uint32_t i = 0; system->config_includes && i <= MUSTER_CONFIGS_MAX; i++) {
+        const struct muster_doc *one =
+            i == 0 ? muster_field_value(cluster, "config") : muster_doc_child(others, i - 1);
+        if (muster_doc_get(one, "include"))
+            edits[count++] = (struct muster_doc_edit){one, muster_config_include(one, &reading)};
+    }
+    return count > 0 ? muster_doc_copy(root, edits, count, &l->memory) : root;
 }

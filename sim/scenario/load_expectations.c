@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define EXPECTATIONS_MAX 4096
-#define KEYS_MAX         16
+#define KEYS_MAX         24
 
 static const char *const modes[] = {"PRIMARY", "HEURISTIC", "SAFE", NULL};
 #define X(id, text) text,
@@ -49,7 +49,6 @@ const struct muster_field muster_expect_fields[] = {
     FIELD("of", WHO, "one selector, with `event`, `result`, `counter`, `mode` or `state`",
           .otherwise = "any node; with `mode` and `state` all running nodes"),
     FILTER_FIELDS,
-    FIELD("action", TEXT, "with `result`: the action"),
     FIELD("accepted", NUMBER, "with `target`: this many effects", COUNT_MOST),
     FIELD("count", NUMBER, "exact count", COUNT_MOST),
     FIELD("at_least", NUMBER, "minimum count; 0 with only `at_most`", COUNT_MOST, .otherwise = "1"),
@@ -226,7 +225,7 @@ static uint32_t read_result(struct loader *l, const struct muster_doc *node,
         COMPLAIN(l, node->mark, "'result' needs 'action', such as action: safe_mode");
     else if (muster_doc_expect(action, MUSTER_NODE_SCALAR, "the name of an action", l->d) == 0) {
         x->word = action->text;
-        check_action(l, action, NULL);
+        x->filter = load_filter(l, node, MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_ENDED);
     }
     load_of(l, node, x);
     load_bounds(l, node, x);
@@ -297,13 +296,15 @@ struct kind {
     const char *name;
     kind_reader read;
     bool counted;
-    const char *keys[8];
+    const char *keys[10];
 };
 
 static const struct kind kinds[] = {
     {"leader", read_leader, false, {0}},
-    {"event", read_event, true, {"of", "peer", "port", "path", "function", "line", "stack"}},
-    {"mode", read_mode, false, {"of"}},          {"result", read_result, true, {"action", "of"}},
+    {"event", read_event, true,
+     {"of", "peer", "port", "path", "function", "line", "stack", "action", "subject"}},
+    {"mode", read_mode, false, {"of"}},
+    {"result", read_result, true, {"action", "subject", "of"}},
     {"target", read_target, true, {"accepted"}}, {"state", read_state, false, {"of"}},
     {"counter", read_counter, true, {"of"}},     {"leaderless", load_time_limits, false, {0}},
     {"recovery", load_time_limits, false, {0}},  {"leaders", read_leaders, false, {0}},

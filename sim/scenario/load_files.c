@@ -119,25 +119,21 @@ const struct muster_doc *muster_scenario_resolve(const char *path, struct muster
                                                  struct muster_diagnostics *d)
 {
     static const char *const done[] = {"include", "env", "parameters"};
-    struct muster_doc_edit edits[4];
+    struct muster_doc_edit edits[3];
     size_t count = 0;
     struct loader *l = muster_memory_take(memory, sizeof *l);
     *l = (struct loader){.d = d};
     uint32_t errors = d->errors;
     const struct muster_doc *root = read_files(l, path, sources);
     const struct muster_doc *cluster = root ? muster_field_value(root, "cluster") : NULL;
-    const struct muster_doc *process = muster_field_value(cluster, "process"),
-                            *config = muster_field_value(cluster, "config");
+    const struct muster_doc *process = muster_field_value(cluster, "process");
     for (size_t i = 0; root && i < sizeof done / sizeof *done; i++)
         edits[count++] = (struct muster_doc_edit){muster_doc_get(root, done[i]), NULL};
-    const struct muster_reading reading = {sources, l->env, &l->memory, d};
     const struct muster_system *system =
         process && process->text ? muster_system_named(process->text) : muster_default_system;
-    if (config && system->config_includes)
-        edits[count++] = (struct muster_doc_edit){config, muster_config_include(config, &reading)};
     const struct muster_doc *all = root ? muster_doc_copy(root, edits, count, memory) : NULL;
     if (all)
-        all = inline_script(all, sources, memory, d);
+        all = inline_script(inline_configs(l, all, system), sources, memory, d);
     muster_memory_join(memory, &l->memory);
     return d->errors == errors ? all : NULL;
 }

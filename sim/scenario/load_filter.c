@@ -67,7 +67,9 @@ const struct muster_event_filter *load_filter(struct loader *l, const struct mus
     const struct muster_doc *port = value_of(l, node, "port", kind);
     const struct muster_doc *path = value_of(l, node, "path", kind);
     const char *place = load_place(l, node, kind), *stack = load_stack(l, node, kind);
-    if (!peer && !port && !path && !place && !stack)
+    const struct muster_doc *action = value_of(l, node, "action", kind);
+    const struct muster_doc *subject = value_of(l, node, "subject", kind);
+    if (!peer && !port && !path && !place && !stack && !action && !subject)
         return NULL;
     if (path && kind == MUSTER_EVENT_PROCESS_EXECUTED && strchr(path->text, '/'))
         COMPLAIN(l, path->mark, "process.executed has only a name; leave out the directory");
@@ -79,6 +81,14 @@ const struct muster_event_filter *load_filter(struct loader *l, const struct mus
     *f = (struct muster_event_filter){.port = (uint16_t)number, .path = path ? path->text : NULL};
     f->place = place;
     f->stack = stack;
+    if (action) {
+        check_action(l, action, NULL);
+        f->action = action->text;
+    }
+    if (subject && load_selection(l, subject, false, &peers)) {
+        f->has_subject = true;
+        f->subject = peers.at[0].selector;
+    }
     if (peer && load_selection(l, peer, true, &peers)) {
         f->has_peer = true;
         f->peer = peers.at[0];

@@ -13,7 +13,7 @@
 static const struct muster_property *const *own_properties(const struct loader *l)
 {
     const struct muster_host *host = muster_host_of(l->s);
-    return host->properties ? host->properties(l->s) : NULL;
+    return host->properties ? host->properties(l->s) : l->s->rules;
 }
 
 /* A user's properties follow the built-in ones, and take their names. */
@@ -135,7 +135,7 @@ static void load_assumptions(struct loader *l, const struct muster_doc *root)
 static void use_defaults(struct loader *l, struct muster_property_use *all)
 {
     const struct muster_property *errors = muster_host_of(l->s)->error_property;
-    const bool own = own_properties(l);
+    const bool own = muster_host_of(l->s)->properties && own_properties(l);
     for (const struct muster_property *const *p = l->registry->properties; p && *p; p++) {
         if (own ? *p == errors : (*p)->by_default)
             use(l, all, *p);
@@ -256,7 +256,7 @@ void load_properties(struct loader *l, const struct muster_doc *root)
     struct muster_property_use *all =
         muster_memory_take(&l->memory, (count_properties(l) + implied) * sizeof *all);
     l->s->properties = all;
-    if (muster_host_of(l->s)->script_suffix)
+    if (muster_host_of(l->s)->script_suffix || !muster_host_of(l->s)->properties)
         warn_of_shadowing(l, root);
     use_defaults(l, all);
     load_list(l, root, "always", MUSTER_SAFETY, all);

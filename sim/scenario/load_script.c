@@ -51,7 +51,8 @@ static bool find_text(struct loader *l, const struct muster_doc *cluster,
 {
     const struct muster_doc *process = muster_field_value(cluster, "process"),
                             *inside = muster_field_value(cluster, "script");
-    if (is_script_file(process->text)) {
+    assert(process || inside);
+    if (process && process->text && is_script_file(process->text)) {
         const char *path =
             muster_path_beside(&l->memory, process->mark.source->path, process->text);
         if (inside)
@@ -96,10 +97,10 @@ void load_script(struct loader *l, const struct muster_doc *cluster)
     const struct muster_host *host = muster_host_of(l->s);
     const struct muster_doc *script = muster_field_value(cluster, "script");
     struct muster_script_text text = {0};
-    if (!host->load && script)
-        COMPLAIN(l, script->key_mark, "'script' needs 'process: lua'");
+    if (!host->load) /* real daemons are checked like the simulated core */
+        host = muster_host_named("muster");
     const struct muster_doc *modules = muster_field_value(cluster, "modules");
-    const bool has_script = host->load && (script || host->script_suffix);
+    const bool has_script = script || host->script_suffix;
     if (modules && !has_script)
         COMPLAIN(l, modules->key_mark, "'modules' needs a Lua script");
     if (modules && muster_doc_expect(modules, MUSTER_NODE_MAPPING, "modules by name", l->d) == 0)
@@ -145,12 +146,12 @@ const struct muster_doc *inline_script(const struct muster_doc *root,
     root = inline_model(root, sources, m, d);
     const struct muster_doc *cluster = muster_field_value(root, "cluster"),
                             *process = muster_field_value(cluster, "process");
-    if (!process || process->kind != MUSTER_NODE_SCALAR)
-        return root;
-    const struct muster_host *host = muster_host_named(process->text);
     const struct muster_doc *script = muster_field_value(cluster, "script");
     if (script && script->text && script->mark.source)
         root = inline_modules(root, script->text, script->mark.source->path, sources, m);
+    if (!process || process->kind != MUSTER_NODE_SCALAR)
+        return root;
+    const struct muster_host *host = muster_host_named(process->text);
     if (!is_script_file(process->text))
         return host->pin_paths ? host->pin_paths(root, m) : root;
     const char *path = muster_path_beside(m, process->mark.source->path, process->text);

@@ -13,7 +13,8 @@ static const char *const busy[] = {"never", "for_other_leaders", "always", NULL}
         FIELD("result", WORD, "how its effects end", INTO(muster_target_config, result),           \
               .words = results),                                                                   \
         FIELD("takes", TIME, "how long an effect runs", .otherwise = "100ms"),                     \
-        FIELD("heals", TEXT, "the node whose health a success repairs", .otherwise = "`none`"),    \
+        FIELD("heals", TEXT, "the node whose health a success repairs, or `subject`",              \
+              .otherwise = "`none`"),                                                              \
         FIELD("fences", BOOLEAN, "rejects earlier epochs",                                         \
               INTO(muster_target_config, fences), .usual = true),                                  \
         FIELD("deduplicates", BOOLEAN, "runs each attempt only once",                              \
@@ -39,6 +40,15 @@ static bool is_word(const char *text)
     return good > 0 && good <= MUSTER_NAME_MAX && !text[good];
 }
 
+/* A node of that name takes precedence. */
+static bool means_subject(const struct muster_scenario *s, const struct muster_doc *heals)
+{
+    for (uint32_t i = 0; i < s->members; i++)
+        if (strcmp(s->names[i], "subject") == 0)
+            return false;
+    return heals->text && strcmp(heals->text, "subject") == 0;
+}
+
 void load_target(struct loader *l, const struct muster_doc *mapping, struct muster_target_config *t)
 {
     const struct muster_doc *runs = muster_field_value(mapping, "runs"),
@@ -60,6 +70,8 @@ void load_target(struct loader *l, const struct muster_doc *mapping, struct must
         t->takes = 100 * MUSTER_MILLISECOND;
     if (heals && heals->kind == MUSTER_NODE_SCALAR && strcmp(heals->text, "none") == 0)
         t->heals = MUSTER_ANY;
+    else if (heals && means_subject(l->s, heals))
+        t->heals = MUSTER_HEALS_SUBJECT;
     else if (heals && muster_doc_expect(heals, MUSTER_NODE_SCALAR, "a node such as n1", l->d) == 0)
         load_member(l, heals, heals->text, &t->heals);
 }

@@ -93,6 +93,9 @@ void load_electorates(struct loader *l, const struct muster_doc *cluster);
 /* load_config.c: after the members and the process. */
 void load_groups(struct loader *l, const struct muster_doc *cluster);
 void load_configs(struct loader *l, const struct muster_doc *cluster);
+/* The document with the contents of the files that its configs include. */
+const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,
+                                        const struct muster_system *system);
 /* An empty config of the scenario's process, ready for its config_load. */
 void *new_process_config(const struct muster_scenario *s, struct muster_memory *m);
 

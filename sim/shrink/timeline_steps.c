@@ -293,7 +293,8 @@ bool shrink_earlier(struct search *s)
 static void offer_at(struct search *s, const struct muster_doc *item, muster_time at)
 {
     static const char *const timing[] = {"when", "whenever", "after", "then", "at",
-                                         "nth", "function", "line", "stack", NULL};
+                                         "nth", "function", "line", "stack", "action", "subject",
+                                         NULL};
     static const char *const of_event[] = {"of", "until", NULL}; /* without one, `of` means `on` */
     struct muster_memory m = {0};
     struct muster_doc *one = muster_doc_collection(MUSTER_NODE_MAPPING, &m);

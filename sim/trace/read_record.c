@@ -132,6 +132,24 @@ void muster_reader_stack(struct muster_reader *r, struct muster_record_line *lin
     line->record->stack = memcpy(kept, r->scratch, size);
 }
 
+static void read_label(struct muster_reader *r, struct muster_record_line *line, const char *key,
+                       const json_t *json)
+{
+    size_t size = 0;
+    if (!decode(r, json, MUSTER_DATA_TEXT, &size)) {
+        muster_reader_fail(r, "'%s' is not a string", key);
+        return;
+    }
+    struct muster_action_label *label = muster_reader_take(r, line->data, sizeof *label + size + 1);
+    if (!label)
+        return;
+    char *text = memcpy(label + 1, r->scratch, size);
+    text[size] = 0;
+    *label = line->record->action ? *line->record->action : (struct muster_action_label){"", ""};
+    *(strcmp(key, "action") == 0 ? &label->name : &label->subject) = text;
+    line->record->action = label;
+}
+
 /* The number with this key; null if the key is not one of a number. Arguments may have the names of
  * fields that only inputs have. */
 static uint64_t *number_at(struct muster_record *record, const char *key)
@@ -192,6 +210,9 @@ static void read_field(struct muster_reader *r, struct muster_record_line *line,
             muster_reader_stack(r, line, size);
         else
             muster_reader_fail(r, "'stack' is not a string");
+    } else if (muster_event_is_action_step(record->kind) &&
+               (strcmp(key, "action") == 0 || strcmp(key, "subject") == 0)) {
+        read_label(r, line, key, value);
     } else if ((number = number_at(record, key))) {
         if (!muster_line_read_number(value, number))
             muster_reader_fail(r, "'%s' is not a number", key);

@@ -3,6 +3,7 @@
 #include "sim/world/event_filter.h"
 
 #include "sim/redis/call.h"
+#include "sim/world/action_labels.h"
 #include "sim/world/call_stack.h"
 #include "sim/world/mistakes.h"
 
@@ -22,6 +23,8 @@ const char *event_filter_misfit(const char *key, uint16_t kind)
         return is_code ? NULL : "code.entered";
     if (strcmp(key, "stack") == 0)
         return is_code || muster_event_is_file(kind) ? NULL : "file.* events and code.entered";
+    if (strcmp(key, "action") == 0 || strcmp(key, "subject") == 0)
+        return muster_event_has_action(kind) ? NULL : "events of an action, such as target_started";
     if (strcmp(key, "path") == 0)
         return has_path(kind) ? NULL : "file.* events and process.executed";
     return muster_event_is_net(kind) ? NULL : "net.* events";
@@ -82,6 +85,11 @@ static bool matches_peer(struct muster_world *w, const struct muster_selected *w
     return instance < w->store.count && (index == MUSTER_ANY || index == instance);
 }
 
+bool event_filter_may_be_mistyped(const struct muster_world *w, const struct muster_event_filter *f)
+{
+    return f && (f->action ? !w->system->action_name : !f->has_subject);
+}
+
 bool event_filter_matches(struct muster_world *w, const struct muster_event_filter *f,
                           const struct muster_record *r)
 {
@@ -89,6 +97,11 @@ bool event_filter_matches(struct muster_world *w, const struct muster_event_filt
         return true;
     if (f->place &&
         (r->data.size != strlen(f->place) || memcmp(r->data.at, f->place, r->data.size) != 0))
+        return false;
+    if (f->action && (!r->action || strcmp(f->action, r->action->name) != 0))
+        return false;
+    if (f->has_subject && (action_subject_of(w, r) == MUSTER_ANY ||
+                           !select_matches(w, &f->subject, action_subject_of(w, r))))
         return false;
     if (f->stack && !muster_stack_matches(f->stack, r->stack))
         return false;

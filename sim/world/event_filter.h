@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Selects network, file and process events by `peer`, `port` and `path`, for triggers, expectations
- * and Lua properties. */
+/* Selects events by keys such as `peer`, `path` and `action`, for triggers, expectations and Lua
+ * properties. */
 #ifndef MUSTER_SIM_WORLD_EVENT_FILTER_H
 #define MUSTER_SIM_WORLD_EVENT_FILTER_H
 
@@ -17,6 +17,9 @@ struct muster_event_filter {
     const char *path;
     const char *place; /* the `function` or `line` of code.entered; see call_stack.h */
     const char *stack; /* a list of places; null: any */
+    const char *action; /* null: any */
+    bool has_subject;
+    struct muster_selector subject; /* of the action */
 };
 
 /* Null if a filter key such as "peer" or "path" applies to a kind of event. Otherwise the events
@@ -24,6 +27,9 @@ struct muster_event_filter {
 const char *event_filter_misfit(const char *key, uint16_t kind);
 /* Whether a path matches a glob like that of a filter. */
 bool event_path_matches(const char *pattern, const uint8_t *path, size_t size);
+/* Whether a filter, which may be null, has a value that the loader cannot check. */
+bool event_filter_may_be_mistyped(const struct muster_world *w,
+                                  const struct muster_event_filter *f);
 /* A null filter matches every record. */
 bool event_filter_matches(struct muster_world *w, const struct muster_event_filter *f,
                           const struct muster_record *r);

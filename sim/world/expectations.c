@@ -226,12 +226,7 @@ static uint64_t count_record(struct muster_world *w, const struct muster_expecta
     bool skipped = r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACTION_SKIPPED;
     if ((!ended && !skipped) || r->arg[ended ? 2 : 0] != x->value)
         return false;
-    if (!x->word)
-        return true;
-    const uint32_t action = (uint32_t)r->arg[ended ? 3 : 1];
-    const char *name =
-        w->system->action_name ? w->system->action_name(w->scenario->config, action) : NULL;
-    return name && strcmp(name, x->word) == 0;
+    return event_filter_matches(w, x->filter, r);
 }
 
 static void add_to_count(struct muster_world *w, uint32_t i, const struct muster_record *r)

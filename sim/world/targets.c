@@ -12,6 +12,7 @@
 #include "core/base/effect_ids.h"
 #include "core/base/text.h"
 #include "sim/system.h"
+#include "sim/world/action_labels.h"
 #include "sim/world/entry_effects.h"
 #include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
@@ -470,8 +471,10 @@ void action_end(struct muster_world *w, uint32_t slot)
                                   .cause = e->cause,
                                   .arg = {e->tag, result, e->arg[1], e->other}};
         uint64_t number = world_emit(w, &r);
-        if (result == MUSTER_RESULT_SUCCESS && t->config.heals != MUSTER_ANY)
-            health_restore(w, t->config.heals, NULL);
+        const uint32_t healed =
+            t->config.heals == MUSTER_HEALS_SUBJECT ? action_subject_of(w, &r) : t->config.heals;
+        if (result == MUSTER_RESULT_SUCCESS && healed != MUSTER_ANY)
+            health_restore(w, healed, NULL);
         send_result(w, e, result, t->highest, number);
     }
     world_release(w, slot);

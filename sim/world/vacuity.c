@@ -2,6 +2,7 @@
 /* See vacuity.h. */
 #include "sim/world/vacuity.h"
 
+#include "sim/world/event_filter.h"
 #include "sim/world/expectations.h"
 
 static uint8_t bits_of(const struct muster_world *w, uint32_t i)
@@ -9,7 +10,7 @@ static uint8_t bits_of(const struct muster_world *w, uint32_t i)
     const struct expect_state *state = &w->expect->at[i];
     if (!state->done)
         return MUSTER_VACUITY_UNCHECKED;
-    if (w->scenario->expect[i].filter && !state->matched)
+    if (event_filter_may_be_mistyped(w, w->scenario->expect[i].filter) && !state->matched)
         return MUSTER_VACUITY_UNMATCHED;
     return state->vacuity ? state->vacuity : MUSTER_VACUITY_TESTED;
 }

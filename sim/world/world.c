@@ -2,6 +2,7 @@
 /* The event loop of a world: creates it, runs events and emits records. */
 #include "sim/history/op_recorder.h"
 #include "sim/history/workload.h"
+#include "sim/world/action_labels.h"
 #include "sim/world/emit.h"
 #include "sim/world/entry_reach.h"
 #include "sim/world/health_state.h"
@@ -104,6 +105,8 @@ void world_keep_facts(struct muster_world *w, struct muster_record *r)
 {
     if (r->kind >= MUSTER_EVENT_NOTE && r->process != MUSTER_NOBODY)
         update_claim(w, r);
+    if (muster_event_has_action(r->kind) || r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION)
+        action_labels_apply(w, r);
     if (w->interest[kind_index(r->kind)] & INTEREST_NUMBERS)
         numbers_on_record(w, r);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED ||
@@ -179,10 +182,11 @@ void world_identify(struct muster_world *w, const struct muster_property *p, con
 
 /* ---- creation ---- */
 
-/* Facts come from notes, from the world's records and from the ends of actions. */
+/* Facts come from notes, from the world's records and from actions. */
 static void facts_create(struct muster_world *w)
 {
     w->interest[MUSTER_EVENT_INPUT + MUSTER_IN_ACTION] |= INTEREST_FACTS;
+    w->interest[MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION] |= INTEREST_FACTS;
     for (uint32_t kind = MUSTER_EVENT_WORLD; kind < WATCHED_KINDS; kind++)
         w->interest[kind] |= muster_event_is_activity((uint16_t)kind) ? 0 : INTEREST_FACTS;
     w->interest[MUSTER_EVENT_EXECUTED] &= ~INTEREST_FACTS;

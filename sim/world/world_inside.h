@@ -268,6 +268,10 @@ struct muster_world {
     uint32_t target_count; /* the scenario's targets and the default one */
     struct item *item;     /* hash table by intent, for all targets; null: no work */
     uint32_t item_mask;
+    struct action_labels { /* action_labels.h */
+        struct attempt_label *open, *unused;
+        struct muster_action_label of_note;
+    } labels;
     uint32_t binding[MUSTER_BINDINGS_MAX]; /* by index of an `as` name: a process, or MUSTER_ANY */
     uint8_t *side; /* by process: its side in the last partition; 255: none */
     uint32_t sides, store_group;

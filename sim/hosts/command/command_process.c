@@ -12,8 +12,6 @@
 #define JOB_SLOTS (UINT32_C(1) << 19)
 #define JOBS_MAX  (JOB_SLOTS / 2)
 
-#define SCRIPT_MEMORY (2 << 20) /* of each Lua property */
-
 /* ---- the process ---- */
 
 static size_t member_size(const void *config, const struct muster_place *place)
@@ -242,17 +240,9 @@ static void set_version(void *config, uint32_t version)
 static void load_properties(struct muster_scenario *s, const struct muster_script_text *text,
                             struct muster_memory *memory, struct muster_diagnostics *d)
 {
-    struct muster_service_config *c = s->config;
-    const struct muster_mark mark = {text->file, text->line, 1};
-    c->lua = (struct muster_script_config){.memory = SCRIPT_MEMORY,
-                                           .has_fixed_limits = true,
-                                           .steps = MUSTER_SCRIPT_STEPS,
-                                           .masters = s->store.masters};
-    c->lua.script = muster_script_load(text, &c->lua, &s->place[0], memory, d);
-    if (c->lua.script && !c->lua.script->property[0])
-        muster_refuse(d, mark, "beside a program, 'script' must declare a property with always()");
-    else if (c->lua.script)
-        muster_service_add_properties(c, c->lua.script->property, memory);
+    muster_script_load_rules(s, text, memory, d);
+    if (s->rules)
+        muster_service_add_properties(s->config, s->rules, memory);
 }
 
 static const struct muster_property *const *properties(const struct muster_scenario *s)

@@ -35,8 +35,6 @@ struct muster_service_command {
 
 /* What `process: command` makes of `cluster.config`. A text that was not given is null. */
 struct muster_service_config {
-    struct muster_script_config
-        lua; /* of `cluster.script`; first, where its properties expect it */
     uint32_t version; /* of the scenario; set before any key is read */
     struct muster_service_command run, setup, check;
     bool is_idle;                  /* the node only hosts commands */

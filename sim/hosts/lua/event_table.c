@@ -5,6 +5,7 @@
 #include "sim/hosts/lua/member.h"
 #include "sim/hosts/lua/value_text.h"
 #include "sim/world.h"
+#include "sim/world/observed.h"
 #include "trace/words.h"
 
 #include <string.h>
@@ -15,13 +16,14 @@
 /* A built-in event gets a prefix if the script has declared one of the same name. */
 static void push_name(lua_State *l, const char *const *custom, const struct muster_record *r)
 {
-    const char *name = !r                        ? "end"
-                       : r->kind >= FIRST_CUSTOM ? custom[r->kind - FIRST_CUSTOM]
-                                                 : muster_event_type(r->kind)->name;
-    const char *const *declared = custom + (FIRST_DECLARED - FIRST_CUSTOM);
-    while (*declared && strcmp(*declared, name) != 0)
-        declared++;
-    if (*declared && (!r || r->kind < FIRST_DECLARED))
+    const char *own = NULL;
+    bool is_hidden = false;
+    for (int i = 0; r && custom && custom[i]; i++)
+        own = r->kind == FIRST_CUSTOM + i ? custom[i] : own;
+    const char *name = !r ? "end" : own ? own : muster_event_type(r->kind)->name;
+    for (int i = 0; custom && custom[i]; i++)
+        is_hidden |= FIRST_CUSTOM + i >= FIRST_DECLARED && strcmp(custom[i], name) == 0;
+    if (is_hidden && (!r || r->kind < FIRST_DECLARED))
         lua_pushfstring(l, "muster.%s", name);
     else
         lua_pushstring(l, name);
@@ -109,10 +111,19 @@ void script_push_event(lua_State *l, const struct muster_world *w, const struct 
         lua_pushstring(l, muster_world_name(w, r->process));
         lua_setfield(l, -2, "member");
     }
-    if (r->kind < FIRST_CUSTOM)
+    const bool has_c_notes = !muster_world_host(w)->properties; /* integers and a text */
+    if (r->kind < FIRST_CUSTOM || has_c_notes)
         add_arguments(l, s, r, scratch);
+    if (r->action) {
+        lua_pushstring(l, r->action->name);
+        lua_setfield(l, -2, "action");
+        lua_pushstring(l, r->action->subject);
+        lua_setfield(l, -2, "subject");
+    }
     if (muster_event_is_activity(r->kind))
         add_activity(l, r);
+    else if (r->kind >= FIRST_CUSTOM && has_c_notes)
+        add_data(l, r);
     else if (r->kind >= FIRST_DECLARED && !muster_process_is_script(s->process))
         script_arguments_split(l, r->data);
     else if (r->kind >= FIRST_DECLARED)

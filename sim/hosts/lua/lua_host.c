@@ -6,6 +6,8 @@
 
 extern const struct muster_property muster_check_reported_tokens;
 
+#define RULES_MEMORY (2 << 20) /* of each property */
+
 static bool runs(const struct muster_scenario *s)
 {
     return muster_process_is_script(s->process);
@@ -23,6 +25,25 @@ static void load(struct muster_scenario *s, const struct muster_script_text *tex
     s->process = &script->process;
     for (uint32_t i = 0; i < s->config_count; i++)
         ((struct muster_script_config *)s->configs[i])->script = script;
+}
+
+void muster_script_load_rules(struct muster_scenario *s, const struct muster_script_text *text,
+                              struct muster_memory *memory, struct muster_diagnostics *d)
+{
+    struct muster_script_config *c = muster_memory_take(memory, sizeof *c);
+    *c = (struct muster_script_config){.memory = RULES_MEMORY,
+                                       .has_fixed_limits = true,
+                                       .steps = MUSTER_SCRIPT_STEPS,
+                                       .masters = s->store.masters};
+    c->script = muster_script_load(text, c, &s->place[0], memory, d);
+    if (!c->script)
+        return;
+    if (!c->script->property[0])
+        muster_refuse(d, (struct muster_mark){text->file, text->line, 1},
+                      "beside a program, 'script' must declare a property with always(); to run it "
+                      "on the nodes, write 'process: lua'");
+    s->rules_script = c;
+    s->rules = c->script->property;
 }
 
 static const struct muster_property *const *properties(const struct muster_scenario *s)

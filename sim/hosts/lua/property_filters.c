@@ -69,6 +69,7 @@ static void read_kinds(const struct reading *x, struct property_filter *f)
         x->w->host->records_activity && (x->w->host->capabilities & MUSTER_HOST_VIRTUAL_TIME);
     bool is_known = false, can_occur = false;
     f->event = pattern;
+    custom = custom ? custom : (const char *const[]){NULL};
     for (uint16_t kind = 1; kind < FIRST_CUSTOM || custom[kind - FIRST_CUSTOM]; kind++) {
         const struct muster_event_type *type = muster_event_type(kind);
         if (!type)
@@ -104,6 +105,15 @@ static void read_key(const struct reading *x, struct property_filter *f)
     } else if (strcmp(x->key, "stack") == 0) {
         check_fit(x, f);
         f->rest.stack = read_text(x);
+    } else if (strcmp(x->key, "action") == 0) {
+        check_fit(x, f);
+        f->rest.action = read_text(x);
+        if (!may_run_action(x->w->scenario, f->rest.action))
+            reject(x, "names no action of the config: ", f->rest.action);
+    } else if (strcmp(x->key, "subject") == 0) {
+        check_fit(x, f);
+        f->rest.has_subject = true;
+        f->rest.subject = read_selector(x);
     } else if (strcmp(x->key, "port") == 0) {
         check_fit(x, f);
         f->rest.port = (uint16_t)read_number(x, UINT16_MAX);
@@ -116,7 +126,8 @@ static void read_key(const struct reading *x, struct property_filter *f)
         else
             f->rest.peer.selector = read_selector(x);
     } else if (strcmp(x->key, "event") != 0) {
-        reject(x, "is unknown; the keys are event, of, peer, port, path, stack and nth", "");
+        reject(x, "is unknown; the keys are event, of, peer, port, path, stack, action, subject "
+                  "and nth", "");
     }
 }
 

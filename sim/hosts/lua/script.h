@@ -70,6 +70,11 @@ const struct muster_lua_script *muster_script_load(const struct muster_script_te
                                                    struct muster_memory *memory,
                                                    struct muster_diagnostics *d);
 
+/* Load a script that only declares properties, as the `load` of a host whose nodes are not scripts.
+ * Sets s->rules_script and s->rules, or reports an error. */
+void muster_script_load_rules(struct muster_scenario *s, const struct muster_script_text *text,
+                              struct muster_memory *memory, struct muster_diagnostics *d);
+
 /* Whether a process is a script. */
 bool muster_process_is_script(const struct muster_process *process);
 

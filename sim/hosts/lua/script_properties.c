@@ -257,18 +257,21 @@ static void take_condition(struct judge *j, lua_State *l)
 
 /* ---- the property ---- */
 
+static const struct muster_script_config *config_of(const struct muster_world *w)
+{
+    return w->scenario->rules_script ? w->scenario->rules_script : muster_world_config(w);
+}
+
 static size_t size(const struct muster_world *w)
 {
-    const struct muster_script_config *c = muster_world_config(w);
-    return sizeof(struct judge) + muster_script_memory(c);
+    return sizeof(struct judge) + muster_script_memory(config_of(w));
 }
 
 static bool prepare(struct judge *j, struct muster_world *w)
 {
     j->w = w;
     return j->machine.lua ||
-           (script_top_open(&j->machine, muster_world_config(w), muster_world_place(w, 0),
-                            j->memory) &&
+           (script_top_open(&j->machine, config_of(w), muster_world_place(w, 0), j->memory) &&
             script_top_run(&j->machine) && script_machine_call(&j->machine, begin_checking, NULL));
 }
 

@@ -5,6 +5,7 @@
 #include "core/flat.h"
 #include "core/node/seal.h"
 #include "sim/musterd/real/daemon_files.h"
+#include "sim/world/action_labels.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -20,7 +21,7 @@
 struct attempt {
     struct attempt *next;
     uint16_t member;
-    uint32_t target;
+    uint32_t target, subject;
     uint64_t intent, number, epoch, not_after;
     uint64_t message, cause; /* cause: its last record */
     bool has_started, is_cancelled;
@@ -63,6 +64,7 @@ static void tell(struct targets *t, struct attempt *a, uint16_t kind, uint64_t s
                               .cause = a->cause,
                               .arg = {a->intent, second, third, fourth}};
     a->cause = run_record(t->run, &r);
+    a->subject = action_subject_of(t->run->world, &r);
 }
 
 /* ---- commands ---- */
@@ -178,8 +180,9 @@ muster_time targets_tend(struct targets *t)
             continue;
         }
         end_attempt(t, a, fails ? MUSTER_RESULT_FAILED : MUSTER_RESULT_SUCCESS);
-        if (!fails && config->heals != MUSTER_ANY)
-            muster_outside_heal(t->run->world, config->heals);
+        const uint32_t healed = config->heals == MUSTER_HEALS_SUBJECT ? a->subject : config->heals;
+        if (!fails && healed != MUSTER_ANY)
+            muster_outside_heal(t->run->world, healed);
     }
     return next;
 }

@@ -9,6 +9,7 @@
 #include "sim/scenario/time_option.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
+#include "sim/world/action_labels.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/expectations.h"
 #include "sim/world/mistakes.h"
@@ -117,6 +118,10 @@ static bool take_records(struct muster_world *w, FILE *file)
         if (fread(data.at, 1, r.data.size, file) != r.data.size)
             break;
         r.data.at = data.at;
+        r.action = NULL; /* it pointed into the inner run */
+        if (muster_event_is_action_step(r.kind) ||
+            r.kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION)
+            action_labels_apply(w, &r);
         w->now = r.time;
         w->numbers = r.number;
         if (w->sink)

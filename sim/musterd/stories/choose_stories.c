@@ -252,6 +252,11 @@ static bool tell_alone(struct muster_plan *p, const struct muster_plan_frame *f,
 void plan_add_stories(struct muster_plan *p, const struct muster_plan_frame *f,
                       const struct muster_plan_frame *aimed, struct muster_random *r)
 {
+    if (plan_has_own_recovery(f) && one_in(r, 2)) {
+        keep_few(p, p->count, r);
+        story_interrupted_actions(p, f, r);
+        return;
+    }
     if (!plan_has_own_surroundings(f)) {
         story_changed_settings(p, f, r);
         return;

@@ -50,4 +50,9 @@ story_function story_changed_settings, story_forgotten_leader, story_short_ttl;
 /* voter_init_stories.c */
 story_function story_missed_restart, story_evicted_settings, story_late_informant;
 
+/* policy_stories.c */
+story_function story_interrupted_actions;
+/* Whether the scenario has a policy, rules of its own, or recovery for each member. */
+bool plan_has_own_recovery(const struct muster_plan_frame *f);
+
 #endif
