@@ -55,6 +55,7 @@ if live_dep.found()
 endif
 
 if is_variable('muster_exe')
+  subdir('musterd/policy')
   subdir('musterd/reloading')
   subdir('musterd/resting')
   subdir('long-traces')
