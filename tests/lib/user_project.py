@@ -23,6 +23,7 @@ class Project:
 
     def __init__(self, path: Path) -> None:
         self.path = path
+        self.program = built('tools/muster')  # or one that links a C state machine
         path.mkdir(parents=True, exist_ok=True)
 
     def write(self, name: str, content: str | dict[str, Any]) -> Path:
@@ -47,7 +48,7 @@ class Project:
     def muster(self, command: str, *words: object) -> Result:
         """Uses one job, unless the words have `--jobs`."""
         jobs = ['--jobs', '1'] if command in TAKE_JOBS and '--jobs' not in words else []
-        done = subprocess.run([built('tools/muster'), command, *jobs, *map(str, words)],
+        done = subprocess.run([self.program, command, *jobs, *map(str, words)],
                               cwd=self.path, text=True, timeout=900, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         print('$ muster', command, *words, f'\n{done.stdout}[exit code {done.returncode}]')

@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The conditions of the wait for recovery: each fails a dead system, and passes a slow one."""
+import json
+
+import pytest
+
+from generated_scenarios import after_restart, chance, config, generate, lua, merged
+
+FAST = ('--runs', 4, '--shrink-time', 0)
+CRASHES = {'fuzz': {'faults': ['crash']}}
+
+
+def write(project, *changes):
+    keys = generate(project, 'program', chance()) | {'timeline': [], 'duration': '3s', **CRASHES}
+    for change in changes:
+        keys = merged(keys, change)
+    project.write('s.yaml', keys)
+
+
+def test_run_waits_for_a_node_that_is_not_ready(project):
+    write(project, after_restart('sleep 60'))
+    project.passes('run', 's.yaml', '--strict')
+    write(project, after_restart('sleep 999'))
+    assert 'n1 is still not ready' in project.fails('run', 's.yaml')
+    write(project, after_restart('sleep 999'), {'recovery': False})
+    assert 'not checked: `recovery`' in project.passes('run', 's.yaml')
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('condition', [
+    'return e.event == "work"',
+    'if e.event == "restart" then works = false elseif e.event == "work" then works = true end '
+    'if e.event == "end" then assert(not ended) ended = true return works end'],
+    ids=['event', 'end'])
+def test_eventually_is_waited_for(project, condition):
+    slow = merged(lua(f'eventually("resumes", function(e) {condition} end)'),
+                  after_restart('echo up; sleep 9'))
+    write(project, slow | {'timeline': []})
+    project.passes('fuzz', 's.yaml', *FAST, '--strict')
+    write(project, slow)
+    assert 'held only after `duration`' in project.passes('run', 's.yaml')
+    write(project, slow, {'recovery': False})
+    assert 'never true' in project.fails('run', 's.yaml')
+    write(project, slow, config(env={'AGAIN': 'echo up; sleep 999'}))
+    assert 'never true' in project.fails('run', 's.yaml')
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('harm', [{}, {'disk': 'lost', 'for': '100ms'}], ids=['down', 'lost'])
+def test_listed_nodes_must_recover_without_the_others(project, harm):
+    other = {'duration': '5s', 'cluster': {'nodes': 2},
+             'timeline': [{'at': '1s', 'crash': 'n2', **harm}]}
+    for excused in True, ['n1', 'n2']:
+        write(project, after_restart('sleep 999'), other, {'recovery': excused})
+        assert 'n1 is not ready' in project.passes('run', 's.yaml')
+    write(project, after_restart('sleep 999'), other, {'recovery': ['n1']})
+    assert 'n1 is still not ready' in project.fails('run', 's.yaml')
+    write(project, after_restart('sleep 9'), other, {'recovery': ['n1']})
+    project.passes('run', 's.yaml', '--strict')
+
+
+@pytest.mark.parametrize('nodes, error', [([], 'at least one'), (['n9'], 'n9'),
+                                          (['all'], 'by name'), ([['n1']], 'error')])
+def test_a_wrong_list_is_refused(project, nodes, error):
+    write(project, {'recovery': nodes})
+    assert error in project.exits([65], 'lint', 's.yaml')
+
+
+@pytest.mark.ci
+def test_a_restart_does_not_hide_a_fatal_signal_from_a_search(project):
+    once = '[ -e /died ] || { : >/died; ulimit -c 0; %s; }'
+    write(project, config(env={'AGAIN': once % 'kill -SEGV $$'}, restart='always'))
+    assert 'died of SIGSEGV' in project.fails('fuzz', 's.yaml', '--first', '--runs', 30)
+    project.fails('run', 'findings', '--fail-fast')
+    write(project, config(env={'AGAIN': once % 'exit 1'}, restart='always'))
+    project.passes('run', 'findings')
+
+
+@pytest.mark.parametrize('expected', ['services_recover', 'recovery'])
+def test_a_missing_probe_is_not_the_expected_failure(project, expected):
+    for ill, code in ('false', 0), ('no-such-probe', 2):
+        project.write('s.yaml', {
+            'version': 2, 'seeds': 2, 'duration': '40s', 'expect_failure': expected,
+            'cluster': {'process': 'command', 'nodes': 1, 'config': {
+                'run': ['sh', '-c', 'sleep 5; : >/ill; exec sleep 999'],
+                'ready': {'command': ['sh', '-c', f'[ ! -e /ill ] || {ill}'], 'every': '30s'}}}})
+        assert ('could not be executed' in project.exits([code], 'run', 's.yaml')) == bool(code)
+
+
+def test_followers_that_are_spared_and_the_operation_that_fails_are_named(project):
+    script = '''leading(me == "n1") while true do local op = workload.next()
+        if op.f == "promote" and me == "n2" then workload.fail(op) else workload.ok(op) end end'''
+    keys = {'version': 2, 'seeds': 2, 'duration': '2s', 'recovery': True,
+            'cluster': {'process': 'lua', 'nodes': 2, 'script': script},
+            'workload': {'model': 'lua', 'clients': 'all', 'script': '''return {
+                generate = function() return {f = "read"} end, step = function() return true end,
+                final = {{f = "read"}, {f = "promote"}}}'''}}
+    project.write('s.yaml', keys)
+    assert 'the final promote of n2 still fails' in project.fails('run', 's.yaml')
+    project.write('old.yaml', keys | {'finding': {
+        'scenario': 's', 'property': 'recovery',
+        'message': 'waited 122 s without any fault, and the final read of n2 still fails'}})
+    project.passes('fuzz', 's.yaml', '--runs', 1, '--known', 'old.yaml')
+    project.write('s.yaml', merged(keys, lua('recovers_when("up", function() return true end)')))
+    assert 'not checked: `final operations of followers`' in project.passes('run', 's.yaml')
+
+
+# ---- workload commands ----
+
+def orders(script, **keys):
+    return {'workload': {'commands': [
+        {'run': ['sh', '-c', script], 'concurrency': 1, 'every': '600ms', **keys}]}}
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('again, order, keys, failure', [
+    (': >/ill', '[ ! -e /ill ]', {}, 'no longer does'),
+    (': >/ill', '[ ! -e /ill ] || sleep 999', {}, 'no longer'),
+    (': >/ill', '[ ! -e /ill ]', {'may_fail': True}, None),
+    (': >/ill; (sleep 30; rm /ill) &', '[ ! -e /ill ]', {}, None)])
+def test_a_command_must_succeed_again(project, again, order, keys, failure):
+    write(project, after_restart(again), orders('sleep 0.01; ' + order, **keys))
+    output = project.exits([2 if failure else 0], 'run', 's.yaml')
+    assert (failure or 'passed') in ' '.join(output.split())
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize('stock', [1, 2, 3])
+def test_stock_may_run_out_before_at_or_after_a_fault(project, stock):
+    sell = orders(f'read n </sold; [ "$n" != {stock} ] && echo $((n + 1)) >/sold')
+    write(project, after_restart(':'), sell)
+    project.passes('run', 's.yaml', '--strict', '--json', 'r.json')
+    [run] = json.loads(project.read('r.json'))[0]['runs']
+    assert (run['simulated_ns'] > 100e9) == (stock == 2), 'only a coincidence needs the wait'
+    if stock == 2:
+        write(project, sell, {'fuzz': {'from': '1s'}})
+        assert 'slower' not in project.passes('fuzz', 's.yaml', *FAST)
