@@ -83,10 +83,11 @@ static void load_recovery(struct loader *l, const struct muster_doc *root)
     else if (node ? muster_doc_boolean(node, &is_required, l->d) != 0 : !is_implied)
         return;
     l->s->recovery = is_required ? MUSTER_RECOVERY_REQUIRED : MUSTER_RECOVERY_WAIVED;
-    if (node && is_required && !muster_recovery_applies(root))
+    if (node && is_required && !muster_recovery_applies(root) &&
+        !muster_host_of(l->s)->script_suffix)
         COMPLAIN(l, node->key_mark,
-                 "'recovery' needs 'process: command', or a 'workload' with 'clients'; otherwise "
-                 "name a property under 'eventually'");
+                 "'recovery' needs 'process: command', a Lua model, or a 'workload' with "
+                 "'clients'; otherwise name a property under 'eventually'");
 }
 
 void load_finally(struct loader *l, const struct muster_doc *root)

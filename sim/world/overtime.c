@@ -39,7 +39,7 @@ bool overtime_create(struct muster_world *w)
 {
     const struct muster_scenario *s = w->scenario;
     const bool is_demanded = s->recovery == MUSTER_RECOVERY_REQUIRED || s->final_count > 0;
-    bool can_wait = is_demanded || w->host->check_recovery;
+    bool can_wait = is_demanded || w->host->check_recovery || w->host->script_suffix;
     for (uint32_t p = 0; s->workload && p < s->members; p++)
         can_wait |= s->workload->is_client[p];
     if (!can_wait)
@@ -252,6 +252,8 @@ static bool awaits_progress(struct muster_world *w)
     struct overtime *x = w->overtime;
     if (s->recovery == MUSTER_RECOVERY_WAIVED || world_is_disturbed(w) || w->now < s->duration)
         return false;
+    if (s->luck_count > 0)
+        return false; /* a counterexample must end where the model checker's run did */
     x->last_step = x->last_step ? x->last_step : w->now;
     if (w->now >= x->last_step + overtime_patience(s))
         return false;

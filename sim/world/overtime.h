@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The wait for recovery, in runs of programs and of models with clients. No timeline entry fires
+/* The wait for recovery, in runs of programs, Lua models and models with clients. No entry fires
  * after `duration`, but the run goes on while one of these is open, in this order:
  *
  *   1. the nodes, `recovers_when` and the final operations of a history;

@@ -19,7 +19,7 @@ FINE = 'always("fine", function() return true end)\n'
 MODEL = 'local work = event "work" while sleep(700) do redis("PING") work(1) end\n'
 # $AGAIN runs after a restart, before the program is ready.
 PROGRAM = '''[ -e /ran ] && eval "$AGAIN"
-[ -e /ran ] || : >/ran; echo up; echo work 1; exec sleep 9999
+echo up; [ -e /ran ] || : >/ran; echo work 1; exec sleep 9999
 '''
 
 

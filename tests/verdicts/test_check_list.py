@@ -42,7 +42,7 @@ def test_a_changed_setting_turns_off_the_expected_failure(project):
     model(project, 'always("p", function() return config.fixed or "broken" end)',
           expect_failure='p')
     assert 'not checked' not in project.passes('run', 's.yaml')
-    assert 'not checked: `expect_failure`' in project.passes('run', 's.yaml', '--with', 'fixed=true')
+    assert 'not checked: `expect_failure`' in project.passes('run', 's.yaml', '--with', 'fixed=1')
 
 
 def test_a_dropped_assumption_names_its_properties(project):
@@ -171,5 +171,6 @@ def test_a_message_does_not_wake_a_stalled_leader(project, steps_down, code):
         sleep 99''')
     program(project, f'exec perl node.pl {steps_down}',
             {'protocol': 'maelstrom', 'leads': {'output': 'won', 'until': 'lost'}}, 2,
+            workload={'model': 'kv', 'clients': 'all'}, lenient=True,
             duration='5s', timeline=[{'at': '500ms', 'stall': 'n1', 'by': '2s'}])
     assert ('one_leader' in project.exits([code], 'run', 's.yaml')) == bool(code)

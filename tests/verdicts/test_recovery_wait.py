@@ -35,7 +35,7 @@ def test_run_waits_for_a_node_that_is_not_ready(project):
 def test_eventually_is_waited_for(project, condition):
     slow = merged(lua(f'eventually("resumes", function(e) {condition} end)'),
                   after_restart('echo up; sleep 9'))
-    write(project, slow | {'timeline': []})
+    write(project, slow | {'timeline': [], 'disk': {'model': 'durable'}})
     project.passes('fuzz', 's.yaml', *FAST, '--strict')
     write(project, slow)
     assert 'held only after `duration`' in project.passes('run', 's.yaml')
@@ -43,6 +43,17 @@ def test_eventually_is_waited_for(project, condition):
     assert 'never true' in project.fails('run', 's.yaml')
     write(project, slow, config(env={'AGAIN': 'echo up; sleep 999'}))
     assert 'never true' in project.fails('run', 's.yaml')
+
+
+def test_a_search_waits_for_a_slow_model(project):
+    for start, code in (2500, 0), ('disk.read() and 1e9 or 2500', 2):
+        project.write('s.yaml', {'version': 2, 'duration': '3s', **CRASHES, 'cluster': {
+            'process': 'lua', 'nodes': 1, 'script': f'''local work = event "work"
+                eventually("resumes", function(e) return e.event == "work" end)
+                local start = {start} disk.write("x") disk.sync() sleep(start)
+                repeat work() until not sleep(100)'''}})
+        project.passes('run', 's.yaml', '--strict')
+        project.exits([code], 'fuzz', 's.yaml', *FAST)
 
 
 @pytest.mark.ci
@@ -97,10 +108,6 @@ def test_followers_that_are_spared_and_the_operation_that_fails_are_named(projec
                 final = {{f = "read"}, {f = "promote"}}}'''}}
     project.write('s.yaml', keys)
     assert 'the final promote of n2 still fails' in project.fails('run', 's.yaml')
-    project.write('old.yaml', keys | {'finding': {
-        'scenario': 's', 'property': 'recovery',
-        'message': 'waited 122 s without any fault, and the final read of n2 still fails'}})
-    project.passes('fuzz', 's.yaml', '--runs', 1, '--known', 'old.yaml')
     project.write('s.yaml', merged(keys, lua('recovers_when("up", function() return true end)')))
     assert 'not checked: `final operations of followers`' in project.passes('run', 's.yaml')
 

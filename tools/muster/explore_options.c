@@ -42,7 +42,7 @@ enum {
 const struct muster_option muster_explore_option_list[] = {
     [OPT_FROM] = {"--from", "T", "start exploring at this time; the seed decides until then [0s]"},
     [OPT_UNTIL] = {"--until", "T",
-                   "stop exploring at this time [the end of the scenario; programs: 80% of it]"},
+                   "stop exploring at this time [the end of the scenario]"},
     [OPT_FAULTS] = {"--faults", "N", "models: inject at most N faults per run [0]"},
     [OPT_KINDS] = {"--kinds", "LIST",
                    "choose faults from crash, cut, loss and pause [crash,cut,loss]"},

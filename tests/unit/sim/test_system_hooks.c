@@ -13,7 +13,15 @@
 
 static struct muster_process hooked;
 static const struct muster_process *const processes[] = {&hooked, NULL};
-static const struct muster_property *const properties[] = {NULL};
+
+static void violate(void *self, struct muster_world *w)
+{
+    (void)self;
+    muster_violated(w, "as always");
+}
+
+static const struct muster_property broken = {.name = "broken", .end = violate};
+static const struct muster_property *const properties[] = {&broken, NULL};
 static const struct muster_registry registry = {processes, properties};
 static struct muster_diagnostics diagnostics;
 
@@ -74,6 +82,11 @@ static void mark_state(void *self, uint8_t *mask, size_t size)
     memset(mask + offsetof(struct raft, term), UINT8_MAX, sizeof node->term);
 }
 
+static const char *why_off(const struct muster_scenario *s, const struct muster_property *p)
+{
+    return p == &broken && s->members == 3 ? "there are three nodes" : NULL;
+}
+
 static const struct muster_system hooks = {
     .process = &hooked,
     .config_includes = true,
@@ -86,6 +99,7 @@ static const struct muster_system hooks = {
     .add_faults = add_faults,
     .shrink_constraints = shrink_constraints,
     .mark_state = mark_state,
+    .why_off = why_off,
 };
 
 static void register_hooks(void)
@@ -119,6 +133,24 @@ TEST(a_process_has_one_set_of_hooks)
     assert_false(muster_system_register(&(struct muster_system){0}));
     assert_ptr_equal(muster_system_named("hooked"), &hooks);
     assert_null(muster_system_named("raft")->process);
+}
+
+TEST(a_property_that_the_system_turns_off_fails_no_run_even_if_named)
+{
+    for (int is_off = 0; is_off < 2; is_off++) {
+        struct muster_scenario *s =
+            load(is_off ? THREE "always: [broken]\n"
+                        : HEAD "cluster: {process: hooked, nodes: 5}\nalways: [broken]\n");
+        struct muster_arena arena;
+        struct muster_verdict v;
+        assert_int_equal(muster_arena_map(&arena, (size_t)256 << 20, NULL), 0);
+        struct muster_world *w = muster_world_create(&arena, s, 1);
+        assert_false(muster_world_run(w, MUSTER_NEVER));
+        muster_world_finish(w, &v);
+        assert_int_equal(v.code, is_off ? MUSTER_RUN_PASSED : MUSTER_RUN_SAFETY);
+        muster_arena_unmap(&arena);
+        muster_scenario_free(s);
+    }
 }
 
 TEST(the_loader_asks_the_system)

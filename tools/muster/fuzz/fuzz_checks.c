@@ -6,6 +6,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/json_text.h"
 #include "sim/world/merge_mistakes.h"
+#include "sim/world/must_reach.h"
 #include "tools/muster/failure.h"
 
 #include <inttypes.h>
@@ -157,6 +158,23 @@ static void judge_scenario(struct muster_fuzz_command *c, uint32_t frame, bool w
         fail(c, "%s%s: %s", s->name, muster_cause_traits(failed->fails).note, failed->reason);
 }
 
+/* A scenario that expects a failure is not fuzzed, so its own seeds must show that. */
+static void judge_unfuzzed(struct muster_fuzz_command *c, const struct muster_written_run *written)
+{
+    const struct muster_check_tally *t = written->tally;
+    const struct muster_check_runs runs = {
+        .tally = t,
+        .count = t->scenario->seed_last - t->scenario->seed_first + 1,
+        .is_complete = !written->lacks_seeds,
+        .has_failed = written->failure.code != 0,
+        .unreached = muster_unreached_among(t->scenario, t->deeds, t->exercised)};
+    struct muster_check_list list = {0};
+    const struct muster_check *failed = muster_checks_judge(&list, &runs, &c->warnings);
+    if (failed)
+        fail(c, "%s fails as it is written: %s", t->scenario->name, failed->reason);
+    muster_checks_free(&list);
+}
+
 /* They were printed when the files were loaded. */
 static void add_lint_warnings(struct muster_fuzz_command *c, const struct muster_warnings *lint)
 {
@@ -177,6 +195,8 @@ void muster_fuzz_judge(struct muster_fuzz_command *c, bool is_complete)
     for (uint32_t i = 0; i < c->suite.count; i++) {
         add_lint_warnings(c, &c->suite.at[i].warnings);
         judge_written(c, i);
+        if (is_complete && c->written[i].scenario && c->written[i].scenario->expect_failure)
+            judge_unfuzzed(c, &c->written[i]);
         if (!c->strict || x->mistakes.count == 0)
             muster_mistakes_merge(&mistakes, &c->written[i].mistakes);
     }
