@@ -29,6 +29,8 @@ sim_sources += files(
   'hosts/command/command_exit_quote.c',
   'hosts/command/command_failed_tests.c',
   'hosts/command/command_junit.c',
+  'hosts/command/test_identity.c',
+  'hosts/command/test_runners.c',
   'hosts/command/command_test_output.c',
   'hosts/command/command_excerpt.c',
   'hosts/command/command_output.c',

@@ -162,7 +162,8 @@ static const struct muster_doc *read_file(struct muster_reading *r, const char *
         muster_doc_expect(doc.root, MUSTER_NODE_MAPPING,
                           r->what ? r->what : "a mapping such as poll_interval: 30", r->d) != 0)
         return NULL;
-    return add_files(r, r->suffix ? rename_keys(doc.root, r) : doc.root, &file);
+    const struct muster_doc *root = r->suffix ? rename_keys(doc.root, r) : doc.root;
+    return r->takes_over && r->takes_over(r, &root) ? root : add_files(r, root, &file);
 }
 
 const struct muster_doc *muster_read_file(struct muster_reading *r, const char *path)

@@ -4,7 +4,7 @@
 
 const char *const muster_relation_names[MUSTER_RELATIONS] = {"ww", "wr", "rw", "realtime"};
 
-void anomaly_name(struct graph_cycle cycle, struct muster_text *t)
+const char *anomaly_name(struct graph_cycle cycle, struct muster_text *t)
 {
     uint32_t count[MUSTER_RELATIONS] = {0};
     bool are_adjacent = false;
@@ -13,17 +13,19 @@ void anomaly_name(struct graph_cycle cycle, struct muster_text *t)
         are_adjacent |= cycle.edge[i]->relation == MUSTER_READ_WRITE &&
                         cycle.edge[(i + 1) % cycle.length]->relation == MUSTER_READ_WRITE;
     }
-    muster_text_add(t, are_adjacent                    ? "G2-item"
+    const char *kind = are_adjacent                    ? "G2-item"
                        : count[MUSTER_READ_WRITE] > 1  ? "G-nonadjacent"
                        : count[MUSTER_READ_WRITE] == 1 ? "G-single"
                        : count[MUSTER_WRITE_READ] > 0  ? "G1c"
-                                                       : "G0");
+                                                       : "G0";
+    muster_text_add(t, kind);
     muster_text_add(t, count[MUSTER_REAL_TIME] > 0 ? "-realtime" : "");
     if (cycle.length == 2 && count[MUSTER_READ_WRITE] > 0)
         muster_text_add(t, are_adjacent               ? " (write skew)"
                            : count[MUSTER_REAL_TIME]  ? " (stale read)"
                            : count[MUSTER_WRITE_READ] ? " (read skew)"
                                                       : "");
+    return kind;
 }
 
 void muster_dependency_describe(const struct muster_dependency *d, struct muster_text *t)

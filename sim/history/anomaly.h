@@ -10,8 +10,8 @@
 
 extern const char *const muster_relation_names[MUSTER_RELATIONS];
 
-/* Append a name such as "G-single" or "G1c-realtime". */
-void anomaly_name(struct graph_cycle cycle, struct muster_text *t);
+/* Append a name such as "G-single" or "G1c-realtime". Returns its class, such as "G1c". */
+const char *anomaly_name(struct graph_cycle cycle, struct muster_text *t);
 /* Append a clause such as "T3 missed T5's append of 51 to key 4". */
 void muster_dependency_describe(const struct muster_dependency *d, struct muster_text *t);
 

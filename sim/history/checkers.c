@@ -16,6 +16,11 @@ void history_conclude(struct key_check *c, enum muster_history_verdict verdict, 
     c->result.verdict = verdict;
 }
 
+void history_name_anomaly(struct key_check *c, const char *name)
+{
+    (void)snprintf(c->result.anomaly, sizeof c->result.anomaly, "%s", name);
+}
+
 void history_involve(struct key_check *c, const struct muster_op *op)
 {
     struct muster_history_result *r = &c->result;

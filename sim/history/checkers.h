@@ -18,6 +18,7 @@ struct key_check {
 
 void history_conclude(struct key_check *c, enum muster_history_verdict verdict, const char *format,
                       ...) __attribute__((format(printf, 3, 4)));
+void history_name_anomaly(struct key_check *c, const char *name);
 /* Add an operation to the conflict, unless it is null, is there already or does not fit. */
 void history_involve(struct key_check *c, const struct muster_op *op);
 

@@ -128,6 +128,7 @@ static void check_history(void *self, struct muster_world *w)
     case MUSTER_HISTORY_VIOLATED:
         emit_conflict(w, &result);
         muster_judged(w);
+        world_identify(w, muster_world_judging(w), result.anomaly);
         muster_violated(w, "%s", result.text);
         break;
     case MUSTER_HISTORY_MODEL_ERROR:

@@ -87,6 +87,9 @@ static void see(struct items *s, const struct muster_op *op, struct muster_bytes
     history_conclude(s->c, MUSTER_HISTORY_VIOLATED, "a %s by %s returned %.*s%s, %s", op->f,
                      op->who, value.size > ITEM_SHOWN ? ITEM_SHOWN : (int)value.size,
                      (const char *)value.at, value.size > ITEM_SHOWN ? "..." : "", problem);
+    history_name_anomaly(s->c, rule == MUSTER_RULE_NO_DUPLICATE ? "duplicate item"
+                               : item->added && !item->attempts ? "aborted read"
+                                                                : "garbage read");
     s->c->result.culprit = op;
     history_involve(s->c, op);
     history_involve(s->c, earlier);
@@ -126,6 +129,7 @@ static uint32_t find_lost(struct items *s, const struct muster_op *final, uint32
                      "the final %s by %s lacks %" PRIu32 " of %" PRIu32
                      " acknowledged items, such as %.60s",
                      final->f, final->who, lost, due, s->missing[0]->value);
+    history_name_anomaly(c, "lost item");
     c->result.culprit = final;
     history_involve(c, final);
     for (uint32_t i = 0; i < lost && i < MUSTER_CONFLICTS_MAX / 2; i++)

@@ -22,6 +22,18 @@ static uint64_t step(void *self, uint64_t state, uint32_t op)
     return call->owner << 32 | (call->has_token ? op + 1 : latest);
 }
 
+static const char *anomaly_of(const struct key_check *c, const struct lock_call *calls)
+{
+    uint32_t culprit = 0;
+    while (c->op[culprit] != c->result.culprit)
+        culprit++;
+    for (uint32_t i = 0; i < c->count && calls[culprit].has_token; i++)
+        if (calls[i].has_token && calls[i].token >= calls[culprit].token &&
+            c->op[i]->completed < c->op[culprit]->completed)
+            return "stale fencing token";
+    return calls[culprit].acquires ? "two holders" : "release without the lock";
+}
+
 void history_check_mutex(struct key_check *c)
 {
     struct lock_call *calls = muster_memory_take(&c->memory, c->count * sizeof *calls);
@@ -46,6 +58,8 @@ void history_check_mutex(struct key_check *c)
     }
     muster_trie_free(&owners);
     history_linearize(c, &(struct specification){.self = calls, .step = step});
+    if (c->result.culprit)
+        history_name_anomaly(c, anomaly_of(c, calls));
     for (uint32_t i = c->count; c->result.culprit && i-- > 0;) {
         if (calls[i].has_token && c->op[i]->completed < c->result.culprit->invoked) {
             history_involve(c, c->op[i]); /* the previous token */

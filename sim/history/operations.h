@@ -108,6 +108,7 @@ struct muster_history_result {
     uint32_t conflicts;
     struct muster_dependency cycle[MUSTER_CYCLE_MAX]; /* of a longer one, its start */
     uint32_t cycle_length;
+    char anomaly[64]; /* the kind of a violation, such as "stale read"; empty: unknown */
 };
 
 /* Check validated operations against one of the model's rules, each key on its own. */

@@ -108,6 +108,32 @@ static const struct muster_op *find_source(const struct register_model *m)
     return source;
 }
 
+/* Whether a string ends with one that some operation has appended. */
+static bool ends_with_append(const struct register_model *m, const char *value)
+{
+    for (uint32_t i = 0; i < m->c->count; i++) {
+        const char *suffix = m->c->op[i]->value + 1;
+        if (m->c->op[i]->function == MUSTER_F_APPEND && strlen(suffix) < strlen(value) &&
+            strcmp(value + strlen(value) - strlen(suffix), suffix) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* A lost write also shows as a stale read. source: see find_source. */
+static const char *anomaly_of(const struct register_model *m, const struct muster_op *source)
+{
+    const struct muster_op *op = m->c->result.culprit;
+    if (source)
+        return source->type == MUSTER_OP_FAIL ? "aborted read" : "stale read";
+    const char *initial = m->c->model->initial;
+    const bool has_existed = op->function != MUSTER_F_READ || !op->result ||
+                             strcmp(op->result, initial ? initial : "null") == 0 ||
+                             (m->null_reads_empty && strcmp(op->result, "\"\"") == 0) ||
+                             ends_with_append(m, op->result);
+    return has_existed ? "stale read" : "garbage read";
+}
+
 void history_check_register(struct key_check *c)
 {
     const char *initial = c->model->initial;
@@ -121,7 +147,10 @@ void history_check_register(struct key_check *c)
                                        initial ? state_of(&m, muster_text_bytes(initial)) : m.null,
                                        step, role};
     history_linearize(c, &spec);
-    if (c->result.culprit)
-        history_involve(c, find_source(&m));
+    if (c->result.culprit) {
+        const struct muster_op *source = find_source(&m);
+        history_involve(c, source);
+        history_name_anomaly(c, anomaly_of(&m, source));
+    }
     muster_trie_free(&m.values);
 }

@@ -150,6 +150,7 @@ static void blame_read(struct analysis *a, const struct read *r, const struct ap
                      "%s: T%u read key %.*s %s %.*s, which T%u appended%s", name,
                      r->transaction + 1, SHOWN(x->key), x->reader == r ? "with" : "without",
                      SHOWN(x->item), x->transaction + 1, rest);
+    history_name_anomaly(a->c, name);
     a->c->result.culprit = a->c->op[r->transaction];
     history_involve(a->c, a->c->result.culprit);
     history_involve(a->c, a->c->op[x->transaction]);
@@ -193,6 +194,7 @@ static void check_read(struct analysis *a, const struct key *k, struct read *r)
             history_conclude(a->c, MUSTER_HISTORY_VIOLATED,
                              "garbage read: T%u read key %.*s with %.*s, which nobody appended",
                              r->transaction + 1, SHOWN(k->name), SHOWN(item));
+            history_name_anomaly(a->c, "garbage read");
             a->c->result.culprit = a->c->op[r->transaction];
             history_involve(a->c, a->c->result.culprit);
             return;
@@ -243,6 +245,7 @@ static void check_order(struct analysis *a, const struct key *k)
                              "for T%u",
                              i, SHOWN(k->name), SHOWN(x), r->transaction + 1, SHOWN(y),
                              k->longest->transaction + 1);
+            history_name_anomaly(a->c, "incompatible order");
             a->c->result.culprit = a->c->op[r->transaction];
             history_involve(a->c, a->c->result.culprit);
             history_involve(a->c, a->c->op[k->longest->transaction]);
@@ -257,7 +260,7 @@ static void blame_cycle(struct analysis *a, struct graph_cycle cycle, const char
 {
     struct muster_history_result *result = &a->c->result;
     struct muster_text t = muster_text_in(result->text, sizeof result->text);
-    anomaly_name(cycle, &t);
+    history_name_anomaly(a->c, anomaly_name(cycle, &t));
     muster_text_add(&t, remark);
     if (cycle.length > MUSTER_CYCLE_MAX)
         muster_text_add_number(&t, ", the start of a cycle of ", cycle.length);

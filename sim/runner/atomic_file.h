@@ -13,4 +13,9 @@ FILE *muster_atomic_open(const char *path);
  * or any write has failed; the old file is then unchanged, and no temporary file is left. */
 bool muster_atomic_commit(FILE *out, const char *path, bool sync);
 
+/* Create the directories up to the last slash of a path. If that fails, so does writing there. */
+void muster_make_parents(const char *path);
+/* Write a whole file, with its directories. A link or a device is written through instead. */
+bool muster_atomic_write(const char *path, const char *text);
+
 #endif

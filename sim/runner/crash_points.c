@@ -7,8 +7,8 @@
 #include "config/yaml/fields.h"
 #include "sim/history/workload.h"
 #include "sim/runner/snapshots.h"
+#include "sim/scenario/document_parts.h"
 #include "sim/scenario/entry_trigger.h"
-#include "sim/scenario/finding_key.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/exercised.h"
 #include "sim/world/merge_mistakes.h"
@@ -508,17 +508,11 @@ const struct muster_run_result *muster_crash_failure(const struct muster_crash_s
     return x->failure[point];
 }
 
-const char *muster_crash_text(struct muster_crash_search *x, uint32_t point, const char *head)
+const struct muster_doc *muster_crash_input(struct muster_crash_search *x, uint32_t point,
+                                            const struct muster_doc **ret_own)
 {
-    struct muster_memory *m = &x->memory;
-    const struct muster_run_result *run = muster_crash_failure(x, point);
-    size_t size;
-    assert(run);
-    const struct muster_finding identity = {
-        .scenario = x->scenario->name, .property = run->property, .message = run->text};
-    const struct muster_doc *root = muster_finding_set(
-        document_of(x, point_of(x, point), m), &identity, muster_doc_get(x->root, "timeline"), m);
-    return muster_document_write(root, &(struct muster_document_style){.head = head}, m, &size);
+    *ret_own = muster_doc_get(x->root, "timeline");
+    return document_of(x, point_of(x, point), &x->memory);
 }
 
 struct muster_scenario *muster_crash_scenario(const struct muster_crash_search *x, uint32_t point)

@@ -66,8 +66,9 @@ const struct muster_crash_operation *muster_crash_operation(const struct muster_
 /* In the rest, point 0 is the baseline. Null: the point has passed, or was not tried. */
 const struct muster_run_result *muster_crash_failure(const struct muster_crash_search *x,
                                                      uint32_t point);
-/* The finding of a point that has failed, as YAML under the comment `head`, which may be null. */
-const char *muster_crash_text(struct muster_crash_search *x, uint32_t point, const char *head);
+/* The input of the point's last run, and in *ret_own the timeline to which it adds a crash. */
+const struct muster_doc *muster_crash_input(struct muster_crash_search *x, uint32_t point,
+                                            const struct muster_doc **ret_own);
 /* The scenario of the point's last run; the caller frees it. Null after a message. */
 struct muster_scenario *muster_crash_scenario(const struct muster_crash_search *x, uint32_t point);
 

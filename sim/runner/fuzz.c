@@ -92,6 +92,7 @@ static void uphold_report(struct muster_fuzz *x, uint32_t input)
     x->say("'%s' passes here, but a shard has seen it fail; delete it if the bug is fixed",
            source->path);
     muster_run_result_fail(&x->results[input], source->reported, source->property, source->message);
+    memcpy(x->results[input].identity, source->identity, sizeof source->identity);
 }
 
 void muster_fuzz_merge(struct muster_fuzz *x, uint32_t i)
@@ -238,9 +239,7 @@ enum muster_jobs_end muster_fuzz_campaign(struct muster_fuzz *x, char *const *pa
     x->started = muster_runner_now();
     muster_fuzz_resume(x);
     muster_fuzz_open_inputs(x);
-    enum muster_jobs_end end = muster_fuzz_rerun_known(x);
-    if (end == MUSTER_JOBS_DONE)
-        end = run_baselines(x);
+    enum muster_jobs_end end = run_baselines(x);
     if (x->request.jobs == 0)
         x->request.jobs = default_jobs(x, host);
     const bool has_snapshots = !x->problem[0] && muster_fuzz_open_snapshots(x, host.memory / 4);

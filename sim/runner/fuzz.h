@@ -18,10 +18,10 @@
 #include "sim/fuzz/schedule.h"
 #include "sim/fuzz/tally.h"
 #include "sim/fuzz/turns.h"
+#include "sim/runner/finding_file.h"
 #include "sim/runner/jobs.h"
 #include "sim/runner/run_profile.h"
 #include "sim/runner/shard_state.h"
-#include "sim/runner/shrink_pool.h"
 #include "sim/shrink/known_finding.h"
 
 #include <string.h>
@@ -59,9 +59,9 @@ struct muster_fuzz_order {
 /* Where a stored input comes from. Zero for a generated one. */
 struct muster_fuzz_source {
     const char *path;
-    enum muster_failure_cause reported; /* with which a shard has reported it as a finding; else none */
+    enum muster_failure_cause reported; /* as a finding, by a shard; else none */
     bool has_passed;  /* here, nevertheless */
-    char property[64], message[512]; /* of that report */
+    char property[64], identity[MUSTER_IDENTITY_SIZE], message[512]; /* of that report */
 };
 
 /* Data that a run reports besides its result, in memory that worker and parent share. */
@@ -184,9 +184,8 @@ struct muster_fuzz {
     /* Called frequently. shrinking: the pool that works on findings[settled], or null. May be
      * null. */
     void (*progress)(const struct muster_fuzz *x, const struct muster_shrink_pool *shrinking);
-    /* Called in a worker that has written a finding worth repeating: `text` is its scenario. */
-    void (*found)(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                  const char *text);
+    /* Called in a worker that has written a finding worth repeating. */
+    void (*found)(const struct muster_finding_file *file);
 
     /* The window, by slot. The first four are in shared memory. */
     struct muster_plan *plans;
@@ -278,9 +277,13 @@ bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
 bool muster_fuzz_settle_findings(struct muster_fuzz *x);
 /* Take that finding as the worker has left it, or as a draft if none has finished it. */
 void muster_fuzz_finish_finding(struct muster_fuzz *x);
-/* The known finding that excuses a symptom in the scenario of this name, or null. */
+/* The known finding that excuses a failure in the scenario of this name, or null. The other
+ * parameters are those of muster_known_excuses. */
 struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
-                                                    const char *scenario, const char *symptom);
+                                                    const char *scenario,
+                                                    const struct muster_failure_key *key,
+                                                    const struct muster_scenario *s,
+                                                    muster_fault_set added);
 /* The user's timeline, to which an input adds faults; null if there is none. */
 const struct muster_doc *muster_fuzz_own_entries(const struct muster_plan_frame *frame);
 
@@ -339,15 +342,9 @@ int muster_fuzz_save_finding(struct muster_fuzz *x, struct muster_fuzz_finding *
 int muster_fuzz_set_aside(const struct muster_fuzz *x, struct muster_fuzz_finding *f);
 /* Write a variant there, too. */
 int muster_fuzz_save_variant(const struct muster_fuzz *x, struct muster_fuzz_variant *v);
-/* fuzz_shrink.c: shrink a scenario that violates `property`, within the budget. *result lives in
- * *memory. False if the scenario should stay as it is. */
-bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
-                        struct muster_memory *memory, struct muster_shrink_result *result);
-/* fuzz_confirm.c: whether `muster run` of a scenario with this text fails as the finding did. True
- * also if that could not be tried. */
-bool muster_fuzz_confirm(struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                         const char *text);
-/* Run each known finding, and set its `still_fails`. */
+/* fuzz_shrink.c: shrink a finding within the budget. False if it has stayed as it is. */
+bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file);
+/* fuzz_known.c: before a campaign, run each known finding, and set its `still_fails`. */
 enum muster_jobs_end muster_fuzz_rerun_known(struct muster_fuzz *x);
 /* fuzz_stored.c: put a file into a slot: as a plan, or as it stands if it matches no frame. False
  * if it cannot be used, which is counted. */
@@ -365,8 +362,5 @@ const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuz
 /* The scenario of an input as text. room: used for a plan. */
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX]);
-/* Load a scenario from a text. Null on errors, which are in *d. */
-struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
-                                              const char *text, struct muster_diagnostics *d);
 
 #endif

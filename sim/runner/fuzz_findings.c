@@ -16,7 +16,8 @@
 
 struct failure {
     const char *scenario;
-    char symptom[MUSTER_SYMPTOM_SIZE];
+    const struct muster_scenario *input; /* may be null */
+    struct muster_failure_key key;
     muster_fault_set faults;
 };
 
@@ -31,7 +32,7 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
                                const struct muster_run_result *result)
 {
     const struct muster_plan_frame *frame = &x->frames[x->frame_of[input]];
-    struct failure f = {.scenario = frame->name};
+    struct failure f = {.scenario = frame->name, .input = s};
     if (s && x->text[input]) {
         const struct muster_finding stored = muster_finding_of(s->root);
         f.scenario = stored.scenario ? stored.scenario : s->name;
@@ -39,30 +40,39 @@ static struct failure describe(const struct muster_fuzz *x, uint32_t input,
             if (muster_finding_comes_from(s, x->frames[i].name))
                 f.scenario = x->frames[i].name;
     }
-    muster_symptom_write(s, result->property, result->text, f.symptom);
+    muster_failure_key_make(s, MUSTER_FAILURE_OF(result), &f.key);
     if (s)
         f.faults = muster_added_faults(s, x->text[input] ? NULL : muster_fuzz_own_entries(frame));
     return f;
 }
 
 struct muster_known_finding *muster_fuzz_find_known(const struct muster_fuzz *x,
-                                                    const char *scenario, const char *symptom)
+                                                    const char *scenario,
+                                                    const struct muster_failure_key *key,
+                                                    const struct muster_scenario *s,
+                                                    muster_fault_set added)
 {
     for (uint32_t i = 0; i < x->known_count; i++) {
         struct muster_known_finding *known = &x->known[i];
-        if (known->still_fails && strcmp(known->key.message, symptom) == 0 &&
+        if (muster_known_excuses(known, key, s, added) &&
             muster_finding_comes_from(known->scenario, scenario))
             return known;
     }
     return NULL;
 }
 
+static bool belongs_to(const struct muster_fuzz_finding *f, const struct failure *failure)
+{
+    return strcmp(f->symptom, failure->key.symptom) == 0 &&
+           strcmp(f->scenario, failure->scenario) == 0 &&
+           !(f->known && f->faults != 0 && failure->faults == 0);
+}
+
 /* Returns x->finding_count if the failure is new. */
 static uint32_t find_finding(const struct muster_fuzz *x, const struct failure *failure)
 {
     uint32_t i = 0;
-    while (i < x->finding_count && (strcmp(x->findings[i].symptom, failure->symptom) != 0 ||
-                                    strcmp(x->findings[i].scenario, failure->scenario) != 0))
+    while (i < x->finding_count && !belongs_to(&x->findings[i], failure))
         i++;
     return i < x->finding_count && x->findings[i].same ? x->findings[i].same - 1 : i;
 }
@@ -89,9 +99,9 @@ bool muster_fuzz_is_duplicate(const struct muster_fuzz *x, uint32_t input,
     const struct failure failure = describe(x, input, s, result);
     const uint32_t i = find_finding(x, &failure);
     if (x->target)
-        return strcmp(failure.symptom, x->target->key.message) != 0;
+        return !muster_failure_resembles(&x->target->key, &failure.key);
     if (i == x->finding_count)
-        return muster_fuzz_find_known(x, failure.scenario, failure.symptom);
+        return muster_fuzz_find_known(x, failure.scenario, &failure.key, s, failure.faults);
     for (const struct muster_fuzz_failure *earlier = x->queue; earlier; earlier = earlier->next)
         if (earlier->finding == i && includes(failure.faults, earlier->faults))
             return true;
@@ -148,7 +158,7 @@ static void add_finding(struct muster_fuzz *x, uint32_t input, const struct fail
     x->finding_count++;
     x->ways++;
     snprintf(f->scenario, sizeof f->scenario, "%s", failure->scenario);
-    memcpy(f->symptom, failure->symptom, sizeof f->symptom);
+    memcpy(f->symptom, failure->key.symptom, sizeof f->symptom);
     memcpy(f->message, result->text, sizeof f->message);
     memcpy(f->difference, result->difference, sizeof f->difference);
     memcpy(f->property, result->property, sizeof f->property);
@@ -160,7 +170,8 @@ static void count_failure(struct muster_fuzz *x, uint32_t input, const struct fa
     const uint32_t i = find_finding(x, failure);
     struct muster_known_finding *known =
         i < x->finding_count ? x->findings[i].known
-                             : muster_fuzz_find_known(x, failure->scenario, failure->symptom);
+                             : muster_fuzz_find_known(x, failure->scenario, &failure->key,
+                                                      failure->input, failure->faults);
     if (known) {
         known->count++;
         return;
@@ -179,11 +190,11 @@ void muster_fuzz_add_failure(struct muster_fuzz *x, uint32_t input)
     struct muster_diagnostics unheard = {0};
     const struct muster_run_result *result = &x->results[input];
     const char *text = muster_fuzz_text_of(x, input, room);
-    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &unheard);
+    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, &unheard);
     const struct failure failure = describe(x, input, s, result);
     if (!x->target) {
         count_failure(x, input, &failure);
-    } else if (strcmp(failure.symptom, x->target->key.message) != 0 &&
+    } else if (!muster_failure_resembles(&x->target->key, &failure.key) &&
                result->code != MUSTER_REPORT_INTERNAL) {
         x->target->others++;
     } else if (result->code != MUSTER_REPORT_INTERNAL && !x->target->aims_at_files && s &&

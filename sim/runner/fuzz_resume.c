@@ -75,6 +75,9 @@ static void add_this_attempt(const struct muster_fuzz *x, struct muster_shard_st
     for (uint32_t i = 0; i < x->finding_count; i++)
         code = muster_report_graver(code, x->findings[i].known ? 0 : x->findings[i].code);
     s->finding_code = (uint64_t)code;
+    s->finding_files = 0;
+    for (const struct muster_fuzz_finding *f = x->findings; f < x->findings + x->settled; f++)
+        s->finding_files += (f->path[0] || f->aside[0]) + f->variant_count;
     s->runs += x->runs;
     s->failed += x->failed - x->failed_files;
     s->simulated_ns = muster_time_add(s->simulated_ns, x->simulated);

@@ -184,7 +184,7 @@ static void run_in_branch(void *data, const char *text, struct muster_shared_sta
 {
     static struct muster_diagnostics d;
     struct branch_job *job = data;
-    struct muster_scenario *s = muster_fuzz_load_text(job->fuzz, "plan.yaml", text, &d);
+    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, job->fuzz->registry, &d);
     assert(s);
     (void)run_scenario(job->fuzz, s, job->input, job->early_end, start, &job->result);
 }
@@ -230,7 +230,7 @@ void muster_fuzz_run(struct muster_fuzz *x, uint32_t input, struct muster_run_re
     told->needs_full_length = false;
     memset(&d, 0, sizeof d);
     const char *text = muster_fuzz_text_of(x, input, room);
-    struct muster_scenario *s = muster_fuzz_load_text(x, "plan.yaml", text, &d);
+    struct muster_scenario *s = muster_scenario_of_text("plan.yaml", text, x->registry, &d);
     if (!s) {
         muster_run_result_fail(result, MUSTER_CAUSE_INVALID, "plan",
                                d.count > 0 ? d.at[0].text : "");

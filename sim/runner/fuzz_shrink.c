@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Shrinks the findings of `muster fuzz` before they are written. */
 #include "sim/runner/fuzz.h"
-#include "sim/runner/shrink_snapshots.h"
 
 /* The budget for a finding: a few seconds of one processor for three members. Counted in runs and
  * events, so that findings do not depend on the machine; the time limit is for runs that never end.
@@ -42,13 +41,10 @@ static void exchange_with_parent(const struct muster_shrink_pool *pool)
     x->shrinker->progress = *pool;
 }
 
-bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_request *request,
-                        struct muster_memory *memory, struct muster_shrink_result *result)
+bool muster_fuzz_shrink(const struct muster_fuzz *x, struct muster_finding_file *file)
 {
     const bool timed = x->request.shrink_time > 0;
-    struct muster_shrink_pool pool = {.registry = x->registry,
-                                      .say = x->say,
-                                      .on_run = exchange_with_parent,
+    struct muster_shrink_pool pool = {.on_run = exchange_with_parent,
                                       .runs_max = timed ? 0 : RUNS_MAX,
                                       .events_max = timed ? 0 : EVENTS_MAX};
     pool.deadline = deadline(x);
@@ -60,12 +56,5 @@ bool muster_fuzz_shrink(const struct muster_fuzz *x, const struct muster_shrink_
     for (uint32_t i = 0, count = 0; i < x->settled; i++)
         if (x->findings[i].path[0] && !x->frames[x->findings[i].frame].adapts)
             duplicates[count++] = x->findings[i].shrunk;
-    struct muster_shrink_request own = *request;
-    own.duplicates = duplicates;
-    own.registry = x->registry;
-    own.ops = muster_shrink_pool_open(&pool);
-    bool good =
-        own.ops && muster_shrink_with_snapshots(&pool, &own, memory, result) == 0 && !pool.failed;
-    muster_shrink_pool_close(&pool);
-    return good;
+    return muster_finding_shrink(file, &pool, "muster fuzz", duplicates) == MUSTER_SHRUNK;
 }

@@ -2,7 +2,6 @@
 /* Turns stored scenarios into inputs: a corpus, and the findings of earlier campaigns or shards. */
 #include "sim/runner/fuzz.h"
 
-#include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
 #include "sim/hosts.h"
 #include "sim/scenario/finding_key.h"
@@ -11,18 +10,6 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <unistd.h>
-
-struct muster_scenario *muster_fuzz_load_text(const struct muster_fuzz *x, const char *path,
-                                              const char *text, struct muster_diagnostics *d)
-{
-    struct muster_sources sources = {.sealed = true};
-    assert(text);
-    muster_source_add(&sources, path, text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load(path, &sources, x->registry, d);
-    if (!s)
-        muster_sources_free(&sources);
-    return s;
-}
 
 const char *muster_fuzz_text_of(const struct muster_fuzz *x, uint32_t input,
                                 char room[static MUSTER_PLAN_TEXT_MAX])
@@ -61,11 +48,6 @@ const struct muster_doc *muster_fuzz_with_current_script(const struct muster_fuz
     return muster_doc_copy(finding->root, &(struct muster_doc_edit){old, cluster}, 1, m);
 }
 
-static const char *written(const struct muster_doc *root, struct muster_memory *m)
-{
-    return muster_document_write(root, &(struct muster_document_style){0}, m, &(size_t){0});
-}
-
 /* The paths of a finding are relative, and shards are often copied elsewhere for the merge. Load
  * such a finding again, with the frame's scenario as its origin. Null if it has not moved. */
 static struct muster_scenario *load_moved(const struct muster_fuzz *x,
@@ -89,7 +71,8 @@ static struct muster_scenario *load_moved(const struct muster_fuzz *x,
             muster_doc_without(link, (const char *const[]){"file", "hash", NULL}, m);
         muster_doc_append(current, "file", muster_doc_scalar(origin, true, m), m);
         const char *text =
-            written(muster_doc_copy(doc.root, &(struct muster_doc_edit){link, current}, 1, m), m);
+            muster_doc_yaml(muster_doc_copy(doc.root, &(struct muster_doc_edit){link, current}, 1,
+                                            m), m);
         muster_source_add(&sources, s->path, text, strlen(text));
         moved = muster_scenario_load(s->path, &sources, x->registry, unheard);
     }
@@ -103,15 +86,14 @@ static struct muster_scenario *load_moved(const struct muster_fuzz *x,
 static const char *portable_text(const struct muster_fuzz *x, const struct muster_scenario *s,
                                  const struct muster_plan_frame *frame, struct muster_memory *m)
 {
-    const char *text = s->sources.first->text, *body = text;
+    const char *text = s->sources.first->text;
     struct muster_scenario *moved =
         frame && frame->real_programs ? load_moved(x, s, frame, m) : NULL;
-    const struct muster_doc *root = muster_fuzz_with_current_script(x, moved ? moved : s, m);
-    while (*body == '#' && strchr(body, '\n'))
-        body = strchr(body, '\n') + 1;
-    if (root != s->root || muster_host_of(s)->pin_paths)
-        text = muster_text_joined(muster_memory_copy(m, text, (size_t)(body - text)),
-                                  written(root, m), m);
+    const struct muster_doc *root = muster_doc_get(s->root, "include")
+                                        ? muster_scenario_flat(s, m)
+                                        : muster_fuzz_with_current_script(x, moved ? moved : s, m);
+    if (root != s->root || s->sources.first->next || muster_host_of(s)->pin_paths)
+        text = muster_text_joined(muster_text_heading(text, m), muster_doc_yaml(root, m), m);
     muster_scenario_free(moved);
     return text;
 }
@@ -124,8 +106,7 @@ static const char *load_as_is(struct muster_fuzz *x, uint32_t input,
         return "it expects a failure";
     const struct muster_plan_frame *frame = find_frame(x, s);
     const char *text = portable_text(x, s, frame, m);
-    struct muster_scenario *alone = muster_fuzz_load_text(
-        x, s->path, text, muster_memory_take(m, sizeof(struct muster_diagnostics)));
+    struct muster_scenario *alone = muster_scenario_of_text(s->path, text, x->registry, NULL);
     if (!alone)
         return "it has another cluster and needs other files";
     muster_scenario_free(alone);
@@ -147,7 +128,7 @@ static void read_report(struct muster_fuzz *x, uint32_t input, const struct must
     struct muster_shard_state shard;
     if (!muster_failure_key_read(s, s->sources.first->text, &key))
         return;
-    const bool diverges = strcmp(key.property, "determinism") == 0;
+    const bool diverges = key.cause == MUSTER_CAUSE_DIVERGED;
     const char *message = muster_finding_of(s->root).message;
     x->orders[input].is_checked |= diverges;
     if (!message || !muster_shard_state_beside(source->path, &shard))
@@ -158,6 +139,7 @@ static void read_report(struct muster_fuzz *x, uint32_t input, const struct must
         source->reported = shard.finding_code == MUSTER_REPORT_UNMET ? MUSTER_CAUSE_UNMET
                                                                      : MUSTER_CAUSE_VIOLATION;
     snprintf(source->property, sizeof source->property, "%s", key.property);
+    snprintf(source->identity, sizeof source->identity, "%s", muster_finding_of(s->root).identity);
     snprintf(source->message, sizeof source->message, "%s", message);
 }
 

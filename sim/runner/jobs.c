@@ -422,3 +422,48 @@ enum muster_jobs_end muster_jobs_run(const struct muster_jobs *j)
     signal(SIGPIPE, pipes);
     return end;
 }
+
+/* ---- a single run ---- */
+
+struct lone_run {
+    const struct muster_scenario *scenario;
+    const struct muster_run_result *earlier;
+    struct muster_runner runner;
+    struct muster_run_result *result;
+};
+
+static bool open_lone_worker(void *cookie)
+{
+    struct lone_run *x = cookie;
+    if (x->earlier && x->earlier->hung)
+        muster_watchdog_shorten();
+    x->runner.check_all = x->earlier && x->earlier->cause == MUSTER_CAUSE_DIVERGED;
+    return muster_runner_open(&x->runner);
+}
+
+static void run_lone_seed(void *cookie, uint64_t seed, struct muster_run_result *result)
+{
+    struct lone_run *x = cookie;
+    muster_runner_run(&x->runner, x->scenario, seed, NULL, result);
+}
+
+static void keep_lone_result(void *cookie, const struct muster_run_result *result)
+{
+    *((struct lone_run *)cookie)->result = *result;
+}
+
+enum muster_jobs_end muster_run_alone(const struct muster_scenario *s, uint64_t seed,
+                                      const struct muster_run_result *earlier,
+                                      muster_message_sink say, struct muster_run_result *result)
+{
+    struct lone_run x = {.scenario = s, .earlier = earlier, .result = result};
+    const struct muster_jobs jobs = {.workers = 1,
+                                     .ranges = &(struct muster_jobs_range){0, seed, seed},
+                                     .count = 1,
+                                     .cookie = &x,
+                                     .open = open_lone_worker,
+                                     .work = run_lone_seed,
+                                     .say = say,
+                                     .done = keep_lone_result};
+    return muster_jobs_run(&jobs);
+}

@@ -2,18 +2,29 @@
 /* See nearby_search.h. */
 #include "sim/runner/nearby_search.h"
 
-#include "config/yaml/document_write.h"
+#include "sim/check/handlers.h"
+#include "sim/history/history_properties.h"
 #include "sim/hosts.h"
+#include "sim/runner/finding_file.h"
 #include "sim/runner/fuzz.h"
+#include "sim/runner/nearby_stalls.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/world/must_reach.h"
 
 #include <stdlib.h>
+
+/* A search gets about as many runs as it took to find the failure, within these limits. */
+#define PROGRAM_RUNS_MIN 10
+#define PROGRAM_RUNS_MAX 50
+#define TEST_RUNS_MIN    20
+#define MODEL_RUNS_MIN   100
+#define RUNS_MAX         1000
 
 bool muster_nearby_search_applies(const struct muster_scenario *s)
 {
     return muster_finding_of(s->root).search_runs > 0 && !s->expect_failure &&
            (muster_host_of(s)->capabilities & MUSTER_HOST_VIRTUAL_TIME) &&
-           muster_added_faults(s, NULL) != 0;
+           (muster_finding_faults(s) != 0 || !muster_runner_confirms(s));
 }
 
 /* The finding without the fuzzer's faults. In a longer run they may also end later, in proportion,
@@ -27,8 +38,7 @@ static const char *write_base(const struct muster_scenario *s, struct muster_mem
         muster_time_max(muster_finding_of(s->root).search_duration, s->duration);
     const struct muster_doc *own = muster_finding_own_entries(s->root, m);
     const struct muster_doc *given = muster_doc_get(s->root, "fuzz");
-    struct muster_doc *root = muster_doc_without(s->root, dropped, m);
-    size_t size;
+    struct muster_doc *root = muster_doc_without(muster_scenario_flat(s, m), dropped, m);
     muster_doc_append(root, "duration", muster_doc_of_duration(duration, m), m);
     if (own)
         muster_doc_append(root, "timeline", own, m);
@@ -39,7 +49,7 @@ static const char *write_base(const struct muster_scenario *s, struct muster_mem
             muster_doc_append(bounds, "until", muster_doc_of_duration(until, m), m);
         muster_doc_append(root, "fuzz", bounds, m);
     }
-    return muster_document_write(root, &(struct muster_document_style){0}, m, &size);
+    return muster_doc_yaml(root, m);
 }
 
 /* Nodes outside any group are in group `group_count`. */
@@ -73,7 +83,7 @@ static struct muster_member_set find_victims(const struct muster_scenario *s,
 /* Shrinking may have weakened a fault to a kind that the bounds lack; then they stay as wide. */
 static void narrow(struct muster_fuzz_bounds *b, const struct muster_scenario *finding)
 {
-    const muster_fault_set kinds = muster_added_faults(finding, NULL);
+    const muster_fault_set kinds = muster_finding_faults(finding);
     const struct muster_member_set victims =
         muster_member_set_common(b->named, find_victims(finding, kinds));
     if ((kinds & ~b->kinds) == 0)
@@ -95,13 +105,22 @@ struct campaign {
     struct muster_turns turns;
     struct muster_fuzz_target target;
     struct muster_diagnostics diagnostics;
+    struct muster_scenario *scenario; /* of the frame */
 };
+
+/* A finding of programs says this with `must_reach`. A model's has too few seeds for that. */
+static bool is_unexercised(const struct campaign *c, const char *property)
+{
+    const uint32_t i = muster_scenario_property_index(c->scenario, property);
+    return !c->frame.real_programs && i < c->scenario->property_count &&
+           c->scenario->properties[i].named && c->turns.checked[i] == 0;
+}
 
 static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct campaign *c)
 {
     struct muster_fuzz *x = &c->fuzz;
     const struct muster_finding stored = muster_finding_of(n->finding->root);
-    muster_failure_key_make(n->finding, stored.property, stored.message, &c->target.key);
+    (void)muster_failure_key_read(n->finding, "", &c->target.key);
     c->target.aims_at_files = muster_aims_at_files(n->finding);
     c->turns.weight = 1;
     c->frame.crash_variants &= MUSTER_CRASH_WAYS | muster_crash_variants_used(n->finding);
@@ -121,31 +140,115 @@ static enum muster_jobs_end run_campaign(struct muster_nearby_search *n, struct 
     n->deeper = c->target.deeper;
     n->result = c->target.result;
     if (c->target.text)
-        n->found = muster_fuzz_load_text(x, n->finding->path, c->target.text, &c->diagnostics);
+        n->found = muster_scenario_of_text(n->finding->path, c->target.text, x->registry,
+                                           &c->diagnostics);
     if (!n->found && (c->target.text || end != MUSTER_JOBS_DONE || n->runs == 0))
         snprintf(n->problem, sizeof n->problem, "%s",
                  end == MUSTER_JOBS_INTERRUPTED ? "it was interrupted" : "its inputs did not run");
+    else if (!n->found && is_unexercised(c, stored.property))
+        snprintf(n->problem, sizeof n->problem, "none of its runs exercised %s", stored.property);
     free(c->target.text);
     return end;
+}
+
+/* Returns null, or why there can be no campaign. Close it in either case. */
+static const char *open_campaign(struct campaign *c, const struct muster_scenario *finding,
+                                 const struct muster_registry *registry, struct muster_memory *m)
+{
+    const char *problem = c->diagnostics.at[0].text;
+    c->fuzz.registry = registry;
+    c->scenario =
+        muster_scenario_of_text(finding->path, write_base(finding, m), registry, &c->diagnostics);
+    if (!c->scenario)
+        return problem;
+    narrow(&c->scenario->fuzz, finding);
+    return muster_plan_frame_of(&c->frame, &c->base, c->scenario, &problem) ? NULL : problem;
+}
+
+static void close_campaign(struct campaign *c)
+{
+    muster_plan_frame_free(&c->frame);
+    muster_scenario_free(c->scenario);
 }
 
 enum muster_jobs_end muster_nearby_search_run(struct muster_nearby_search *n)
 {
     struct muster_memory m = {0};
     struct campaign *c = muster_memory_take(&m, sizeof *c);
-    enum muster_jobs_end end = MUSTER_JOBS_DONE;
-    const char *problem = c->diagnostics.at[0].text;
-    c->fuzz.registry = n->registry;
-    struct muster_scenario *base = muster_fuzz_load_text(
-        &c->fuzz, n->finding->path, write_base(n->finding, &m), &c->diagnostics);
-    if (base)
-        narrow(&base->fuzz, n->finding);
-    if (base && muster_plan_frame_of(&c->frame, &c->base, base, &problem))
-        end = run_campaign(n, c);
-    else
+    const char *problem = open_campaign(c, n->finding, n->registry, &m);
+    const enum muster_jobs_end end = problem ? MUSTER_JOBS_DONE : run_campaign(n, c);
+    if (problem)
         snprintf(n->problem, sizeof n->problem, "%s", problem);
-    muster_plan_frame_free(&c->frame);
-    muster_scenario_free(base);
+    close_campaign(c);
     muster_memory_free(&m);
     return end;
+}
+
+/* ---- a new finding ---- */
+
+/* After a timeout has grown, the bug needs longer faults. But a run may only get longer if the
+ * scenario sets no time for the end of the faults or for a check, as a script or a test may. */
+static bool may_run_longer(const struct muster_scenario *s, const char *property)
+{
+    const uint32_t index = muster_scenario_property_index(s, property);
+    const struct muster_property *p =
+        index < s->property_count ? s->properties[index].property : NULL;
+    bool is_timeless = p == &muster_check_one_leader || strcmp(property, "no_job_twice") == 0;
+    for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
+        is_timeless |= p == &muster_history_properties[i];
+    return is_timeless && s->fuzz.until == 0 && s->entry_count == 0;
+}
+
+static bool can_search(const struct muster_doc *root, const struct muster_finding *key,
+                       const struct muster_registry *registry)
+{
+    struct muster_memory m = {0};
+    struct campaign *c = muster_memory_take(&m, sizeof *c);
+    root = muster_finding_set(root, key, muster_finding_own_entries(root, &m), &m);
+    struct muster_scenario *s =
+        muster_scenario_of_text(MUSTER_SHRINK_PATH, muster_doc_yaml(root, &m), registry, NULL);
+    const bool can = s && (muster_finding_faults(s) == 0 || !open_campaign(c, s, registry, &m));
+    close_campaign(c);
+    muster_scenario_free(s);
+    muster_memory_free(&m);
+    return can;
+}
+
+static uint32_t within(uint64_t runs, uint32_t least, uint32_t most)
+{
+    return (uint32_t)muster_time_min(muster_time_max(runs, least), most);
+}
+
+const struct muster_doc *muster_nearby_search_plan(const struct muster_finding_file *f,
+                                                   const struct muster_scenario *s,
+                                                   const struct muster_doc *root,
+                                                   struct muster_finding *key)
+{
+    static const char *const sampled[] = {"config", "surroundings", NULL};
+    const struct muster_doc *bounds = f->origin ? muster_doc_get(f->origin->root, "fuzz") : NULL;
+    const bool has_programs = muster_runner_confirms(s);
+    struct muster_finding planned = *key;
+    /* `expect` is not checked under other faults. */
+    if (!muster_cause_traits(f->failure.cause).is_bug ||
+        f->failure.cause == MUSTER_CAUSE_EXPECTATION)
+        return root;
+    if (muster_nearby_stalls_apply(s)) {
+        key->search_runs = within(TEST_RUNS_MIN + 3 * f->runs_needed, TEST_RUNS_MIN, RUNS_MAX);
+        return root;
+    }
+    planned.search_runs = has_programs ? within(f->runs_needed, PROGRAM_RUNS_MIN, PROGRAM_RUNS_MAX)
+                                       : within(f->runs_needed, MODEL_RUNS_MIN, RUNS_MAX);
+    if (f->origin && has_programs && may_run_longer(f->origin, key->property))
+        planned.search_duration = 2 * f->origin->duration;
+    else if (f->origin && !has_programs && f->origin->duration > s->duration)
+        planned.search_duration = f->origin->duration;
+    const struct muster_doc *bounded =
+        bounds && bounds->first && !muster_doc_get(root, "fuzz")
+            ? muster_doc_with(root, "fuzz", muster_doc_without(bounds, sampled, f->memory),
+                              f->memory)
+            : root;
+    if (!can_search(bounded, &planned, f->registry))
+        return root;
+    *key = planned;
+    return bounded;
 }

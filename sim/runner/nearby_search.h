@@ -23,7 +23,16 @@ struct muster_nearby_search {
     uint64_t fresh_seeds; /* of `runs`, those that had the saved faults */
 };
 
-/* Whether a scenario is a finding that asks for such a search, and has faults to vary. */
+struct muster_finding;
+struct muster_finding_file;
+
+/* Give the `key` of a new finding a search, if one is possible. s: its scenario, whose document is
+ * `root`. Returns that document, with the bounds of the search if it lacked them. */
+const struct muster_doc *muster_nearby_search_plan(const struct muster_finding_file *f,
+                                                   const struct muster_scenario *s,
+                                                   const struct muster_doc *root,
+                                                   struct muster_finding *key);
+/* Whether a scenario is a finding that asks for such a search, and has something to vary. */
 bool muster_nearby_search_applies(const struct muster_scenario *s);
 /* Search; the results must be zero before. Writes no files. Must not be called while jobs run. */
 enum muster_jobs_end muster_nearby_search_run(struct muster_nearby_search *n);

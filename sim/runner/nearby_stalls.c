@@ -2,10 +2,10 @@
 /* See nearby_stalls.h. */
 #include "sim/runner/nearby_stalls.h"
 
-#include "config/yaml/document_write.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/finding_key.h"
-#include "sim/shrink/symptom.h"
+#include "sim/scenario/stored_finding.h"
+#include "sim/shrink/known_finding.h"
 #include "sim/world/check_tally.h"
 #include "sim/world/stall_places.h"
 
@@ -21,7 +21,7 @@ struct stall_search {
     struct muster_nearby_search *nearby;
     struct muster_runner runner;
     struct muster_scenario *scenario;
-    char symptom[MUSTER_SYMPTOM_SIZE];
+    struct muster_failure_key key;
     uint64_t failed_seed; /* the lowest; UINT64_MAX: none */
     bool replays;         /* the saved faults, so any violation counts, as with the saved seeds */
 };
@@ -53,21 +53,15 @@ static struct muster_scenario *load_variant(const struct muster_nearby_search *n
     static const char *const dropped[] = {"timeline", "must_reach", "finding", "seeds", NULL};
     static const char *const seeded[] = {"schedule", "must_reach", "finding", "seeds", NULL};
     const struct muster_scenario *s = n->finding;
-    struct muster_doc *root = muster_doc_without(s->root, samples ? dropped : seeded, m);
-    struct muster_sources sources = {0};
+    struct muster_doc *root =
+        muster_doc_without(muster_scenario_flat(s, m), samples ? dropped : seeded, m);
     muster_dur longest = MUSTER_USUAL_STALL;
-    size_t size;
     for (uint32_t i = 0; i < s->entry_count; i++)
         longest = muster_time_max(longest, s->timeline[i].stall.by);
     if (samples)
         muster_append_random_stalls(root, longest, m);
     muster_doc_append(root, "seeds", muster_doc_of_number(seed, m), m);
-    const char *text = muster_document_write(root, &(struct muster_document_style){0}, m, &size);
-    muster_source_add(&sources, s->path, text, size);
-    struct muster_scenario *loaded = muster_scenario_load(
-        s->path, &sources, n->registry, muster_memory_take(m, sizeof(struct muster_diagnostics)));
-    muster_sources_free(&sources);
-    return loaded;
+    return muster_scenario_of_text(s->path, muster_doc_yaml(root, m), n->registry, NULL);
 }
 
 static bool open_worker(void *cookie)
@@ -89,10 +83,10 @@ static bool is_wanted(void *cookie, const struct muster_jobs_range *range)
 static void on_result(void *cookie, const struct muster_run_result *result)
 {
     struct stall_search *x = cookie;
-    char symptom[MUSTER_SYMPTOM_SIZE];
-    muster_symptom_write(x->scenario, result->property, result->text, symptom);
+    struct muster_failure_key key;
+    muster_failure_key_make(x->scenario, MUSTER_FAILURE_OF(result), &key);
     x->nearby->runs++;
-    if (strcmp(symptom, x->symptom) != 0 &&
+    if (!muster_failure_resembles(&x->key, &key) &&
         !(x->replays && result->code == MUSTER_REPORT_VIOLATED)) {
         x->nearby->others += result->code != MUSTER_REPORT_PASSED;
     } else if (result->seed < x->failed_seed) {
@@ -106,15 +100,14 @@ static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool sampl
                                       uint32_t count)
 {
     struct muster_memory m = {0};
-    const struct muster_finding stored = muster_finding_of(n->finding->root);
     struct stall_search x = {.nearby = n,
                              .scenario = load_variant(n, samples, 1, &m),
                              .failed_seed = UINT64_MAX,
-                             .replays = !samples};
+                             .replays = !samples && muster_runner_confirms(n->finding)};
     struct muster_jobs_range *ranges = muster_memory_take(&m, count * sizeof *ranges);
     for (uint32_t i = 0; i < count; i++)
         ranges[i] = (struct muster_jobs_range){0, first + i, first + i};
-    muster_symptom_write(n->finding, stored.property, stored.message, x.symptom);
+    (void)muster_failure_key_read(n->finding, "", &x.key);
     const size_t tally_size = muster_check_tally_size(x.scenario ? x.scenario : n->finding);
     x.runner.tally = muster_subprocess_share(tally_size);
     if (!x.runner.tally)
@@ -146,7 +139,8 @@ static enum muster_jobs_end run_seeds(struct muster_nearby_search *n, bool sampl
 
 enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n)
 {
-    return run_seeds(n, true, 1, muster_finding_of(n->finding->root).search_runs);
+    return run_seeds(n, muster_nearby_stalls_apply(n->finding), 1,
+                     muster_finding_of(n->finding->root).search_runs);
 }
 
 enum muster_jobs_end muster_nearby_seeds_run(struct muster_nearby_search *n)

@@ -15,7 +15,8 @@ void muster_append_random_stalls(struct muster_doc *root, muster_dur longest,
 
 /* Whether a scenario runs a test, and has no other faults than stalls at places. */
 bool muster_nearby_stalls_apply(const struct muster_scenario *s);
-/* As muster_nearby_search_run, for such a finding. */
+/* As muster_nearby_search_run, for such a finding, or for a model's without faults, which only gets
+ * other seeds. */
 enum muster_jobs_end muster_nearby_stalls_run(struct muster_nearby_search *n);
 /* Likewise for any finding, with its saved faults, but without its seeds and its schedule. */
 enum muster_jobs_end muster_nearby_seeds_run(struct muster_nearby_search *n);

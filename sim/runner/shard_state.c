@@ -20,6 +20,7 @@ static const struct {
     size_t offset;
     uint64_t most;
 } fields[] = {
+    ROW(finding_files, INT64_MAX), /* optional, so it is first: a cut file must be invalid */
     ROW(shard, MUSTER_SHARDS_MAX), ROW(shards, MUSTER_SHARDS_MAX),
     ROW(scenarios, UINT64_MAX),    ROW(next, INT64_MAX),
     ROW(runs, INT64_MAX),          ROW(failed, INT64_MAX),
@@ -49,7 +50,7 @@ static uint32_t parse_line(const char *line, size_t size, struct muster_shard_st
 
 bool muster_shard_state_parse(const char *text, size_t size, struct muster_shard_state *ret)
 {
-    uint32_t seen = 0;
+    uint32_t seen = 1;
     *ret = (struct muster_shard_state){0};
     for (size_t start = 0, end = 0; end < size; end++) {
         if (text[end] != '\n')
@@ -75,6 +76,10 @@ bool muster_shard_state_beside(const char *finding, struct muster_shard_state *r
 {
     struct muster_memory m = {0};
     struct muster_shard_state s;
+    const char *parent = muster_path_beside(&m, finding, "");
+    const size_t size = strlen(parent), own = strlen("/unshrunk/");
+    if (size >= own && strcmp(parent + size - own, "/unshrunk/") == 0)
+        finding = muster_path_beside(&m, finding, "../");
     DIR *directory = opendir(muster_path_beside(&m, finding, "."));
     *ret = (struct muster_shard_state){0};
     for (const struct dirent *entry; directory && (entry = readdir(directory));)

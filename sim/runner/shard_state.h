@@ -20,6 +20,7 @@ struct muster_shard_state {
     uint64_t spent_runs, spent_ns, spent_cpu_ns; /* of the current budget */
     uint64_t finding_code;                       /* the exit code that its findings give */
     uint64_t finished, exit_code;                /* 0 while it runs, and after an interrupt */
+    uint64_t finding_files; /* with those in unshrunk/; 0.5.0 did not count them */
 };
 
 /* False if the text is not a whole, valid state. Unknown names are skipped, for later versions. */

@@ -2,6 +2,7 @@
 /* Parts of documents: see document_parts.h. */
 #include "sim/scenario/document_parts.h"
 
+#include "config/yaml/document_write.h"
 #include "core/base/text.h"
 
 bool muster_word_is_one_of(const char *word, const char *const *words)
@@ -70,4 +71,41 @@ const char *muster_text_joined(const char *a, const char *b, struct muster_memor
 const char *muster_doc_path(const char *path, const char *key, struct muster_memory *m)
 {
     return path[0] ? muster_text_joined(muster_text_joined(path, ".", m), key, m) : key;
+}
+
+const struct muster_doc *muster_doc_with(const struct muster_doc *mapping, const char *key,
+                                         const struct muster_doc *value, struct muster_memory *m)
+{
+    const struct muster_doc_edit edit = {muster_doc_get(mapping, key), value};
+    struct muster_doc *copy =
+        mapping ? (struct muster_doc *)(uintptr_t)muster_doc_copy(mapping, &edit, 1, m)
+                : muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    if (!edit.at && value)
+        muster_doc_append(copy, key, value, m);
+    return copy;
+}
+
+bool muster_doc_equals(const struct muster_doc *a, const struct muster_doc *b)
+{
+    if (!a || !b || a->kind != b->kind || a->children != b->children)
+        return false;
+    if (a->text)
+        return strcmp(a->text, b->text) == 0 || (muster_doc_is_null(a) && muster_doc_is_null(b));
+    for (const struct muster_doc *x = a->first, *y = b->first; x; x = x->next, y = y->next)
+        if (!muster_doc_equals(x, x->key ? muster_doc_get(b, x->key) : y))
+            return false;
+    return true;
+}
+
+const char *muster_doc_yaml(const struct muster_doc *root, struct muster_memory *m)
+{
+    return muster_document_write(root, &(struct muster_document_style){0}, m, &(size_t){0});
+}
+
+const char *muster_text_heading(const char *text, struct muster_memory *m)
+{
+    const char *at = text;
+    while (*at == '#' && strchr(at, '\n'))
+        at = strchr(at, '\n') + 1;
+    return muster_memory_copy(m, text, (size_t)(at - text));
 }

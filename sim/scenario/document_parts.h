@@ -16,6 +16,16 @@ const struct muster_doc *muster_doc_child(const struct muster_doc *collection, u
 struct muster_doc *muster_doc_without(const struct muster_doc *mapping, const char *const *keys,
                                       struct muster_memory *m);
 
+/* A copy of a mapping, which may be null, in which a key has this value; null removes it. */
+const struct muster_doc *muster_doc_with(const struct muster_doc *mapping, const char *key,
+                                         const struct muster_doc *value, struct muster_memory *m);
+/* Whether both exist and say the same, apart from quotes and the order of keys. */
+bool muster_doc_equals(const struct muster_doc *a, const struct muster_doc *b);
+/* A document as YAML without comments. */
+const char *muster_doc_yaml(const struct muster_doc *root, struct muster_memory *m);
+/* The lines of comments with which a text begins. */
+const char *muster_text_heading(const char *text, struct muster_memory *m);
+
 /* New scalars, such as 12 and 1.5s. */
 const struct muster_doc *muster_doc_of_number(uint64_t number, struct muster_memory *m);
 const struct muster_doc *muster_doc_of_duration(muster_dur duration, struct muster_memory *m);

@@ -19,6 +19,7 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("scenario", TEXT, "the scenario in which it was found", .required = true),
     FIELD("property", TEXT, "the property that failed", .required = true),
     FIELD("message", TEXT, "that failure's message", .required = true),
+    FIELD("identity", TEXT, "its failed tests or its kind of anomaly, which `--known` compares"),
     FIELD("architecture", WORD,
           "where its real programs failed; on the other one, `muster run` also tries fresh seeds",
           .words = architectures),
@@ -32,6 +33,11 @@ const struct muster_field muster_finding_fields[] = {
     FIELD("search_duration", TIME, "virtual time of each such run, at least `duration`",
           INTO(muster_finding, search_duration), .least = 1, .most = TIME_MAX,
           .otherwise = "`duration`"),
+    FIELD("variables", TEXT, "environment variables without which its test did not fail",
+          .form = MUSTER_FIELD_LIST),
+    FIELD("file", TEXT, "the scenario's path in its project, in case the finding is moved"),
+    FIELD("without", TEXT, "keys that it does not take from the included scenario",
+          .form = MUSTER_FIELD_LIST, .example = "[fuzz.config]"),
     {0},
 };
 
@@ -57,6 +63,15 @@ static const char *read_other_architecture(const struct muster_doc *section,
     return NULL;
 }
 
+static const struct muster_doc *read_list(const struct muster_doc *section, const char *key,
+                                          struct muster_diagnostics *d)
+{
+    const struct muster_doc *list = muster_field_part(muster_finding_fields, section, key, d);
+    for (const struct muster_doc *one = muster_doc_child(list, 0); one; one = one->next)
+        (void)muster_doc_expect(one, MUSTER_NODE_SCALAR, "a name", d);
+    return list;
+}
+
 static struct muster_finding read_finding(const struct muster_doc *root,
                                           struct muster_diagnostics *d)
 {
@@ -69,6 +84,10 @@ static struct muster_finding read_finding(const struct muster_doc *root,
     f.scenario = read_text(section, "scenario", d);
     f.property = read_text(section, "property", d);
     f.message = read_text(section, "message", d);
+    f.identity = read_text(section, "identity", d);
+    f.variables = read_list(section, "variables", d);
+    (void)read_list(section, "without", d);
+    (void)read_text(section, "file", d);
     f.other_architecture = read_other_architecture(section, d);
     return f;
 }
@@ -161,6 +180,8 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     append_text(section, "scenario", f->scenario, m);
     append_text(section, "property", f->property, m);
     append_text(section, "message", f->message, m);
+    if (f->identity && f->identity[0])
+        append_text(section, "identity", f->identity, m);
     if (muster_doc_runs_programs(root))
         muster_doc_append_text(section, "architecture", ARCHITECTURE, m);
     struct muster_doc *positions = muster_doc_collection(MUSTER_NODE_SEQUENCE, m);
@@ -175,6 +196,8 @@ const struct muster_doc *muster_finding_set(const struct muster_doc *root,
     if (f->search_duration > 0)
         muster_doc_append(section, "search_duration",
                           muster_doc_of_duration(f->search_duration, m), m);
+    if (muster_doc_child(f->variables, 0))
+        muster_doc_append(section, "variables", f->variables, m);
     /* Before `duration`, which every scenario has, it stands among the names and seeds. */
     struct muster_doc *copy = muster_doc_collection(MUSTER_NODE_MAPPING, m);
     for (const struct muster_doc *one = root->first; one; one = one->next) {

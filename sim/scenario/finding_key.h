@@ -9,8 +9,10 @@
 struct muster_finding {
     const char *scenario;           /* the name of the one in which it was found */
     const char *property, *message; /* of the verdict */
+    const char *identity;           /* likewise; may be null or empty */
     uint32_t search_runs; /* of the search that follows a replay that passes; 0: there is none */
     muster_dur search_duration; /* of those runs; 0: the finding's */
+    const struct muster_doc *variables; /* a list of names that its test needs; may be null */
     /* Only read: the architecture on which its seeds failed, if that is not this one; else null. */
     const char *other_architecture;
 };

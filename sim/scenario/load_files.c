@@ -11,6 +11,7 @@
 #include "config/yaml/path_beside.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/secret_values.h"
+#include "sim/scenario/short_finding.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/time_option.h"
 
@@ -74,7 +75,8 @@ const struct muster_doc *read_merged(struct loader *l, const char *path,
                                .appended = appended,
                                .suffix = ".inc.yaml",
                                .what = "a mapping that begins with 'version: 2'",
-                               .raw = true};
+                               .raw = true,
+                               .takes_over = muster_short_finding_read};
     /* Errors of this pass are found again by the next one. */
     const struct muster_doc *root = muster_read_file(&r, path);
     bool done = root && !r.varies && unheard->count == 0;

@@ -38,7 +38,9 @@ sim_sources += files(
   'script_modules.c',
   'search_keys.c',
   'secret_values.c',
+  'short_finding.c',
   'start_date.c',
+  'stored_finding.c',
   'time_option.c',
   'warnings.c',
 )

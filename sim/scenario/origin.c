@@ -3,13 +3,13 @@
 #include "sim/scenario/origin.h"
 
 #include "config/node/include.h"
-#include "config/yaml/document_write.h"
 #include "config/yaml/path_beside.h"
 #include "core/base/crc32c.h"
 #include "sim/scenario/document_parts.h"
 #include "sim/scenario/relocate.h"
 #include "sim/scenario/scenario_inside.h"
 #include "sim/scenario/secret_values.h"
+#include "sim/scenario/short_finding.h"
 
 #include <limits.h>
 #include <stdlib.h>
@@ -31,6 +31,7 @@ static const char *const sections[] = {"cluster", "store",          "workload",
 struct origin {
     const struct muster_doc *root; /* needs no other file; null: it does not load */
     char hash[9];
+    const char *name; /* of its source */
 };
 
 /* ---- reading the origin ---- */
@@ -51,7 +52,7 @@ static uint32_t hash_node(uint32_t sum, const struct muster_doc *node, const cha
 static struct origin read_origin(const char *path, struct muster_sources *sources,
                                  struct muster_memory *m, struct muster_diagnostics *d)
 {
-    struct origin o = {0};
+    struct origin o = {.name = path};
     struct loader *l = muster_memory_take(m, sizeof *l);
     const uint32_t errors = d->errors;
     uint32_t sum = 0;
@@ -84,6 +85,22 @@ static const char *linked_path(const struct muster_doc *link, struct muster_memo
     return muster_path_beside(m, link->mark.source->path, text_of(link, "file"));
 }
 
+/* The same, unless the finding has been moved, and its origin is found elsewhere. */
+static const char *current_path(const struct muster_doc *root, const struct muster_doc *link,
+                                const struct muster_sources *sources, struct muster_memory *m)
+{
+    const struct muster_doc *file = muster_field_value(link, "file");
+    const char *path = file && file->text ? muster_finding_locate(root, file, sources, m) : NULL;
+    return path ? path : linked_path(link, m);
+}
+
+/* A model's finding of 0.5.0 does not list the keys in which it differs from its origin. */
+static bool can_follow(const struct muster_doc *root)
+{
+    return muster_doc_runs_programs(root) ||
+           muster_doc_get(muster_doc_get(root, "finding"), "file");
+}
+
 /* ---- comparing ---- */
 
 struct update {
@@ -91,18 +108,6 @@ struct update {
     struct muster_doc *paths;      /* of the keys that were taken from the origin */
     struct muster_memory *memory;
 };
-
-static bool is_equal(const struct muster_doc *a, const struct muster_doc *b)
-{
-    if (!a || !b || a->kind != b->kind || a->children != b->children)
-        return false;
-    if (a->text)
-        return strcmp(a->text, b->text) == 0 || (muster_doc_is_null(a) && muster_doc_is_null(b));
-    for (const struct muster_doc *x = a->first, *y = b->first; x; x = x->next, y = y->next)
-        if (!is_equal(x, x->key ? muster_doc_get(b, x->key) : y))
-            return false;
-    return true;
-}
 
 static bool is_excepted(const struct update *u, const char *path)
 {
@@ -119,7 +124,7 @@ static const struct muster_doc *updated(struct update *u, const char *path,
                                         const struct muster_doc *theirs)
 {
     struct muster_memory *m = u->memory;
-    if (is_excepted(u, path) || is_equal(own, theirs))
+    if (is_excepted(u, path) || muster_doc_equals(own, theirs))
         return own;
     if (!own || !theirs || own->kind != MUSTER_NODE_MAPPING || theirs->kind != own->kind) {
         if (own && u->link && own->mark.source && own->mark.source != u->link->mark.source)
@@ -161,11 +166,11 @@ static void note_update(struct loader *l, const struct update *u)
                         text_of(u->link, "file"));
 }
 
-static const struct muster_doc *follow_programs(struct loader *l, const struct muster_doc *root,
-                                                const struct muster_doc *link)
+static const struct muster_doc *follow(struct loader *l, const struct muster_doc *root,
+                                       const struct muster_doc *link)
 {
     struct muster_memory *m = &l->memory;
-    const char *path = linked_path(link, m);
+    const char *path = current_path(root, link, l->sources, m);
     const bool is_needed = secrets_are_hidden(root);
     const struct origin o = read_origin(path, l->sources, m, &(struct muster_diagnostics){0});
     if (!o.root) {
@@ -177,11 +182,14 @@ static const struct muster_doc *follow_programs(struct loader *l, const struct m
         return root;
     }
     root = secrets_restore(root, o.root, m);
-    if (strcmp(o.hash, text_of(link, "hash")) == 0)
+    if (strcmp(o.hash, text_of(link, "hash")) == 0 && strcmp(path, linked_path(link, m)) == 0)
         return root;
     struct update u = {link, muster_doc_collection(MUSTER_NODE_SEQUENCE, m), m};
-    root = updated(&u, "", muster_host_named("command")->pin_paths(root, m), o.root);
-    note_update(l, &u);
+    if (muster_doc_runs_programs(root))
+        root = muster_host_named("command")->pin_paths(root, m);
+    root = updated(&u, "", root, o.root);
+    if (strcmp(o.hash, text_of(link, "hash")) != 0)
+        note_update(l, &u);
     return root;
 }
 
@@ -216,8 +224,8 @@ const struct muster_doc *follow_origin(struct loader *l, const struct muster_doc
     if (l->d->errors > errors ||
         muster_doc_expect(muster_doc_get(link, "file"), MUSTER_NODE_SCALAR, "a path", l->d) != 0)
         return root;
-    if (muster_doc_runs_programs(root))
-        return follow_programs(l, root, link);
+    if (can_follow(root) && !process_is_replaced(l->sources))
+        return follow(l, root, link);
     if (!l->sources->sealed && !process_is_replaced(l->sources))
         compare_model(l, root, link);
     return root;
@@ -226,17 +234,21 @@ const struct muster_doc *follow_origin(struct loader *l, const struct muster_doc
 /* ---- storing a finding ---- */
 
 /* The origin of a finding of a finding is that of the first. Returns its file, or null. */
-static const char *find_origin(struct muster_sources *from, struct origin *ret,
+static const char *find_origin(const char *path, struct muster_sources *from, struct origin *ret,
                                struct muster_memory *m)
 {
     struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
-    const char *path = from->first->path;
     *ret = read_origin(path, from, m, unheard);
     const struct muster_doc *link = muster_field_value(ret->root, "origin");
-    if (link) {
-        path = linked_path(link, m);
+    const struct muster_doc *included = muster_short_finding_link(ret->root);
+    if (included) {
+        path = muster_finding_locate(ret->root, included, from, m);
         *ret = read_origin(path, from, m, unheard);
-        if (!muster_doc_runs_programs(ret->root)) /* the copy is as old as before */
+    } else if (link) {
+        const bool has_followed = can_follow(ret->root);
+        path = current_path(ret->root, link, from, m);
+        *ret = read_origin(path, from, m, unheard);
+        if (!has_followed) /* the copy is as old as before */
             (void)snprintf(ret->hash, sizeof ret->hash, "%s", text_of(link, "hash"));
     }
     if (!ret->root)
@@ -249,12 +261,6 @@ static const char *find_origin(struct muster_sources *from, struct origin *ret,
     return muster_path_beside(m, muster_text_joined(directory, "/", m), muster_path_name(path));
 }
 
-static const char *written(const struct muster_doc *root, struct muster_memory *m)
-{
-    size_t size;
-    return muster_document_write(root, &(struct muster_document_style){0}, m, &size);
-}
-
 static const char *link_text(const struct muster_doc *root, const struct origin *o,
                              const char *path, struct muster_memory *m)
 {
@@ -263,44 +269,59 @@ static const char *link_text(const struct muster_doc *root, const struct origin 
     struct update u = {NULL, muster_doc_collection(MUSTER_NODE_SEQUENCE, m), m};
     muster_doc_append(link, "file", muster_doc_scalar(path, true, m), m);
     muster_doc_append(link, "hash", muster_doc_scalar(o->hash, true, m), m);
-    if (muster_doc_runs_programs(root))
+    if (can_follow(root))
         (void)updated(&u, "", root, o->root);
     if (u.paths->first)
         muster_doc_append(link, "except", u.paths, m);
     muster_doc_append(pair, "origin", link, m);
-    return written(pair, m);
+    return muster_doc_yaml(pair, m);
 }
 
-static const char *heading_of(const char *text, struct muster_memory *m)
+/* The files of a scenario, and where they are, without its options. --process edits the files, so
+ * then they are left to be read again. Returns how many there are. */
+static uint32_t copy_files(struct muster_sources *to, const struct muster_sources *from)
 {
-    const char *at = text;
-    while (*at == '#' && strchr(at, '\n'))
-        at = strchr(at, '\n') + 1;
-    return muster_memory_copy(m, text, (size_t)(at - text));
+    uint32_t files = 0;
+    for (const struct muster_source *s = from->first; s; s = s->next) {
+        if (muster_source_is_location(s) || (s->path[0] != '-' && !process_is_replaced(from)))
+            muster_source_add(to, s->path, s->text, s->size);
+        files += s->path[0] != '-';
+    }
+    return files;
+}
+
+const char *muster_origin_of(const struct muster_scenario *s, const struct muster_doc **ret_root,
+                             const struct muster_doc **ret_variables, struct muster_memory *m)
+{
+    struct muster_sources files = {0};
+    struct origin o;
+    (void)copy_files(&files, &s->sources);
+    const char *path = find_origin(s->path, &files, &o, m);
+    *ret_variables = o.root;
+    *ret_root =
+        path ? muster_scenario_resolve(o.name, &files, m, &(struct muster_diagnostics){0}) : NULL;
+    muster_sources_free(&files);
+    return *ret_root && !muster_doc_get(*ret_root, "finding") ? path : NULL;
 }
 
 const char *muster_stored_scenario(const char *text, const char *file,
-                                   const struct muster_sources *from, struct muster_memory *m)
+                                   const struct muster_scenario *from, struct muster_memory *m)
 {
     struct muster_sources own = {0}, theirs = {0};
     struct muster_document doc;
     struct origin o = {0};
-    uint32_t files = 0;
+    const uint32_t files = from ? copy_files(&theirs, &from->sources) : 0;
     (void)muster_document_parse(&doc, muster_source_add(&own, "", text, strlen(text)), NULL,
                                 muster_memory_take(m, sizeof(struct muster_diagnostics)));
-    for (const struct muster_source *s = from ? from->first : NULL; s; s = s->next) {
-        muster_source_add(&theirs, s->path, s->text, s->size);
-        files += s->path[0] != '-'; /* not an option */
-    }
     const struct muster_source *last = theirs.last; /* a finding adds its origin */
     const bool has_cluster = muster_doc_get(doc.root, "cluster");
-    const char *path = has_cluster && theirs.first ? find_origin(&theirs, &o, m) : NULL;
+    const char *path = has_cluster && from ? find_origin(from->path, &theirs, &o, m) : NULL;
     /* A model in one file has no config file that could be fixed. */
-    const bool links = muster_doc_runs_programs(doc.root) ||
+    const bool links = can_follow(doc.root) ||
                        (file && path && (files > 1 || theirs.last != last));
     if (secrets_are_hidden(doc.root))
-        text = muster_text_joined(heading_of(text, m),
-                                  written(secrets_hide(doc.root, o.root, m), m), m);
+        text = muster_text_joined(muster_text_heading(text, m),
+                                  muster_doc_yaml(secrets_hide(doc.root, o.root, m), m), m);
     if (path && links && !muster_doc_get(doc.root, "origin"))
         text = muster_text_joined(
             text, link_text(doc.root, &o, file ? muster_path_from(file, path, m) : path, m), m);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Links a generated scenario, such as a finding, to the scenario that it came from.
+/* Links a copy of a scenario to its original: a corpus input, a finding of a shard, or one of
+ * 0.5.0. Other findings include their scenario (short_finding.h).
  *
- * A finding has a copy of the system under test, and the key `origin`: the other file, a hash of
- * the system there, and the keys in which the search changed it. Once the hash differs, a finding
- * of programs takes all other keys from the origin, and one of a model gets a note. */
+ * A copy has the system under test, and the key `origin`: the other file, a hash of the system
+ * there, and the keys in which the search changed it. Once the hash differs, it takes all other
+ * keys from the origin. A model without `finding.file` only gets a note. */
 #ifndef MUSTER_SIM_SCENARIO_ORIGIN_H
 #define MUSTER_SIM_SCENARIO_ORIGIN_H
 
@@ -13,11 +14,19 @@
 
 extern const struct muster_field muster_origin_fields[];
 
+struct muster_scenario;
+
+/* The real path of the file that the user wrote: that of s or, if s is a finding, of its scenario.
+ * Null if there is none. *ret_root is its resolved document without the options of s, and
+ * *ret_variables one that still has its variables. All live in *m; the marks are invalid. */
+const char *muster_origin_of(const struct muster_scenario *s, const struct muster_doc **ret_root,
+                             const struct muster_doc **ret_variables, struct muster_memory *m);
+
 /* The text of a generated scenario as it is to be stored in `file`: with its origin, with relative
  * paths (relocate.h), and without secrets (secret_values.h). Load it with sources that are not
- * sealed. file: null keeps paths absolute. from: the sources of the scenario that it came from,
- * that file first; may be null. The result lives in *m. */
+ * sealed. file: null keeps paths absolute. from: the scenario that it came from; may be null.
+ * The result lives in *m. */
 const char *muster_stored_scenario(const char *text, const char *file,
-                                   const struct muster_sources *from, struct muster_memory *m);
+                                   const struct muster_scenario *from, struct muster_memory *m);
 
 #endif

@@ -122,6 +122,11 @@ const char *muster_relocate_scenario(const char *text, const char *file, struct 
 
 /* ---- traces ---- */
 
+bool muster_source_is_location(const struct muster_source *source)
+{
+    return after(source->path, LOCATION) != NULL;
+}
+
 const char *muster_source_file(const struct muster_source *source)
 {
     for (const struct muster_source *s = source->next; s; s = s->next) {

@@ -23,6 +23,8 @@ void muster_locations_record(struct muster_sources *to, const struct muster_sour
  * are read from their files. False after an error in *d. */
 bool muster_locations_restore(struct muster_sources *to, const struct muster_sources *from,
                               const char *trace, struct muster_diagnostics *d);
+/* Whether a source only says where the file of another one is. */
+bool muster_source_is_location(const struct muster_source *source);
 /* The path of a source's file; empty for the command line. It lives as long as the sources. */
 const char *muster_source_file(const struct muster_source *source);
 

@@ -357,6 +357,7 @@ static void set_identity(struct search *s)
     struct muster_finding f = muster_finding_of(s->request->root);
     f.scenario = f.scenario ? f.scenario : make_name(s, "", &s->best.memory);
     f.property = s->goal.property;
+    f.identity = s->outcome.identity;
     f.message = s->outcome.text;
     s->best.root = muster_finding_set(s->best.root, &f, s->bounds.own_entries, &s->best.memory);
 }

@@ -2,7 +2,10 @@
 /* See known_finding.h. */
 #include "sim/shrink/known_finding.h"
 
+#include "core/base/crc32c.h"
+#include "sim/luck.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/world/must_reach.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,11 +15,62 @@
 #define UNSHRUNK "# Found by muster fuzz: "
 #define EXPLORED "# Found by muster explore: "
 
-void muster_failure_key_make(const struct muster_scenario *s, const char *property,
-                             const char *message, struct muster_failure_key *key)
+void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
+                             struct muster_failure_key *key)
 {
-    snprintf(key->property, sizeof key->property, "%s", property);
-    muster_symptom_write(s, property, message, key->message);
+    *key = (struct muster_failure_key){.cause = f.cause};
+    snprintf(key->property, sizeof key->property, "%s", f.property);
+    for (const char *at = f.identity; at && *at; at++) {
+        const size_t line = *at == ':' ? strspn(at + 1, "0123456789") : 0;
+        key->outline = muster_crc32c(key->outline, at, 1);
+        key->is_assertion |= line > 0 && muster_identity_is_whole(f.identity);
+        at += line;
+    }
+    muster_symptom_write(s, f, key->symptom);
+    f.identity = NULL;
+    muster_symptom_write(s, f, key->message);
+}
+
+enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s, const char *property)
+{
+    if (muster_scenario_property_index(s, property) < s->property_count)
+        return MUSTER_CAUSE_VIOLATION;
+    return strcmp(property, "determinism") == 0 ? MUSTER_CAUSE_DIVERGED
+           : strcmp(property, "no_crash") == 0  ? MUSTER_CAUSE_CRASH
+                                                : MUSTER_CAUSE_VIOLATION;
+}
+
+bool muster_failure_is(const struct muster_failure_key *saved, const struct muster_failure_key *now)
+{
+    return strcmp(saved->symptom, saved->outline ? now->symptom : now->message) == 0;
+}
+
+bool muster_failure_resembles(const struct muster_failure_key *saved,
+                              const struct muster_failure_key *now)
+{
+    const bool has_same_tests = saved->is_assertion && saved->outline == now->outline &&
+                                strcmp(saved->property, now->property) == 0;
+    return has_same_tests || muster_failure_is(saved, now);
+}
+
+bool muster_known_excuses(const struct muster_known_finding *known,
+                          const struct muster_failure_key *now, const struct muster_scenario *s,
+                          muster_fault_set added)
+{
+    static const struct muster_doc no_entries = {.kind = MUSTER_NODE_SEQUENCE};
+    if (!known->still_fails || !muster_failure_is(&known->key, now))
+        return false;
+    /* A bug that needs faults does not explain a failure without them. */
+    const muster_fault_set needed = muster_finding_faults(known->scenario);
+    return !s || added != 0 || needed == 0 || (needed & muster_added_faults(s, &no_entries));
+}
+
+static void make_stored_key(const struct muster_scenario *s, struct muster_finding f,
+                            struct muster_failure_key *key)
+{
+    const enum muster_failure_cause cause = muster_stored_cause(s, f.property);
+    muster_failure_key_make(s, (struct muster_failure){cause, f.property, f.identity, f.message},
+                            key);
 }
 
 /* The " (at 1.5 s)" that ends the message in the heading of a shrunk finding; null if missing. */
@@ -35,7 +89,7 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
     const char *name, *from, *to;
     const struct muster_finding stored = muster_finding_of(s->root);
     if (stored.property) {
-        muster_failure_key_make(s, stored.property, stored.message, key);
+        make_stored_key(s, stored, key);
         return true;
     }
     if ((name = strstr(text, SHRUNK)) && (from = strstr(name, WHY))) {
@@ -55,7 +109,7 @@ bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
     snprintf(message, sizeof message, "%.*s", (int)(to - from), from);
     for (char *line = message; (line = strstr(line, "\n#"));)
         *++line = ' ';
-    muster_failure_key_make(s, property, message, key);
+    make_stored_key(s, (struct muster_finding){.property = property, .message = message}, key);
     return true;
 }
 
@@ -103,4 +157,17 @@ muster_fault_set muster_added_faults(const struct muster_scenario *s, const stru
     muster_memory_free(&m);
     return kinds & ~(MUSTER_FAULT_SET(NONE) | MUSTER_FAULT_SET(HEAL) | MUSTER_FAULT_SET(DISK_GOOD) |
                      MUSTER_FAULT_SET(STORE_RESTART) | MUSTER_FAULT_SET(STORE_REJOIN));
+}
+
+muster_fault_set muster_finding_faults(const struct muster_scenario *s)
+{
+    static const muster_fault_set of_step[MUSTER_STEP_KINDS] = {
+        [MUSTER_STEP_CRASH] = MUSTER_FAULT_SET(CRASH),
+        [MUSTER_STEP_CUT] = MUSTER_FAULT_SET(PARTITION),
+        [MUSTER_STEP_PAUSE] = MUSTER_FAULT_SET(PAUSE)};
+    muster_fault_set kinds = muster_added_faults(s, NULL);
+    for (const struct muster_luck *span = s->luck; span && span < s->luck + s->luck_count; span++)
+        for (uint32_t i = 0; i < span->step_count; i++)
+            kinds |= span->step[i].lost ? MUSTER_FAULT_SET(PARTITION) : of_step[span->step[i].kind];
+    return kinds;
 }

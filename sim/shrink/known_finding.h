@@ -7,7 +7,11 @@
 
 struct muster_failure_key {
     char property[64];
-    char message[MUSTER_SYMPTOM_SIZE]; /* the symptom, which includes the property */
+    enum muster_failure_cause cause;
+    char symptom[MUSTER_SYMPTOM_SIZE];
+    char message[MUSTER_SYMPTOM_SIZE]; /* the symptom that it would have without its identity */
+    uint32_t outline;   /* a hash of the identity without line numbers; 0: it has no identity */
+    bool is_assertion; /* the identity says where in the code it fails */
 };
 
 struct muster_known_finding {
@@ -18,8 +22,22 @@ struct muster_known_finding {
     uint64_t count;   /* of the failures like it */
 };
 
-void muster_failure_key_make(const struct muster_scenario *s, const char *property,
-                             const char *message, struct muster_failure_key *key);
+void muster_failure_key_make(const struct muster_scenario *s, struct muster_failure f,
+                             struct muster_failure_key *key);
+/* The cause of a finding's failure, as far as its symptom depends on it. Files have only a name. */
+enum muster_failure_cause muster_stored_cause(const struct muster_scenario *s,
+                                              const char *property);
+/* Whether a failure is the saved one. One saved without an identity goes by its message. */
+bool muster_failure_is(const struct muster_failure_key *saved,
+                       const struct muster_failure_key *now);
+/* Whether it may be the saved one after an edit, which can move an assertion or reword it. */
+bool muster_failure_resembles(const struct muster_failure_key *saved,
+                              const struct muster_failure_key *now);
+/* Whether a known finding excuses a failure of s, a scenario to which a search has added these
+ * kinds of faults. s may be null. */
+bool muster_known_excuses(const struct muster_known_finding *known,
+                          const struct muster_failure_key *now, const struct muster_scenario *s,
+                          muster_fault_set added);
 /* Take the property and message from the key `finding` of s. Files of 0.4.0 and before have them in
  * a comment in `text`, the file of s. False if there is neither. */
 bool muster_failure_key_read(const struct muster_scenario *s, const char *text,
@@ -31,5 +49,7 @@ bool muster_aims_at_files(const struct muster_scenario *s);
 /* The kinds of faults in a timeline, apart from healing and from the entries of the fuzzed
  * scenario. own: its timeline; null: the `finding` of s names them, if there are any. */
 muster_fault_set muster_added_faults(const struct muster_scenario *s, const struct muster_doc *own);
+/* The same for a finding, together with the faults in its `schedule`. */
+muster_fault_set muster_finding_faults(const struct muster_scenario *s);
 
 #endif

@@ -199,7 +199,7 @@ static void write_error(const struct muster_scenario *s, const char *text, char 
 static uint32_t symptom_of(const struct muster_scenario *s, const struct muster_shrink_outcome *o)
 {
     char symptom[MUSTER_SYMPTOM_SIZE];
-    muster_symptom_write(s, o->property, o->text, symptom);
+    muster_symptom_write(s, MUSTER_FAILURE_OF(o), symptom);
     return muster_crc32c(0, symptom, strlen(symptom));
 }
 

@@ -74,7 +74,8 @@ void muster_signature_plain(const char *text, const char *const *names, char *pl
 void muster_signature_crash(const char *text, char line[MUSTER_SIGNATURE_SIZE])
 {
     char symptom[MUSTER_SYMPTOM_SIZE];
-    muster_symptom_write(NULL, "no_crash", text, symptom);
+    muster_symptom_write(NULL, (struct muster_failure){MUSTER_CAUSE_CRASH, "no_crash", NULL, text},
+                         symptom);
     snprintf(line, MUSTER_SIGNATURE_SIZE, "%.*s", MUSTER_SIGNATURE_SIZE - 1, symptom);
 }
 

@@ -3,6 +3,7 @@
 #include "sim/shrink/symptom.h"
 
 #include "config/yaml/inert_text.h"
+#include "core/base/crc32c.h"
 #include "sim/coverage/word_class.h"
 #include "sim/history/anomaly.h"
 #include "sim/history/history_properties.h"
@@ -13,6 +14,8 @@
 #define SPACES     " \t\r\n"
 #define SEPARATORS " ,.:;-+/_'\"" /* between the items of a list, or the parts of an id */
 #define DIGITS     "0123456789"
+
+#define IDENTITY_SHOWN 160 /* bytes; a hash stands for a longer one */
 
 /* A part of a message. */
 struct piece {
@@ -82,7 +85,9 @@ static struct piece piece_at(const char *message, const char *at, const char *co
 {
     if (strchr(SPACES, *at))
         return (struct piece){strspn(at, SPACES), " "};
-    if (token_has(message, at, ".yaml:")) /* a line of a script, which moves between files */
+    /* A line of a script, which moves between files. */
+    if (token_has(message, at, ".yaml:") || token_has(message, at, ".yml:") ||
+        token_has(message, at, ".lua:"))
         return (struct piece){strcspn(at, SPACES), "FILE:"};
     const struct piece node = node_at(at, names, s);
     if (node.size > 0)
@@ -123,7 +128,8 @@ static const char *assertion_in(const char *text)
     return strncmp(text, before, sizeof before - 1) == 0 ? text + sizeof before - 1 : text;
 }
 
-/* Cut off where a built-in property quotes the program's data, which may consist of any words. */
+/* Cut off where a built-in property quotes the program's data, which may consist of any words.
+ * Findings without an identity are compared in this way, and have only the name to go by. */
 static void drop_example(const char *property, char *message)
 {
     if (strcmp(property, "no_job_twice") == 0)
@@ -131,21 +137,35 @@ static void drop_example(const char *property, char *message)
     for (uint32_t i = 0; i < MUSTER_HISTORY_RULES; i++)
         if (strcmp(property, muster_history_properties[i].name) == 0)
             message[name_at(message, MUSTER_LOST_WRITE)] = 0;
-    if (strcmp(property, "determinism") == 0)
-        message[0] = 0;
 }
 
-void muster_symptom_write(const struct muster_scenario *s, const char *property,
-                          const char *message, char symptom[static MUSTER_SYMPTOM_SIZE])
+bool muster_identity_is_whole(const char *identity)
 {
-    char copy[1024];
-    snprintf(copy, sizeof copy, "%s", message);
-    muster_inert_comment(copy); /* as a finding stores it */
-    drop_example(property, copy);
+    const size_t size = identity ? strlen(identity) : 0, mark = strlen(MUSTER_IDENTITY_PARTIAL);
+    return size > 0 &&
+           (size < mark || strcmp(identity + size - mark, MUSTER_IDENTITY_PARTIAL) != 0);
+}
+
+void muster_symptom_write(const struct muster_scenario *s, struct muster_failure f,
+                          char symptom[static MUSTER_SYMPTOM_SIZE])
+{
+    char copy[MUSTER_IDENTITY_SIZE];
     struct muster_text t = muster_text_in(symptom, MUSTER_SYMPTOM_SIZE);
-    muster_text_add(&t, property);
+    muster_text_add(&t, f.property);
     muster_text_add(&t, " ");
-    if (strcmp(property, "no_crash") == 0) /* a dead worker leaves no scenario behind */
+    snprintf(copy, sizeof copy, "%s", f.identity ? f.identity : "");
+    muster_inert_comment(copy); /* as a finding stores it */
+    const bool is_whole = muster_identity_is_whole(copy);
+    if (is_whole && strlen(copy) <= IDENTITY_SHOWN)
+        muster_text_add(&t, copy);
+    else if (copy[0])
+        muster_text_add_number(&t, "#", muster_crc32c(0, copy, strlen(copy)));
+    if (is_whole || f.cause == MUSTER_CAUSE_DIVERGED)
+        return;
+    snprintf(copy, sizeof copy, "%s", f.message);
+    muster_inert_comment(copy);
+    drop_example(f.property, copy);
+    if (f.cause == MUSTER_CAUSE_CRASH) /* a dead worker leaves no scenario behind */
         muster_message_mask(assertion_in(copy), NULL, NULL, &t);
     else
         muster_message_mask(copy, s ? s->names : NULL, s, &t);

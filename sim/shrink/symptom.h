@@ -1,17 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The symptom of a failure: its property, and its message without the parts that vary from run to
- * run. Shrinking keeps the symptom, and failures of one scenario that share it are one finding. */
+/* The symptom of a failure: its property, and its identity or else its message without the parts
+ * that vary from run to run. Shrinking keeps the symptom, and failures of one scenario that share
+ * it are one finding. */
 #ifndef MUSTER_SIM_SHRINK_SYMPTOM_H
 #define MUSTER_SIM_SHRINK_SYMPTOM_H
 
+#include "sim/cause.h"
 #include "sim/scenario.h"
 
 /* Well below the size of a message, whose end is cut at a place that depends on its data. */
 #define MUSTER_SYMPTOM_SIZE 384
 
-/* Write the symptom of a verdict. s: the scenario, for the names of nodes; may be null. */
-void muster_symptom_write(const struct muster_scenario *s, const char *property,
-                          const char *message, char symptom[static MUSTER_SYMPTOM_SIZE]);
+/* A failure as data. The strings belong to a verdict, a result or a finding. */
+struct muster_failure {
+    enum muster_failure_cause cause;
+    const char *property, *identity, *message; /* identity: see sim/cause.h; may be null */
+};
+#define MUSTER_FAILURE_OF(x)                                                                       \
+    ((struct muster_failure){(x)->cause, (x)->property, (x)->identity, (x)->text})
+
+/* s: the scenario, for the names of nodes; may be null. */
+void muster_symptom_write(const struct muster_scenario *s, struct muster_failure f,
+                          char symptom[static MUSTER_SYMPTOM_SIZE]);
+/* Whether the message adds nothing to this identity, which may be null. */
+bool muster_identity_is_whole(const char *identity);
 
 /* Append a message with # for data (word_class.h) or a list of data, #s for a duration, and one
  * space for any white space. Names of tests stay. A node of `names`, which ends with null and may

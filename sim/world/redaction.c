@@ -9,13 +9,13 @@
 #define TELLING     16 /* bytes from the start of a secret that are masked whatever follows */
 
 struct needle {
-    const struct needle *next;
+    const struct needle *next, *older; /* in its bucket; of all */
     const char *text;
     size_t size;
 };
 
 struct muster_redaction {
-    const struct needle *bucket[1 << BUCKET_BITS];
+    const struct needle *bucket[1 << BUCKET_BITS], *newest;
 };
 
 static uint32_t bucket_of(const char *text)
@@ -34,8 +34,8 @@ void muster_redaction_add(struct muster_redaction *r, const char *text, size_t s
     if (size < MUSTER_REDACTED_MIN)
         return;
     struct needle *n = muster_memory_take(m, sizeof *n);
-    *n = (struct needle){r->bucket[bucket_of(text)], text, size};
-    r->bucket[bucket_of(text)] = n;
+    *n = (struct needle){r->bucket[bucket_of(text)], r->newest, text, size};
+    r->newest = r->bucket[bucket_of(text)] = n;
 }
 
 static bool is_truncation(const char *rest, size_t size)
@@ -62,12 +62,28 @@ static size_t secret_length(const struct muster_redaction *r, const char *text, 
     return longest;
 }
 
+/* The length of the longest end of a secret at the start of a text; 0: none. */
+static size_t ending_length(const struct muster_redaction *r, const char *text, size_t size)
+{
+    size_t longest = 0;
+    for (const struct needle *n = r->newest; n; n = n->older)
+        for (size_t length = MUSTER_REDACTED_MIN; length < n->size && length <= size; length++)
+            if (length > longest && memcmp(text, n->text + n->size - length, length) == 0)
+                longest = length;
+    return longest;
+}
+
 /* Secrets may overlap. The size stays, because some records hold offsets into their data. */
 static void mask(const struct muster_redaction *r, char *text, size_t size)
 {
-    for (size_t i = 0, until = 0; i < size; i++) {
+    for (size_t i = 0, until = 0, resumes = SIZE_MAX; i < size; i++) {
         const size_t end = i + secret_length(r, text + i, size - i);
         until = end > until ? end : until;
+        if (i == resumes) { /* pytest shortens a value in the middle */
+            const size_t rest = i + ending_length(r, text + i, size - i);
+            until = rest > until ? rest : until;
+        }
+        resumes = is_truncation(text + i, size - i) ? i + strlen("...") : resumes;
         if (i < until)
             text[i] = '*';
     }

@@ -9,7 +9,6 @@
 #include "sim/runner/jobs.h"
 #include "sim/runner/watchdog.h"
 #include "sim/scenario/document_parts.h"
-#include "sim/scenario/origin.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/scenario/time_option.h"
 #include "sim/system.h"
@@ -156,19 +155,11 @@ static int open_scenario(struct explorer *x, const struct muster_options *o)
  * file. */
 static int choose_output(struct explorer *x)
 {
-    const size_t size = strlen(x->scenario->name) + 48;
     if (x->options.output && muster_is_same_file(x->options.output, x->options.input)) {
         muster_options_say("'%s' is the scenario itself; name another file with '-o'",
                            x->options.output);
         return MUSTER_EXIT_USAGE;
     }
-    if (x->options.output)
-        return 0;
-    char *path = muster_memory_take(&x->memory, size);
-    snprintf(path, size, "%s-counterexample.yaml", x->scenario->name);
-    for (unsigned n = 2; access(path, F_OK) == 0; n++)
-        snprintf(path, size, "%s-counterexample-%u.yaml", x->scenario->name, n);
-    x->options.output = path;
     return 0;
 }
 
@@ -421,47 +412,24 @@ static int report_drawn(const struct explorer *x)
 
 /* ---- a counterexample ---- */
 
-static bool write_file(const char *path, const char *text)
-{
-    FILE *out = fopen(path, "we");
-    bool written = out && fputs(text, out) >= 0;
-    written = out && fclose(out) == 0 && written;
-    if (!written)
-        muster_options_say("cannot write '%s': %s; the counterexample follows", path,
-                           strerror(errno));
-    return written;
-}
-
-static void print_story(struct explorer *x, const char *text, const struct muster_run_result *run)
-{
-    struct muster_scenario *s = load_text(x, x->options.output, text);
-    muster_explore_add_finding(&x->results, run, s, x->options.output, x->program);
-    muster_scenario_free(s);
-}
-
 static int report_finding(struct explorer *x)
 {
     const struct muster_order_found *order;
-    struct muster_run_result run = *muster_explore_pool_finding(x->pool, &order);
-    char head[sizeof run.property + sizeof run.text + 64];
-    run.seed = x->options.seed;
-    snprintf(head, sizeof head, "Found by `muster explore`: %s fails.\n%s", run.property, run.text);
-    muster_inert_comment(head);
-    const char *text = write_text(x, muster_order_scenario(&x->setup, order, &x->memory), head);
-    text = muster_stored_scenario(text, x->options.output, &x->model->sources, &x->memory);
-    muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n", run.property,
-                        muster_cause_traits(run.cause).note, run.text);
-    fflush(stdout);
-    if (!write_file(x->options.output, text)) {
-        printf("\n%s", text);
-        return MUSTER_EXIT_IO;
-    }
-    if (run.timed && run.failed_at < x->options.bound.from)
-        printf("  the scenario fails by itself, before '--from'\n");
-    printf("  %s names the order in %u step%s\n", x->options.output, (unsigned)order->count,
-           plural(order->count));
-    print_story(x, text, &run);
-    return run.code;
+    struct muster_finding_file file = {.registry = x->registry,
+                                       .program = x->program,
+                                       .memory = &x->memory,
+                                       .origin = x->model,
+                                       .failure = *muster_explore_pool_finding(x->pool, &order)};
+    const bool is_early = file.failure.timed && file.failure.failed_at < x->options.bound.from;
+    char remark[128];
+    file.failure.seed = x->options.seed;
+    snprintf(remark, sizeof remark, "names the order in %u step%s%s", (unsigned)order->count,
+             plural(order->count),
+             is_early ? "\n  the scenario fails by itself, before '--from'" : "");
+    return muster_explore_keep(&x->results, &file,
+                               muster_order_scenario(&x->setup, order, &x->memory),
+                               muster_doc_get(x->scenario->root, "timeline"), x->options.output,
+                               remark);
 }
 
 /* ---- the search ---- */

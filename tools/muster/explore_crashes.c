@@ -4,9 +4,7 @@
 
 #include "config/yaml/inert_text.h"
 #include "sim/hosts/command/command_process.h"
-#include "sim/runner/atomic_file.h"
 #include "sim/runner/crash_points.h"
-#include "sim/scenario/origin.h"
 #include "sim/shrink/known_finding.h"
 #include "sim/world/overtime.h"
 #include "tools/muster/paths.h"
@@ -23,6 +21,7 @@ struct crash_explorer {
     struct muster_explore_options options;
     const struct muster_scenario *scenario;
     const char *program;
+    const struct muster_registry *registry;
     bool *is_selected; /* by node */
     struct muster_memory memory;
     struct muster_crash_search *search;
@@ -56,34 +55,15 @@ static void print_story(const struct crash_explorer *x, uint32_t point, const ch
     muster_scenario_free(s);
 }
 
-/* Only the name given with -o replaces a file. */
-static bool save_finding(struct crash_explorer *x, uint32_t point, bool is_first)
+static int save_finding(struct crash_explorer *x, uint32_t point)
 {
-    const struct muster_run_result *run = muster_crash_failure(x->search, point);
-    const char *given = x->options.output;
-    char path[PATH_MAX + 32], stem[PATH_MAX], head[sizeof run->property + sizeof run->text + 64];
-    snprintf(stem, sizeof stem, given ? "%s" : "%s-counterexample.yaml",
-             given ? given : x->scenario->name);
-    snprintf(path, sizeof path, "%s", stem);
-    char *suffix = strrchr(stem, '.');
-    if (suffix && !strchr(suffix, '/'))
-        *suffix = 0;
-    for (unsigned n = 2; !(given && is_first) && access(path, F_OK) == 0; n++)
-        snprintf(path, sizeof path, "%s-%u.yaml", stem, n);
-    snprintf(head, sizeof head, "Found by muster explore: %s.\n%s", run->property, run->text);
-    muster_inert_comment(head);
-    const char *text = muster_crash_text(x->search, point, head);
-    text = muster_stored_scenario(text, path, &x->scenario->sources, &x->memory);
-    FILE *out = muster_atomic_open(path);
-    if (out)
-        fputs(text, out);
-    if (!muster_atomic_commit(out, path, false)) {
-        muster_options_say("cannot write '%s': %s; the finding follows", path, strerror(errno));
-        printf("\n%s", text);
-        return false;
-    }
-    print_story(x, point, path);
-    return true;
+    const struct muster_doc *own, *input = muster_crash_input(x->search, point, &own);
+    struct muster_finding_file file = {.registry = x->registry,
+                                       .program = x->program,
+                                       .memory = &x->memory,
+                                       .origin = x->scenario,
+                                       .failure = *muster_crash_failure(x->search, point)};
+    return muster_explore_keep(x->results, &file, input, own, x->options.output, NULL);
 }
 
 /* Saves the earliest point of each distinct failure. Returns the exit code. */
@@ -98,12 +78,13 @@ static int save_findings(struct crash_explorer *x)
         if (!run)
             continue;
         code = muster_report_graver(code, run->code);
-        muster_failure_key_make(x->scenario, run->property, run->text, &keys[count]);
-        while (strcmp(keys[i].property, keys[count].property) != 0 ||
-               strcmp(keys[i].message, keys[count].message) != 0)
+        muster_failure_key_make(x->scenario, MUSTER_FAILURE_OF(run), &keys[count]);
+        while (strcmp(keys[i].symptom, keys[count].symptom) != 0)
             i++;
-        if (i == count && count < LISTED_MAX && !save_finding(x, point, count++ == 0))
-            code = muster_report_graver(code, MUSTER_EXIT_IO);
+        if (i == count && count < LISTED_MAX) {
+            code = muster_report_graver(code, save_finding(x, point));
+            count++;
+        }
     }
     return code;
 }
@@ -231,6 +212,7 @@ int muster_explore_crash_points(const struct muster_options *o,
 {
     struct crash_explorer x = {.options = *options, .scenario = s, .program = o->argv[0],
                                .results = results, .shown_at = muster_runner_now()};
+    x.registry = registry;
     x.is_selected = muster_memory_take(&x.memory, s->members * sizeof *x.is_selected);
     int code = fit_options(&x, o);
     if (code == 0)

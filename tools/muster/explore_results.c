@@ -3,15 +3,18 @@
 #include "tools/muster/explore_results.h"
 
 #include "config/yaml/inert_text.h"
+#include "config/yaml/path_beside.h"
 #include "reports/json_text.h"
 #include "sim/world/merge_mistakes.h"
 #include "tools/muster/failure.h"
 #include "tools/muster/paths.h"
 
-void muster_explore_add_finding(struct muster_explore_results *x,
-                                const struct muster_run_result *run,
-                                const struct muster_scenario *s, const char *path,
-                                const char *program)
+#include <string.h>
+#include <sys/stat.h>
+
+static void add_finding(struct muster_explore_results *x, const struct muster_run_result *run,
+                        const struct muster_scenario *s, const char *path, const char *trace,
+                        const char *program)
 {
     const struct muster_failure_request request = {.scenario = s, .path = path, .program = program};
     const struct muster_story_look look = {.width = muster_story_width(stdout)};
@@ -19,12 +22,62 @@ void muster_explore_add_finding(struct muster_explore_results *x,
     assert(x->finding_count < MUSTER_EXPLORE_FINDINGS_MAX);
     if (!f)
         return;
-    muster_failure_repeat(f, run->seed, s, NULL, false, &look);
+    muster_failure_repeat(f, run->seed, s, trace, false, &look);
     if (f->story[0])
         printf("\n%s\n", f->story);
     printf("  again:  %s\n", f->command);
     x->finding[x->finding_count++] = (struct muster_report_run){
         .seed = run->seed, .code = run->code, .done = true, .failure = f};
+}
+
+void muster_explore_add_finding(struct muster_explore_results *x,
+                                const struct muster_run_result *run,
+                                const struct muster_scenario *s, const char *path,
+                                const char *program)
+{
+    add_finding(x, run, s, path, NULL, program);
+}
+
+/* Only the name given with -o replaces a file. */
+static const char *choose_path(const struct muster_explore_results *x, const char *name,
+                               const char *output, struct muster_memory *m)
+{
+    if (!output)
+        return muster_finding_unused_path(muster_text_joined(name, "-counterexample", m), m);
+    const char *dot = strrchr(muster_path_name(output), '.');
+    const char *stem = dot ? muster_memory_copy(m, output, (size_t)(dot - output)) : output;
+    return x->finding_count == 0 ? output : muster_finding_unused_path(stem, m);
+}
+
+int muster_explore_keep(struct muster_explore_results *x, struct muster_finding_file *file,
+                        const struct muster_doc *input, const struct muster_doc *own,
+                        const char *output, const char *remark)
+{
+    const struct muster_run_result *run = &file->failure;
+    struct stat status;
+    file->say = muster_options_say;
+    file->path = choose_path(x, file->origin->name, output, file->memory);
+    muster_finding_describe(file, "explore", input, file->origin->name, own);
+    if (run->cause != MUSTER_CAUSE_DIVERGED && !muster_finding_confirm(file)) {
+        muster_finding_reject(file);
+        muster_finding_describe(file, "explore", input, file->origin->name, own);
+    }
+    const int error = muster_finding_save(file);
+    muster_inert_printf(stdout, "\nFAILED  %s%s: %s\n%s", run->property,
+                        muster_cause_traits(run->cause).note, run->text, run->difference);
+    if (error) {
+        printf("  the finding follows\n\n%s", file->stored);
+        return error;
+    }
+    if (remark)
+        muster_inert_printf(stdout, "  %s %s\n", file->path, remark);
+    const bool is_file = lstat(file->path, &status) == 0 && S_ISREG(status.st_mode);
+    struct muster_scenario *s = muster_finding_load(file);
+    add_finding(x, run, s, file->path,
+                is_file ? muster_finding_trace_path(file->path, file->memory) : NULL,
+                file->program);
+    muster_scenario_free(s);
+    return run->code;
 }
 
 void muster_explore_add_mistakes(struct muster_explore_results *x,

@@ -4,6 +4,7 @@
 #define MUSTER_TOOLS_EXPLORE_RESULTS_H
 
 #include "sim/runner/crash_points.h"
+#include "sim/runner/finding_file.h"
 #include "tools/muster/explore_options.h"
 #include "tools/muster/written_run.h"
 
@@ -35,6 +36,11 @@ void muster_explore_add_finding(struct muster_explore_results *x,
                                 const struct muster_run_result *run,
                                 const struct muster_scenario *s, const char *path,
                                 const char *program);
+/* Confirm, save and print the failure of an input. own: as for muster_finding_describe. output: the
+ * value of -o, or null. remark: follows the file's name; may be null. Returns the exit code. */
+int muster_explore_keep(struct muster_explore_results *x, struct muster_finding_file *file,
+                        const struct muster_doc *input, const struct muster_doc *own,
+                        const char *output, const char *remark);
 /* Print the warnings of all runs, and keep them. */
 void muster_explore_add_mistakes(struct muster_explore_results *x,
                                  const struct muster_mistakes *all);

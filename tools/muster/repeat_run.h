@@ -19,9 +19,4 @@ struct muster_trace *muster_repeat_trace(const struct muster_scenario *s, uint64
 _Noreturn void muster_repeat_in_child(const struct muster_scenario *s, uint64_t seed,
                                       const char *trace, muster_time until);
 
-/* Run a seed twice, as `muster run --check-determinism` does. False if that was interrupted. */
-struct muster_run_result;
-bool muster_repeat_verdict(const struct muster_scenario *s, uint64_t seed,
-                           struct muster_run_result *result);
-
 #endif

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster shrink` turns a failing run into the smallest scenario that fails in the same way. */
 #include "config/yaml/document_edit.h"
-#include "config/yaml/document_write.h"
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
 #include "reports/report.h"
 #include "sim/musterd/incident/incident.h"
+#include "sim/runner/atomic_file.h"
+#include "sim/runner/finding_file.h"
 #include "sim/runner/jobs.h"
-#include "sim/runner/shrink_snapshots.h"
 #include "sim/scenario/document_parts.h"
-#include "sim/scenario/origin.h"
 #include "sim/scenario/relocate.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
@@ -65,14 +64,15 @@ struct run_search {
     uint64_t seed;
     struct muster_memory memory;
     struct muster_diagnostics *d;
-    struct muster_sources sources;      /* of the scenario */
+    struct muster_sources sources;      /* until the scenario has them */
     const char *path;                   /* of the scenario: the input, or the path in the trace */
     const struct muster_doc *root;      /* the scenario with its includes merged */
     uint64_t seed_first, seed_last;     /* seeds to try until one fails */
     struct muster_shrink_outcome other; /* the first run that failed in another way … */
     uint64_t other_seed;                /* … and its seed */
     struct muster_shrink_pool pool;
-    struct muster_shrink_result result;
+    struct muster_scenario *scenario;
+    struct muster_finding_file file;
 };
 
 /* ---- input ---- */
@@ -158,17 +158,15 @@ static int open_scenario(const struct muster_options *o, struct run_search *x)
         muster_scenario_lint(s, x->d);
     x->seed_first = x->seeded ? x->seed : s->seed_first;
     x->seed_last = x->seeded ? x->seed : s->seed_last;
-    x->sources = s->sources;
-    s->sources = (struct muster_sources){0};
+    x->scenario = s;
     const struct muster_doc *loaded = s->root;
     if (muster_host_prepare(s, x->d))
-        x->root = muster_scenario_resolve(x->path, &x->sources, &x->memory, x->d);
+        x->root = muster_scenario_resolve(x->path, &s->sources, &x->memory, x->d);
     if (x->root && s->root != loaded) { /* it has the ids of its images now */
         const struct muster_doc_edit ids = {muster_doc_get(x->root, "cluster"),
                                             muster_doc_get(s->root, "cluster")};
         x->root = muster_doc_copy(x->root, &ids, 1, &x->memory);
     }
-    muster_scenario_free(s);
     return x->root ? 0 : MUSTER_EXIT_INVALID;
 }
 
@@ -239,11 +237,9 @@ static int find_seed(struct run_search *x, const struct muster_shrink_ops *ops)
     struct muster_shrink_try tries[MUSTER_SHRINK_BATCH_MAX];
     struct muster_shrink_outcome o = {.loaded = false};
     uint64_t runs = 0;
-    size_t size;
-    const struct muster_document_style style = {0};
-    const struct muster_doc_edit turned = {muster_doc_get(x->root, "expect_failure"), NULL};
-    const struct muster_doc *root = muster_doc_copy(x->root, &turned, 1, &x->memory);
-    const char *text = muster_document_write(root, &style, &x->memory, &size);
+    const char *text = x->file.text =
+        muster_doc_yaml(muster_doc_with(x->root, "expect_failure", NULL, &x->memory), &x->memory);
+    const size_t size = strlen(text);
     for (uint64_t first = x->seed_first;; first += MUSTER_SHRINK_BATCH_MAX) {
         uint32_t n = 0;
         for (; n < MUSTER_SHRINK_BATCH_MAX && x->seed_last - first >= n; n++)
@@ -251,7 +247,8 @@ static int find_seed(struct run_search *x, const struct muster_shrink_ops *ops)
                 .text = text, .size = size, .seed = first + n, .limits = MUSTER_SHRINK_ANY};
         uint32_t found = ops->run(ops->cookie, tries, n, is_failure, x, &o, &runs);
         if (found < n) {
-            x->seed = first + found;
+            x->file.failure.seed = x->seed = first + found;
+            muster_run_result_fail(&x->file.failure, o.cause, o.property, o.text);
             return 0;
         }
         if (!ops->over(ops->cookie) && !x->pool.outcomes[0].loaded) {
@@ -297,38 +294,23 @@ static int choose_output(struct run_search *x)
     return MUSTER_EXIT_IO;
 }
 
-static int write_scenario(const struct run_search *x)
+static int write_incident(const struct run_search *x)
 {
-    bool standard = strcmp(x->output, "-") == 0;
-    FILE *out = muster_output_open(x->output);
-    if (!out)
-        return MUSTER_EXIT_IO;
-    struct stat st;
-    const bool regular = fstat(fileno(out), &st) == 0 && S_ISREG(st.st_mode);
-    fwrite(x->result.text, 1, x->result.size, out);
-    bool bad = fflush(out) != 0 || ferror(out) != 0;
-    if ((!standard && fclose(out) != 0) || bad) {
-        muster_options_say("cannot write '%s': %s", x->output, strerror(errno));
-        if (!standard && regular)
-            unlink(x->output); /* do not leave half a scenario */
-        return MUSTER_EXIT_IO;
-    }
-    return 0;
+    if (strcmp(x->output, "-") == 0 ? fputs(x->file.shrunk.text, stdout) >= 0
+                                    : muster_atomic_write(x->output, x->file.shrunk.text))
+        return 0;
+    muster_options_say("cannot write '%s': %s", x->output, strerror(errno));
+    return MUSTER_EXIT_IO;
 }
 
 /* Write the trace of the result, and print a summary and its last events. */
 static int print_result(struct run_search *x, muster_dur wall)
 {
-    const struct muster_shrink_result *r = &x->result;
+    const struct muster_shrink_result *r = &x->file.shrunk;
     bool standard = strcmp(x->output, "-") == 0;
     FILE *out = standard ? stderr : stdout;
-    struct muster_sources sources = {0};
-    const size_t stem = strlen(x->output) - (muster_ends_with(x->output, ".yaml") ? 5 : 0);
-    char *trace = muster_memory_take(&x->memory, stem + sizeof ".jsonl");
-    memcpy(trace, x->output, stem);
-    memcpy(trace + stem, ".jsonl", sizeof ".jsonl");
-    muster_source_add(&sources, x->output, r->text, r->size);
-    struct muster_scenario *s = muster_scenario_load(x->output, &sources, x->registry, x->d);
+    const char *trace = muster_finding_trace_path(x->output, &x->memory);
+    struct muster_scenario *s = muster_finding_load(&x->file);
     struct muster_run_result run = {.seed = r->seed, .timed = true};
     run.failed_record = UINT64_MAX;
     snprintf(run.property, sizeof run.property, "%s", r->outcome.property);
@@ -344,7 +326,7 @@ static int print_result(struct run_search *x, muster_dur wall)
             (unsigned)r->stats.entries_before, (unsigned)r->stats.entries, r->stats.runs,
             (double)wall / (double)MUSTER_SECOND, r->stats.complete ? "" : ", not finished");
     muster_inert_printf(out, "  %s%s: %s\n", r->outcome.property, note_of(&r->outcome),
-                        r->outcome.text);
+                        x->file.failure.text);
     muster_inert_printf(out, "  signature: %s\n", r->outcome.signature);
     char rate[MUSTER_RATE_TEXT_SIZE];
     muster_rate_describe(&r->rate, rate);
@@ -361,30 +343,7 @@ static int print_result(struct run_search *x, muster_dur wall)
         muster_options_say("cannot write the trace '%s'", trace);
     muster_failure_free(f);
     muster_scenario_free(s);
-    muster_sources_free(&sources);
     return lost ? MUSTER_EXIT_IO : 0;
-}
-
-/* The search accepts a try after one run, which proves little if programs can leave the simulation.
- * Returns 0, or an exit code after a message. */
-static int confirm(struct run_search *x)
-{
-    const struct muster_shrink_result *r = &x->result;
-    struct muster_sources sources = {.sealed = true};
-    struct muster_run_result run;
-    muster_source_add(&sources, x->output, r->text, r->size);
-    struct muster_scenario *s = muster_scenario_load(x->output, &sources, x->registry, x->d);
-    const bool differs = s && muster_runner_confirms(s) &&
-                         muster_repeat_verdict(s, r->seed, &run) &&
-                         strcmp(run.property, r->outcome.property) != 0;
-    muster_scenario_free(s);
-    muster_sources_free(&sources);
-    if (!differs)
-        return 0;
-    muster_options_say("the shrunk failure of %s does not repeat, so nothing was written: %s",
-                       r->outcome.property, run.code ? run.text : "it passed when it was rerun");
-    muster_inert_printf(stderr, "%s", run.difference);
-    return MUSTER_REPORT_DIVERGED;
 }
 
 /* ---- the command ---- */
@@ -401,29 +360,31 @@ static int run_search(struct run_search *x)
     const struct muster_shrink_ops *ops = muster_shrink_pool_open(&x->pool);
     if (!ops)
         return MUSTER_EXIT_INTERNAL;
+    x->file = (struct muster_finding_file){.registry = x->registry,
+                                           .program = x->program,
+                                           .say = muster_options_say,
+                                           .memory = &x->memory,
+                                           .origin = x->scenario,
+                                           .path = strcmp(x->output, "-") == 0 ? NULL : x->output};
     int code = find_seed(x, ops);
+    muster_shrink_pool_close(&x->pool);
     if (code)
         return code;
     x->pool.deadline = muster_runner_now() + x->time - x->time / RESERVE - x->pool.sample_time;
-    const bool standard = strcmp(x->output, "-") == 0;
-    const struct muster_shrink_request request = {.root = x->root,
-                                                  .path = x->path,
-                                                  .output = standard ? NULL : x->output,
-                                                  .program = x->program,
-                                                  .seed = x->seed,
-                                                  .property = x->property,
-                                                  .registry = x->registry,
-                                                  .ops = ops};
-    int error = muster_shrink_with_snapshots(&x->pool, &request, &x->memory, &x->result);
+    const enum muster_shrinking end = muster_finding_shrink(&x->file, &x->pool, x->path, NULL);
     muster_search_progress_clear();
-    if (error || x->pool.failed)
-        return explain_no_failure(x, &x->result.outcome, x->seed);
-    if (!muster_interrupted && (code = confirm(x)))
-        return code;
-    x->result.text =
-        muster_stored_scenario(x->result.text, request.output, &x->sources, &x->memory);
-    x->result.size = strlen(x->result.text);
-    code = write_scenario(x);
+    if (end == MUSTER_SHRINKING_FAILED)
+        return explain_no_failure(x, &x->file.shrunk.outcome, x->seed);
+    if (end == MUSTER_SHRUNK_DOES_NOT_REPEAT) {
+        muster_options_say("the shrunk failure of %s does not repeat, so nothing was written: %s",
+                           x->file.failure.property,
+                           x->file.rerun.code ? x->file.rerun.text : "it passed when it was rerun");
+        muster_inert_printf(stderr, "%s", x->file.rerun.difference);
+        return MUSTER_REPORT_DIVERGED;
+    }
+    code = muster_finding_save(&x->file);
+    if (!x->file.path)
+        fputs(x->file.stored, stdout);
     if (code == 0)
         code = print_result(x, muster_runner_now() - before);
     if (!muster_interrupted)
@@ -435,14 +396,14 @@ static int run_search(struct run_search *x)
 /* The scenario of an incident passes. Returns -1 if this is none. */
 static int shrink_incident(struct run_search *x)
 {
-    const struct muster_shrink_stats *s = &x->result.stats;
+    const struct muster_shrink_stats *s = &x->file.shrunk.stats;
     const struct muster_shrink_request request = {.root = x->root,
                                                   .seed = x->seed_first,
                                                   .registry = x->registry};
     if (x->property || muster_incident_shrink(&request, muster_runner_now() + x->time, &x->memory,
-                                              &x->result) != 0)
+                                              &x->file.shrunk) != 0)
         return -1;
-    const int code = write_scenario(x);
+    const int code = write_incident(x);
     if (code == 0)
         fprintf(strcmp(x->output, "-") == 0 ? stderr : stdout,
                 "%s  entries %u -> %u (%" PRIu64 " runs%s): the same leaders in the same order\n",
@@ -528,7 +489,7 @@ static int run(struct muster_options *o, const struct muster_registry *registry)
     *x->d = (struct muster_diagnostics){.count = 0};
     if (code == 0 && (code = shrink_incident(x)) < 0)
         code = run_search(x);
-    muster_shrink_pool_close(&x->pool);
+    muster_scenario_free(x->scenario);
     muster_sources_free(&x->sources);
     muster_memory_free(&x->memory);
     muster_memory_free(&own);

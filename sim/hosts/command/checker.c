@@ -67,7 +67,8 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
                                                                              memory)};
     /* A checker that gives no verdict must not satisfy `expect_failure`. */
     const bool is_expected = muster_world_scenario(w)->expect_failure == &muster_service_check;
-    const enum muster_failure_cause broken = is_expected ? MUSTER_CAUSE_UNMET : MUSTER_CAUSE_VIOLATION;
+    const enum muster_failure_cause broken =
+        is_expected ? MUSTER_CAUSE_UNMET : MUSTER_CAUSE_VIOLATION;
     const int error = child_start(&child, loop, &options);
     if (error == -EAGAIN || error == -EMFILE || error == -ENFILE || error == -ENOMEM)
         muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
@@ -78,6 +79,7 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     }
     const bool has_ended = wait_for_end(&child, &quote);
     const int status = child_kill(&child);
+    service_identify(w, &muster_service_check, &quote, child_end(status, how));
     if (!has_ended)
         fail(w, broken, "'%s' has not ended within %d s", words[0], CHECK_SECONDS);
     else if (status != 0 && service_tests_failed(&quote.tests))

@@ -88,8 +88,26 @@ void service_exit_quote_add(struct service_exit_quote *q, const char *line, must
     service_text_append(plain, sizeof plain, line);
     if (plain[0])
         quote_line(q, plain, now);
-    if (read_report(q, line) || service_test_output_add(&q->output, &q->tests, plain)) {
+    const bool is_report = read_report(q, line);
+    if (is_report || test_identity_read(&q->tests.identity, plain)) {
+        q->report_until = now + ERROR_KEPT;
+        q->has_later_error = false;
+    }
+    q->has_later_error |= q->report_until > 0 && now >= q->report_until && find_error(plain);
+    if (is_report || service_test_output_add(&q->output, &q->tests, plain)) {
         q->test_until = now + ERROR_KEPT;
         service_exit_quote_tests(q);
     }
+}
+
+void service_exit_identity(const struct service_exit_quote *q, const char *how,
+                           char identity[static MUSTER_IDENTITY_SIZE])
+{
+    struct muster_text t = muster_text_in(identity, MUSTER_IDENTITY_SIZE);
+    const bool has_places = test_identity_write(&q->tests.identity, &t);
+    if (t.length == 0)
+        return;
+    muster_text_add(&t, "; ");
+    muster_text_add(&t, how);
+    muster_text_add(&t, has_places && !q->has_later_error ? "" : MUSTER_IDENTITY_PARTIAL);
 }

@@ -5,6 +5,7 @@
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_EXIT_QUOTE_H
 
 #include "core/types.h"
+#include "sim/cause.h"
 #include "sim/hosts/command/command_junit.h"
 #include "sim/hosts/command/command_test_output.h"
 
@@ -18,11 +19,16 @@ struct service_exit_quote {
     struct service_tests tests;
     struct service_test_output output;
     struct service_junit junit; /* a report among the lines */
+    muster_time report_until;   /* like test_until, for tests.identity */
+    bool has_later_error;       /* which may be the cause of the exit */
 };
 
 /* Take a line of output, printed at `now`. */
 void service_exit_quote_add(struct service_exit_quote *q, const char *line, muster_time now);
 /* Quote q->tests, if any has failed. Call this after adding to them from another source. */
 void service_exit_quote_tests(struct service_exit_quote *q);
+/* Write the identity of an exit; it is empty unless tests have failed. how: such as "timed out". */
+void service_exit_identity(const struct service_exit_quote *q, const char *how,
+                           char identity[static MUSTER_IDENTITY_SIZE]);
 
 #endif

@@ -3,6 +3,8 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_FAILED_TESTS_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_FAILED_TESTS_H
 
+#include "sim/hosts/command/test_identity.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,6 +23,7 @@ struct service_test {
 struct service_tests {
     struct service_test at[SERVICE_TESTS_MAX + 1]; /* the last one stands for all that do not fit */
     uint32_t count;
+    struct test_identity identity;
 };
 
 /* Find or add a test. This may displace one that has not failed, and invalidates other pointers. */

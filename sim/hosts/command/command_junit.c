@@ -6,6 +6,8 @@
 
 #include <stdlib.h>
 
+#define NAME_SIZE (2 * (size_t)SERVICE_TEST_NAME_SIZE)
+
 enum state { TEXT, TAG_NAME, TAG, VALUE, COMMENT, CDATA };
 enum element { OTHER, SUITE, CASE, FAILURE };
 
@@ -28,8 +30,12 @@ static void push(char *buffer, size_t size, char c)
 static void take_character(struct service_junit *j, char c)
 {
     if (j->state != VALUE) {
-        if (j->in_failure)
-            push(j->body, sizeof j->body, c);
+        if (!j->in_failure)
+            return;
+        push(j->body, sizeof j->body, c);
+        j->has_line |= c == '\n' || c == '\r';
+        if (!j->has_line)
+            push(j->line, sizeof j->line, c);
     } else if (j->element == CASE && strcmp(j->word, "name") == 0) {
         push(j->name, sizeof j->name, (char)(is_space(c) ? ' ' : c));
     } else if (j->element == CASE && strcmp(j->word, "classname") == 0) {
@@ -97,15 +103,32 @@ static void explain(struct service_test *test, const char *text)
     }
 }
 
+static const char *full_name(const struct service_junit *j, char name[static NAME_SIZE])
+{
+    name[0] = 0;
+    if (!service_text_after(j->name, j->class_name)) { /* Jest repeats it */
+        service_text_append(name, NAME_SIZE, j->class_name);
+        service_text_append(name, NAME_SIZE, ".");
+    }
+    service_text_append(name, NAME_SIZE, j->name);
+    return name;
+}
+
+static void end_line(struct service_junit *j, struct service_tests *tests)
+{
+    char name[NAME_SIZE];
+    test_identity_enter(&tests->identity, full_name(j, name), true);
+    (void)test_identity_add_frame(&tests->identity, j->line);
+    tests->identity.current = 0;
+    j->line[0] = 0;
+    j->has_line = false;
+}
+
 static void end_failure(struct service_junit *j, struct service_tests *tests)
 {
-    char name[2 * SERVICE_TEST_NAME_SIZE] = "";
-    if (!service_text_after(j->name, j->class_name)) { /* Jest repeats it */
-        service_text_append(name, sizeof name, j->class_name);
-        service_text_append(name, sizeof name, ".");
-    }
-    service_text_append(name, sizeof name, j->name);
-    struct service_test *test = service_tests_get(tests, name);
+    char name[NAME_SIZE];
+    end_line(j, tests);
+    struct service_test *test = service_tests_get(tests, full_name(j, name));
     const bool has_message = j->message[0] && strcmp(j->message, "Failed") != 0; /* as for Go */
     if (!test->has_failed)
         explain(test, has_message ? j->message : j->body);
@@ -215,6 +238,8 @@ void service_junit_add(struct service_junit *j, struct service_tests *tests, con
 {
     for (size_t i = 0; i < size; i++) {
         read_byte(j, tests, bytes[i]);
+        if (j->has_line)
+            end_line(j, tests);
         j->recent[0] = j->recent[1];
         j->recent[1] = bytes[i];
     }

@@ -18,6 +18,8 @@ struct service_junit {
     char word[16], entity[12]; /* a name in a tag; a reference from its "&" on */
     char class_name[SERVICE_TEST_NAME_SIZE], name[SERVICE_TEST_NAME_SIZE];
     char message[SERVICE_JUNIT_TEXT_SIZE], body[SERVICE_JUNIT_TEXT_SIZE];
+    char line[SERVICE_JUNIT_TEXT_SIZE]; /* of the body, which may be a stack frame */
+    bool has_line;                      /* it is complete */
 };
 
 /* Add each test case with a <failure> or <error> to *tests. */

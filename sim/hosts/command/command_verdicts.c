@@ -33,6 +33,14 @@ void service_not_executed(struct muster_world *w, uint32_t node, const char *pro
     world_fail(w, MUSTER_CAUSE_NO_FAILURE, "expect_failure", text, (struct muster_mark){0});
 }
 
+void service_identify(struct muster_world *w, const struct muster_property *p,
+                      const struct service_exit_quote *quote, const char *how)
+{
+    char identity[MUSTER_IDENTITY_SIZE];
+    service_exit_identity(quote, how, identity);
+    world_identify(w, p, identity);
+}
+
 static uint64_t count_faults(const struct muster_world *w)
 {
     uint64_t count = 0;

@@ -3,6 +3,7 @@
 #ifndef MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 #define MUSTER_SIM_HOSTS_COMMAND_COMMAND_VERDICTS_H
 
+#include "sim/hosts/command/command_exit_quote.h"
 #include "sim/hosts/command/command_process.h"
 
 #include <sys/wait.h>
@@ -50,5 +51,9 @@ void service_incarnations_finish(const struct service_incarnations *x, struct mu
 /* Call this before a missing program violates `property`, so that it cannot satisfy
  * `expect_failure`. */
 void service_not_executed(struct muster_world *w, uint32_t node, const char *property);
+
+/* Give the failed tests of a program that has ended to world_identify. how: such as "timed out". */
+void service_identify(struct muster_world *w, const struct muster_property *p,
+                      const struct service_exit_quote *quote, const char *how);
 
 #endif

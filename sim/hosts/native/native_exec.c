@@ -78,7 +78,10 @@ static void conclude(struct native_node *n, struct native_command *c, const char
                        problem, c->quote.text);
         if (!e->exec.may_fail)
             native_record_obstacles(n);
+        service_identify(n->run->world, NULL, &c->quote, problem);
         record(n, MUSTER_EVENT_EXEC_FAILED, e, text);
+        /* If that has not failed the run, only a final check still can. */
+        service_identify(n->run->world, &muster_finally_property, &c->quote, problem);
     } else {
         record(n, MUSTER_EVENT_EXEC_SUCCEEDED, e, describe(n, e, command));
     }

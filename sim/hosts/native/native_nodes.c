@@ -311,12 +311,14 @@ void native_ended(void *self, int node, int program, int status)
             service_not_executed(n->run->world, n->index, "service_runs");
         const bool is_exhausted = status != 0 && n->restarts.count > 0 &&
                                   n->restarts.count == n->config->restart.attempts;
+        service_identify(n->run->world, NULL, &n->now.quote, child_end(status, how));
         native_fail(n, "%s%s %s%s%s", sets_up ? "the setup of " : "", n->name,
                     child_end(status, how),
                     sets_up || n->config->is_test ? ""
                     : is_exhausted                ? " and has no restarts left"
                                                   : " by itself",
                     n->now.quote.text);
+        world_identify(n->run->world, NULL, "");
     }
 }
 

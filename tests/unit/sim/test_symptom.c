@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which messages are one failure, and which are two. */
 #include "core/random.h"
-#include "sim/shrink/symptom.h"
+#include "sim/shrink/known_finding.h"
 #include "tests/lib/unit_test.h"
 
 #include <string.h>
@@ -12,8 +12,9 @@ static void compare(bool is_same, const char *property, const char *a, const cha
     static const struct muster_scenario s = {
         .names = {"ada", "bob", "db1", "db2", "web-app"}, .groups = groups, .group_count = 2};
     char first[MUSTER_SYMPTOM_SIZE], second[MUSTER_SYMPTOM_SIZE];
-    muster_symptom_write(&s, property, a, first);
-    muster_symptom_write(&s, property, b, second);
+    const enum muster_failure_cause cause = muster_stored_cause(&s, property);
+    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, a}, first);
+    muster_symptom_write(&s, (struct muster_failure){cause, property, NULL, b}, second);
     if ((strcmp(first, second) == 0) != is_same)
         fail_msg("'%s' gives '%s', and '%s' gives '%s'", a, first, b, second);
 }

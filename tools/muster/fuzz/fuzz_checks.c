@@ -26,12 +26,8 @@ static bool is_known(void *campaign, const struct muster_scenario *s,
 {
     const struct muster_fuzz *x = campaign;
     struct muster_failure_key key;
-    muster_failure_key_make(s, failure->property, failure->text, &key);
-    for (uint32_t i = 0; i < x->known_count; i++)
-        if (strcmp(x->known[i].key.message, key.message) == 0 &&
-            muster_finding_comes_from(x->known[i].scenario, s->name))
-            return true;
-    return false;
+    muster_failure_key_make(s, MUSTER_FAILURE_OF(failure), &key);
+    return muster_fuzz_find_known(x, s->name, &key, s, 0) != NULL;
 }
 
 enum muster_jobs_end muster_fuzz_open_checks(struct muster_fuzz_command *c)

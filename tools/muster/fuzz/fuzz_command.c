@@ -5,6 +5,7 @@
 #include "config/yaml/inert_text.h"
 #include "reports/coverage_report.h"
 #include "sim/runner/outside_state.h"
+#include "sim/scenario/finding_key.h"
 #include "sim/scenario/search_keys.h"
 #include "sim/shrink/failure_rate.h"
 #include "tools/muster/failure.h"
@@ -19,21 +20,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Write the trace of a finding beside it. */
-static void write_trace(const struct muster_fuzz *x, const struct muster_fuzz_finding *f,
-                        const char *text)
+static void write_trace(const struct muster_finding_file *f)
 {
-    static struct muster_diagnostics d;
-    struct muster_sources sources = {0};
-    char trace[PATH_MAX];
-    muster_fuzz_trace_path(f, trace, sizeof trace);
-    memset(&d, 0, sizeof d);
-    muster_source_add(&sources, f->path, text, strlen(text));
-    struct muster_scenario *s = muster_scenario_load(f->path, &sources, x->registry, &d);
+    struct muster_scenario *s = muster_finding_load(f);
     if (s)
-        free(muster_repeat_run(s, f->seed, trace, false, NULL));
+        free(muster_repeat_run(s, f->failure.seed, muster_finding_trace_path(f->path, f->memory),
+                               false, NULL));
     muster_scenario_free(s);
-    muster_sources_free(&sources);
 }
 
 static bool is_only_counted(const struct muster_fuzz_finding *f)
@@ -128,12 +121,29 @@ static const char *known_remark(const struct muster_fuzz *x, const struct muster
     return applies ? "" : " (not used: it is from a scenario with another `name`)";
 }
 
+/* Only an assertion's place in the code tells one bug from another. */
+static void print_ambiguity(const struct muster_known_finding *k)
+{
+    const struct muster_finding stored = muster_finding_of(k->scenario->root);
+    const char *wording = k->key.message + strlen(k->key.property) + strlen(" ");
+    if (k->count == 0 || k->key.is_assertion)
+        return;
+    fputs("    muster cannot tell these failures apart, so this excuses ", stdout);
+    if (muster_identity_is_whole(stored.identity))
+        muster_inert_printf(stdout, "any %s\n", stored.identity);
+    else if (wording[0])
+        muster_inert_printf(stdout, "any that reads: %s\n", wording);
+    else
+        muster_inert_printf(stdout, "any failure of %s\n", k->key.property);
+}
+
 static void print_known(const struct muster_fuzz *x)
 {
     for (uint32_t i = 0; i < x->known_count; i++) {
         print_count(x->known[i].key.property, x->known[i].count);
         muster_inert_printf(stdout, "known: %s%s\n", x->known[i].path,
                             known_remark(x, &x->known[i]));
+        print_ambiguity(&x->known[i]);
     }
 }
 
@@ -285,7 +295,9 @@ static int run_campaign(struct muster_fuzz_command *c)
     x->progress = c->quiet ? NULL : muster_search_progress_fuzz;
     muster_catch_interrupts();
     x->started = muster_runner_now();
-    enum muster_jobs_end end = muster_fuzz_open_checks(c);
+    enum muster_jobs_end end = muster_fuzz_rerun_known(x);
+    if (end == MUSTER_JOBS_DONE)
+        end = muster_fuzz_open_checks(c);
     if (end == MUSTER_JOBS_DONE)
         end = muster_fuzz_campaign(x, c->merge.at, c->merge.count);
     if (c->coverage) /* before the summary, whose reader may have gone */

@@ -126,7 +126,7 @@ static int add_stock(struct muster_fuzz_command *c, const struct muster_stock *s
         return MUSTER_EXIT_INTERNAL;
     snprintf(path, sizeof path, "%s.yaml", stock->name);
     snprintf(text, sizeof text, "%senv: {NODES: %u}\n", stock->text, (unsigned)c->nodes);
-    c->loaded[place] = muster_fuzz_load_text(&c->campaign, path, text, d);
+    c->loaded[place] = muster_scenario_of_text(path, text, c->campaign.registry, d);
     if (c->loaded[place])
         add_frame(c, path, c->loaded[place],
                   strcmp(stock->name, LEGACY_STOCK) == 0 ? LEGACY_WEIGHT : 1);

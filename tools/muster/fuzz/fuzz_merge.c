@@ -65,25 +65,33 @@ static int compare(const void *left, const void *right)
     return a->shard == b->shard ? memcmp(a, b, sizeof *a) : a->shard < b->shard ? -1 : 1;
 }
 
+static uint64_t count_files(const char *directory, const char *below)
+{
+    char path[PATH_MAX];
+    uint64_t count = 0;
+    snprintf(path, sizeof path, "%s/%s", directory, below);
+    DIR *files = opendir(path);
+    for (const struct dirent *one; files && (one = readdir(files));)
+        count += fnmatch("*.yaml", one->d_name, 0) == 0;
+    if (files)
+        (void)closedir(files);
+    return count;
+}
+
 /* They may have been deleted after a fix, or left out of a copy. */
 static void warn_of_lost_findings(struct muster_fuzz_command *c, const char *state_path,
                                   const struct muster_shard_state *s)
 {
-    char copy[PATH_MAX];
+    char copy[PATH_MAX], some[64];
     snprintf(copy, sizeof copy, "%s", state_path);
     const char *directory = dirname(copy);
-    DIR *files = s->finding_code > 0 ? opendir(directory) : NULL;
-    if (!files)
-        return;
-    const struct dirent *one = readdir(files);
-    while (one && fnmatch("*.yaml", one->d_name, 0) != 0)
-        one = readdir(files);
-    if (!one)
+    const uint64_t count = count_files(directory, "") + count_files(directory, "unshrunk");
+    snprintf(some, sizeof some, "only %" PRIu64 " of %" PRIu64, count, s->finding_files);
+    if (s->finding_code > 0 && (count == 0 || count < s->finding_files))
         muster_fuzz_warn(c,
-                         "shard %" PRIu64 "/%" PRIu64 " had findings, but '%s' has none; copy them "
+                         "shard %" PRIu64 "/%" PRIu64 " had findings, but '%s' has %s; copy them "
                          "there, or run the shard again if they are fixed",
-                         s->shard, s->shards, directory);
-    (void)closedir(files);
+                         s->shard, s->shards, directory, count > 0 ? some : "none");
 }
 
 static void read_states(struct muster_fuzz_command *c)

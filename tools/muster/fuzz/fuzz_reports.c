@@ -231,7 +231,7 @@ static void make_rows(const struct muster_fuzz *x, int code, struct rows *rows)
             continue;
         add_row(rows, x->known[i].scenario->name, "known", x->known[i].path, x->known[i].count,
                 (struct muster_report_run){.seed = x->request.first});
-        name_case(rows, x->known[i].key.message);
+        name_case(rows, x->known[i].key.symptom);
     }
     for (uint32_t i = 0; i < x->frame_count; i++) {
         const struct muster_turns *t = &x->turns[i];

@@ -191,6 +191,8 @@ static void check_all_seeds(struct run *x, uint32_t i, struct muster_check_list 
     const struct muster_nearby_search *n = &x->searches[i];
     const struct muster_check_runs runs = {
         .tally = x->tallies[i], .was_searched = n->others < n->runs && n->runs > n->fresh_seeds};
+    if (e->scenario)
+        muster_finding_warn_of_variables(e);
     muster_all_seeds_check(&x->scenarios[i], runs, checks, &e->warnings, request);
     const bool measures = !x->request.strict && (x->request.stats || x->request.change_count > 1);
     muster_warnings_report(e, &x->scenarios[i], measures);

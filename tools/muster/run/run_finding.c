@@ -5,8 +5,10 @@
 #include "sim/hosts.h"
 #include "sim/runner/nearby_stalls.h"
 #include "sim/scenario/finding_key.h"
+#include "sim/shrink/known_finding.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 /* Programs make other calls on another architecture, so a seed means another run there. */
 static bool needs_fresh_seeds(const struct muster_scenario *s)
@@ -37,13 +39,27 @@ enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n)
         !muster_nearby_search_applies(n->finding)) {
         *n = fresh;
     } else {
-        end = muster_nearby_stalls_apply(n->finding) ? muster_nearby_stalls_run(n)
-                                                     : muster_nearby_search_run(n);
+        const bool varies_seeds =
+            muster_nearby_stalls_apply(n->finding) || muster_finding_faults(n->finding) == 0;
+        end = varies_seeds ? muster_nearby_stalls_run(n) : muster_nearby_search_run(n);
         n->runs += fresh.runs;
         n->others += fresh.others;
     }
     n->fresh_seeds = fresh.runs;
     return end;
+}
+
+void muster_finding_warn_of_variables(struct muster_suite_entry *e)
+{
+    const struct muster_doc *root = e->scenario->root;
+    const struct muster_doc *env =
+        muster_doc_get(muster_doc_get(muster_doc_get(root, "cluster"), "config"), "env");
+    for (const struct muster_doc *name = muster_doc_child(muster_finding_of(root).variables, 0);
+         name; name = name->next)
+        if (!getenv(name->text) && !muster_doc_get(env, name->text))
+            muster_warnings_put(&e->warnings, name->mark,
+                                "the test needs this variable to fail, but it is not set:",
+                                name->text);
 }
 
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,

@@ -17,6 +17,8 @@ enum muster_jobs_end muster_finding_search(struct muster_nearby_search *n);
 /* Add the result of a search to *s: a failure goes to its last run, and warnings to e->warnings. */
 void muster_finding_report(const struct muster_nearby_search *n, struct muster_suite_entry *e,
                            struct muster_report_scenario *s, struct muster_failure_request request);
+/* Add a warning for each variable that a loaded finding needs, and that is not set. */
+void muster_finding_warn_of_variables(struct muster_suite_entry *e);
 /* Print a line about a search that has run and found nothing. */
 void muster_finding_print(FILE *out, const struct muster_nearby_search *n);
 

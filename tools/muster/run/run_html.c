@@ -72,7 +72,7 @@ static uint32_t find_cause(const struct muster_scenario *s, const struct muster_
 {
     const struct muster_report_failure *f = r->runs[run].failure;
     struct cause own = {.first = run};
-    muster_symptom_write(s, f->property, f->text, own.symptom);
+    muster_symptom_write(s, MUSTER_FAILURE_OF(f), own.symptom);
     uint32_t i = 0;
     while (i < *count && strcmp(cause[i].symptom, own.symptom) != 0)
         i++;

@@ -4,17 +4,14 @@
 
 #include "config/yaml/inert_text.h"
 #include "config/yaml/path_beside.h"
-#include "sim/runner/atomic_file.h"
 #include "sim/runner/external_tool.h"
-#include "sim/runner/shrink_pool.h"
-#include "sim/scenario/finding_key.h"
-#include "sim/scenario/origin.h"
+#include "sim/runner/finding_file.h"
 #include "sim/shrink/failure_rate.h"
 #include "tools/muster/failure.h"
-#include "tools/muster/run/run_options.h"
 #include "tools/muster/scenario_file.h"
 #include "tools/muster/search_progress.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
@@ -24,8 +21,6 @@
 
 #define SHRINK_TIME     (120 * MUSTER_SECOND) /* of CPU time */
 #define SAMPLE_TIME     (60 * MUSTER_SECOND)
-#define SEARCH_RUNS_MIN 20
-#define SEARCH_RUNS_MAX 1000
 #define NAME_MAX_BYTES  80
 
 static bool has_verdict(const struct muster_run_result *result)
@@ -153,86 +148,48 @@ static const char *file_name_of(const struct test_case *c, struct muster_memory 
     return name;
 }
 
-/* An earlier finding may be the regression test for another bug, so it stays. */
-static const char *unused_path(struct test_search *x, const char *name)
-{
-    const char *path = muster_tool_format(&x->memory, "%s/%s.yaml", x->request.findings, name);
-    for (unsigned n = 2; access(path, F_OK) == 0; n++)
-        path = muster_tool_format(&x->memory, "%s/%s-%u.yaml", x->request.findings, name, n);
-    return path;
-}
-
 /* False if the failure does not repeat. */
-static bool shrink(struct test_search *x, const struct test_case *c, const char *path,
-                   struct muster_shrink_result *result)
+static bool shrink(struct test_search *x, const struct test_case *c,
+                   struct muster_finding_file *file)
 {
     const char *name = file_name_of(c, &x->memory);
-    const uint64_t needed = c->failure->seed - x->request.seed_first + 1;
-    const struct muster_finding identity = {
-        .scenario = name,
-        .property = c->failure->property,
-        .message = c->failure->text,
-        .search_runs = (uint32_t)muster_time_min(SEARCH_RUNS_MIN + 3 * needed, SEARCH_RUNS_MAX)};
-    struct muster_shrink_pool pool = {.registry = x->registry,
-                                      .jobs = x->request.jobs,
+    struct muster_shrink_pool pool = {.jobs = x->request.jobs,
                                       .deadline = MUSTER_NEVER,
                                       .cpu_deadline = muster_jobs_cpu() + SHRINK_TIME,
                                       .sample_time = SAMPLE_TIME,
-                                      .say = muster_options_say,
                                       .on_run = muster_search_progress_shrink};
-    const struct muster_doc *root = test_scenario(x, c, c->failure->seed, &x->memory);
-    const struct muster_shrink_request request = {
-        .root = muster_finding_set(root, &identity, NULL, &x->memory),
-        .path = name,
-        .output = path,
-        .program = x->program,
-        .seed = c->failure->seed,
-        .registry = x->registry,
-        .ops = muster_shrink_pool_open(&pool)};
-    const bool fails = request.ops && muster_shrink(&request, &x->memory, result) == 0;
-    muster_shrink_pool_close(&pool);
+    file->path = muster_finding_unused_path(
+        muster_tool_format(&x->memory, "%s/%s", x->request.findings, name), &x->memory);
+    muster_finding_describe(file, "test", test_scenario(x, c, c->failure->seed, &x->memory), name,
+                            NULL);
+    const bool fails = muster_finding_shrink(file, &pool, name, NULL) == MUSTER_SHRUNK;
     muster_search_progress_clear();
     return fails;
 }
 
-static bool save(struct test_search *x, const char *path, const char *text)
+static bool save(const struct test_search *x, struct muster_finding_file *f)
 {
-    struct muster_memory *m = &x->memory;
     const char *program = x->request.command[0];
-    for (const char *at; is_temporary(program) && (at = strstr(text, program));)
-        text = muster_tool_format(m, "%.*s%s%s", (int)(at - text), text,
-                                  lasting_program(program, m), at + strlen(program));
-    if (!muster_run_make_trace_dir(x->request.findings))
-        return false;
-    FILE *out = muster_atomic_open(path);
-    if (out)
-        fputs(muster_stored_scenario(text, path, NULL, m), out);
-    if (muster_atomic_commit(out, path, false))
-        return true;
-    muster_options_say("cannot write '%s': %s; choose another '-o'", path, strerror(errno));
-    return false;
+    for (const char *at; is_temporary(program) && (at = strstr(f->text, program));)
+        f->text = muster_tool_format(f->memory, "%.*s%s%s", (int)(at - f->text), f->text,
+                                     lasting_program(program, f->memory), at + strlen(program));
+    return muster_finding_save(f) == 0;
 }
 
-/* Run a finding with its output, and print what it needs. False if it passes this time. */
-static bool show(struct test_search *x, const struct test_case *c,
-                 const struct muster_shrink_result *r)
+/* Run a finding with its output, and learn what it needs. */
+static void show(struct test_search *x, const struct test_case *c, struct muster_finding_file *f)
 {
-    struct muster_sources sources = {.sealed = true};
     struct muster_run_result again;
-    struct muster_diagnostics *unheard = muster_memory_take(&x->memory, sizeof *unheard);
-    muster_source_add(&sources, MUSTER_SHRINK_PATH, r->text, r->size);
-    struct muster_scenario *s =
-        muster_scenario_load(MUSTER_SHRINK_PATH, &sources, x->registry, unheard);
-    const bool fails = s && (muster_interrupted ||
-                             !test_run(x, s->root, r->seed, stdout, stderr, &again) ||
-                             has_verdict(&again));
-    if (fails) {
-        print_verdict("FLAKY", c, c->failure->seed, r->outcome.text);
-        print_stalls(s, r, &x->memory);
-    }
+    struct muster_scenario *s = muster_scenario_of_text(f->path, f->text, x->registry, NULL);
+    assert(s); /* it has run */
+    if (!muster_interrupted)
+        (void)test_run(x, s->root, f->failure.seed, stdout, stderr, &again);
+    print_verdict("FLAKY", c, c->failure->seed, f->failure.text);
+    print_stalls(s, &f->shrunk, &x->memory);
+    f->variables = test_needed_variables(x, s, &f->failure);
+    for (const struct muster_doc *name = f->variables->first; name; name = name->next)
+        muster_inert_printf(stderr, "  needs the variable %s\n", name->text);
     muster_scenario_free(s);
-    muster_sources_free(&sources);
-    return fails;
 }
 
 /* Whether a test that has passed among the others fails alone, with several plain schedules. */
@@ -255,18 +212,21 @@ int test_explain(struct test_search *x, struct test_case *c)
         muster_options_say("note: %s fails alone, so it runs only with the other tests", c->name);
         return 0;
     }
-    struct muster_shrink_result *result = muster_memory_take(&x->memory, sizeof *result);
-    const char *path = unused_path(x, file_name_of(c, &x->memory));
+    struct muster_finding_file file = {.registry = x->registry,
+                                       .program = x->program,
+                                       .say = muster_options_say,
+                                       .memory = &x->memory,
+                                       .runs_needed = c->failure->seed - x->request.seed_first + 1,
+                                       .failure = *c->failure};
     muster_options_say("%s fails with seed %" PRIu64 "; shrinking it", c->name, c->failure->seed);
-    if (!shrink(x, c, path, result) || !show(x, c, result)) {
+    if (!shrink(x, c, &file)) {
         if (!muster_interrupted)
-            muster_run_result_fail(c->failure, MUSTER_CAUSE_DIVERGED, "determinism",
-                                   muster_text_joined("this failure does not repeat: ",
-                                                      c->failure->text, &x->memory));
-        return test_report_failure(x, c, c->failure, run);
+            muster_finding_reject(&file);
+        return test_report_failure(x, c, &file.failure, run);
     }
-    const bool is_saved = save(x, path, result->text);
+    show(x, c, &file);
+    const bool is_saved = save(x, &file);
     muster_inert_printf(stderr, "  reproduce: %s\n",
-                        keep_failure(x, c, c->failure, is_saved ? path : NULL, run));
+                        keep_failure(x, c, c->failure, is_saved ? file.path : NULL, run));
     return TEST_EXIT_FAILED;
 }

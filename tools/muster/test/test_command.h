@@ -74,6 +74,14 @@ struct muster_report_run test_report_of(const struct muster_run_result *result);
 /* Add a case for each test, if the command is a test binary of Go or Rust. */
 void test_add_cases(struct test_search *x);
 
+/* ---- needed_variables.c ---- */
+
+/* The names of our environment variables without which a finding does not fail like this, as a
+ * list in x->memory. */
+const struct muster_doc *test_needed_variables(struct test_search *x,
+                                               const struct muster_scenario *finding,
+                                               const struct muster_run_result *failure);
+
 /* ---- command_findings.c ---- */
 
 /* Print the verdict of a run that did not pass, and put it into *run. Returns the exit code. */

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The identity (sim/cause.h) of a failed test suite: the names of its failed tests, and the places
+ * of their assertions. Unlike the quote in a message, it covers any number of tests, in any order,
+ * and is not part of a run's hash. */
+#ifndef MUSTER_SIM_HOSTS_COMMAND_TEST_IDENTITY_H
+#define MUSTER_SIM_HOSTS_COMMAND_TEST_IDENTITY_H
+
+#include "core/base/text.h"
+
+#define TEST_IDENTITY_KEPT      16
+#define TEST_IDENTITY_NAME_SIZE 128
+
+struct identified_test {
+    char name[TEST_IDENTITY_NAME_SIZE];
+    uint32_t name_hash; /* of the whole name, which may be cut */
+    /* The outer frames in the user's code, as FILE:LINE. With a helper, one is the assertion, and
+     * the other is its call in the test. */
+    char first[64], last[64];
+    bool has_failed; /* false: the result is not known yet */
+};
+
+/* Failed tests that are not listed. Sums of hashes do not depend on their order. */
+struct test_digest {
+    uint32_t count, names, places;
+    bool lacks_place;
+};
+
+/* Empty when zeroed. */
+struct test_identity {
+    struct identified_test at[TEST_IDENTITY_KEPT];
+    uint32_t count;
+    uint32_t current; /* 1 + the index of the test that frames belong to; 0: none */
+    struct test_digest rest;
+    /* Private to test_runners.c. */
+    uint8_t section;
+    bool has_details;                    /* so a final list of names would only repeat them */
+    char title[TEST_IDENTITY_NAME_SIZE]; /* that goes on in the next line */
+};
+
+/* Find or add a test, and make it the current one. */
+void test_identity_enter(struct test_identity *x, const char *name, bool has_failed);
+/* If a line is a stack frame in the user's code, add it to the current test and return true. */
+bool test_identity_add_frame(struct test_identity *x, const char *line);
+/* Append "NAME at FILE:LINE; …", or nothing if no test has failed. Returns false if one of them
+ * lacks a place. */
+bool test_identity_write(const struct test_identity *x, struct muster_text *t);
+
+/* test_runners.c: take a line of output without color codes. Returns whether it names a test or a
+ * place. It knows pytest, unittest, Go, Cargo, JUnit, Jest, Vitest, Mocha and `node --test`. */
+bool test_identity_read(struct test_identity *x, const char *line);
+
+#endif
