@@ -10,6 +10,7 @@
 #include "config/node/electorate_fields.h"
 #include "config/node/include.h"
 #include "config/node/member_names.h"
+#include "config/node/policy_registry.h"
 #include "config/process.h"
 #include "config/yaml/memory.h"
 
@@ -186,6 +187,33 @@ static void load_actions(struct loader *l, const struct muster_doc *root)
     }
 }
 
+/* A policy's actions need commands. The built-in ones, which it replaces, do not. */
+static void fit_policy(struct loader *l, const struct muster_doc *root)
+{
+    struct muster_config *c = &l->c->core;
+    const struct muster_doc *actions = muster_doc_get(root, "actions");
+    const struct muster_doc *key = muster_field_value(root, "policy");
+    if (!key && muster_registered_policies()[0])
+        muster_complain(l->d, MUSTER_SEVERITY_WARNING, root->mark,
+                        "this program's policy is not used; add 'policy: {name: %s}'",
+                        muster_registered_policies()[0]->name);
+    if (!key || !c->policy || !c->policy->decide || muster_doc_get(actions, "default"))
+        return;
+    for (uint32_t i = 0; i < c->recovery.action_count; i++) {
+        struct muster_action_config *a = &c->recovery.action[i];
+        const char *const *own = c->policy->actions;
+        while (*own && strcmp(*own, a->name) != 0)
+            own++;
+        if (!a->enabled || muster_doc_get(actions, a->name))
+            continue;
+        if (*own)
+            muster_refuse(l->d, key->key_mark, "its action '%s' needs a command under 'actions'",
+                          *own);
+        else if (i <= MUSTER_ACTION_SAFE_MODE && !c->enhanced)
+            a->enabled = false;
+    }
+}
+
 static void load_duty(struct loader *l, const struct muster_doc *root)
 {
     struct muster_live_config *c = l->c;
@@ -329,6 +357,7 @@ static void load_all(struct loader *l, const struct muster_doc *root, bool local
     load_store(l, root);
     load_health(l, root);
     load_actions(l, root);
+    fit_policy(l, root);
     load_log(l, root);
     load_api(l, root);
     c->core.database = c->store.database;

@@ -32,6 +32,8 @@ static bool check_names(const struct muster_policy *p, const char *const *names)
     for (const char *const *name = names; name && *name; name++) {
         if (!fields_is_name(*name))
             return refuse(p, *name, NAME_RULE);
+        if (names == p->actions && strcmp(*name, "default") == 0)
+            return refuse(p, *name, "stands for all other actions in a config");
         for (const char *const *earlier = names; earlier < name; earlier++)
             if (strcmp(*earlier, *name) == 0)
                 return refuse(p, *name, "is listed twice");

@@ -51,10 +51,10 @@ static inline bool chain_is_taken(const struct muster_anomaly *x)
 }
 
 /* The member that has the anomaly. */
-static inline uint32_t chain_subject(const struct muster_enhanced_recovery *e,
+static inline uint32_t chain_subject(const struct muster_enhanced_recovery *r,
                                      const struct muster_anomaly *x)
 {
-    return x->origin > 0 ? x->origin - 1 : e->base.place->index;
+    return x->origin > 0 ? x->origin - 1 : r->base.place->index;
 }
 
 bool chain_is_active(const struct muster_enhanced_recovery *e, const struct muster_anomaly *x,
