@@ -377,8 +377,8 @@ components:
     Status:
       type: object
       required: [cluster, member, leader, epoch, role, leader_seconds, lease_seconds, ready,
-                 not_ready, voters, voters_live, store, health, program, recovery, log_level,
-                 version, uptime_seconds]
+                 not_ready, voters, voters_live, store, health, program, recovery, policy,
+                 log_level, version, uptime_seconds]
       properties:
         cluster: {type: string}
         member: {type: string, description: "The responding member"}
@@ -407,13 +407,30 @@ components:
           type: object
           required: [orchestrator, paused, dry_run, phase, mode, storm, running]
           properties:
-            orchestrator: {enum: [basic, enhanced]}
+            orchestrator: {enum: [basic, enhanced, custom]}
             paused: {type: boolean}
             dry_run: {type: boolean}
             phase: {type: [string, "null"]}
             mode: {$ref: "#/components/schemas/Mode"}
             storm: {enum: [none, "on", over, acknowledged]}
             running: {type: array, items: {type: string}}
+        policy:
+          type: [object, "null"]
+          description: The custom policy that the config selects.
+          required: [name, version, faults, differs_at, state]
+          properties:
+            name: {type: string}
+            version: {type: integer}
+            faults: {type: integer, description: Dropped decisions since the start.}
+            differs_at: {type: array, items: {type: string}}
+            state:
+              type: [object, "null"]
+              description: Its fields by key. A time is an age in seconds, or null if unset.
+              required: [lost, cluster, members]
+              properties:
+                lost: {type: boolean}
+                cluster: {type: object}
+                members: {type: object}
         log_level: {enum: [debug, info, warning, error]}
         version: {type: string}
         uptime_seconds: {type: number}

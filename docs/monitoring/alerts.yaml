@@ -74,6 +74,12 @@ groups:
         annotations:
           summary: "The program of {{ $labels.job }} keeps exiting"
           runbook_url: docs/monitoring.md#musterprogramfailing
+      - alert: MusterPolicyFaulty
+        expr: sum by (job) (increase(muster_events_total{event="policy_fault"}[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The recovery policy of {{ $labels.job }} makes invalid decisions"
+          runbook_url: docs/monitoring.md#musterpolicyfaulty
       - alert: MusterUnhealthy
         expr: >-
           muster_health_score <= 0.6

@@ -137,6 +137,19 @@ tests:
               runbook_url: docs/monitoring.md#musterprogramfailing
   - interval: 1m
     input_series:
+      - series: 'muster_events_total{job="muster", instance="n1", event="policy_fault"}'
+        values: 0x9 1+1x30
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MusterPolicyFaulty, exp_alerts: []}
+      - eval_time: 12m
+        alertname: MusterPolicyFaulty
+        exp_alerts:
+          - exp_labels: {job: muster, severity: critical}
+            exp_annotations:
+              summary: The recovery policy of muster makes invalid decisions
+              runbook_url: docs/monitoring.md#musterpolicyfaulty
+  - interval: 1m
+    input_series:
       - series: 'muster_disk_failures_total{job="muster", instance="n1"}'
         values: 0x9 1+1x30
     alert_rule_test:
