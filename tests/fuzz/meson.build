@@ -19,6 +19,7 @@ fuzz_targets = {
   'message_type': sim_dep,
   'pattern': sim_dep,
   'payload_label': reports_dep,
+  'policy_records': core_dep,
   'records': core_dep,
   'redis': sim_dep,
   'scenario': sim_dep,

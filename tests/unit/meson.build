@@ -157,6 +157,8 @@ unit_programs = {
       'outside_parts',
       'phase',
       'phase_defaults',
+      'policy_records',
+      'policy_registry',
       'random',
       'reconnect',
       'record_fields',

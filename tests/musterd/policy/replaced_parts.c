@@ -165,7 +165,8 @@ static void watcher_cycle(void *self, struct muster_turn *t, const struct muster
     uint32_t i = 0;
     while (i < sight->count && sight->status[i].status != MUSTER_IS_FAILED)
         i++;
-    if (i == sight->count || w->has_run || !t->authority->leads || t->authority->draining)
+    const struct muster_authority *may = t->authority;
+    if (i == sight->count || w->has_run || !may->leads || may->draining || may->paused)
         return;
     w->runs = w->has_run = true;
     w->epoch = t->authority->epoch;
@@ -192,6 +193,13 @@ static void watcher_ended(void *self, struct muster_turn *t, const struct muster
                     MUSTER_ACTION_SAFE_MODE);
 }
 
+static void watcher_lost(void *self, struct muster_turn *t)
+{
+    const struct watcher *w = self;
+    if (w->runs)
+        muster_effects_add(t->out, MUSTER_OUT_CANCEL)->tag = w->intent;
+}
+
 static enum muster_fallback_mode watcher_observe(void *self, struct muster_turn *t,
                                                  const struct muster_sight *sight)
 {
@@ -210,7 +218,7 @@ static void ignore_disk(void *self, const struct muster_input *in, struct muster
 static const struct muster_orchestrator_kind watcher = {
     .name = "watcher", .size = watcher_size, .init = watcher_init, .sample_at = sample_at,
     .poll = watcher_poll, .cycle = watcher_cycle, .observe = watcher_observe, .event = ignore_event,
-    .ended = watcher_ended, .lost = ignore_turn, .agreed = follows, .drain = ignore_turn,
+    .ended = watcher_ended, .lost = watcher_lost, .agreed = follows, .drain = ignore_turn,
     .idle = is_idle, .drained = is_idle, .saved = is_idle, .disk = ignore_disk,
     .owns = owns_nothing, .describe = describe};
 

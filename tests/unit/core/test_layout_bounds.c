@@ -78,18 +78,18 @@ TEST(text_that_does_not_fit_is_cut_and_has_its_whole_length)
 
 TEST(state_may_have_the_greatest_number_of_parts)
 {
-    static const char *const names[MUSTER_STATE_PARTS_MAX] = {"a", "b", "c", "d",
-                                                              "e", "f", "g", "h"};
-    struct inner parts[MUSTER_STATE_PARTS_MAX] = {[0] = {1}, [7] = {8}};
+    static const char *const names[MUSTER_STATE_PARTS_MAX] = {
+        "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p"};
+    struct inner parts[MUSTER_STATE_PARTS_MAX] = {[0] = {1}, [15] = {8}};
     struct muster_state full = {0};
     for (size_t i = 0; i < MUSTER_STATE_PARTS_MAX; i++)
         muster_state_add(&full, names[i], &inner_layout, &parts[i], 1);
     const struct muster_state *s = (const void *)at_page_end(&full, sizeof full).at;
     struct muster_text t = muster_text_in(text, sizeof text);
     muster_state_write(s, &t);
-    assert_string_equal(text, "form=1 a{ n=1 } h{ n=8 }");
+    assert_string_equal(text, "form=1 a{ n=1 } p{ n=8 }");
     assert_null(muster_state_read(s, muster_text_bytes("form=1 g{ n=7 }"), wrong, sizeof wrong));
-    assert_true(parts[0].n == 0 && parts[6].n == 7 && parts[7].n == 0);
+    assert_true(parts[0].n == 0 && parts[6].n == 7 && parts[15].n == 0);
 }
 
 TEST(field_is_zero_if_a_text_of_its_first_form_leaves_it_out)

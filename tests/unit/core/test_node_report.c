@@ -125,10 +125,17 @@ TEST_IN(set_up, the_legacy_wire_reports_the_own_leadership)
     assert_false(report.store_refuses);
 }
 
+static void init_outside(void *self, const struct muster_config *c, const struct muster_place *p,
+                         uint64_t intent_base)
+{
+    muster_orchestrator_recovery.init(self, c, p, intent_base);
+}
+
 TEST_IN(set_up, an_orchestrator_from_outside_is_not_looked_into)
 {
     static struct muster_orchestrator_kind outside;
     outside = muster_orchestrator_recovery;
+    outside.init = init_outside; /* so its state may be anything */
     n->parts.orchestrator = &outside;
     node_start(n, true);
     assert_int_equal(report_at(n->now)->recovery.action_count, 0);

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A member's status record, and the policy's entries in a ledger: whatever is accepted can be
+ * written again, and then reads the same. */
+#include "core/node/status_record.h"
+#include "core/recovery/policy_state.h"
+#include "core/recovery/recent_runs.h"
+#include "tests/fuzz/fuzz_target.h"
+
+#include <assert.h>
+
+#define NOW (100 * MUSTER_SECOND)
+
+static const char *const names[] = {"n1", "n2"};
+static const struct muster_place place = {.count = 2, .voters = 2, .names = names};
+static char room[MUSTER_STATUS_TEXT_MAX];
+
+static void check_status(struct muster_bytes text)
+{
+    struct muster_status_head head = {0}, head_again = {0};
+    struct muster_member_status status = {0}, again = {0};
+    struct muster_text t = muster_text_in(room, sizeof room);
+    if (!muster_status_parse(text, &head, &status))
+        return;
+    muster_status_write(&head, &status, &t);
+    assert(!muster_text_is_cut(&t));
+    const bool is_valid = muster_status_parse(muster_text_written(&t), &head_again, &again);
+    assert(is_valid && head_again.sequence == head.sequence);
+    assert(again.anomaly_count == status.anomaly_count);
+}
+
+static void check_runs(struct muster_bytes ledger)
+{
+    static struct muster_config config;
+    const struct muster_recent_names all = {&config.recovery, &place};
+    struct muster_recent_runs runs = {0}, again = {0};
+    struct muster_text t = muster_text_in(room, sizeof room);
+    muster_config_defaults(&config);
+    muster_recent_inherit(&runs, all, NOW, ledger, 0);
+    muster_recent_write(&runs, all, NOW, sizeof room, &t);
+    muster_recent_inherit(&again, all, NOW, muster_text_written(&t), 0);
+    assert(again.count == runs.count && again.horizon == runs.horizon);
+}
+
+struct fields {
+    bool on;
+    uint32_t n;
+};
+
+static void check_state(struct muster_bytes ledger)
+{
+    static const struct muster_field fields[] = {
+        FIELD("on", BOOLEAN, "", INTO(fields, on)), FIELD("n", NUMBER, "", INTO(fields, n)), {0}};
+    static const struct muster_policy p = {.name = "p", .state = fields, .member_state = fields};
+    static struct muster_policy_values values, again;
+    struct muster_policy_state state;
+    muster_policy_from_ledger(&p, &place, ledger, &state);
+    const bool is_whole = muster_policy_decode(&p, &place, state.text, &values);
+    assert(is_whole || state.is_lost);
+    const bool is_kept = !muster_policy_encode(&p, &place, &values, state.text) &&
+                         muster_policy_decode(&p, &place, state.text, &again);
+    assert(is_kept && memcmp(&values, &again, sizeof values) == 0);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct muster_bytes text = {data, size};
+    check_status(text);
+    check_runs(text);
+    check_state(text);
+    return 0;
+}

@@ -1,0 +1,150 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Custom policies and parts in the simulator, and rules about actions."""
+import json
+
+import pytest
+
+from build_directory import ROOT, built
+
+SCENARIOS = ROOT / 'tests/musterd/policy/scenarios'
+SICK = [{'at': '20s', 'health': {'n2': {'failed_components': 3}}}]
+INVALID = (65,)
+
+
+@pytest.fixture
+def custom(project):
+    project.program = built('tests/musterd/policy/policy_sim')
+    return project
+
+
+def write(project, config, cluster=(), **keys):
+    return project.write('s.yaml', {'version': 2, 'duration': '60s', **keys, 'cluster': {
+        'config': {'poll_interval': '5s', **config}, **dict(cluster)}})
+
+
+def records(project, kind):
+    lines = [json.loads(line) for line in project.read(*project.glob('t/*.jsonl')).splitlines()]
+    return [line for line in lines if line.get('k') == kind]
+
+
+@pytest.mark.parametrize('mistake, reason', [
+    ('action', 'not in its `actions`'), ('member', 'member that does not exist'),
+    ('params', 'over 511 bytes'), ('static', 'decide differently'),
+    ('range', "outside of that field's range"), ('unlisted', 'outside of the fields'),
+    ('oversize', 'over 1024 bytes')])
+def test_faulty_decision_is_dropped_and_fails_the_run(custom, mistake, reason):
+    path = write(custom, {'policy': {'name': 'faulty', 'mistake': mistake}},
+                 {'nodes': 40 if mistake == 'oversize' else 3})
+    output = custom.fails('run', path, '--seed', 1, '--trace-dir', 't')
+    assert 'policy_is_sound' in output and reason in ' '.join(output.split())
+    assert records(custom, 'policy_fault')
+    assert not records(custom, 'action_prepared') and not records(custom, 'policy_state')
+
+
+def test_the_same_policy_without_a_mistake_acts(custom):
+    custom.passes('run', write(custom, {'policy': {'name': 'faulty'}}, expect=[
+        {'result': 'success', 'action': 'poke'}, {'event': 'policy_state'}]), '--strict')
+
+
+@pytest.mark.parametrize('config, message', [
+    ({'policy': {'name': 'budgie'}}, "no policy 'budgie'; it has 'drain'"),
+    ({'policy': {'name': 'budget', 'version': 3}}, "no policy 'budget' version 3"),
+    ({'policy': {'reboots': 3}}, "needs a 'name'"),
+    ({'policy': 'budget'}, 'a mapping such as'),
+    ({'policy': {'name': 'budget', 'rebots': 3}}, "did you mean 'reboots'"),
+    ({'policy': {'name': 'budget', 'reboots': 101}}, '100'),
+    ({'policy': {'name': 'budget', 'window': 5}}, 'unit'),
+    ({'policy': {'name': 'responder'}}, "'zone'"),
+    ({'policy': {'name': 'responder', 'zone': 'x' * 16}}, '15'),
+    ({'policy': {'name': 'budget'}, 'hold_history': False}, "need 'hold_history: true'"),
+    ({'policy': {'name': 'watcher'}, 'hold_history': True}, 'have no ledger'),
+    ({'policy': {'name': 'watcher'}, 'orchestrator': 'enhanced'}, "'orchestrator: recovery'"),
+    ({'policy': {'name': 'budget'}, 'coordinator': {'wire': 'astra'}}, 'another wire'),
+    ({'policy': {'name': 'budget'}, 'recovery_actions': {'page': {'scope': 'local'}}},
+     "'page' needs 'scope: cluster'")])
+def test_config_is_validated(custom, config, message):
+    errors = [line for line in custom.exits(INVALID, 'lint', write(custom, config)).splitlines()
+              if ' error: ' in line]
+    assert any(message in line for line in errors)
+
+
+def test_what_has_no_effect_gets_a_warning(custom):
+    assert 'policy is not tested' in custom.passes('run', write(custom, {}))
+    assert "'thresholds' have no effect" in custom.passes('run', write(
+        custom, {'policy': {'name': 'budget'}, 'thresholds': {'failed_components': 4}}))
+
+
+def test_request_with_a_lost_state_is_a_fault(custom):
+    path = write(custom, {}, {'configs': {'new': {'policy': {'name': 'faulty'}}}}, duration='2m',
+                 timeline=[*SICK, {'at': '50s', 'crash': 'all'},
+                           {'at': '51s', 'restart': 'all', 'config': 'new'}])
+    assert 'its state is lost' in custom.fails('run', path)
+
+
+def test_replaced_coordinator_keeps_the_properties_that_apply(custom):
+    output = custom.passes('run', SCENARIOS / 'replaced-coordinator.yaml', '--strict')
+    assert '`lease_has_majority`' in output and 'replaces the coordinator' in output
+    assert 'one_valid_lease' in custom.fails('run', SCENARIOS / 'replaced-coordinator.yaml',
+                                             '--with', 'policy.leaders=2')
+
+
+@pytest.mark.parametrize('name', ['budget-survives-restarts', 'replaced-orchestrator'])
+def test_correct_policy_survives_fuzzing(custom, name):
+    custom.passes('fuzz', SCENARIOS / f'{name}.yaml', '--runs', 60)
+
+
+def test_policy_sees_every_member_of_a_large_cluster(custom):
+    config = {'policy': {'name': 'budget', 'reboots': 100}, 'poll_interval': '1s',
+              'recovery_actions': {'reboot': {'cooldown_per': 'member'}}}
+    custom.passes('run', write(custom, config, {'nodes': 40}, timeline=[
+        {'at': '5s', 'health': {'n40': {'system': 'FAILED'}, 'n9': {'system': 'DEGRADED'}}}],
+        expect=[{'event': 'target_started', 'subject': 'n40'},
+                {'event': 'target_started', 'count': 1}]))
+
+
+@pytest.mark.parametrize('name, key', [
+    ('recovery/failed-probe-of-a-follower', 'thresholds.system_failed=false'),
+    ('recovery/cooldown-per-member', 'recovery_actions.safe_mode.cooldown_per=cluster'),
+    ('enhanced/anomaly-of-a-follower', 'forward_anomalies=false')])
+def test_more_actions_start_only_if_the_config_asks(project, name, key):
+    assert 'seed 1: expect' in project.fails('run', ROOT / f'scenarios/{name}.yaml', '--seed', 1,
+                                             '--with', key)
+
+
+def test_fuzz_reads_included_configs(project):
+    project.write('production.yaml', {'cooldowns': {'safe_mode': '20s'}})
+    included = {'include': 'production.yaml'}
+    output = project.passes('fuzz', write(project, included, {'configs': {'next': included}}),
+                            '--runs', 10)
+    assert '10 runs' in output and 'valid scenario' not in output
+
+
+@pytest.mark.parametrize('event', ['action_prepared', 'action_started', 'executor_started',
+                                   'target_started', 'target_ended', 'action_ended',
+                                   'action_skipped'])
+def test_event_names_the_action_and_its_subject(project, event):
+    def run(subject):
+        script = (f'always("rule", function(e) if e.action then return e.subject == "{subject}", '
+                  f'e.subject end end, {{event = "{event}", action = "safe_mode"}})')
+        return project.muster('run', write(project, {}, {'script': script}, timeline=SICK,
+                                           always=['rule'])).code
+    assert (run('n2'), run('n3')) == (0, 1)
+
+
+def test_trace_names_an_action_that_outlives_its_leader(project):
+    crash = {'when': 'target_started', 'action': 'safe_mode', 'subject': 'n2', 'crash': 'leader'}
+    project.passes('run', write(project, {}, timeline=[*SICK, crash]), '--seed', 1, '--strict',
+                   '--trace-dir', 't')
+    ended, = records(project, 'target_ended')
+    assert (ended['action'], ended['subject']) == ('safe_mode', 'n2')
+    assert 'identical' in project.passes('replay', *project.glob('t/*.jsonl'))
+
+
+@pytest.mark.parametrize('keys, message', [
+    ({'when': 'target_started', 'action': 'save_mode'}, "did you mean 'safe_mode'"),
+    ({'when': 'target_started', 'subject': 'n4'}, 'n4'),
+    ({'when': 'leader_elected', 'action': 'safe_mode'}, 'applies only to events of an action'),
+    ({'at': '5s', 'subject': 'n1'}, "needs 'when")])
+def test_wrong_action_filter_is_refused(project, keys, message):
+    assert message in project.exits(INVALID, 'lint',
+                                    write(project, {}, timeline=[{**keys, 'crash': 'n1'}]))
