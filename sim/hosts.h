@@ -56,13 +56,11 @@ struct muster_host {
     const struct muster_doc *(*embed_files)(const struct muster_doc *root,
                                             struct muster_sources *sources, struct muster_memory *m,
                                             struct muster_diagnostics *d);
-    /* Give a zeroed config the scenario's version, before the process's config_load. */
-    void (*set_version)(void *config, uint32_t version);
     /* Compile the script, after the configs are loaded. Results live in *memory. */
     void (*load)(struct muster_scenario *s, const struct muster_script_text *text,
                  struct muster_memory *memory, struct muster_diagnostics *d);
-    /* Read the keys of `cluster.groups`, after the configs and before the script. Without this
-     * function a host has no groups. */
+    /* Read the keys of every group, after the configs and before the script. Without this function
+     * a host has no `cluster.groups`. */
     void (*configure)(struct muster_scenario *s, const struct muster_doc *cluster,
                       struct muster_memory *memory, struct muster_diagnostics *d);
     /* Reject what the host cannot do, in an otherwise valid scenario. */
@@ -78,6 +76,9 @@ struct muster_host {
     const struct muster_property *token_property; /* checks reported fencing tokens; or null */
     const struct muster_property *error_property; /* is checked before them; may be null */
     bool (*implies_one_leader)(const struct muster_scenario *s);
+    /* A 16-bit number for the election in which a node's claims are compared, by their terms or
+     * by their times; MUSTER_ANY: not in that way. Null: all nodes have one election. */
+    uint32_t (*election_of)(const struct muster_world *w, uint32_t node, bool by_term);
     /* Whether nodes can emit this kind of effect or built-in note; null: all of them. */
     bool (*emits)(const struct muster_scenario *s, uint16_t kind);
 
@@ -126,6 +127,8 @@ struct muster_host {
     void (*alter_disk)(void *self, uint32_t node, const struct muster_entry *e);
     /* Run the command of an `exec` entry on a node that is up. Null: the verb is rejected. */
     void (*exec)(void *self, uint32_t node, const struct muster_entry *e);
+    /* Whether a node has yet to finish its `setup`, or its image's first start. */
+    bool (*is_setting_up)(void *self, uint32_t node);
     /* After `duration`: report what keeps a node from counting as recovered, if anything does. */
     void (*check_recovery)(void *self, uint32_t node, struct recovery_status *status);
     /* Watch a node for the system call of a `stall` entry. Null: the verb is rejected. */

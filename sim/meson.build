@@ -20,6 +20,7 @@ sim_sources += files(
   'hosts/command/command_cluster.c',
   'hosts/command/command_config.c',
   'hosts/command/command_directory.c',
+  'hosts/command/command_elections.c',
   'hosts/command/command_image.c',
   'hosts/command/command_lifecycle.c',
   'hosts/command/command_mounts.c',

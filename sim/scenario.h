@@ -336,6 +336,7 @@ struct muster_entry {
     const struct muster_event_filter *filter; /* of `when`; null: none */
     uint32_t nth;                             /* the first matching event that counts; 0 as 1 */
     uint32_t new_address; /* crash, stop, restart: 1 if the next start has one */
+    bool skips_setup;     /* `after: setup` */
 };
 
 enum muster_expect_kind {
@@ -427,7 +428,8 @@ struct muster_fuzz_bounds {
 /* The electorate that a member is started with. */
 enum muster_scenario_electorate { MUSTER_ELECTORATE_FIRST, MUSTER_ELECTORATE_NEXT };
 
-/* Consecutive members that run the same program. Groups come after all other members. */
+/* Consecutive members that run the same program. Those of `cluster.nodes` come first, and form
+ * groups[group_count], which has no name and may be empty. */
 struct muster_group {
     const char *name;
     uint32_t first, count;
@@ -524,6 +526,15 @@ struct muster_scenario {
     const struct muster_script_config *rules_script;
     const struct muster_property *const *rules;
 };
+
+/* The index of a member's group, up to and including group_count. */
+static inline uint32_t muster_group_of(const struct muster_scenario *s, uint32_t member)
+{
+    uint32_t g = 0;
+    while (g < s->group_count && member - s->groups[g].first >= s->groups[g].count)
+        g++;
+    return g;
+}
 
 /* The keys of a scenario file. */
 extern const struct muster_field muster_scenario_fields[];

@@ -8,7 +8,6 @@ duration: 30s
 cluster:
   process: lua
   nodes: [a, b]
-  voters: 1
   script: |
     if me == "b" then
       sleep(5000) leading(true) sleep(2000) leading(false)

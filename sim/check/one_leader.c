@@ -16,14 +16,24 @@ struct state {
     bool has_sleepers;
 };
 
+static uint32_t election_of(const struct muster_world *w, uint32_t p)
+{
+    const struct muster_host *host = muster_world_host(w);
+    return host->election_of ? host->election_of(w, p, false) : 0;
+}
+
 static void judge_others(struct muster_world *w, uint32_t p, const char *does)
 {
     const struct member *all = muster_state_of(w, 0);
     const struct state *s = muster_shared(w);
+    const uint32_t election = election_of(w, p);
+    if (election == MUSTER_ANY)
+        return;
     muster_judged(w);
     for (uint32_t q = 0; q < muster_world_members(w); q++)
         if (q != p && all[q].phase == AWAKE &&
-            (s->has_sleepers ? all[q].claimed : muster_world_observed(w, q)->claims))
+            (s->has_sleepers ? all[q].claimed : muster_world_observed(w, q)->claims) &&
+            election_of(w, q) == election)
             muster_violated(w, "%s %s while %s believes that it leads", muster_world_name(w, p),
                             does, muster_world_name(w, q));
 }

@@ -1,23 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Property: one attempt of one process wins an epoch. */
 #include "sim/check/handlers.h"
+#include "sim/hosts.h"
+
+#define ELECTION_SHIFT 48 /* separate elections share the table, in ranges of their own */
 
 HANDLER(on_elected, void, elections)
 {
     uint64_t epoch = r->leader_elected.epoch, attempt = r->leader_elected.attempt;
     struct muster_election before;
+    const struct muster_host *host = muster_world_host(w);
+    const uint64_t election = host->election_of ? host->election_of(w, r->process, true) : 0;
+    if (election == MUSTER_ANY)
+        return;
+    struct muster_record stored = *r;
+    stored.leader_elected.epoch ^= election << ELECTION_SHIFT;
     muster_judged(w);
     if (epoch == 0) {
         VIOLATED(w, r, "was elected for epoch 0, which is nobody's");
         return;
     }
-    if (muster_elections_find(elections, epoch, &before) &&
+    if (muster_elections_find(elections, stored.leader_elected.epoch, &before) &&
         (before.attempt != attempt || before.process != r->process))
         VIOLATED(w, r,
                  "was elected for epoch " U64 " (attempt " X64
                  "), which %s had won with attempt " X64,
                  epoch, attempt, muster_world_name(w, before.process), before.attempt);
-    muster_elections_add(w, elections, r);
+    muster_elections_add(w, elections, &stored);
 }
 
 static const struct muster_on on[] = {{NOTE(LEADER_ELECTED), on_elected}, {0}};

@@ -59,7 +59,8 @@ struct muster_lookups {
 };
 
 /* Take a `dns.lookup` record into account. */
-void muster_lookups_add(struct muster_lookups *l, const struct muster_record *r);
+void muster_lookups_add(struct muster_lookups *l, const struct muster_scenario *s,
+                        const struct muster_record *r);
 
 struct muster_baseline {
     struct muster_event_sample events;

@@ -2,26 +2,47 @@
 /* DNS faults and address changes, for the names that the baseline looks up. */
 #include "sim/fuzz/baseline.h"
 #include "sim/fuzz/plan_inside.h"
+#include "sim/scenario/group_changes.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define LATENCY_MIN (100 * MUSTER_MILLISECOND)
 #define LATENCY_MAX (6 * MUSTER_SECOND) /* resolvers usually retry after 5 s */
 
-void muster_lookups_add(struct muster_lookups *l, const struct muster_record *r)
+/* Whether a node has the name as an {all: NAME} or {each: PREFIX}, which groups can share. */
+static bool shares_alias(const struct muster_scenario *s, uint32_t node, const char *name)
+{
+    const uint32_t group = muster_group_of(s, node);
+    const struct muster_doc *keys = muster_group_keys(s, group);
+    for (const struct muster_doc *one = muster_doc_child(muster_doc_get(keys, "aliases"), 0); one;
+         one = one->next) {
+        const struct muster_doc *all = muster_doc_get(one, "all");
+        const struct muster_doc *each = muster_doc_get(one, "each");
+        const unsigned position = node - s->groups[group].first + 1;
+        if ((all && strcasecmp(name, all->text) == 0) ||
+            (each && strcasecmp(name, plan_format("%s%u", each->text, position).text) == 0))
+            return true;
+    }
+    return false;
+}
+
+void muster_lookups_add(struct muster_lookups *l, const struct muster_scenario *s,
+                        const struct muster_record *r)
 {
     const uint32_t first = (uint32_t)r->dns_lookup.first;
     char name[sizeof l->alias[0].name] = "";
     if (r->dns_lookup.addresses == 0)
         return;
     muster_member_set_add(&l->clients, r->process);
-    for (uint32_t p = first; p < first + r->dns_lookup.addresses; p++) /* a node or a group */
-        if (p != r->process)
+    for (size_t i = 0; i < r->data.size && r->data.at[i] != ' ' && i + 1 < sizeof name; i++)
+        name[i] = (char)r->data.at[i];
+    const bool is_shared = first < s->members && shares_alias(s, first, name);
+    for (uint32_t p = first; p < (is_shared ? s->members : first + r->dns_lookup.addresses); p++)
+        if (p != r->process && (!is_shared || shares_alias(s, p, name)))
             muster_member_set_add(&l->found, p);
     if (!r->dns_lookup.alias || l->alias_count == MUSTER_BASELINE_KEYS)
         return;
-    for (size_t i = 0; i < r->data.size && r->data.at[i] != ' ' && i + 1 < sizeof name; i++)
-        name[i] = (char)r->data.at[i];
     for (uint32_t i = 0; i < l->alias_count; i++)
         if (strcmp(l->alias[i].name, name) == 0)
             return;
@@ -55,9 +76,7 @@ static bool write_move(struct muster_plan_entry *e, const struct muster_plan_fra
         return false;
     const struct muster_lookups *l = &f->baseline->lookups;
     const uint32_t i = below(r, l->alias_count), owner = l->alias[i].node;
-    struct muster_group peers = {.count = s->group_count > 0 ? s->groups[0].first : s->members};
-    for (uint32_t g = 0; g < s->group_count && s->groups[g].first <= owner; g++)
-        peers = s->groups[g];
+    const struct muster_group peers = s->groups[muster_group_of(s, owner)];
     if (peers.count < 2)
         return false;
     uint32_t to = peers.first + below(r, peers.count - 1);

@@ -3,6 +3,7 @@
 #include "sim/fuzz/plan_inside.h"
 
 #include "sim/scenario/config_choices.h"
+#include "sim/scenario/group_changes.h"
 
 #include <string.h>
 
@@ -48,6 +49,66 @@ static void replace_cluster(struct muster_plan *p, const struct muster_doc *clus
         memcpy(p->head, head, t.length + 1);
 }
 
+/* The part of a mapping that has the keys of `shape`. */
+static const struct muster_doc *part_like(const struct muster_doc *shape,
+                                          const struct muster_doc *mapping, struct muster_memory *m)
+{
+    struct muster_doc *part = muster_doc_collection(MUSTER_NODE_MAPPING, m);
+    for (const struct muster_doc *one = shape->first; one; one = one->next) {
+        const struct muster_doc *value = muster_doc_get(mapping, one->key);
+        if (value && one->kind != MUSTER_NODE_MAPPING)
+            muster_doc_append(part, one->key, value, m);
+        else if (value && value->kind == MUSTER_NODE_MAPPING)
+            muster_doc_append(part, one->key, part_like(one, value, m), m);
+    }
+    return part;
+}
+
+void plan_put_drawn(struct muster_text *t, const struct muster_scenario *s,
+                    const struct muster_doc *cluster)
+{
+    struct muster_memory m = {0};
+    const struct muster_routed_change varied =
+        muster_change_route(muster_doc_get(s->root, "cluster"), s->fuzz.config, &m,
+                            muster_memory_take(&m, sizeof(struct muster_diagnostics)));
+    if (muster_doc_get(cluster, "config"))
+        plan_put_pair(t, "config", muster_doc_get(cluster, "config"));
+    if (varied.groups) {
+        muster_text_add(t, "\n");
+        plan_put_pair(t, "groups", part_like(varied.groups, muster_doc_get(cluster, "groups"), &m));
+    }
+    muster_memory_free(&m);
+}
+
+void plan_put_cluster(struct muster_text *t, const struct muster_doc *cluster, const char *drawn)
+{
+    struct muster_memory m = {0};
+    struct muster_sources sources = {.sealed = true};
+    struct muster_document doc = {0};
+    const char *groups = drawn + strcspn(drawn, "\n");
+    if (*groups) {
+        struct muster_diagnostics *unheard = muster_memory_take(&m, sizeof *unheard);
+        const struct muster_source *text =
+            muster_source_add(&sources, "fuzz.config", groups, strlen(groups));
+        (void)muster_document_parse(&doc, text, NULL, unheard);
+        cluster = muster_change_groups(cluster, muster_doc_get(doc.root, "groups"), &m, unheard);
+    }
+    muster_text_add(t, "cluster: {");
+    for (const struct muster_doc *child = cluster->first; child; child = child->next) {
+        if (strcmp(child->key, "config") == 0)
+            continue;
+        plan_put_pair(t, child->key, child);
+        muster_text_add(t, ", ");
+    }
+    /* Text that was cut short stays, so that the input is reported as invalid. */
+    const size_t size = doc.root ? (size_t)(groups - drawn) : strlen(drawn);
+    muster_text_add_bytes(t, (struct muster_bytes){(const uint8_t *)drawn, size});
+    muster_text_add(t, "}");
+    muster_document_free(&doc);
+    muster_sources_free(&sources);
+    muster_memory_free(&m);
+}
+
 /* The config decides which assumptions a plan drops, and which faults it must not have. */
 static void follow_config(struct muster_plan *p, const struct muster_plan_frame *f,
                           const struct muster_scenario *sampled)
@@ -72,13 +133,10 @@ void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struc
         return;
     for (uint32_t i = 0; i < f->bounds.choice_count; i++)
         value[i] = draw_choice(&f->bounds.choices[i], r);
-    struct muster_doc *cluster =
-        muster_doc_without(f->cluster, (const char *const[]){"config", NULL}, &m);
-    muster_doc_append(cluster, "config", muster_config_chosen(&f->bounds, f->cluster, value, &m),
-                      &m);
+    const struct muster_doc *cluster = muster_cluster_chosen(&f->bounds, f->cluster, value, &m);
     if (p->scenario) {
         struct muster_text t = muster_text_in(p->head, sizeof p->head);
-        plan_put_pair(&t, "config", muster_doc_get(cluster, "config"));
+        plan_put_drawn(&t, p->scenario, cluster);
     } else {
         replace_cluster(p, cluster);
     }

@@ -91,9 +91,8 @@ static bool read_head(struct muster_plan *p, const struct muster_scenario *s, bo
         plan_put_pair(&t, node->key, node);
         muster_text_add(&t, "\n");
     }
-    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
-    if (p->scenario && p->scenario->fuzz.choice_count > 0 && config)
-        plan_put_pair(&t, "config", config);
+    if (p->scenario && p->scenario->fuzz.choice_count > 0)
+        plan_put_drawn(&t, p->scenario, muster_doc_get(s->root, "cluster"));
     return fits && !muster_text_is_cut(&t);
 }
 

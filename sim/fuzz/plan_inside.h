@@ -224,6 +224,12 @@ void draw_clocks(struct muster_plan *p, const struct muster_plan_frame *f, struc
 void draw_disk(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
 /* drawn_config.c: draw the keys of `fuzz: {config: …}`. Draws nothing if the frame has none. */
 void draw_config(struct muster_plan *p, const struct muster_plan_frame *f, struct muster_random *r);
+/* Write what a plan keeps of a cluster that `fuzz.config` of *s varies: `config`, and on a second
+ * line the varied keys of `groups`. */
+void plan_put_drawn(struct muster_text *t, const struct muster_scenario *s,
+                    const struct muster_doc *cluster);
+/* Write the scenario's `cluster` with such a text applied. */
+void plan_put_cluster(struct muster_text *t, const struct muster_doc *cluster, const char *drawn);
 
 /* ---- write_plan.c ---- */
 

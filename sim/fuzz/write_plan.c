@@ -84,19 +84,6 @@ void plan_put_liveness(struct muster_text *t, const struct muster_scenario *s)
     muster_text_add(t, "]\n");
 }
 
-static void put_cluster(struct muster_text *t, const struct muster_doc *cluster, const char *config)
-{
-    muster_text_add(t, "cluster: {");
-    for (const struct muster_doc *child = cluster->first; child; child = child->next) {
-        if (strcmp(child->key, "config") == 0)
-            continue;
-        plan_put_pair(t, child->key, child);
-        muster_text_add(t, ", ");
-    }
-    muster_text_add(t, config);
-    muster_text_add(t, "}");
-}
-
 static void put_sections(struct muster_text *t, const struct muster_plan *p)
 {
     static const char *const surroundings[] = {"network", "clocks", "disk", NULL};
@@ -106,7 +93,7 @@ static void put_sections(struct muster_text *t, const struct muster_plan *p)
             (s->fuzz.surroundings && muster_word_is_one_of(node->key, surroundings)))
             continue;
         if (p->head[0] && strcmp(node->key, "cluster") == 0)
-            put_cluster(t, node, p->head);
+            plan_put_cluster(t, node, p->head);
         else
             plan_put_pair(t, node->key, node);
         muster_text_add(t, "\n");

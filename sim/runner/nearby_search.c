@@ -52,16 +52,6 @@ static const char *write_base(const struct muster_scenario *s, struct muster_mem
     return muster_doc_yaml(root, m);
 }
 
-/* Nodes outside any group are in group `group_count`. */
-static uint32_t group_of(const struct muster_scenario *s, uint32_t node)
-{
-    uint32_t g = 0;
-    while (g < s->group_count &&
-           (node < s->groups[g].first || node >= s->groups[g].first + s->groups[g].count))
-        g++;
-    return g;
-}
-
 /* The groups that faults of these kinds hit; all nodes if one does not name its victims. */
 static struct muster_member_set find_victims(const struct muster_scenario *s,
                                              muster_fault_set kinds)
@@ -74,7 +64,7 @@ static struct muster_member_set find_victims(const struct muster_scenario *s,
         if (e->who.count != 1 || who->is_endpoint || who->selector.kind != MUSTER_SELECT_MEMBER)
             return muster_member_set_first(s->members);
         for (uint32_t node = 0; node < s->members; node++)
-            if (group_of(s, node) == group_of(s, who->selector.index))
+            if (muster_group_of(s, node) == muster_group_of(s, who->selector.index))
                 muster_member_set_add(&victims, node);
     }
     return victims;

@@ -3,6 +3,7 @@
 #include "sim/runner/nearby_stalls.h"
 
 #include "sim/scenario/document_parts.h"
+#include "sim/scenario/group_changes.h"
 #include "sim/scenario/finding_key.h"
 #include "sim/scenario/stored_finding.h"
 #include "sim/shrink/known_finding.h"
@@ -44,7 +45,10 @@ bool muster_nearby_stalls_apply(const struct muster_scenario *s)
     for (uint32_t i = 0; i < s->entry_count; i++)
         if (!muster_stalls_at_places(&s->timeline[i]) || !s->timeline[i].stall.by)
             return false;
-    return muster_doc_get(muster_doc_get(muster_doc_get(s->root, "cluster"), "config"), "test");
+    for (uint32_t g = 0; g <= s->group_count; g++)
+        if (muster_doc_get(muster_group_keys(s, g), "test"))
+            return true;
+    return false;
 }
 
 static struct muster_scenario *load_variant(const struct muster_nearby_search *n, bool samples,

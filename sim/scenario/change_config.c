@@ -6,6 +6,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
+#include "sim/scenario/group_changes.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -121,7 +122,13 @@ static const struct muster_doc *lay_over(struct loader *l, const struct muster_d
         muster_host_named(process && process->text ? process->text : "");
     for (const struct muster_doc *one = change->first; one && host->lint_override; one = one->next)
         host->lint_override(muster_doc_get(old, one->key), one, l->d);
-    struct muster_doc config = *change;
+    const struct muster_routed_change routed =
+        muster_change_route(cluster, change, &l->memory, l->d);
+    const struct muster_doc_edit edit = {
+        cluster, muster_change_groups(cluster, routed.groups, &l->memory, l->d)};
+    if (routed.groups)
+        root = muster_doc_copy(root, &edit, 1, &l->memory);
+    struct muster_doc config = *routed.config;
     config.key = "config";
     config.mark = old ? old->mark : cluster ? cluster->mark : root->mark;
     config.key_mark = config.mark;

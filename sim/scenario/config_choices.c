@@ -4,7 +4,8 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/include.h"
-#include "config/yaml/document_edit.h"
+#include "sim/scenario/document_parts.h"
+#include "sim/scenario/group_changes.h"
 
 #include <string.h>
 
@@ -32,9 +33,9 @@ static const struct muster_doc *chosen_value(const struct muster_fuzz_choice *c,
     return scalar;
 }
 
-const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b,
-                                              const struct muster_doc *cluster,
-                                              const uint64_t *value, struct muster_memory *m)
+const struct muster_doc *muster_cluster_chosen(const struct muster_fuzz_bounds *b,
+                                               const struct muster_doc *cluster,
+                                               const uint64_t *value, struct muster_memory *m)
 {
     struct muster_doc_edit edits[MUSTER_FUZZ_CHOICES_MAX];
     struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
@@ -42,8 +43,15 @@ const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b
     for (uint32_t i = 0; i < b->choice_count; i++)
         edits[i] =
             (struct muster_doc_edit){b->choices[i].node, chosen_value(&b->choices[i], value[i], m)};
-    const struct muster_doc *drawn = muster_doc_copy(b->config, edits, b->choice_count, m);
-    return given ? muster_doc_merge(given, drawn, NULL, m, unheard) : drawn;
+    const struct muster_routed_change drawn = muster_change_route(
+        cluster, muster_doc_copy(b->config, edits, b->choice_count, m), m, unheard);
+    struct muster_doc *chosen =
+        muster_doc_without(muster_change_groups(cluster, drawn.groups, m, unheard),
+                           (const char *const[]){"config", NULL}, m);
+    muster_doc_append(
+        chosen, "config",
+        given ? muster_doc_merge(given, drawn.config, NULL, m, unheard) : drawn.config, m);
+    return chosen;
 }
 
 bool muster_config_round(const struct muster_fuzz_bounds *b, uint64_t round, uint64_t *value)
@@ -58,11 +66,12 @@ bool muster_config_round(const struct muster_fuzz_bounds *b, uint64_t round, uin
     return more;
 }
 
-const struct muster_scenario *muster_scenario_chosen(const struct muster_scenario *s,
-                                                     const uint64_t *value, struct muster_memory *m)
+/* Only the errors of the first config and of groups go to *d. */
+static const struct muster_scenario *reload(const struct muster_scenario *s,
+                                            const struct muster_doc *cluster,
+                                            const struct muster_doc *first, struct muster_memory *m,
+                                            struct muster_diagnostics *d)
 {
-    const struct muster_doc *cluster = muster_doc_get(s->root, "cluster");
-    const struct muster_doc *first = muster_config_chosen(&s->fuzz, cluster, value, m);
     const struct muster_doc *others = muster_field_value(cluster, "configs");
     struct muster_diagnostics *unheard = muster_memory_take(m, sizeof *unheard);
     struct muster_scenario *copy = muster_memory_take(m, sizeof *copy);
@@ -71,12 +80,23 @@ const struct muster_scenario *muster_scenario_chosen(const struct muster_scenari
         const struct muster_doc *over = i ? muster_field_value(others, s->config_names[i]) : NULL;
         const struct muster_doc *doc =
             over ? muster_doc_merge(first, over, NULL, m, unheard) : first;
-        void *config = new_process_config(s, m);
-        if (s->process->config_load(config, doc, unheard) == 0)
+        void *config = muster_memory_take(m, s->process->config_size + 1);
+        if (s->process->config_load(config, doc, i == 0 ? d : unheard) == 0)
             copy->configs[i] = config;
     }
     copy->config = copy->configs[0];
+    if (muster_host_of(s)->configure)
+        muster_host_of(s)->configure(copy, cluster, m, d);
     return copy;
+}
+
+const struct muster_scenario *muster_scenario_chosen(const struct muster_scenario *s,
+                                                     const uint64_t *value, struct muster_memory *m)
+{
+    const struct muster_doc *cluster =
+        muster_cluster_chosen(&s->fuzz, muster_doc_get(s->root, "cluster"), value, m);
+    return reload(s, cluster, muster_doc_get(cluster, "config"), m,
+                  muster_memory_take(m, sizeof(struct muster_diagnostics)));
 }
 
 /* ---- reading ---- */
@@ -127,12 +147,13 @@ static bool try_round(struct loader *l, const struct muster_doc *cluster, uint64
     const struct muster_reading reading = {l->sources, l->env, &l->memory, l->d};
     uint64_t value[MUSTER_FUZZ_CHOICES_MAX];
     const bool more = muster_config_round(b, round, value);
-    const struct muster_doc *config = muster_config_chosen(b, cluster, value, &l->memory);
+    const struct muster_doc *chosen = muster_cluster_chosen(b, cluster, value, &l->memory);
+    const struct muster_doc *config = muster_doc_get(chosen, "config");
     if (muster_system_of(l->s)->config_includes)
         config = muster_config_include(config, &reading);
     const uint32_t errors = l->d->errors;
-    void *scratch = new_process_config(l->s, &l->memory);
-    if (process->config_load(scratch, config, l->d) != 0 && l->d->errors == errors)
+    if (reload(l->s, chosen, config, &l->memory, l->d)->config == l->s->config &&
+        l->d->errors == errors)
         COMPLAIN(l, b->config->mark, "process '%s' refuses a config with these values",
                  process->name);
     return more;
@@ -155,6 +176,11 @@ void load_config_choices(struct loader *l, const struct muster_doc *root,
         COMPLAIN(l, config->mark, "process '%s' has no config", l->s->process->name);
     if (!muster_field_value(root, "cluster"))
         COMPLAIN(l, config->mark, "whose config? give the scenario 'cluster: {nodes: 3}'");
+    const struct muster_doc *groups =
+        muster_change_route(muster_doc_get(root, "cluster"), config, &l->memory, l->d).groups;
+    for (const struct muster_doc *one = groups ? groups->first : NULL; one; one = one->next)
+        if (muster_doc_get(one, "nodes"))
+            COMPLAIN(l, one->mark, "the fuzzer cannot vary 'nodes'; set it with '--with'");
     bool more = l->s->process->config_load != NULL;
     for (uint64_t round = 0; more && l->d->errors == 0; round++)
         more = try_round(l, muster_doc_get(root, "cluster"), round);

@@ -15,11 +15,11 @@ struct loader;
 void load_config_choices(struct loader *l, const struct muster_doc *root,
                          const struct muster_doc *config);
 
-/* The `config` of a cluster with the drawn keys. value: for each choice of the bounds, from its
- * `low` to its `high`. The result lives in *m. */
-const struct muster_doc *muster_config_chosen(const struct muster_fuzz_bounds *b,
-                                              const struct muster_doc *cluster,
-                                              const uint64_t *value, struct muster_memory *m);
+/* A cluster with the drawn keys. value: for each choice of the bounds, from its `low` to its
+ * `high`. The result lives in *m. */
+const struct muster_doc *muster_cluster_chosen(const struct muster_fuzz_bounds *b,
+                                               const struct muster_doc *cluster,
+                                               const uint64_t *value, struct muster_memory *m);
 
 /* A shallow copy of a scenario, whose configs have the drawn keys. A config that the process
  * refuses stays as it was; running the input reports that. The result lives in *m. */

@@ -32,6 +32,16 @@ static bool can_occur(const struct muster_scenario *s, uint16_t kind)
     case MUSTER_EVENT_DISK_REFUSED:
     case MUSTER_EVENT_DISK_DAMAGED:
         return s->disk_model != MUSTER_MODEL_DURABLE;
+    case MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND:
+    case MUSTER_EVENT_INPUT + MUSTER_IN_MESSAGE:
+    case MUSTER_EVENT_LOST:
+        return muster_system_of(s) != muster_default_system &&
+               (!host->emits || host->emits(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_SEND));
+    case MUSTER_EVENT_INPUT + MUSTER_IN_DISK:
+    case MUSTER_EVENT_DURABLE:
+        return can_occur(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_DISK);
+    case MUSTER_EVENT_INPUT + MUSTER_IN_ACTION:
+        return can_occur(s, MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION);
     case MUSTER_EVENT_KEY_EXPIRED:
         return host->records_expiry;
     case MUSTER_EVENT_TARGET_SEALED:
@@ -70,6 +80,8 @@ static uint16_t needed_event(const struct muster_expectation *x)
         return 0;
     if (x->value == MUSTER_NUMBER_HELD_BACK || x->value >= MUSTER_NUMBER_RULES)
         return NOTE(ACTION_SKIPPED);
+    if (x->value == MUSTER_NUMBER_RECOVERIES)
+        return MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION;
     if (x->value == MUSTER_NUMBER_ELECTIONS)
         return NOTE(LEADER_ELECTED);
     return x->value == MUSTER_NUMBER_HANDOVERS ? NOTE(HANDOVER) : 0;

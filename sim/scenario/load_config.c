@@ -8,15 +8,6 @@
 
 #include <string.h>
 
-void *new_process_config(const struct muster_scenario *s, struct muster_memory *m)
-{
-    const struct muster_host *host = muster_host_named(s->process->name);
-    void *config = muster_memory_take(m, s->process->config_size + 1);
-    if (host->set_version && host->runs(s))
-        host->set_version(config, s->version);
-    return config;
-}
-
 static void load_one(struct loader *l, const struct muster_doc *cluster,
                      const struct muster_doc *config, const char *name)
 {
@@ -25,7 +16,7 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
     uint32_t errors = l->d->errors, index = s->config_count++;
     s->config_names[index] = name;
     if (process->config_size > 0)
-        s->configs[index] = new_process_config(s, &l->memory);
+        s->configs[index] = muster_memory_take(&l->memory, process->config_size + 1);
     if (process->config_load && process->config_load(s->configs[index], config, l->d) != 0 &&
         l->d->errors == errors)
         COMPLAIN(l, config ? config->mark : cluster->mark, "process '%s' refuses its config",
@@ -36,7 +27,7 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
 static const struct muster_doc *first_config(struct loader *l, const struct muster_doc *cluster)
 {
     const struct muster_doc *config = muster_field_value(cluster, "config");
-    if (config || l->s->group_count == 0 || l->s->groups[0].first > 0)
+    if (config || l->s->groups[l->s->group_count].count > 0)
         return config;
     struct muster_doc *empty = muster_memory_take(&l->memory, sizeof *empty);
     *empty = (struct muster_doc){.kind = MUSTER_NODE_MAPPING, .mark = cluster->mark};

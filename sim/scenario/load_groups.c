@@ -3,6 +3,7 @@
 #include "sim/scenario/scenario_inside.h"
 
 #include "config/node/member_names.h"
+#include "sim/scenario/group_changes.h"
 
 static void add_node(struct loader *l, const char *name, struct muster_mark mark)
 {
@@ -46,6 +47,10 @@ void load_groups(struct loader *l, const struct muster_doc *cluster)
 {
     struct muster_scenario *s = l->s;
     const struct muster_doc *all = muster_field_value(cluster, "groups");
+    struct muster_group *groups =
+        muster_memory_take(&l->memory, ((all ? all->children : 0) + 1) * sizeof *groups);
+    s->groups = groups;
+    groups->count = s->members;
     if (!all || !s->process ||
         muster_doc_expect(all, MUSTER_NODE_MAPPING, "groups such as {db: {run: [etcd]}}", l->d))
         return;
@@ -53,12 +58,7 @@ void load_groups(struct loader *l, const struct muster_doc *cluster)
         COMPLAIN(l, all->key_mark, "'groups' needs 'process: command'");
         return;
     }
-    struct muster_group *groups =
-        muster_memory_take(&l->memory, (all->children + 1) * sizeof *groups);
-    s->groups = groups;
-    if (!muster_field_value(cluster, "nodes") &&
-        !muster_field_value(muster_field_value(cluster, "config"), "run") &&
-        !muster_field_value(muster_field_value(cluster, "config"), "image"))
+    if (muster_cluster_has_only_groups(cluster))
         while (s->members > 0)
             s->names[--s->members] = NULL;
     for (const struct muster_doc *one = all->first; one; one = one->next) {
@@ -79,5 +79,6 @@ void load_groups(struct loader *l, const struct muster_doc *cluster)
     }
     if (s->members == 0) /* an error follows, or has been reported */
         s->names[s->members++] = "n1";
+    groups[s->group_count].count = s->group_count > 0 ? groups->first : s->members;
     s->voters = s->voters < s->members ? s->voters : s->members;
 }

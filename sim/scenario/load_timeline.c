@@ -15,6 +15,8 @@
 #define KEYS_MAX    96     /* verbs, and the keys of entries */
 #define REPEATS_MAX 100000 /* of one entry */
 
+static const char *const after_words[] = {"setup", NULL};
+
 const struct muster_field muster_entry_fields[] = {
     FIELD("at", RANGE, "when it happens; the seed samples a time from a range",
           .example = "30s..33s"),
@@ -26,6 +28,8 @@ const struct muster_field muster_entry_fields[] = {
     FIELD("nth", NUMBER, "with an event: skip the matches before this one, counted from `after`",
           INTO(muster_entry, nth), .least = 1, .most = UINT32_MAX, .otherwise = "1"),
     FIELD("after", TIME, "with an event: not before this time"),
+    FIELD("after", WORD, "… or not during a node's `setup` or its image's first start",
+          .words = after_words),
     FIELD("until", TIME,
           "with an event: waited for up to this time; with `every` and `at`: repeated as often as "
           "fits from the latest `at` to then",
@@ -114,7 +118,11 @@ static void load_event_trigger(struct loader *l, const struct muster_doc *node,
     if (at)
         COMPLAIN(l, at->key_mark,
                  "'at' is a time of its own; an event is waited for from 'after: T' on");
-    if (after && muster_doc_duration(after, 0, TIME_MAX, false, &e->at, l->d) == 0)
+    e->skips_setup = after && after->text && strcmp(after->text, after_words[0]) == 0;
+    if (e->skips_setup && !muster_host_of(l->s)->is_setting_up)
+        COMPLAIN(l, after->mark, "'after: setup' needs 'process: command' in virtual time");
+    if (after && !e->skips_setup &&
+        muster_doc_duration(after, 0, TIME_MAX, false, &e->at, l->d) == 0)
         check_end(l, after, e->at);
     const struct muster_doc *until = muster_field_value(node, "until");
     if (until && muster_doc_duration(until, 1, TIME_MAX, false, &e->until, l->d) == 0) {

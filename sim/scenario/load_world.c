@@ -87,7 +87,7 @@ const struct muster_field muster_disk_fields[] = {
           .otherwise = "1ms..3ms", .example = "1ms..3ms"),
     FIELD("tail", MAPPING, "syncs that take longer", INTO(muster_scenario, disk),
           .fields = tail_fields, .example = "{share: 1%, max: 200ms}"),
-    FIELD("file_kib", NUMBER, "KiB that a C model's file holds; a run that writes more stops",
+    FIELD("file_kib", NUMBER, "KiB that a model's file holds; a run that writes more stops",
           INTO(muster_scenario, file_kib), .usual = FILE_KIB, .least = FILE_KIB, .most = 4096),
     {0},
 };

@@ -96,8 +96,6 @@ void load_configs(struct loader *l, const struct muster_doc *cluster);
 /* The document with the contents of the files that its configs include. */
 const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,
                                         const struct muster_system *system);
-/* An empty config of the scenario's process, ready for its config_load. */
-void *new_process_config(const struct muster_scenario *s, struct muster_memory *m);
 
 /* load_script.c: a member's script, after the configs. */
 void load_script(struct loader *l, const struct muster_doc *cluster);
@@ -203,6 +201,9 @@ void lint_assumptions(const struct muster_scenario *s, struct muster_diagnostics
 bool drifts_too_far(const struct muster_scenario *s, uint32_t member, int32_t ppm);
 /* The assumption that such a target breaks, or 0. */
 uint32_t target_breaks(const struct muster_target_config *t);
+
+/* lint_keys.c */
+void lint_keys(const struct muster_scenario *s, struct muster_diagnostics *d);
 
 /* lint_expectations.c */
 void lint_expectation(const struct muster_scenario *s, const struct muster_expectation *x,

@@ -182,6 +182,7 @@ void muster_scenario_lint(const struct muster_scenario *s, struct muster_diagnos
         lint_expectation(s, &s->expect[i], d);
     lint_variables(s, "env", d);
     lint_variables(s, "parameters", d);
+    lint_keys(s, d);
     lint_assumptions(s, d);
     lint_finding(s, d);
     if (muster_host_of(s)->lint)

@@ -56,6 +56,10 @@ const char *muster_entry_idle(const struct muster_scenario *s, uint32_t entry, b
 
 const char *muster_entry_shortfall(const struct muster_entry *e, uint8_t deeds)
 {
+    const bool moves = e->verb == MUSTER_DO_DNS && e->dns.fault == MUSTER_DNS_MOVE;
+    if (deeds & MUSTER_ENTRY_CUT_SHORT && (e->verb == MUSTER_DO_STORE || moves))
+        return "cut short: a later change sets the same parameter and replaces this one while it "
+               "lasts";
     if (deeds & MUSTER_ENTRY_CUT_SHORT)
         return e->verb == MUSTER_DO_PAUSE
                    ? "cut short: a node starts during this pause, and a new process is not "

@@ -8,6 +8,7 @@ sim_sources += files(
   'cause_traits.c',
   'change_luck.c',
   'check_tally.c',
+  'disk_operations.c',
   'entry_effects.c',
   'event_filter.c',
   'exercised.c',

@@ -2,6 +2,7 @@
 /* See mistakes.h. */
 #include "sim/world/mistakes.h"
 #include "core/flat.h"
+#include "sim/redis/call.h"
 #include "sim/world/redaction.h"
 
 #include <stdio.h>
@@ -109,6 +110,33 @@ void mistake_in_command(struct muster_world *w, const struct event *e, struct mu
     }
     snprintf(text, sizeof text, "%.*s", (int)sizeof text - 1, error);
     count_mistake(w, e->process, MUSTER_MISTAKE_COMMAND, text, x->request[e->arg[0]].tag);
+}
+
+static bool waits_for_data(struct muster_bytes command)
+{
+    static const char *const always[] = {"blmove", "blmpop",   "blpop",    "brpop", "brpoplpush",
+                                         "bzmpop", "bzpopmax", "bzpopmin", NULL};
+    const struct muster_bytes name = muster_flat_first(command);
+    for (const char *const *one = always; *one; one++)
+        if (muster_text_is(name, *one))
+            return true;
+    if (!muster_text_is(name, "xread") && !muster_text_is(name, "xreadgroup"))
+        return false;
+    struct muster_flat_reader r = muster_flat_reader_of(command);
+    for (struct muster_flat_value v; muster_flat_next(&r, &v) == 0;)
+        if (v.type == MUSTER_FLAT_BULK &&
+            (muster_text_is(v.bytes, "block") || muster_text_is(v.bytes, "streams")))
+            return muster_text_is(v.bytes, "block");
+    return false;
+}
+
+void mistake_in_blocking(struct muster_world *w, const struct event *e)
+{
+    if (!w->system->handles_errors && waits_for_data((struct muster_bytes){e->data, e->size}))
+        (void)mistake_add(w, MUSTER_MISTAKE_UNSUPPORTED,
+                          "a blocking Redis command returned nil at once; a model must poll, as "
+                          "with LPOP and sleep",
+                          0);
 }
 
 void mistake_in_action(struct muster_world *w, uint32_t p, const struct muster_effect *e)

@@ -12,6 +12,8 @@ struct muster_mistake *mistake_add(struct muster_world *w, enum muster_mistake_k
                                    const char *text, uint32_t line);
 /* Redis has answered a command with an error. e: the command; reply: the error. */
 void mistake_in_command(struct muster_world *w, const struct event *e, struct muster_bytes reply);
+/* Redis has answered a command with nil, where a real one may have waited for data. */
+void mistake_in_blocking(struct muster_world *w, const struct event *e);
 /* An action has a target only because there is one for all that have none. */
 void mistake_in_action(struct muster_world *w, uint32_t p, const struct muster_effect *e);
 

@@ -325,14 +325,21 @@ static bool hides(const struct store_layer *above, const struct store_layer *bel
            (above->mode != below->mode || above->latency != below->latency);
 }
 
-/* Mark the faults that stay hidden until their `for` ends: below a permanent one, or below any if
- * they are the one that is ending (0: none is). */
-static void mark_cut_short(const struct injection *x, uint32_t ending)
+/* An entry that starts at this instant fires before one that ends. */
+static bool ends_now(const struct muster_world *w, const struct store_layer *l)
+{
+    const struct muster_entry *e = &w->scenario->timeline[l->id - 1];
+    return e->when == 0 &&
+           e->at + (w->entry[l->id - 1].rounds - 1) * e->every + l->lasts == w->now;
+}
+
+/* Mark the faults that a later one hides before their `for` ends. */
+static void mark_cut_short(const struct injection *x)
 {
     const struct store_layer *end = x->group->layer + x->group->layers;
     for (const struct store_layer *l = x->group->layer; l < end; l++)
-        for (const struct store_layer *above = l + 1; l->lasts > 0 && above < end; above++)
-            if ((l->id == ending || above->lasts == 0) && hides(above, l))
+        for (const struct store_layer *above = l + 1; above < end; above++)
+            if (l->lasts > 0 && hides(above, l) && !ends_now(x->w, l))
                 x->w->entry[l->id - 1].cut_short = true;
 }
 
@@ -352,7 +359,7 @@ bool store_entry_begin(struct muster_world *w, const struct muster_entry *e)
             continue;
         record_fault(&x, &f);
         changed = store_fault_begin(&(struct store_target){x.group, &simulated, &x}, &f);
-        mark_cut_short(&x, 0);
+        mark_cut_short(&x);
         if (changed && (!w->outside || w->host->store_clients)) /* else the host knows */
             store_changed(w, m, f.layer.id);
     }
@@ -363,7 +370,6 @@ void store_entry_end(struct muster_world *w, const struct muster_entry *e)
 {
     for (uint32_t m = 0; m < w->scenario->store.masters; m++) {
         struct injection x = {w, e, m, &w->store.group[m], &w->store.at[m]};
-        mark_cut_short(&x, entry_number(w, e));
         store_fault_end(&(struct store_target){x.group, &simulated, &x}, entry_number(w, e));
     }
 }

@@ -410,6 +410,8 @@ static void run_command(struct muster_world *w, uint32_t slot)
     if (is_error) {
         (void)store_meet_fault(w, MUSTER_STORE_ANSWER, e->other, e->process);
         mistake_in_command(w, e, reply);
+    } else if (reply.size > 0 && reply.at[0] == MUSTER_FLAT_NIL) {
+        mistake_in_blocking(w, e);
     }
     if (out.stream.used > 0)
         store_record_expired(w, e->other, muster_flat_written(&out.stream));

@@ -50,6 +50,16 @@ void timeline_schedule(struct muster_world *w, muster_time from, muster_time unt
     }
 }
 
+/* An event without a node does until every node is set up. */
+static bool belongs_to_setup(const struct muster_world *w, const struct muster_record *r)
+{
+    for (uint32_t p = 0; w->outside && p < w->scenario->members; p++)
+        if ((r->process == p || r->process == MUSTER_NOBODY) &&
+            w->host->is_setting_up(w->outside, p))
+            return true;
+    return false;
+}
+
 void timeline_on_record(struct muster_world *w, const struct muster_record *r)
 {
     const struct muster_scenario *s = w->scenario;
@@ -60,6 +70,8 @@ void timeline_on_record(struct muster_world *w, const struct muster_record *r)
             continue;
         if (e->has_of && !select_matches_record(w, &e->of, r) &&
             (r->process == MUSTER_NOBODY || !select_matches(w, &e->of, r->process)))
+            continue;
+        if (e->skips_setup && belongs_to_setup(w, r))
             continue;
         if (!event_filter_matches(w, e->filter, r) ||
             (w->entry[i].matches < e->nth && ++w->entry[i].matches < e->nth))

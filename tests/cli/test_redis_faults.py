@@ -174,7 +174,7 @@ class RedisFaults(Case):
 
     def test_a_fault_that_stays_hidden_is_reported(self):
         for later, is_reported in (("for: 20s, error: BUSY", True), ("error: BUSY", True),
-                                   ("for: 2s, error: BUSY", False), ("error: OOM", False),
+                                   ("for: 2s, error: BUSY", True), ("error: OOM", False),
                                    ("error: BUSY, on: n2", False)):
             output = self.play("for i = 1, 30 do redis('SET', 'k', 1) sleep(1000) end",
                                "{at: 1s, for: 9s, store: answer, error: OOM, on: n1}, "

@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct muster_memory memory = {0};
     struct muster_pattern p;
     char *text = muster_memory_copy(&memory, (const char *)data, size), *end = strchr(text, '\n');
-    if (end && end - text <= MUSTER_PATTERN_MAX) {
+    if (end && end - text <= 255) { /* longer ones only make libc's fallback slow */
         *end = 0;
         if (!has_nested_counts(text) && muster_pattern_compile(&p, text)) {
             if (p.step)

@@ -64,7 +64,7 @@ class ClearingUp(RealCase):
 
     def test_a_member_that_floods_its_output(self):
         self.write(STUBBORN + "yes")
-        self.assertIn("n1 floods its output", self.play(1))
+        self.assertIn("n1 floods its output", self.play(2))
         self.assert_nothing_is_left()
 
     def test_expectations_see_all_of_a_long_output(self):
@@ -74,5 +74,5 @@ class ClearingUp(RealCase):
 
     def test_a_flood_without_a_line_end(self):
         self.write(STUBBORN + "yes | tr -d '\\n'")
-        self.assertIn("n1 floods its output", self.play(1))
+        self.assertIn("n1 floods its output", self.play(2))
         self.assert_nothing_is_left()

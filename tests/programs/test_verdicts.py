@@ -269,7 +269,7 @@ class Expectations(VerdictCase):
     def test_nodes_must_be_able_to_emit_the_event(self):
         config, idle = {**LEADS, **JOBS, **READY, "events": {"bad": "x"}}, {"run": ["sleep", "99"]}
         groups = {"db": {**idle, "nodes": 2}, "later": {**idle, "configs": {"two": config}}}
-        for event in "bad", "job_done", "node_ready", "leader_elected":
+        for event in "bad", "job_done", "leader_elected":
             for version, of, code in ((2, "db", 65), (2, "db2", 65), (1, "db", 0), (2, "n1", 0),
                                       (2, "later", 0)):
                 self.write("idle", config, cluster={"groups": groups}, version=version,

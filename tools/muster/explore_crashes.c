@@ -185,9 +185,9 @@ static int fit_options(struct crash_explorer *x, const struct muster_options *o)
     if (x->options.output && muster_is_same_file(x->options.output, x->options.input))
         return muster_options_usage(o, "'-o' names the scenario itself");
     for (uint32_t p = 0; p < s->members; p++) {
-        const uint32_t group = muster_service_group_of(s, p);
+        const uint32_t group = muster_group_of(s, p);
         x->is_selected[p] = !name || strcmp(name, s->names[p]) == 0 ||
-                            (group != MUSTER_ANY && strcmp(name, s->groups[group].name) == 0);
+                            (group < s->group_count && strcmp(name, s->groups[group].name) == 0);
         has_node |= x->is_selected[p];
     }
     if (!has_node)

@@ -31,13 +31,10 @@ static void visit(struct cursor *c, struct step step)
         c->step = step;
 }
 
-/* The nodes of a group that faults may hit. After the last group come those that are in none. */
+/* The nodes of a group that faults may hit. */
 static struct muster_member_set nodes_of(const struct muster_plan_frame *f, uint32_t group)
 {
-    const struct muster_scenario *s = f->scenario;
-    struct muster_group range = {.count = s->group_count > 0 ? s->groups[0].first : s->members};
-    if (group < s->group_count)
-        range = s->groups[group];
+    const struct muster_group range = f->scenario->groups[group];
     return muster_member_set_without(
         muster_member_set_common(plan_members(f),
                                  muster_member_set_first(range.first + range.count)),

@@ -4,8 +4,10 @@
 
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_exit_quote.h"
+#include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/command/command_verdicts.h"
 #include "sim/hosts/command/service_limits.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/outside.h"
 
 #include <errno.h>
@@ -14,8 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CHECK_SECONDS 60
-#define POLL_MS       10
+#define POLL_MS 10
 
 static void take_line(void *quote, const char *line)
 {
@@ -23,9 +24,9 @@ static void take_line(void *quote, const char *line)
 }
 
 /* False if it takes too long. */
-static bool wait_for_end(struct child *c, struct service_exit_quote *quote)
+static bool wait_for_end(struct child *c, muster_dur timeout, struct service_exit_quote *quote)
 {
-    const muster_time deadline = boot_time() + CHECK_SECONDS * MUSTER_SECOND;
+    const muster_time deadline = boot_time() + timeout;
     while (!child_has_ended(c)) {
         struct pollfd output = {c->output ? watch_fd(c->output) : -1, POLLIN, 0};
         if (boot_time() > deadline)
@@ -54,14 +55,11 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
                         struct muster_memory *memory)
 {
     const struct muster_service_config *config = service_config_of(muster_world_scenario(w));
-    const char *words[MUSTER_SERVICE_WORDS_MAX + 2] = {0};
     char path[PATH_MAX], how[CHILD_END_ROOM];
     struct child child = {0};
     struct service_exit_quote quote = {0};
-    uint32_t count = 0;
-    for (; config->check.word[count]; count++)
-        words[count] = config->check.word[count];
-    words[count] = realpath(trace, path) ? path : trace;
+    const char *const last[] = {realpath(trace, path) ? path : trace, NULL};
+    const char **words = service_join_words(config->check.word, last, memory);
     const struct child_options options = {.words = words,
                                           .folder = muster_service_directory(config, &config->check,
                                                                              memory)};
@@ -77,11 +75,11 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
         fail(w, broken, "cannot start '%s': %s", words[0], strerror(-error));
         return;
     }
-    const bool has_ended = wait_for_end(&child, &quote);
+    const bool has_ended = wait_for_end(&child, config->check_timeout, &quote);
     const int status = child_kill(&child);
     service_identify(w, &muster_service_check, &quote, child_end(status, how));
     if (!has_ended)
-        fail(w, broken, "'%s' has not ended within %d s", words[0], CHECK_SECONDS);
+        muster_limit_reached(w, "'%s' has not ended in time; raise `check_timeout`", words[0]);
     else if (status != 0 && service_tests_failed(&quote.tests))
         fail(w, MUSTER_CAUSE_VIOLATION, "'%s' %s%s", words[0], child_end(status, how), quote.text);
     else if (status != 0)

@@ -9,41 +9,33 @@
 #include "sim/hosts/command/command_variables.h"
 #include "sim/world.h"
 
-extern const struct muster_property muster_check_one_leader_per_epoch;
-
 #define NOTES_MAX  MUSTER_SERVICE_NOTES_MAX
 #define BUILT_IN   (MUSTER_SERVICE_EVENT - MUSTER_NOTE_CUSTOM)
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyz0123456789_"
 
-uint32_t muster_service_group_of(const struct muster_scenario *s, uint32_t node)
+const struct muster_service_config *muster_service_config_at(const struct muster_scenario *s,
+                                                             uint32_t i)
 {
-    for (uint32_t g = 0; g < s->group_count; g++)
-        if (node - s->groups[g].first < s->groups[g].count)
-            return g;
-    return MUSTER_ANY;
+    return ((const struct muster_service_config *)s->config)->all[i];
+}
+
+const struct muster_service_config *muster_service_group_config(const struct muster_scenario *s,
+                                                                uint32_t group)
+{
+    assert(group <= s->group_count);
+    return muster_service_config_at(s, group < s->group_count ? s->config_count + group : 0);
 }
 
 const struct muster_service_config *muster_service_config_of(const struct muster_world *w,
                                                              uint32_t node)
 {
     const struct muster_scenario *s = muster_world_scenario(w);
-    const uint32_t group = muster_service_group_of(s, node);
-    const struct muster_service_config *first = s->config, *named = muster_world_config_of(w, node);
-    if (group == MUSTER_ANY)
-        return named;
-    for (uint32_t i = s->group_count; i < first->group_configs; i++)
-        if (first->groups[i].group == group && s->configs[first->groups[i].variant] == named)
-            return &first->groups[i];
-    return &first->groups[group];
-}
-
-const struct muster_service_config *muster_service_config_at(const struct muster_scenario *s,
-                                                             uint32_t i)
-{
-    const struct muster_service_config *first = s->config;
-    if (i < s->config_count)
-        return s->configs[i];
-    return i - s->config_count < first->group_configs ? &first->groups[i - s->config_count] : NULL;
+    const uint32_t group = muster_group_of(s, node);
+    const struct muster_service_config *c, *named = muster_world_config_of(w, node);
+    for (uint32_t i = 0; named->variant > 0 && (c = muster_service_config_at(s, i)); i++)
+        if (c->group == group && c->variant == named->variant)
+            return c;
+    return muster_service_group_config(s, group);
 }
 
 static void add_events(const char **names, const struct muster_doc *events,
@@ -83,12 +75,12 @@ static void mark_awaited(const struct muster_scenario *s, uint32_t g, bool *awai
     if (g == s->group_count || awaited[g])
         return;
     awaited[g] = true;
-    const struct muster_doc *after = muster_service_config_at(s, s->config_count + g)->after;
+    const struct muster_doc *after = muster_service_group_config(s, g)->after;
     for (const struct muster_doc *name = after ? after->first : NULL; name; name = name->next)
         mark_awaited(s, group_named(s, muster_service_awaited(name)), awaited);
 }
 
-/* `own` is the group that waits, or group_count for a config. */
+/* `own` is the group that waits. */
 static void check_after(const struct muster_scenario *s, const struct muster_doc *after,
                         uint32_t own, struct muster_memory *memory, struct muster_diagnostics *d)
 {
@@ -108,14 +100,13 @@ static void check_after(const struct muster_scenario *s, const struct muster_doc
     }
 }
 
-/* Check the values of `env` that differ by node. `group` is that of the config, or MUSTER_ANY. */
+/* Check the values of `env` that differ by node. */
 static void check_env(const struct muster_scenario *s, const struct muster_service_config *c,
-                      uint32_t group, struct muster_diagnostics *d)
+                      struct muster_diagnostics *d)
 {
     const char *keys[MUSTER_MEMBERS_MAX + 2] = {"default"};
-    for (uint32_t p = 0, count = 1; p < s->members; p++)
-        if (muster_service_group_of(s, p) == group)
-            keys[count++] = s->names[p];
+    const struct muster_group *group = &s->groups[c->group];
+    memcpy(keys + 1, s->names + group->first, group->count * sizeof *keys);
     for (uint32_t i = 0; i < c->env_count; i++) {
         if (c->env[i].value->kind == MUSTER_NODE_MAPPING)
             muster_doc_keys(c->env[i].value, keys, d);
@@ -128,7 +119,7 @@ static void check_commands(const struct muster_doc *commands, struct muster_diag
 {
     if (commands && commands->kind == MUSTER_NODE_MAPPING)
         for (const struct muster_doc *one = commands->first; one; one = one->next)
-            muster_service_command_load(one, &(struct muster_service_command){0}, d);
+            (void)muster_service_command_check(one, d);
 }
 
 void muster_service_add_properties(struct muster_service_config *c,
@@ -162,68 +153,79 @@ static const struct muster_doc *overridden(const struct muster_doc *group, const
     return muster_doc_merge(group, over, NULL, memory, d);
 }
 
-static void load_group_configs(struct muster_scenario *s, const struct muster_doc *groups,
-                               struct muster_memory *memory, struct muster_diagnostics *d)
+/* Make the list of all configs, each with its keys still unread. */
+static void list_configs(struct muster_scenario *s, const struct muster_doc *groups,
+                         struct muster_memory *memory, struct muster_diagnostics *d)
 {
     struct muster_service_config *first = s->config;
-    const uint32_t errors = d->errors; /* each variant would repeat those of its group */
-    first->groups =
-        muster_memory_take(memory, sizeof *first * s->config_count * s->group_count + 1);
-    for (uint32_t variant = 0; variant < s->config_count && d->errors == errors; variant++) {
+    uint32_t count = s->config_count;
+    first->all =
+        muster_memory_take(memory, (count * (s->group_count + 1) + 1) * sizeof *first->all);
+    for (uint32_t variant = 0; variant < s->config_count; variant++) {
+        first->all[variant] = s->configs[variant];
+        first->all[variant]->group = s->group_count;
+        first->all[variant]->variant = variant;
         for (uint32_t g = 0; g < s->group_count; g++) {
             const struct muster_doc *keys = muster_doc_get(groups, s->groups[g].name);
             if (variant > 0)
                 keys = overridden(keys, s->config_names[variant], memory, d);
             if (!keys)
                 continue;
-            struct muster_service_config *c = &first->groups[first->group_configs++];
-            c->version = s->version;
-            muster_service_group_load(c, keys, d);
-            c->group = g;
-            c->variant = variant;
+            struct muster_service_config *c = muster_memory_take(memory, sizeof *c);
+            *c = (struct muster_service_config){.keys = keys, .group = g, .variant = variant};
+            first->all[count++] = c;
         }
     }
+}
+
+static void load_config(const struct muster_scenario *s, struct muster_service_config *c,
+                        struct muster_memory *memory, struct muster_diagnostics *d)
+{
+    const struct muster_service_config *first = s->config;
+    const struct muster_group *group = &s->groups[c->group];
+    const uint32_t errors = d->errors;
+    c->version = s->version;
+    muster_service_group_load(c, group->name, memory, d);
+    check_env(s, c, d);
+    if (d->errors > errors)
+        return;
+    if (!group->name && c->timing != first->timing)
+        muster_refuse(d, first->keys->mark, "config '%s' cannot change 'time'",
+                      s->config_names[c->variant]);
+    if (!muster_field_value(c->keys, "run") && !c->image.name && !c->is_idle &&
+        (group->count > 0 || c->events || c->acts || muster_service_can_lead(c)))
+        muster_refuse(d, c->keys->mark,
+                      "%s needs 'run', such as run: [node, worker.js], or 'image'",
+                      group->name ? "a group" : "'config'");
 }
 
 void muster_service_configure(struct muster_scenario *s, const struct muster_doc *cluster,
                               struct muster_memory *memory, struct muster_diagnostics *d)
 {
-    static const struct muster_property *const per_term[] = {&muster_check_one_leader_per_epoch,
-                                                             NULL};
-    const struct muster_doc *config = muster_field_value(cluster, "config");
+    static const struct muster_doc refused = {.kind = MUSTER_NODE_MAPPING};
     const struct muster_doc *groups = muster_field_value(cluster, "groups");
-    struct muster_service_config *first = s->config;
+    struct muster_service_config *c, *first = s->config;
     struct muster_process *process = muster_memory_take(memory, sizeof *process);
+    struct muster_diagnostics *unheard = muster_memory_take(memory, sizeof *unheard);
     const char **names = muster_memory_take(memory, (NOTES_MAX + 1) * sizeof *names);
-    uint32_t with_term = 0, without_term = 0;
-    load_group_configs(s, groups, memory, d);
+    const uint32_t errors = d->errors;
+    memcpy(names, muster_process_command.note_names, BUILT_IN * sizeof *names);
+    first->properties = muster_service_properties;
+    list_configs(s, groups, memory, d);
+    for (uint32_t i = 0; (c = first->all[i]); i++) {
+        const bool repeats_errors = !c->keys || (c->variant > 0 && d->errors > errors);
+        c->keys = c->keys ? c->keys : &refused;
+        load_config(s, c, memory, repeats_errors ? unheard : d);
+    }
+    for (uint32_t i = 0; (c = first->all[i]); i++) {
+        add_events(names, c->events, d);
+        check_after(s, c->after, c->group, memory, d);
+    }
     if (s->group_count > 0 && first->timing != MUSTER_SERVICE_VIRTUAL_TIME)
         muster_refuse(d, groups->key_mark, "'groups' needs 'time: virtual' in 'cluster.config'");
-    memcpy(names, muster_process_command.note_names, BUILT_IN * sizeof *names);
-    for (uint32_t i = 0; muster_service_config_at(s, i); i++) {
-        const struct muster_service_config *c = muster_service_config_at(s, i);
-        const bool is_group = i >= s->config_count;
-        add_events(names, c->events, d);
-        check_after(s, c->after, is_group ? c->group : s->group_count, memory, d);
-        check_env(s, c, is_group ? c->group : MUSTER_ANY, d);
-        with_term += c->leads.term > 0;
-        without_term += c->leads.term == 0 && muster_service_can_lead(c);
-        if (is_group || !config || d->errors > 0)
-            continue;
-        if (c->timing != first->timing)
-            muster_refuse(d, config->mark, "config '%s' cannot change 'time'", s->config_names[i]);
-        if (!c->run.word[0] && !c->image.name &&
-            (muster_service_group_of(s, 0) == MUSTER_ANY || c->events || c->acts ||
-             muster_service_can_lead(c)))
-            muster_refuse(d, config->mark, "'config' needs 'run', such as run: [node, worker.js]");
-    }
     check_commands(muster_field_value(cluster, "commands"), d);
     service_check_references(s, cluster, d);
-    if (with_term > 0 && without_term > 0)
-        muster_refuse(d, cluster->mark,
-                      "a scenario has one election: every 'leads' needs a 'term', or none");
-    if (with_term > 0)
-        muster_service_add_properties(first, per_term, memory);
+    service_elections_load(s, memory, d);
     *process = muster_process_command;
     process->note_names = names;
     s->process = process;

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define TEXT_MAX  MUSTER_PATTERN_MAX /* of a pattern, a path or a key */
+#define TEXT_MAX  255 /* of a path, a key or a name */
 #define SPEED_MAX 100
 #define WAIT_MAX  (3600 * MUSTER_SECOND)
 
@@ -42,6 +42,8 @@ static const struct muster_field leads_fields[] = {
     FIELD("key", TEXT, "the node leads while it owns this string key in Redis database 0"),
     FIELD("term", NUMBER, "the capture group of `output` that holds the term",
           INTO(muster_service_config, leads.term), .least = 1, .most = TEXT_MAX, .otherwise = ""),
+    FIELD("election", TEXT, "only nodes with the same name here compete with each other",
+          .otherwise = "one for all groups"),
     FIELD("grace", TIME, "`no_stale_holder` allows this long after a pause",
           INTO(muster_service_config, leads.grace), .usual = MUSTER_SECOND, .least = 1,
           .most = WAIT_MAX),
@@ -169,6 +171,9 @@ static const struct muster_field cluster_fields[] = {
           INTO(muster_service_config, realistic_tcp), .words = tcp_models,
           BY_VERSION("realistic", "ideal")),
     FIELD("check", SCALAR, "a program that checks the trace", .form = MUSTER_FIELD_LIST),
+    FIELD("check_timeout", TIME, "the real time that `check` may take",
+          INTO(muster_service_config, check_timeout), .usual = 60 * MUSTER_SECOND,
+          .least = MUSTER_MILLISECOND, .most = WAIT_MAX),
     FIELD("redis", WORD, "in real time: muster's own Redis, or a redis-server",
           INTO(muster_service_config, redis), .words = stores),
     FIELD("speed", NUMBER, "in real time: run clocks this many times faster",
@@ -229,60 +234,72 @@ static const char *load_pattern(const struct muster_doc *mapping, const char *ke
                                 struct muster_diagnostics *d)
 {
     struct muster_pattern compiled;
-    const char *pattern = load_text(mapping, key, d);
-    if (!pattern)
+    char pattern[MUSTER_PATTERN_MAX + 1];
+    const struct muster_doc *node = muster_field_value(mapping, key);
+    if (!node || muster_doc_text(node, pattern, sizeof pattern, d) != 0)
         return NULL;
     if (muster_pattern_compile(&compiled, pattern)) {
         muster_pattern_free(&compiled);
-        return pattern;
+        return node->text;
     }
-    muster_refuse(d, muster_field_value(mapping, key)->mark,
+    muster_refuse(d, node->mark,
                   "'%.60s' is no POSIX extended regular expression: %s", pattern, compiled.error);
     return NULL;
 }
 
-void muster_service_command_load(const struct muster_doc *list, struct muster_service_command *c,
-                                 struct muster_diagnostics *d)
+bool muster_service_command_check(const struct muster_doc *list, struct muster_diagnostics *d)
 {
-    uint32_t count = 0;
     if (!list || muster_doc_expect(list, MUSTER_NODE_SEQUENCE,
                                    "a program and its arguments, such as [node, worker.js]", d))
-        return;
-    if (list->children == 0 || list->children > MUSTER_SERVICE_WORDS_MAX) {
-        muster_refuse(d, list->mark, "'%s' needs a program and at most %d arguments", list->key,
-                      MUSTER_SERVICE_WORDS_MAX - 1);
-        return;
-    }
+        return false;
+    bool is_valid = list->children > 0;
+    if (!is_valid)
+        muster_refuse(d, list->mark, "'%s' needs a program", list->key);
     for (const struct muster_doc *one = list->first; one; one = one->next)
-        if (muster_doc_expect(one, MUSTER_NODE_SCALAR, "an argument", d) == 0)
-            c->word[count++] = one->text;
-    c->file = muster_service_file_of(list);
+        is_valid &= muster_doc_expect(one, MUSTER_NODE_SCALAR, "an argument", d) == 0;
+    return is_valid;
+}
+
+struct muster_service_command muster_service_command_of(const struct muster_doc *list,
+                                                        struct muster_memory *m)
+{
+    const char **words = muster_memory_take(m, ((list ? list->children : 0) + 1) * sizeof *words);
+    size_t count = 0;
+    for (const struct muster_doc *one = list ? list->first : NULL; one; one = one->next)
+        words[count++] = one->text;
+    return (struct muster_service_command){.word = words,
+                                           .file = list ? muster_service_file_of(list) : NULL};
+}
+
+static struct muster_service_command load_command(const struct muster_doc *mapping, const char *key,
+                                                  struct muster_memory *m,
+                                                  struct muster_diagnostics *d)
+{
+    const struct muster_doc *list = muster_field_value(mapping, key);
+    return muster_service_command_of(muster_service_command_check(list, d) ? list : NULL, m);
 }
 
 static void load_run(struct muster_service_config *c, const struct muster_doc *mapping,
-                     struct muster_diagnostics *d)
+                     struct muster_memory *m, struct muster_diagnostics *d)
 {
     static const char *const of_programs[] = {"ready",    "leads",      "acts",
                                               "protocol", "post_start", NULL};
     const struct muster_doc *idle = muster_field_value(mapping, "idle");
-    if (c->is_idle)
+    c->run = load_command(mapping, "run", m, d);
+    if (c->is_idle && !c->run.file)
         c->run.file = muster_service_file_of(idle);
-    muster_service_command_load(muster_field_value(mapping, "run"), &c->run, d);
     for (const char *const *key = of_programs; *key && c->is_idle; key++)
         if (muster_field_value(mapping, *key))
             muster_refuse(d, idle->mark, "an idle group starts no program; remove '%s'", *key);
 }
 
 static void load_env(const struct muster_doc *env, struct muster_service_config *c,
-                     struct muster_diagnostics *d)
+                     struct muster_memory *m, struct muster_diagnostics *d)
 {
     if (!env || muster_doc_expect(env, MUSTER_NODE_MAPPING, "variables such as {TTL: 3000}", d))
         return;
+    c->env = muster_memory_take(m, (env->children + 1) * sizeof *c->env);
     for (const struct muster_doc *one = env->first; one; one = one->next) {
-        if (c->env_count == MUSTER_SERVICE_VARIABLES_MAX) {
-            muster_refuse(d, one->key_mark, "more than %d variables", MUSTER_SERVICE_VARIABLES_MAX);
-            return;
-        }
         if (!one->key[0] || strchr(one->key, '='))
             muster_refuse(d, one->key_mark, "'%.60s' is no name of a variable", one->key);
         else if (one->kind == MUSTER_NODE_MAPPING || /* checked when the nodes are known */
@@ -314,6 +331,8 @@ static void load_leads(const struct muster_doc *leads, struct muster_service_con
     c->leads.until = load_pattern(leads, "until", d);
     c->leads.url = load_text(leads, "url", d);
     c->leads.key = load_text(leads, "key", d);
+    const char *election = load_text(leads, "election", d);
+    c->leads.election = election ? election : "";
     if (output + url + key != 1)
         muster_refuse(d, leads->mark, "'leads' needs exactly one of 'output', 'url' and 'key'");
     else if (!output && muster_field_value(leads, "until"))
@@ -363,7 +382,6 @@ static void load_ready(const struct muster_doc *ready, struct muster_service_con
     const int probes = !!command + !!url + !!muster_field_value(ready, "port");
     c->ready.is_given = !c->ready.at_once;
     c->ready.output = load_pattern(ready, "output", d);
-    muster_service_command_load(command, &c->ready.command, d);
     c->ready.command.file = c->run.file; /* it runs where the program does */
     if (url && load_text(ready, "url", d) && !parse_ready_url(url->text, c))
         muster_refuse(d, url->mark,
@@ -414,22 +432,26 @@ static void use_version_2_defaults(struct muster_service_config *c)
 
 /* more: the keys that the mapping may have besides `fields`. */
 static void load_program(struct muster_service_config *c, const struct muster_doc *mapping,
-                         const struct muster_field *more, struct muster_diagnostics *d)
+                         const struct muster_field *more, struct muster_memory *m,
+                         struct muster_diagnostics *d)
 {
     const struct muster_doc *acts = muster_field_value(mapping, "acts");
     const struct muster_doc *ready = muster_field_value(mapping, "ready");
     const struct muster_doc *directory = muster_field_value(mapping, "directory");
     muster_fields_default(fields, c);
+    muster_fields_default(more, c);
     if (c->version >= 2)
         use_version_2_defaults(c);
     muster_fields_check(&(struct muster_field_tables){{fields, more}}, mapping, d);
     muster_fields_load(fields, mapping, c, d);
     muster_fields_load(more, mapping, c, d);
-    load_run(c, mapping, d);
-    muster_service_command_load(muster_field_value(mapping, "setup"), &c->setup, d);
-    load_env(muster_field_value(mapping, "env"), c, d);
-    muster_service_root_load(&c->root, mapping, d);
-    c->keys = mapping;
+    load_run(c, mapping, m, d);
+    c->setup = load_command(mapping, "setup", m, d);
+    c->check = load_command(mapping, "check", m, d);
+    c->ready.command = load_command(ready, "command", m, d);
+    load_env(muster_field_value(mapping, "env"), c, m, d);
+    muster_service_root_load(&c->root, mapping, m, d);
+    c->network = muster_field_value(mapping, "network");
     muster_service_image_load(c, mapping, d);
     load_leads(muster_field_value(mapping, "leads"), c, d);
     if (acts && acts->kind == MUSTER_NODE_MAPPING)
@@ -459,17 +481,6 @@ static void load_program(struct muster_service_config *c, const struct muster_do
         (void)load_pattern(c->events, e->key, d);
 }
 
-void muster_service_group_load(struct muster_service_config *c, const struct muster_doc *mapping,
-                               struct muster_diagnostics *d)
-{
-    load_program(c, mapping, group_fields, d);
-    c->network = muster_field_value(mapping, "network");
-    if (!muster_field_value(mapping, "run") && !muster_field_value(mapping, "image") && !c->is_idle)
-        muster_refuse(d, mapping->mark, "a group needs 'run', such as run: [etcd], or 'image'");
-    if (c->leads.key)
-        muster_refuse(d, mapping->mark, "'leads.key' works only in 'cluster.config'");
-}
-
 static void check_timing(const struct muster_service_config *c, const struct muster_doc *mapping,
                          struct muster_diagnostics *d)
 {
@@ -494,13 +505,18 @@ static void check_timing(const struct muster_service_config *c, const struct mus
                       "a redis-server goes by the real time; leave out 'speed' or 'redis: real'");
 }
 
+void muster_service_group_load(struct muster_service_config *c, bool has_name,
+                               struct muster_memory *m, struct muster_diagnostics *d)
+{
+    load_program(c, c->keys, has_name ? group_fields : cluster_fields, m, d);
+    if (!has_name)
+        check_timing(c, c->keys, d);
+}
+
 int muster_service_config_load(void *config, const struct muster_doc *mapping,
                                struct muster_diagnostics *d)
 {
     struct muster_service_config *c = config;
-    const uint32_t errors = d->errors;
-    muster_fields_default(cluster_fields, c);
-    c->properties = muster_service_properties;
     if (!mapping)
         return muster_refuse(d, (struct muster_mark){0},
                              "'process: command' needs a program, such as "
@@ -508,8 +524,6 @@ int muster_service_config_load(void *config, const struct muster_doc *mapping,
     if (muster_doc_expect(mapping, MUSTER_NODE_MAPPING,
                           "a mapping such as {run: [node, worker.js]}", d))
         return MUSTER_E_INVALID;
-    load_program(c, mapping, cluster_fields, d);
-    muster_service_command_load(muster_field_value(mapping, "check"), &c->check, d);
-    check_timing(c, mapping, d);
-    return d->errors == errors ? 0 : MUSTER_E_INVALID;
+    c->keys = mapping;
+    return 0;
 }

@@ -36,5 +36,5 @@ void muster_service_image_load(struct muster_service_config *c, const struct mus
     if (c->image.workdir && c->image.workdir->text[0] != '/')
         muster_refuse(d, c->image.workdir->mark, "'workdir' is an absolute path in the image");
     if (args && (args->kind != MUSTER_NODE_SEQUENCE || args->first))
-        muster_service_command_load(args, &c->image.args, d);
+        (void)muster_service_command_check(args, d);
 }

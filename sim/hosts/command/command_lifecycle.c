@@ -61,8 +61,7 @@ static void check_hook(const struct muster_service_config *c, const struct muste
     const struct muster_doc *env = muster_field_part(muster_service_hook_fields, hook, "env", d);
     const struct muster_doc *user = muster_field_value(hook, "user");
     const struct muster_doc *workdir = muster_field_value(hook, "workdir");
-    muster_service_command_load(muster_field_value(hook, "run"),
-                                &(struct muster_service_command){0}, d);
+    (void)muster_service_command_check(muster_field_value(hook, "run"), d);
     if (user && (!user->text || !c->image.name))
         muster_refuse(d, user->mark, "'user' is USER or USER:GROUP, and needs 'image'");
     if (workdir && (!workdir->text || workdir->text[0] != '/'))

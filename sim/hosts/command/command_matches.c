@@ -52,14 +52,12 @@ static void describe(const struct muster_scenario *s, uint32_t config, const cha
 {
     char owner[64] = "";
     const struct muster_service_config *c = muster_service_config_at(s, config);
-    if (c->variant > 0)
-        (void)snprintf(owner, sizeof owner, " of config '%.20s' of '%.20s'",
-                       s->config_names[c->variant], s->groups[c->group].name);
-    else if (config > MUSTER_CONFIGS_MAX || config >= s->config_count)
-        (void)snprintf(owner, sizeof owner, " of group '%.48s'",
-                       s->groups[config - s->config_count].name);
-    else if (config > 0)
-        (void)snprintf(owner, sizeof owner, " of config '%.48s'", s->config_names[config]);
+    const char *group = s->groups[c->group].name, *variant = s->config_names[c->variant];
+    if (group && variant)
+        (void)snprintf(owner, sizeof owner, " of config '%.20s' of '%.20s'", variant, group);
+    else if (group || variant)
+        (void)snprintf(owner, sizeof owner, " of %s '%.48s'", group ? "group" : "config",
+                       group ? group : variant);
     (void)snprintf(goal, GOAL_SIZE, "`%.7s%.64s`%s" SERVICE_UNMATCHED, key, name, owner);
 }
 

@@ -13,7 +13,7 @@ struct service_matches {
     struct config_matches {
         bool has_started, has_led;
         uint8_t notes[MUSTER_SERVICE_NOTES_MAX / 8]; /* a bit each, from MUSTER_NOTE_CUSTOM on */
-    } of[(1 + MUSTER_CONFIGS_MAX) * (1 + MUSTER_MEMBERS_MAX)]; /* as in muster_service_config_at */
+    } of[MUSTER_SERVICE_CONFIGS_MAX]; /* as in muster_service_config_at */
 };
 
 /* A node has started (MUSTER_IN_START), or has a record of another kind. */

@@ -67,7 +67,7 @@ static void load_mount(struct muster_service_mount *m, const struct muster_doc *
 }
 
 void muster_service_root_load(struct muster_service_root *root, const struct muster_doc *mapping,
-                              struct muster_diagnostics *d)
+                              struct muster_memory *m, struct muster_diagnostics *d)
 {
     const char *given = load_string(mapping, "root", "private, shared or a directory", d);
     const struct muster_doc *mounts = muster_field_value(mapping, "mounts");
@@ -86,10 +86,7 @@ void muster_service_root_load(struct muster_service_root *root, const struct mus
         return;
     if (!root->lower && !muster_field_value(mapping, "image"))
         muster_refuse(d, mounts->key_mark, "'mounts' needs 'root: private'");
-    if (mounts->children > MUSTER_SERVICE_MOUNTS_MAX) {
-        muster_refuse(d, mounts->key_mark, "more than %d mounts", MUSTER_SERVICE_MOUNTS_MAX);
-        return;
-    }
+    root->mount = muster_memory_take(m, (mounts->children + 1) * sizeof *root->mount);
     for (const struct muster_doc *one = mounts->first; one; one = one->next) {
         /* A mount must come after those that contain it. */
         uint32_t at = root->mount_count++;

@@ -5,9 +5,8 @@
 #define MUSTER_SIM_COMMAND_COMMAND_MOUNTS_H
 
 #include "config/document.h"
+#include "config/yaml/memory.h"
 #include "core/base/field.h"
-
-#define MUSTER_SERVICE_MOUNTS_MAX 32
 
 /* The strings live as long as the scenario. */
 struct muster_service_root {
@@ -17,7 +16,7 @@ struct muster_service_root {
         const char *host, *volume; /* with both, the volume starts as a copy */
         bool is_writable, is_collected, is_tmpfs, is_shared;
         uint32_t uid, gid; /* of the files from the host */
-    } mount[MUSTER_SERVICE_MOUNTS_MAX];
+    } *mount;
     uint32_t mount_count;
 };
 
@@ -25,6 +24,6 @@ extern const struct muster_field muster_service_mount_fields[];
 
 /* Read both keys from a config or group. root->lower holds the default. */
 void muster_service_root_load(struct muster_service_root *root, const struct muster_doc *mapping,
-                              struct muster_diagnostics *d);
+                              struct muster_memory *m, struct muster_diagnostics *d);
 
 #endif

@@ -80,7 +80,7 @@ const struct muster_property muster_service_runs = {
     .rule = "every member starts, runs until it is told to stop (unless it may exit), and then "
             "stops (if `slow_stop: fail`)",
     .explain = "A member could not be started, "
-               "exited by itself, ignored its stop signal, or flooded its output.",
+               "exited by itself, or ignored its stop signal.",
     .class = MUSTER_SAFETY,
     .by_default = true,
     .kinds = failures,
@@ -232,11 +232,6 @@ bool muster_service_is_virtual(const struct muster_scenario *s)
     return runs(s) && c && c->timing == MUSTER_SERVICE_VIRTUAL_TIME;
 }
 
-static void set_version(void *config, uint32_t version)
-{
-    ((struct muster_service_config *)config)->version = version;
-}
-
 static void load_properties(struct muster_scenario *s, const struct muster_script_text *text,
                             struct muster_memory *memory, struct muster_diagnostics *d)
 {
@@ -248,15 +243,6 @@ static void load_properties(struct muster_scenario *s, const struct muster_scrip
 static const struct muster_property *const *properties(const struct muster_scenario *s)
 {
     return ((const struct muster_service_config *)s->config)->properties;
-}
-
-static bool implies_one_leader(const struct muster_scenario *s)
-{
-    const struct muster_service_config *c;
-    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++)
-        if (c->leads.output || c->leads.url)
-            return c->leads.term == 0;
-    return false;
 }
 
 static bool emits(const struct muster_scenario *s, uint16_t kind)
@@ -281,12 +267,12 @@ const struct muster_host muster_host_command = {
     .config_keys = &muster_service_config_keys,
     .group_keys = &muster_service_group_keys,
     .embed_files = muster_service_embed_files,
-    .set_version = set_version,
     .load = load_properties,
     .configure = muster_service_configure,
     .pin_paths = muster_service_pin_paths,
     .properties = properties,
-    .implies_one_leader = implies_one_leader,
+    .implies_one_leader = service_implies_one_leader,
+    .election_of = service_election_of,
     .emits = emits,
     .validate = service_check_expectations,
 };

@@ -8,8 +8,7 @@
 #include "sim/hosts/command/command_mounts.h"
 #include "sim/hosts/lua/script.h"
 
-#define MUSTER_SERVICE_WORDS_MAX     64 /* of a command line */
-#define MUSTER_SERVICE_VARIABLES_MAX 64
+#define MUSTER_SERVICE_CONFIGS_MAX   ((1 + MUSTER_CONFIGS_MAX) * (1 + MUSTER_MEMBERS_MAX))
 #define MUSTER_SERVICE_NOTES_MAX     256 /* that the trace format can name */
 #define MUSTER_SERVICE_COMMAND_EVERY (500 * MUSTER_MILLISECOND) /* the default of a probe */
 
@@ -28,12 +27,13 @@ enum muster_service_note {
 
 /* A command line. The texts live as long as the scenario. */
 struct muster_service_command {
-    const char *word[MUSTER_SERVICE_WORDS_MAX + 1]; /* ends with null; empty: none is given */
+    const char *const *word; /* ends with null; empty: none is given */
     const char *file; /* that names it; the command runs in the folder of this file */
     uint32_t literal; /* so many of the first words come from an image, and have no variables */
 };
 
-/* What `process: command` makes of `cluster.config`. A text that was not given is null. */
+/* One config of a group; `cluster.config` is that of the group without a name. A text
+ * that was not given is null. */
 struct muster_service_config {
     uint32_t version; /* of the scenario; set before any key is read */
     struct muster_service_command run, setup, check;
@@ -56,23 +56,23 @@ struct muster_service_config {
     bool is_test;                   /* `test`, which implies `ready.exits` */
     uint32_t port;                  /* its value; 0: the host gives each node another */
     uint32_t stop_signal;           /* an index for muster_service_stop_signal */
-    struct {
+    struct muster_service_variable {
         const char *name;
         const struct muster_doc *value; /* a scalar, or scalars by node name and `default` */
-    } env[MUSTER_SERVICE_VARIABLES_MAX];
+    } *env;
     uint32_t env_count;
     struct {
         const char *output, *until; /* patterns */
         const char *url;            /* a path at the member's PORT */
         uint32_t status;
         const char *key;
+        const char *election; /* empty: the default one */
         uint32_t term; /* a capture group of `output`; 0: none */
         muster_dur grace;
     } leads;
     struct muster_service_root root;
     struct {
         const struct muster_doc *name, *id, *user, *workdir;
-        struct muster_service_command args;
         bool has_durable_start, recreates;
         /* Set before the first run, when the image also completes `run`, `ready` and `root`. */
         const struct muster_image *loaded;
@@ -83,7 +83,7 @@ struct muster_service_config {
     uint32_t speed;
     uint32_t realistic_tcp, has_dns;
     const struct muster_doc *aliases;
-    muster_dur stop_timeout;
+    muster_dur stop_timeout, check_timeout;
     uint32_t allows_slow_stop, warns_of_children;
     muster_dur restart_after; /* 0: a member that exits by itself fails the run */
     struct {
@@ -95,10 +95,9 @@ struct muster_service_config {
     bool keeps_stdin_open;
     uint32_t timing;          /* enum muster_service_timing */
     uint32_t protocol;        /* enum muster_service_protocol */
-    uint32_t group, variant; /* of a group's config: the indexes of its group and of its name */
+    uint32_t group, variant; /* the indexes of its group and of its name */
     /* Only in a scenario's first config: */
-    struct muster_service_config *groups; /* one for each group, then their `configs` */
-    uint32_t group_configs;               /* all of those */
+    struct muster_service_config **all; /* see muster_service_config_at */
     const struct muster_property *const *properties; /* ends with null */
 };
 
@@ -130,7 +129,7 @@ static inline bool muster_service_can_lead(const struct muster_service_config *c
     return c->leads.output || c->leads.url || c->leads.key;
 }
 
-/* As config_load in struct muster_process. */
+/* As config_load in struct muster_process. It only sets `keys`, for muster_service_configure. */
 int muster_service_config_load(void *config, const struct muster_doc *mapping,
                                struct muster_diagnostics *d);
 
@@ -139,12 +138,14 @@ int muster_service_stop_signal(const struct muster_service_config *c);
 const char *muster_service_stop_signal_name(const struct muster_service_config *c);
 /* Accepts "SIGINT", "int" and "2". Returns false for a signal that `stop` cannot send. */
 bool muster_service_set_stop_signal(struct muster_service_config *c, const char *name);
-/* Load a list of a program and its arguments into a zeroed *c. `list` may be null. */
-void muster_service_command_load(const struct muster_doc *list, struct muster_service_command *c,
-                                 struct muster_diagnostics *d);
-/* Load a value of `cluster.groups`. */
-void muster_service_group_load(struct muster_service_config *c, const struct muster_doc *mapping,
-                               struct muster_diagnostics *d);
+/* Whether it is a list of a program and its arguments. Null is not, but is no error. */
+bool muster_service_command_check(const struct muster_doc *list, struct muster_diagnostics *d);
+/* The command of such a list, in *m; empty for null. */
+struct muster_service_command muster_service_command_of(const struct muster_doc *list,
+                                                        struct muster_memory *m);
+/* Load c->keys. The group without a name also holds the settings of the whole cluster. */
+void muster_service_group_load(struct muster_service_config *c, bool has_name,
+                               struct muster_memory *m, struct muster_diagnostics *d);
 
 /* ---- command_cluster.c ---- */
 
@@ -155,8 +156,9 @@ void muster_service_configure(struct muster_scenario *s, const struct muster_doc
 void muster_service_add_properties(struct muster_service_config *c,
                                    const struct muster_property *const *more,
                                    struct muster_memory *memory);
-/* The index of a node's group, or MUSTER_ANY. */
-uint32_t muster_service_group_of(const struct muster_scenario *s, uint32_t node);
+/* The config that a group starts with. */
+const struct muster_service_config *muster_service_group_config(const struct muster_scenario *s,
+                                                                uint32_t group);
 /* The config that a node has now. */
 const struct muster_service_config *muster_service_config_of(const struct muster_world *w,
                                                              uint32_t node);
@@ -164,10 +166,25 @@ const struct muster_service_config *muster_service_config_of(const struct muster
 const struct muster_service_config *muster_service_config_at(const struct muster_scenario *s,
                                                              uint32_t i);
 
+/* ---- command_elections.c ---- */
+
+/* Check that the `leads` of each election agree, and add the property for terms. */
+void service_elections_load(struct muster_scenario *s, struct muster_memory *memory,
+                            struct muster_diagnostics *d);
+/* As in struct muster_host. */
+bool service_implies_one_leader(const struct muster_scenario *s);
+uint32_t service_election_of(const struct muster_world *w, uint32_t node, bool by_term);
+/* Whether two nodes take part in the same election. */
+bool service_are_rivals(const struct muster_world *w, uint32_t a, uint32_t b);
+
 /* ---- command_expectations.c ---- */
 
 /* Reject expectations of an event that their nodes have no key for. Version 1 only warns. */
 void service_check_expectations(const struct muster_scenario *s, struct muster_diagnostics *d);
+
+/* Whether a node without `ready` is to emit node_ready now. It does if something waits for that
+ * event which names the node or its group, or which no node with `ready` could satisfy. */
+bool service_awaits_ready(const struct muster_world *w, uint32_t node, muster_time now);
 
 /* ---- command_files.c ---- */
 

@@ -67,7 +67,7 @@ static void see(void *self, struct muster_world *w, const struct muster_record *
     }
     for (uint32_t p = 0; r->kind == NOTE(LEADER_ELECTED) && p < muster_world_members(w); p++) {
         const bool is_held = all[p].is_paused || r->time < all[p].stalled_until;
-        if (p != r->process && all[p].leads && is_held) {
+        if (p != r->process && all[p].leads && is_held && service_are_rivals(w, p, r->process)) {
             all[p].is_replaced = true;
             all[p].replaced = r->number;
             all[p].successor = r->process;

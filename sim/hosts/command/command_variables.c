@@ -113,18 +113,14 @@ static void set_from_config(struct service_environment *e, const struct muster_s
 void service_environment_finish(struct service_environment *e, const struct muster_scenario *s,
                                 const struct muster_service_config *c, uint32_t node)
 {
-    bool visited[MUSTER_SERVICE_VARIABLES_MAX] = {0};
+    bool *visited = muster_memory_take(&e->memory, (c->env_count + 1) * sizeof *visited);
+    const struct muster_group *group = &s->groups[c->group];
     const char *peers = "";
-    unsigned position = 0;
     char index[16];
-    assert(node < s->members);
-    for (uint32_t p = 0; p < s->members; p++) {
-        if (muster_service_group_of(s, p) != muster_service_group_of(s, node))
-            continue;
-        peers = join(e, peers, ' ', s->names[p]);
-        position += p <= node;
-    }
-    (void)snprintf(index, sizeof index, "%u", position);
+    assert(node - group->first < group->count);
+    for (uint32_t i = 0; i < group->count; i++)
+        peers = join(e, peers, ' ', s->names[group->first + i]);
+    (void)snprintf(index, sizeof index, "%u", node - group->first + 1);
     service_environment_set(e, "MUSTER_NODE", s->names[node]);
     service_environment_set(e, "MUSTER_INDEX", index);
     service_environment_set(e, "MUSTER_PEERS", peers + strspn(peers, " "));
@@ -184,10 +180,27 @@ const char *service_expand(struct service_environment *e, const char *text)
     return t.at;
 }
 
+size_t service_count_words(const char *const *words)
+{
+    size_t count = 0;
+    while (words && words[count])
+        count++;
+    return count;
+}
+
+const char **service_join_words(const char *const *a, const char *const *b, struct muster_memory *m)
+{
+    const size_t first = service_count_words(a), count = first + service_count_words(b);
+    const char **words = muster_memory_take(m, (count + 1) * sizeof *words);
+    for (size_t i = 0; i < count; i++)
+        words[i] = i < first ? a[i] : b[i - first];
+    return words;
+}
+
 const char *const *service_expand_command(struct service_environment *e,
                                           const struct muster_service_command *command)
 {
-    const char **words = muster_memory_take(&e->memory, sizeof command->word);
+    const char **words = service_join_words(command->word, NULL, &e->memory);
     for (size_t i = 0; command->word[i]; i++)
         words[i] = i < command->literal ? command->word[i] : service_expand(e, command->word[i]);
     return words;

@@ -37,6 +37,11 @@ const char *service_expand(struct service_environment *e, const char *text);
 const char *const *service_expand_command(struct service_environment *e,
                                           const struct muster_service_command *command);
 
+/* Lists of words are null-terminated; null counts as empty. Joining copies only the pointers. */
+size_t service_count_words(const char *const *words);
+const char **service_join_words(const char *const *a, const char *const *b,
+                                struct muster_memory *m);
+
 /* Whether any text in a document, which may be null, has $(NAME), ${NAME} or $NAME. */
 bool service_mentions_variable(const struct muster_doc *node, const char *name);
 /* Report references in a document, which may be null, that look misspelled. */

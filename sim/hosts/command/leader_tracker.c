@@ -70,7 +70,7 @@ static bool is_confirmed(const struct leader_tracker *t, uint32_t node)
     for (uint32_t p = 0; p < t->world->scenario->members; p++) {
         const struct leader_belief *other = &t->node[p];
         if (p != node && other->leads && is_polled(t, p) && !other->is_waking &&
-            other->yes_asked < t->node[node].first_yes)
+            other->yes_asked < t->node[node].first_yes && service_are_rivals(t->world, p, node))
             return false;
     }
     return true;

@@ -13,7 +13,7 @@
 
 #include <regex.h>
 
-#define MUSTER_PATTERN_MAX 255 /* bytes */
+#define MUSTER_PATTERN_MAX 8192 /* bytes; this bounds the parser's recursion */
 
 struct muster_pattern {
     size_t groups;     /* capture groups */

@@ -5,11 +5,18 @@
 
 #include "sim/redis/server/resp.h"
 
-#define TRAFFIC_ROOM 8192
+struct muster_scenario;
 
-/* A command as traces show it: flat, and shortened to fit into `room`. */
-struct muster_bytes traffic_command(const struct muster_bytes *word, uint32_t count,
-                                    uint8_t room[TRAFFIC_ROOM]);
+/* The bytes of each string that records keep. */
+size_t traffic_kept_size(const struct muster_scenario *s);
+/* A command or reply as traces show it: flat, and shortened unless the scenario has a `check` or
+ * sets `trace_payloads`. It lives in *room until the next call; the caller frees room->at. */
+struct muster_bytes traffic_command(const struct muster_scenario *s,
+                                    const struct muster_bytes *word, uint32_t count,
+                                    struct muster_buffer *room);
+/* Reads the first reply in `wire`. Returns and sets *ret_size as muster_resp_read_reply does. */
+int traffic_reply(const struct muster_scenario *s, struct muster_bytes wire,
+                  struct muster_buffer *room, struct muster_bytes *ret_reply, size_t *ret_size);
 /* SUBSCRIBE, PSUBSCRIBE or SSUBSCRIBE */
 bool traffic_is_subscription(struct muster_bytes name);
 

@@ -27,6 +27,15 @@ static bool can_judge_service(const struct muster_scenario *s,
            property == &muster_workload_runs;
 }
 
+static bool leads_only_by_key(const struct muster_scenario *s)
+{
+    const struct muster_service_config *c;
+    bool has_key = false;
+    for (uint32_t i = 0; (c = muster_service_config_at(s, i)); i++)
+        has_key |= c->leads.key != NULL;
+    return has_key && !service_implies_one_leader(s);
+}
+
 const char *why_not_service(const struct muster_scenario *s)
 {
     if (s->target_count > 0 || s->health_count > 0)
@@ -37,8 +46,7 @@ const char *why_not_service(const struct muster_scenario *s)
                    "`one_leader`? Beside it, `always` takes `no_job_twice`, `service_runs`, "
                    "`no_stale_holder`, `assertions_hold`, `check` and those of a `workload`";
     for (uint32_t i = 0; i < s->property_count; i++)
-        if (s->properties[i].property == &muster_check_one_leader &&
-            service_config_of(s)->leads.key)
+        if (s->properties[i].property == &muster_check_one_leader && leads_only_by_key(s))
             return "a key has one owner, so `one_leader` could not fail; let `leads` tell what the "
                    "member believes, by `output` or `url`";
     return NULL;

@@ -9,7 +9,7 @@
 #define MESSAGE_MAX 8192
 #define FILE_NUMBER 0
 #define FILE_HEAD   4 /* bytes: how long the text is, so that a shorter one replaces a longer one */
-#define FILE_MAX    (MUSTER_DISK_READ_MAX - FILE_HEAD)
+#define FILE_MAX    ((2 << 20) - FILE_HEAD) /* the world's largest buffer */
 #define NOT_AFTER   (UINT64_C(4000) * 86400 * MUSTER_SECOND) /* whoever has no lease: never */
 #define ACTION_TIME (30 * MUSTER_SECOND)
 
@@ -117,7 +117,9 @@ static int begin_disk(lua_State *l, enum muster_disk_operation operation, const 
     e->tag = ++script_member_of(l)->tags;
     e->disk.operation = operation;
     e->disk.file = FILE_NUMBER;
-    if (size > 0)
+    if (size > MUSTER_DISK_READ_MAX) /* see call_disk_write */
+        e->data = (struct muster_bytes){data, size};
+    else if (size > 0)
         script_effect_data(l, e, data, size);
     return script_task_wait(l, SCRIPT_DISK, e->tag, MUSTER_NEVER);
 }
@@ -125,11 +127,13 @@ static int begin_disk(lua_State *l, enum muster_disk_operation operation, const 
 static int call_disk_write(lua_State *l)
 {
     size_t size;
-    uint8_t bytes[FILE_HEAD + FILE_MAX];
+    uint8_t small[MUSTER_DISK_READ_MAX];
     const char *text = luaL_checklstring(l, 1, &size);
     if (size > FILE_MAX)
         return script_fail(script_at_limit(l, SCRIPT_FIXED), "disk.write() takes at most %d bytes",
                            FILE_MAX);
+    /* A large file does not fit into the effects, so the waiting task's stack keeps it. */
+    uint8_t *bytes = FILE_HEAD + size > sizeof small ? lua_newuserdata(l, FILE_HEAD + size) : small;
     muster_flat_put_u32(bytes, (uint32_t)size);
     memcpy(bytes + FILE_HEAD, text, size);
     return begin_disk(l, MUSTER_DISK_WRITE, bytes, FILE_HEAD + size);

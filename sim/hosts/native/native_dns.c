@@ -19,6 +19,7 @@ struct native_move {
     struct native_move *earlier;
     const struct muster_entry *entry; /* null once it has ended */
     uint32_t from, to;
+    muster_time ends;
 };
 
 /* ---- the scenario's aliases ---- */
@@ -26,15 +27,14 @@ struct native_move {
 /* The first in the list of aliases of a node's group, or null. */
 static const struct muster_doc *aliases_of(const struct muster_scenario *s, uint32_t node)
 {
-    const uint32_t group = muster_service_group_of(s, node);
     const struct muster_doc *list =
-        muster_service_config_at(s, group == MUSTER_ANY ? 0 : s->config_count + group)->aliases;
+        muster_service_group_config(s, muster_group_of(s, node))->aliases;
     return list ? list->first : NULL;
 }
 
 static bool is_first_of_group(const struct muster_scenario *s, uint32_t node)
 {
-    return node == 0 || muster_service_group_of(s, node) != muster_service_group_of(s, node - 1);
+    return node == s->groups[muster_group_of(s, node)].first;
 }
 
 /* The name that NAME, {all: NAME} or {each: PREFIX} gives a node; else null. It may live in *m. */
@@ -43,12 +43,11 @@ static const char *name_of(const struct muster_scenario *s, const struct muster_
 {
     const struct muster_doc *all = muster_doc_get(alias, "all");
     const struct muster_doc *each = muster_doc_get(alias, "each");
-    const uint32_t group = muster_service_group_of(s, node);
     if (alias->children != 1)
         return alias->text;
     if (each && each->text)
         return muster_tool_format(m, "%s%u", each->text,
-                                  node + 1 - (group == MUSTER_ANY ? 0 : s->groups[group].first));
+                                  node + 1 - s->groups[muster_group_of(s, node)].first);
     return all ? all->text : NULL;
 }
 
@@ -123,9 +122,8 @@ static void check_aliases(const struct muster_scenario *s, uint32_t node,
 /* The node that a group's `network` leads to; MUSTER_ANY for an unknown name or a cycle. */
 static uint32_t network_owner(const struct muster_scenario *s, uint32_t group)
 {
-    const struct muster_service_config *config = s->config;
     for (uint32_t steps = 0; steps < s->group_count && group < s->group_count; steps++) {
-        const struct muster_doc *name = config->groups[group].network;
+        const struct muster_doc *name = muster_service_group_config(s, group)->network;
         if (!name)
             return s->groups[group].first;
         for (group = 0; group < s->group_count; group++)
@@ -139,13 +137,13 @@ void native_dns_validate(const struct muster_scenario *s, struct muster_diagnost
 {
     const struct muster_service_config *config = s->config;
     uint32_t node;
-    if (config->aliases && muster_service_group_of(s, 0) != MUSTER_ANY)
+    if (config->aliases && s->groups[config->group].count == 0)
         muster_refuse(d, config->aliases->mark, "all nodes are in groups; move 'aliases' to one");
     for (uint32_t p = 0; p < s->members; p++)
         check_aliases(s, p, d);
     for (uint32_t g = 0; g < s->group_count; g++)
-        if (config->groups[g].network && network_owner(s, g) == MUSTER_ANY)
-            muster_refuse(d, config->groups[g].network->mark,
+        if (muster_service_group_config(s, g)->network && network_owner(s, g) == MUSTER_ANY)
+            muster_refuse(d, muster_service_group_config(s, g)->network->mark,
                           "'network' names another group, whose own 'network' does not lead back");
     for (uint32_t i = 0; i < s->entry_count; i++) {
         const struct muster_entry *e = &s->timeline[i];
@@ -189,14 +187,19 @@ static struct native_move current_move(const struct native_run *run, const char 
 void native_move_alias(void *self, uint32_t node, const struct muster_entry *e)
 {
     struct native_run *run = self;
-    const uint32_t from = current_move(run, e->dns.alias).to;
+    const struct native_move before = current_move(run, e->dns.alias);
+    const uint32_t from = before.to;
     assert(from < run->scenario->members);
     for (struct native_move *m = run->moves; m; m = m->earlier)
         m->entry = m->entry == e ? NULL : m->entry;
     if (node != MUSTER_ANY) {
         struct native_move *m = muster_memory_take(&run->memory, sizeof *m);
         *m = (struct native_move){.earlier = run->moves, .entry = e, .from = from, .to = node};
+        m->ends = entry_end(run->world, e);
         run->moves = m;
+        if (before.entry && before.entry != e && from != node)
+            run->world->entry[before.entry - run->scenario->timeline].cut_short |=
+                before.ends > run->world->now && before.entry->lasts > 0;
     }
     muster_supervisor_move_alias((int)current_move(run, e->dns.alias).to, e->dns.alias);
 }

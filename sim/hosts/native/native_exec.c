@@ -16,15 +16,13 @@
 
 /* An entry without words runs the program of an idle node. */
 static struct muster_service_command command_of(const struct native_node *n,
-                                                const struct muster_entry *e)
+                                                const struct muster_entry *e,
+                                                struct muster_memory *m)
 {
-    struct muster_service_command command = {.file = n->config->run.file};
-    const char **to = command.word;
     if (!e->exec.words)
         return n->config->run;
-    assert(e->exec.words->children <= MUSTER_SERVICE_WORDS_MAX);
-    for (const struct muster_doc *word = e->exec.words->first; word; word = word->next)
-        *to++ = word->text;
+    struct muster_service_command command = muster_service_command_of(e->exec.words, m);
+    command.file = n->config->run.file;
     return command;
 }
 
@@ -32,7 +30,8 @@ static struct muster_service_command command_of(const struct native_node *n,
 static const char *describe(const struct native_node *n, const struct muster_entry *e,
                             char text[SHOWN_SIZE])
 {
-    const struct muster_service_command command = command_of(n, e);
+    struct muster_memory m = {0};
+    const struct muster_service_command command = command_of(n, e, &m);
     struct muster_text t = muster_text_in(text, SHOWN_SIZE);
     for (const char *const *word = command.word; *word; word++) {
         const bool is_long = t.length == 0 && strlen(*word) + sizeof "  ...'" > SHOWN_SIZE;
@@ -44,6 +43,7 @@ static const char *describe(const struct native_node *n, const struct muster_ent
             break;
     }
     muster_text_add(&t, "'");
+    muster_memory_free(&m);
     return text;
 }
 
@@ -133,15 +133,17 @@ void native_exec(void *self, uint32_t node, const struct muster_entry *e)
 
 static void start(struct native_node *n, struct native_command *c)
 {
-    const struct muster_service_command command = command_of(n, c->entry);
+    struct muster_memory m = {0};
     char text[SHOWN_SIZE];
-    if (!command.word[0]) {
+    if (!c->entry->exec.words && !n->config->run.word[0]) {
         native_fail(n, "the image of %s has no command; add 'run' to %s", n->name, c->entry->text);
         return;
     }
     record(n, MUSTER_EVENT_EXEC_STARTED, c->entry, describe(n, c->entry, text));
     c->started = native_now();
+    const struct muster_service_command command = command_of(n, c->entry, &m);
     c->program = native_launch(n, &command);
+    muster_memory_free(&m);
 }
 
 void native_exec_tick(struct native_node *n)

@@ -66,7 +66,8 @@ static void warn_if_setting_up(const struct native_run *run, uint32_t node)
     if (e && !e->optional && !e->whenever && e->count <= 1 &&
         native_is_setting_up(&run->node[node]))
         service_warn(run->world, "the fault in line %u hit a node's setup, not its program; "
-                                 "make it later, or add `optional: true`", e->mark.line);
+                                 "%s, or add `optional: true`",
+                     e->mark.line, e->when ? "use `after: setup`" : "make it later");
 }
 
 void native_locate_fault(struct native_node *n)

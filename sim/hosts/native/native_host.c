@@ -111,15 +111,15 @@ static void add_nodes(struct native_run *run)
     run->random =
         muster_memory_take(&run->memory, (s->members + s->store.masters) * sizeof *run->random);
     for (uint32_t p = 0; p < s->members; p++) {
-        const uint32_t group = muster_service_group_of(s, p);
+        const char *group = s->groups[muster_group_of(s, p)].name;
         run->node[p] = (struct native_node){.run = run,
                                             .index = p,
                                             .name = s->names[p],
                                             .config = muster_service_config_of(run->world, p)};
         run->random[p] = muster_random_named(run->seed, s->names[p], 1);
         (void)muster_supervisor_add_node(s->names[p]);
-        if (group != MUSTER_ANY && strcmp(s->groups[group].name, s->names[p]) != 0)
-            muster_supervisor_add_alias((int)p, s->groups[group].name);
+        if (group && strcmp(group, s->names[p]) != 0)
+            muster_supervisor_add_alias((int)p, group);
     }
 }
 
@@ -318,6 +318,15 @@ static bool runs(const struct muster_scenario *s)
     return muster_service_is_virtual(s);
 }
 
+static bool is_setting_up(void *self, uint32_t node)
+{
+    const struct native_node *n = &((struct native_run *)self)->node[node];
+    if (n->now.phase > NATIVE_WAITING)
+        return native_is_setting_up(n);
+    return (n->config->setup.word[0] && !n->is_set_up) ||
+           (native_is_initializing(n) && !n->is_committed);
+}
+
 static void log_files(FILE *file)
 {
     file_log = file;
@@ -347,6 +356,7 @@ void muster_native_register(void)
     host.branch = branch;
     host.resume = resume;
     host.reseed = reseed;
+    host.is_setting_up = is_setting_up;
     host.exec = native_exec;
     host.check_recovery = native_check_recovery;
     host.path_matches = native_path_matches;

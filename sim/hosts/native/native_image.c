@@ -17,28 +17,30 @@
 
 /* ---- before the first run ---- */
 
-static bool append_words(struct muster_service_command *to, const char *const *words,
-                         bool is_literal)
+static void complete_command(struct muster_service_config *c, const struct muster_image *image,
+                             struct muster_memory *m)
 {
-    size_t count = 0;
-    while (to->word[count])
-        count++;
-    while (*words && count < MUSTER_SERVICE_WORDS_MAX)
-        to->word[count++] = *words++;
-    to->literal = is_literal ? (uint32_t)count : to->literal;
-    return !*words;
+    const struct muster_doc *args = muster_field_value(c->keys, "args");
+    const bool has_run = c->run.word[0];
+    c->image.has_own_command = has_run || args;
+    c->run.word = service_join_words(
+        has_run ? c->run.word : image->entrypoint,
+        c->image.has_own_command ? muster_service_command_of(args, m).word : image->command, m);
+    if (!has_run)
+        c->run.literal = (uint32_t)service_count_words(args ? image->entrypoint : c->run.word);
 }
 
-static bool infer_readiness(struct muster_service_config *c, const struct muster_image *image)
+static void infer_readiness(struct muster_service_config *c, const struct muster_image *image)
 {
     if (muster_field_value(c->keys, "ready") || c->protocol == MUSTER_SERVICE_MAELSTROM)
-        return true;
+        return;
     c->ready.is_given = image->health_check[0] || image->exposes_port;
     c->ready.listens = !image->health_check[0] && image->exposes_port;
     c->ready.every = MUSTER_SERVICE_COMMAND_EVERY;
     c->ready.timeout = image->health_timeout;
     c->ready.command.file = c->run.file;
-    return append_words(&c->ready.command, image->health_check, true);
+    c->ready.command.word = image->health_check;
+    c->ready.command.literal = (uint32_t)service_count_words(image->health_check);
 }
 
 static const char *user_of(const struct muster_service_config *c, const struct muster_image *image)
@@ -56,12 +58,9 @@ static const char *complete(struct muster_service_config *config, struct muster_
         muster_image_get(c.image.name->text, muster_service_directory(&c, &c.run, m), &error);
     if (!image)
         return error;
-    c.image.has_own_command = c.run.word[0] || muster_field_value(c.keys, "args");
-    if ((!c.run.word[0] && !append_words(&c.run, image->entrypoint, true)) ||
-        !append_words(&c.run, c.image.has_own_command ? c.image.args.word : image->command,
-                      !c.image.has_own_command) ||
-        (!c.is_idle && !infer_readiness(&c, image)))
-        return muster_tool_format(m, "a command has more than %d words", MUSTER_SERVICE_WORDS_MAX);
+    complete_command(&c, image, m);
+    if (!c.is_idle)
+        infer_readiness(&c, image);
     if (!c.run.word[0] && !c.is_idle)
         return "it has no entrypoint or command; add 'run'";
     if (!muster_image_user(image, user_of(&c, image), &user, m))
@@ -80,7 +79,7 @@ static const char *complete(struct muster_service_config *config, struct muster_
 bool native_images_load(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
     const struct muster_service_config *c;
-    struct muster_memory m = {0};
+    struct muster_memory m = {s->memory};
     const char *error = NULL;
     for (uint32_t i = 0; !error && (c = muster_service_config_at(s, i)); i++) {
         if (c->image.name && !c->image.loaded)
@@ -89,7 +88,7 @@ bool native_images_load(const struct muster_scenario *s, struct muster_diagnosti
             muster_refuse(d, c->image.name->mark, "cannot use image '%.60s': %s",
                           c->image.name->text, error);
     }
-    muster_memory_free(&m);
+    ((struct muster_scenario *)s)->memory = m.newest; /* the completed commands live there */
     return !error;
 }
 
@@ -127,12 +126,12 @@ static void record_ids(const struct muster_scenario *s, struct muster_doc *node,
 
 bool native_images_prepare(struct muster_scenario *s, struct muster_diagnostics *d)
 {
-    struct muster_memory m = {s->memory};
     bool has_image = false;
     for (uint32_t i = 0; muster_service_config_at(s, i); i++)
         has_image |= muster_service_config_at(s, i)->image.name != NULL;
     if (!has_image || !native_images_load(s, d))
         return !has_image;
+    struct muster_memory m = {s->memory};
     s->root = muster_doc_copy(s->root, NULL, 0, &m);
     record_ids(s, (struct muster_doc *)muster_doc_get(s->root, "cluster"), &m, d);
     s->memory = m.newest;

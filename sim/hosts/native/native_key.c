@@ -21,25 +21,37 @@ static struct muster_bytes read_key(const struct muster_world *w, const char *ke
     return muster_keyspace_value(k, found);
 }
 
-void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *value)
+static bool competes_for(const struct native_node *n, const char *key)
 {
-    const struct muster_service_config *config = run->scenario->config;
+    return n->config->leads.key && strcmp(n->config->leads.key, key) == 0;
+}
+
+static void update(struct native_run *run, const char *key, const struct native_node *writer,
+                   uint64_t *value)
+{
     struct native_node *owner = NULL;
-    if (!config->leads.key)
-        return;
-    const struct muster_bytes text = read_key(run->world, config->leads.key);
+    const struct muster_bytes text = read_key(run->world, key);
     const uint64_t hash = text.size > 0 ? XXH64(text.at, text.size, 0) : 0;
     for (uint32_t p = 0; hash && p < run->scenario->members; p++) {
         struct native_node *n = &run->node[p];
-        if (writer && hash != *value && (n == writer || n->now.key_value == hash))
+        const bool competes = competes_for(n, key);
+        if (competes && writer && hash != *value && (n == writer || n->now.key_value == hash))
             n->now.key_value = n == writer ? hash : 0;
-        if (muster_text_equal(text, n->name) || (!owner && n->now.key_value == hash))
+        if (muster_text_equal(text, n->name) || (competes && !owner && n->now.key_value == hash))
             owner = n;
     }
     *value = hash;
     for (uint32_t p = 0; p < run->scenario->members; p++)
-        if (&run->node[p] != owner && run->node[p].config->leads.key)
+        if (&run->node[p] != owner && competes_for(&run->node[p], key))
             leader_set(&run->leaders, p, false, 0);
-    if (owner && owner->now.phase == NATIVE_RUNNING && owner->config->leads.key)
+    if (owner && owner->now.phase == NATIVE_RUNNING && competes_for(owner, key))
         leader_set(&run->leaders, owner->index, true, 0);
+}
+
+void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *values)
+{
+    const struct muster_service_config *c;
+    for (uint32_t i = 0; (c = muster_service_config_at(run->scenario, i)); i++)
+        if (c->leads.key)
+            update(run, c->leads.key, writer, &values[i]);
 }

@@ -65,18 +65,17 @@ static void check_fault(const struct muster_scenario *s, uint32_t fault, struct 
 
 static bool has_idle_program(const struct muster_scenario *s, struct muster_selector who)
 {
-    const struct muster_service_config *c = s->config;
-    const uint32_t g = who.kind == MUSTER_SELECT_GROUP    ? who.index
-                       : who.kind == MUSTER_SELECT_MEMBER ? muster_service_group_of(s, who.index)
-                                                          : MUSTER_ANY;
-    c = g == MUSTER_ANY ? c : &c->groups[g];
+    if (who.kind != MUSTER_SELECT_GROUP && who.kind != MUSTER_SELECT_MEMBER)
+        return false;
+    const struct muster_service_config *c = muster_service_group_config(
+        s, who.kind == MUSTER_SELECT_GROUP ? who.index : muster_group_of(s, who.index));
     return c->is_idle && (c->run.word[0] || c->image.name);
 }
 
 static void check_command(const struct muster_scenario *s, const struct muster_entry *e,
                           struct muster_diagnostics *d)
 {
-    muster_service_command_load(e->exec.words, &(struct muster_service_command){0}, d);
+    (void)muster_service_command_check(e->exec.words, d);
     service_check_references(s, e->exec.words, d);
     for (uint32_t i = 0; !e->exec.words && i < e->who.count; i++)
         if (!has_idle_program(s, e->who.at[i].selector))
@@ -121,21 +120,13 @@ void native_validate(const struct muster_scenario *s, struct muster_diagnostics 
                 check_fault(s, i, one->mark, d);
 }
 
-static const struct muster_service_root *first_root_of(const struct muster_scenario *s,
-                                                       uint32_t node)
-{
-    const struct muster_service_config *c = s->config;
-    const uint32_t group = muster_service_group_of(s, node);
-    return group == MUSTER_ANY ? &c->root : &c->groups[group].root;
-}
-
 /* A volume in the config of several nodes is easily mistaken for a disk of each. */
 static void note_shared_volumes(const struct muster_scenario *s, struct muster_mark fault,
                                 struct muster_diagnostics *d)
 {
-    for (uint32_t p = 1; p < s->members; p++) {
-        const struct muster_service_root *root = first_root_of(s, p);
-        for (uint32_t i = 0; root == first_root_of(s, p - 1) && i < root->mount_count; i++)
+    for (uint32_t g = 0; g <= s->group_count; g++) {
+        const struct muster_service_root *root = &muster_service_group_config(s, g)->root;
+        for (uint32_t i = 0; s->groups[g].count > 1 && i < root->mount_count; i++)
             if (root->mount[i].volume && !root->mount[i].is_shared &&
                 !strstr(root->mount[i].volume, "$(MUSTER_NODE)"))
                 muster_note_once(d, fault,
@@ -147,11 +138,8 @@ static void note_shared_volumes(const struct muster_scenario *s, struct muster_m
 
 void native_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
 {
-    const struct muster_doc *config = muster_doc_get(muster_doc_get(s->root, "cluster"), "config");
     const struct muster_doc *disk = muster_field_value(s->root, "disk");
     const struct muster_doc *timeline = muster_field_value(s->root, "timeline");
-    const struct muster_doc *unused[] = {muster_field_value(config, "speed"),
-                                         muster_doc_get(disk, "file_kib")};
     const bool is_durable = s->disk_model == MUSTER_MODEL_DURABLE;
     if (is_durable && (muster_doc_get(disk, "sync") || muster_doc_get(disk, "tail")))
         muster_complain(d, MUSTER_SEVERITY_WARNING, disk->key_mark,
@@ -164,8 +152,4 @@ void native_lint(const struct muster_scenario *s, struct muster_diagnostics *d)
             muster_complain(d, MUSTER_SEVERITY_WARNING, how->mark,
                             "'disk: kept' loses no unsynced data here; " DISK_OPT_IN);
     }
-    for (size_t i = 0; i < 2; i++)
-        if (unused[i])
-            muster_complain(d, MUSTER_SEVERITY_WARNING, unused[i]->key_mark,
-                            "'%s' has no effect on programs in virtual time", unused[i]->key);
 }

@@ -8,6 +8,7 @@
 #include "sim/hosts/native/native_lifecycle.h"
 #include "sim/hosts/native/native_test_nodes.h"
 #include "sim/supervisor/containers.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/overtime.h"
 #include "sim/world/world_inside.h"
 
@@ -18,8 +19,7 @@
 #define WAKING_POLL    (50 * MUSTER_MICROSECOND)
 #define DISK_POLL      (100 * MUSTER_MILLISECOND)
 #define ASSERTION      "{\"antithesis_assert\""
-#define LINES_A_SECOND 20000
-#define LINES_OF_JOB   2000000 /* likewise, for a program that exits: printing takes it no time */
+#define LINES_A_SECOND 2000000 /* printing takes no time, so an endless loop must be stopped */
 #define RECORDED_MAX   32768 /* bytes; a longer line takes several records */
 
 static struct native_node *node_of(void *self, uint32_t node)
@@ -106,11 +106,16 @@ static void on_match(void *cookie, const struct muster_record *r)
         leader_take_match(&n->run->leaders, n->index, r);
 }
 
-/* A one-off command emits `events`, but does not speak for the node's program. */
+/* A one-off command emits `events`, but does not speak for the node's program: it may only be
+ * printing a log. */
 static void on_side_match(void *cookie, const struct muster_record *r)
 {
+    struct native_node *n = cookie;
     if (r->kind >= MUSTER_EVENT_NOTE + MUSTER_SERVICE_EVENT)
-        on_match(cookie, r);
+        on_match(n, r);
+    else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_JOB_DONE && !native_final_check(n))
+        service_warn(n->run->world, "a command's line matches `acts`, but only the jobs of a "
+                                    "node's own program are checked");
 }
 
 static void record_line(struct native_node *n, const char *line, size_t size, uint64_t flags)
@@ -165,9 +170,9 @@ void native_printed(void *self, int node, int program, enum muster_supervisor_st
         n->now.second_ends = native_now() + MUSTER_SECOND;
         n->now.lines = 0;
     }
-    const unsigned most = n->config->ready.exits ? LINES_OF_JOB : LINES_A_SECOND;
-    if (++n->now.lines > most)
-        native_fail(n, "%s floods its output: more than %u lines a second", n->name, most);
+    if (++n->now.lines > LINES_A_SECOND)
+        muster_limit_reached(n->run->world, "%s floods its output: more than %d lines a second",
+                             n->name, LINES_A_SECOND);
     if (!is_side && is_message(n, stream)) {
         native_maelstrom_printed(n, line);
         return;

@@ -54,9 +54,9 @@ struct native_redis {
     struct muster_random random;
     uint8_t *room;
     struct muster_redis_out out;
-    struct muster_buffer wire;
+    struct muster_buffer wire, shown;
     muster_time next_tick;
-    uint64_t messages, key_value;
+    uint64_t messages, key_values[MUSTER_SERVICE_CONFIGS_MAX];
 };
 
 static struct client *open_client(const struct native_redis *s, uint32_t slot)
@@ -97,8 +97,6 @@ static void send_last_error(struct client *c, const char *error)
 static void send_value(struct client *c, struct muster_bytes flat, struct muster_record r)
 {
     struct muster_buffer *wire = &c->server->wire;
-    uint8_t room[TRAFFIC_ROOM];
-    struct muster_flat_writer shown = muster_flat_writer_in(room, sizeof room);
     size_t size;
     if (!c->connection || c->is_silent || flat.size == 0)
         return;
@@ -108,9 +106,9 @@ static void send_value(struct client *c, struct muster_bytes flat, struct muster
     /* To the world, an input would be the first step of a node that is waking up. */
     if (c->node->now.phase == NATIVE_DOWN ||
         c->node->run->leaders.node[c->node->index].is_waking ||
-        muster_resp_read_reply((struct muster_bytes){wire->at, wire->used}, &shown, &size) != 0)
+        traffic_reply(c->server->w->scenario, (struct muster_bytes){wire->at, wire->used},
+                      &c->server->shown, &r.data, &size) != 0)
         return;
-    r.data = muster_flat_written(&shown);
     (void)native_record(c->node, r);
 }
 
@@ -207,8 +205,7 @@ static void execute(struct client *c)
     struct store_group *g = store_group_of(s->w, c->instance);
     const uint32_t index = store_index_of(s->w, c->instance), p = c->node->index;
     const enum muster_redis_mode mode = store_mode(g, index, p);
-    uint8_t room[TRAFFIC_ROOM];
-    record_command(c, traffic_command(c->reader.argv, c->reader.count, room));
+    record_command(c, traffic_command(s->w->scenario, c->reader.argv, c->reader.count, &s->shown));
     c->subscribes |= traffic_is_subscription(c->reader.argv[0]);
     muster_redis_set_mode(c->redis, mode);
     muster_redis_execute_argv(c->redis, store_wall_ms(s->w, c->instance), c->number, c->reader.argv,
@@ -220,7 +217,7 @@ static void execute(struct client *c)
         muster_outside_refused(s->w, p, c->instance);
     propagate(s, c->instance, c->cause);
     send_reply(c);
-    native_key_update(s->run, c->node, &s->key_value);
+    native_key_update(s->run, c->node, s->key_values);
     if (muster_redis_is_shut(c->redis))
         native_fail(c->node, "%s sent SHUTDOWN; use `store: crash` to stop Redis", c->node->name);
     if (muster_redis_ending(c->redis)) /* QUIT or CLIENT KILL */
@@ -437,7 +434,7 @@ void native_redis_tick(struct native_run *run)
             }
             serve_blocked(s, i);
         }
-        native_key_update(run, NULL, &s->key_value);
+        native_key_update(run, NULL, s->key_values);
     }
     for (uint32_t i = 0; i < s->slots; i++)
         if (open_client(s, i))
@@ -474,4 +471,5 @@ void native_redis_close(struct native_run *run)
         free_client(&s->client[i]);
     free(s->room);
     free(s->wire.at);
+    free(s->shown.at);
 }

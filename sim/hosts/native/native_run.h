@@ -374,9 +374,9 @@ uint32_t native_redis_endpoint(struct native_run *run, uint32_t node, uint32_t m
 
 /* ---- native_key.c ---- */
 
-/* Find the owner of `leads.key`. writer: the node whose command has just run, or null. *value is
- * the hash of the key's value as of the previous call. */
-void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *value);
+/* Find the owner of `leads.key`. writer: the node whose command has just run, or null. `values`
+ * holds the hash of each config's key between calls. */
+void native_key_update(struct native_run *run, struct native_node *writer, uint64_t *values);
 
 /* ---- native_dns.c ---- */
 

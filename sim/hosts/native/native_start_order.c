@@ -27,8 +27,7 @@ static bool waits_for(const struct native_node *n, const struct native_node *oth
                       const char *group)
 {
     if (!n->config->after)
-        return muster_service_group_of(n->run->scenario, n->index) == MUSTER_ANY &&
-               !is_ready(other);
+        return n->config->group == n->run->scenario->group_count && !is_ready(other);
     for (const struct muster_doc *item = n->config->after->first; item; item = item->next)
         if (strcmp(muster_service_awaited(item)->text, group) == 0 &&
             !(item->text ? is_ready(other) : has_started(other)))
@@ -60,11 +59,12 @@ void native_hooks_tick(struct native_node *n)
     }
     if (!hook || n->now.hook.program || n->now.kill_at)
         return;
-    struct muster_service_command command = {.file = n->config->run.file};
-    const char **to = command.word;
-    for (const struct muster_doc *w = muster_doc_get(hook, "run")->first; w; w = w->next)
-        *to++ = w->text;
+    struct muster_memory m = {0};
+    struct muster_service_command command =
+        muster_service_command_of(muster_doc_get(hook, "run"), &m);
+    command.file = n->config->run.file;
     n->now.hook.program = native_launch_as(n, &command, hook);
+    muster_memory_free(&m);
 }
 
 void native_hook_printed(struct native_node *n, int program, const char *line)

@@ -5,6 +5,7 @@
 #include "sim/hosts/command/command_variables.h"
 #include "sim/hosts/real/playable.h"
 #include "sim/hosts/real/service_state.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/mistakes.h"
 
 #include <errno.h>
@@ -183,8 +184,10 @@ static void on_line(void *cookie, const char *line)
     if (muster_outside_has_failed(m->service->run->world))
         return;
     if (!is_within_rate(m, text.size)) {
-        fail(m, "%s floods its output: more than %d lines or 1 MiB a second, such as '%.60s'",
-             name_of(m), LINES_A_SECOND, line);
+        muster_limit_reached(
+            m->service->run->world,
+            "%s floods its output: more than %d lines or 1 MiB a second, such as '%.60s'",
+            name_of(m), LINES_A_SECOND, line);
         return;
     }
     service_note(m, MUSTER_SERVICE_PRINTED, text);

@@ -3,6 +3,7 @@
  * must write different values, such as their names or random tokens. */
 #include "sim/hosts/real/service_state.h"
 
+#include "sim/hosts/command/redis_commands.h"
 #include "sim/hosts/real/playable.h"
 
 static bool has_word(struct muster_bytes command, struct muster_bytes word)
@@ -46,7 +47,8 @@ static struct muster_bytes read_key(struct real_run *run, const char *key)
         muster_flat_reader_of(run->store_kind->ask(run->store, master, WORDS("GET", key)));
     if (muster_flat_next(&r, &v) != 0 || v.type != MUSTER_FLAT_BULK)
         return (struct muster_bytes){0};
-    v.bytes.size = v.bytes.size < MUSTER_RESP_TEXT_KEPT ? v.bytes.size : MUSTER_RESP_TEXT_KEPT;
+    const size_t kept = traffic_kept_size(run->scenario);
+    v.bytes.size = v.bytes.size < kept ? v.bytes.size : kept;
     return v.bytes;
 }
 

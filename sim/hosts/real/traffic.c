@@ -22,12 +22,12 @@ void overheard_close(struct overheard *o)
     free(o->commands.at);
     free(o->replies.at);
     free(o->asked.at);
+    free(o->shown.at);
 }
 
 static void show_command(struct overheard *o, const struct muster_bytes *word, uint32_t count)
 {
     struct real_run *run = o->run;
-    uint8_t room[TRAFFIC_ROOM];
     o->subscribes = o->subscribes || traffic_is_subscription(word[0]);
     if (!run->member_kind->on_request)
         return;
@@ -35,7 +35,7 @@ static void show_command(struct overheard *o, const struct muster_bytes *word, u
                               .process = (uint16_t)o->member,
                               .message = ++run->messages,
                               .out_request = {MUSTER_ENDPOINT_STORE, 0, o->master},
-                              .data = traffic_command(word, count, room)};
+                              .data = traffic_command(run->scenario, word, count, &o->shown)};
     const uint64_t number = run->member_kind->on_request(run->members, &r);
     const struct asked asked = {r.message, number};
     muster_buffer_append(&o->asked, &asked, sizeof asked);
@@ -83,13 +83,11 @@ void overhear_replies(struct overheard *o, struct muster_bytes bytes)
         return;
     muster_buffer_append(&o->replies, bytes.at, bytes.size);
     while (!error) {
-        uint8_t room[TRAFFIC_ROOM];
-        struct muster_flat_writer flat = muster_flat_writer_in(room, sizeof room);
+        struct muster_bytes reply;
         const struct muster_bytes left = {o->replies.at + done, o->replies.used - done};
-        error = muster_resp_read_reply(left, &flat, &size);
+        error = traffic_reply(o->run->scenario, left, &o->shown, &reply, &size);
         if (error)
             break;
-        const struct muster_bytes reply = muster_flat_written(&flat);
         show_reply(o, reply,
                    o->subscribes && muster_text_equal(muster_flat_first(reply), "message"));
         done += size;

@@ -14,6 +14,7 @@ struct overheard {
     bool subscribes;  /* it has sent SUBSCRIBE or its kind */
     bool is_given_up; /* it has carried something that is too large, or not RESP */
     struct muster_resp_reader reader;
+    struct muster_buffer shown; /* for traffic_command and traffic_reply */
     struct muster_buffer commands, replies; /* bytes that are not understood yet */
     struct muster_buffer asked;             /* the requests without a reply */
     size_t answered;                        /* bytes at the beginning of that which have one */
