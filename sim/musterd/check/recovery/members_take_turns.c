@@ -22,8 +22,10 @@ HANDLER(on_reply, struct process, p)
     const struct muster_health *h = muster_health_reading_take(&p->health, r);
     if (!h)
         return;
-    if (h->failed_components == MUSTER_COUNT_UNKNOWN ||
-        h->failed_components < config_of(w, r)->recovery.failed_components)
+    const struct muster_recovery_config *c = &config_of(w, r)->recovery;
+    if (!(c->system_failed && h->system == MUSTER_SYSTEM_FAILED) &&
+        (h->failed_components == MUSTER_COUNT_UNKNOWN ||
+         h->failed_components < c->failed_components))
         p->sick_since = 0;
     else if (p->sick_since == 0)
         p->sick_since = r->time;
@@ -31,12 +33,13 @@ HANDLER(on_reply, struct process, p)
 
 HANDLER_DOES(on_silent, struct process, p, *p = (struct process){0})
 
-/* The member whose failed components a note on safe mode is about; null: none. */
+/* The member whose failure a note on safe mode is about; null: none. */
 static struct process *subject_of(const struct muster_world *w, const struct muster_record *r,
                                   uint64_t action, uint64_t subject)
 {
     bool is_about = action == MUSTER_ACTION_SAFE_MODE && subject < muster_world_members(w) &&
-                    muster_check_contains(r->data, " failed components") &&
+                    (muster_check_contains(r->data, " failed components") ||
+                     muster_check_contains(r->data, "system FAILED")) &&
                     !muster_check_contains(r->data, "manual: ");
     return is_about ? muster_state_of(w, (uint32_t)subject) : NULL;
 }
